@@ -7,7 +7,7 @@ import { commandLine } from './usage.ts';
 
 /** `netsplit check`: reads a history of operations from a file, and says whether it's linearizable. */
 
-/** The exit codes are for scripts. */
+/** Exit codes, so that a shell script can tell the verdicts apart. */
 const EXIT = { linearizable: 0, notLinearizable: 1, unreadable: 2, undecided: 3 };
 
 const USAGE = `${commandLine('check')} FILE --model register|kv
@@ -54,8 +54,8 @@ export function checkFile(args: readonly string[]): CheckOutput {
   const [file] = positionals;
   if (file === undefined || positionals.length > 1)
     return inputError(`Name one file; there are ${positionals.length}.\n\n${USAGE}`);
-  const chosen = MODELS.get(values.model ?? '');
-  if (chosen === undefined)
+  const modelAndParser = MODELS.get(values.model ?? '');
+  if (modelAndParser === undefined)
     return inputError(`Say which model: --model ${[...MODELS.keys()].join(' or ')}.\n\n${USAGE}`);
 
   let fileText;
@@ -64,14 +64,15 @@ export function checkFile(args: readonly string[]): CheckOutput {
   } catch (error) {
     return inputError(`${file} cannot be read: ${(error as Error).message}.`);
   }
-  const parsed = chosen.parse(fileText);
+  const parsed = modelAndParser.parse(fileText);
   if (!parsed.ok) return inputError(`${file}, line ${parsed.line}: ${parsed.problem}`);
-  const result = checkLinearizability(parsed.history, chosen.model);
+  const result = checkLinearizability(parsed.history, modelAndParser.model);
   switch (result.verdict) {
     case 'linearizable':
       return { exitCode: EXIT.linearizable, text: result.verdict };
     case 'not linearizable': {
-      const explanation = explain(result.witness, chosen.model, (line) => `line ${line}`);
+      // The witness is the part of the history that shows the violation. Its times are line numbers of the file.
+      const explanation = explain(result.witness, modelAndParser.model, (line) => `line ${line}`);
       return { exitCode: EXIT.notLinearizable, text: `${result.verdict}\n${explanation}` };
     }
     case 'undecided':

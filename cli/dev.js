@@ -9,7 +9,7 @@ import { createServer, createServerModuleRunner } from 'vite';
  */
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const options = process.argv.slice(2);
+const cliArguments = process.argv.slice(2);
 
 /** @typedef {typeof import('./start.ts')} StartModule */
 
@@ -25,9 +25,9 @@ async function develop() {
     plugins: [
       {
         name: 'restart-server',
-        // Vite calls this hook after it has dropped the changed module from its cache. Its watcher's event comes too
-        // early.
+        // Unlike the file watcher's event, this hook comes after Vite has dropped the changed module from its cache.
         hotUpdate({ modules }) {
+          // The environment 'ssr' has the modules that run in Node: the server's code.
           if (this.environment.name === 'ssr' && modules.length > 0) onServerChange();
         },
       },
@@ -49,20 +49,20 @@ async function develop() {
   };
 
   /** @type {import('#signaling/http/web.ts').PageHandler} */
-  const pages = (request, response, next) => {
-    // This policy would block Vite's inline styles and its socket.
+  const servePage = (request, response, next) => {
+    // The signaling server has set this header, which would block Vite's inline styles and its socket.
     response.removeHeader('Content-Security-Policy');
     vite.middlewares(request, response, next);
   };
 
   const startModule = await loadStartModule();
-  let server = startModule.startFromOptions(options, pages);
+  let serverPromise = startModule.startFromOptions(cliArguments, servePage);
   startModule.stopOnSignal(async () => {
-    await (await server).close();
+    await (await serverPromise).close();
     await vite.close();
     reloadServer.close();
   });
-  await startModule.printLinks(await server);
+  await startModule.printLinks(await serverPromise);
 
   /** @param {import('#signaling/server.ts').SignalingServer} oldServer */
   const startAgain = async (oldServer) => {
@@ -71,7 +71,7 @@ async function develop() {
     });
     if (!newStartModule) return oldServer;
     await oldServer.close();
-    const server = await newStartModule.startFromOptions(options, pages, oldServer.port);
+    const server = await newStartModule.startFromOptions(cliArguments, servePage, oldServer.port);
     console.log(`The server has started again at ${server.urls[0]}`);
     return server;
   };
@@ -80,7 +80,7 @@ async function develop() {
   onServerChange = () => {
     if (isRestartQueued) return;
     isRestartQueued = true;
-    server = server.then((oldServer) => {
+    serverPromise = serverPromise.then((oldServer) => {
       isRestartQueued = false;
       return startAgain(oldServer);
     });

@@ -8,7 +8,7 @@ import { submissionFrom, submissionsIn, makeUniqueNamer } from './grader/handed-
 import { similarity, shinglesOf } from './grader/handed-in/similarity.ts';
 import { gradescopeResults } from './grader/report/gradescope.ts';
 import { reportHtml } from './grader/report/report-page.ts';
-import { plainText } from './grader/report/plain-text.ts';
+import { safePlainText } from './grader/report/plain-text.ts';
 import { ProgressBar } from './grader/report/progress.ts';
 import { hasPassed, type StepResult } from './grader/result.ts';
 import { startGrading } from './grader/submission.ts';
@@ -19,8 +19,7 @@ import { CRDT_PROJECT } from '#src/workshop/student-code/crdt/contract.ts';
 
 /**
  * `netsplit grade`: grades the code that students have handed in, and writes a CSV table and an HTML report for each
- * student. A task is what they had to write: a Raft, a set of CRDTs, or the protocol of one lab (an exercise). Each
- * task has numbered steps, and each step gets a mark.
+ * student. A task is a Raft, a set of CRDTs, or one lab's protocol. Each of its steps gets a mark from 0 to 1.
  */
 
 const USAGE = `${commandLine('grade')} FOLDER
@@ -41,8 +40,8 @@ With --gradescope, it grades one student’s file or folder, and writes Gradesco
 /** The share of code that two files must have in common to be reported. Independent solutions stay below it. */
 const MIN_REPORTED_SIMILARITY = 0.5;
 
-/** Even with four bytes for each character, a page's name fits any file system. */
-const MAX_PAGE_NAME_LENGTH = 56;
+/** Even with four bytes for each character, a report's name fits any file system. */
+const MAX_REPORT_NAME_LENGTH = 56;
 
 interface GradedWork {
   readonly name: string;
@@ -52,18 +51,13 @@ interface GradedWork {
   readonly results: readonly StepResult[];
   /** Why it wasn't graded, or not to the end. */
   readonly problem: string | null;
-  /**
-   * False if the problem might not arise on another computer, such as a timeout. The work then gets no mark, rather
-   * than 0.
-   */
+  /** False if the problem, such as a timeout, might not arise on another computer. A mark of 0 would be unfair. */
   readonly hasMark: boolean;
   readonly cpuSeconds: number;
 }
 
-/**
- * The program that grades one submission. The build makes it from `grader/grading.ts`, and puts it beside this file.
- */
-const GRADING_PROGRAM = join(import.meta.dirname, 'grading.js');
+/** The program that grades one submission. The build makes it from `grader/grader.ts`. */
+const GRADING_PROGRAM = join(import.meta.dirname, 'grader.js');
 
 const percent = (share: number) => `${Math.floor(100 * share)}%`;
 const problemOf = ({ problem, finding }: StepResult): string | null => problem ?? finding?.says ?? null;
@@ -103,22 +97,22 @@ export async function grade(args: string[]): Promise<number> {
   }
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) throw new UsageError(`There’s no folder ${folder}.`);
 
-  const pagesFolder = `${out.replace(/\.csv$/, '')}-pages`;
+  const reportsFolder = `${out.replace(/\.csv$/, '')}-pages`;
   mkdirSync(dirname(out), { recursive: true });
   const isOutputAmongSubmissions = realpathSync(dirname(out)) === realpathSync(folder);
   const isGraderOutput = (name: string) =>
-    isOutputAmongSubmissions && [basename(out), basename(pagesFolder)].includes(name);
+    isOutputAmongSubmissions && [basename(out), basename(reportsFolder)].includes(name);
   const submissions = submissionsIn(folder, isGraderOutput);
   if (submissions.length === 0) throw new UsageError(`${folder} has no files that end with .ts, .js or .json.`);
-  if (isOutputAmongSubmissions) [out, pagesFolder].forEach(removeLink);
-  mkdirSync(pagesFolder, { recursive: true });
+  if (isOutputAmongSubmissions) [out, reportsFolder].forEach(removeSymlink);
+  mkdirSync(reportsFolder, { recursive: true });
 
   const allWork = await matchWithTasks(submissions, runs, secret, namedTask);
   const graded = await gradeAll(allWork, maxCpuSeconds, jobs);
   // The byte order mark makes Excel read the file as UTF-8.
   writeFileSync(out, `\ufeff${csvTableOf(graded)}`);
-  writePages(pagesFolder, graded);
-  console.log(`\n${out} has a line for each, and ${pagesFolder}/ a page.`);
+  writeReports(reportsFolder, graded);
+  console.log(`\n${out} has a line for each, and ${reportsFolder}/ a page.`);
   if (graded.some(({ task }) => [RAFT_PROJECT, CRDT_PROJECT].includes(task.name)))
     console.log(`To play the same runs again: --secret ${secret}`);
   return 0;
@@ -133,16 +127,14 @@ async function gradeForGradescope(
   if (allWork.length > 1) throw new UsageError('This has both a Raft and a CRDT. Choose one with --task.');
   const graded = (await gradeAll(allWork, maxCpuSeconds, 1))[0]!;
   mkdirSync(dirname(outFile), { recursive: true });
-  removeLink(outFile);
+  removeSymlink(outFile);
   writeFileSync(outFile, `${JSON.stringify(gradescopeResults(graded.task.stepTitles, graded), null, 2)}\n`);
   console.log(`\n${outFile} has the results.`);
   return graded.hasMark ? 0 : 1;
 }
 
-/**
- * A student may have handed in a symbolic link with the name of an output file. Writing would follow it to anywhere.
- */
-function removeLink(path: string): void {
+/** A student may have handed in a symbolic link with an output file's name. Writing would follow it to anywhere. */
+function removeSymlink(path: string): void {
   if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) unlinkSync(path);
 }
 
@@ -196,7 +188,7 @@ async function gradeOne(
     onProgress,
   }).end;
   if (unfinishedReason === null) return { name, task, sourceText, results, problem: null, hasMark: true, cpuSeconds };
-  // How many steps were done by then depends on the computer, so none of them counts.
+  // How many steps were done before grading stopped depends on the computer, so none of them counts.
   return { name, task, sourceText, results: [], problem: `No mark. ${unfinishedReason}`, hasMark: false, cpuSeconds };
 }
 
@@ -236,7 +228,7 @@ function csvTableOf(graded: readonly GradedWork[]): string {
       name,
       ...[results.filter(hasPassed).length, ...marks].map((mark) => (hasMark ? mark : '')),
       firstFailure?.finding?.rule ?? '',
-      plainText(problem ?? (firstFailure && problemOf(firstFailure)) ?? ''),
+      safePlainText(problem ?? (firstFailure && problemOf(firstFailure)) ?? ''),
       modelSolution === null
         ? ''
         : percent(similarity(shinglesByName.get(name)!, shinglesOf(modelSolution), starterShingles)),
@@ -246,30 +238,28 @@ function csvTableOf(graded: readonly GradedWork[]): string {
       cpuSeconds.toFixed(1),
     ];
   });
+  // 'like our own' is the similarity to the model solution, and 'like another' that to the most similar classmate.
   const detailHeadings = ['broken rule', 'why', 'like our own', 'like another', 'processor seconds'];
   return csvText([['name', 'steps passed', ...columns.map(({ title }) => title), ...detailHeadings], ...rows]);
 }
 
-function writePages(folder: string, graded: readonly GradedWork[]): void {
+function writeReports(folder: string, graded: readonly GradedWork[]): void {
   const uniqueName = makeUniqueNamer();
   for (const gradedWork of graded) {
     const path = join(folder, `${uniqueName(safeFileName(gradedWork.name))}.html`);
     try {
-      removeLink(path);
+      removeSymlink(path);
       writeFileSync(path, reportHtmlOf(gradedWork));
     } catch (error) {
-      console.log(`There’s no page for ${gradedWork.name}: ${plainText((error as Error).message)}`);
+      console.log(`There’s no page for ${gradedWork.name}: ${safePlainText((error as Error).message)}`);
     }
   }
 }
 
-/**
- * Turns a student's name into a file name that is safe on any system: it has no path, and isn't one of Windows's device
- * names, such as `con`.
- */
+/** Turns a student's name into a file name that has no path, and isn't a device name on Windows, such as `con`. */
 function safeFileName(name: string): string {
   const safe = name.replace(/[^\p{L}\p{M}\p{N} ()_.,'-]|^[.-]/gu, '_');
-  return [...safe.replace(/^(con|prn|aux|nul|com\d|lpt\d)\b/i, '_$&')].slice(0, MAX_PAGE_NAME_LENGTH).join('');
+  return [...safe.replace(/^(con|prn|aux|nul|com\d|lpt\d)\b/i, '_$&')].slice(0, MAX_REPORT_NAME_LENGTH).join('');
 }
 
 function reportHtmlOf({ name, task: { stepTitles }, results, problem }: GradedWork): string {

@@ -11,14 +11,15 @@ const [commandName, ...options] = process.argv.slice(2);
 const onlyWantsHelpOrVersion = options.some((option) => ['--help', '-h', '--version', '-v'].includes(option));
 
 setUp((root) => {
+  // 'product' leaves out the devDependencies. COMMAND and PAGES are the two builds: this program, and the web pages.
   installMissing(root, 'product');
   buildIfStale(root, COMMAND);
   if (commandName === 'start' && !onlyWantsHelpOrVersion) buildIfStale(root, PAGES);
 });
 
 // npm runs scripts in the repository's root, but people name files from the folder where they are.
-const { npm_lifecycle_event: script, INIT_CWD: folder } = process.env;
-if (commandName !== 'start' && script === commandName && folder) process.chdir(folder);
+const { npm_lifecycle_event: npmScript, INIT_CWD: userFolder } = process.env;
+if (commandName !== 'start' && npmScript === commandName && userFolder) process.chdir(userFolder);
 
 // With source maps, the stack trace of an error in the simulator names the source file instead of the bundle.
 if (commandName === 'sim') process.setSourceMapsEnabled(true);

@@ -5,7 +5,7 @@ import { commandLine, runCommand, UsageError } from './usage.ts';
 
 /** The `netsplit` command. It only loads the code of the command that was asked for. */
 
-/** Gets its options, and returns the exit code. */
+/** A subcommand returns the exit code. */
 type Subcommand = (args: string[]) => number | Promise<number>;
 
 const COMMANDS = new Map<string, () => Promise<Subcommand>>([
@@ -24,7 +24,6 @@ async function loadStart(): Promise<Subcommand> {
   return (args) => supervise(fileURLToPath(import.meta.url), args);
 }
 
-/** @returns the exit code */
 async function netsplit(args: string[]): Promise<number> {
   const [first, ...rest] = args;
   const [name, options] = first === undefined || first.startsWith('-') ? ['start', args] : [first, rest];

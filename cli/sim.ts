@@ -10,7 +10,7 @@ import {
   compareWithTheory,
   countOutcomesByVariant,
   CLASS_SIZES,
-  MIN_POINT_SHARE,
+  MIN_RIGHT_ANSWER_SHARE,
   findFailedClasses,
 } from '#src/simulator/rounds/lab-statistics.ts';
 import { tryPuzzle } from '#src/simulator/what-if/puzzle.ts';
@@ -22,7 +22,8 @@ import { commandLine, UsageError, parseWholeNumber } from './usage.ts';
 /**
  * `netsplit sim`: plays the course's protocols in the deterministic simulator, with many seeds, and prints what fails.
  * A scenario tests one protocol under random faults. A lab is an experiment that a class plays in rounds, and whose
- * measurements are compared with theory. A puzzle asks for the fewest changes to a lab's round that reach a goal.
+ * measures (such as a rate of errors) are compared with theory, for each variant of its settings. A puzzle asks for the
+ * fewest changes (moves) to a lab's round that reach a goal.
  */
 
 const USAGE = `${commandLine('sim')} --scenario NAME [--nodes N] [--seed S] [--seeds K]
@@ -46,6 +47,8 @@ Exit code 0 if all is well, 1 if something failed, 2 for wrong options.
   --recording FILE      saves what its nodes did: open it at /replay
   --scenario-file FILE  plays the 'simulation' that a file exports`;
 
+const MIN_SCENARIO_NODES = 2;
+const MIN_LAB_NODES = 4;
 const MAX_NODES = 1_000;
 const MAX_SEEDS = 1_000_000;
 /** The search for the shortest solution of a puzzle gives up beyond this many moves. */
@@ -83,13 +86,13 @@ export async function sim(args: string[]): Promise<number> {
     console.log([...SCENARIO_NAMES, ...LABS.map(({ name }) => name)].join('\n'));
     return 0;
   }
-  if (values.puzzles) return solvePuzzles(values.scenario);
-  if (values.points) return printPointRates(values);
+  if (values.puzzles) return checkPuzzles(values.scenario);
+  if (values.points) return printLabSuccessRates(values);
   const file = values['scenario-file'];
   const lab = LABS.find(({ name }) => name === values.scenario);
   if (lab && file === undefined) return checkLab(lab, values);
   const simulation = await (file === undefined ? scenarioNamed(values.scenario) : loadScenarioFile(file));
-  const nodes = parseWholeNumber('nodes', values.nodes ?? '5', 2, MAX_NODES);
+  const nodes = parseWholeNumber('nodes', values.nodes ?? '5', MIN_SCENARIO_NODES, MAX_NODES);
   const firstSeed = parseWholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
   const seeds = parseWholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
   const onlyFaults = values.faults
@@ -115,6 +118,7 @@ export async function sim(args: string[]): Promise<number> {
     for (const line of otherLines) console.log(`  ${line}`);
     for (const { number, fault } of faults) console.log(`  fault ${number} ${JSON.stringify(fault)}`);
   };
+  // A campaign plays all the seeds. Its hash covers their traces, so equal hashes mean equal runs.
   const { failedCount, hash } = campaign({ simulation, nodes, firstSeed, seeds, onlyFaults, onFailure });
   console.log(`seeds ${seeds} failed ${failedCount} hash ${hash}`);
   return failedCount === 0 ? 0 : 1;
@@ -123,10 +127,11 @@ export async function sim(args: string[]): Promise<number> {
 function recordingOfSeed({ run }: Simulation, nodes: number, seed: number, onlyFaults?: readonly number[]): string {
   const runToEnd = (onEvent: (event: TraceEvent) => void) => {
     run(nodes, seed, onlyFaults, onEvent);
-    // This is the time at which the recording ends, so nothing is cut off.
+    // The result is the time at which the recording ends, so nothing is cut off.
     return Infinity;
   };
-  return recordingOf(runToEnd, [], RECORDED_AT);
+  const noNodeNames: string[] = [];
+  return recordingOf(runToEnd, noNodeNames, RECORDED_AT);
 }
 
 /** Plays a lab over many seeds, and prints each measure beside what theory expects. Returns the exit code. */
@@ -137,10 +142,11 @@ async function checkLab(
   const seeds = parseWholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
   const options = {
     // Labs put nodes into groups. With groups of three and four in turn, 12 leaves some over, as in a real class.
-    nodes: parseWholeNumber('nodes', values.nodes ?? '12', 4, MAX_NODES),
+    nodes: parseWholeNumber('nodes', values.nodes ?? '12', MIN_LAB_NODES, MAX_NODES),
     firstSeed: parseWholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS),
     seeds,
   };
+  // Some labs run algorithms under system models themselves. `withSystemModels` adds the code for that.
   const lab = withSystemModels((await load()).default);
   const { measures, problems, hash } = compareWithTheory(lab, options);
   const formatValue = (value: number | null) => (value === null ? 'none' : value.toFixed(4));
@@ -149,6 +155,7 @@ async function checkLab(
     const line = `measure ${measure} value ${formatValue(value)} theory ${formatValue(theory)}`;
     console.log(`  ${line}${differsFromTheory ? '  OFF' : ''}`);
   });
+  // A round's outcome is the answer to the lab's question that it showed. Its story is a diagram that explains why.
   let unplayedCount = 0;
   for (const { variant, roundCount, outcomes, rightAnswers, storyCount, noStoryReasons } of countOutcomesByVariant(
     lab,
@@ -175,10 +182,10 @@ async function checkLab(
 
 /**
  * Prints, for each lab and class size, how many simulated classes saw the lab make its point: their round showed the
- * answer that is marked as right, and explained it. Some labs are known to do so too rarely, so the exit code is always
- * 0.
+ * answer that is marked as right, and explained it. A share below MIN_RIGHT_ANSWER_SHARE is marked LOW. Some labs are
+ * known to be low, so the exit code is always 0.
  */
-async function printPointRates(values: {
+async function printLabSuccessRates(values: {
   readonly scenario?: string;
   readonly nodes?: string;
   readonly seed: string;
@@ -186,31 +193,28 @@ async function printPointRates(values: {
 }): Promise<number> {
   const labs = LABS.filter(({ name }) => name === (values.scenario ?? name));
   if (labs.length === 0) throw new UsageError(`There are only these labs: ${LABS.map(({ name }) => name).join(', ')}`);
-  const classSizes = values.nodes === undefined ? CLASS_SIZES : [parseWholeNumber('nodes', values.nodes, 4, MAX_NODES)];
+  const classSizes =
+    values.nodes === undefined ? CLASS_SIZES : [parseWholeNumber('nodes', values.nodes, MIN_LAB_NODES, MAX_NODES)];
   const firstSeed = parseWholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
   const seeds = parseWholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
   const nameWidth = Math.max(...labs.map(({ name }) => name.length));
   for (const { name, load } of labs)
     for (const nodes of classSizes) {
-      const misses = findFailedClasses(withSystemModels((await load()).default), { nodes, firstSeed, seeds });
-      const successCount = seeds - misses.length;
-      const missTexts = [...new Set(misses.map(({ observed }) => observed))].map(
-        (text) => `; ${misses.filter(({ observed }) => observed === text).length} saw ${text}`,
+      const failedClasses = findFailedClasses(withSystemModels((await load()).default), { nodes, firstSeed, seeds });
+      const successCount = seeds - failedClasses.length;
+      const failureTexts = [...new Set(failedClasses.map(({ observed }) => observed))].map(
+        (text) => `; ${failedClasses.filter(({ observed }) => observed === text).length} saw ${text}`,
       );
-      const verdict = successCount < MIN_POINT_SHARE * seeds ? '  LOW' : '';
+      const verdict = successCount < MIN_RIGHT_ANSWER_SHARE * seeds ? '  LOW' : '';
       console.log(
-        `${name.padEnd(nameWidth)}  ${successCount} of ${seeds} classes of ${nodes}${verdict}${missTexts.join('')}`,
+        `${name.padEnd(nameWidth)}  ${successCount} of ${seeds} classes of ${nodes}${verdict}${failureTexts.join('')}`,
       );
     }
   return 0;
 }
 
-/**
- * Checks that each puzzle's own solution works, and is a shortest one. Returns the exit code.
- *
- * @param onlyName the name of one puzzle, or undefined for all
- */
-async function solvePuzzles(onlyName: string | undefined): Promise<number> {
+/** Checks that each puzzle's own solution works, and is a shortest one. Returns the exit code. */
+async function checkPuzzles(onlyName: string | undefined): Promise<number> {
   const names = [...PUZZLES.keys()];
   if (onlyName !== undefined && !PUZZLES.has(onlyName))
     throw new UsageError(`There are only these puzzles: ${names.join(', ')}`);

@@ -8,15 +8,12 @@ import { StoreError } from '#signaling/stores/store.ts';
 import { DEFAULT_STUN_PORT } from '#signaling/stun/stun-server.ts';
 import type { PageHandler } from '#signaling/http/web.ts';
 
-/**
- * `netsplit start`: runs the signaling server in this process, until a signal or the supervisor (`supervise.ts`) ends
- * it.
- */
+/** `netsplit start`: runs the signalling server in this process, until a signal or the supervisor ends it. */
 export async function start(args: readonly string[]): Promise<number> {
   // The built pages are found through the package's `#client` import, because this code runs from `cli/` in tests, and
   // from `cli/dist/` otherwise.
-  const pages = fileURLToPath(new URL('.', import.meta.resolve('#client/dist/index.html')));
-  const server = await startFromOptions(args, pages);
+  const pagesFolder = fileURLToPath(new URL('.', import.meta.resolve('#client/dist/index.html')));
+  const server = await startFromOptions(args, pagesFolder);
   const stop = stopOnSignal(() => server.close());
   await printLinks(server);
   reportToSupervisor(server.port, stop);
@@ -75,7 +72,7 @@ export async function startFromOptions(
   }
 }
 
-/** Prints the links to the server's default room, for students and for the teacher, and a QR code to join. */
+/** Prints the students' and the teacher's links to the room that the server opens by itself, and a QR code. */
 export async function printLinks(server: SignalingServer): Promise<void> {
   if (server.stunPort === null)
     console.error('No UDP port could be opened, so tabs may not find each other on some networks.');
@@ -90,18 +87,14 @@ export async function printLinks(server: SignalingServer): Promise<void> {
   console.log(renderUnicodeCompact(joinUrl!, { border: 2 }));
 }
 
-/**
- * Shuts down cleanly at Ctrl+C, and immediately at a second one.
- *
- * @returns a function that shuts down cleanly, too
- */
+/** Shuts down cleanly at Ctrl+C, and immediately at a second one. The returned function shuts down cleanly, too. */
 export function stopOnSignal(close: () => Promise<void>): () => void {
-  let stopped: Promise<void> | undefined;
+  let shutdown: Promise<void> | undefined;
   let signalCount = 0;
-  const stop = (): void => void (stopped ??= close().then(() => process.exit(0)));
+  const stop = (): void => void (shutdown ??= close().then(() => process.exit(0)));
   const onSignal = (): void => (++signalCount > 1 ? process.exit(1) : stop());
   process.on('SIGINT', onSignal).on('SIGTERM', onSignal);
-  // When Redis is down, its libraries leave rejected promises behind. That mustn't end any class.
+  // When Redis is down, its libraries leave rejected promises behind. That mustn't crash the server.
   process.on('unhandledRejection', (error) => console.error(error));
   return stop;
 }

@@ -9,8 +9,8 @@ import { once } from 'node:events';
 const HEARTBEAT_MS = 250;
 
 /**
- * Three seconds. With two more for the new server to start, a class is back within five. Heartbeats are counted instead
- * of time, so that a laptop that has slept doesn't look like a server that hangs.
+ * These take three seconds, and a new server two more to start, so a hang interrupts the service for five. Heartbeats
+ * are counted instead of time, so that a laptop that has slept doesn't look like a server that hangs.
  */
 const MAX_MISSED_HEARTBEATS = 12;
 
@@ -21,9 +21,7 @@ const MAX_MISSED_AT_START = 240;
 const MAX_FAILURES = 5;
 const FAILURES_WITHIN_MS = 60_000;
 
-/**
- * After this long, a server that was told to stop is killed. It needs half a second to tell its tabs, unless it hangs.
- */
+/** A server that was told to stop is killed after this long. Unless it hangs, it tells its tabs in half a second. */
 const STOP_WITHIN_MS = 1_500;
 
 interface Heartbeat {

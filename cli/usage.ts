@@ -1,7 +1,4 @@
-/**
- * What the subcommands of `netsplit` share: reading numbers from options, spelling a command for help texts, and exit
- * codes.
- */
+/** Helps the subcommands of `netsplit` to parse numeric options, name themselves in help texts, and exit. */
 
 /** Wrong options. The command says so without a stack, and ends with exit code 2. */
 export class UsageError extends Error {}
@@ -12,13 +9,10 @@ export function parseWholeNumber(option: string, text: string, min: number, max:
   throw new UsageError(`--${option} must be a whole number from ${min} to ${max}, not '${text}'`);
 }
 
-/**
- * How to type a subcommand, for help texts: `npm run sim --`, `npx netsplit sim` or `netsplit sim`. It's spelt the way
- * that this process was started.
- */
+/** Spells a subcommand the way this process was started: `npm run sim --`, `npx netsplit sim` or `netsplit sim`. */
 export function commandLine(name: 'start' | 'grade' | 'sim' | 'check'): string {
-  const { npm_lifecycle_event: script, npm_package_name: project } = process.env;
-  if (script !== 'npx' && project === 'netsplit') return name === 'start' ? 'npm start --' : `npm run ${name} --`;
+  const { npm_lifecycle_event: script, npm_package_name: packageName } = process.env;
+  if (script !== 'npx' && packageName === 'netsplit') return name === 'start' ? 'npm start --' : `npm run ${name} --`;
   const program = script === 'npx' ? 'npx netsplit' : 'netsplit';
   return name === 'start' ? program : `${program} ${name}`;
 }

@@ -30,6 +30,7 @@ export function nodeProgramConfig(): InlineConfig {
 export default defineConfig(() =>
   mergeConfig(nodeProgramConfig(), {
     logLevel: 'warn',
+    // Writes the hash of the sources into the build, so that the next start can tell whether it's up to date.
     plugins: [stampPlugin(COMMAND)],
     // These can't be bundled, and the server needs none of them. Vite and Automerge read files of their own, and a file
     // given to `sim --scenario-file` must get the same copy of Yjs as the simulator.
@@ -37,7 +38,7 @@ export default defineConfig(() =>
     build: {
       sourcemap: true,
       rolldownOptions: {
-        input: { netsplit: 'main.ts', grading: 'grader/grading.ts' },
+        input: { netsplit: 'main.ts', grader: 'grader/grader.ts' },
         output: { chunkFileNames: '[name]-[hash].js' },
       },
     },

@@ -1,8 +1,6 @@
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 
-/**
- * The page that an address leads to. 'keyless' is the teacher's address without its key, and 'nowhere' an unknown one.
- */
+/** The page that an address leads to. 'keyless' is a teacher's address without its key, 'nowhere' an unknown one. */
 export type PageRoute =
   | { readonly page: 'lobby' }
   | { readonly page: 'student'; readonly code: RoomCode }
@@ -23,9 +21,9 @@ function routeOf({ pathname, hash }: Pick<Location, 'pathname' | 'hash'>): PageR
   return key === undefined ? { page: 'keyless', code } : { page: 'teacher', code, key };
 }
 
-/** The URLs of the site's pages, which differ between a real server and the demo. */
+/** The URLs of the site's pages, which differ between a real server and the demo: a build that needs no server. */
 export interface Addresses {
-  /** Whether a Netsplit server serves the pages, so that other devices can join. The demo is only static files. */
+  /** Whether a Netsplit server serves the pages, so that other devices can join. */
   readonly hasServer: boolean;
   readonly home: string;
   readonly replay: string;
@@ -43,7 +41,7 @@ export interface Addresses {
   readonly sandbox: string;
   readonly student: (code: string) => string;
   readonly teacher: (code: string, key: string) => string;
-  /** The editor in which a student writes a lab's protocol, or a project. */
+  /** The editor in which a student writes a lab's protocol, or a project such as ‘Build Raft’. */
   readonly write: (lab: string) => string;
   /** What students download to build a project in their own editor. */
   readonly projectZip: (project: string) => string;
@@ -53,7 +51,7 @@ export interface Addresses {
 }
 
 /** The part of a socket.io socket that a tab uses, so that a server inside the page can stand in for it. */
-export interface TabLink {
+export interface SignalingSocket {
   /** The server's name for this connection. Undefined while there is none. */
   readonly id: string | undefined;
   readonly connected: boolean;
@@ -64,6 +62,7 @@ export interface TabLink {
   timeout(ms: Milliseconds): { emit(event: string, ...args: unknown[]): unknown };
 }
 
+/** The result of creating a room, or of looking one up. */
 export type LobbyOutcome<Value> =
   { readonly ok: true; readonly value: Value } | { readonly ok: false; readonly problem: string };
 
@@ -72,10 +71,10 @@ export interface NewRoomOptions {
   readonly isPersistent: boolean;
 }
 
-/** Some pages run the signalling server themselves, and set these two functions. Elsewhere they're null. */
+/** Some pages run the signalling server themselves, and set `connect` and `createRoom`. Elsewhere both are null. */
 interface Site extends Addresses {
   /** Makes a socket to the server inside the page. */
-  readonly connect: (() => TabLink) | null;
+  readonly connect: (() => SignalingSocket) | null;
   readonly createRoom:
     ((options: NewRoomOptions) => Promise<LobbyOutcome<{ readonly code: RoomCode; readonly key: string }>>) | null;
 }

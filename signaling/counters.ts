@@ -17,8 +17,8 @@ export class ServerCounters {
   /** Errors in the server's own code, or in a library, that it has survived. */
   errors = 0;
   /**
-   * For each limited resource: how often it ran out, so that its largest user had to give some up. The keys are labels
-   * in /metrics.
+   * How often each resource ran out, so that its largest user had to give some up. The keys are labels in /metrics:
+   * `seats` are tabs' memberships of rooms, and `roomStates` is the memory for what teachers have set up.
    */
   readonly evictions = { connections: 0, seats: 0, buffers: 0, rooms: 0, roomStates: 0 };
   stunAnswered = 0;

@@ -24,7 +24,7 @@ import { serveTurn } from './relay/tcp.ts';
 import { Rooms } from './rooms/rooms.ts';
 import { SharedRate, FairShares } from './limits/shares.ts';
 import { addressOf, makeSocketServer, serveTabs, makeTabs } from './transport/socket-io.ts';
-import { sweep } from './handlers/sockets.ts';
+import { sweepTimeouts } from './handlers/sockets.ts';
 import type { Store } from './stores/store.ts';
 import { DEFAULT_STUN_PORT, startStun } from './stun/stun-server.ts';
 import { ServerCounters } from './counters.ts';
@@ -69,7 +69,7 @@ export type SignalingServer = Awaited<ReturnType<typeof startServer>>;
 
 export async function startServer(options: ServerOptions) {
   const limits = { ...DEFAULT_LIMITS, ...options.limits };
-  // This clock never jumps. But several servers must agree on the time, so they use the system's clock.
+  // Several servers that share a Redis must agree on the time, so they use the system's clock, although it may jump.
   const monotonicClock = () => performance.timeOrigin + performance.now();
   const clock = options.clock ?? (options.redis === undefined ? monotonicClock : Date.now);
   const reportProblem = options.reportProblem ?? (() => undefined);
@@ -86,6 +86,7 @@ export async function startServer(options: ServerOptions) {
   };
 
   const store = await openStore(options, { limits, reportProblem, clock });
+  // Shares the server's one thread fairly among its clients.
   const fairQueue = new FairQueue(onError);
   const rooms = new Rooms({
     waitForTurn: (owner) => fairQueue.waitForTurn(`rooms of ${owner}`),
@@ -130,15 +131,15 @@ export async function startServer(options: ServerOptions) {
   const stunPort = stun?.port ?? null;
   let isClosing = false;
 
-  const ownName = hostname()
+  const machineName = hostname()
     .toLowerCase()
     .replace(/\.local$/, '');
-  const ownNames = ['localhost', ownName, `${ownName}.local`, options.host.toLowerCase()];
+  const ownNames = ['localhost', machineName, `${machineName}.local`, options.host.toLowerCase()];
   const allowedHosts = [...ownNames, ...(options.allowedHosts ?? [])];
   const localAddresses = ownAddresses();
   let urls: readonly string[] = [];
   const liveCounts = () => countLive(context, io.engine.clientsCount);
-  // Must come before the sockets, because socket.io intercepts its own requests from existing listeners.
+  // This listener must be added before socket.io is, which wraps the existing listeners to take out its own requests.
   http.on(
     'request',
     makeWebHandler({
@@ -175,7 +176,8 @@ export async function startServer(options: ServerOptions) {
         stunPort,
         relay: relay && {
           ...relay.credentialsFor(room, id, address),
-          instance: relay.instance,
+          // This changes at a restart, which tells tabs that their relayed links are gone.
+          instance: relay.instanceId,
           isOnThisComputer: localAddresses.has(address),
         },
         servers: siteServersFor(options.iceServers ?? [], id),
@@ -184,7 +186,7 @@ export async function startServer(options: ServerOptions) {
     onError,
     workBudget: new SharedRate(limits.workRate, startedAt),
     seatedSockets: new FairShares(),
-    waitingSince: new Map(),
+    unseatedSince: new Map(),
     joinUrls: (origin, code) => publicOrigins(origin, urls).map((url) => `${url}/r/${code}`),
     get isClosing() {
       return isClosing;
@@ -203,7 +205,7 @@ export async function startServer(options: ServerOptions) {
   const sweepAll = (): void => {
     try {
       connections.sweep();
-      sweep(context);
+      sweepTimeouts(context);
       relay?.sweep();
     } catch (error) {
       onError(error);
@@ -214,11 +216,11 @@ export async function startServer(options: ServerOptions) {
   return {
     port,
     stunPort,
-    /** Where others on the network can probably reach it, the most likely first. At least one. */
+    /** Where others on the network can probably reach the server, the most likely first. At least one. */
     urls,
     counters,
     liveCounts,
-    /** The links for students and for the teacher to the default room, which are printed at the start. */
+    /** The students' and the teacher's links to the room that the server opens by itself. */
     async defaultRoomLinks() {
       const room = await rooms.defaultRoom(clock());
       // Behind a proxy, nobody can open the server's own addresses.
@@ -226,7 +228,7 @@ export async function startServer(options: ServerOptions) {
       const joinUrls = context.joinUrls(domain && `https://${domain}`, room.code);
       return { joinUrls, teachUrl: `${joinUrls[0]}/teach#${room.teacherKey}` };
     },
-    /** Ends what has timed out. It runs every second by itself. */
+    /** Ends the connections and waits that have timed out. It also runs by itself, every `sweepEveryMs`. */
     sweep: sweepAll,
     /** Tells the tabs, then closes everything. */
     async close() {
@@ -259,10 +261,7 @@ function hasOwnRelay({ withoutRelay, redis, iceServers = [] }: ServerOptions): b
   return withoutRelay !== true && redis === undefined && !hasSiteRelay;
 }
 
-/**
- * This machine's IP addresses. They're read once at the start, because that is slow, and a whole class may join at
- * once.
- */
+/** This machine's IP addresses. Reading them is slow, so it's done once, and not for each tab that joins. */
 function ownAddresses(): ReadonlySet<string> {
   const addresses = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
   return new Set(addresses.flatMap((address) => [address, `::ffff:${address}`]));
@@ -288,6 +287,7 @@ function countLive(context: ServerContext, socketCount: number): LiveCounts {
   };
   for (const { room, linkAttempts } of context.rooms.all()) {
     const connected = connectedTabs(context, room);
+    // A socket's `seating` says as whom it has joined. A tab that isn't a node is an observer, such as the teacher's.
     const nodes = connected.filter(({ data }) => room.seat(data.seating!.id)?.kind === 'node').length;
     if (connected.length > 0) counts.rooms++;
     counts.nodes += nodes;

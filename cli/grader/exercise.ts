@@ -1,8 +1,8 @@
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { CounterexampleSearch } from '#src/simulator/search/search.ts';
 import type { ProtocolCode } from '#client/sandbox/requests.ts';
-import { type GradingListener, stoppedResult } from './result.ts';
-import { openLab } from './student-lab.ts';
+import { type GradingListener, resultOfError } from './result.ts';
+import { loadStudentLab } from './student-lab.ts';
 
 /**
  * Grades an exercise: a student's own version of the protocol of a lab, which is one of the course's experiments. The
@@ -14,14 +14,11 @@ export interface GradeExerciseRequest {
   readonly exercise: string;
   /** The files that the student has changed. */
   readonly code: ProtocolCode;
-  /** How many runs have random faults. The runs with faults at chosen messages come on top. */
+  /** How many runs have random faults. The 'aimed' runs, whose faults hit chosen messages, come on top. */
   readonly randomRunCount: number;
 }
 
-/**
- * Plays the same runs as the button ‘Try it’ in a browser: first with random faults, then with faults aimed at chosen
- * messages.
- */
+/** Plays the same runs as the button ‘Try it’ in a browser: first the random ones, then the aimed ones. */
 export async function gradeExercise(
   { exercise, code, randomRunCount }: GradeExerciseRequest,
   listener: GradingListener,
@@ -30,7 +27,7 @@ export async function gradeExercise(
   if (builtInLab === null) throw new Error(`There’s no lab ‘${exercise}’.`);
   let playedCount = 0;
   try {
-    const { lab, sandbox } = await openLab(builtInLab, code);
+    const { lab, sandbox } = await loadStudentLab(builtInLab, code);
     const search = new CounterexampleSearch(lab, builtInLab, () => sandbox.beginRun());
     const runCount = randomRunCount + search.aimed.runs.length;
     const playNext = () =>
@@ -44,12 +41,14 @@ export async function gradeExercise(
       }
       listener.onProgress(playedCount / runCount);
     }
-    const violation = search.shortest(() => null);
+    const noSourceLine = () => null;
+    const violation = search.shortest(noSourceLine);
     const finding = violation && {
-      // If no named property was broken, the report names the variant of the lab's settings in which it went wrong.
+      // If no named property was broken, the report names the variant of the lab's settings in which the run failed.
       rule: violation.property ?? violation.variant,
       says: violation.description,
       counterexample: violation.story,
+      // Only the findings about a student's Raft have source lines and a seed.
       lines: [],
       seed: 0,
     };
@@ -63,6 +62,6 @@ export async function gradeExercise(
       printedLines: [],
     });
   } catch (error) {
-    listener.onResult(stoppedResult(1, playedCount, error));
+    listener.onResult(resultOfError(/* step */ 1, playedCount, error));
   }
 }

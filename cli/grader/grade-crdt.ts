@@ -5,10 +5,10 @@ import { type CheckedStep, type CheckOptions, checkSteps } from '#src/workshop/p
 import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
 import { UNREADABLE } from '#src/workshop/student-code/mistake.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { BadCode } from '#client/sandbox/script.ts';
-import guest from './guest/crdt.ts?sandboxed';
-import { type GradingListener, type StepResult, stoppedResult } from './result.ts';
-import { dependsOnComputer, QuickJsSandbox } from './sandbox/sandbox.ts';
+import { StudentCodeError } from '#client/sandbox/script.ts';
+import guestScript from './guest/crdt.ts?sandboxed';
+import { type GradingListener, type StepResult, resultOfError } from './result.ts';
+import { mayBeComputersFault, QuickJsSandbox } from './sandbox/sandbox.ts';
 
 /**
  * Grades a student's CRDTs. The project has numbered steps, each for one data type. A step is checked with many
@@ -24,24 +24,24 @@ export interface GradeCrdtRequest {
   readonly secret: string;
 }
 
-/** The student's functions are pure, so all replicas can share one engine of the sandbox, under this id. */
+/** The student's functions are pure, so all replicas can share one QuickJS interpreter, under this id. */
 const SHARED_NODE_ID = 'crdt' as NodeId;
 
 /** What a call into the sandbox returns: the function's result as JSON, or a sentence about the student's mistake. */
 const replySchema = v.union([v.strictObject({ json: v.string() }), v.strictObject({ mistake: v.string() })]);
 
-/** Runs the same checks as the project's web page, and reports the result of each step to the listener. */
+/** Runs the same checks as the project's web page. */
 export async function gradeCrdt(
   { crdt: code, steps, secret }: GradeCrdtRequest,
   listener: GradingListener,
 ): Promise<void> {
   let currentStep = steps[0]!;
-  // Each step gets a new engine, because one type's trouble mustn't cost another type its mark.
+  // Each step gets a new sandbox, so that an endless loop in one data type doesn't cost the next its mark.
   const openStep = async (step: number): Promise<CheckOptions> => {
     currentStep = step;
     listener.onProgress(steps.indexOf(step) / steps.length);
     const sandbox = await QuickJsSandbox.open({
-      guestScript: guest,
+      guestScript,
       code: { [CRDT_FILE]: code },
       loadArguments: [],
       maxNodes: 1,
@@ -52,7 +52,7 @@ export async function gradeCrdt(
     for await (const [step, checked] of checkSteps(steps, openStep)) listener.onResult(stepResultOf(step, checked));
   } catch (error) {
     // The file itself can't be run, so no other step would get any further.
-    listener.onResult(stoppedResult(currentStep, 0, error));
+    listener.onResult(resultOfError(currentStep, 0, error));
   }
 }
 
@@ -61,6 +61,7 @@ function stepResultOf(step: number, checked: CheckedStep | null): StepResult {
   const { requiredStep, type } = CRDT_STEPS[step - 1]!;
   const result = { step, runs: checked?.runs ?? 0, mark: 0, problem: null, finding: null, printedLines: [] };
   if (checked === null) return { ...result, problem: `This step is checked once step ${requiredStep} is passed.` };
+  // A finding is the first mistake that was found: the `law` that it breaks, and a sentence that `says` how.
   const { finding } = checked;
   if (finding === null) return { ...result, mark: 1 };
   return {
@@ -73,6 +74,7 @@ function stepResultOf(step: number, checked: CheckedStep | null): StepResult {
 /** Loads a fresh copy of the student's code, and returns a function that calls into it. */
 function sandboxedCaller(sandbox: QuickJsSandbox): CrdtCaller {
   sandbox.beginRun();
+  // The guest is the program inside the sandbox. It gets no dispatcher (null), because CRDTs may make no calls out.
   const callGuest = sandbox.startNode(SHARED_NODE_ID, null);
   return (type, method, args) => {
     const reply = callGuest([type, method, args]);
@@ -81,11 +83,8 @@ function sandboxedCaller(sandbox: QuickJsSandbox): CrdtCaller {
   };
 }
 
-/**
- * Turns an error into the student's problem. One that this computer may have caused is thrown again, so it costs no
- * mark.
- */
+/** Describes an error for the student. One that this computer may have caused is rethrown, and so costs no mark. */
 const problemOf: CheckOptions['problemOf'] = (error) => {
-  if (dependsOnComputer(error)) throw error;
-  return error instanceof BadCode ? error.problem : { message: (error as Error).message, line: null };
+  if (mayBeComputersFault(error)) throw error;
+  return error instanceof StudentCodeError ? error.problem : { message: (error as Error).message, line: null };
 };

@@ -6,24 +6,21 @@ import {
   trySteps,
 } from '#src/workshop/projects/build-raft/search.ts';
 import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
-import { type GradingListener, type StepResult, stoppedResult } from './result.ts';
-import { openRaft, type StudentRaft } from './student-raft.ts';
+import { type GradingListener, type StepResult, resultOfError } from './result.ts';
+import { loadStudentRaft, type StudentRaft } from './student-raft.ts';
 
 /**
  * Grades a student's Raft. The project has numbered steps, which add faults and rules. Each step is checked in many
  * seeded runs of the simulator, and the student's code runs in a QuickJS sandbox.
  */
 
-/**
- * Which Raft to grade, with the steps, the number of runs for each, a secret that seeds them, and an earlier failed run
- * to play first.
- */
+/** `runs` is the number of runs per step, `secret` is mixed into their seeds, and `lastFailure` is played first. */
 export interface GradeRaftRequest extends Required<Pick<TryStepsOptions, 'steps' | 'runs' | 'secret' | 'lastFailure'>> {
   readonly file: string;
   readonly code: string;
   /**
-   * For marks, all runs of all steps are played. Otherwise, as when a student tests their code, the first problem ends
-   * it.
+   * If true, all runs of all steps are played, to give marks. If false, as when a student tests their code, grading
+   * ends at the first problem.
    */
   readonly isForMarks: boolean;
 }
@@ -37,22 +34,21 @@ interface RunVerdict {
 const MAX_PRINTED_LINES = 30;
 const MAX_FILE_NAME_LENGTH = 50;
 
-/** Grades one Raft, and reports the result of each step to the listener. */
 export async function gradeRaft(request: GradeRaftRequest, listener: GradingListener): Promise<void> {
   let student: StudentRaft;
   try {
     // Stack traces only show a file's name reliably if it's a plain one.
     const file = request.file.replace(/[^\w.-]/g, '_').slice(-MAX_FILE_NAME_LENGTH);
-    student = await openRaft(file, request.code);
+    student = await loadStudentRaft(file, request.code);
   } catch (error) {
-    return listener.onResult(stoppedResult(request.steps[0]!, 0, error));
+    return listener.onResult(resultOfError(request.steps[0]!, 0, error));
   }
   const { raft, sandbox } = student;
   const { steps, runs, secret, lastFailure } = request;
 
-  let currentRun = { step: steps[0]!, seed: 0, runs: 0 };
+  let currentRun = { step: steps[0]!, seed: 0, playedCount: 0 };
   const onRun = (step: number, seed: number) => {
-    currentRun = { step, seed, runs: step === currentRun.step ? currentRun.runs + 1 : 1 };
+    currentRun = { step, seed, playedCount: step === currentRun.step ? currentRun.playedCount + 1 : 1 };
     sandbox.beginRun();
   };
   const playRun = (step: number, seed: number) => {
@@ -61,7 +57,8 @@ export async function gradeRaft(request: GradeRaftRequest, listener: GradingList
   };
 
   /**
-   * Plays the failed run again with tracing on, to get the source line behind each event, and what the code printed.
+   * A finding is a broken rule, with the seed of the run that broke it. This plays that run again with tracing on, to
+   * get the source line behind each event, and what the code printed.
    */
   const explain = (step: number, finding: RaftFinding | null): Pick<StepResult, 'finding' | 'printedLines'> => {
     if (finding === null) return { finding, printedLines: [] };
@@ -74,20 +71,18 @@ export async function gradeRaft(request: GradeRaftRequest, listener: GradingList
       seeds: [finding.seed],
       currentSourceLine: sandbox.currentSourceLine,
     });
-    const { group, nameOf } = playRun(step, finding.seed);
+    const { group: cluster, nameOf } = playRun(step, finding.seed);
     sandbox.isTracing = false;
     const { printedLines } = sandbox;
     const withNames = ([id, line]: (typeof printedLines)[number]) =>
-      group.ids.reduce((text, member) => text.replaceAll(member, nameOf(member)), `${nameOf(id)}: ${line}`);
+      cluster.ids.reduce((text, member) => text.replaceAll(member, nameOf(member)), `${nameOf(id)}: ${line}`);
     return { finding: traced ?? finding, printedLines: printedLines.slice(-MAX_PRINTED_LINES).map(withNames) };
   };
 
-  /**
-   * Verdicts that are known before their step's turn. If a step only adds rules to the one before, that step's runs are
-   * checked against the new rules, which is faster than playing them again.
-   */
-  const verdictsByStep = new Map<number, RunVerdict[]>();
+  /** If a step only adds rules to the one before, the earlier runs are checked against them, which saves playing. */
+  const earlyVerdictsByStep = new Map<number, RunVerdict[]>();
   const playAll = (step: number, stepIndex: number): RunVerdict[] => {
+    // Steps are numbered from 1, so this index is that of the next step.
     const nextStep = RAFT_STEPS[step];
     const nextStepVerdicts: RunVerdict[] = [];
     const verdicts = Array.from({ length: runs }, (_, seed) => {
@@ -97,12 +92,12 @@ export async function gradeRaft(request: GradeRaftRequest, listener: GradingList
         nextStepVerdicts.push({ isPass: passesAlso(run, nextStep), checksRecovery: run.checksRecovery });
       return { isPass: run.brokenRule === null, checksRecovery: run.checksRecovery };
     });
-    if (nextStepVerdicts.length > 0) verdictsByStep.set(step + 1, nextStepVerdicts);
+    if (nextStepVerdicts.length > 0) earlyVerdictsByStep.set(step + 1, nextStepVerdicts);
     return verdicts;
   };
 
   const grade = (step: number, stepIndex: number): StepResult => {
-    const verdicts = verdictsByStep.get(step) ?? playAll(step, stepIndex);
+    const verdicts = earlyVerdictsByStep.get(step) ?? playAll(step, stepIndex);
     const firstFailedSeed = verdicts.findIndex(({ isPass }) => !isPass);
     const finding = firstFailedSeed < 0 ? null : findViolation({ raft, secret, onRun, step, seeds: [firstFailedSeed] });
     return { step, runs, mark: markOf(verdicts), problem: null, finding, printedLines: [] };
@@ -114,9 +109,9 @@ export async function gradeRaft(request: GradeRaftRequest, listener: GradingList
       for (const stepTrial of trySteps({ raft, secret, onRun, steps, runs, lastFailure }))
         listener.onResult({ ...stepTrial, mark: 0, problem: null, ...explain(stepTrial.step, stepTrial.finding) });
   } catch (error) {
-    const { step, seed, runs: playedCount } = currentRun;
+    const { step, seed, playedCount } = currentRun;
     const errorWithLine = sandbox.addSourceLine(error, () => playRun(step, seed));
-    listener.onResult(stoppedResult(step, playedCount, errorWithLine));
+    listener.onResult(resultOfError(step, playedCount, errorWithLine));
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Raft } from '#src/protocols/raft/contract.ts';
 import { studentRaft } from '#src/workshop/student-code/raft/calls.ts';
 import { refuseAsync } from '#client/sandbox/script.ts';
-import guest from './guest/raft.ts?sandboxed';
+import guestScript from './guest/raft.ts?sandboxed';
 import { QuickJsSandbox } from './sandbox/sandbox.ts';
 
 /** The largest Raft cluster in any of the grader's runs. */
@@ -13,9 +13,10 @@ export interface StudentRaft {
 }
 
 /** A Raft for the simulator whose nodes run a student's file in QuickJS. Call `sandbox.beginRun()` before each run. */
-export async function openRaft(file: string, text: string): Promise<StudentRaft> {
+export async function loadStudentRaft(file: string, text: string): Promise<StudentRaft> {
   const code = { [file]: text };
+  // A simulation can't wait for promises, so this throws if the code has `async`.
   refuseAsync(code);
-  const sandbox = await QuickJsSandbox.open({ guestScript: guest, code, loadArguments: [], maxNodes: MAX_NODES });
+  const sandbox = await QuickJsSandbox.open({ guestScript, code, loadArguments: [], maxNodes: MAX_NODES });
   return { raft: studentRaft((host) => sandbox.connect(host.self)), sandbox };
 }

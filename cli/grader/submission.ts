@@ -12,13 +12,13 @@ import type { GradingListener, StepResult } from './result.ts';
 /** The argument that makes a program grade one submission. */
 const GRADING_FLAG = '--grade-submission';
 
-/** For the simulator and the checks. The nodes' own memory comes on top. */
+/** This heap is for the simulator and the checks. The sandbox's memory for the student's code comes on top. */
 const MAX_HEAP_MB = 512;
 
 /** QuickJS's functions run on Node's stack, which is made so large that QuickJS's own limit comes first. */
 const STACK_MB = 256;
 
-const CHECK_EVERY_MS = 200;
+const CPU_CHECK_EVERY_MS = 200;
 const MICROSECONDS_PER_SECOND = 1e6;
 
 interface GradingJob {
@@ -54,7 +54,7 @@ export interface GradingWatcher {
 /**
  * Starts a process that grades one submission.
  *
- * @param program a file that calls `serveGrading` if `isGradingProcess()`
+ * @param program a file that calls `serveGrading`
  */
 export function startGrading(
   program: string,
@@ -125,7 +125,7 @@ function superviseWorker(program: string, { request, maxCpuSeconds }: GradingJob
   });
   setInterval(() => {
     if (cpuSeconds() > maxCpuSeconds) send({ end: `It took more than ${maxCpuSeconds} s of processor time.` });
-  }, CHECK_EVERY_MS);
+  }, CPU_CHECK_EVERY_MS);
   // Nobody is waiting for the result any more.
   process.on('disconnect', () => process.exit());
 }

@@ -1,6 +1,6 @@
 import { LABS } from '#src/course/contents.ts';
 import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
-import modelRaft from '#src/protocols/raft/raft.ts?raw';
+import modelRaftSource from '#src/protocols/raft/election-and-replication.ts?raw';
 import type { ProtocolCode } from '#client/sandbox/requests.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import type { GradeExerciseRequest } from './exercise.ts';
@@ -19,9 +19,9 @@ import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
  */
 
 export interface GradingTask {
-  /** A project, or the name of a lab. */
+  /** The name of a project or of a lab. */
   readonly name: string;
-  /** What a table with several tasks calls it. */
+  /** The task's name in the table of marks, if that table has several tasks. */
   readonly label: string;
   readonly stepTitles: readonly string[];
   /** What the grading process is asked to do with this code. */
@@ -30,15 +30,12 @@ export interface GradingTask {
   readonly maxCpuSeconds: number;
   /** What the table says about a student who has handed in nothing for this task. */
   readonly missingMessage: string;
-  /** What everybody was given to begin with. */
   readonly starterCode: string;
   /** Netsplit's own solution, which students could find and copy. Their files are compared with it. */
   readonly modelSolution: string | null;
 }
 
-/**
- * Several times what a solution takes: a Raft about 20 seconds, all CRDTs about 10, and the busiest labs a few minutes.
- */
+/** Several times what a solution takes: about 20 seconds for Raft, 10 for the CRDTs, and minutes for a busy lab. */
 export const MAX_CPU_SECONDS = { project: 180, exercise: 900 };
 
 /** As many simulated runs with random faults as the exercise's web page plays. */
@@ -60,15 +57,17 @@ export interface WorkToGrade extends Pick<Submission, 'name' | 'problem'> {
  * that's everybody's task, so one stray file changes nothing for the others. Otherwise each file is graded as the
  * project that it's for, and an unclear one as the more common project.
  *
+ * @param runCount how many simulated runs check each step of a Raft
  * @param secret seeds the runs, so that students can't know them in advance
  * @param namedTask one of `TASK_NAMES`, if the teacher has said what everybody's task is
  */
 export async function matchWithTasks(
   submissions: readonly Submission[],
-  runs: number,
+  runCount: number,
   secret: string,
   namedTask?: string,
 ): Promise<WorkToGrade[]> {
+  // How many students have handed in code for one of these tasks. Null stands for code whose project is unclear.
   const studentCountFor = (...names: (string | null)[]) =>
     submissions.filter(({ solutions }) => solutions.some(({ task }) => names.includes(task))).length;
   const isAllowed = ({ name }: { readonly name: string }) => namedTask === undefined || name === namedTask;
@@ -79,7 +78,7 @@ export async function matchWithTasks(
       studentCountFor(commonestLab.name) > studentCountFor(RAFT_PROJECT, CRDT_PROJECT, null));
   const tasks = isExercise
     ? [await exerciseTask(commonestLab)]
-    : [raftTask(runs, secret), crdtTask(secret)].filter(isAllowed);
+    : [raftTask(runCount, secret), crdtTask(secret)].filter(isAllowed);
   const commonestTask = tasks.toSorted((a, b) => studentCountFor(b.name) - studentCountFor(a.name))[0]!;
   const taskOfUnclearFiles = isExercise ? null : commonestTask.name;
   const uniqueName = makeUniqueNamer();
@@ -115,7 +114,7 @@ const raftTask = (runs: number, secret: string): GradingTask => ({
   maxCpuSeconds: MAX_CPU_SECONDS.project,
   missingMessage: NO_CODE_MESSAGE,
   starterCode: raftStarter,
-  modelSolution: modelRaft,
+  modelSolution: modelRaftSource,
 });
 
 const crdtTask = (secret: string): GradingTask => ({

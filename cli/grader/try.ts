@@ -6,7 +6,7 @@ import { parseArgs, styleText } from 'node:util';
 import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import { gradeRaft, type GradeRaftRequest } from './grade-raft.ts';
 import { reportHtml, type ReportSection } from './report/report-page.ts';
-import { plainText } from './report/plain-text.ts';
+import { safePlainText } from './report/plain-text.ts';
 import { counterexampleLines } from './report/counterexample-lines.ts';
 import type { StepResult } from './result.ts';
 import { isGradingProcess, type GradingProcess, serveGrading, startGrading } from './submission.ts';
@@ -34,7 +34,7 @@ const MAX_CPU_SECONDS = 600;
 /** An editor may cause several events when it saves a file. */
 const DEBOUNCE_MS = 50;
 
-const program = fileURLToPath(import.meta.url);
+const thisProgramPath = fileURLToPath(import.meta.url);
 const dim = (text: string) => styleText('dim', text);
 
 function main(): void {
@@ -64,13 +64,15 @@ function main(): void {
   const tryFile = async (): Promise<boolean> => {
     grading?.stop();
     let hasPassedAll = true;
-    const again = lastFailure;
+    const failureToReplay = lastFailure;
     lastFailure = null;
     const code = readFileSync(file, 'utf8');
+    // A teacher's `secret` changes the seeds of the runs. At home there is none.
     const request: GradeRaftRequest | GradeCrdtRequest = isCrdt
       ? { crdt: code, steps, secret: '' }
-      : { file: basename(file), code, steps, runs, secret: '', lastFailure: again, isForMarks: false };
+      : { file: basename(file), code, steps, runs, secret: '', lastFailure: failureToReplay, isForMarks: false };
     const onResult = (result: StepResult, cpuSeconds: number) => {
+      // A finding is a rule that the code broke. `finding.says` explains it in a sentence.
       const { step, finding, crdtCounterexample } = result;
       // A CRDT's steps go on after one has failed. Only the first failure is explained in full.
       const isFirstFailure = hasPassedAll;
@@ -84,17 +86,18 @@ function main(): void {
         counterexample: finding.counterexample,
         crdtCounterexample,
       };
-      if (finding.counterexample || crdtCounterexample) savePicture(file, finding.says, section, values.open === true);
+      if (finding.counterexample || crdtCounterexample)
+        saveReportPage(file, finding.says, section, values.open === true);
     };
-    const thisGrading = startGrading(program, request, MAX_CPU_SECONDS, { onResult });
+    const thisGrading = startGrading(thisProgramPath, request, MAX_CPU_SECONDS, { onResult });
     grading = thisGrading;
-    const { unfinishedReason: problem } = await thisGrading.end;
+    const { unfinishedReason } = await thisGrading.end;
     // The file was saved again in the meantime.
     if (grading !== thisGrading) return false;
-    // The picture of an earlier problem would only mislead.
-    if (problem === null && hasPassedAll) rmSync(reportPathOf(file), { force: true });
-    if (problem !== null) console.log(`${styleText('red', '✗')} ${plainText(problem)}`);
-    return problem === null && hasPassedAll;
+    // The HTML report of an earlier failure would only mislead.
+    if (unfinishedReason === null && hasPassedAll) rmSync(reportPathOf(file), { force: true });
+    if (unfinishedReason !== null) console.log(`${styleText('red', '✗')} ${safePlainText(unfinishedReason)}`);
+    return unfinishedReason === null && hasPassedAll;
   };
 
   const firstTry = tryFile();
@@ -116,16 +119,16 @@ function printStepResult(title: string, result: StepResult, cpuSeconds: number, 
   const summary = dim(`${runs} ${runs === 1 ? 'run' : 'runs'}, ${cpuSeconds.toFixed(1)} s`);
   const sentence = problem ?? finding?.says;
   if (sentence === undefined) return console.log(`${styleText('green', '✓')} ${title}  ${summary}`);
-  if (!showsDetails) return console.log(`${styleText('red', '✗')} ${title}  ${dim(plainText(sentence))}`);
-  console.log(`${styleText('red', '✗')} ${title}  ${summary}\n\n  ${styleText('bold', plainText(sentence))}\n`);
+  if (!showsDetails) return console.log(`${styleText('red', '✗')} ${title}  ${dim(safePlainText(sentence))}`);
+  console.log(`${styleText('red', '✗')} ${title}  ${summary}\n\n  ${styleText('bold', safePlainText(sentence))}\n`);
   for (const line of counterexampleLines(result, dim)) console.log(line && `  ${line}`);
   if (printedLines.length > 0)
-    console.log(dim(`\n  Your code printed:\n${printedLines.map((line) => `  │ ${plainText(line)}`).join('\n')}`));
+    console.log(dim(`\n  Your code printed:\n${printedLines.map((line) => `  │ ${safePlainText(line)}`).join('\n')}`));
 }
 
 const reportPathOf = (file: string) => `${file.replace(/\.\w+$/, '')}.html`;
 
-function savePicture(file: string, sentence: string, section: ReportSection, opensBrowser: boolean): void {
+function saveReportPage(file: string, sentence: string, section: ReportSection, opensBrowser: boolean): void {
   const page = reportPathOf(file);
   writeFileSync(page, reportHtml(sentence, [section]));
   console.log(dim(`  The picture: ${page}`));
@@ -137,7 +140,7 @@ function savePicture(file: string, sentence: string, section: ReportSection, ope
 }
 
 if (isGradingProcess())
-  await serveGrading<GradeRaftRequest | GradeCrdtRequest>(program, (request, listener) =>
+  await serveGrading<GradeRaftRequest | GradeCrdtRequest>(thisProgramPath, (request, listener) =>
     'crdt' in request ? gradeCrdt(request, listener) : gradeRaft(request, listener),
   );
 else main();

@@ -10,7 +10,7 @@ import { LaunchError } from './install.js';
  * whole, so even if two commands start at once, neither sees half a build.
  *
  * @typedef {object} Build
- * @property {string} name what messages call it
+ * @property {string} name what messages call the build
  * @property {string} config the path of its Vite configuration
  * @property {string} folder the folder that has its `dist`
  * @property {readonly string[]} inputs all files and folders that affect it
@@ -22,7 +22,7 @@ export const PAGES = {
   config: 'vite.config.ts',
   folder: 'client',
   // The pages include `try.mjs`, a part of the grader that students download, and the signaling server's rooms for the
-  // demo. The help of the pages' console is docs/console.md.
+  // demo. They also show docs/console.md as help.
   inputs: [
     'client',
     'src',
@@ -43,7 +43,7 @@ export const COMMAND = {
   inputs: ['cli', 'client', 'signaling', 'src', 'package.json', 'package-lock.json'],
 };
 
-/** The names of a finished build, `dist`, of builds in progress, `dist.*`, and of the type check's files. */
+/** Left out of the hash: a finished build (`dist`), builds in progress (`dist.*`), and svelte-check's files. */
 const BUILD_OUTPUT = /^dist(\.|$)|^\.svelte-check$/;
 
 /** The stamp is a file in `dist` with the hash of the inputs from which that build was made. */
@@ -56,22 +56,22 @@ const STAMP_FILE = '.ingredients';
  * @returns {import('vite').Plugin}
  */
 export function stampPlugin(build) {
-  let source = '';
+  let inputsHash = '';
   return {
     name: 'stamp',
     apply: 'build',
     // The hash is taken before the sources are read, so a file that is saved during the build makes the build stale.
     buildStart() {
-      source = hashInputs(fileURLToPath(new URL('../..', import.meta.url)), build);
+      inputsHash = hashInputs(fileURLToPath(new URL('../..', import.meta.url)), build);
     },
     generateBundle() {
-      this.emitFile({ type: 'asset', fileName: STAMP_FILE, source });
+      this.emitFile({ type: 'asset', fileName: STAMP_FILE, source: inputsHash });
     },
   };
 }
 
 /**
- * Depends only on the files' contents, because a fresh clone changes all their times.
+ * Hashes the files' paths and contents, but not their times, which a fresh clone changes.
  *
  * @param {string} root the repository's folder
  * @param {Pick<Build, 'inputs'>} build
@@ -179,7 +179,7 @@ export function buildIfStale(root, build) {
   // In a separate process, so that the server doesn't keep the bundler's memory all day.
   const child = spawnSync(process.execPath, [vite, 'build', '--config', build.config, '--outDir', newDist], {
     cwd: root,
-    // Even a test runner gets the same pages as a class.
+    // Even under a test runner, which sets NODE_ENV to 'test', this is a production build.
     env: { ...process.env, NODE_ENV: 'production' },
     stdio: ['ignore', 'pipe', 'pipe'],
     encoding: 'utf8',

@@ -14,11 +14,11 @@ const NPM_FLAGS_BY_SCOPE = {
   all: ['--include=dev'],
 };
 
-/** The message is enough for people, so it's printed without a stack. */
+/** A failure that its message explains, so it's printed without a stack. */
 export class LaunchError extends Error {}
 
 /**
- * Runs these steps of the setup. If they fail, says why and ends the process.
+ * Runs the setup's steps. If they throw a `LaunchError`, says why and ends the process.
  *
  * @param {(root: string) => void} runSteps is called with the repository's folder
  */
@@ -33,12 +33,12 @@ export function setUp(runSteps) {
 }
 
 /**
- * @typedef {object} LockedPackage what a lock file says of one package; only what is read here
+ * @typedef {object} LockedPackage what a lock file says of one package
  * @property {string} [version]
  * @property {string} [integrity]
  * @property {boolean} [dev] only tests and tools need it
  * @property {boolean} [optional] may be absent, for example because it is for another system
- * @property {boolean} [devOptional]
+ * @property {boolean} [devOptional] tests and tools need it, and it's optional for the product
  *
  * @typedef {{ [path: string]: LockedPackage }} LockedPackages
  *
@@ -68,6 +68,7 @@ export function assertNodeVersion(running, needed) {
 export function missingPackages(wanted, installed, scope) {
   const missing = [];
   for (const [path, locked] of Object.entries(wanted)) {
+    // The path '' is the project itself.
     if (path === '' || (scope === 'product' && locked.dev === true)) continue;
     const installedPackage = installed[path];
     if (installedPackage === undefined) {
@@ -91,7 +92,7 @@ export function installMissing(root, needed) {
   const installed = readPackages(join(root, 'node_modules', '.package-lock.json'));
   if (missingPackages(wanted, installed, needed).length === 0) return;
 
-  // `npm ci` begins with an empty folder, and a developer who starts the server must keep their tools.
+  // `npm ci` deletes node_modules first. So if devDependencies were installed, they're installed again.
   const scope = Object.values(installed).some(({ dev }) => dev) ? 'all' : needed;
   console.log(`Installing ${scope === 'all' ? 'all packages' : 'the packages that Netsplit needs'} (npm ci) …`);
   npmCi(root, scope);
@@ -118,9 +119,9 @@ function readPackages(file) {
  */
 function npmCi(root, scope) {
   const flags = ['ci', ...NPM_FLAGS_BY_SCOPE[scope], '--no-audit', '--no-fund', '--loglevel=error'];
-  // Every system starts npm differently. Under `npm start`, this variable has the path of its script.
-  const npm = process.env['npm_execpath'];
-  const [command, args] = npm?.endsWith('.js') ? [process.execPath, [npm, ...flags]] : ['npm', flags];
+  // Every system starts npm differently. Under `npm start`, this variable has the path of npm's script.
+  const npmScript = process.env['npm_execpath'];
+  const [command, args] = npmScript?.endsWith('.js') ? [process.execPath, [npmScript, ...flags]] : ['npm', flags];
   const result = spawnSync(command, args, {
     cwd: root,
     stdio: ['ignore', 'inherit', 'pipe'],
@@ -132,9 +133,7 @@ function npmCi(root, scope) {
   throw new LaunchError(explainFailure(result.error?.message ?? result.stderr));
 }
 
-/**
- * @param {string} npmOutput
- */
+/** @param {string} npmOutput */
 export function explainFailure(npmOutput) {
   // If the lock file is wrong, npm also prints its whole usage.
   const [npmError = ''] = npmOutput.trim().split(/\n.*\n.*Clean install a project/);

@@ -32,7 +32,7 @@ export class AppChannels implements ChannelSource {
     for (const [name, entry] of this.#channels) entry.channel = protocol.open(name, entry.greeting, entry.listener);
   }
 
-  /** Tells the apps that all their peers are down, because this node is. */
+  /** Tells the apps that all their peers are down, because this tab's node has stopped. */
   detach(): void {
     this.#protocol = null;
     for (const entry of this.#channels.values()) {

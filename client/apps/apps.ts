@@ -32,8 +32,8 @@ function channelsOf(tab: NodeHolder): AppChannels {
     if (tab.node === node) return;
     node = tab.node;
     if (node === null) return appChannels.detach();
-    const newNode = node;
-    newNode.extend(() => appChannels.attach(newNode.add(channels)));
+    const runningNode = node;
+    runningNode.extend(() => appChannels.attach(runningNode.add(channels)));
   };
   tab.subscribe(followNode);
   followNode();

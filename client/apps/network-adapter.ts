@@ -70,7 +70,7 @@ export class NetsplitNetworkAdapter extends EventEmitter<AdapterEvents> {
     for (const node of [...this.#peerIdsByNode.keys()]) this.#onPeerDown(node);
   }
 
-  /** Sending a message that's too large throws. `guarded` keeps that error from breaking off the repo's change. */
+  /** Sending a message that's too large throws. `guarded` reports that error, so that it never reaches the repo. */
   readonly #sendTo = guarded((node: NodeId, message: RepoMessage): void => {
     this.#channel?.send(node, writeMessage(message));
   });
@@ -132,8 +132,8 @@ export function writeMessage({ data, ...rest }: RepoMessage): Uint8Array {
 
 export function readMessage(bytes: Uint8Array): RepoMessage | null {
   if (bytes.length < LENGTH_BYTES) return null;
-  const length = new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
-  const dataOffset = LENGTH_BYTES + length;
+  const headerLength = new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
+  const dataOffset = LENGTH_BYTES + headerLength;
   if (dataOffset > bytes.length) return null;
   const header = decodeBody(bytes.subarray(LENGTH_BYTES, dataOffset));
   if (!header.ok || !isHeader(header.value)) return null;

@@ -108,13 +108,14 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
   disconnect(): void {
     if (!this.#channel) return;
     const ownClientId = this.awareness.clientID;
+    // With an empty map of states, the update tells the peers that this client has left.
     const update = encodeAwarenessUpdate(this.awareness, [ownClientId], new Map());
     this.#broadcast({ type: 'awareness', update });
     clearInterval(this.#resyncTimer);
     this.#channel.close();
     this.#channel = null;
     this.#peers.clear();
-    this.#forgetOthers();
+    this.#forgetOthersAwareness();
     this.#emitPeers();
     this.emit('status', [{ status: 'disconnected' }]);
   }
@@ -135,7 +136,7 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
     const clientIds = [...this.awareness.getStates().keys()];
     const update = encodeAwarenessUpdate(this.awareness, clientIds);
     this.#send(peer, { type: 'awareness', update });
-    // The peer may have removed this node's state. Only a newer one brings it back for everybody.
+    // The peer may have removed this node's awareness state, and only accepts a newer one. Setting it again makes one.
     const ownState = this.awareness.getLocalState();
     if (ownState !== null) this.awareness.setLocalState(ownState);
     this.#emitPeers();
@@ -146,15 +147,12 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
     if (!state) return;
     this.#peers.delete(peer);
     removeAwarenessStates(this.awareness, [state.client], PEER_LEFT_ORIGIN);
-    if (this.#peers.size === 0) this.#forgetOthers();
+    if (this.#peers.size === 0) this.#forgetOthersAwareness();
     this.#emitPeers();
   }
 
-  /**
-   * Removes all other clients' awareness states, when no peer is left to report on them. Their metadata goes too, so
-   * that a client that returns is accepted even if its state hasn't changed.
-   */
-  #forgetOthers(): void {
+  /** Called when no peer is left. The metadata goes too, so that a client can return with an unchanged state. */
+  #forgetOthersAwareness(): void {
     const { awareness } = this;
     const others = [...awareness.meta.keys()].filter((client) => client !== awareness.clientID);
     removeAwarenessStates(awareness, others, PEER_LEFT_ORIGIN);
@@ -256,9 +254,9 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
 }
 
 /** When a channel comes up, each end sends its document's client id. */
-function writeGreeting(client: number): Uint8Array {
+function writeGreeting(clientId: number): Uint8Array {
   const encoder = encoding.createEncoder();
-  encoding.writeVarUint(encoder, client);
+  encoding.writeVarUint(encoder, clientId);
   return encoding.toUint8Array(encoder);
 }
 

@@ -5,7 +5,8 @@ import '../platform/signaling/rooms-in-page.ts';
 
 /**
  * Runs first on every page of the demo. The demo has no server, just files on any web host, so the room's code
- * and key are in the fragment of the address, not in its path.
+ * and the teacher's secret key are in the fragment of the address, not in its path. This module overwrites the URLs in
+ * `site` to match.
  */
 
 /** Inside another site's frame, the browser may block storage. Then even reading `localStorage` throws. */
@@ -35,6 +36,7 @@ function routeOf({ pathname, hash }: Pick<Location, 'pathname' | 'hash'>): PageR
   const code = parseRoomCode(typedCode);
   if (code === undefined) return { page: 'nowhere' };
   if (!pathname.endsWith('teacher.html')) return { page: 'student', code };
+  // 'keyless' is the teacher's page without the teacher's key.
   return key === undefined ? { page: 'keyless', code } : { page: 'teacher', code, key };
 }
 
@@ -42,7 +44,7 @@ const addresses: Addresses = {
   hasServer: false,
   home: './index.html',
   replay: './replay.html',
-  // Without a server, there's no network to check.
+  // The page that tests WebRTC in a school's network needs a server, so this leads home instead.
   check: './index.html',
   playground: './merge.html',
   plan: './plan.html',
@@ -63,9 +65,10 @@ Object.assign(site, addresses);
 addEventListener('hashchange', () => location.reload());
 
 const route = routeOf(location);
-const [, , , count] = ROOM_FRAGMENT.exec(location.hash) ?? [];
-if (route.page === 'teacher' && count !== undefined && loadSimulatedSettings(route.code) === null)
-  saveSimulatedSettings(route.code, { count: Math.min(Number(count), MAX_SIMULATED_STUDENTS), alive: true });
+const [, , , simulatedCount] = ROOM_FRAGMENT.exec(location.hash) ?? [];
+// `alive` makes the simulated students answer and write by themselves.
+if (route.page === 'teacher' && simulatedCount !== undefined && loadSimulatedSettings(route.code) === null)
+  saveSimulatedSettings(route.code, { count: Math.min(Number(simulatedCount), MAX_SIMULATED_STUDENTS), alive: true });
 
 if (route.page === 'teacher' || location.pathname.endsWith('learn.html'))
   // Service workers need https or localhost, and some frames forbid them.

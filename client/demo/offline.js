@@ -4,17 +4,17 @@
 
 // The build replaces the two strings in capitals with the list of all files, and with their version.
 const FILES = ['FILES'];
-const CACHE = `netsplit ${'VERSION'}`;
+const CACHE_NAME = `netsplit ${'VERSION'}`;
 
 self.addEventListener('install', (event) => {
-  const cacheFiles = async () => (await caches.open(CACHE)).addAll(FILES.map((file) => `./${file}`));
+  const cacheFiles = async () => (await caches.open(CACHE_NAME)).addAll(FILES.map((file) => `./${file}`));
   event.waitUntil(cacheFiles().then(() => self.skipWaiting()));
 });
 
 self.addEventListener('activate', (event) => {
   const deleteOldCaches = async () => {
     for (const name of await caches.keys())
-      if (name.startsWith('netsplit ') && name !== CACHE) await caches.delete(name);
+      if (name.startsWith('netsplit ') && name !== CACHE_NAME) await caches.delete(name);
     await clients.claim();
   };
   event.waitUntil(deleteOldCaches());

@@ -3,7 +3,7 @@ import type { TeacherConsole } from '../session/teacher/console-teacher.ts';
 
 declare global {
   interface Window {
-    /** Only the teacher's page has `teacher`. It has none of a node's calls except `self`. */
+    /** The API for the browser's console. The teacher's page has `teacher`, and of a node's calls only `self`. */
     netsplit?: NetsplitConsole & Partial<Pick<TeacherConsole, 'teacher'>>;
   }
 }

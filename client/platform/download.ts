@@ -8,8 +8,8 @@ import { randomUnit } from './random.ts';
  */
 
 /**
- * Each attempt is aborted if no byte arrives for this long. A LAN needs far less than the first, a crowded one the
- * last.
+ * One timeout for each attempt, which is aborted if no byte arrives for this long. The first is ample for a quiet LAN,
+ * and the last is for a crowded one.
  */
 export const STALL_TIMEOUTS_MS: readonly Milliseconds[] = [3_000, 6_000, 12_000, 24_000];
 
@@ -38,7 +38,7 @@ export function staggerDelayMs(classSize: number): Milliseconds {
  * The build calls this for each `import()`.
  *
  * @param files the scripts and styles that the module needs
- * @param importer the importing script's URL. In the demo, whose base URL isn't `/`, `files` are relative to it.
+ * @param importer the importing script's URL. If the build's base URL isn't `/`, `files` are relative to it.
  */
 export async function importWhenDownloaded<Module>(
   load: () => Promise<Module>,
@@ -58,14 +58,14 @@ export async function importWhenDownloaded<Module>(
 async function fetchUntilComplete(href: string): Promise<void> {
   for (const stallMs of STALL_TIMEOUTS_MS) {
     const controller = new AbortController();
-    const abortIfStalled = () => setTimeout(() => controller.abort(), stallMs);
-    let timer = abortIfStalled();
+    const startStallTimer = () => setTimeout(() => controller.abort(), stallMs);
+    let timer = startStallTimer();
     try {
       const response = await fetch(href, { signal: controller.signal });
       const reader = response.body!.getReader();
       while (!(await reader.read()).done) {
         clearTimeout(timer);
-        timer = abortIfStalled();
+        timer = startStallTimer();
       }
       if (response.ok) return;
     } catch {
@@ -78,14 +78,14 @@ async function fetchUntilComplete(href: string): Promise<void> {
   throw new Error(`${href} could not be fetched`);
 }
 
-/** By URL. Each resolves once the browser has read that style sheet, so nothing is drawn without its styles. */
+/** By URL: a promise that resolves once the browser has read that style sheet, so nothing is drawn unstyled. */
 const styleLoads = new Map<string, Promise<unknown>>();
 
 function applyStyle(href: string): Promise<unknown> {
-  const add = (settle: () => void) => {
+  const addLink = (settle: () => void) => {
     const link = { rel: 'stylesheet', crossOrigin: '', href, onload: settle, onerror: settle };
     document.head.append(Object.assign(document.createElement('link'), link));
   };
-  if (!styleLoads.has(href)) styleLoads.set(href, new Promise<void>(add));
+  if (!styleLoads.has(href)) styleLoads.set(href, new Promise<void>(addLink));
   return styleLoads.get(href)!;
 }

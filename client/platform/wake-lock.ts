@@ -6,7 +6,7 @@ export interface ScreenKeeper {
   stop(): void;
 }
 
-/** Uses the Screen Wake Lock API. Returns null if the browser lacks it: it needs https, and iOS 16.4. */
+/** Uses the Screen Wake Lock API. Returns null if the browser lacks that API, which needs https, and iOS 16.4. */
 export function wakeLock(onchange: (isOn: boolean) => void): ScreenKeeper | null {
   if (!('wakeLock' in navigator)) return null;
   /** Set from the request until the lock is released or refused. */

@@ -18,7 +18,7 @@ import { connectDirectly } from './direct-transport.ts';
 import { linkLab } from './lab-linker.ts';
 import { countTurn, EndlessLoop, insertTurnCounters, resetLoopGuard } from './loop-guard.ts';
 import { type CodeProblem, type ProtocolCode, RAFT_FILE } from './requests.ts';
-import { BadCode, FILE_AND_LINE, refuseAsync, STUDENTS_FOLDER, toScript } from './script.ts';
+import { StudentCodeError, FILE_AND_LINE, refuseAsync, STUDENTS_FOLDER, toScript } from './script.ts';
 
 /** Compiles and runs students' code, with a guard against endless loops. Only call this in a sandbox or a test. */
 
@@ -26,7 +26,8 @@ import { BadCode, FILE_AND_LINE, refuseAsync, STUDENTS_FOLDER, toScript } from '
 export function compileLab(builtIn: AnyLab, code: ProtocolCode): AnyLab {
   const load = labLoader(builtIn.name, code);
   resetLoopGuard();
-  return studentLab(builtIn, outlineOf(load().messages), () => connectDirectly(load));
+  const messageFieldNames = outlineOf(load().messages);
+  return studentLab(builtIn, messageFieldNames, () => connectDirectly(load));
 }
 
 /** Loads a lab from the text of its unchanged files, because the sandbox can't import them. */
@@ -52,8 +53,8 @@ export function compileCrdt(text: string): () => CrdtExports {
 /** Each call of the result makes a copy of the protocol for one incarnation of one node. */
 export function labLoader(name: string, code: ProtocolCode): () => ReturnType<typeof labProgram> {
   refuseAsync(code);
-  const link = labLinkerOf(name, code, guardedScript);
-  return () => labProgram(link);
+  const linkWithGlobals = labLinkerOf(name, code, guardedScript);
+  return () => labProgram(linkWithGlobals);
 }
 
 export function raftLoader(text: string): () => StudentProgram {
@@ -62,6 +63,7 @@ export function raftLoader(text: string): () => StudentProgram {
   return () => raftProgram(module);
 }
 
+/** Compiles a lab's files. Each call of the result runs them with these globals, and returns the lab they define. */
 function labLinkerOf(
   name: string,
   code: ProtocolCode,
@@ -73,7 +75,7 @@ function labLinkerOf(
   return (globals) => linkLab(name, (file) => modules.get(file), globals);
 }
 
-/** Compiles a file, with a call of `countTurn` in every loop and function. That call throws if there are too many. */
+/** Compiles a file, with a call of `countTurn` in every loop and function. After too many calls, it throws. */
 function guardedScript(file: string, text: string): string {
   return toScript(file, text, (source) => insertTurnCounters(source, 'countTurn'));
 }
@@ -84,7 +86,7 @@ function evaluateModule(file: string, script: string): CompiledModule {
   return ((0, eval)(source) as (counter: typeof countTurn) => CompiledModule)(countTurn);
 }
 
-/** The protocol's line that is running now, such as 'commit.ts:12'. Skips the files that only describe the lab. */
+/** The protocol's line that is running now, such as 'commit.ts:12'. Skips two files that only describe the lab. */
 export function currentSourceLine(): string | null {
   const matches = (new Error().stack ?? '').split('\n').flatMap((line) => FILE_AND_LINE.exec(line) ?? []);
   // Each match takes three places: the whole text, the file and the line.
@@ -95,7 +97,7 @@ export function currentSourceLine(): string | null {
 
 /** Turns anything that a student's code has thrown into a message with a file and a line. */
 export function problemOf(error: unknown): CodeProblem {
-  if (error instanceof BadCode) return error.problem;
+  if (error instanceof StudentCodeError) return error.problem;
   const { message = String(error) } = Object(error) as Error;
   return { message, ...sourceLocationOf(error), ...(error instanceof EndlessLoop && { line: error.line }) };
 }

@@ -23,7 +23,8 @@ export type CrdtReport =
   ({ readonly step: number } & CheckedStep) | { readonly problem: CodeProblem } | { readonly isOver: true };
 
 /**
- * A stretch of a drawn value: `count` letters or items that are left out, or some text with its author and its fate.
+ * One piece of a CRDT's value, as the page draws it: either a gap of `count` letters or items that aren't shown, or
+ * some text with its author. `mark` says what merging did to it, and `isBeforeSplit` whether it predates the partition.
  */
 const partSchema = v.union([
   v.object({ count: v.number() }),
@@ -35,6 +36,7 @@ const partSchema = v.union([
   }),
 ]);
 
+/** One node's final value, and a verdict on it. It matches `CrdtResult`, which explains the fields. */
 const resultSchema = v.object({
   parts: v.array(partSchema),
   total: v.nullable(v.number()),
@@ -43,12 +45,13 @@ const resultSchema = v.object({
   explanation: v.string(),
 });
 
-/** This and `findingSchema` match `DescribedEvent` and `CrdtFinding`, which explain the fields. */
+/** One event of a run: a sentence about it (`says`), and the new value (`shows`) and state of each changed node. */
 const eventSchema = v.object({
   says: v.string(),
   nodes: v.array(v.object({ node: v.number(), shows: v.string(), state: v.string() })),
 });
 
+/** A mistake in the student's CRDT, with the run that shows it. It matches `CrdtFinding`, which explains the fields. */
 const findingSchema = v.object({
   law: v.nullable(v.picklist(Object.keys(LAWS) as Law[])),
   says: v.string(),
@@ -65,9 +68,7 @@ export const crdtReportSchema = v.union([
   v.object({ isOver: v.literal(true) }),
 ]);
 
-/**
- * Replays the edits that a class has made on its shared board through the code, one field of the board after another.
- */
+/** Replays a class's edits of its shared board through the student's code, one field (such as a text) at a time. */
 export interface ReplayCrdtRequest {
   readonly kind: 'replay crdt';
   readonly code: string;
@@ -84,7 +85,7 @@ export type ReplayReport = FieldReport | { readonly isBusy: true } | { readonly 
 
 /**
  * A replay's report goes to the teacher's page, which hostile code mustn't stall. So an array's length is checked
- * before anything reads its items. Twice `MAX_LETTERS` leaves room for a wrong CRDT that shows every letter twice.
+ * before anything reads its items. A replayed text has up to `MAX_LETTERS`, and a wrong CRDT may show each twice.
  */
 const boundedArray = (isItem: (item: unknown) => boolean) =>
   v.custom((items) => Array.isArray(items) && items.length <= 2 * MAX_LETTERS && Array.from(items).every(isItem));
@@ -95,6 +96,7 @@ const textSchema = v.pipe(v.string(), v.maxLength(2 * MAX_LETTERS));
 /** No item of a set on the board is longer than this. */
 const itemSchema = v.pipe(v.string(), v.maxLength(1_000));
 
+/** A field's merged value, and whether merging in the opposite order gives the same. It matches `ReplayOutcome`. */
 const outcomeSchema = v.object({
   value: v.union([v.pipe(v.number(), v.finite()), textSchema, boundedArray((item) => v.is(itemSchema, item))]),
   letterIndexes: v.nullable(v.object({ visible: indexesSchema, erased: indexesSchema })),

@@ -5,16 +5,17 @@ import { countTurn, resetLoopGuard } from './loop-guard.ts';
 
 /**
  * Connects a student's code to its simulated node when the page tests it (‘Try it’). The simulator runs in the same
- * worker as the code, so a call to the node is a plain function call.
+ * worker as the code, so a call to the node is a plain function call. `Stub` is the code's end, and `dispatcher` the
+ * node's.
  */
 export const connectDirectly =
-  (load: () => StudentProgram): Connect =>
+  (loadProgram: () => StudentProgram): Connect =>
   (dispatcher) => {
     // A simulated class begins or a node restarts, so the guard against endless loops counts from 0 again.
     resetLoopGuard();
     /**
-     * The first call that the node has refused. In the grader and in a live class, calls are checked after the code has
-     * gone on, so it can't catch such an error. To behave the same, this is thrown again when the code returns.
+     * The error from the first call that the node has refused. In the grader and in a live class, calls are checked
+     * asynchronously, so the code can't catch that error. To behave the same, it's thrown again when the code returns.
      */
     let refusal: Error | null = null;
     const call = (name: string, args: readonly unknown[]) => {
@@ -25,12 +26,12 @@ export const connectDirectly =
         throw (refusal ??= error as Error);
       }
     };
-    const stub = new Stub({ call, post: call }, load());
+    const stub = new Stub({ call, post: call }, loadProgram());
     return (event) => {
       // Timers can go on for ever without any loop, so each event counts towards the guard against endless loops.
-      countTurn(null);
+      countTurn(/* line */ null);
       try {
-        // The code may change what it's given, and the host's fields are shared with other nodes.
+        // An event starts with its kind. 'create' carries data that other nodes share, so the code gets a copy.
         const result = stub.receive(event[0] === 'create' ? (jsonCopyOf(event) as CodeEvent) : event);
         if (refusal === null) return result;
       } catch (error) {

@@ -10,7 +10,7 @@ import type { StudentGlobals, CompiledModule } from '#src/workshop/student-code/
 /** Files outside its own folder that a lab may import. */
 const SHARED_MODULES = import.meta.glob<object>(
   [
-    '../../src/lesson/lab-kit/{board-lab,board-round,holdings,lab,label,live,property,sources,story,system-models}.ts',
+    '../../src/lesson/lab-kit/{board-lab,board-round,lab,label,live,property,sources,story,system-models,table-diagram}.ts',
     '../../src/room/activity/diagram.ts',
     '../../src/node/vocabulary.ts',
     '../../src/node/clocks/{clock-sync,lamport-clock,vector-clock}.ts',
@@ -42,17 +42,17 @@ export function linkLab(
     const fullPath = normalisedPath(folder + path);
     const cached = exportsByPath.get(fullPath);
     if (cached) return cached;
-    const module = fullPath.startsWith(folder) ? moduleOf(fullPath.slice(folder.length)) : undefined;
-    const exports = module ? {} : SHARED_MODULES[`../../${fullPath}`];
+    const runLabFile = fullPath.startsWith(folder) ? moduleOf(fullPath.slice(folder.length)) : undefined;
+    const exports = runLabFile ? {} : SHARED_MODULES[`../../${fullPath}`];
     if (!exports) throw new Error(`There’s no ‘${path}’ to import.`);
     exportsByPath.set(fullPath, exports);
-    module?.(exports, load, globals);
+    runLabFile?.(exports, load, globals);
     return exports;
   };
   return (load('./lab.ts') as { default: AnyLab }).default;
 }
 
-/** The same path without `.` and `..`. QuickJS has no `URL` that could do this. */
+/** The same path without `.` and `..`. The grader runs this in QuickJS, which has no `URL`. */
 function normalisedPath(path: string): string {
   const parts: string[] = [];
   for (const part of path.split('/')) {

@@ -20,7 +20,7 @@ const MAX_TURNS = 3_000_000;
 
 let turnCount = 0;
 
-/** Resets the count. Call this before each simulated class, or before each event of a node in a live class. */
+/** Call this before each simulated class, or before each event of a node in a live class. */
 export function resetLoopGuard(): void {
   turnCount = 0;
 }

@@ -1,10 +1,10 @@
 import type { ProtocolCode } from './requests.ts';
 
-/** Keeps the code that a student has written, for a lab or a project, in the browser's `localStorage`. */
+/** Keeps the code that a student has written, for a lab or for a project such as ‘Build Raft’, in `localStorage`. */
 
 /**
  * The version of labs' saved code. Raise it with every change that a student's copy of a lab wouldn't survive: in the
- * labs' messages and reports, or in what they import. It's ignored for the projects, whose contracts never change.
+ * labs' messages and reports, or in what they import. It's ignored for the projects, whose APIs never change.
  */
 export const LAB_CODE_FORMAT = 2;
 

@@ -42,7 +42,7 @@ export class SandboxedPlayers {
     signer,
     room,
     issuerKey,
-    ...rest
+    ...callbacks
   }: SandboxedPlayerOptions): Player<AnyLabTypes> {
     // The code signs with a fresh key that is only valid in this round, so it never sees the node's own key.
     const delegation = delegate(signer, round, crypto.getRandomValues(new Uint8Array(SECRET_KEY_BYTES)));
@@ -54,6 +54,6 @@ export class SandboxedPlayers {
       return { kind: 'play', lab: lab.name, code, keys };
     };
     const readClocks = () => [host.monotonic(), host.wallClock()] as const;
-    return studentPlayer(lab, host, this.#transport.connect({ createRequest, readClocks, ...rest }));
+    return studentPlayer(lab, host, this.#transport.connect({ createRequest, readClocks, ...callbacks }));
   }
 }

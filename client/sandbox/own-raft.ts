@@ -10,19 +10,20 @@ interface SandboxedRaftOptions extends Pick<ConnectionOptions, 'runAsStep' | 'on
   readonly code: string;
 }
 
-/** @returns a Raft to start in each configuration that this node enters, and `end`, which removes its sandbox */
+/** The node starts `raft` anew for each configuration of the cluster. `end` removes the sandbox. */
 export function sandboxedRaft({ code, sandbox, ...rest }: SandboxedRaftOptions): {
   readonly raft: Raft;
   readonly end: () => void;
 } {
   const transport = new PortTransport(sandbox);
   const raft = studentRaft((host) =>
-    // A Raft can't read the wall clock, so that reading is always 0.
+    // `readClocks` gives the monotonic clock and the wall clock. A Raft can't read the second, so that is always 0.
     transport.connect({
       createRequest: () => ({ kind: 'play raft', code }),
       readClocks: () => [host.monotonic(), 0],
       ...rest,
     }),
   );
+  // `adaptToClass` adds what a live class needs of a Raft, beyond what students are asked to write.
   return { raft: adaptToClass(raft), end: () => transport.remove() };
 }

@@ -23,7 +23,6 @@ export interface SigningKeys {
   readonly issuerKey: string;
 }
 
-/** Starts a student's Raft. */
 export interface PlayRaftRequest {
   readonly kind: 'play raft';
   readonly code: string;
@@ -35,12 +34,10 @@ export interface NodeEventMessage {
   readonly event: CodeEvent;
 }
 
-/** Code that calls its host more often is stopped. The busiest built-in protocol makes a tenth as many calls. */
+/** Code that calls its node more often is stopped. The busiest built-in protocol makes a tenth as many calls. */
 export const MAX_CALLS_PER_SECOND = 2_000;
 
-/**
- * Code is also stopped if its calls have more characters of JSON than this, since the page's thread has to parse them.
- */
+/** Code whose calls have more characters of JSON is stopped too, since the page's thread has to parse them. */
 export const MAX_JSON_LENGTH_PER_SECOND = 16_000_000;
 
 /** `args` is a JSON array, and `file` and `line` say where the code made the call. */
@@ -51,10 +48,7 @@ const callSchema = v.object({
   line: problemSchema.entries.line,
 });
 
-/**
- * From the sandbox to the node, after the code has handled one event: the calls that it made, and its error if it
- * threw.
- */
+/** The sandbox's reply to one event: the calls that the code made, and its error if it threw. */
 export const codeStepSchema = v.object({
   calls: v.pipe(
     // The length is checked before anything reads the items. One call over the limit passes, so that the node can name

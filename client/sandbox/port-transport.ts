@@ -11,7 +11,7 @@ import {
   codeStepSchema,
   type NodeEventMessage,
 } from './player-messages.ts';
-import { type CodeProblem, NO_ANSWER } from './requests.ts';
+import { type CodeProblem, NO_ANSWER_TEXT } from './requests.ts';
 import type { Sandbox } from './sandbox.ts';
 
 /** Code that is still busy with one step after this time is stopped. */
@@ -20,9 +20,7 @@ const STEP_TIMEOUT_MS = 3_000;
 /** An old phone may need this long to load the sandbox. */
 const LOAD_TIMEOUT_MS = 20_000;
 
-/**
- * The part of a `Sandbox` that a node needs. A simulated student runs in a worker, and gets a proxy with these methods.
- */
+/** The part of a `Sandbox` that a node needs. A simulated student runs in a worker, and gets a proxy for it. */
 export type CodeRunner = Pick<Sandbox, 'start' | 'stop' | 'remove'>;
 
 export interface ConnectionOptions {
@@ -48,33 +46,36 @@ export class PortTransport {
     this.#sandbox = sandbox;
   }
 
-  /** A sandbox runs one copy of the code, so each connection ends the one before. */
+  /**
+   * The result takes a dispatcher, which runs the code's calls on the node, and returns a function that sends an event
+   * to the code. A sandbox runs one copy of the code, so each connection ends the one before.
+   */
   connect({ createRequest, readClocks, runAsStep, onFailed }: ConnectionOptions): Connect {
     return (dispatcher) => {
       let callsThisSecond = { since: 0, count: 0, jsonLength: 0 };
       /** How many steps the code still has to answer. Loading the code counts as the first. */
       let unfinishedStepCount = 1;
       let watchdog: ReturnType<typeof setTimeout> | undefined;
-      let isOver = false;
+      let isDisconnected = false;
 
       this.#disconnect();
       this.#disconnect = () => {
-        isOver = true;
+        isDisconnected = true;
         clearTimeout(watchdog);
         dispatcher.stop();
       };
       const fail = (message: string, { file, line }: Omit<CodeProblem, 'message'> = { file: null, line: null }) => {
-        if (isOver) return;
+        if (isDisconnected) return;
         this.#disconnect();
         this.#sandbox.stop();
         runAsStep(() => onFailed({ message, file, line }));
       };
       const resetWatchdog = (timeoutMs = STEP_TIMEOUT_MS) => {
         clearTimeout(watchdog);
-        if (unfinishedStepCount > 0) watchdog = setTimeout(() => fail(NO_ANSWER), timeoutMs);
+        if (unfinishedStepCount > 0) watchdog = setTimeout(() => fail(NO_ANSWER_TEXT), timeoutMs);
       };
-      /** Counts these calls, and names the limit that they break, if any. */
-      const limitBrokenBy = (calls: CodeStep['calls']) => {
+      /** Returns the limit that is now broken, in words, or null. */
+      const countAgainstLimits = (calls: CodeStep['calls']) => {
         const [now] = readClocks();
         if (now - callsThisSecond.since > 1_000) callsThisSecond = { since: now, count: 0, jsonLength: 0 };
         callsThisSecond.count += calls.length;
@@ -88,7 +89,7 @@ export class PortTransport {
       /** One step of the code is one step of the node, as in the simulator, so its messages wait for all its writes. */
       const applyStep = ({ calls, problem }: CodeStep) => {
         for (const call of calls) {
-          if (isOver) return;
+          if (isDisconnected) return;
           try {
             dispatcher.dispatch(call.name, decode(call.args) as unknown[]);
           } catch (error) {
@@ -98,11 +99,11 @@ export class PortTransport {
         if (problem) fail(problem.message, problem);
       };
       const receive = ({ data }: MessageEvent<unknown>) => {
-        if (isOver) return;
+        if (isDisconnected) return;
         const step = v.safeParse(codeStepSchema, data);
         if (unfinishedStepCount === 0 || !step.success) return fail(UNREADABLE);
-        const limit = limitBrokenBy(step.output.calls);
-        if (limit !== null) return fail(`It sends too much: more than ${limit} in a second.`);
+        const brokenLimit = countAgainstLimits(step.output.calls);
+        if (brokenLimit !== null) return fail(`It sends too much: more than ${brokenLimit} in a second.`);
         unfinishedStepCount -= 1;
         resetWatchdog();
         runAsStep(() => applyStep(step.output));
@@ -117,7 +118,7 @@ export class PortTransport {
       return (event) => {
         const message: NodeEventMessage = { clocks: readClocks(), event };
         void portReady.then((port) => {
-          if (isOver) return;
+          if (isDisconnected) return;
           port.postMessage(message);
           unfinishedStepCount += 1;
           if (unfinishedStepCount === 1) resetWatchdog();

@@ -24,7 +24,7 @@ export const problemSchema = v.object({
 export type CodeProblem = Readonly<v.InferOutput<typeof problemSchema>>;
 
 /** The message for code that was stopped because it reported nothing for too long. */
-export const NO_ANSWER = 'It didn’t come back. Is there something that never ends?';
+export const NO_ANSWER_TEXT = 'It didn’t come back. Is there something that never ends?';
 
 /** Answered as soon as the worker can take other requests. */
 export interface LoadRequest {
@@ -33,7 +33,7 @@ export interface LoadRequest {
 
 /**
  * Tests a student's protocol for a lab in `runs` small simulated classes with random faults. `code` has all of the
- * lab's files, including `lab.ts` and `story.ts`.
+ * lab's files, also those that aren't part of its protocol.
  */
 export interface TryLabRequest {
   readonly kind: 'try';
@@ -46,7 +46,7 @@ export interface TryLabRequest {
   readonly firstRun: number;
   /**
    * After the random classes come the aimed ones, which have faults at chosen messages. This worker plays every
-   * `stride`th of them, beginning with number `first`. Null to play none of them.
+   * `stride`th aimed class, beginning with number `first`. Null to play none.
    */
   readonly aimedShare: { readonly first: number; readonly stride: number } | null;
 }
@@ -85,7 +85,10 @@ export interface WhatIfRaftRequest {
   readonly changes: readonly MessageAction[];
 }
 
-/** Matches `RaftFinding`, which explains the fields. */
+/**
+ * A `RaftFinding`: a broken rule, a sentence about it (`says`), and a time diagram of the run, with the student's line
+ * for each of its captioned events.
+ */
 const findingSchema = v.object({
   rule: v.string(),
   says: v.string(),
@@ -94,7 +97,10 @@ const findingSchema = v.object({
   lines: v.array(v.nullable(v.string())),
 });
 
-/** `runs` is how many runs of this step have been played so far. A report without `finding` only shows progress. */
+/**
+ * `runs` is how many runs of this step have been played so far. A report without `finding` only shows progress.
+ * If `finding` is null, the step has passed.
+ */
 export const raftReportSchema = v.union([
   v.object({ step: v.number(), runs: v.number(), finding: v.nullable(findingSchema) }),
   v.strictObject({ step: v.number(), runs: v.number() }),
@@ -114,7 +120,10 @@ const messageSchema = v.object({
   type: v.string(),
   lost: v.boolean(),
 });
-/** The answer to both kinds of what-if request. It matches `WhatIf`, which explains the fields. */
+/**
+ * A `WhatIfResult`, the answer to both kinds of what-if request. `result` says how the round ended, `outcome` answers
+ * the lab's question, and `story` is a time diagram. `isStream` is set if messages can't be lost or repeated.
+ */
 export const whatIfSchema = v.object({
   result: v.nullable(v.string()),
   outcome: v.nullable(v.string()),
@@ -124,7 +133,8 @@ export const whatIfSchema = v.object({
 });
 
 /**
- * This and the next schemas match `MeasureVerdict`, `PropertyVerdict` and `Counterexample`, which explain the fields.
+ * A `MeasureVerdict`: a measured number in one variant of the lab's settings, compared with its limits and with the
+ * value that theory predicts. It's a mean or, if `isShare`, a share from 0 to 1.
  */
 const measureVerdictSchema = v.object({
   variant: v.string(),
@@ -140,6 +150,7 @@ const measureVerdictSchema = v.object({
   runs: v.number(),
 });
 
+/** A `PropertyVerdict`. A witness is a run in which a `sometimes` property held, or in which another was broken. */
 const propertyVerdictSchema = v.object({
   variant: v.string(),
   name: v.string(),
@@ -153,6 +164,7 @@ const simulatedRoundSchema = v.looseObject({
   changes: v.array(v.looseObject({ message: v.number(), do: v.string() })),
 });
 
+/** A `Counterexample`: the smallest run that was found in which the code fails. `nodes` is a count. */
 const counterexampleSchema = v.object({
   variant: v.string(),
   property: v.nullable(v.string()),

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { UNREADABLE } from '#src/workshop/student-code/mistake.ts';
 import { site } from '../route.ts';
-import { type CodeProblem, type LoadRequest, NO_ANSWER } from './requests.ts';
+import { type CodeProblem, type LoadRequest, NO_ANSWER_TEXT } from './requests.ts';
 import workerScript from './guest/worker.ts?sandboxed';
 
 /** Code that reports nothing for this long is stopped. */
@@ -59,13 +59,13 @@ export class Sandbox {
       let watchdog = 0;
       const resetWatchdog = () => {
         clearTimeout(watchdog);
-        watchdog = window.setTimeout(() => fail(NO_ANSWER), REPORT_TIMEOUT_MS);
+        watchdog = window.setTimeout(() => fail(NO_ANSWER_TEXT), REPORT_TIMEOUT_MS);
       };
-      const end = (message?: string) => {
+      const end = (problemText?: string) => {
         clearTimeout(watchdog);
         port.close();
         if (requestNumber === this.#lastRequestNumber) this.#stopWaiting = () => {};
-        if (message !== undefined) onReport({ problem: { message, file: null, line: null } });
+        if (problemText !== undefined) onReport({ problem: { message: problemText, file: null, line: null } });
         resolve();
       };
       const fail = (message: string) => {
@@ -97,6 +97,7 @@ export class Sandbox {
   /** Terminates the worker, even during an endless loop. */
   stop(): void {
     this.#stopWaiting();
+    // Null in place of a script makes the iframe end its worker, and start no other.
     this.#frame.contentWindow?.postMessage(null, '*');
   }
 

@@ -12,7 +12,7 @@ export const STUDENTS_FOLDER = 'your-code/';
 export const FILE_AND_LINE = new RegExp(`${STUDENTS_FOLDER}([\\w./-]{1,100}):(\\d+)`);
 
 /** Thrown for a problem in a student's code, such as a file that can't be compiled. */
-export class BadCode extends Error {
+export class StudentCodeError extends Error {
   readonly problem: CodeProblem;
 
   constructor(problem: CodeProblem, options?: ErrorOptions) {
@@ -21,11 +21,11 @@ export class BadCode extends Error {
   }
 }
 
-/** A simulation doesn't wait for promises, so whatever follows an `await` would only ever happen in a live class. */
+/** Throws if the code has an `async` function. A simulation doesn't wait for promises, so it couldn't test one. */
 export function refuseAsync(code: ProtocolCode): void {
   for (const [file, text] of Object.entries(code)) {
     const line = /\basync\b/.test(text) ? firstLineWith(text, ({ name }) => name === 'async') : null;
-    if (line !== null) throw new BadCode({ message: CANNOT_WAIT, file, line });
+    if (line !== null) throw new StudentCodeError({ message: CANNOT_WAIT, file, line });
   }
 }
 
@@ -45,6 +45,6 @@ export function toScript(file: string, text: string, instrument = (text: string)
     // The compiler often notices a mistake some lines too late, so the editor's parser is asked first.
     const { loc } = error as { loc?: { line: number } };
     const line = firstUnparsableLine(text) ?? loc?.line ?? null;
-    throw new BadCode({ message: 'I can’t read this line.', file, line }, { cause: error });
+    throw new StudentCodeError({ message: 'I can’t read this line.', file, line }, { cause: error });
   }
 }

@@ -1,4 +1,4 @@
-/** The source text of each lab's files, exactly as in this build, except its starters and puzzles. Loaded on demand. */
+/** The source text of each lab's files, except its starting code for students and its puzzles. Loaded on demand. */
 const SOURCES = import.meta.glob<string>(
   ['../../src/course/labs/*/*.ts', '!../../src/course/labs/*/{starters,puzzle,puzzle-*}.ts'],
   {
@@ -8,7 +8,7 @@ const SOURCES = import.meta.glob<string>(
 );
 
 /** Files that describe a lab. All others are its protocol. */
-export const DESCRIPTION_FILES = ['lab.ts', 'story.ts', 'diagram.ts'];
+export const NON_PROTOCOL_FILES = ['lab.ts', 'story.ts', 'diagram.ts'];
 
 /** The text of a lab's files by name, with the protocol first. `lab` is the name of its folder. */
 export async function sourcesOf(lab: string): Promise<ReadonlyMap<string, string>> {

@@ -5,7 +5,7 @@ import manifest from '../../package.json' with { type: 'json' };
 /** The oldest browsers that the pages work in, as Vite spells them: `ios >= 16` becomes `ios16`. */
 export const BROWSERS = manifest.browserslist.map((query) => query.replace(' >= ', ''));
 
-const SANDBOXED = '?sandboxed';
+const SANDBOXED_SUFFIX = '?sandboxed';
 
 /**
  * A Vite plugin: `import script from './guest/worker.ts?sandboxed'` gives that module, bundled with all its imports, as
@@ -22,7 +22,7 @@ export function sandboxed(): Plugin {
     load: {
       filter: { id: /\?sandboxed$/ },
       async handler(id) {
-        const input = id.slice(0, -SANDBOXED.length);
+        const input = id.slice(0, -SANDBOXED_SUFFIX.length);
         const built = await build({
           configFile: false,
           root: join(import.meta.dirname, '..'),

@@ -16,40 +16,40 @@
   button {
     min-height: 36px;
     padding: 5px 14px;
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
     flex: none;
     white-space: nowrap;
-    transition: background var(--swift);
+    transition: background var(--duration-fast);
   }
 
   button:hover:not(:disabled) {
-    background: var(--sunk);
+    background: var(--surface-sunken);
   }
 
   .main,
   .normal[aria-pressed='true'],
   .normal[aria-pressed='true']:hover {
-    background: var(--ink);
-    border-color: var(--ink);
+    background: var(--text);
+    border-color: var(--text);
     color: var(--surface);
   }
 
   .main {
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
     padding-inline: 20px;
     font-weight: 600;
   }
 
   .main:hover:not(:disabled) {
-    background: var(--ink-2);
+    background: var(--text-muted);
   }
 
   .plain {
     border-color: transparent;
     background: none;
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .danger {
@@ -58,16 +58,16 @@
   }
 
   button:disabled {
-    color: var(--ink-2);
+    color: var(--text-muted);
     background: none;
     border-style: dashed;
-    border-color: var(--mark);
+    border-color: var(--border-strong);
   }
 
   @media (pointer: coarse), (max-width: 899px) {
     button {
-      min-height: var(--touch);
-      min-width: var(--touch);
+      min-height: var(--touch-target-size);
+      min-width: var(--touch-target-size);
       padding-inline: 11px;
     }
   }

@@ -14,7 +14,7 @@
   {#each options as { value, name, title = name } (value)}
     <button
       type="button"
-      class="small clip"
+      class="small truncate"
       {title}
       aria-pressed={value === chosen}
       {disabled}
@@ -30,15 +30,15 @@
   }
 
   button {
-    min-width: max(30px, var(--finger));
-    min-height: max(30px, var(--finger));
+    min-width: max(30px, var(--min-control-size));
+    min-height: max(30px, var(--min-control-size));
     padding: 2px 8px;
     border-bottom: 2px solid transparent;
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   [aria-pressed='true'] {
     border-bottom-color: var(--accent);
-    color: var(--ink);
+    color: var(--text);
   }
 </style>

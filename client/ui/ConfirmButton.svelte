@@ -28,12 +28,12 @@
   }: Props = $props();
 
   let isAsking = $state(false);
-  let group = $state<HTMLElement>();
+  let container = $state<HTMLElement>();
 
   async function setAsking(shouldAsk: boolean): Promise<void> {
     isAsking = shouldAsk;
     await tick();
-    group?.querySelector<HTMLElement>(shouldAsk ? '.keep button' : 'button')?.focus();
+    container?.querySelector<HTMLElement>(shouldAsk ? '.keep button' : 'button')?.focus();
   }
 
   function onKeydown(event: KeyboardEvent): void {
@@ -49,7 +49,7 @@
   }
 </script>
 
-<div class="confirm wrap" class:beside={isAsking} bind:this={group} role="group" aria-label={name}>
+<div class="confirm wrap" class:flex-row={isAsking} bind:this={container} role="group" aria-label={name}>
   {#if isAsking}
     <p class="small">{question}</p>
     {@render children?.()}
@@ -63,7 +63,7 @@
 </div>
 
 <style>
-  .beside {
+  .flex-row {
     padding-block: var(--gap-2);
   }
 

@@ -7,7 +7,7 @@
     text: () => string;
     /** The message after copying. */
     copied: string;
-    /** The message if the browser doesn't allow it. */
+    /** The message if the browser doesn't allow copying. */
     refused: string;
     children: Snippet;
   }
@@ -15,7 +15,7 @@
   let field: HTMLInputElement;
   let outcome = $state<'done' | 'refused' | null>(null);
 
-  /** Plain http has no clipboard API, but what is selected in a field can be copied everywhere. */
+  /** Pages served over plain HTTP have no clipboard API, so this copies the text from a hidden input. */
   function copy({ currentTarget }: { currentTarget: HTMLElement }): void {
     field.value = text();
     field.select();
@@ -25,9 +25,9 @@
   }
 </script>
 
-<div class="beside wrap">
+<div class="flex-row wrap">
   <Button onclick={copy}>{@render children()}</Button>
-  <span role="status" class="dim" data-testid="copy-{outcome}">{outcome && { done: copied, refused }[outcome]}</span>
+  <span role="status" class="muted" data-testid="copy-{outcome}">{outcome && { done: copied, refused }[outcome]}</span>
   <input readonly tabindex="-1" aria-hidden="true" bind:this={field} />
 </div>
 

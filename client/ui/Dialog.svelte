@@ -18,9 +18,9 @@
   }
 </script>
 
-<dialog class:whole={fullScreen} aria-labelledby={titleId} closedby="any" {onclose} {@attach show}>
+<dialog class:full-screen={fullScreen} aria-labelledby={titleId} closedby="any" {onclose} {@attach show}>
   <div class="inside">
-    <div class="head beside">
+    <div class="head flex-row">
       <h2 id={titleId}>{title}</h2>
       <form method="dialog"><Button type="submit" look="plain">Close</Button></form>
     </div>
@@ -34,15 +34,15 @@
     padding: 0;
     width: min(560px, calc(100 * var(--vw) - 32px));
     max-height: calc(100 * var(--vh) - 32px);
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius-large);
     background: var(--surface);
-    color: var(--ink);
+    color: var(--text);
     overflow: auto;
   }
 
   dialog::backdrop {
-    background: var(--veil);
+    background: var(--backdrop-color);
   }
 
   .inside {
@@ -52,7 +52,7 @@
     flex-direction: column;
   }
 
-  .whole {
+  .full-screen {
     width: calc(100 * var(--vw));
     height: calc(100 * var(--vh));
     max-width: none;
@@ -61,7 +61,7 @@
     border-radius: 0;
   }
 
-  .whole .inside {
+  .full-screen .inside {
     height: 100%;
   }
 
@@ -72,6 +72,6 @@
 
   h2 {
     font-size: var(--size-large);
-    color: var(--ink);
+    color: var(--text);
   }
 </style>

@@ -44,7 +44,7 @@
     aria-label="{value}: change {label}"
     onclick={() => (draft = value)}
   >
-    <span class="clip">{value}</span>
+    <span class="truncate">{value}</span>
     <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
       <path d="M2.5 13.5l.8-3.2 7.6-7.6 2.4 2.4-7.6 7.6zM9.4 4.2l2.4 2.4" />
     </svg>
@@ -67,7 +67,7 @@
   button,
   input {
     max-width: 100%;
-    min-height: max(36px, var(--finger));
+    min-height: max(36px, var(--min-control-size));
     padding: 0 var(--gap-1);
     margin-inline-start: calc(-1 * var(--gap-1));
     border: 0;
@@ -87,19 +87,19 @@
   input {
     width: 100%;
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
   }
 
   svg {
     flex: none;
     fill: none;
-    stroke: var(--mark);
+    stroke: var(--border-strong);
     stroke-width: 1.3;
     stroke-linejoin: round;
   }
 
   button:hover svg,
   button:focus-visible svg {
-    stroke: var(--ink);
+    stroke: var(--text);
   }
 </style>

@@ -6,7 +6,7 @@
   const { onretry, children }: { onretry: () => void; children: Snippet } = $props();
 </script>
 
-<div class="beside wrap" role="alert">
+<div class="flex-row wrap" role="alert">
   <p class="alarm">{@render children()}</p>
   <Button onclick={onretry}>Try again</Button>
 </div>

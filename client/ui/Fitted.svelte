@@ -2,22 +2,19 @@
   import type { Snippet } from 'svelte';
   import { fitText } from './dom/fit-text.ts';
 
-  /**
-   * Text at the largest font size that fits its box, because nobody scrolls a projector. Give sizes inside it in `em`.
-   */
+  /** Text as large as fits its box, because nobody scrolls a projector. Give sizes inside it in `em`. */
   interface Props {
-    maxPx: number;
-    /** Whether the content is at the top of the box, or in its middle. */
+    maxFontPx: number;
     align?: 'start' | 'center';
     children: Snippet;
   }
-  const { maxPx, align = 'center', children }: Props = $props();
+  const { maxFontPx, align = 'center', children }: Props = $props();
 
-  /** This makes 24 pixels on a 1080p projector, where the page has a zoom of 1.5. */
+  /** That is 24 pixels on a 1080p projector, where the page is zoomed by 1.5. */
   const MIN_PX = 16;
 </script>
 
-<div class="place" style:align-content="safe {align}" {@attach fitText(MIN_PX, maxPx)}>
+<div class="place" style:align-content="safe {align}" {@attach fitText(MIN_PX, maxFontPx)}>
   <div>{@render children()}</div>
 </div>
 

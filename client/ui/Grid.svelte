@@ -1,5 +1,4 @@
 <script lang="ts" module>
-  /** The header of a row or a column. */
   interface Header<Id> {
     readonly id: Id;
     readonly name: string;
@@ -18,7 +17,7 @@
   interface Row<Id, CellData> extends Header<Id> {
     /** A second line, below the name. */
     readonly words?: string;
-    /** Its values may be out of date. */
+    /** True if the row's values may be out of date. */
     readonly isStale?: boolean;
     /** A line separates this row from those above. */
     readonly startsGroup?: boolean;
@@ -45,25 +44,25 @@
      * fit a whole class.
      */
     cellKind?: 'words' | 'marks' | 'nodes';
-    /** Called for a chosen cell. If a row's name was chosen, `column` is null, and the other way round. */
+    /** Called for a chosen cell. `column` is null for a row's name, `row` for a column's, and both for the corner. */
     onchoose?: (row: Id | null, column: Id | null) => void;
-    /** Draws a cell. `isRoomy` is true if there's room for words. */
+    /** Draws a cell's content. `isRoomy` is true if there's room for words. */
     mark: Snippet<[cell: CellData, isRoomy: boolean]>;
   }
   const { label, columns, rows, totals = [], selected = [], ...rest }: Props = $props();
   const { cellKind = 'words', onchoose, mark } = $derived(rest);
-  const isSquare = $derived(cellKind === 'nodes');
+  const hasNodeColumns = $derived(cellKind === 'nodes');
 
   /** With up to this many columns of nodes, cells are wide enough for words, except on a phone. */
   const MAX_ROOMY_COLUMNS = 8;
-  /** With more columns than this, rows are only as high as their names. */
+  /** With more columns of nodes than this, rows are only as high as their names, unless cells can be clicked. */
   const DENSE_ABOVE_COLUMNS = 16;
   const PHONE_WIDTH_PX = 600;
   const isNarrow = $derived((innerWidth.current ?? Infinity) < PHONE_WIDTH_PX);
-  const isRoomy = $derived(!isSquare || (columns.length <= MAX_ROOMY_COLUMNS && !isNarrow));
-  const isDense = $derived(isSquare && columns.length > DENSE_ABOVE_COLUMNS && !onchoose);
+  const isRoomy = $derived(!hasNodeColumns || (columns.length <= MAX_ROOMY_COLUMNS && !isNarrow));
+  const isDense = $derived(hasNodeColumns && columns.length > DENSE_ABOVE_COLUMNS && !onchoose);
 
-  /** The cell that Tab focuses. Names count as row 0 and column 0. */
+  /** The cell that last had the focus, to which Tab returns. The headers are row 0 and column 0. */
   let focused = $state({ row: 1, column: 0 });
   const tabStop = $derived({
     row: Math.min(focused.row, rows.length + totals.length),
@@ -104,11 +103,11 @@
   role="grid"
   tabindex="-1"
   aria-label={label}
-  class:isMarked={cellKind !== 'words'}
-  class:isSquare
+  class:hasIcons={cellKind !== 'words'}
+  class:hasNodeColumns
   class:isRoomy
   class:isDense
-  class:pressed={onchoose}
+  class:clickable={onchoose}
   onfocusin={onFocusIn}
   onkeydown={onKeydown}
   onclick={choose}
@@ -118,26 +117,26 @@
       <td role="gridcell" tabindex={tabindex(0, 0)} title={onchoose && 'All of them'}></td>
       {#each columns as { id, name, title = name }, j (id)}
         <th role="columnheader" {title} tabindex={tabindex(0, j + 1)}>
-          <span class="clip">{name}</span>
+          <span class="truncate">{name}</span>
         </th>
       {/each}
     </tr>
   </thead>
-  {#each [rows, totals] as sectionRows, section (section)}
-    <tbody class:totals={section > 0}>
+  {#each [rows, totals] as sectionRows, sectionIndex (sectionIndex)}
+    <tbody class:totals={sectionIndex > 0}>
       {#each sectionRows as { id, name, words, title = name, isStale, startsGroup, cells }, i (id)}
-        {@const row = 1 + i + section * rows.length}
+        {@const row = 1 + i + sectionIndex * rows.length}
         <tr class:isStale class:startsGroup class:selected={selected.includes(id)}>
           <th role="rowheader" {title} tabindex={tabindex(row, 0)}>
-            <span class="clip">{name}</span>
-            {#if words}<span class="clip words">{words}</span>{/if}
+            <span class="truncate">{name}</span>
+            {#if words}<span class="truncate words">{words}</span>{/if}
           </th>
           {#each cells as cell, j (j)}
             <td
               role="gridcell"
               tabindex={tabindex(row, j + 1)}
               class:self={cell === null}
-              class:lit={cell?.isHighlighted}
+              class:highlighted={cell?.isHighlighted}
               class:selected={selected.includes(columns[j]!.id)}
               aria-selected={cell?.isSelected}
               aria-label={cell && `${cell.label}${cell.isHighlighted ? ', unlike most' : ''}`}
@@ -162,7 +161,7 @@
   td,
   th {
     padding: 3px var(--gap-2);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
     scroll-margin: 3rem 0 3rem 8rem;
   }
 
@@ -170,7 +169,7 @@
     outline-offset: -2px;
   }
 
-  .pressed :is(th, td:not(.self)) {
+  .clickable :is(th, td:not(.self)) {
     cursor: pointer;
   }
 
@@ -179,7 +178,7 @@
     font-weight: 600;
   }
 
-  .clip {
+  .truncate {
     display: block;
     max-width: 11rem;
   }
@@ -206,17 +205,17 @@
 
   .words {
     max-width: min(18rem, 40 * var(--vw));
-    color: var(--ink-2);
+    color: var(--text-muted);
     font-weight: 400;
   }
 
   .isStale {
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .startsGroup > *,
   .totals > :first-child > * {
-    border-top: 1px solid var(--mark);
+    border-top: 1px solid var(--border-strong);
   }
 
   .totals {
@@ -225,28 +224,28 @@
     background: var(--surface);
   }
 
-  .isMarked :is(td, thead th) {
+  .hasIcons :is(td, thead th) {
     padding-inline: 2px;
     text-align: center;
   }
 
-  .isSquare tbody td {
+  .hasNodeColumns tbody td {
     min-width: 30px;
     height: 24px;
     padding-block: 0;
   }
 
-  .isSquare.pressed tbody td {
+  .hasNodeColumns.clickable tbody td {
     height: 30px;
   }
 
-  .isSquare.isRoomy tbody td {
+  .hasNodeColumns.isRoomy tbody td {
     width: 7.6rem;
     max-width: 7.6rem;
     height: 38px;
   }
 
-  .isSquare:not(.isRoomy) thead .clip {
+  .hasNodeColumns:not(.isRoomy) thead .truncate {
     writing-mode: vertical-rl;
     rotate: 180deg;
     max-height: 5.2rem;
@@ -280,10 +279,10 @@
   .self,
   .selected,
   .selected > * {
-    background: var(--sunk);
+    background: var(--surface-sunken);
   }
 
-  .lit {
+  .highlighted {
     color: var(--alarm);
     box-shadow: inset 0 0 0 1.5px var(--alarm);
   }

@@ -14,9 +14,9 @@
 </script>
 
 {#await from()}
-  <p data-testid="fetching" class="small dim">Fetching {what}…</p>
-{:then { default: Part }}
-  <Boundary {what}><Part {...props} /></Boundary>
+  <p data-testid="fetching" class="small muted">Fetching {what}…</p>
+{:then { default: Loaded }}
+  <Boundary {what}><Loaded {...props} /></Boundary>
 {:catch}
   <p data-testid="not-fetched" class="small alarm">
     I could not fetch {what}. Reload this page when the server is back.

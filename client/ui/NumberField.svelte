@@ -14,18 +14,18 @@
   }
   const { field, value, disabled = false, onset, children }: Props = $props();
   const id = $props.id();
+  /** `field.scale` is the size of the displayed unit, such as 1,000 to show milliseconds as seconds. */
   const inDisplayUnit = (amount: number): string => String(Number((amount / field.scale).toFixed(3)));
 
-  /** The slider's stop while it's being dragged. */
-  let draggedStop = $state<number | null>(null);
+  let draggedStopIndex = $state<number | null>(null);
   let problem = $state('');
-  const stopIndex = $derived(draggedStop ?? nearestStopIndex(field.stops, value));
-  const shownValue = $derived(draggedStop === null ? value : field.stops[draggedStop]);
+  const stopIndex = $derived(draggedStopIndex ?? nearestStopIndex(field.stops, value));
+  const shownValue = $derived(draggedStopIndex === null ? value : field.stops[draggedStopIndex]);
   const text = $derived(shownValue === undefined ? '' : inDisplayUnit(shownValue));
 
   function onRelease(): void {
     const chosen = field.stops[stopIndex];
-    draggedStop = null;
+    draggedStopIndex = null;
     problem = '';
     if (chosen !== value) onset(chosen);
   }
@@ -47,7 +47,7 @@
   {#if children}
     {@render children()}
   {:else}
-    <label class="clip" for={id} title={field.label}>{field.label}</label>
+    <label class="truncate" for={id} title={field.label}>{field.label}</label>
   {/if}
   {#if field.stops.length > 0}
     <input
@@ -57,7 +57,7 @@
       max={field.stops.length - 1}
       value={stopIndex}
       {disabled}
-      oninput={(event) => (draggedStop = event.currentTarget.valueAsNumber)}
+      oninput={(event) => (draggedStopIndex = event.currentTarget.valueAsNumber)}
       onchange={onRelease}
     />
   {/if}
@@ -72,7 +72,7 @@
       {disabled}
       onchange={onTyped}
     />
-    <!-- A placeholder that is a word gets no unit. -->
+    <!-- An empty field shows its unit only if the placeholder is a number. -->
     <span class="unit">{text === '' && Number.isNaN(Number(field.placeholder)) ? '' : field.unit}</span>
   </span>
   {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
@@ -84,7 +84,7 @@
     grid-template-columns: 5.6rem minmax(56px, 1fr) 6.2rem;
     align-items: center;
     gap: 0 var(--gap-3);
-    min-height: max(30px, var(--finger));
+    min-height: max(30px, var(--min-control-size));
     font-size: var(--size-small);
   }
 
@@ -94,11 +94,11 @@
   }
 
   .empty :is(label, .unit) {
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .empty [type='range']::-webkit-slider-thumb {
-    border-color: var(--mark);
+    border-color: var(--border-strong);
   }
 
   .exact {
@@ -115,10 +115,10 @@
   }
 
   [type='number'] {
-    --under: var(--line);
+    --under: var(--border-subtle);
     width: 100%;
     min-width: 0;
-    height: max(24px, var(--finger));
+    height: max(24px, var(--min-control-size));
     padding: 0 4px;
     border: 0;
     background: linear-gradient(var(--under), var(--under)) 0 calc(50% + 11px) / 100% 1px no-repeat;
@@ -127,7 +127,7 @@
   }
 
   [type='number']:is(:hover, :focus) {
-    --under: var(--ink);
+    --under: var(--text);
   }
 
   [type='number']::-webkit-inner-spin-button {

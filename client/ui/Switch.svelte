@@ -20,7 +20,7 @@
     justify-content: space-between;
     gap: var(--gap-3);
     width: 100%;
-    min-height: max(36px, var(--finger));
+    min-height: max(36px, var(--min-control-size));
     text-align: start;
   }
 
@@ -28,9 +28,9 @@
     width: 40px;
     height: 22px;
     flex: none;
-    border: 1.5px solid var(--mark);
+    border: 1.5px solid var(--border-strong);
     border-radius: 11px;
-    background: var(--raised);
+    background: var(--surface-raised);
   }
 
   .thumb {
@@ -39,8 +39,8 @@
     height: 13px;
     margin: 3px;
     border-radius: 50%;
-    background: var(--mark);
-    transition: translate var(--swift);
+    background: var(--border-strong);
+    transition: translate var(--duration-fast);
   }
 
   [aria-checked='true'] .track {

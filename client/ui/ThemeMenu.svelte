@@ -10,7 +10,7 @@
     if (theme === 'system') delete dataset['theme'];
     else dataset['theme'] = theme;
     try {
-      // public/theme.js reads this before the first paint.
+      // client/public/theme.js reads this before the first paint.
       if (theme === 'system') localStorage.removeItem('netsplit.theme');
       else localStorage.setItem('netsplit.theme', theme);
     } catch {
@@ -27,7 +27,7 @@
 </button>
 
 <fieldset id={menuId} class="menu" popover>
-  <legend class="small dim">Light or dark</legend>
+  <legend class="small muted">Light or dark</legend>
   {#each Object.entries(THEME_LABELS) as [theme, label] (theme)}
     <label>
       <input type="radio" name="theme" value={theme} checked={currentTheme === theme} onchange={() => choose(theme)} />
@@ -40,18 +40,18 @@
   .opener {
     display: grid;
     place-items: center;
-    width: var(--touch);
-    height: var(--touch);
+    width: var(--touch-target-size);
+    height: var(--touch-target-size);
   }
 
   circle {
     fill: none;
-    stroke: var(--ink-2);
+    stroke: var(--text-muted);
     stroke-width: 1.5;
   }
 
   path {
-    fill: var(--ink-2);
+    fill: var(--text-muted);
   }
 
   fieldset {

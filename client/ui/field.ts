@@ -3,12 +3,9 @@ export interface NumberFieldSpec<Name extends string = string> {
   readonly name: Name;
   readonly label: string;
   readonly unit: string;
-  /** One displayed unit in the value's own unit, such as 1,000 for seconds if the value is in ms. */
+  /** The value is divided by this for display, such as by 1,000 to show milliseconds as seconds. */
   readonly scale: number;
-  /**
-   * The values that the slider snaps to, in the value's own unit. Undefined means not set. If it's empty, there's no
-   * slider.
-   */
+  /** The slider snaps to these unscaled values, and undefined clears the field. Without stops, there's no slider. */
   readonly stops: readonly (number | undefined)[];
   readonly min: number;
   readonly max: number;

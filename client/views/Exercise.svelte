@@ -5,8 +5,8 @@
   import LazyComponent from '../ui/LazyComponent.svelte';
 
   /**
-   * The puzzle or the merge example that is the current item of the teacher's lesson plan, on the projector or on a
-   * phone. Each page plays it by itself, so nobody's moves or edits reach the others.
+   * Shows the current item of the teacher's lesson plan, if it's a puzzle or an example of merging conflicting edits
+   * (`merged example` shows the result at once). Each tab plays it by itself, so nobody's moves or edits reach others.
    */
   const { exercise }: { exercise: Exercise } = $props();
   const { kind, name } = $derived(exercise);
@@ -38,7 +38,7 @@
     }
   }
 
-  /* A student's page pads all its sections, which doesn't suit those of an exercise. */
+  /* This undoes the padding that a student's page gives to every section. */
   div :global(section) {
     padding: 0 !important;
   }

@@ -11,7 +11,7 @@
     format: (text: string) => string;
   }
   const { author, text, format }: Props = $props();
-  const hidden = getHidden();
+  const hiddenByTeacher = getHidden();
 </script>
 
-<span {...wordsAttributes(hidden(), author, text)}>{format(shownWords(hidden(), author, text))}</span>
+<span {...wordsAttributes(hiddenByTeacher(), author, text)}>{format(shownWords(hiddenByTeacher(), author, text))}</span>

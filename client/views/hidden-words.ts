@@ -1,16 +1,16 @@
 import { getContext, setContext } from 'svelte';
 import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
-import { isHidden, PLACEHOLDER, type Hidden, type Phrase } from '#src/room/hidden.ts';
+import { isHidden, PLACEHOLDER, type Hidden, type AuthoredText } from '#src/room/hidden.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 
 /**
  * A teacher can hide what a student has written, such as an insult. This file hands the list of what is hidden to
- * components, as a Svelte context, and makes the attributes by which the teacher's page finds students' words.
+ * components, as a Svelte context, and makes the HTML attributes that let the teacher click on words to hide them.
  */
 
 const CONTEXT_KEY = Symbol('hidden');
 
-/** Provides the context to all components below. Pass null where no student wrote the words, as in the playground. */
+/** Provides the context to all components below. Pass null where no student wrote the words, as in an example. */
 export function setHidden(read: (() => Hidden) | null): void {
   setContext(CONTEXT_KEY, read);
 }
@@ -23,24 +23,30 @@ export function getHidden(): () => Hidden {
 /** Whether the words in this part of the page were written by a class, and so can be hidden. */
 export const isInClass = (): boolean => Boolean(getContext(CONTEXT_KEY));
 
-/** On the teacher's page, a click on an element with these attributes opens `WordsMenu.svelte`. */
+/** On the teacher's page, a click on an element with these attributes opens a menu to hide or show its words. */
 export interface WordsAttributes {
   /** The node of the student who wrote the words. */
   readonly 'data-by': NodeId;
   /** The words that the element shows. If this is left out, the element shows the student's name. */
   readonly 'data-words'?: string;
-  /** For hidden words: the indexes in `Hidden.words` of the phrases that hide them. */
+  /** If the words are hidden: the indexes in `Hidden.words` of the hidden phrases that they contain. */
   readonly 'data-hidden'?: string;
 }
 
-/** The attributes of words that these phrases hide. They hold only indexes, so the words stay out of the DOM. */
-export function hiddenWordsAttributes(hidden: Hidden, author: NodeId, phrases: readonly Phrase[]): WordsAttributes {
+/**
+ * The attributes of an element that shows a placeholder, because its text contains these hidden phrases. They refer to
+ * the phrases by index, so the hidden words stay out of the DOM.
+ */
+export function hiddenWordsAttributes(
+  hidden: Hidden,
+  author: NodeId,
+  phrases: readonly AuthoredText[],
+): WordsAttributes {
   const indexes = new Set(phrases.map((phrase) => hidden.words.indexOf(phrase)));
   return { 'data-by': author, 'data-words': PLACEHOLDER, 'data-hidden': [...indexes].join(' ') };
 }
 
-/** The hidden phrases of this author that occur in the text. */
-export const hiddenPhrasesIn = ({ words }: Hidden, author: NodeId, text: string): Phrase[] =>
+export const hiddenPhrasesIn = ({ words }: Hidden, author: NodeId, text: string): AuthoredText[] =>
   words.filter((phrase) => phrase.by === author && text.includes(phrase.text));
 
 /** The attributes of a text that is shown or hidden as a whole, such as a list item or a rumour. */

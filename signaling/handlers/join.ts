@@ -20,12 +20,13 @@ import type { SeatRequest, Room } from '../rooms/room.ts';
 import type { TabSocket } from './tabs.ts';
 
 /**
- * Handles a browser tab that enters a room, updates its details, leaves, or loses its socket. A seat is a tab's
- * membership of a room. It outlasts the socket for a while, so that the tab can reconnect.
+ * Handles a browser tab that joins a room (the event `enter`), updates its details, leaves, or loses its socket. A seat
+ * is a tab's membership of a room. It outlasts the socket for a while, so that the tab can reconnect. A seat's
+ * `session` names its current socket, and its `member` is what other tabs are told about it.
  */
 
 /** Gives a tab a seat in a room. The tab and its classmates are only told once the change is stored. */
-export async function enter(
+export async function joinRoom(
   context: ServerContext,
   socket: TabSocket,
   request: EnterRequest,
@@ -33,16 +34,17 @@ export async function enter(
 ): Promise<void> {
   const now = context.clock();
   if (context.isClosing) return refuse(context, socket, 'closing', reply);
-  // Undefined if there is no such room, and null if the store can't be read.
+  // This server's copy of the room. Undefined if there is no such room, and null if the store can't be read.
   const replica = await context.rooms.find(request.room, now).catch(() => null);
   if (!replica) return refuse(context, socket, replica === null ? 'not-saved' : 'unknown-room', reply);
 
   const keyCheck = checkTeacherKey(request, replica.room);
   const isTeacher = keyCheck === 'right';
+  // The holder is the account (IP prefix and room) whose fair share of the server's time and seats this tab uses.
   const holder = holderPathOf(socket, request.room, isTeacher);
   if (!chargeWork(context, socket, holder, replica.room)) return refuse(context, socket, 'too-fast', reply);
   const { seatedSockets, limits } = context;
-  // A full server still admits a tab that is seated already, or one for which a heavier user must give up a seat.
+  // A full server still admits a tab that is seated already, or for which a holder with more seats must give one up.
   const hasSpace =
     seatedSockets.total < limits.connections || socket.data.seating || seatedSockets.evictableFor(holder).size > 0;
   if (!hasSpace) return refuse(context, socket, 'server-full', reply);
@@ -55,12 +57,12 @@ export async function enter(
   const ticket = issueTicket(issuer, publicKey);
   const seatRequest: SeatRequest = { ...request, ticket, keyCheck };
   // A duplicated tab has the same key as the original, and so has a reloaded one. To tell them apart, the server asks
-  // the seat's socket whether it's still there: after a reload, it's silent. A tab that claims to be no duplicate skips
-  // this, unless the seat has a later incarnation (a later start of the same node).
-  const { publicKey: seatPublicKey, session, member } = replica.room.seat(id) ?? {};
+  // the seat's socket whether it's still open (`there`): after a reload, it's silent. A tab that claims to be no
+  // duplicate (`takesOver`) skips this, unless the seat has a later incarnation (a later start of the same node).
+  const { publicKey: seatedPublicKey, session, member } = replica.room.seat(id) ?? {};
   const mayTakeOver = request.takesOver === true && request.incarnation >= (member?.incarnation ?? 0);
   const mayBeDuplicate =
-    session && session.socketId !== socket.id && seatPublicKey === seatRequest.publicKey && !mayTakeOver;
+    session && session.socketId !== socket.id && seatedPublicKey === seatRequest.publicKey && !mayTakeOver;
   const repliesOfOriginal = mayBeDuplicate
     ? await context.tabs.ask(session.socketId, ['there'], limits.answerWithinMs)
     : [];
@@ -74,11 +76,12 @@ export async function enter(
     return room.admit(seatRequest, { serverId: context.store.serverId, socketId: socket.id }, now);
   };
   replica.change(admit, {
-    onRefused: () => refuse(context, socket, 'not-saved', reply),
-    onDone(refusal, room) {
-      if (refusal === 'retry') return isolateErrors(context, socket, () => enter(context, socket, request, reply));
+    onNotSaved: () => refuse(context, socket, 'not-saved', reply),
+    onSaved(refusal, room) {
+      if (refusal === 'retry') return isolateErrors(context, socket, () => joinRoom(context, socket, request, reply));
       if (refusal) return refuse(context, socket, refusal, reply);
-      // A later change in the same write has taken the seat away. The tab will reconnect, and then learn why.
+      // Changes are stored in batches, and a later one in this batch has taken the seat away. The tab will reconnect,
+      // and then learn why.
       const seat = room.seat(id);
       if (seat?.session?.socketId !== socket.id) return void socket.disconnect(true);
       const seating = socket.data.seating;
@@ -93,6 +96,7 @@ export async function enter(
         removed: room.removedIds,
         ice: context.iceAdviceFor(socket, room.code, id),
         joinUrls: context.joinUrls(context.tabs.originOf(socket), room.code),
+        // A student doesn't get what is meant for others, such as their secrets in a lab.
         roomState: isTeacher ? room.roomState : roomStateFor(id, room.roomState),
       } satisfies ServerReply<Admission>);
     },
@@ -143,8 +147,8 @@ export function updatePresence(
   if (!seating) return refuse(context, socket, 'not-entered', reply);
   if ((change.unlinked || change.asleep) && !seating.isTeacher) return refuse(context, socket, 'not-teacher', reply);
   seating.replica.change((room) => room.updateMember(seating.id, change), {
-    onDone: (refusal) => (refusal ? refuse(context, socket, refusal, reply) : reply({ ok: true })),
-    onRefused: () => refuse(context, socket, 'not-saved', reply),
+    onSaved: (refusal) => (refusal ? refuse(context, socket, refusal, reply) : reply({ ok: true })),
+    onNotSaved: () => refuse(context, socket, 'not-saved', reply),
   });
 }
 

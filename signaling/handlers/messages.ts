@@ -7,17 +7,23 @@ import { refusalOf } from '#src/room/bad-change.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
 import {
   enterSchema,
-  presentSchema,
-  type RelayRequest,
-  relaySchema,
+  presenceUpdateSchema,
+  type ForwardSignalRequest,
+  forwardSignalSchema,
   removeSchema,
   settingsSchema,
   type Signal,
   unplugSchema,
 } from '#src/node/wire/signaling-messages.ts';
 import { type AnyReply, isolateErrors, chargeWork, type ServerContext, refuse } from './server-context.ts';
-import { chargeWithDebt, TOKEN_COSTS, RULES_PER_CHARGE, SDP_LENGTH_PER_CHARGE, WORK_COSTS } from '../limits/limits.ts';
-import { enter, leave, updatePresence } from './join.ts';
+import {
+  chargeWithDebt,
+  TOKEN_COSTS,
+  LINK_RULES_PER_CHARGE,
+  SDP_LENGTH_PER_CHARGE,
+  WORK_COSTS,
+} from '../limits/limits.ts';
+import { joinRoom, leave, updatePresence } from './join.ts';
 import type { Room } from '../rooms/room.ts';
 import type { TabSocket } from './tabs.ts';
 import { forwardOrder, changeRoomState, endRoom, removeNodes, changeSettings } from './teaching.ts';
@@ -26,7 +32,8 @@ import { memorySizeOf } from '../rooms/memory-size.ts';
 
 /**
  * The entry point for every event that a browser tab sends to the server. It charges the event to the rate limits,
- * validates it, and calls its handler. WebRTC signals are forwarded right here.
+ * validates it, and calls its handler. WebRTC signals are forwarded right here. A socket's `seating` says which room it
+ * has joined, and as whom.
  */
 
 /**
@@ -46,30 +53,34 @@ const OTHER_VERSION: Rejection = {
 };
 
 /** The object is loose, because the room's other options have been validated already. */
-const trustedChoicesSchema = v.looseObject({
+const activityAndSceneSchema = v.looseObject({
   lesson: v.nullish(activitySchema),
   boardScene: v.nullish(boardSceneSchema),
 });
 
 /**
  * Tabs use the open activity (a lab or a question) and the shared board's scene without validating them, and the schema
- * of a room change doesn't look into either. So the server validates them here.
+ * of a room change doesn't look into either. So the server validates them here. A `choose` change sets the room's
+ * options (`choices`), where the activity is called `lesson`.
  */
 const checkedChangeSchema = v.pipe(
   roomChangeSchema,
   v.rawTransform(({ dataset: { value: change }, addIssue, NEVER }) => {
     if (change.do !== 'choose') return change;
-    const result = v.safeParse(trustedChoicesSchema, change.choices, { abortEarly: true });
+    const result = v.safeParse(activityAndSceneSchema, change.choices, { abortEarly: true });
     if (result.success) return { ...change, choices: { ...change.choices, ...result.output } };
     addIssue({ message: result.issues[0].message });
     return NEVER;
   }),
 );
 
-/** Every event except `signal`. A Map, because the names come from outside. */
+/**
+ * Every event except `signal`. `enter` joins a room, `network` changes the room's state (link rules, faults and
+ * options), and `act` is a teacher's order to one node. It's a Map, because the names come from outside.
+ */
 const eventHandlers = new Map<unknown, EventHandler>([
-  ['enter', withPayload(enterSchema, enter, rejectionOfEnter)],
-  ['present', withPayload(presentSchema, updatePresence)],
+  ['enter', withPayload(enterSchema, joinRoom, rejectionOfEnter)],
+  ['present', withPayload(presenceUpdateSchema, updatePresence)],
   ['unplug', withPayload(unplugSchema, unplug)],
   ['settings', withPayload(settingsSchema, changeSettings)],
   ['remove', withPayload(removeSchema, removeNodes)],
@@ -113,9 +124,7 @@ function rejectionOfEnter(issue: v.BaseIssue<unknown>): Rejection {
   return v.getDotPath(issue) === 'version' ? OTHER_VERSION : MALFORMED;
 }
 
-/**
- * An unknown kind of request is malformed. For any other issue, the teacher gets a sentence that says what is wrong.
- */
+/** An unknown kind of request (valibot's 'variant') is malformed. Any other issue is explained to the teacher. */
 function rejectionOfTeacherRequest(issue: v.BaseIssue<unknown>): Rejection {
   return issue.type === 'variant' ? MALFORMED : refusalOf(issue);
 }
@@ -153,7 +162,8 @@ function handle(context: ServerContext, socket: TabSocket, event: unknown, args:
   )
     return;
   const { seating } = socket.data;
-  // `enter` charges the server's work budget itself, once it has found its room. `leave` is never refused.
+  // All tabs share a budget of processor time, and `seating.holder` says whose share pays. `enter` charges that budget
+  // itself, once it has found its room. `leave` is never refused.
   if (handler && seating && event !== 'enter' && event !== 'leave') {
     const { room } = seating.replica;
     if (!chargeWork(context, socket, seating.holder, room, extraWorkUnits(event, args[0], room)))
@@ -171,12 +181,12 @@ function costFactorOf(socket: TabSocket, event: unknown, [change]: readonly unkn
   if (event !== 'network') return 1;
   const ruleCount = socket.data.seating?.replica.room.roomState.rules.length ?? 0;
   const { rules } = (change ?? {}) as { readonly rules?: unknown };
-  return 1 + Math.floor((ruleCount + (Array.isArray(rules) ? rules.length : 0)) / RULES_PER_CHARGE);
+  return 1 + Math.floor((ruleCount + (Array.isArray(rules) ? rules.length : 0)) / LINK_RULES_PER_CHARGE);
 }
 
 /**
- * What an event costs beyond a plain change, in the units of WORK_COSTS. A new room state goes to every tab, and so
- * does each removed id.
+ * What an event costs beyond a plain change, in processor time (see WORK_COSTS). A new room state goes to every tab,
+ * and so does each removed id.
  */
 function extraWorkUnits(event: unknown, payload: unknown, { seatCount, stateBytes }: Room): number {
   if (event === 'remove') {
@@ -205,8 +215,8 @@ function chargeSocket(context: ServerContext, socket: TabSocket, cost: number, r
 
 const STOP_AT_FIRST_ISSUE = { abortEarly: true } as const;
 
-function parseSignalMessage(payload: unknown): RelayRequest | 'bad-message' | 'too-large' {
-  const result = v.safeParse(relaySchema, payload, STOP_AT_FIRST_ISSUE);
+function parseSignalMessage(payload: unknown): ForwardSignalRequest | 'bad-message' | 'too-large' {
+  const result = v.safeParse(forwardSignalSchema, payload, STOP_AT_FIRST_ISSUE);
   if (result.success) return result.output;
   return result.issues[0].type === 'max_length' ? 'too-large' : 'bad-message';
 }
@@ -220,19 +230,24 @@ function signalCost(signal: Signal): number {
  * Forwards a WebRTC signal, which is the server's busiest path. Signals of outdated connection attempts are dropped
  * here, unless the receiver is on another server. In that case the receiving tab drops them.
  */
-function forwardSignal(context: ServerContext, socket: TabSocket, { to, nonce, signal, from }: RelayRequest): void {
+function forwardSignal(
+  context: ServerContext,
+  socket: TabSocket,
+  { to, nonce, signal, from }: ForwardSignalRequest,
+): void {
   const seating = socket.data.seating;
   if (!seating) return refuse(context, socket, 'not-entered');
   const { replica, id } = seating;
   if (from !== undefined && from !== id) return refuse(context, socket, 'not-you');
+  // The receiver's session says to which server and socket it's connected.
   const session = to === id ? null : replica.room.seat(to)?.session;
-  const target = session && context.tabs.find(session.socketId);
-  if (!session || (session.serverId === context.store.serverId && !target))
+  const localSocket = session && context.tabs.find(session.socketId);
+  if (!session || (session.serverId === context.store.serverId && !localSocket))
     return refuse(context, socket, 'unknown-node');
-  if (replica.isCut(id, to)) return refuse(context, socket, 'link-cut');
+  if (replica.isLinkCut(id, to)) return refuse(context, socket, 'link-cut');
   const forwarded = { from: id, nonce, signal };
-  if (!target) context.tabs.sendToOtherServer(session.socketId, ['signal', forwarded]);
-  else if (replica.linkAttempts.isCurrent(id, to, nonce, signal.type)) target.emit('signal', forwarded);
+  if (!localSocket) context.tabs.sendToOtherServer(session.socketId, ['signal', forwarded]);
+  else if (replica.linkAttempts.admitSignal(id, to, nonce, signal.type)) localSocket.emit('signal', forwarded);
   else return refuse(context, socket, 'stale-nonce');
   context.counters.signalsRelayed++;
 }

@@ -8,7 +8,8 @@ import type { TabSocket } from './tabs.ts';
 
 /**
  * Compares two versions of a room, and tells the room's browser tabs on this server what has changed. If several
- * servers share the room, each does this for its own tabs.
+ * servers share the room, each does this for its own tabs. A seat is a tab's membership of the room: its `session`
+ * names the tab's socket, and its `member` is what other tabs are told about it.
  */
 export function notifyTabs(context: ServerContext, before: Room, after: Room): void {
   for (const seat of before.seats()) dismissUnlessSeated(context, seat, after);
@@ -28,27 +29,27 @@ export function notifyTabs(context: ServerContext, before: Room, after: Room): v
 
   if (!isSameJson(after.info(), before.info())) tabs.broadcast(code, ['room', after.info()]);
   if (after.roomState.version !== before.roomState.version) sendRoomState(context, after);
-  // New tabs join the room's broadcasts last, because the reply to their `enter` had all of the above.
+  // New tabs join the room's broadcasts last, because the reply that admitted them already had these changes.
   for (const socket of connectedTabs(context, after)) void socket.join(after.code);
 }
 
-/** Compares by JSON. That works because the same code made both objects, so their fields have the same order. */
+/** The same code made both objects, so their fields have the same order. */
 const isSameJson = (one: object, other: object | null | undefined) =>
   one === other || JSON.stringify(one) === JSON.stringify(other);
 
 /**
- * Sends the room's state to its tabs. That includes the page that made the change, because a busy page may have stopped
- * waiting for its reply.
+ * Sends the room's state (link rules, faults and the open lab) to its tabs, as the event `network`. That includes the
+ * page that made the change, because a busy page may have stopped waiting for its reply.
  */
 function sendRoomState(context: ServerContext, room: Room): void {
-  const { code, roomState: wholeState } = room;
+  const { code, roomState: fullState } = room;
   // A lab can give each node a secret, which no other node may get. But most states have none, and can be broadcast.
-  if (isSameForAll(wholeState)) return context.tabs.broadcast(code, ['network', wholeState]);
+  if (isSameForAll(fullState)) return context.tabs.broadcast(code, ['network', fullState]);
   const audiences = new Map<string, { readonly roomState: RoomState; readonly sockets: TabSocket[] }>();
   for (const socket of connectedTabs(context, room)) {
     const { id, isTeacher } = socket.data.seating!;
-    const roomState = isTeacher ? wholeState : roomStateFor(id, wholeState);
-    const audienceKey = isTeacher ? 'teachers' : audienceKeyOf(id, roomState, wholeState);
+    const roomState = isTeacher ? fullState : roomStateFor(id, fullState);
+    const audienceKey = isTeacher ? 'teachers' : audienceKeyOf(id, roomState, fullState);
     if (!audiences.has(audienceKey)) audiences.set(audienceKey, { roomState, sockets: [] });
     audiences.get(audienceKey)!.sockets.push(socket);
   }
@@ -60,6 +61,7 @@ function sendRoomState(context: ServerContext, room: Room): void {
  * for nodes of the same lab team, unless one has a secret or gets only its own link rules.
  */
 function audienceKeyOf(id: NodeId, visibleState: RoomState, fullState: RoomState): string {
+  // The activity is the open lab. Its `endings` are the teams' results, and a node only gets those that it may see.
   const { lesson: activity } = visibleState.choices;
   if (visibleState.rules !== fullState.rules || activity?.secrets[id] !== undefined) return id;
   return `teams ${activity?.endings.map(({ team }) => team).join()}`;

@@ -31,9 +31,9 @@ export interface ServerContext {
   readonly workBudget: SharedRate;
   /** The sockets whose tabs have a seat (a membership) in a room, counted for fair sharing. */
   readonly seatedSockets: FairShares<TabSocket>;
-  /** The sockets that haven't entered a room, and since when. The one that has waited longest is first. */
-  readonly waitingSince: Map<TabSocket, Milliseconds>;
-  /** The links with which students join this room, the most likely to work first. */
+  /** The sockets that haven't joined a room, and since when. The one that has waited longest is first. */
+  readonly unseatedSince: Map<TabSocket, Milliseconds>;
+  /** The addresses at which students join a room, the most likely to work first. */
   joinUrls(origin: string | undefined, code: string): readonly string[];
   readonly isClosing: boolean;
 }
@@ -84,8 +84,9 @@ export function isolateErrors(context: ServerContext, socket: TabSocket, handler
 }
 
 /**
- * Whose fair share a tab uses: that of its IP prefix, and within that, its room's. A room's teachers count apart from
- * its students, so they're never the largest holder, which is the first to lose connections.
+ * The server's resources are shared fairly among holders. A tab uses the share of its IP prefix, and within that, its
+ * room's. A room's teachers count apart from its students, so they're never the largest holder, which is the first to
+ * lose connections.
  */
 export function holderPathOf(socket: TabSocket, room: RoomCode, isTeacher: boolean): HolderPath {
   return [socket.data.ipPrefix, isTeacher ? `${room} teachers` : room];
@@ -113,20 +114,20 @@ export function chargeWork(
  * loses its newest connection.
  */
 export function setSeating(context: ServerContext, socket: TabSocket, seating: Seating | undefined): void {
-  const { seatedSockets, waitingSince, tabs, counters, limits } = context;
+  const { seatedSockets, unseatedSince, tabs, counters, limits } = context;
   socket.data.seating = seating;
   seatedSockets.delete(socket);
-  waitingSince.delete(socket);
+  unseatedSince.delete(socket);
   if (!socket.connected) return;
   if (seating) seatedSockets.set(socket, seating.holder);
-  else waitingSince.set(socket, context.clock());
+  else unseatedSince.set(socket, context.clock());
   tabs.onSeatingChanged(socket);
   if (seatedSockets.total <= limits.connections) return;
   counters.evictions.seats++;
   tabs.drop([...seatedSockets.itemsOfLargestHolder()].at(-1)!);
 }
 
-/** A tab that is given a reason stays out. Without one, it reconnects by itself. */
+/** With a reason, the tab gets the event `out`, which tells it not to reconnect. Without one, it reconnects. */
 export function disconnectTab(context: ServerContext, socket: TabSocket, reason: RefusalCode | undefined): void {
   setSeating(context, socket, undefined);
   if (reason) socket.emit('out', refusalFor(reason));

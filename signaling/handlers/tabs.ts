@@ -23,13 +23,11 @@ export interface Tabs {
   multicast<Event extends keyof ServerToTab>(sockets: readonly TabSocket[], message: ServerMessage<Event>): void;
   /** Sends a message to a tab on another server. */
   sendToOtherServer<Event extends keyof ServerToTab>(socketId: string, message: ServerMessage<Event>): void;
-  /**
-   * Asks a tab on any server. Returns its reply as the only item, or nothing if it didn't reply in time, or has gone.
-   */
+  /** Asks a tab on any server. Returns its reply as the only item, or no item if the tab is too slow or has gone. */
   ask(socketId: string, request: TabRequest, timeoutMs: Milliseconds): Promise<readonly unknown[]>;
   /** Closes a tab's connection at once, without sending what is still queued for it. */
   drop(socket: TabSocket): void;
-  /** The tab has taken or left a seat, which changes the limits of its connection. */
+  /** The tab has joined or left a room, which changes the limits of its connection. */
   onSeatingChanged(socket: TabSocket): void;
   /** The Origin header with which the tab connected. */
   originOf(socket: TabSocket): string | undefined;
@@ -37,10 +35,7 @@ export interface Tabs {
 
 /** An event's name, followed by its arguments. */
 export type ServerMessage<Event extends keyof ServerToTab> = readonly [Event, ...Parameters<ServerToTab[Event]>];
-/**
- * What the server can ask of a tab: `there` checks that it's still open, and `act` is a teacher's order, such as to
- * crash.
- */
+/** `there` checks that a tab is still open, and `act` is a teacher's order, such as to crash. */
 export type TabRequest = readonly ['there'] | readonly ['act', NodeOrder];
 
 /** The server's end of one tab's connection: the part of socket.io's `Socket` that the handlers use. */
@@ -49,17 +44,19 @@ export interface TabSocket {
   readonly connected: boolean;
   data: SocketData;
   emit<Event extends keyof ServerToTab>(...message: ServerMessage<Event>): unknown;
+  /** Subscribes to the room's broadcasts. It gives the tab no seat. */
   join(room: RoomCode): unknown;
   leave(room: RoomCode): unknown;
   /** Sends what is still queued, and then closes the connection. */
   disconnect(close: true): unknown;
 }
 
-/** Which room a connection has entered, and as whom. */
+/** Which room a connection has joined, and as whom. A seat is a tab's membership of a room. */
 export interface Seating {
   /** This server's copy of the room. */
   readonly replica: RoomReplica;
   readonly id: NodeId;
+  /** Whether it's a node of the mesh, a teacher's page, or a student who only watches. */
   readonly kind: SeatKind;
   readonly isTeacher: boolean;
   /** Whose fair share of the server's resources this connection uses. */
@@ -68,7 +65,7 @@ export interface Seating {
 
 /** What the server knows about one connection. It's kept small, because there are thousands. */
 export class SocketData {
-  /** The tab's IPv4 address, or the first 64 bits of its IPv6 address. Limits count for each of these. */
+  /** The tab's IPv4 address, or the first 64 bits of its IPv6 address. Limits apply to each prefix. */
   readonly ipPrefix: string;
   /** Limits the rate of the tab's events. */
   readonly tokens: TokenBucket;

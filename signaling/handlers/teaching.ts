@@ -41,7 +41,7 @@ export function removeNodes(
     reply,
     (room) => {
       const removed = ids.filter((id) => room.remove(id));
-      // A removed student may have other ids that the locked room would let back in, so that list is drawn up again.
+      // A locked room lists the ids that may return. A removed student may have other ids there, so it's rebuilt.
       if (removed.length > 0) room.refreshLockList(listed);
       return removed;
     },
@@ -78,15 +78,16 @@ export function changeRoomState(context: ServerContext, socket: TabSocket, chang
   );
 }
 
+/** Applies and saves a change, but refuses it unless the socket is a teacher's. */
 function changeRoom<Result>(
   context: ServerContext,
   socket: TabSocket,
   reply: AnyReply,
   apply: (room: Room) => Result,
-  onDone: (result: Result, room: Room) => void,
+  onSaved: (result: Result, room: Room) => void,
 ): void {
-  const onRefused = () => refuse(context, socket, 'not-saved', reply);
-  requireTeachersRoom(context, socket, reply)?.change(apply, { onDone, onRefused });
+  const onNotSaved = () => refuse(context, socket, 'not-saved', reply);
+  requireTeachersRoom(context, socket, reply)?.change(apply, { onSaved, onNotSaved });
 }
 
 /** Forwards a teacher's order, such as to crash, to one node, and answers with that node's reply. */
@@ -99,6 +100,7 @@ export async function forwardOrder(
   const replica = requireTeachersRoom(context, socket, reply);
   if (!replica) return;
   const seat = replica.room.seat(order.id);
+  // A seat is a tab's membership of the room. It has no session while the tab is disconnected.
   if (seat?.kind !== 'node' || !seat.session)
     return refuse(context, socket, 'unknown-node', reply, `No node ${order.id} is in this room now.`);
   context.counters.ordersForwarded++;

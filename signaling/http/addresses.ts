@@ -3,9 +3,7 @@ import { isIP } from 'node:net';
 import type { NetworkInterfaceInfo } from 'node:os';
 import { ipv6Bytes } from '../stun/stun-message.ts';
 
-/**
- * IP addresses and host names: where the server can be reached, which names it accepts, and where a request comes from.
- */
+/** IP addresses and host names: where the server can be reached, which names it accepts, and who sends a request. */
 
 /** Bridges, tunnels and the like. No student's tab is on them. */
 const VIRTUAL_INTERFACE = /^(docker|br-|veth|virbr|vmnet|vboxnet|vethernet|utun|tun|tap|wg|zt|tailscale)/i;
@@ -41,9 +39,8 @@ export function lanAddresses(
 }
 
 /**
- * The origins at which others can open the pages, the most likely first. That's the origin of the page that asks,
- * unless it's a loopback address. The machine's own origins follow, but not after a foreign one, such as a proxy's
- * domain.
+ * The origins at which others can open the pages, the most likely first. The asking page's `origin` leads, unless it's
+ * a loopback address. If it isn't among `ownOrigins`, as with a proxy's domain, it's returned alone.
  */
 export function publicOrigins(origin: string | undefined, ownOrigins: readonly string[]): readonly string[] {
   const pageUrl = origin && URL.canParse(origin) ? new URL(origin) : null;
@@ -83,14 +80,14 @@ export function clientAddress(
 }
 
 /** Some proxies add the client's port, which differs for each connection. */
-const WITH_PORT = /^\[(.+)\](?::\d+)?$|^([\d.]+):\d+$/;
+const ADDRESS_WITH_PORT = /^\[(.+)\](?::\d+)?$|^([\d.]+):\d+$/;
 
 /**
  * The unit for which limits count: a whole IPv4 address, or the first 64 bits of an IPv6 address, because one household
  * gets a whole /64. Anything that isn't an address shares the prefix 'unknown'.
  */
 export function ipPrefixOf(addressAndPort: string): string {
-  const [, ipv6, ipv4] = WITH_PORT.exec(addressAndPort) ?? [];
+  const [, ipv6, ipv4] = ADDRESS_WITH_PORT.exec(addressAndPort) ?? [];
   const address = (ipv6 ?? ipv4 ?? addressAndPort).replace(/^::ffff:(?=[\d.]+$)/i, '');
   if (isIP(address) === 4) return address;
   return (isIP(address) === 6 && ipv6Bytes(address)?.toString('hex', 0, 8)) || 'unknown';

@@ -76,6 +76,7 @@ export function makeMetrics(counters: ServerCounters, liveCounts: () => LiveCoun
   counter('netsplit_messages_total', 'Messages from tabs, good and bad', () => counters.messagesReceived);
   counter('netsplit_signals_relayed_total', 'Signals relayed', () => counters.signalsRelayed);
   counter('netsplit_network_changes_total', 'Changes to the faults in networks', () => counters.roomChanges);
+  // An act is a teacher's order to one node, such as to crash.
   counter('netsplit_acts_total', 'Acts passed on to nodes', () => counters.ordersForwarded);
   counter('netsplit_abusers_cut_total', 'Sockets cut for flooding', () => counters.floodersDropped);
   counter(
@@ -84,6 +85,7 @@ export function makeMetrics(counters: ServerCounters, liveCounts: () => LiveCoun
     () => counters.slowReadersDropped,
   );
   counter('netsplit_errors_total', 'Errors that ended one connection or one change', () => counters.errors);
+  // A pool is a limited resource, such as connections. When it runs out, its heaviest user has to give some up.
   labelledCounter(
     'pool',
     'netsplit_gave_way_total',

@@ -12,10 +12,7 @@ import type { LiveCounts, Metrics, RouteName } from './metrics.ts';
 import type { ServerCounters } from '../counters.ts';
 import type { Rooms } from '../rooms/rooms.ts';
 
-/**
- * Answers the server's plain HTTP requests: /health, /metrics, the API that creates and describes rooms, and the pages'
- * files.
- */
+/** Answers plain HTTP requests: /health, /metrics, the API that creates and describes rooms, and the pages' files. */
 
 export interface WebOptions {
   readonly rooms: Rooms;
@@ -41,10 +38,6 @@ type RouteHandler = (request: IncomingMessage, response: ServerResponse, path: s
 const NOT_BUILT = 'The pages of Netsplit have not been built. Start the server with "npm start", which builds them.\n';
 const NOT_FOUND = 'There is nothing here. The lobby is at /\n';
 
-/**
- * The answer to a request under a host name that is not allowed. It speaks to students, and to the person who runs the
- * server.
- */
 const refusedHostText = (
   host: string,
 ) => `Netsplit can't be used under the name ${host}. Ask your teacher for another address.
@@ -56,7 +49,7 @@ If this is your server, and the name is its own, allow it: start with the option
 const ROUTES_FOR_ANY_HOST: ReadonlySet<RouteName> = new Set(['health', 'metrics']);
 
 export function makeWebHandler(options: WebOptions): RequestListener {
-  const roomCreationBuckets = new AddressBuckets(options.limits.roomsPerAddress);
+  const roomCreationLimiter = new AddressBuckets(options.limits.roomsPerAddress);
   const handlers: Record<RouteName, RouteHandler> = {
     health: (_request, response) => {
       const { rooms, nodes, observers } = options.liveCounts();
@@ -111,8 +104,8 @@ export function makeWebHandler(options: WebOptions): RequestListener {
     if (!isSameOrigin(origin, host))
       return send(response, 403, 'text/plain; charset=utf-8', 'Open this from its own page.\n');
     if (options.isClosing()) return sendRefusal(response, 503, 'closing');
-    const [ipPrefix] = options.connections.connectionOf(request).holder;
-    if (!roomCreationBuckets.take(ipPrefix, options.clock())) return sendRefusal(response, 429, 'too-fast');
+    const { ipPrefix } = options.connections.connectionOf(request);
+    if (!roomCreationLimiter.take(ipPrefix, options.clock())) return sendRefusal(response, 429, 'too-fast');
     const room = await options.rooms.create(options.clock(), ipPrefix).catch(() => null);
     if (room === null) return sendRefusal(response, 503, 'not-saved');
     if (room === 'full') return sendRefusal(response, 503, 'too-many-rooms');
@@ -122,7 +115,7 @@ export function makeWebHandler(options: WebOptions): RequestListener {
   }
 
   async function describeRoom(response: ServerResponse, code: RoomCode | undefined): Promise<void> {
-    // Undefined if there is no such room, and null if the store can't be read.
+    // This server's copy of the room. Undefined if there is no such room, and null if the store can't be read.
     const replica = code && (await options.rooms.find(code, options.clock()).catch(() => null));
     if (replica === null) return sendRefusal(response, 503, 'not-saved');
     if (!replica) return sendRefusal(response, 404, 'unknown-room');
@@ -179,18 +172,15 @@ function htmlFileFor(path: string): string | undefined {
 
 export type PageHandler = (request: IncomingMessage, response: ServerResponse, next: () => void) => void;
 
-/**
- * Each content encoding with its file suffix, the best first. The build has compressed copies, so the server never
- * compresses.
- */
+/** Content encodings and their file suffixes, the best first. The build compresses the files, so the server needn't. */
 const ENCODINGS = [
   ['br', '.br'],
   ['gzip', '.gz'],
 ] as const;
 
 /**
- * Serves the built pages from memory, about 12 MB. So a newer build can't take away files that open tabs may still
- * need.
+ * Serves the built pages from memory, about 12 MB. If the pages are rebuilt while the server runs, open tabs can thus
+ * still load the files of their own build.
  */
 export function builtPages(directory: string): PageHandler {
   const files = readFiles(directory);

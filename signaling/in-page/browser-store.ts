@@ -6,9 +6,7 @@ import { parseStoredRoom, type StoredRoom } from '../rooms/stored-room.ts';
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 import type { PageChannel } from './channel.ts';
 
-/**
- * Stores for the signaling server that runs inside a browser page, as in the demo: one in IndexedDB, and one in memory.
- */
+/** Two stores for a signaling server that runs inside a page, as in the demo: in IndexedDB, and in memory. */
 
 interface RoomRow {
   readonly room: StoredRoom;
@@ -18,7 +16,7 @@ interface RoomRow {
 
 interface Schema extends DBSchema {
   rooms: { key: string; value: RoomRow };
-  /** Has one entry: the code of the default room (see `Store`). */
+  /** Has one entry: the code of the default room, which a server opens by itself. */
   house: { key: 'code'; value: RoomCode };
 }
 
@@ -58,8 +56,7 @@ export async function openBrowserStore(options: BrowserStoreOptions): Promise<St
       const row = await store.get(room.code);
       if (row && row.version > version) return 'outdated';
       if (!row && (await store.count()) >= limits.rooms) {
-        // The code comes from the row's key, because another version of Netsplit may have stored the room in another
-        // format.
+        // The code comes from the row's key, because another release may have stored the room in another format.
         const writeTimes = (await store.getAll()).map(({ writtenAt }) => writtenAt);
         const codes = await store.getAllKeys();
         await store.delete(codes[writeTimes.indexOf(Math.min(...writeTimes))]!);
@@ -72,6 +69,7 @@ export async function openBrowserStore(options: BrowserStoreOptions): Promise<St
     },
     defaultRoomCode: () => db.get('house', 'code'),
     setDefaultRoomCode: async (code) => void (await db.put('house', code, 'code')),
+    // 'there' asks the server's page whether it's still open. The list of answers is empty if it stays silent.
     isAlive: async (server) =>
       server === channel.pageId || (await channel.ask(server, ['there'], ALIVE_TIMEOUT_MS)).length > 0,
     watch: (onWritten) => void (channel.onWritten = (code) => onWritten(parseRoomCode(code))),

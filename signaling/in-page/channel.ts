@@ -8,16 +8,14 @@ type ChannelMessage =
   | { readonly to: string; readonly message: readonly unknown[]; readonly requestId?: string }
   | { readonly replyTo: string; readonly answer: unknown };
 
-/**
- * In the demo, each page of a browser runs its own signaling server. This connects those servers, over a
- * BroadcastChannel.
- */
+/** In the demo, each page of a browser runs its own signalling server. This class connects those servers. */
 export class PageChannel {
   /** This page's id. The ids of its connections start with it. */
   readonly pageId: string;
+  /** Called when another page has stored a new version of this room. */
   onWritten: (code: string) => void = () => {};
   onClosed: (pageId: string) => void = () => {};
-  /** Called with every message for a connection, including those of other pages. */
+  /** Called with every message that another page sends to a connection, even if this page doesn't have it. */
   deliver: (to: string, message: readonly unknown[]) => void = () => {};
   readonly #broadcastChannel: BroadcastChannel;
   readonly #replyHandlers = new Map<string, (answer: unknown) => void>();

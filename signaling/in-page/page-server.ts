@@ -6,7 +6,7 @@ import { handleDisconnect } from '../handlers/join.ts';
 import { Room } from '../rooms/room.ts';
 import { Rooms } from '../rooms/rooms.ts';
 import { SharedRate, FairShares } from '../limits/shares.ts';
-import { sweep, registerSocket } from '../handlers/sockets.ts';
+import { sweepTimeouts, registerSocket } from '../handlers/sockets.ts';
 import { newRoom } from '../rooms/stored-room.ts';
 import type { Store } from '../stores/store.ts';
 import { ServerCounters } from '../counters.ts';
@@ -18,8 +18,8 @@ import { PageChannel } from './channel.ts';
 import { PageTabs } from './tabs.ts';
 
 /**
- * The signaling server without Node.js: the same rooms and handlers, inside a browser page. The demo and ‘Learn on your
- * own’ use it, because they have no real server.
+ * The signalling server without Node.js: the same rooms and handlers, inside a browser page. The demo and ‘Learn on
+ * your own’ use it, because they have no real server.
  */
 
 /** A browser stores few rooms, and deletes them after a month. */
@@ -40,15 +40,16 @@ export interface PageServerOptions {
   readonly randomBytes: (count: number) => Uint8Array;
 }
 
-/** Runs the signaling server in this page. Every page of the browser does so, and they share their rooms. */
+/** Every Netsplit page in the browser starts its own server, and those servers share their rooms. */
 export async function startPageServer({ isPersistent, teachersRoom, joinUrlOf, randomBytes }: PageServerOptions) {
   const clock = () => performance.timeOrigin + performance.now();
   const channel = new PageChannel(STORAGE_NAME, bytesToHex(randomBytes(8)));
-  const options = { name: STORAGE_NAME, channel, limits: LIMITS, clock };
-  const browserStore = isPersistent ? await openBrowserStore(options).catch(() => null) : null;
+  const storeOptions = { name: STORAGE_NAME, channel, limits: LIMITS, clock };
+  const browserStore = isPersistent ? await openBrowserStore(storeOptions).catch(() => null) : null;
   const store = browserStore ?? makeMemoryStore(channel.pageId);
   const { tabs, rooms } = serveRooms({ channel, store, limits: LIMITS, clock, joinUrlOf, randomBytes });
-  // A page that closes has no time to write that its nodes have left, so the others do.
+  // A page that closes has no time to store that its nodes have left, so the other pages do. Each member's seat has a
+  // session, which names the page that it's connected to.
   channel.onClosed = (pageId) => {
     for (const replica of rooms.all())
       replica.change((room) => {
@@ -59,8 +60,11 @@ export async function startPageServer({ isPersistent, teachersRoom, joinUrlOf, r
   // After ‘Back’, the page may come from the browser's cache, with its channel closed.
   addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
   // Without storage, the room was lost with the page that created it. Only its code and key came along in the URL.
-  if (!browserStore && teachersRoom)
-    await store.write(new Room(newRoom(teachersRoom.code, teachersRoom.key, false, clock()), LIMITS), 0);
+  if (!browserStore && teachersRoom) {
+    const [isDefaultRoom, storedVersion] = [false, 0];
+    const room = new Room(newRoom(teachersRoom.code, teachersRoom.key, isDefaultRoom, clock()), LIMITS);
+    await store.write(room, storedVersion);
+  }
   return { tabs, rooms, clock };
 }
 
@@ -95,7 +99,7 @@ export function serveRooms({ channel, store, limits, clock, joinUrlOf, randomByt
     clock,
     counters,
     onError: (error) => reportError(error),
-    waitingSince: new Map(),
+    unseatedSince: new Map(),
     ed25519: portableEd25519,
     iceAdviceFor: () => ({ stunPort: null, relay: null, servers: [] }),
     workBudget: new SharedRate(limits.workRate, clock()),
@@ -104,10 +108,11 @@ export function serveRooms({ channel, store, limits, clock, joinUrlOf, randomByt
     isClosing: false,
   };
   tabs.handlers = {
+    // There are no IP addresses here, so all sockets count against the limits under one made-up name.
     connected: (socket) => registerSocket(context, socket, 'this page'),
     received: (socket, event, args) => receive(context, socket, event, args),
     lost: (socket) => handleDisconnect(context, socket),
   };
-  setInterval(() => sweep(context), limits.sweepEveryMs);
+  setInterval(() => sweepTimeouts(context), limits.sweepEveryMs);
   return { tabs, rooms };
 }

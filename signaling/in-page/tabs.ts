@@ -10,8 +10,8 @@ import type { PageChannel } from './channel.ts';
  */
 
 /**
- * How long the server waits for a tab in another page to say that it's still open. After a reload, the node's former
- * page is asked, and only this timeout may show that it has closed.
+ * How long the server waits for a tab in another page to say that it's still open (the request 'there'). After a
+ * reload, the page that is asked no longer exists, and the new one may have to wait this long to join.
  */
 const PRESENCE_TIMEOUT_MS: Milliseconds = 300;
 
@@ -218,7 +218,7 @@ export class PageTabs implements Tabs {
     socket.disconnect(true);
   }
 
-  // Both ends are in the same page, so no message is too large, and none has to wait.
+  // On the real server, joining a room changes a connection's limits. Connections within a page have none.
   onSeatingChanged(): void {}
   originOf = () => undefined;
 }

@@ -1,10 +1,10 @@
 import { MAX_CHANGE_CHARACTERS } from '#src/room/room-state.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import { MAX_CAPACITY, MAX_OBSERVERS, MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY, MAX_OBSERVERS, MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import { type Rate, TokenBucket } from '#src/node/network/token-bucket.ts';
 
 /**
- * All limits of the signaling server, each with the reason for its value. A rate is a token bucket. A seat is a tab's
+ * All limits of the signalling server, each with the reason for its value. A rate is a token bucket. A seat is a tab's
  * membership of a room, and a room's state is what the teacher has set up in it, such as link rules and the open lab.
  */
 
@@ -28,12 +28,12 @@ export const DEFAULT_LIMITS = {
 
   /**
    * The memory that all rooms' states may take, as estimated by `memorySizeOf`. A class with a lab's result takes less
-   * than a megabyte, and a partitioned lecture of 160 nodes two. The worst that a teacher's page can send takes about
-   * twenty.
+   * than 1 MB, and a partitioned lecture of 160 nodes 2 MB. The largest state that a teacher's page can send takes
+   * about 20 MB.
    */
   roomStateBytes: 96 * MB,
 
-  /** Tabs in rooms: about 130 classes of 30. A socket takes about 30 kB. */
+  /** How many connected tabs may be in rooms: about 130 classes of 30. A socket takes about 30 kB. */
   connections: 4_000,
 
   /** TCP connections on top of `connections`, for pages that are loading and tabs that are joining. */
@@ -45,10 +45,7 @@ export const DEFAULT_LIMITS = {
    */
   requestWithinMs: 30 * SECOND_MS,
 
-  /**
-   * The bytes that one connection may send before it has to wait. The burst fits several of a teacher's largest
-   * changes.
-   */
+  /** The bytes that one connection may send before it has to wait. A burst fits several of the largest changes. */
   byteRate: { burst: 8 * MB, perSecond: MB },
 
   /**
@@ -63,16 +60,14 @@ export const DEFAULT_LIMITS = {
    */
   bufferedBytes: 128 * MB,
 
-  /**
-   * How long a disconnected tab keeps its seat: enough for a laptop to change its access point, or a phone its network.
-   */
+  /** How long a disconnected tab keeps its seat: enough for a device to change its access point or network. */
   awayGraceMs: 60 * SECOND_MS,
 
-  /** The same for a device that is asleep. A phone may stay locked for as long as the teacher talks. */
+  /** How long a sleeping device keeps its seat. A phone may stay locked for as long as the teacher talks. */
   sleepGraceMs: 30 * 60 * SECOND_MS,
 
-  /** How long a new socket has to enter a room. A tab does so at once, so this is enough for the slowest Wi-Fi. */
-  enterWithinMs: 10 * SECOND_MS,
+  /** How long a new socket has to join a room. A tab does so at once, so this is enough for the slowest Wi-Fi. */
+  joinWithinMs: 10 * SECOND_MS,
 
   /**
    * How long the server waits for a tab to say that it's still open, or to answer a teacher's order. Even a hidden tab
@@ -95,16 +90,14 @@ export const DEFAULT_LIMITS = {
    */
   workRate: { burst: 120_000, perSecond: 40_000 },
 
-  /**
-   * How fast one address may create rooms. A teacher creates one for each lesson, or ten when trying out the button.
-   */
+  /** How fast one address may create rooms. A teacher creates one a lesson, or ten when trying out the button. */
   roomsPerAddress: { burst: 10, perSecond: 1 / 10 },
 
   /** How many tabs a room remembers with their public keys, so that nobody else can take their ids: four full rooms. */
-  rememberedTabs: 4 * (MAX_CAPACITY + MAX_OBSERVERS),
+  rememberedTabs: 4 * (MAX_ROOM_CAPACITY + MAX_OBSERVERS),
 
   /** How many ids of removed nodes a room keeps out. The oldest are forgotten first. */
-  rememberedRemovals: 4 * MAX_CAPACITY,
+  rememberedRemovals: 4 * MAX_ROOM_CAPACITY,
 
   /** An unused room is deleted after this time, which is longer than any holiday during a course. */
   forgetRoomAfterMs: 30 * DAY_MS,
@@ -121,8 +114,8 @@ export const DEFAULT_LIMITS = {
    * in bytes, plus RELAY_COSTS.
    */
   relay: {
-    /** The teacher's page is linked to every node, and may be replacing its links. The burst is four large frames. */
-    tab: { allocations: 4 * MAX_CAPACITY, rate: { burst: 4 * MB, perSecond: MB } },
+    /** The teacher's page is linked to every node, and may be replacing its links. The burst is four large messages. */
+    tab: { allocations: 4 * MAX_ROOM_CAPACITY, rate: { burst: 4 * MB, perSecond: MB } },
     room: { allocations: 3_000, rate: { burst: 12 * MB, perSecond: 3 * MB } },
     /** A whole school may have one address. It gets a quarter of the server's allocations, and half of its rate. */
     address: { allocations: 4_000, rate: { burst: 16 * MB, perSecond: 4 * MB } },
@@ -164,10 +157,7 @@ export const MAX_PACKETS_WITHOUT_ALLOCATION = 16;
 export const TOKEN_COSTS = {
   /** For a WebRTC signal. An offer or an answer costs this again for each SDP_LENGTH_PER_CHARGE characters. */
   signal: 1,
-  /**
-   * For every event but a signal, because most of them change the room and reach all its tabs: 60 at once, then five a
-   * second.
-   */
+  /** For any other event. Most change the room and reach all its tabs, so a tab gets 60 at once, then five a second. */
   event: 20,
   malformed: 10,
 } as const;
@@ -187,19 +177,19 @@ export const WORK_COSTS = {
  * The rate of a socket's pings, heartbeats and replies. A tab sends a heartbeat every 25 seconds, and one reply to each
  * order of a teacher.
  */
-export const CONTROL_RATE: Rate = { burst: 200, perSecond: 20 };
+export const CONTROL_PACKET_RATE: Rate = { burst: 200, perSecond: 20 };
 
 /** The memory that each queued chunk of a message takes on top of its own bytes. */
-export const PIECE_OVERHEAD_BYTES = 256;
+export const CHUNK_OVERHEAD_BYTES = 256;
 
 /** How long the other end of a WebSocket has to read the last messages and agree to close. */
 export const CLOSE_WITHIN_MS = 5 * SECOND_MS;
 
 /**
- * A change of a room's state costs `TOKEN_COSTS.event` again for this many link rules, in the change and the state
- * together.
+ * A change of a room's state costs `TOKEN_COSTS.event` once more for every so many link rules. Those in the change and
+ * those already in the state both count.
  */
-export const RULES_PER_CHARGE = 1_000;
+export const LINK_RULES_PER_CHARGE = 1_000;
 
 /** In characters. An SDP description that only has data channels is shorter than this. */
 export const SDP_LENGTH_PER_CHARGE = 2_048;
@@ -208,13 +198,13 @@ export const SDP_LENGTH_PER_CHARGE = 2_048;
  * The largest message from a student's tab: four times the longest SDP description. So a description that is somewhat
  * too long gets a refusal that says so. A message beyond this limit closes the connection.
  */
-export const MAX_MESSAGE_BYTES = 4 * MAX_SDP_LENGTH;
+export const MAX_STUDENT_MESSAGE_BYTES = 4 * MAX_SDP_LENGTH;
 
 /**
  * The largest message from a teacher's page, which sends a whole earlier state to undo a change. The margin lets a
  * change that is somewhat too large get a refusal that says so.
  */
-export const MAX_TEACHER_MESSAGE_BYTES = MAX_CHANGE_CHARACTERS + MAX_MESSAGE_BYTES;
+export const MAX_TEACHER_MESSAGE_BYTES = MAX_CHANGE_CHARACTERS + MAX_STUDENT_MESSAGE_BYTES;
 
 /** A connection that keeps causing errors mustn't fill the log. */
 export const ERROR_REPORT_RATE: Rate = { burst: 10, perSecond: 1 / 60 };
@@ -235,9 +225,7 @@ export const MAX_HEADER_BYTES = 8 * 1024;
 export const MAX_REQUEST_BYTES = 2 * MAX_HEADER_BYTES;
 export const KEEP_ALIVE_MS = 5 * SECOND_MS;
 
-/**
- * Connections that the kernel holds until the server accepts them. With Node's default of 511, a crowd has to retry.
- */
+/** Connections that the kernel holds until the server accepts them. With Node's default of 511, a crowd must retry. */
 export const LISTEN_BACKLOG = 4_096;
 
 /**
@@ -251,9 +239,7 @@ export function chargeWithDebt(bucket: TokenBucket, cost: number, now: Milliseco
   return tokensLeft > -bucket.rate.burst ? 'refused' : 'abused';
 }
 
-/**
- * A token bucket for each IP prefix (see `ipPrefixOf`). If there are too many, the least recently used is forgotten.
- */
+/** A token bucket for each IP prefix (see `ipPrefixOf`). Beyond a limit, the least recently used is forgotten. */
 export class AddressBuckets {
   readonly #rate: Rate;
   readonly #buckets = new Map<string, TokenBucket>();

@@ -39,10 +39,7 @@ export class FairShares<Item> {
     return this.#root.amount;
   }
 
-  /**
-   * Adds an item, or updates it. If `holder` is the very same array as last time, only the amount changes, which is
-   * quick.
-   */
+  /** Adds or updates an item. That's quick if `holder` is the very same array as last time. */
   set(item: Item, holder: HolderPath, amount = 1): void {
     const existing = this.#holdings.get(item);
     const holding = existing?.holder === holder ? existing : this.#addHolding(item, holder);
@@ -116,7 +113,7 @@ const ACTIVE_FOR_MS: Milliseconds = 5_000;
 /** A node in the tree of holders that share a rate. */
 class Spender {
   readonly children = new Map<string, Spender>();
-  /** The tokens it has used of its own share. This falls at the rate at which that share is refilled. */
+  /** The tokens that this holder has used of its share. The count falls as that share is refilled. */
   spentTokens = 0;
   lastRequestAt: Milliseconds;
 

@@ -55,7 +55,7 @@ export interface TurnUser {
   readonly integrityKey: Buffer;
 }
 
-/** Issues and reads credentials for the built-in relay. The secret ends with the process, as all allocations do. */
+/** Credentials for the built-in relay. The secret needn't survive a restart, because no TURN allocation does. */
 export class Credentials {
   readonly #secret = randomBytes(32).toString('hex');
 
@@ -78,9 +78,7 @@ export class Credentials {
     };
   }
 
-  /**
-   * A client only learns its nonce if it receives packets at its address, so nobody can allocate from a forged address.
-   */
+  /** A nonce only reaches the client's real address, so nobody can allocate from a forged one. */
   nonceFor(clientName: string): Buffer {
     return Buffer.from(sign(this.#secret, `nonce ${clientName}`).slice(0, 16));
   }

@@ -45,9 +45,10 @@ class Quota<Allocation> {
   }
 }
 
-/** One of a tab's four quotas, with the path under which the tab counts in it. */
+/** One of a tab's four quotas, and whom the tab counts as in that quota. */
 export interface QuotaShare<Allocation> {
   readonly quota: Quota<Allocation>;
+  /** The names of the narrower scopes, the widest first: `[room, tab]` in an address's quota. */
   readonly holder: HolderPath;
 }
 

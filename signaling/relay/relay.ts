@@ -53,15 +53,18 @@ export interface TurnClient {
 interface Allocation {
   readonly client: TurnClient;
   readonly user: TurnUser;
+  /** The made-up addresses of its room. */
   readonly network: RoomNetwork<Allocation>;
   readonly endpoint: Endpoint;
   /** The endpoint as `address:port`. */
   readonly endpointKey: string;
+  /** The quotas of its tab, room, IP address and server. A `holder` identifies this tab among those who share one. */
   readonly quotas: readonly QuotaShare<Allocation>[];
   /** The transaction id of the Allocate request, to recognise a retransmission over UDP. */
   readonly transactionId: Buffer;
   /** TURN's permissions: the IP addresses of the peers with which it may exchange data. */
   readonly permittedAddresses: Set<string>;
+  /** In both maps, a peer is given by its `endpointKey`. */
   readonly peerByChannel: Map<number, string>;
   readonly channelByPeer: Map<string, number>;
   expiresAt: Milliseconds;
@@ -125,14 +128,13 @@ export class RelayCounts {
 
 export class TurnRelay {
   /** A random id for this process. If it changes, tabs know that their relayed links are gone. */
-  readonly instance = randomBytes(6).toString('hex');
+  readonly instanceId = randomBytes(6).toString('hex');
   readonly counts = new RelayCounts();
   readonly #options: RelayOptions;
   readonly #credentials = new Credentials();
   readonly #quotas: Quotas<Allocation>;
   readonly #networksByRoom = new Map<RoomCode, RoomNetwork<Allocation>>();
-  /** By the client's name. */
-  readonly #allocations = new Map<string, Allocation>();
+  readonly #allocationsByClient = new Map<string, Allocation>();
 
   constructor(options: RelayOptions) {
     this.#options = options;
@@ -140,7 +142,7 @@ export class TurnRelay {
   }
 
   get allocationCount(): number {
-    return this.#allocations.size;
+    return this.#allocationsByClient.size;
   }
 
   /** @param address the IP address from which the tab has joined its room */
@@ -149,13 +151,13 @@ export class TurnRelay {
   }
 
   hasAllocation(client: TurnClient): boolean {
-    return this.#allocations.has(client.name);
+    return this.#allocationsByClient.has(client.name);
   }
 
   /** @returns false if the packet isn't TURN, or is something that this client may not send */
   receive(client: TurnClient, packet: Buffer): boolean {
     if (packet.length < CHANNEL_HEADER_BYTES || packet.length > MAX_RELAYED_BYTES) return false;
-    const allocation = this.#allocations.get(client.name);
+    const allocation = this.#allocationsByClient.get(client.name);
     const isData = isChannelData(packet[0]!);
     const cost = packet.length + (isData ? RELAY_COSTS.channelData : RELAY_COSTS.message);
     if (allocation && !this.#charge(allocation, cost)) return true;
@@ -170,11 +172,10 @@ export class TurnRelay {
     return true;
   }
 
-  /** Ends the client's allocation, if it has one. */
   release(client: TurnClient): void {
-    const allocation = this.#allocations.get(client.name);
+    const allocation = this.#allocationsByClient.get(client.name);
     if (allocation === undefined) return;
-    this.#allocations.delete(client.name);
+    this.#allocationsByClient.delete(client.name);
     allocation.network.remove(allocation.endpointKey);
     for (const { quota } of allocation.quotas) quota.allocations.delete(allocation);
   }
@@ -183,7 +184,7 @@ export class TurnRelay {
   sweep(): void {
     const { clock, hasSeat } = this.#options;
     const now = clock();
-    for (const { client, user, expiresAt } of this.#allocations.values())
+    for (const { client, user, expiresAt } of this.#allocationsByClient.values())
       if (expiresAt <= now || !hasSeat(user.room, user.id)) this.#disconnect(client);
     for (const [room, network] of this.#networksByRoom) {
       for (const id of network.tabIds) if (!hasSeat(room, id)) network.removeTab(id);
@@ -193,7 +194,7 @@ export class TurnRelay {
   }
 
   close(): void {
-    for (const { client } of this.#allocations.values()) this.#disconnect(client);
+    for (const { client } of this.#allocationsByClient.values()) this.#disconnect(client);
   }
 
   #disconnect(client: TurnClient): void {
@@ -209,7 +210,8 @@ export class TurnRelay {
     const now = this.#options.clock();
     for (const { quota, holder } of quotas) {
       const { scope, rate } = quota;
-      // Debt leads to a disconnection, and anybody can forge UDP. So only a TCP client's own quota can run into debt.
+      // A client that keeps sending into an empty bucket runs into debt, and is disconnected. Anybody can forge UDP in
+      // another's name, so that only applies to TCP clients, and only to the tab's own quota (a TokenBucket).
       const allowsDebt = rate instanceof TokenBucket && client.close !== undefined;
       const outcome = allowsDebt
         ? chargeWithDebt(rate, cost, now)
@@ -296,8 +298,8 @@ export class TurnRelay {
     if (wantsNextPortReserved) return ERROR.insufficientCapacity;
 
     const now = this.#options.clock();
-    const names = { tab: `${user.room} ${user.id}`, room: user.room, address: user.addressHash, server: '' };
-    const quotas = this.#quotas.sharesFor(names, now);
+    const scopeIds = { tab: `${user.room} ${user.id}`, room: user.room, address: user.addressHash, server: '' };
+    const quotas = this.#quotas.sharesFor(scopeIds, now);
     const exhaustedShare = quotas.find(
       (share) => !share.quota.take(share.holder, RELAY_COSTS.allocation, now) || !this.#makeSpace(share),
     );
@@ -325,21 +327,18 @@ export class TurnRelay {
       channelByPeer: new Map(),
       expiresAt: now + 1_000 * LIFETIME_SECONDS,
     };
-    this.#allocations.set(client.name, allocation);
+    this.#allocationsByClient.set(client.name, allocation);
     network.add(allocation.endpointKey, allocation);
     for (const { quota, holder } of quotas) quota.allocations.set(allocation, holder);
     return allocateResponseOf(allocation);
   }
 
-  /**
-   * If the quota is full, a holder that has more than this one loses its newest allocation. False if there is no such
-   * holder.
-   */
+  /** If the quota is full, a holder with more allocations loses its newest. False if there is no such holder. */
   #makeSpace({ quota, holder }: QuotaShare<Allocation>): boolean {
     if (!quota.isFull) return true;
-    const newest = [...quota.allocations.evictableFor(holder)].at(-1);
-    if (newest) this.#disconnect(newest.client);
-    return newest !== undefined;
+    const newestEvictable = [...quota.allocations.evictableFor(holder)].at(-1);
+    if (newestEvictable) this.#disconnect(newestEvictable.client);
+    return newestEvictable !== undefined;
   }
 
   #handleWithAllocation(allocation: Allocation, request: StunMessage): AttributesOrError {

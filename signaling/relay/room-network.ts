@@ -4,10 +4,10 @@ import type { Endpoint } from '../stun/stun-message.ts';
 /** Reserved for documentation (RFC 5737). No socket is ever opened for such an address. */
 const ADDRESS_PREFIX = '203.0.113.';
 
-/** The addresses of a /24 network. That's more than a room has tabs. */
-const MAX_HOSTS = 254;
+/** A /24 network has this many, which is more than a room has tabs. */
+const MAX_ADDRESSES = 254;
 
-/** Browsers refuse many lower ports. All ports are even, because some clients ask for that. */
+/** Browsers refuse many lower ports. All ports are even, because some TURN clients ask for that (EVEN-PORT). */
 const FIRST_PORT = 49_152;
 const PORT_COUNT = 8_192;
 
@@ -60,7 +60,7 @@ export class RoomNetwork<Allocation> {
 
   #addHost(id: NodeId) {
     const takenAddresses = new Set([...this.#hosts.values()].map(({ address }) => address));
-    for (let number = 1; number <= MAX_HOSTS; number++) {
+    for (let number = 1; number <= MAX_ADDRESSES; number++) {
       const host = { address: `${ADDRESS_PREFIX}${number}`, lastPortIndex: 0 };
       if (takenAddresses.has(host.address)) continue;
       this.#hosts.set(id, host);

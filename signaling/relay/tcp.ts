@@ -16,7 +16,7 @@ export interface TurnOverTcpOptions {
   readonly limits: ServerLimits;
 }
 
-/** The length of the first message in the stream, from its header. Undefined until enough of that has arrived. */
+/** The length of the first message in the stream, from its header. Undefined until enough of the header is there. */
 export function frameLength(stream: Buffer): number | undefined {
   if (stream.length < CHANNEL_HEADER_BYTES) return undefined;
   return (isChannelData(stream[0]!) ? CHANNEL_HEADER_BYTES : HEADER_BYTES) + paddedLength(stream.readUInt16BE(2));
@@ -36,12 +36,12 @@ export function serveTurn(connection: TcpConnection, { relay, connections, limit
     },
     close: () => void socket.destroy(),
   };
-  const deadline = setTimeout(() => socket.destroy(), limits.enterWithinMs);
+  const deadline = setTimeout(() => socket.destroy(), limits.joinWithinMs);
   let packetsLeft = MAX_PACKETS_WITHOUT_ALLOCATION;
   let unread: Buffer = Buffer.alloc(0);
 
   function receive(packet: Buffer): void {
-    connection.finishedMessage();
+    connection.markMessageComplete();
     const hadAllocation = relay.hasAllocation(client);
     if (!hadAllocation) packetsLeft--;
     if (packetsLeft < 0 || !relay.receive(client, packet)) return void socket.destroy();
@@ -49,6 +49,7 @@ export function serveTurn(connection: TcpConnection, { relay, connections, limit
     // The client has released its allocation. No quota counts this connection any more, so it mustn't stay open.
     if (hadAllocation) return void socket.destroy();
     clearTimeout(deadline);
+    // From now on, the connection counts against the relay's quotas instead of the server's limit on connections.
     connections.markRelayed(connection);
   }
 

@@ -3,34 +3,28 @@ import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
 import type { ServerLimits } from '../limits/limits.ts';
 import type { ServerRoomRecord } from './stored-room.ts';
 
-/**
- * A store has space for only so many rooms, one for each class. This file chooses which room is given up for a new one.
- */
+/** Chooses which room (one class's session) is given up when the server's store has no space for a new one. */
 
 /** What a store knows about each of its rooms without reading it. */
 export const roomUsageSchema = v.strictObject({
   /** A short hash of the IP prefix from which the room was created. */
   owner: v.string(),
   ended: v.boolean(),
-  /**
-   * Whether it's the default room, whose links the server prints at its start. That room is never ended to make space.
-   */
+  /** The default room is the one whose links the server prints at its start. It's never ended to make space. */
   isDefault: v.boolean(),
-  /** Whether any tab is a member of it at the moment. */
+  /** Whether any tab is a member of the room at the moment. */
   hasSeats: v.boolean(),
-  /** How many tabs it has let in. */
   admittedCount: v.number(),
   lastUsedAt: v.number(),
 });
 export type RoomUsage = v.InferOutput<typeof roomUsageSchema>;
 export type UsageByRoom = ReadonlyMap<RoomCode, RoomUsage>;
 
-/**
- * A room's members stay on the disk if the server stops during a lesson. After this long, that lesson is surely over.
- */
+/** A room's members stay on the disk if the server stops mid-lesson. After this long, that lesson is surely over. */
 const LONGEST_LESSON_MS: Milliseconds = 12 * 3_600_000;
 
 export function usageOf({ owner, ended, isDefault, admitted, lastUsedAt }: ServerRoomRecord): RoomUsage {
+  // `seatedAs` is null for a tab that was admitted once, but is no longer a member.
   const hasSeats = admitted.some(({ seatedAs }) => seatedAs !== null);
   return { owner, ended, isDefault, hasSeats, admittedCount: admitted.length, lastUsedAt };
 }
@@ -43,19 +37,16 @@ export function hasExpired(
   return now - lastUsedAt > limits.forgetRoomAfterMs;
 }
 
-/**
- * The least recently used of the rooms that have ended or expired. Nobody needs these, so a full store just deletes
- * one.
- */
+/** The least recently used of the rooms that have ended or expired, which nobody needs any more. */
 export function roomToDelete(usages: UsageByRoom, limits: ServerLimits, now: Milliseconds): RoomCode | undefined {
   const deletable = [...usages].filter(([, usage]) => usage.ended || hasExpired(usage, limits, now));
   return deletable.sort(([, a], [, b]) => a.lastUsedAt - b.lastUsedAt)[0]?.[0];
 }
 
 /**
- * The least needed room of the owner that has the most rooms: first by having no lesson in progress, then by the fewest
- * students, then by the oldest use. A lesson in progress is only ended if its owner then still has at least as many
- * rooms as `newOwner`, who wants to create one.
+ * Chooses one of the rooms of the owner that has the most. It prefers a room without a lesson in progress, then the one
+ * that has admitted the fewest tabs, then the least recently used. A lesson in progress is only ended if its owner then
+ * still has at least as many rooms as `newOwner`, who wants to create one.
  */
 export function roomToEnd(usages: UsageByRoom, newOwner: string, now: Milliseconds): RoomCode | undefined {
   const rooms = [...usages]

@@ -3,8 +3,8 @@ import type { Signal } from '#src/node/wire/signaling-messages.ts';
 
 /**
  * Remembers the current attempt of each pair of tabs to open a WebRTC link, so that the server can drop the signals of
- * older attempts. An offer starts an attempt, and its answer and ICE candidates must have the same nonce. If no attempt
- * is known, all signals pass, because the offer may have gone through another tab instead of the server.
+ * older attempts. An SDP offer starts an attempt, and its answer and ICE candidates must have the same nonce. If no
+ * attempt is known, all signals pass, because the offer may have gone through another tab instead of the server.
  */
 export class LinkAttempts {
   /** Each pair's current nonce, by the pair's lower id and then its higher one. */
@@ -17,9 +17,9 @@ export class LinkAttempts {
   }
 
   /** Whether this signal should be forwarded. An offer always is, and becomes the pair's current attempt. */
-  isCurrent(from: NodeId, to: NodeId, nonce: string, type: Signal['type']): boolean {
-    // These ask for an offer, withdraw a request, or decline one. They start no attempt: if one of them crossed an
-    // offer, it would invalidate the answer.
+  admitSignal(from: NodeId, to: NodeId, nonce: string, type: Signal['type']): boolean {
+    // 'knock' asks for an offer, 'never-mind' withdraws a knock or an offer, and 'cut' declines one. They start no
+    // attempt: if one of them crossed an offer, it would invalidate the answer.
     if (type === 'knock' || type === 'never-mind' || type === 'cut') return true;
     const [lower, higher] = from < to ? [from, to] : [to, from];
     const nonces = this.#nonces.get(lower);
@@ -29,10 +29,7 @@ export class LinkAttempts {
     return true;
   }
 
-  /**
-   * Call this when a tab's socket changes. A tab without a socket signals through its peers, so the nonces here are
-   * outdated.
-   */
+  /** Call this when a tab's socket changes: without one, the tab signals through peers, so its nonces are outdated. */
   forget(id: NodeId): void {
     this.#nonces.delete(id);
     for (const nonces of this.#nonces.values()) nonces.delete(id);

@@ -6,7 +6,7 @@ import { objectionToPull, PULL_WINDOW_MS } from '#src/room/plugs/pull-rules.ts';
 import { type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '#src/node/wire/refusals.ts';
-import { MAX_CAPACITY, MAX_STUDENT_OBSERVERS, MAX_TEACHERS } from '#src/node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY, MAX_STUDENT_OBSERVERS, MAX_TEACHERS } from '#src/node/wire/signaling-limits.ts';
 import type {
   EnterRequest,
   RoomMember,
@@ -46,8 +46,9 @@ const stateBytesCache = new WeakMap<RoomState, number>();
 
 /**
  * The rules of one room, in which one class meets: who is admitted, who has a seat, and what the teacher has set up. A
- * seat is a browser tab's membership, which outlasts its socket for a while. This class does no I/O: `rooms.ts` changes
- * a copy, and uses that once it's stored.
+ * seat is a browser tab's membership, which outlasts its socket for a while. Its `session` names that socket, or is
+ * null while the tab is disconnected, and its `member` is what other tabs are told about it. This class does no I/O:
+ * `rooms.ts` changes a copy, and uses that once it's stored.
  */
 export class Room {
   /**
@@ -55,6 +56,7 @@ export class Room {
    * `record` is something that must survive a restart.
    */
   changeKind: 'nothing' | 'presence' | 'record' = 'nothing';
+  /** The part of the room that survives a restart. */
   #record: ServerRoomRecord;
   #seats: Map<NodeId, Seat>;
   #departedIds: readonly NodeId[];
@@ -97,7 +99,7 @@ export class Room {
     return this.#record.owner;
   }
 
-  /** The bytes that its state takes in memory. */
+  /** The bytes that the room's state takes in memory. */
   get stateBytes(): number {
     const stateBytes = stateBytesCache.get(this.roomState) ?? memorySizeOf(this.roomState);
     stateBytesCache.set(this.roomState, stateBytes);
@@ -111,7 +113,7 @@ export class Room {
   /** There's no seat for another node, and none can be freed by evicting a node that has no links. */
   get full(): boolean {
     const nodeCount = this.countSeats('node');
-    return nodeCount >= this.#record.capacity && !(nodeCount === this.#record.capacity && this.#longestUnlinked());
+    return nodeCount >= this.#record.capacity && !(nodeCount === this.#record.capacity && this.#longestUnlinkedNode());
   }
 
   /**
@@ -145,9 +147,7 @@ export class Room {
     return count;
   }
 
-  /**
-   * The names of all seated nodes. A node that hasn't reconnected since the server restarted has its id as its name.
-   */
+  /** A seated node that hasn't reconnected since the server restarted has its id as its name. */
   nodeNames(): ReadonlyMap<NodeId, string> {
     const names = new Map<NodeId, string>();
     for (const { id, kind, member } of this.#seats.values()) if (kind === 'node') names.set(id, member?.name ?? id);
@@ -175,9 +175,10 @@ export class Room {
     const { id, publicKey, ticket, role, incarnation, plugged } = request;
     const kind = seatKindOf(request);
     const name = kind === 'node' ? freeName(request.name, this.#otherNames(id)) : request.name;
-    if (this.#seats.get(id)?.kind !== kind) this.#remember({ id, publicKey, seatedAs: kind }, now);
+    if (this.#seats.get(id)?.kind !== kind) this.#recordAdmission({ id, publicKey, seatedAs: kind }, now);
     else if (now - this.#record.lastUsedAt > this.#limits.recordUseEveryMs) this.#updateRecord({ lastUsedAt: now });
     const teaches = kind === 'observer' ? { teaches: true } : {};
+    // `plugged` is the simulated network cable, `present` is the real socket, and `teaches` marks a teacher's page.
     const member = { id, name, role, incarnation, plugged, present: true, ticket, ...teaches };
     this.#departedIds = this.#departedIds.filter((other) => other !== id);
     this.#putSeat({ id, publicKey, kind, member, session, awaySince: now });
@@ -185,23 +186,22 @@ export class Room {
   }
 
   #reasonToRefuse(request: SeatRequest): RefusalCode | null {
-    const { ended, godView, locked, admitted, capacity } = this.#record;
+    const { ended, godView: mayStudentsWatch, locked, admitted, capacity } = this.#record;
     if (ended) return 'room-ended';
     const kind = seatKindOf(request);
     if (request.keyCheck === 'wrong') return 'wrong-key';
-    if (kind === 'onlooker' && !godView) return 'god-view-off';
+    if (kind === 'onlooker' && !mayStudentsWatch) return 'god-view-off';
     if (this.isRemoved(request.id)) return 'removed';
-    // Two keys can have the same id. It stays with the first one, even while that tab reloads.
-    const tab = admitted.find(({ id }) => id === request.id);
-    if (tab && tab.publicKey !== request.publicKey) return 'id-taken';
+    // Two keys can have the same id. The id stays with the first key, even while that tab reloads.
+    const knownTab = admitted.find(({ id }) => id === request.id);
+    if (knownTab && knownTab.publicKey !== request.publicKey) return 'id-taken';
     if (this.#seats.get(request.id)?.kind === kind) return null;
-    // A locked room refuses unknown tabs. A known tab without `mayReturnAs` was admitted after the lock's list was
-    // made.
-    const { mayReturnAs = kind } = tab ?? { mayReturnAs: null };
+    // A locked room refuses unknown tabs. `mayReturnAs` is the kind of seat that a known tab may take again (see
+    // `refreshLockList`). If it's missing, the tab was admitted after the room was locked, and may return.
+    const { mayReturnAs = kind } = knownTab ?? { mayReturnAs: null };
     if (locked && mayReturnAs !== kind && request.keyCheck !== 'right') return 'room-locked';
-    // A tab that was evicted may not evict another. Otherwise, two tabs without links would take each other's seat
-    // forever.
-    const mustWaitForFreeSeat = tab?.wasEvicted && this.countSeats('node') >= capacity;
+    // An evicted tab may not evict another, or two tabs without links would take each other's seat forever.
+    const mustWaitForFreeSeat = knownTab?.wasEvicted && this.countSeats('node') >= capacity;
     if (kind === 'node') return this.full || mustWaitForFreeSeat ? 'room-full' : null;
     const connectedSeats = [...this.#seats.values()].filter((other) => other.kind === kind && other.session);
     return connectedSeats.length >= MAX_OBSERVER_SEATS[kind] ? 'too-many-observers' : null;
@@ -213,7 +213,7 @@ export class Room {
     if (this.#seats.get(request.id)?.kind === kind) return;
     if (this.countSeats(kind) < (kind === 'node' ? this.#record.capacity : MAX_OBSERVER_SEATS[kind])) return;
     const disconnectedSeat = [...this.#seats.values()].find((seat) => seat.kind === kind && !seat.session);
-    const id = kind === 'node' ? this.#longestUnlinked() : disconnectedSeat?.id;
+    const id = kind === 'node' ? this.#longestUnlinkedNode() : disconnectedSeat?.id;
     if (!id) return;
     this.leave(id);
     const admitted = this.#record.admitted.map((tab) => (tab.id === id ? { ...tab, wasEvicted: true } : tab));
@@ -224,7 +224,7 @@ export class Room {
    * The node that the teacher has had no WebRTC link to for the longest time. Undefined unless all teacher's pages
    * report it, because a page that was just opened hasn't had the time to link to everybody.
    */
-  #longestUnlinked(): NodeId | undefined {
+  #longestUnlinkedNode(): NodeId | undefined {
     const teacherSeats = [...this.#seats.values()].filter(({ kind, session }) => kind === 'observer' && session);
     const isUnlinked = (id: NodeId) =>
       this.#seats.get(id)?.kind === 'node' && teacherSeats.every(({ unlinked }) => unlinked?.includes(id));
@@ -232,7 +232,7 @@ export class Room {
   }
 
   /** Records an admitted tab. If the list is too long, this forgets the oldest tab that has no seat. */
-  #remember(tab: Omit<ServerRoomRecord['admitted'][number], 'joinedAt'>, now: Milliseconds): void {
+  #recordAdmission(tab: Omit<ServerRoomRecord['admitted'][number], 'joinedAt'>, now: Milliseconds): void {
     const { joinedAt = now, mayReturnAs } = this.#record.admitted.find(({ id }) => id === tab.id) ?? {};
     const admitted = [...this.#record.admitted.filter(({ id }) => id !== tab.id), { ...tab, joinedAt, mayReturnAs }];
     const oldestSeatless = admitted.findIndex(({ seatedAs }) => seatedAs === null);
@@ -287,7 +287,7 @@ export class Room {
     for (const id of this.expiredSeatIds(now)) this.#freeSeat(id);
   }
 
-  /** `godView` lets students watch the whole class. If it's off, those who do lose their seats. */
+  /** `godView` lets students watch the whole class. If it's off, the watching students lose their seats. */
   applySettings(settings: SettingsUpdate): void {
     const old = this.#record;
     const { name = old.name, locked = old.locked } = settings;
@@ -316,7 +316,7 @@ export class Room {
   /**
    * Works for any id: others may still be linked to a node that has lost its seat, and that this room has forgotten.
    *
-   * @returns false if it has been removed already
+   * @returns false if the node has been removed already
    */
   remove(id: NodeId): boolean {
     if (this.isRemoved(id)) return false;
@@ -344,23 +344,21 @@ export class Room {
   dropActivityAndRules(now: Milliseconds): void {
     const { roomState } = this;
     const version = roomState.version + 1;
-    // The activity's `turn` is its version, which every change of it must raise.
+    // `lesson` is the open lab or question. Every change must raise its `turn`, and `number` counts its rounds.
     const { turn, number } = roomState.choices.lesson ?? NO_ACTIVITY;
     const choices = { ...roomState.choices, lesson: { ...NO_ACTIVITY, turn: turn + 1, number } };
+    // The title tells the class what has changed. `editedIn` is the version of the last change that can be undone.
     const title = 'loses the lab and the link rules, because the server is short of memory';
     this.#updateRecord({ roomState: { ...roomState, version, editedIn: version, rules: [], choices, title, at: now } });
   }
 
-  /**
-   * One student pulls another's simulated network plug, which takes the victim offline for PULL_MS.
-   *
-   * @returns why it was refused, or null
-   */
+  /** Pulls the victim's simulated network plug for `PULL_MS`. Returns why that was refused, or null. */
   pullPlug(pullerId: NodeId, victimId: NodeId, now: Milliseconds): Refusal | null {
     const [puller, victim] = [this.#seats.get(pullerId)?.member, this.#seats.get(victimId)?.member];
     if (puller?.role !== 'node') return { code: 'not-allowed', message: 'Only a node can pull a classmate’s plug.' };
     if (victim?.role !== 'node' || !victim.present) return { code: 'unknown-node', message: REFUSALS['unknown-node'] };
     const { roomState, admitted, recentPulls } = this.#record;
+    // Recent pulls limit how often a student may pull a plug.
     const recent = recentPulls.filter(({ at }) => now - at < PULL_WINDOW_MS);
     const refusal = objectionToPull(
       {
@@ -382,13 +380,12 @@ export class Room {
     return null;
   }
 
-  /** The pulled plugs whose time is up. */
-  expiredPulls(now: Milliseconds): Pull[] {
+  expiredPlugPulls(now: Milliseconds): Pull[] {
     return this.roomState.pulls.filter(({ at }) => now - at >= PULL_MS);
   }
 
-  endExpiredPulls(now: Milliseconds): void {
-    for (const expired of this.expiredPulls(now)) {
+  endExpiredPlugPulls(now: Milliseconds): void {
+    for (const expired of this.expiredPlugPulls(now)) {
       const name = this.#seats.get(expired.id)?.member?.name ?? 'a node';
       const otherPulls = this.roomState.pulls.filter((pull) => pull !== expired);
       this.#updateRecord({ roomState: withPulls(this.roomState, otherPulls, `lets ${name}’s plug go back in`, now) });
@@ -409,7 +406,7 @@ export class Room {
 
   /** Only the latest departures are kept, because every tab has been told about the earlier ones. */
   #markDeparted(id: NodeId): void {
-    this.#departedIds = [...this.#departedIds.filter((other) => other !== id), id].slice(-MAX_CAPACITY);
+    this.#departedIds = [...this.#departedIds.filter((other) => other !== id), id].slice(-MAX_ROOM_CAPACITY);
   }
 
   #updateRecord(fields: Partial<ServerRoomRecord>): void {

@@ -17,13 +17,14 @@ import type { ServerCounters } from '../counters.ts';
 
 /**
  * Keeps rooms (one for each class) in this server's memory, and in step with the store that several servers may share.
+ * A seat is a browser tab's membership of a room, and a room's state is what the teacher has set up.
  */
 
 const TEACHER_KEY_BYTES = 16;
 
 /**
  * A try fails if the random code is taken, or if another new room gets the space that was just freed. Neither happens
- * this often in a row.
+ * this many times in a row.
  */
 const MAX_CREATE_TRIES = 8;
 
@@ -32,14 +33,14 @@ const MAX_BATCH_CHANGES = 32;
 const MAX_BATCH_MS: Milliseconds = 10;
 
 /**
- * Only states above this size count against the limit on memory. Their rooms stay loaded until they expire, so that
- * limit also bounds what is on the disk.
+ * Only states above this size count against the limit on memory. Their rooms are never unloaded before they expire, so
+ * the same limit keeps large states from filling the disk.
  */
 const LARGE_STATE_BYTES = 64_000;
 
 /**
- * Stands for a room's creator: 16 bits of a hash of their IP prefix. That's enough to tell creators apart, and too
- * little to identify them.
+ * A room's `owner`, which stands for its creator: 16 bits of a hash of their IP prefix. That's enough to tell creators
+ * apart, and too little to identify them.
  */
 function ownerHashOf(ipPrefix: string): string {
   return bytesToHex(sha256(utf8ToBytes(ipPrefix)).subarray(0, 2));
@@ -62,9 +63,9 @@ export interface RoomsOptions {
 
 interface ChangeListener<Result> {
   /** Called once the change is durable, before any other tab is told. */
-  readonly onDone?: (result: Result, room: Room) => void;
+  readonly onSaved?: (result: Result, room: Room) => void;
   /** Called if the store has failed, or the change has thrown. */
-  readonly onRefused?: () => void;
+  readonly onNotSaved?: () => void;
 }
 
 interface PendingChange extends ChangeListener<never> {
@@ -81,10 +82,7 @@ export class RoomReplica {
   room: Room;
   readonly linkAttempts = new LinkAttempts();
   lastRequestedAt: Milliseconds = 0;
-  /**
-   * Signs the tickets with which tabs prove to each other that they were admitted. It's derived when the first tab
-   * enters.
-   */
+  /** Signs the tickets with which tabs prove their admission to each other. It's derived when the first tab enters. */
   ticketIssuer: KeyPair | undefined;
 
   #version: number;
@@ -102,11 +100,7 @@ export class RoomReplica {
     this.#options = options;
   }
 
-  /**
-   * Queues a change.
-   *
-   * @param apply may run again, on a newer copy of the room
-   */
+  /** Queues a change. `apply` may run again, on a newer copy of the room. */
   change<Result>(apply: (room: Room) => Result, listener: ChangeListener<Result> = {}): void {
     this.#pendingChanges.push({ ...listener, apply });
     this.#startDraining();
@@ -124,7 +118,7 @@ export class RoomReplica {
   }
 
   /** Whether the teacher or a lab has cut the link between these two nodes. */
-  isCut(a: NodeId, b: NodeId): boolean {
+  isLinkCut(a: NodeId, b: NodeId): boolean {
     const { roomState } = this.room;
     if (this.#rulesCache?.madeFrom !== roomState)
       this.#rulesCache = { madeFrom: roomState, rules: new LinkRules(withActivityRules(roomState)) };
@@ -153,7 +147,7 @@ export class RoomReplica {
       const stored = await store.read(this.room.code);
       const version = stored?.version ?? 0;
       if (stored && version > this.#version) this.#adopt(new Room(stored.room, limits), version);
-      // The store has lost its latest writes, so restore them.
+      // The store has lost its latest writes, so this server writes its own copy back.
       else if (version < this.#version && (await store.write(this.room, this.#version)) === 'written') this.#version++;
     } catch (error) {
       if (!this.#hasReportedFailure)
@@ -200,7 +194,7 @@ export class RoomReplica {
         reportProblem(`Room ${draft.code} could not be saved: ${(error as Error).message}`);
       this.#hasReportedFailure = true;
       for (const change of changes) this.#refuse(change);
-      // It may have been written anyway, if only the reply was lost.
+      // The draft may have been written anyway, if only the reply was lost.
       this.#isOutdated = true;
       return;
     }
@@ -216,12 +210,12 @@ export class RoomReplica {
     this.#version = version;
     for (const { id, session } of before.seats())
       if (room.seat(id)?.session?.socketId !== session?.socketId) this.linkAttempts.forget(id);
-    for (const [i, { onDone }] of changes.entries()) this.#callSafely(() => onDone?.(results[i] as never, room));
+    for (const [i, { onSaved }] of changes.entries()) this.#callSafely(() => onSaved?.(results[i] as never, room));
     this.#callSafely(() => this.#options.onChanged(before, room));
   }
 
-  #refuse({ onRefused }: PendingChange): void {
-    if (onRefused) this.#callSafely(onRefused);
+  #refuse({ onNotSaved }: PendingChange): void {
+    if (onNotSaved) this.#callSafely(onNotSaved);
   }
 
   /** A listener that throws mustn't keep the others from being called. */
@@ -240,7 +234,7 @@ export class Rooms {
   #loading = new Map<RoomCode, Promise<RoomReplica | undefined>>();
   #largeStates = new FairShares<RoomReplica>();
   /** Rooms that another version of Netsplit has stored. Each is reported only once. */
-  readonly #reportedOtherFormats = new Set<RoomCode>();
+  readonly #otherFormatCodes = new Set<RoomCode>();
   #options: RoomsOptions;
 
   constructor(options: RoomsOptions) {
@@ -255,9 +249,7 @@ export class Rooms {
     return this.#replicas.values();
   }
 
-  /**
-   * Whether this tab is a member of the room. A room with members is always in memory, so this needn't read the store.
-   */
+  /** A room with seats is always in memory, so this needn't read the store. */
   hasSeat(code: RoomCode, id: NodeId): boolean {
     return this.#replicas.get(code)?.room.seat(id) !== undefined;
   }
@@ -288,8 +280,8 @@ export class Rooms {
    */
   #ignoreOtherFormat(code: RoomCode, error: unknown): undefined {
     if (!(error instanceof RoomFormatError)) throw error;
-    if (!this.#reportedOtherFormats.has(code)) this.#options.reportProblem(error.message);
-    this.#reportedOtherFormats.add(code);
+    if (!this.#otherFormatCodes.has(code)) this.#options.reportProblem(error.message);
+    this.#otherFormatCodes.add(code);
     return undefined;
   }
 
@@ -310,7 +302,7 @@ export class Rooms {
   }
 
   /**
-   * Keeps all rooms' states within their memory limit. The owner who uses the most loses the open activity and the link
+   * Keeps all rooms' states within their memory limit. The owner who uses the most loses the open lab and the link
    * rules of one room: the largest one without members, or else the largest of all.
    */
   #enforceMemoryLimit(changed: RoomReplica): void {
@@ -320,8 +312,8 @@ export class Rooms {
     else this.#largeStates.delete(changed);
     while (this.#largeStates.total > limits.roomStateBytes) {
       const candidates = [...this.#largeStates.itemsOfLargestHolder()];
-      const empty = candidates.filter(({ room }) => room.seatCount === 0);
-      const largest = (empty.length > 0 ? empty : candidates).reduce((a, b) =>
+      const unoccupied = candidates.filter(({ room }) => room.seatCount === 0);
+      const largest = (unoccupied.length > 0 ? unoccupied : candidates).reduce((a, b) =>
         b.room.stateBytes > a.room.stateBytes ? b : a,
       );
       this.#largeStates.delete(largest);
@@ -336,7 +328,8 @@ export class Rooms {
     const code = await store.defaultRoomCode();
     const existing = code && (await this.find(code, now));
     if (existing && !existing.room.ended) return existing.room;
-    const created = await this.create(now, '', true).catch(() => {
+    const [ipPrefix, isDefault] = ['', true];
+    const created = await this.create(now, ipPrefix, isDefault).catch(() => {
       throw new StoreError('Nobody can join without a room. Check the disk, or give another folder with --data DIR.');
     });
     if (created === 'full') throw new StoreError(REFUSALS['too-many-rooms']);
@@ -352,6 +345,7 @@ export class Rooms {
       const code = makeRoomCode(randomBytes(ROOM_CODE_LENGTH));
       const teacherKey = bytesToHex(randomBytes(TEACHER_KEY_BYTES));
       const room = new Room(newRoom(code, teacherKey, isDefault, now, owner), limits);
+      // Version 0 says that the room is new. If its code is taken, the outcome is 'outdated'.
       const outcome = await store.write(room, 0).catch((error: Error) => {
         reportProblem(`A room could not be made: ${error.message}`);
         throw error;
@@ -371,7 +365,7 @@ export class Rooms {
     if (!replica) return false;
     counters.evictions.rooms++;
     return new Promise((resolve) =>
-      replica.change((room) => room.end(), { onDone: () => resolve(true), onRefused: () => resolve(false) }),
+      replica.change((room) => room.end(), { onSaved: () => resolve(true), onNotSaved: () => resolve(false) }),
     );
   }
 
@@ -392,7 +386,7 @@ export class Rooms {
   }
 }
 
-/** A scene of the shared board can put a wall (a partition) between two halves of the class, called blue and pink. */
+/** An exercise on the shared board (a scene) can partition the class into two halves, blue and pink. */
 function isAcrossWall({ choices }: RoomState, a: NodeId, b: NodeId): boolean {
   const scene = shownScene(choices);
   if (!scene?.wall) return false;

@@ -6,7 +6,7 @@ import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
 import { activitySchema } from '#src/room/activity/activity-schema.ts';
 import { pullSchema } from '#src/room/plugs/pulled-plugs.ts';
 import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
-import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { memberSchema, nameSchema, nodeIdSchema, roomCodeSchema } from '#src/node/wire/signaling-messages.ts';
 
 /**
@@ -23,12 +23,12 @@ export type SeatKind = v.InferOutput<typeof seatKindSchema>;
 
 export const DEFAULT_ROOM_NAME = 'Our class';
 
-/** Raise it with every change of what is stored of a room, including its state and its open activity. */
+/** Raise it with every change of what is stored of a room, including its state and its open lab. */
 export const ROOM_FORMAT = 2;
 
 /**
- * Tabs use the open activity and the shared board's scene without validating them, and the state's own schema doesn't
- * look into either. So this one does.
+ * Tabs trust the open lab or question (`lesson`) and the shared board's exercise (`boardScene`), but `roomStateSchema`
+ * doesn't look into them, so this schema does.
  */
 const storedStateSchema = v.strictObject({
   ...roomStateSchema.entries,
@@ -50,7 +50,7 @@ export const roomRecordSchema = v.strictObject({
   godView: v.boolean(),
   /** The state that every tab gets: link rules, faults, and what the class is doing. */
   roomState: storedStateSchema,
-  capacity: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_CAPACITY)),
+  capacity: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_ROOM_CAPACITY)),
   ended: v.boolean(),
   /** Whether it's the default room, which the server creates by itself and whose links it prints at its start. */
   isDefault: v.boolean(),
@@ -64,15 +64,15 @@ export const roomRecordSchema = v.strictObject({
       id: nodeIdSchema,
       /** In base64. */
       publicKey: v.string(),
-      /** The kind of seat that it has now, or null if it has none. */
+      /** Null if the tab has no seat now. */
       seatedAs: v.nullable(seatKindSchema),
-      /** It lost its seat to a newcomer in a full room, because it had no links or was a disconnected observer. */
+      /** The tab lost its seat to a newcomer in a full room, as it had no links or was a disconnected observer. */
       wasEvicted: v.optional(v.boolean()),
-      /** When it was first let in. */
+      /** When the tab was first let in. */
       joinedAt: v.number(),
       /**
-       * The kind of seat to which it may return while the room is locked, or null if it may not. It's missing until the
-       * room is locked for the first time after this tab's admission.
+       * The kind of seat to which the tab may return while the room is locked, or null for none. It's missing until
+       * the room is first locked after the tab's admission.
        */
       mayReturnAs: v.optional(v.nullable(seatKindSchema)),
     }),
@@ -125,14 +125,14 @@ export class RoomFormatError extends Error {
 }
 
 /**
- * Throws `RoomFormatError` if another version stored the record. Call it before the schema, which would call that
- * damage.
+ * Throws `RoomFormatError` if another version stored the record. Call it before parsing with the schema, which would
+ * report such a record as damaged.
  */
 export function assertRoomFormat(code: RoomCode, record: unknown): void {
   if (!v.is(v.object({ format: v.literal(ROOM_FORMAT) }), record)) throw new RoomFormatError(code);
 }
 
-/** Throws if it has another format, or is damaged. */
+/** Throws if the stored room has another format, or is damaged. */
 export function parseStoredRoom(code: RoomCode, stored: unknown): StoredRoom {
   assertRoomFormat(code, (stored as Partial<StoredRoom> | null)?.record);
   return v.parse(storedRoomSchema, stored);
@@ -156,7 +156,7 @@ export function newRoom(
     godView: false,
     ended: false,
     roomState: INITIAL_ROOM_STATE,
-    capacity: MAX_CAPACITY,
+    capacity: MAX_ROOM_CAPACITY,
     removedIds: [],
     admitted: [],
     recentPulls: [],
@@ -167,7 +167,7 @@ export function newRoom(
 }
 
 /** Rebuilds a room from its record. All seats are kept, as if their tabs had disconnected at the restart. */
-export function afterRestart(record: ServerRoomRecord, restartedAt: Milliseconds): StoredRoom {
+export function roomAfterRestart(record: ServerRoomRecord, restartedAt: Milliseconds): StoredRoom {
   const seats = record.admitted.flatMap(({ id, publicKey, seatedAs }) =>
     seatedAs ? { id, publicKey, kind: seatedAs, member: null, session: null, awaySince: restartedAt } : [],
   );

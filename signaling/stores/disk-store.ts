@@ -12,7 +12,7 @@ import type { ServerLimits } from '../limits/limits.ts';
 import { hasExpired, roomToDelete, type RoomUsage, type UsageByRoom, usageOf } from '../rooms/eviction.ts';
 import { type Store, StoreError } from './store.ts';
 import {
-  afterRestart,
+  roomAfterRestart,
   assertRoomFormat,
   RoomFormatError,
   type ServerRoomRecord,
@@ -36,7 +36,8 @@ export async function openDiskStore({ directory, limits, clock, reportProblem }:
   const serverId = randomUUID();
   const openedAt = clock();
   /**
-   * Has every room code with a file. Null if the file can't be read: the code stays here, so that no new room gets it.
+   * For each room with a file, a summary from which a full store chooses what to delete. Null if the file can't be
+   * read: the code stays in the map, so that no new room gets it.
    */
   const usageByCode = new Map<RoomCode, RoomUsage | null>();
   let defaultRoomCode: RoomCode | undefined;
@@ -52,7 +53,6 @@ export async function openDiskStore({ directory, limits, clock, reportProblem }:
     if (record?.isDefault && !record.ended) defaultRoomCode = code;
   }
 
-  /** The pending writes to each room's file. */
   const writeQueues = new Map<RoomCode, { readonly queue: TaskQueue; pendingCount: number }>();
   async function enqueueWrite(code: RoomCode, write: () => Promise<void>): Promise<void> {
     const writes = writeQueues.get(code) ?? { queue: new TaskQueue(), pendingCount: 0 };
@@ -77,7 +77,7 @@ export async function openDiskStore({ directory, limits, clock, reportProblem }:
     );
   }
 
-  /** A room that is being written may be in use again. */
+  /** Skips rooms that are being written, because they may be in use again. */
   const findDeletableRoom = () =>
     roomToDelete(
       usagesWhere((code) => !writeQueues.has(code)),
@@ -90,10 +90,11 @@ export async function openDiskStore({ directory, limits, clock, reportProblem }:
     async read(code) {
       if (!usageByCode.has(code)) return undefined;
       // No other server writes here, so versions needn't be stored. Any version above 0 says that the room exists.
-      return { room: afterRestart(await readRecord(fileOf(code), code), openedAt), version: 1 };
+      return { room: roomAfterRestart(await readRecord(fileOf(code), code), openedAt), version: 1 };
     },
     async write(room, version) {
-      // Only the record is stored. A change of who is connected needs no write.
+      // Only the room's record, the part that must survive a restart, is stored. A change of who is connected needs no
+      // write. Version 0 means a new room.
       if (room.changeKind !== 'record' && version > 0) return 'written';
       const { code } = room;
       const { record } = room.toStored();
@@ -102,7 +103,7 @@ export async function openDiskStore({ directory, limits, clock, reportProblem }:
       // Null if there is space. Undefined if there is none, and no room can be deleted.
       const roomToReplace = isNew && usageByCode.size >= limits.rooms ? findDeletableRoom() : null;
       if (roomToReplace === undefined) return 'full';
-      // Somebody may join an expired room that has just been deleted. Then it's back.
+      // This also restores an expired room that was deleted just as somebody joined it.
       if (isNew) usageByCode.set(code, usageOf(record));
       const fileWritten = enqueueWrite(code, async () => {
         await replaceFile(fileOf(code), JSON.stringify(record));
@@ -120,6 +121,7 @@ export async function openDiskStore({ directory, limits, clock, reportProblem }:
     defaultRoomCode: async () => defaultRoomCode,
     setDefaultRoomCode: async (code) => void (defaultRoomCode = code),
     isAlive: async (otherServerId) => otherServerId === serverId,
+    // No other server writes rooms, so there is nothing to watch for.
     watch: () => undefined,
     async close() {
       await Promise.all([...writeQueues.values()].map(({ queue }) => queue.add(() => {})));

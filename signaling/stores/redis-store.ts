@@ -21,12 +21,13 @@ const ANSWER_WITHIN_MS: Milliseconds = 2_000;
 /** How long a message to another server waits while Redis is down: longer than any tab's attempt to connect. */
 const MESSAGE_TIMEOUT_MS: Milliseconds = 60_000;
 
+/** The pub/sub channel on which a server announces each room that it has written, as `SERVER_ID ROOM_CODE`. */
 const WRITTEN_CHANNEL = 'netsplit:written';
 /** Has the code of the default room, whose links the servers print at their start. */
 const DEFAULT_ROOM_KEY = 'netsplit:house';
 /**
- * A Redis hash with a `RoomUsage` for each room, from which a full store chooses what to delete. Rooms of another
- * format aren't in it, and expire by themselves.
+ * A Redis hash with a `RoomUsage` for each room, from which a full store chooses what to delete. Rooms that Netsplit
+ * stored in another ROOM_FORMAT aren't in it, and expire by themselves.
  */
 const USAGES_KEY = `netsplit:uses:${ROOM_FORMAT}`;
 const roomKey = (code: RoomCode): string => `netsplit:room:${code}`;
@@ -65,7 +66,7 @@ function explainFailure(url: string, { message }: Error): string {
 
 type RedisClient = Awaited<ReturnType<typeof connect>>;
 
-/** Its commands fail immediately while Redis is down. */
+/** The client's commands fail immediately while Redis is down. */
 async function connect(url: string, reportProblem: RedisOptions['reportProblem']) {
   let hasConnected = false;
   let isDown = false;
@@ -91,7 +92,7 @@ async function connect(url: string, reportProblem: RedisOptions['reportProblem']
   return client;
 }
 
-/** Several servers share this Redis, which also connects their sockets. */
+/** The Redis also carries the messages between the servers' sockets. */
 export async function openRedisStore({ url, limits, reportProblem }: RedisOptions): Promise<Store> {
   const serverId = randomUUID();
   const sendHeartbeat = (): Promise<unknown> => client.set(serverKey(serverId), '1', { PX: SERVER_TTL_MS });
@@ -103,7 +104,7 @@ export async function openRedisStore({ url, limits, reportProblem }: RedisOption
     throw new StoreError(explainFailure(url, error as Error));
   }
   const subscriber = client.duplicate();
-  // While Redis is down, messages wait here instead of getting lost.
+  // While Redis is down, messages to other servers wait in this client instead of getting lost.
   const adapterClient = client.duplicate({
     disableOfflineQueue: false,
     commandsQueueMaxLength: 10_000,
@@ -129,10 +130,7 @@ export async function openRedisStore({ url, limits, reportProblem }: RedisOption
     );
   }
 
-  /**
-   * Deletes an ended or expired room if the store is full. It isn't atomic, so concurrent creations can exceed the
-   * limit.
-   */
+  /** Deletes an ended or expired room if the store is full. Concurrent creations can still exceed the limit. */
   async function makeSpace(): Promise<boolean> {
     if ((await client.hLen(USAGES_KEY)) < limits.redisRooms) return true;
     const codeToDelete = roomToDelete(await readUsages(), limits, Date.now());
@@ -151,6 +149,7 @@ export async function openRedisStore({ url, limits, reportProblem }: RedisOption
       return { version: Number(version), room: parseStoredRoom(code, JSON.parse(room)) };
     },
     async write(room, version) {
+      // Version 0 means a new room.
       if (version === 0 && !(await makeSpace())) return 'full';
       const stored = room.toStored();
       const written = await client.eval(WRITE_SCRIPT, {
@@ -176,7 +175,7 @@ export async function openRedisStore({ url, limits, reportProblem }: RedisOption
       return (await exists) === 1;
     },
     async watch(onWritten) {
-      // Notifications are lost while a connection is down, so any room may have changed when either of the two returns.
+      // Notifications are lost while a connection is down, so any room may have changed by the time it's back.
       for (const connection of [client, subscriber]) connection.on('ready', () => onWritten());
       await subscriber.subscribe(WRITTEN_CHANNEL, (message) => {
         const [writerId, code = ''] = message.split(' ');

@@ -9,7 +9,7 @@ export class StoreError extends Error {
   override readonly name = 'StoreError';
 }
 
-/** Where the signaling server keeps its rooms, one for each class: on a disk, in a Redis, or in a browser. */
+/** Where the signalling server keeps its rooms, one for each class: on a disk, in a Redis, or in a browser. */
 export interface Store {
   /** This server's id among those that share the store. */
   readonly serverId: string;
@@ -22,7 +22,7 @@ export interface Store {
    * @param version the stored version on which this room is based, or 0 for a new room
    */
   write(room: Room, version: number): Promise<'written' | 'outdated' | 'full'>;
-  /** How much each room is used, to choose one to end. Only a store that can be full has this. */
+  /** How much each room is used, to choose one to evict. Only a store that can be full has this. */
   usages?(): Promise<UsageByRoom>;
   /** The default room is the one whose links the server prints at its start. */
   defaultRoomCode(): Promise<RoomCode | undefined>;

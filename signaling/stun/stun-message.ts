@@ -47,7 +47,7 @@ export const ATTRIBUTE = {
   fingerprint: 0x8028,
 } as const;
 
-/** A receiver may ignore the attributes from here on. It must refuse lower ones that it doesn't know. */
+/** A receiver may ignore attributes of this type or higher. It must refuse lower ones that it doesn't know. */
 const FIRST_OPTIONAL_ATTRIBUTE = 0x8000;
 
 const FINGERPRINT_XOR = 0x5354554e;

@@ -50,9 +50,7 @@ export async function startStun(options: StunOptions): Promise<StunServer | null
   return null;
 }
 
-/**
- * Binds the same port for IPv4 and IPv6, or only for IPv4 if the machine has no IPv6. Null if the port can't be had.
- */
+/** Binds one port for IPv4 and IPv6, or only for IPv4 if the machine has no IPv6. Null if the port can't be had. */
 async function bindFamilies(host: string, port: number): Promise<Socket[] | null> {
   if (isIP(host) === 4 && host !== '0.0.0.0') return listOrNull(await bind('udp4', host, port));
   if (isIP(host) === 6 && host !== '::') return listOrNull(await bind('udp6', host, port));
@@ -95,7 +93,7 @@ function serve(sockets: readonly Socket[], { clock, countPacket, onError, relay 
       // If sending fails, the tab retries.
       send: (reply) => socket.send(reply, port, address, () => undefined),
     };
-    // A client with an allocation is limited by the relay's quotas instead of the rates below.
+    // A client with a TURN allocation is limited by the relay's quotas instead of the rates below.
     const hasAllocation = relay?.hasAllocation(client) === true;
     if (hasAllocation && relay.receive(client, packet)) return;
     const now = clock();
@@ -125,7 +123,7 @@ function serve(sockets: readonly Socket[], { clock, countPacket, onError, relay 
   };
 }
 
-/** RFC 8489 allows these in a request, and a server without users can ignore them. */
+/** RFC 8489 allows these in a request, and a server without authentication can ignore them. */
 const KNOWN_ATTRIBUTES: ReadonlySet<number> = new Set([
   ATTRIBUTE.mappedAddress,
   ATTRIBUTE.username,
@@ -144,8 +142,7 @@ const KNOWN_ATTRIBUTES: ReadonlySet<number> = new Set([
  * learn its own address.
  *
  * @param address as the socket reports it: dotted IPv4, or IPv6 with or without a zone
- * @returns the reply, or undefined if there should be none: not STUN, damaged, an indication, a
- *   response, or another method
+ * @returns the reply, or undefined if the packet isn't a valid binding request
  */
 export function answerStun(packet: Buffer, address: string, port: number): Buffer | undefined {
   const request = decode(packet);

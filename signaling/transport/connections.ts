@@ -2,7 +2,7 @@ import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket as TcpSocket } from 'node:net';
 import { ipPrefixOf, clientAddress } from '../http/addresses.ts';
-import { type ServerLimits, MAX_REQUEST_BYTES, PIECE_OVERHEAD_BYTES } from '../limits/limits.ts';
+import { type ServerLimits, MAX_REQUEST_BYTES, CHUNK_OVERHEAD_BYTES } from '../limits/limits.ts';
 import { type HolderPath, FairShares } from '../limits/shares.ts';
 import type { ServerCounters } from '../counters.ts';
 import type { FairQueue } from './fair-queue.ts';
@@ -10,7 +10,7 @@ import type { FairQueue } from './fair-queue.ts';
 /**
  * All TCP connections of the server, below HTTP, WebSockets and TURN. Those protocols don't read for themselves:
  * they're fed a slice at a time, when it's that connection's turn. A connection is a guest until its browser tab has a
- * seat (a membership) in a room.
+ * seat (a membership) in a room. Resources are shared fairly among holders: IP prefixes, and rooms within each.
  *
  * Invariants:
  * - No parser gets more of one message than the connection may send.
@@ -25,7 +25,7 @@ import type { FairQueue } from './fair-queue.ts';
 const SLICE_BYTES = 2_048;
 
 /** Takes the place of the room in a guest's `holder`. */
-const GUEST_GROUP = '';
+const NO_ROOM = '';
 
 export interface ConnectionsOptions {
   readonly limits: ServerLimits;
@@ -38,31 +38,35 @@ export interface ConnectionsOptions {
 
 export class TcpConnection {
   readonly tcp: TcpSocket;
-  /** Whose fair share it uses: its IP prefix (see `ipPrefixOf`), and its room or GUEST_GROUP. */
+  /** Whose fair share it uses: its IP prefix (see `ipPrefixOf`), and its room or NO_ROOM. */
   holder: readonly [string, string];
   maxMessageBytes = MAX_REQUEST_BYTES;
   /** HTTP responses are the pages' files, which are in memory anyway, so they don't count as backlog. */
   protocol: 'http' | 'websocket' | 'turn' = 'http';
-  /** Bytes that socket.io has queued for it, and not yet written. */
+  /** Bytes that socket.io has queued for this connection, and not yet written. */
   queuedBytes = 0;
-  /** How much of an incomplete message the parser holds, and in how many slices it came. */
-  readonly partialMessage = { bytes: 0, pieces: 0 };
+  /** How much of an incomplete message the parser holds, and in how many chunks it came. */
+  readonly partialMessage = { bytes: 0, chunks: 0 };
   readonly byteBucket: TokenBucket;
   readonly readSlice: () => void;
-  /** A request of HTTP has arrived, and its response has not been sent yet. */
+  /** An HTTP request has arrived, and its response has not been sent yet. */
   isAnswering = false;
 
   constructor(tcp: TcpSocket, { byteRate }: ServerLimits, readSlice: () => void) {
     this.readSlice = readSlice;
     this.tcp = tcp;
-    this.holder = [ipPrefixOf(tcp.remoteAddress ?? ''), GUEST_GROUP];
+    this.holder = [ipPrefixOf(tcp.remoteAddress ?? ''), NO_ROOM];
     this.byteBucket = new TokenBucket(byteRate, performance.now());
   }
 
+  get ipPrefix(): string {
+    return this.holder[0];
+  }
+
   /** Its protocol calls this after each whole request, packet or message. */
-  finishedMessage(): void {
+  markMessageComplete(): void {
     this.partialMessage.bytes = 0;
-    this.partialMessage.pieces = 0;
+    this.partialMessage.chunks = 0;
   }
 
   /** The bytes that wait to be sent. */
@@ -72,19 +76,19 @@ export class TcpConnection {
 
   /** The memory that it holds, in both directions. */
   get bufferedBytes(): number {
-    const { bytes, pieces } = this.partialMessage;
-    return this.tcp.readableLength + bytes + pieces * PIECE_OVERHEAD_BYTES + this.backlogBytes;
+    const { bytes, chunks } = this.partialMessage;
+    return this.tcp.readableLength + bytes + chunks * CHUNK_OVERHEAD_BYTES + this.backlogBytes;
   }
 }
 
 export class TcpConnections {
   readonly #options: ConnectionsOptions;
-  readonly #byTcp = new WeakMap<object, TcpConnection>();
+  readonly #connectionBySocket = new WeakMap<object, TcpConnection>();
   readonly #open = new Set<TcpConnection>();
   /** Connections with a TURN allocation. The relay's quotas limit their number. */
   readonly #relayed = new Set<TcpConnection>();
   readonly #guests = new FairShares<TcpConnection>();
-  readonly #buffers = new FairShares<TcpConnection>();
+  readonly #bufferShares = new FairShares<TcpConnection>();
 
   constructor(http: Server, options: ConnectionsOptions) {
     this.#options = options;
@@ -96,7 +100,7 @@ export class TcpConnections {
   }
 
   connectionOf(request: IncomingMessage): TcpConnection {
-    return this.#byTcp.get(request.socket)!;
+    return this.#connectionBySocket.get(request.socket)!;
   }
 
   /**
@@ -112,18 +116,18 @@ export class TcpConnections {
     if (connection.tcp.destroyed) return false;
     connection.isAnswering = true;
     response?.once('finish', () => (connection.isAnswering = false));
-    connection.finishedMessage();
+    connection.markMessageComplete();
     const address = clientAddress(request.headers, request.socket.remoteAddress, this.#options.behindProxy);
     const ipPrefix = ipPrefixOf(address);
-    if (ipPrefix !== connection.holder[0]) this.setHolder(connection, [ipPrefix]);
+    if (ipPrefix !== connection.ipPrefix) this.setHolder(connection, [ipPrefix]);
     return true;
   }
 
-  /** The path's second name is the room in which the tab has a seat. Without it, the connection is a guest. */
-  setHolder(connection: TcpConnection, [ipPrefix = '', group = GUEST_GROUP]: HolderPath): void {
+  /** Says whose share the connection uses. Without a room, the connection is a guest. */
+  setHolder(connection: TcpConnection, [ipPrefix = '', room = NO_ROOM]: HolderPath): void {
     if (!this.#open.has(connection)) return;
-    connection.holder = [ipPrefix, group];
-    if (group === GUEST_GROUP) this.#guests.set(connection, connection.holder);
+    connection.holder = [ipPrefix, room];
+    if (room === NO_ROOM) this.#guests.set(connection, connection.holder);
     else this.#guests.delete(connection);
   }
 
@@ -133,10 +137,7 @@ export class TcpConnections {
     this.#relayed.add(connection);
   }
 
-  /**
-   * Call this when a connection's buffers have grown. It may drop this connection, or those of the holder that buffers
-   * the most.
-   */
+  /** Call this when a connection's buffers have grown. It may be dropped, or those of the holder that buffers most. */
   enforceBufferLimits(connection: TcpConnection): void {
     if (!this.#open.has(connection)) return;
     const { limits, counters } = this.#options;
@@ -144,9 +145,9 @@ export class TcpConnections {
       counters.slowReadersDropped++;
       return this.drop(connection);
     }
-    this.#buffers.set(connection, connection.holder, connection.bufferedBytes);
-    while (this.#buffers.total > limits.bufferedBytes) {
-      const fullest = [...this.#buffers.itemsOfLargestHolder()].reduce((a, b) =>
+    this.#bufferShares.set(connection, connection.holder, connection.bufferedBytes);
+    while (this.#bufferShares.total > limits.bufferedBytes) {
+      const fullest = [...this.#bufferShares.itemsOfLargestHolder()].reduce((a, b) =>
         b.bufferedBytes > a.bufferedBytes ? b : a,
       );
       counters.evictions.buffers++;
@@ -159,7 +160,7 @@ export class TcpConnections {
     this.#open.delete(connection);
     this.#relayed.delete(connection);
     this.#guests.delete(connection);
-    this.#buffers.delete(connection);
+    this.#bufferShares.delete(connection);
     connection.tcp.destroy();
   }
 
@@ -181,7 +182,7 @@ export class TcpConnections {
     const connection: TcpConnection = new TcpConnection(tcp, limits, () => this.#readSlice(connection));
     const drop = (): void => this.drop(connection);
     fairQueue.onConnectionAccepted();
-    this.#byTcp.set(tcp, connection);
+    this.#connectionBySocket.set(tcp, connection);
     this.#open.add(connection);
     this.#guests.set(connection, connection.holder);
     // This listener stays. The libraries add and remove their own, and an error that nobody hears ends the process.
@@ -215,9 +216,9 @@ export class TcpConnections {
   /** Each IP prefix has several queues, so that its requests and short messages don't wait behind its long ones. */
   #enqueue(connection: TcpConnection): void {
     this.enforceBufferLimits(connection);
-    const { holder, protocol, tcp, readSlice } = connection;
+    const { ipPrefix, protocol, tcp, readSlice } = connection;
     const sizeClass = tcp.readableLength > SLICE_BYTES ? 'long' : 'short';
-    this.#options.fairQueue.add(`${holder[0]} ${protocol} ${sizeClass}`, readSlice);
+    this.#options.fairQueue.add(`${ipPrefix} ${protocol} ${sizeClass}`, readSlice);
   }
 
   #readSlice(connection: TcpConnection): void {
@@ -232,7 +233,7 @@ export class TcpConnections {
       // Until the next sweep, TCP slows the sender down.
       if (!byteBucket.take(bytes, performance.now())) return;
       partialMessage.bytes += bytes;
-      partialMessage.pieces++;
+      partialMessage.chunks++;
       try {
         tcp.read(bytes);
       } catch (error) {

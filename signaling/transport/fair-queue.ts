@@ -4,10 +4,10 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 /** After this much work, the event loop gets a turn to accept connections, read, write and run its timers. */
 const WORK_FOR_MS: Milliseconds = 10;
 
-/** Node accepts one connection in each round of its event loop. While more arrive, work waits, but only this long. */
+/** Node accepts one connection per iteration of its event loop. While more arrive, work waits at most this long. */
 const ACCEPT_FOR_MS: Milliseconds = 20;
 
-/** What each queue may use in one round: a few small tasks. */
+/** What each queue may use in one round of the round robin: a few small tasks. */
 const QUANTUM_MS: Milliseconds = 1;
 
 interface Queue {
@@ -18,15 +18,14 @@ interface Queue {
 
 /**
  * Shares the server's one thread fairly, by deficit round robin. Work that clients cause is cut into tasks, which wait
- * in named queues. All queues that have work get the same time, however many tasks they have, and however long these
- * are.
+ * in named queues. Every queue with work gets the same time, however many and however long its tasks are.
  */
 export class FairQueue {
   readonly #onError: (error: unknown) => void;
   /** The queues by name, in the order of their turns. */
   readonly #queues = new Map<string, Queue>();
   #isWorking = false;
-  #hasAccepted = false;
+  #hasNewConnection = false;
 
   constructor(onError: (error: unknown) => void) {
     this.#onError = onError;
@@ -45,12 +44,9 @@ export class FairQueue {
     return new Promise((resolve) => this.add(queueName, resolve));
   }
 
-  /**
-   * Call this for each new TCP connection. More may be waiting, so the event loop gets another round before work
-   * resumes.
-   */
+  /** Call this for each new TCP connection. More may be waiting, so the event loop runs again before work resumes. */
   onConnectionAccepted(): void {
-    this.#hasAccepted = true;
+    this.#hasNewConnection = true;
   }
 
   async #work(): Promise<void> {
@@ -90,8 +86,8 @@ export class FairQueue {
   async #letEventLoopRun(): Promise<void> {
     const deadline = performance.now() + ACCEPT_FOR_MS;
     do {
-      this.#hasAccepted = false;
+      this.#hasNewConnection = false;
       await nextEventLoopTurn();
-    } while (this.#hasAccepted && performance.now() < deadline);
+    } while (this.#hasNewConnection && performance.now() < deadline);
   }
 }

@@ -2,10 +2,7 @@ import { Decoder as StandardDecoder, Encoder as StandardEncoder, type Packet, Pa
 import type { RoomState } from '#src/room/room-state.ts';
 import { isJson } from '#src/node/wire/schema.ts';
 
-/**
- * The server's parser for socket.io. It speaks the standard protocol, but only accepts the part of it that Netsplit's
- * pages use.
- */
+/** The server's parser for socket.io, which only accepts the part of the protocol that Netsplit's pages use. */
 
 /** A connection's first packet: type 0, for the main namespace, without credentials. */
 const CONNECT_PACKET = /^0(\{\})?$/;
@@ -22,7 +19,7 @@ const PACKET_AFTER_CONNECT = /^(1$|[23]\d{0,15}\[)/;
  */
 const MAX_ARGUMENTS = 8;
 
-/** If it throws, socket.io closes that connection. */
+/** If the decoder throws, socket.io closes the packet's connection. */
 export class Decoder extends StandardDecoder {
   #hasConnected = false;
 
@@ -31,8 +28,7 @@ export class Decoder extends StandardDecoder {
     this.on('decoded', ({ type, data = [] }) => {
       if (type === PacketType.CONNECT) return;
       if (data.length > 1 + MAX_ARGUMENTS) throw new Error('too many arguments');
-      // A reply may be encoded again for another server before any schema has checked it, and deep nesting would throw
-      // there.
+      // A reply may be encoded for another server before any schema has checked it, and deep nesting would throw then.
       if (type === PacketType.ACK && !isJson(data)) throw new Error('a reply is nested too deeply');
     });
   }
@@ -52,15 +48,19 @@ export class Decoder extends StandardDecoder {
 export class Encoder extends StandardEncoder {
   override encode(packet: Packet): unknown[] {
     const { type, id = '', data } = packet;
+    // The event `network` carries a new version of the room's state.
     if (type === PacketType.EVENT && data[0] === 'network') return [`${type}["network",${jsonOfRoomState(data[1])}]`];
-    // The replies to `enter` and to `network` carry the room's state.
+    // The replies to joining a room and to changing its state carry the state, too.
     if (type === PacketType.ACK && data[0]?.roomState !== undefined)
       return [`${type}${id}[${jsonOfFields(data[0], { roomState: jsonOfRoomState(data[0].roomState) })}]`];
     return super.encode(packet);
   }
 }
 
-/** Takes the state apart down to its largest shared pieces: how the lab's round ended for each team. */
+/**
+ * Encodes the state piece by piece, down to the largest pieces that tabs share: the teams' results (`endings`) in the
+ * open lab, which is `choices.lesson`.
+ */
 function jsonOfRoomState(roomState: RoomState): string {
   const { choices } = roomState;
   const { lesson: activity } = choices;

@@ -9,11 +9,11 @@ import { isolateErrors, type ServerContext } from '../handlers/server-context.ts
 import { isAllowedHost, isSameOrigin, clientAddress } from '../http/addresses.ts';
 import {
   CLOSE_WITHIN_MS,
-  CONTROL_RATE,
+  CONTROL_PACKET_RATE,
   type ServerLimits,
-  MAX_MESSAGE_BYTES,
+  MAX_STUDENT_MESSAGE_BYTES,
   MAX_TEACHER_MESSAGE_BYTES,
-  PIECE_OVERHEAD_BYTES,
+  CHUNK_OVERHEAD_BYTES,
 } from '../limits/limits.ts';
 import { receive } from '../handlers/messages.ts';
 import { handleDisconnect } from '../handlers/join.ts';
@@ -24,8 +24,8 @@ import type { ServerCounters } from '../counters.ts';
 import type { FairQueue } from './fair-queue.ts';
 
 /**
- * Sets up socket.io, which carries messages between browser tabs and this server, and to tabs of other servers with the
- * same store.
+ * Sets up socket.io, which carries messages between browser tabs and this server, and to tabs of other servers that
+ * share its Redis.
  */
 
 type NoEvents = Record<string, never>;
@@ -57,7 +57,7 @@ export function makeSocketServer(http: HttpServer, options: SocketServerOptions)
    */
   function makeControlLimiter(request: IncomingMessage): () => void {
     const connection = connections.connectionOf(request);
-    const tokens = new TokenBucket(CONTROL_RATE, performance.now());
+    const tokens = new TokenBucket(CONTROL_PACKET_RATE, performance.now());
     return () => {
       if (tokens.take(1, performance.now()) || connection.tcp.destroyed) return;
       counters.floodersDropped++;
@@ -65,11 +65,8 @@ export function makeSocketServer(http: HttpServer, options: SocketServerOptions)
     };
   }
 
-  /**
-   * Counts WebSocket pings against the rate limit. The library `ws` answers them by itself, so engine.io never sees
-   * them.
-   */
-  class WebSockets extends WebSocketServer {
+  /** Counts WebSocket pings against the rate limit. `ws` answers them by itself, so engine.io never sees them. */
+  class PingLimitingServer extends WebSocketServer {
     constructor(defaults: ServerOptions) {
       super({ ...defaults, closeTimeout: CLOSE_WITHIN_MS } as ServerOptions);
     }
@@ -83,7 +80,7 @@ export function makeSocketServer(http: HttpServer, options: SocketServerOptions)
       super.handleUpgrade(request, tcp, head, (webSocket) => {
         const connection = connections.connectionOf(request);
         connection.protocol = 'websocket';
-        connection.maxMessageBytes = MAX_MESSAGE_BYTES;
+        connection.maxMessageBytes = MAX_STUDENT_MESSAGE_BYTES;
         const chargeControlPacket = makeControlLimiter(request);
         onUpgraded(webSocket.on('ping', chargeControlPacket).on('pong', chargeControlPacket), request);
       });
@@ -95,10 +92,9 @@ export function makeSocketServer(http: HttpServer, options: SocketServerOptions)
   });
 
   const io: SocketServer = new Server(http, {
-    // Connection state recovery stays off. A reconnected tab joins again, and a replay would give it outdated SDP
-    // offers.
+    // Connection state recovery stays off: a reconnected tab joins again, and a replay would bring old SDP offers.
     transports: ['websocket'],
-    wsEngine: WebSockets,
+    wsEngine: PingLimitingServer,
     parser: { Encoder, Decoder },
     serveClient: false,
     destroyUpgrade: false,
@@ -107,7 +103,7 @@ export function makeSocketServer(http: HttpServer, options: SocketServerOptions)
     httpCompression: false,
     // Only a last resort: each connection has a lower limit of its own.
     maxHttpBufferSize: 2 * MAX_TEACHER_MESSAGE_BYTES,
-    connectTimeout: limits.enterWithinMs,
+    connectTimeout: limits.joinWithinMs,
     allowRequest: ({ headers }, decide) => {
       if (!isAllowedHost(headers.host, allowedHosts)) decide('another name', false);
       else if (!isSameOrigin(headers.origin, headers.host)) decide('another site', false);
@@ -121,7 +117,7 @@ export function makeSocketServer(http: HttpServer, options: SocketServerOptions)
     const hasSessionId = new URL(request.url ?? '', 'http://localhost').searchParams.has('sid');
     if (hasSessionId) return next(new Error('no tab moves its session'));
     // A handshake is much more work than a request, so pages shouldn't wait for a crowd of them.
-    const [ipPrefix] = connections.connectionOf(request).holder;
+    const { ipPrefix } = connections.connectionOf(request);
     fairQueue.add(`${ipPrefix} handshakes`, () => next());
   });
 
@@ -129,17 +125,16 @@ export function makeSocketServer(http: HttpServer, options: SocketServerOptions)
     const connection = connections.connectionOf(session.request);
     const chargeControlPacket = makeControlLimiter(session.request);
     session.on('packet', ({ type, data }: EnginePacket) => {
-      connection.finishedMessage();
+      connection.markMessageComplete();
       // In socket.io's protocol, an event begins with the digit 2.
       const isEvent = type === 'message' && data?.[0] === '2';
       if (!isEvent) chargeControlPacket();
     });
     session.on('packetCreate', ({ data = '' }: EnginePacket) => {
-      connection.queuedBytes += data.length + PIECE_OVERHEAD_BYTES;
+      connection.queuedBytes += data.length + CHUNK_OVERHEAD_BYTES;
       connections.enforceBufferLimits(connection);
     });
-    // Between 'flush' and 'drain', the session writes its queue to TCP. Corked, that takes one system call for all
-    // packets.
+    // Between 'flush' and 'drain', the session writes its queue to TCP. Corked, that takes only one system call.
     session.on('flush', () => connection.tcp.cork());
     session.on('drain', () => {
       connection.tcp.uncork();
@@ -161,7 +156,7 @@ export function serveTabs(io: SocketServer, context: ServerContext, connections:
     isolateErrors(context, this, () => handleDisconnect(context, this));
   }
   io.on('connection', (socket) => {
-    const [ipPrefix] = connections.connectionOf(socket.request).holder;
+    const { ipPrefix } = connections.connectionOf(socket.request);
     registerSocket(context, socket, ipPrefix);
     socket.onAny(onMessage);
     socket.on('disconnect', onDisconnect);
@@ -205,7 +200,9 @@ export function makeTabs(io: SocketServer, connections: TcpConnections): Tabs {
     onSeatingChanged(socket) {
       const { seating, ipPrefix } = socket.data;
       const connection = connections.connectionOf(asIoSocket(socket).request);
-      connection.maxMessageBytes = seating?.kind === 'observer' ? MAX_TEACHER_MESSAGE_BYTES : MAX_MESSAGE_BYTES;
+      // `seating` is set while the tab is in a room. An 'observer' is a teacher's page.
+      connection.maxMessageBytes = seating?.kind === 'observer' ? MAX_TEACHER_MESSAGE_BYTES : MAX_STUDENT_MESSAGE_BYTES;
+      // The holder says whose fair share of the server's resources the connection uses.
       connections.setHolder(connection, seating?.holder ?? [ipPrefix]);
     },
     originOf: (socket) => asIoSocket(socket).handshake.headers.origin,

@@ -4,8 +4,9 @@ import type { Service } from '../room/protocol-options.ts';
 import type { Plan, Item } from '../lesson/plan/plan.ts';
 
 /**
- * The lesson plans that ship with Netsplit. A plan's `steps` are its items: a lab, a question, a puzzle, an example of
- * a merge, or a service that the class watches. `notes` are the speaker's notes for the teacher.
+ * The lesson plans that ship with Netsplit. Each of a plan's `steps` is one item: a `lab` (an experiment that the class
+ * plays), a `question`, a `puzzle`, an `example` of conflicting edits, or a service such as gossip that the class can
+ * `watch` and try freely. `notes` are speaker's notes, and each lab's `settings` are described in its own folder.
  */
 
 export interface BundledPlan {
@@ -14,7 +15,7 @@ export interface BundledPlan {
   readonly plan: Plan;
 }
 
-const bundled = (plans: { readonly [name: string]: Plan }): readonly BundledPlan[] =>
+const namedPlans = (plans: { readonly [name: string]: Plan }): readonly BundledPlan[] =>
   Object.entries(plans).map(([name, plan]) => ({ name, plan }));
 
 const FIRST_LESSON: Plan = {
@@ -137,10 +138,10 @@ const DDIA_CHAPTER_8: Plan = {
 };
 
 /** Plans for a whole lesson or two. */
-export const LESSONS = bundled({ 'first-lesson': FIRST_LESSON, merging: MERGING, 'ddia-8': DDIA_CHAPTER_8 });
+export const LESSONS = namedPlans({ 'first-lesson': FIRST_LESSON, merging: MERGING, 'ddia-8': DDIA_CHAPTER_8 });
 
 /** Short plans for one topic each. They say which lab goes with which lecture. */
-export const TOPICS = bundled({
+export const TOPICS = namedPlans({
   retries: {
     title: 'Remote calls, retries and idempotence',
     steps: [
@@ -334,16 +335,13 @@ export const TOPIC_OF: ReadonlyMap<string, string> = new Map(
   TOPICS.flatMap(({ plan }) => plan.steps.flatMap((item) => ('lab' in item ? [[item.lab, plan.title] as const] : []))),
 );
 
-/**
- * The service that goes before a lab, by the lab’s name, so that a learner has played with it freely before predicting
- * it.
- */
+/** By a lab’s name, the service that a learner tries freely just before that lab, in the plan of the whole course. */
 const FREE_PLAY_BEFORE = new Map<string, Service>([
   ['rumours', 'gossip'],
   ['the-shared-board', 'board'],
 ]);
 
-function itemsOf(lab: string): readonly Item[] {
+function courseItemsFor(lab: string): readonly Item[] {
   const service = FREE_PLAY_BEFORE.get(lab);
   return [...(service ? [{ watch: service }] : []), { lab }, ...(PUZZLES.has(lab) ? [{ puzzle: lab }] : [])];
 }
@@ -351,7 +349,7 @@ function itemsOf(lab: string): readonly Item[] {
 /** Every lab, in the order of the table of contents, each followed by its first puzzle. */
 export const COURSE: Plan = {
   title: 'The whole course',
-  steps: CHAPTERS.flatMap(({ labs }) => labs.flatMap(({ name }) => itemsOf(name))),
+  steps: CHAPTERS.flatMap(({ labs }) => labs.flatMap(({ name }) => courseItemsFor(name))),
 };
 
-export const BUNDLED_PLANS = [...LESSONS, ...TOPICS, ...bundled({ course: COURSE })];
+export const BUNDLED_PLANS = [...LESSONS, ...TOPICS, ...namedPlans({ course: COURSE })];

@@ -10,18 +10,20 @@ interface ListedLab {
   /** The name of its folder. */
   readonly name: string;
   readonly title: string;
-  /** The topic, as a question. */
+  /** The topic as a question, which lists of labs show with the title. */
   readonly teaser: string;
-  /** Labs are loaded when they are opened. */
   readonly load: () => Promise<{ readonly default: AnyLab }>;
   /**
-   * Another picture of the class for the projector, and the keyboard key that opens it. It's in
+   * An extra view of the class for the projector, and the keyboard key that opens it. It's in
    * `client/pages/teacher/lab/NAME/ClassView.svelte`, and also works while the lab isn't open.
    */
   readonly view?: { readonly title: string; readonly key: string };
-  /** The service, such as `gossip` or `leader`, whose view shows the lab's rounds on the projector. */
+  /** A protocol that a class can also try without a lab. The projector shows the lab in that protocol's view. */
   readonly service?: Service;
-  /** ‘What if?’ replays a round with one message changed. If the lab's protocol sends none, pages say this instead. */
+  /**
+   * The view ‘What if …?’ replays a round with one message changed. If the lab's protocol sends no messages, pages show
+   * this sentence instead.
+   */
   readonly whyNoWhatIf?: string;
 }
 

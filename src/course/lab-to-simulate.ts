@@ -2,7 +2,7 @@ import type { AnyLab } from '../lesson/lab-kit/lab.ts';
 import { labNamed } from './contents.ts';
 import { withSystemModels } from './system-models/with-system-models.ts';
 
-/** Loads a lab by name, with all that it needs to be played in the simulator. Null if no lab has that name. */
+/** Loads a lab for the simulator, with the system models that it needs, if any. Null if no lab has that name. */
 export async function labToSimulate(name: string): Promise<AnyLab | null> {
   const lab = await labNamed(name);
   return lab && withSystemModels(lab);

@@ -11,7 +11,10 @@ import { raftScenario } from '../simulator/scenarios/raft.ts';
 import { storeScenario } from '../simulator/scenarios/store.ts';
 import { type Simulation, simulation } from '../simulator/scenarios/campaign.ts';
 
-/** What `npm run sim` can run, apart from labs and puzzles: a scenario for each protocol, and the system models. */
+/**
+ * What `npm run sim` can run, apart from labs and puzzles. A scenario tests a protocol under random faults, and
+ * `simulation` makes it runnable from a seed. `modelsSimulation` tests the course's algorithms under system models.
+ */
 export const SIMULATIONS: readonly Simulation[] = [
   simulation(boardScenario),
   simulation(yjsBoardScenario),
@@ -26,10 +29,7 @@ export const SIMULATIONS: readonly Simulation[] = [
   simulation(storeScenario),
 ];
 
-/**
- * The shared board's scenario with Automerge as its CRDT. That library isn't part of this program, so the caller loads
- * it and passes it to `from`.
- */
+/** The shared board's scenario with Automerge. That library isn't bundled, so the caller passes it to `from`. */
 export const WITH_AUTOMERGE = {
   name: 'board-automerge',
   from: (automerge: AutomergeLibrary) => simulation(automergeBoardScenario(automerge)),

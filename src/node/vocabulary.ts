@@ -1,6 +1,6 @@
 /**
  * The basic types that every folder shares. Ids are branded strings, so that a node's id can't be passed where a room's
- * code is wanted. They're only made here, from checked text or from random bytes.
+ * code is wanted. Only this file makes ids, from checked text or from random bytes.
  */
 
 declare const brand: unique symbol;
@@ -18,7 +18,7 @@ export type Milliseconds = number;
 /** How many times a node has been started. The first incarnation is 1. */
 export type Incarnation = number;
 
-/** Anything that survives `JSON.stringify`: what console functions and inspections return. */
+/** Any value that survives `JSON.stringify` unchanged. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /**

@@ -35,23 +35,25 @@ export const addConsensus = (node: Node, base: BaseProtocols): ConsensusProtocol
 
 function connectConsensus(node: Node, { membership, overlay }: BaseProtocols): ConsensusProtocols {
   const raftStore = addRaftStore(node);
-  const { elections, kv } = raftStore;
-  const lock = node.add(lockProtocol(kv, elections));
+  const { elections: raft, kv } = raftStore;
+  const lock = node.add(lockProtocol(kv, raft));
   const fencing = node.add(selfFencing);
-  const livingNodes = () => [kv.host.self, ...overlay.contacts().filter((id) => !elections.isDead(id))];
-  // In a large class, the nodes with the lowest ids create Raft's first configuration. In a small one, any node may.
-  elections.founders = () => (overlay.isPartial ? livingNodes().sort().slice(0, LARGE_CLASS_MEMBERS) : null);
-  elections.slowdown = () => Math.ceil(slowdownOf(overlay.contacts().length + 1));
-  overlay.raftMembers = () => (elections.configuration === null ? (elections.founders() ?? []) : elections.members);
-  elections.maxMembers = () => (overlay.isPartial ? LARGE_CLASS_MEMBERS : MAX_MEMBERS);
-  elections.isDead = (id) => membership.view(id)?.verdict === 'dead';
-  elections.isAlive = (id) => membership.view(id)?.verdict === 'alive';
+  // The overlay's contacts are all nodes that this one could be linked to now.
+  const livingNodes = () => [kv.host.self, ...overlay.contacts().filter((id) => !raft.isDead(id))];
+  // In a large class, only the lowest ids may create Raft's first set of members. In a small one (null), any node may.
+  raft.founders = () => (overlay.isPartial ? livingNodes().sort().slice(0, LARGE_CLASS_MEMBERS) : null);
+  raft.slowdownForClassSize = () => Math.ceil(slowdownOf(overlay.contacts().length + 1));
+  overlay.raftMembers = () => (raft.configuration === null ? (raft.founders() ?? []) : raft.members);
+  raft.maxMembers = () => (overlay.isPartial ? LARGE_CLASS_MEMBERS : MAX_MEMBERS);
+  raft.isDead = (id) => membership.view(id)?.verdict === 'dead';
+  raft.isAlive = (id) => membership.view(id)?.verdict === 'alive';
+  // Claims are what a neighbour's failure detector says about other nodes, this one included.
   membership.listenToClaims((from, claims) => fencing.receiveClaims(from, claims));
   kv.isDeclaredDead = () => fencing.isDeclaredDead;
   fencing.onChange((isDead) => {
     if (!isDead) return;
     lock.dropAllLocks();
-    elections.stepDown();
+    raft.stepDown();
   });
   return { ...raftStore, lock, fencing };
 }

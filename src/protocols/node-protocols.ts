@@ -8,8 +8,10 @@ import type { ConsensusProtocols } from './consensus.ts';
 
 /** The protocols that every node runs, whatever the class is doing. */
 export interface NodeProtocols {
+  /** The failure detector. */
   readonly membership: Membership;
   readonly gossip: Gossip;
+  /** Chooses the node's links in a class that is too large for a full mesh. */
   readonly overlay: Overlay;
   /** Null until the tab has loaded the code of Raft and the store. */
   consensus: ConsensusProtocols | null;
@@ -26,6 +28,7 @@ export function addNodeProtocols(node: Node, links: LinkControl): NodeProtocols 
     consensus: null,
     timeSync: node.add(timeSync),
   };
+  // In a large class, clocks are measured less often, by the factor that stretches the failure detector's timeouts.
   protocols.timeSync.slowdown = () => failureDetector.slowdown;
   return protocols;
 }

@@ -1,47 +1,52 @@
 import * as v from 'valibot';
 import { MAX_CLOCK_OFFSET_MS } from '../node/network/node-condition.ts';
-import { MAX_CAPACITY } from '../node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../node/wire/signaling-messages.ts';
 import { type BoardScene, MAX_TASK_LENGTH, MAX_THING_LENGTH, SCENE_CRDTS } from './board-scene.ts';
 import { MAX_EDITION } from './protocol-options.ts';
 
 /**
- * The schema with which the server checks a `BoardScene`, the guided exercise on the shared board. `board-scene.ts`
- * explains each field. Tabs trust the server, and don't check it again.
+ * The schema with which the server checks a `BoardScene`, the guided exercise on the shared board. Students add short
+ * texts (‘things’) to a list, are split into a blue and a pink side, and see what each merge engine keeps of their
+ * edits. `board-scene.ts` has the details. Tabs trust the server, and don't check it again.
  */
 
-/** The number of `STEPS` in `src/lesson/board-scene/steps.ts`. */
+/** How many steps the teacher clicks through. It must equal the length of `STEPS` in `lesson/board-scene/steps.ts`. */
 export const SCENE_STEP_COUNT = 11;
 
 /** The most items in any list of the scene. It allows for four things from each node of a full room. */
-export const MAX_IN_SCENE = 4 * MAX_CAPACITY;
+export const MAX_SCENE_LIST_LENGTH = 4 * MAX_ROOM_CAPACITY;
 
-/** The most answers that a prediction can offer. */
-const MAX_ANSWERS = 8;
+const MAX_PREDICTION_ANSWERS = 8;
 
 const countUpTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(max));
-const listOf = <Item>(item: v.GenericSchema<unknown, Item>, max = MAX_IN_SCENE) =>
+const listOf = <Item>(item: v.GenericSchema<unknown, Item>, max = MAX_SCENE_LIST_LENGTH) =>
   v.pipe(v.array(item), v.maxLength(max));
 const time = v.pipe(v.number(), v.finite());
 const nodeIds = listOf(nodeIdSchema);
-const phraseFields = { by: nodeIdSchema, text: v.pipe(v.string(), v.maxLength(MAX_THING_LENGTH)) };
-const guesses = listOf(countUpTo(MAX_IN_SCENE), MAX_ANSWERS);
+const authoredTextFields = { by: nodeIdSchema, text: v.pipe(v.string(), v.maxLength(MAX_THING_LENGTH)) };
+/** For each answer of a prediction, how many students chose it. */
+const guesses = listOf(countUpTo(MAX_SCENE_LIST_LENGTH), MAX_PREDICTION_ANSWERS);
 
 const listOutcome = v.strictObject({
   things: listOf(
     v.strictObject({
-      ...phraseFields,
-      place: v.picklist(['blue', 'pink', 'unplugged', 'together']),
+      ...authoredTextFields,
+      place: v.picklist(['blue', 'pink', 'unplugged', 'together']), // Where its author was during the split.
       wallClockMs: time,
-      at: time,
-      fate: v.picklist(['kept', 'lost', 'overwritten']),
+      at: time, // The true time, whatever its author's clock said.
+      fate: v.picklist(['kept', 'lost', 'overwritten']), // What last write wins did to it.
     }),
   ),
-  crdts: listOf(v.strictObject({ engine: v.picklist(SCENE_CRDTS), kept: countUpTo(MAX_IN_SCENE) }), SCENE_CRDTS.length),
-  before: countUpTo(MAX_IN_SCENE),
+  crdts: listOf(
+    v.strictObject({ engine: v.picklist(SCENE_CRDTS), kept: countUpTo(MAX_SCENE_LIST_LENGTH) }),
+    SCENE_CRDTS.length,
+  ),
+  before: countUpTo(MAX_SCENE_LIST_LENGTH), // How many things the list had before the split.
   guesses,
 });
 
+/** One side removes a thing while the other adds it again, and both write a name into one register, the captain. */
 const disputeOutcome = v.strictObject({
   removers: nodeIds,
   adders: nodeIds,
@@ -54,15 +59,17 @@ const disputeOutcome = v.strictObject({
 });
 
 export const boardSceneSchema: v.GenericSchema<unknown, BoardScene> = v.strictObject({
-  turn: countUpTo(Number.MAX_SAFE_INTEGER),
-  edition: countUpTo(MAX_EDITION),
+  turn: countUpTo(Number.MAX_SAFE_INTEGER), // The version of the scene.
+  edition: countUpTo(MAX_EDITION), // How often the board had been wiped when the scene began.
   task: v.pipe(v.string(), v.maxLength(MAX_TASK_LENGTH, `a task has ${MAX_TASK_LENGTH} characters at most`)),
   isShown: v.boolean(),
   step: countUpTo(SCENE_STEP_COUNT - 1),
-  reached: countUpTo(SCENE_STEP_COUNT - 1),
+  reached: countUpTo(SCENE_STEP_COUNT - 1), // The furthest step so far.
   sides: v.strictObject({ blue: nodeIds, pink: nodeIds }),
+  // The split, and how far ahead the blue side's clocks are set.
   wall: v.nullable(v.strictObject({ blueAheadMs: countUpTo(MAX_CLOCK_OFFSET_MS) })),
-  disputed: v.nullable(v.strictObject(phraseFields)),
+  disputed: v.nullable(v.strictObject(authoredTextFields)),
+  // The results of the three splits: a plain one, one with conflicting edits, and one with wrong clocks.
   outcomes: v.strictObject({
     split: v.exactOptional(listOutcome),
     dispute: v.exactOptional(disputeOutcome),

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../node/vocabulary.ts';
-import type { Phrase } from './hidden.ts';
+import type { AuthoredText } from './hidden.ts';
 
 /**
  * The state of the board's scene, a guided exercise on the shared board. Students add short texts (‘things’) to a list,
@@ -15,13 +15,11 @@ export const MAX_THING_LENGTH = 24;
 
 export type Side = 'blue' | 'pink';
 
-/**
- * Where a thing's author was: on a side of the split, disconnected from everybody, or not cut off at all (`together`).
- */
+/** Where a thing's author was: on a side of the split, cut off from everybody, or not cut off (`together`). */
 export type ThingPlace = Side | 'unplugged' | 'together';
 
 /** An item that a student has added to the list. */
-export interface Thing extends Phrase {
+export interface Thing extends AuthoredText {
   readonly place: ThingPlace;
   /** When it was written, by its author's wall clock, which may be wrong. */
   readonly wallClockMs: Milliseconds;
@@ -49,13 +47,13 @@ export interface ListOutcome {
   readonly crdts: readonly { readonly engine: SceneCrdt; readonly kept: number }[];
   /** How many things the list had before the split. */
   readonly before: number;
-  /** For each answer of the prediction, how many students chose it. */
+  /** How many students predicted each of the possible answers before the merge. */
   readonly guesses: readonly number[];
 }
 
 /**
  * The sides' conflicting edits: blue removes a thing while pink adds it again, and each side writes a name into one
- * register, the captain. Each list has the authors of such edits.
+ * register, the captain. `captains` are the students who wrote to that register, and likewise for the other lists.
  */
 export interface Dispute {
   readonly removers: readonly NodeId[];
@@ -67,20 +65,18 @@ export interface DisputeOutcome extends Dispute {
   /** How each merge engine resolved the conflicts. `lww` is last write wins. */
   readonly decisions: readonly {
     readonly engine: SceneCrdt | 'lww';
+    /** Whether the disputed thing is still in the list. */
     readonly hasThing: boolean;
     readonly captains: readonly NodeId[];
   }[];
-  /** For each answer of the prediction, how many students chose it. */
+  /** How many students predicted each of the possible answers before the merge. */
   readonly guesses: readonly number[];
 }
 
 export interface BoardScene {
-  /**
-   * A version number. The server only accepts the next one, so two teacher's pages can't overwrite each other's
-   * changes.
-   */
+  /** A version number. The server only accepts the next one, so two teacher's pages can't overwrite each other. */
   readonly turn: number;
-  /** The `boardEdition` that the scene is played on. Wiping the board raises that number, which ends the scene. */
+  /** How often the board had been wiped when the scene began. Wiping it again ends the scene. */
   readonly edition: number;
   readonly task: string;
   /** False while the class edits the board freely, without the scene. */
@@ -88,18 +84,18 @@ export interface BoardScene {
   /** The index of the step that is shown. */
   readonly step: number;
   /**
-   * The index of the furthest step so far. The split follows this step, so showing an earlier one again changes no
-   * link.
+   * The index of the furthest step so far. Whether the class is split depends on this step, so going back to an
+   * earlier one changes no link.
    */
   readonly reached: number;
   readonly sides: { readonly [Name in Side]: readonly NodeId[] };
-  /**
-   * The split between the sides, and how far ahead the blue side's clocks are set. Null while they can reach each
-   * other.
-   */
+  /** The split, and how far ahead the blue side's clocks are set. Null while the sides can reach each other. */
   readonly wall: { readonly blueAheadMs: Milliseconds } | null;
   /** The thing that the sides disagree about. */
-  readonly disputed: Phrase | null;
-  /** The result of each of the three splits, written once, after its merge. Projector and phones both draw from it. */
+  readonly disputed: AuthoredText | null;
+  /**
+   * The results of the three splits: a plain one, one with conflicting edits, and one with wrong clocks. Each is
+   * written once, after its merge.
+   */
   readonly outcomes: { readonly split?: ListOutcome; readonly dispute?: DisputeOutcome; readonly clock?: ListOutcome };
 }

@@ -11,7 +11,8 @@ import { titleOfChange } from './titles/titles.ts';
 /**
  * How the room's state changes: `applyChange` checks one of the teacher's changes, and makes the next version of the
  * state. In that state, `rules` are the faults of links, `conditions` those of nodes, and `choices` the protocols'
- * options.
+ * options. A change's `do` says what it does: `choose` sets options, `heal` clears the faults of all links, and
+ * `restore` is an undo.
  */
 
 /** If nothing changed, `roomState` is the same object as before. */
@@ -40,11 +41,13 @@ export function applyChange(
   const unknownId = idsNamedBy(change).find((id) => !nodeNames.has(id));
   if (unknownId !== undefined)
     return refuse('unknown-node', `No node ${unknownId} is in this room now. Nothing was changed.`);
+  // `editedIn` is the version that the teacher's last undoable change made. Only that change can be undone.
   if (change.do === 'restore' && change.editedIn !== before.editedIn)
     return refuse('changed-meanwhile', 'The network has changed since. Nothing was undone.');
 
   // `lesson` is the activity: the open lab or question. Its `turn` is a version number, and only the next one is
-  // accepted. A page that went on while the server was down (`since`) may skip some.
+  // accepted. A teacher's page that went on while the server was down may skip some. It then sets `since` to the
+  // newest version of the room's state that the tabs have.
   if (change.do === 'choose' && change.choices.lesson) {
     const { turn } = change.choices.lesson;
     const nextTurn = (before.choices.lesson?.turn ?? 0) + 1;
@@ -52,6 +55,7 @@ export function applyChange(
       return refuse('changed-meanwhile', 'The lesson has moved on since. Nothing was changed.');
   }
 
+  // The board's scene, a guided exercise on the shared whiteboard, is versioned in the same way.
   const scene = change.do === 'choose' ? change.choices.boardScene : null;
   if (scene && scene.turn !== (before.choices.boardScene?.turn ?? 0) + 1)
     return refuse('changed-meanwhile', 'The board has moved on since. Nothing was changed.');
@@ -71,15 +75,16 @@ export function applyChange(
   if (isSame && !isHealing) return { ok: true, roomState: before };
 
   const title = titleOfChange(change, before, (id) => shownName(before.choices.hidden, id, nodeNames.get(id) ?? id));
-  // A step of a lab or of the board's scene isn't an edit that the teacher can undo. Such a step may also wipe the
-  // board, by raising `boardEdition`.
+  // The teacher can't undo a step of a lab or of the board's scene. Such a change only sets `lesson` or `boardScene`,
+  // and perhaps `boardEdition`, which wipes the board.
   const isScriptedStep =
     change.do === 'choose' && /^(boardEdition,)?(lesson|boardScene)$/.test(Object.keys(change.choices).sort().join());
   const since = change.do === 'choose' ? (change.since ?? 0) : 0;
   const version = Math.max(before.version, since) + 1;
-  // Nor is hiding a student's words, so that undoing a fault never shows an insult again.
-  const isHiding = change.do === 'choose' && Object.keys(change.choices).join() === 'hidden';
-  const editedIn = isScriptedStep || isHiding || isSame ? before.editedIn : version;
+  // Hiding a student's words isn't undoable either, so that undoing a fault never shows an insult again.
+  const onlyHidesWords = change.do === 'choose' && Object.keys(change.choices).join() === 'hidden';
+  const editedIn = isScriptedStep || onlyHidesWords || isSame ? before.editedIn : version;
+  // Nodes that classmates have disconnected (`pulls`) come back on healing, or once students may no longer do that.
   const pulls = isHealing || !mayPull(edited.choices) ? [] : before.pulls;
   const heals = before.heals + (isHealing ? 1 : 0);
   return { ok: true, roomState: { version, ...edited, pulls, heals, editedIn, title, at: now } };
@@ -97,10 +102,7 @@ function refuse(code: Extract<ChangeResult, { ok: false }>['code'], message: str
   return { ok: false, code, message };
 }
 
-/**
- * The nodes that must be in the room for this change. `restore` needs none, because older rules may name nodes that
- * have left.
- */
+/** The nodes that must be in the room for this change. `restore` needs none: older rules may name nodes that left. */
 function idsNamedBy(change: RoomChange): readonly NodeId[] {
   switch (change.do) {
     case 'links':
@@ -109,6 +111,7 @@ function idsNamedBy(change: RoomChange): readonly NodeId[] {
       return change.groups.flat();
     case 'node':
       return [change.condition.id];
+    // For `choose` and `refound`, `by` is the node that is to start a new Raft cluster.
     case 'choose':
       return change.choices.election ? [change.choices.election.by.id] : [];
     case 'refound':
@@ -141,7 +144,7 @@ function applyUnchecked(before: RoomState, change: RoomChange): EditableState {
       return { rules, conditions: [...conditions, change.condition], choices };
     case 'choose':
       return { rules, conditions, choices: withOptions(choices, change.choices) };
-    // The node `by` founds a new Raft configuration, in place of one that has lost its majority.
+    // The node `by` starts a new Raft cluster, in place of one that has lost its majority. A later `epoch` wins.
     case 'refound': {
       const { epoch, by } = change;
       const election = { algorithm: 'raft', epoch, by } as const;
@@ -157,14 +160,14 @@ function applyUnchecked(before: RoomState, change: RoomChange): EditableState {
 }
 
 /**
- * The options after an undo. Some keep their current values: nodes follow the newest election they know, neither the
- * activity nor the board goes back, and hidden words stay hidden.
+ * The options after an undo. Some keep their current values: nodes never return to an older Raft cluster (`election`),
+ * neither the activity nor the board goes back, and hidden words stay hidden.
  */
 const restoredOptions = (
   { election, lesson: activity, boardEdition, boardCrdt, boardScene, hidden }: ProtocolOptions,
-  before: ProtocolOptions,
+  earlierOptions: ProtocolOptions,
 ) => ({
-  ...before,
+  ...earlierOptions,
   election,
   lesson: activity,
   boardEdition,
@@ -175,10 +178,7 @@ const restoredOptions = (
 
 const directionKeyOf = ({ from, to }: LinkRule) => `${from}${to}`;
 
-/**
- * Drops the faults of nodes that have left, and puts the rest into a canonical form, so that equal states have equal
- * JSON.
- */
+/** Drops the faults of nodes that have left, and normalises the rest, so that equal states have equal JSON. */
 function canonicalState(
   { rules, conditions, choices }: EditableState,
   nodeNames: ReadonlyMap<NodeId, string>,

@@ -7,7 +7,7 @@ import type {
   RoomMember,
   PresenceUpdate,
   Refusal,
-  RelayRequest,
+  ForwardSignalRequest,
   RemoveRequest,
   RoomInfo,
   SettingsUpdate,
@@ -18,14 +18,14 @@ import type { NodeOrder } from '../node/network/node-condition.ts';
 
 /**
  * The types of all Socket.IO events between a tab and the signaling server. A seat is a node's membership in a room,
- * which outlasts a short disconnection.
+ * which outlasts a short disconnection. The room's state has its injected faults, its options and the open lab.
  */
 
 /** The server's reply to a tab that may join. */
 export interface Admission {
   readonly room: RoomInfo;
   readonly members: readonly RoomMember[];
-  /** This tab's public key, signed by the server, in base64. `identity/tickets.ts` explains tickets. */
+  /** This tab's certificate: its public key, signed by the server, in base64. */
   readonly ticket: string;
   /** The server's public key for this room, which checks every ticket, in base64. */
   readonly issuerKey: string;
@@ -51,15 +51,13 @@ export const orderAnswerSchema = v.variant('ok', [
 ]);
 export type OrderAnswer = v.InferOutput<typeof orderAnswerSchema>;
 
-/** A Socket.IO acknowledgement callback. It gets the value, or a refusal. */
 type Acknowledge<Value> = (answer: ServerReply<Value>) => void;
 
-/** The messages from a tab to the server. Those that can be refused have a reply. */
 export interface TabToServer {
   /** Joins a room, or returns to it. */
   enter(enter: EnterRequest, reply: Acknowledge<Admission>): void;
   /** Passes a WebRTC signal on to another tab, with best effort. Refusals come back as `refused`. */
-  signal(relay: RelayRequest): void;
+  signal(relay: ForwardSignalRequest): void;
   /** Updates what the server knows about this node, such as its name and whether it's unplugged. */
   present(present: PresenceUpdate, reply: Acknowledge<object>): void;
   /** Disconnects another student's node for a while, if the teacher allows it (`plugs/pulled-plugs.ts`). */
@@ -70,7 +68,7 @@ export interface TabToServer {
   remove(removal: RemoveRequest, reply: Acknowledge<object>): void;
   /** Ends the room for everybody. */
   end(reply: Acknowledge<object>): void;
-  /** Changes the room's state, and replies with the current one: a newer version, or the same if nothing changed. */
+  /** Changes the room's state, and replies with the current state, whose version stays if nothing changed. */
   network(change: RoomChange, reply: Acknowledge<{ roomState: RoomState }>): void;
   /** Asks the server to pass an order on to one node. */
   act(act: NodeOrder, reply: Acknowledge<object>): void;

@@ -3,8 +3,8 @@ import { MAX_INCARNATION } from '../node/clocks/vector-clock.ts';
 import { nodeIdSchema } from '../node/wire/signaling-messages.ts';
 
 /**
- * Orders and names the Raft configurations of a class. Any node can found a new configuration, even without the server.
- * Each founding has an epoch, and nodes follow the newest one that they know.
+ * Orders and names the Raft configurations (clusters) of a class. Any node can start a new one, even without the
+ * server: that is a founding. Each founding has an epoch, and nodes follow the newest one that they know.
  */
 
 /** No class needs this many epochs. But a hostile node may claim the highest one, so epochs wrap around to 1. */
@@ -23,7 +23,7 @@ export function isLaterEpoch(a: number, b: number): boolean {
 /** The founding of a Raft configuration. Each replaces the previous one. */
 export const foundingSchema = v.strictObject({
   epoch: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_EPOCH)),
-  /** The founder, with its incarnation, so that a node with amnesia founds a different configuration. */
+  /** The founder. Its incarnation counts its starts, so a node that has lost its disk never repeats a founding. */
   by: v.strictObject({
     id: nodeIdSchema,
     incarnation: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION)),

@@ -1,9 +1,10 @@
 import type { NodeId } from '../node/vocabulary.ts';
-import { shownName, type Hidden, type Phrase } from './hidden.ts';
+import { shownName, type Hidden, type AuthoredText } from './hidden.ts';
 
 /**
  * The teacher can hide a student's offensive words or name (`hidden.ts`). This file finds and masks them inside longer
- * texts, such as the shared board's text, or the sentences of a lab's result.
+ * texts, such as the shared board's text, or the sentences of a lab's result. `Hidden` lists single phrases (`words`),
+ * `names`, and the `authors` of whom everything is hidden.
  */
 
 /** Stands for one hidden UTF-16 unit. */
@@ -18,7 +19,7 @@ export const masked = (text: string): string => text.replace(/\S/g, MASK);
 export interface HiddenSpan {
   readonly from: number;
   readonly to: number;
-  readonly phrase: Phrase;
+  readonly phrase: AuthoredText;
 }
 
 /**
@@ -48,9 +49,7 @@ function matchRanges(phrase: string, letters: string): (readonly [from: number, 
   return ranges;
 }
 
-/**
- * Masks what is hidden in consecutive letters by one author. The text keeps its length, so positions in it stay valid.
- */
+/** Masks what is hidden in consecutive letters by one author. The length stays the same, so positions stay valid. */
 export function shownLetters(hidden: Hidden, author: NodeId, text: string): string {
   if (hidden.authors.includes(author)) return masked(text);
   const spans = hiddenSpans(hidden, author, text);
@@ -69,11 +68,15 @@ export function withShownNames(hidden: Hidden, sentence: string): string {
   }, sentence);
 }
 
-/** The fields of a page's view of a lab's round that can contain students' names. */
+/**
+ * The fields of a page's view of a lab's round that can contain students' names: the class's `result`, each student's
+ * `own`, each team's (`endings`), their explanation (`story`, `unfolding`), the author of the code that everybody ran
+ * (`sharedBy`), and two charts.
+ */
 const FIELDS_WITH_NAMES = ['result', 'own', 'story', 'endings', 'unfolding', 'sharedBy', 'plot', 'dots'];
 
 /** These nested fields hold keywords, such as `kind: 'ring'`. They must stay intact even if a hidden name is ‘ring’. */
-const KEYWORD_FIELDS = ['id', 'kind', 'look', 'role', 'rests', 'source', 'outcome', 'broken'];
+const KEYWORD_FIELDS = ['id', 'kind', 'look', 'emphasis', 'outages', 'source', 'outcome', 'broken'];
 
 /** Replaces hidden names in a round's result, whose texts name the players as they were called when it ended. */
 export function roundWithShownNames<Round extends object>(hidden: Hidden, round: Round): Round {
@@ -82,7 +85,7 @@ export function roundWithShownNames<Round extends object>(hidden: Hidden, round:
   return { ...round, ...Object.fromEntries(fields.map(([key, value]) => [key, replaceNames(hidden, key, value)])) };
 }
 
-/** Remembers the copy of each object. Pages call this several times a second, and redraw whatever is a new object. */
+/** Pages replace names several times a second, and redraw whatever is a new object, so copies are reused. */
 const REPLACED_COPIES = new WeakMap<object, { readonly hidden: Hidden; readonly copy: object }>();
 
 function replaceNames(hidden: Hidden, key: string, value: unknown): unknown {

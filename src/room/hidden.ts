@@ -1,8 +1,8 @@
 import type { NodeId } from '../node/vocabulary.ts';
-import { isAnimal } from './identity/animals.ts';
+import { isDefaultName } from './identity/animals.ts';
 
 /** A text, and the node whose student wrote it. */
-export interface Phrase {
+export interface AuthoredText {
   readonly by: NodeId;
   readonly text: string;
 }
@@ -14,18 +14,18 @@ export interface Phrase {
 export interface Hidden {
   /** Everything that these students have written, or will write, is hidden. */
   readonly authors: readonly NodeId[];
-  /** These students' names are hidden, also if they take another. `text` is the name that they had. */
-  readonly names: readonly Phrase[];
+  /** These students' names are hidden, even after a change of name. `text` is the name that they had. */
+  readonly names: readonly AuthoredText[];
   /** Each of these phrases is hidden wherever its author has written it. */
-  readonly words: readonly Phrase[];
+  readonly words: readonly AuthoredText[];
 }
 
 /** Stands in the place of something hidden. */
 export const PLACEHOLDER = '(hidden)';
 
-/** For something that is shown or hidden as a whole, such as an item, a rumour or a note. */
+/** For something that is shown or hidden as a whole, such as a list's item or a message. */
 export function isHidden({ authors, words }: Hidden, author: NodeId, text: string): boolean {
-  return authors.includes(author) || words.some((each) => each.by === author && text.includes(each.text));
+  return authors.includes(author) || words.some((phrase) => phrase.by === author && text.includes(phrase.text));
 }
 
 export function shownWords(hidden: Hidden, author: NodeId, text: string): string {
@@ -34,7 +34,7 @@ export function shownWords(hidden: Hidden, author: NodeId, text: string): string
 
 /** The name to draw for a node. A hidden author keeps a default name such as ‘Otter’, because they didn't write it. */
 export function shownName({ authors, names }: Hidden, id: NodeId, name: string): string {
-  const isReplaced = names.some(({ by }) => by === id) || (authors.includes(id) && !isAnimal(name));
+  const isReplaced = names.some(({ by }) => by === id) || (authors.includes(id) && !isDefaultName(name));
   // The replacement is a number from 100 to 999 and not the id itself, because an id's letters can spell a word.
   return isReplaced ? `Student ${100 + (parseInt(id, 36) % 900)}` : name;
 }

@@ -1,10 +1,10 @@
 import type { NodeId } from '../node/vocabulary.ts';
 import { MAX_HIDDEN_LENGTH } from './protocol-options.ts';
 import { MASK } from './hidden-text.ts';
-import { shownName, type Hidden, type Phrase } from './hidden.ts';
+import { shownName, type Hidden, type AuthoredText } from './hidden.ts';
 
-/** One change to what the teacher hides of the students' words and names. Each function in this file makes one. */
-export type Hiding = (before: Hidden) => Hidden;
+/** One change to what the teacher hides: single phrases (`words`), `names`, or everything by some `authors`. */
+export type HiddenChange = (before: Hidden) => Hidden;
 
 /**
  * Cuts a text into phrases that are short enough to store. A phrase ends at a line break, which some pages draw as ¶,
@@ -12,11 +12,11 @@ export type Hiding = (before: Hidden) => Hidden;
  */
 const PHRASE_PATTERN = new RegExp(`[^\\n¶${MASK}]{1,${MAX_HIDDEN_LENGTH / 2}}`, 'gu');
 
-const isAmong = (phrases: readonly Phrase[], { by, text }: Phrase) =>
+const isAmong = (phrases: readonly AuthoredText[], { by, text }: AuthoredText) =>
   phrases.some((other) => other.by === by && other.text === text);
 
 export const hideWords =
-  (author: NodeId, words: string): Hiding =>
+  (author: NodeId, words: string): HiddenChange =>
   (before) => {
     const pieces = new Set(words.match(PHRASE_PATTERN)?.map((piece) => piece.trim()));
     const phrases = [...pieces].map((text) => ({ by: author, text }));
@@ -25,25 +25,21 @@ export const hideWords =
   };
 
 export const showWords =
-  (phrases: readonly Phrase[]): Hiding =>
+  (phrases: readonly AuthoredText[]): HiddenChange =>
   (before) => ({ ...before, words: before.words.filter((phrase) => !isAmong(phrases, phrase)) });
 
 export const hideName =
-  (id: NodeId, name: string): Hiding =>
+  (id: NodeId, name: string): HiddenChange =>
   (before) =>
     before.names.some(({ by }) => by === id) ? before : { ...before, names: [...before.names, { by: id, text: name }] };
 
 export const showName =
-  (id: NodeId): Hiding =>
+  (id: NodeId): HiddenChange =>
   (before) => ({ ...before, names: before.names.filter(({ by }) => by !== id) });
 
-/**
- * Hides everything that a student writes, and their name unless it's a default one.
- *
- * @param name undefined if this page doesn't know the student's name
- */
+/** Hides all that a student writes, and their name unless it's a default one or unknown (undefined). */
 export const hideAuthor =
-  (id: NodeId, name: string | undefined): Hiding =>
+  (id: NodeId, name: string | undefined): HiddenChange =>
   (before) => {
     if (before.authors.includes(id)) return before;
     const after = { ...before, authors: [...before.authors, id] };
@@ -52,7 +48,7 @@ export const hideAuthor =
 
 /** Shows everything that this student has written, including their name and phrases that were hidden one by one. */
 export const showAuthor =
-  (id: NodeId): Hiding =>
+  (id: NodeId): HiddenChange =>
   ({ authors, names, words }) => ({
     authors: authors.filter((author) => author !== id),
     names: names.filter(({ by }) => by !== id),

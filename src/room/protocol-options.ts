@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { isJson } from '../node/wire/schema.ts';
-import { MAX_CAPACITY, MAX_NAME_LENGTH } from '../node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY, MAX_NAME_LENGTH } from '../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../node/wire/signaling-messages.ts';
 import type { Hidden } from './hidden.ts';
 import type { BoardScene } from './board-scene.ts';
@@ -8,7 +8,10 @@ import type { Activity } from './activity/activity.ts';
 import { integerInRange } from '../node/network/link-rule.ts';
 import { foundingSchema } from './founding.ts';
 
-/** The options that a teacher sets for the protocols. They're part of the room's state, so all nodes share them. */
+/**
+ * The options that a teacher sets for the protocols. They're part of the room's state, so all nodes share them. The
+ * board is the class's shared whiteboard, a rumour is a text that gossip spreads, and a note goes to one classmate.
+ */
 
 /** With more neighbours, a partial view costs as much as a full mesh. */
 export const MAX_ACTIVE_VIEW = 20;
@@ -28,10 +31,9 @@ export const MAX_SHORT_TEXT_LENGTH = 60;
 /** In a large class, a node has no more than this many neighbours to gossip to. */
 export const MAX_FANOUT = 8;
 
-/** The limits of `roundMs`, the length of a round of gossip. */
 export const ROUND_MS = { min: 100, max: 10_000 };
 
-/** How many students, and how many of their phrases, can be hidden. Every tab gets the list with each state. */
+/** How many students, and how many of their phrases, can be hidden. The lists travel with the room's state. */
 export const MAX_HIDDEN = 200;
 
 /** The longest hidden phrase. A longer one is hidden in pieces. */
@@ -72,8 +74,8 @@ export type BoardCrdt = (typeof BOARD_CRDTS)[number];
 
 export const protocolOptionsSchema = v.strictObject({
   /** Up to this many nodes, every node is linked to every other. */
-  fullMeshUpTo: integerInRange('fullMeshUpTo', 0, MAX_CAPACITY),
-  /** In a larger room, the size of each node's partial view: how many neighbours it has besides its team. */
+  fullMeshUpTo: integerInRange('fullMeshUpTo', 0, MAX_ROOM_CAPACITY),
+  /** In a larger room, the size of each node's partial view: how many neighbours it has besides its team in a lab. */
   activeView: integerInRange('activeView', 1, MAX_ACTIVE_VIEW),
   /** Neighbours sync now and then, and exchange what is missing. */
   antiEntropy: v.boolean('antiEntropy must be true or false'),
@@ -81,7 +83,7 @@ export const protocolOptionsSchema = v.strictObject({
   causal: v.boolean('causal must be true or false'),
   /** Labs are played in teams, even if the class is small enough to play as a whole. */
   inTeams: v.boolean('inTeams must be true or false'),
-  /** The node that was last told to found a Raft configuration and lead it. Null if the class elects nobody. */
+  /** The node (`by`) that was last told to start a Raft cluster and lead it. Null if the class doesn't run Raft. */
   election: v.nullable(
     v.strictObject({
       algorithm: v.literal('raft', 'algorithm must be raft'),
@@ -100,8 +102,8 @@ export const protocolOptionsSchema = v.strictObject({
   /** The service that phones show while no lab is open. */
   watching: v.nullable(v.picklist(SERVICES, `watching must be null, or one of ${SERVICES.join(', ')}`)),
   /**
-   * A puzzle, or an example of merging edits, which everybody works on by themselves. Phones show it instead of
-   * `watching`, and an open lab instead of either.
+   * A puzzle, or an example of conflicting edits before or after their merge, which everybody works on by themselves.
+   * Phones show it instead of `watching`, and an open lab instead of either.
    */
   exercise: v.nullable(
     v.strictObject({
@@ -113,7 +115,7 @@ export const protocolOptionsSchema = v.strictObject({
   studentsMayUnplug: v.boolean('studentsMayUnplug must be true or false'),
   /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
   boardEdition: integerInRange('boardEdition', 0, MAX_EDITION),
-  /** The CRDT that phones run beside last write wins. Changing it wipes the board. */
+  /** The CRDT that merges the board's edits, for comparison with last write wins. Changing it wipes the board. */
   boardCrdt: v.picklist(BOARD_CRDTS, `boardCrdt must be one of ${BOARD_CRDTS.join(', ')}`),
   /** The students' words and names that the teacher has hidden, so that no page draws them. */
   hidden: hiddenSchema,
@@ -136,7 +138,7 @@ export type ProtocolOptions = v.InferOutput<typeof protocolOptionsSchema>;
 
 export type Exercise = NonNullable<ProtocolOptions['exercise']>;
 
-/** A change keeps the options that it leaves out. */
+/** A change of some options. Those that it leaves out keep their values. */
 export const someOptionsSchema = v.partial(protocolOptionsSchema);
 export type SomeOptions = v.InferOutput<typeof someOptionsSchema>;
 
@@ -165,9 +167,9 @@ export const DEFAULT_OPTIONS: ProtocolOptions = {
   lesson: null,
 };
 
-export type MeshOptions = Pick<ProtocolOptions, 'fullMeshUpTo'> & Partial<Pick<ProtocolOptions, 'lesson'>>;
+export type MeshSizeOptions = Pick<ProtocolOptions, 'fullMeshUpTo'> & Partial<Pick<ProtocolOptions, 'lesson'>>;
 
-export const isFullMesh = (nodeCount: number, { fullMeshUpTo }: MeshOptions): boolean => nodeCount <= fullMeshUpTo;
+export const isFullMesh = (nodeCount: number, { fullMeshUpTo }: MeshSizeOptions): boolean => nodeCount <= fullMeshUpTo;
 
 /** With a greater slowdown, a large class would wait too long for a new leader. */
 export const MAX_SLOWDOWN = 3;

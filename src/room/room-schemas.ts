@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_CAPACITY } from '../node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '../node/wire/signaling-limits.ts';
 import { foundingSchema } from './founding.ts';
 import type { FaultNamed } from '../node/network/fault.ts';
 import { linkRuleSchema, MAX_RULES, versionedRulesSchema } from '../node/network/link-rule.ts';
@@ -12,19 +12,17 @@ import { MAX_PULLED_AT_ONCE, pullSchema } from './plugs/pulled-plugs.ts';
  * Only the server checks them, so a student's page needn't load this file to start.
  */
 
-/** The longest title of a change: enough to name a few nodes. For more nodes, a title gives their number. */
+/** The longest title of a change, such as ‘cuts Otter → Heron’: enough to name a few nodes. */
 export const MAX_TITLE_LENGTH = 200;
 
-/**
- * The limit of a change's `since`. It's far below the highest safe integer, so that versions can go on rising from it.
- */
+/** The limit of a change's `since` is far below the highest safe integer, so that versions can go on rising. */
 const MAX_VERSION_SINCE = 2 ** 48;
 
 /** A room's faults and options. `rules` are the faults of links. A higher `version` replaces a lower one as a whole. */
 export const roomStateSchema = v.strictObject({
   ...versionedRulesSchema.entries,
   /** The faults of nodes, such as a wrong clock. */
-  conditions: v.pipe(v.array(nodeConditionSchema), v.maxLength(MAX_CAPACITY)),
+  conditions: v.pipe(v.array(nodeConditionSchema), v.maxLength(MAX_ROOM_CAPACITY)),
   /** The protocols' options, and the open lab or question. */
   choices: protocolOptionsSchema,
   /** The nodes that classmates have disconnected for a while (‘pulled plugs’), the oldest first. */
@@ -40,7 +38,7 @@ export const roomStateSchema = v.strictObject({
 });
 
 export const roomChangeSchema = v.variant('do', [
-  /** Replaces the rules of these directions. A rule without faults clears its direction. */
+  /** Each rule replaces the one for the same direction of a link. A rule without faults clears that direction. */
   v.object({
     do: v.literal('links'),
     rules: v.pipe(
@@ -53,9 +51,9 @@ export const roomChangeSchema = v.variant('do', [
   v.object({
     do: v.literal('partition'),
     groups: v.pipe(
-      v.array(v.pipe(v.array(nodeConditionSchema.entries.id), v.maxLength(MAX_CAPACITY))),
+      v.array(v.pipe(v.array(nodeConditionSchema.entries.id), v.maxLength(MAX_ROOM_CAPACITY))),
       v.minLength(1, 'a partition needs groups'),
-      v.maxLength(MAX_CAPACITY),
+      v.maxLength(MAX_ROOM_CAPACITY),
     ),
     style: v.picklist(['cut', 'blackhole'], "style must be 'cut' or 'blackhole'"),
   }) satisfies v.GenericSchema<unknown, FaultNamed<'partition'>>,
@@ -63,27 +61,24 @@ export const roomChangeSchema = v.variant('do', [
   v.object({ do: v.literal('heal') }),
   /** Replaces those faults of one node that `condition` names. 0 and false clear them. */
   v.object({ do: v.literal('node'), condition: nodeConditionSchema }),
-  /** Sets the options that it names. */
+  /** Sets the options that `choices` names. */
   v.object({
     do: v.literal('choose'),
     choices: someOptionsSchema,
     /** The newest version that tabs have, if their teacher continued the lesson while the server was down. */
     since: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(MAX_VERSION_SINCE))),
   }),
-  /** Gives up a Raft configuration that has lost its majority: the node `by` founds another with the data it has. */
+  /** Gives up a Raft cluster that has lost its majority: the node `by` starts another with the data it has. */
   v.object({
     do: v.literal('refound'),
     ...foundingSchema.entries,
   }),
-  /**
-   * Undoes a change, by bringing back the earlier values. It's refused unless `editedIn` is still that change's
-   * version.
-   */
+  /** Undoes a change by bringing back the earlier values. It's refused unless `editedIn` is still that change's. */
   v.object({
     do: v.literal('restore'),
     editedIn: versionedRulesSchema.entries.version,
     rules: versionedRulesSchema.entries.rules,
-    conditions: v.pipe(v.array(nodeConditionSchema), v.maxLength(MAX_CAPACITY)),
+    conditions: v.pipe(v.array(nodeConditionSchema), v.maxLength(MAX_ROOM_CAPACITY)),
     choices: protocolOptionsSchema,
   }),
 ]);

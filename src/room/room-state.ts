@@ -9,8 +9,8 @@ import type { roomChangeSchema, roomStateSchema } from './room-schemas.ts';
  */
 
 /**
- * The size limit of a room's state, as JSON. Rules with five numbers for every direction of a full room, plus a
- * partition, take half of it. Undoing a change must fit into one message.
+ * The size limit of a room's state, as JSON: enough for the link rules that split a full room in two. An undo carries
+ * a whole earlier state, and must fit into one message.
  */
 export const MAX_ROOM_STATE_CHARACTERS = 1024 * 1024;
 
@@ -19,16 +19,15 @@ export const MAX_CHANGE_CHARACTERS = MAX_ROOM_STATE_CHARACTERS + 1_024;
 export type RoomState = v.InferOutput<typeof roomStateSchema>;
 export type RoomChange = v.InferOutput<typeof roomChangeSchema>;
 
-/** The state of a new room. */
 export const INITIAL_ROOM_STATE: RoomState = {
   version: 0,
-  rules: [],
-  conditions: [],
+  rules: [], // The faults of links.
+  conditions: [], // The faults of nodes.
   choices: DEFAULT_OPTIONS,
-  pulls: [],
-  heals: 0,
-  editedIn: 0,
-  title: '',
+  pulls: [], // The nodes that classmates have disconnected for a while.
+  heals: 0, // How often the teacher has healed the network.
+  editedIn: 0, // The `version` after the teacher's last undoable change.
+  title: '', // Describes the last change, which was made at the time `at`.
   at: 0,
 };
 
@@ -52,8 +51,8 @@ export const isSameForAll = ({ rules, choices: { lesson: activity } }: RoomState
     (Object.keys(activity.secrets).length === 0 && activity.endings.length === 0 && !activity.solution));
 
 /**
- * The state as one node gets it: without other nodes' secrets, other teams' results (`endings`) and a question's
- * solution. If there are many rules, it only has those about this node.
+ * The state as one node gets it: without what the lab tells other nodes alone (`secrets`), other teams' results
+ * (`endings`) and a question's solution. If there are many rules, it only has those about this node.
  */
 export function roomStateFor(id: NodeId, roomState: RoomState): RoomState {
   if (isSameForAll(roomState)) return roomState;

@@ -5,10 +5,13 @@ import type { RoomState } from './room-state.ts';
 
 /**
  * The board's scene is a guided exercise that splits the class into a blue and a pink side; its `wall` is that split.
- * Every tab loads this part of it at once, because the split must already apply to the tab's first link.
+ * This file is loaded before the rest of the scene, because the split must already apply to a tab's first link.
  */
 
-/** The scene, if phones show it now. Null if they show something else, or if its board has been wiped since. */
+/**
+ * The scene, if students' phones show it now. An open lab or a solo `exercise` takes the place of the view that they're
+ * `watching`. Wiping the board raises `boardEdition`, which ends the scene.
+ */
 export function shownScene({
   boardScene,
   boardEdition,
@@ -25,8 +28,8 @@ export function shownScene({
  * and never stored, so they can't outlast the scene.
  */
 export function withSceneFaults(roomState: RoomState, self: NodeId): RoomState {
-  const { choices, rules, conditions } = roomState;
-  const scene = shownScene(choices);
+  const { choices: options, rules: linkRules, conditions: nodeFaults } = roomState;
+  const scene = shownScene(options);
   if (!scene?.wall) return roomState;
   // A latecomer is cut off from both sides until it's given one, so it can't be a bridge between them.
   const unreachableIds = Object.values(scene.sides).flatMap((side) => (side.includes(self) ? [] : side));
@@ -34,11 +37,12 @@ export function withSceneFaults(roomState: RoomState, self: NodeId): RoomState {
     { from: self, to: other, cut: true },
     { from: other, to: self, cut: true },
   ]);
+  // `wallOffsetMs` is the offset of the wall clock, and isn't named after the scene's `wall`.
   const wallOffsetMs = scene.sides.blue.includes(self) ? scene.wall.blueAheadMs : 0;
-  const ownCondition = {
-    ...conditions.find(({ id }) => id === self),
+  const ownFaults = {
+    ...nodeFaults.find(({ id }) => id === self),
     id: self,
     ...(wallOffsetMs > 0 && { wallOffsetMs }),
   };
-  return { ...roomState, rules: [...rules, ...cuts], conditions: [ownCondition] };
+  return { ...roomState, rules: [...linkRules, ...cuts], conditions: [ownFaults] };
 }

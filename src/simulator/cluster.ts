@@ -7,12 +7,11 @@ import { makeNodeId, type Incarnation, type NodeId } from '../node/vocabulary.ts
 import { Machine } from './machine.ts';
 import { Random } from '../node/runtime/random.ts';
 import { VirtualTime } from './virtual-time.ts';
-import { WantedLinks, type ConnectingMs } from './wanted-links.ts';
+import { SimulatedLinks, type ConnectingMs } from './wanted-links.ts';
 
 const NODE_ID_BYTES = 10;
 
 export interface ClusterOptions<Protocols> {
-  /** How many nodes there are. */
   readonly nodes: number;
   /** The nodes' ids. If left out, the seed determines them. */
   readonly ids?: readonly NodeId[];
@@ -22,13 +21,15 @@ export interface ClusterOptions<Protocols> {
    * `links`, a node can choose its neighbours.
    */
   readonly protocols: (node: Node, incarnation: Incarnation, index: number, links: LinkControl) => Protocols;
+  /** How long each message takes. */
   readonly delay?: Delay;
-  /** Overrides when single messages arrive, or whether they do. */
+  /** Called for each message that leaves. It may override when the message arrives, or lose it. */
   readonly steer?: Steer;
   /** The longest that a write to a disk takes. If left out, there are no disks, and a crash forgets everything. */
   readonly maxWriteMs?: number;
   /** How long it takes to open a link that a node has chosen. */
   readonly connectingMs?: ConnectingMs;
+  /** Called with every event that a node records. */
   readonly trace?: (event: TraceEvent) => void;
 }
 
@@ -44,7 +45,7 @@ export class Cluster<Protocols> {
   private readonly options: ClusterOptions<Protocols>;
   /** The links that were opened with `link`, by `linkKey`. A restarted node gets its links back. */
   private readonly links = new Map<string, readonly [number, number]>();
-  private readonly wantedLinks: WantedLinks;
+  private readonly wantedLinks: SimulatedLinks;
   private rulesVersion = 0;
 
   constructor(options: ClusterOptions<Protocols>) {
@@ -52,7 +53,7 @@ export class Cluster<Protocols> {
     this.random = new Random(options.seed);
     this.network = new MemoryNetwork(this.time, options.delay, this.random.fork('network'), options.steer);
     const random = this.random.fork('wanted links');
-    this.wantedLinks = new WantedLinks(this.network, this.time, random, options.connectingMs);
+    this.wantedLinks = new SimulatedLinks(this.network, this.time, random, options.connectingMs);
     this.members = Array.from({ length: options.nodes }, (_, index) => this.createMachine(index));
     for (const machine of this.members) machine.start();
   }

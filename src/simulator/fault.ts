@@ -5,7 +5,7 @@ import type { Random } from '../node/runtime/random.ts';
 
 /** The faults that the simulator can inject, and how a seed draws a schedule of them. `nemesis.ts` carries it out. */
 
-/** A fault that begins at the virtual time `at`. `do` names its kind, and nodes are given by their index. */
+/** A fault of the kind `do`, which begins at the virtual time `at`. Nodes are given by their index. */
 export type TimedFault = { readonly at: Milliseconds } & (
   (NodeFault & { readonly node: number }) | (NetworkFault<number> & { readonly forMs: Milliseconds }) | Swizzle
 );
@@ -54,7 +54,7 @@ const MAX_CLOCK_JUMP_MS: Milliseconds = 3_600_000;
 
 const MAX_SWIZZLE_STEP_MS: Milliseconds = 2_000;
 
-/** Far more than real clocks drift, so that bugs from drift show within a short run. */
+/** Far more than real clocks drift, so that bugs from drift show within a short run. In parts per million. */
 const MAX_DRIFT_PPM = 50_000;
 
 /**

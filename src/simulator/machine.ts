@@ -38,8 +38,9 @@ export class Machine<Protocols> {
   readonly transport: MemoryTransport;
   readonly monotonic: MonotonicClock;
   readonly wallClock: WallClock;
-  /** The newest incarnation. `start` sets this and `protocols`. */
+  /** The node of the newest incarnation. `start` sets it. */
   node!: Node;
+  /** Whatever `options.protocols` returned for that incarnation. */
   protocols!: Protocols;
   incarnation: Incarnation = 0;
   private state: 'up' | 'paused' | 'down' = 'down';
@@ -61,13 +62,11 @@ export class Machine<Protocols> {
     this.disk = maxWriteMs === null ? undefined : new MemoryDisk(time, random.fork('disk'), maxWriteMs);
   }
 
-  /** Whether the node is neither paused nor crashed. */
-  get responsive(): boolean {
+  get isRunning(): boolean {
     return this.state === 'up';
   }
 
-  /** Whether the node is running or paused. */
-  get alive(): boolean {
+  get isRunningOrPaused(): boolean {
     return this.state !== 'down';
   }
 
@@ -78,6 +77,7 @@ export class Machine<Protocols> {
     const random = incarnation === 1 ? this.random : this.random.fork(`life ${incarnation}`);
     const node = this.createNode(random);
     this.node = node;
+    // `extend` lets the callback add protocols, even to a running node, and starts them together.
     const addProtocols = () =>
       node.extend(() => {
         this.protocols = options.protocols(node, incarnation);
@@ -111,8 +111,8 @@ export class Machine<Protocols> {
   }
 
   /**
-   * Closes the old incarnation's links, which the cluster opens again, and starts a new one. Does nothing, and returns
-   * false, unless the node has crashed.
+   * Closes the old incarnation's links, which the cluster opens again, and starts the next incarnation. Does nothing,
+   * and returns false, unless the node has crashed.
    */
   restart(keepDisk: boolean): boolean {
     if (this.state !== 'down') return false;
@@ -139,6 +139,7 @@ export class Machine<Protocols> {
       signer: simulatedSigner(this.id),
       monotonic: monotonic.now,
       wallClock: this.wallClock.now,
+      // The simulator's own time, which neither drifts nor jumps.
       trueTime: time.now,
       random: random.next,
       wakeAt: (monotonicDeadline) => {
@@ -146,7 +147,7 @@ export class Machine<Protocols> {
         this.cancelWake =
           monotonicDeadline === null
             ? () => {}
-            : time.alarm(monotonic.trueTimeOf(monotonicDeadline), () => node.wake());
+            : time.cancellableAt(monotonic.trueTimeOf(monotonicDeadline), () => node.wake());
       },
       trace: this.options.trace,
       ...(disk && { disk }),
@@ -155,9 +156,7 @@ export class Machine<Protocols> {
   }
 }
 
-/**
- * Passes a transport's events to one incarnation, except the closing of links that an earlier incarnation had opened.
- */
+/** Passes a transport's events to one incarnation, except the closing of links that an earlier one had opened. */
 function transportListenerFor(node: Node, onLinkDown: (neighbour: NodeId) => void): TransportListener {
   const openLinks = new Set<NodeId>();
   return {
@@ -189,7 +188,6 @@ export class MemoryDisk implements Disk {
   /** When the last write will be durable. The next write must not overtake it. */
   private busyUntil: Milliseconds = 0;
 
-  /** @param maxWriteMs each write takes a random time up to this */
   constructor(time: VirtualTime, random: Random, maxWriteMs: Milliseconds) {
     this.time = time;
     this.random = random;

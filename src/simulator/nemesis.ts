@@ -7,8 +7,8 @@ import type { Swizzle, TimedFault } from './fault.ts';
 /** Injects faults into a cluster, as in Jepsen. They may overlap: a node under two pauses runs when both have ended. */
 export class Nemesis<Protocols> {
   private readonly cluster: Cluster<Protocols>;
-  /** The indexes of the nodes that crashed for good. */
-  readonly dead = new Set<number>();
+  /** The indexes of the nodes that never restart. */
+  readonly crashedForGood = new Set<number>();
   /** How many pauses hold each node, by the node's index. */
   private readonly pauseCounts = new Map<number, number>();
   /** The link rules of each network fault that is in force. */
@@ -28,7 +28,7 @@ export class Nemesis<Protocols> {
     this.cluster.members.forEach((machine, index) => {
       machine.resume();
       machine.drift(0);
-      if (!this.dead.has(index)) this.cluster.restart(index, /* keepDisk */ true);
+      if (!this.crashedForGood.has(index)) this.cluster.restart(index, /* keepDisk */ true);
     });
   }
 
@@ -54,9 +54,9 @@ export class Nemesis<Protocols> {
   /** Without `forMs`, the node never restarts. */
   private crash(node: number, { forMs, keepDisk = true }: FaultNamed<'crash'>): void {
     this.cluster.members[node]!.crash();
-    if (forMs === undefined) return void this.dead.add(node);
+    if (forMs === undefined) return void this.crashedForGood.add(node);
     this.after(forMs, () => {
-      if (!this.dead.has(node)) this.cluster.restart(node, keepDisk);
+      if (!this.crashedForGood.has(node)) this.cluster.restart(node, keepDisk);
     });
   }
 

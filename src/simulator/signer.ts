@@ -19,6 +19,6 @@ export function simulatedSigner(self: NodeId): Signer {
 
 function fakeSignature(id: NodeId, text: string): Uint8Array {
   const hash = new TraceHash();
-  hash.text(`${id} ${text}`);
+  hash.addText(`${id} ${text}`);
   return Uint8Array.from(hash.hex, (digit) => parseInt(digit, 16));
 }

@@ -2,12 +2,11 @@ import { DELAY_MS, type MessageAction, PAUSE, RELOAD, REPEAT_AFTER_MS } from '..
 import type { Milliseconds } from '../node/vocabulary.ts';
 
 /**
- * Applies faults that are aimed at one message of a simulation, such as 'lose message 3' or 'crash its sender'. The
- * simulated rounds of labs and the student project Build Raft share this.
+ * Applies faults that are aimed at one message of a simulation, such as 'lose message 3' or 'crash its sender'. Such a
+ * fault is a `MessageAction`: `message` is the message's number, and `do` the kind of fault.
  */
 
-/** The faults that are aimed at the message with this number. */
-export const faultsAt = (messageNumber: number, faults: readonly MessageAction[]): readonly MessageAction[] =>
+export const faultsAimedAt = (messageNumber: number, faults: readonly MessageAction[]): readonly MessageAction[] =>
   faults.filter(({ message }) => message === messageNumber);
 
 interface PlannedDelivery {
@@ -20,13 +19,14 @@ interface PlannedDelivery {
 }
 
 /** When each copy of a message arrives with these faults. The order of the faults doesn't matter. */
-export function arrivalsWith(
+export function arrivalsWithFaults(
   faults: readonly MessageAction[],
   { arrivals, intactArrival, isStream }: PlannedDelivery,
 ): readonly Milliseconds[] {
   if (faults.length === 0) return arrivals;
   const faultKinds = faults.map((fault) => fault.do);
   if (faultKinds.includes('lose') && !isStream) return [];
+  // 'deliver' undoes a loss: the message arrives although the network would have dropped it.
   let times = faultKinds.includes('deliver') && arrivals.length === 0 ? [intactArrival] : arrivals;
   if (faultKinds.includes('delay')) times = times.map((at) => at + DELAY_MS);
   if (faultKinds.includes('repeat') && !isStream) times = times.flatMap((at) => [at, at + REPEAT_AFTER_MS]);
@@ -34,8 +34,8 @@ export function arrivalsWith(
 }
 
 /**
- * The crashes and pauses among these faults that hit the message's sender once it has left, or its receiver once it has
- * first arrived. Such a crash is a reload of the page: the node soon restarts with its disk.
+ * The crashes and pauses that hit the sender once the message has left, or the receiver once its first copy arrives.
+ * Such a crash is a reload of the page: the node soon restarts with its disk.
  */
 export const nodeFaultsOf = (faults: readonly MessageAction[], node: 'sender' | 'receiver') =>
   faults

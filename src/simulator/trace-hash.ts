@@ -13,11 +13,9 @@ export class TraceHash {
   private high = FNV_OFFSET_BASIS;
   private low = SECOND_OFFSET_BASIS;
 
-  /** Adds an event to the hash. */
-  readonly event = (event: TraceEvent): void => this.text(JSON.stringify(event));
+  readonly addEvent = (event: TraceEvent): void => this.addText(JSON.stringify(event));
 
-  /** Adds a text to the hash. */
-  text(text: string): void {
+  addText(text: string): void {
     for (let i = 0; i < text.length; i++) {
       const code = text.charCodeAt(i);
       this.high = Math.imul(this.high ^ code, FNV_PRIME);

@@ -15,19 +15,18 @@ export class VirtualTime {
 
   readonly now = (): Milliseconds => this.time;
 
-  /** Schedules a callback. A time in the past counts as now. */
+  /** A `time` in the past counts as now. */
   at(time: Milliseconds, callback: () => void): void {
     this.queue.add(Math.max(time, this.time), callback);
   }
 
-  /** Like `at`, but it can be cancelled. */
-  alarm(time: Milliseconds, callback: () => void): Cancel {
+  cancellableAt(time: Milliseconds, callback: () => void): Cancel {
     const timer = this.queue.add(Math.max(time, this.time), callback);
     return () => this.queue.cancel(timer);
   }
 
   after(delayMs: Milliseconds, callback: () => void): Cancel {
-    return this.alarm(this.time + delayMs, callback);
+    return this.cancellableAt(this.time + delayMs, callback);
   }
 
   runUntil(end: Milliseconds): void {
@@ -39,10 +38,7 @@ export class VirtualTime {
     this.runUntil(this.time + durationMs);
   }
 
-  /**
-   * Runs until no timer is left, and returns true. Returns false if some are still left after `maxMs`, as with any
-   * protocol that renews its timers.
-   */
+  /** Runs until no timer is left. Returns false if some remain after `maxMs`, as when a protocol renews its timers. */
   runUntilQuiet(maxMs: Milliseconds): boolean {
     const end = this.time + maxMs;
     this.callAllDue(end);

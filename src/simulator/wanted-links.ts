@@ -14,11 +14,8 @@ const DEFAULT_CONNECTING_MS: ConnectingMs = [200, 2_000];
 /** If the other end is silent for this long, WebRTC gives up the connection. */
 const SILENCE_TIMEOUT_MS: Milliseconds = 15_000;
 
-/**
- * Opens and closes simulated links as nodes choose them, with WebRTC's delays. A link stays open while either end wants
- * it.
- */
-export class WantedLinks {
+/** Opens and closes simulated links with WebRTC's delays. A link stays open while either end wants it. */
+export class SimulatedLinks {
   private readonly network: MemoryNetwork;
   private readonly time: VirtualTime;
   private readonly random: Random;
@@ -26,8 +23,7 @@ export class WantedLinks {
   private readonly machines = new Map<NodeId, Machine<unknown>>();
   /** By node, the neighbours that it has chosen. Null stands for all other nodes. */
   private readonly wantedNeighbours = new Map<NodeId, ReadonlySet<NodeId> | null>();
-  /** By node, the other ends of all links that were ever opened for it. */
-  private readonly openedLinks = new Map<NodeId, Set<NodeId>>();
+  private readonly everLinkedTo = new Map<NodeId, Set<NodeId>>();
 
   constructor(
     network: MemoryNetwork,
@@ -43,13 +39,10 @@ export class WantedLinks {
 
   addMachine(machine: Machine<unknown>): void {
     this.machines.set(machine.id, machine);
-    this.openedLinks.set(machine.id, new Set());
+    this.everLinkedTo.set(machine.id, new Set());
   }
 
-  /**
-   * The interface through which a node's new incarnation chooses its neighbours. What an earlier incarnation wanted is
-   * forgotten.
-   */
+  /** Lets a node's new incarnation choose its neighbours. What an earlier incarnation wanted is forgotten. */
   linkControlFor(self: NodeId): LinkControl {
     this.wantedNeighbours.set(self, new Set());
     const contacts = () => [...this.machines.keys()].filter((id) => id !== self);
@@ -68,7 +61,6 @@ export class WantedLinks {
     };
   }
 
-  /** If the node still wants the link that has closed, it reconnects. */
   onLinkDown(self: NodeId, other: NodeId): void {
     if (this.wants(self, other)) this.connectSoon(self, other);
   }
@@ -77,16 +69,16 @@ export class WantedLinks {
   onCrash(self: NodeId): void {
     const machine = this.machines.get(self)!;
     const { incarnation } = machine;
-    for (const other of this.openedLinks.get(self)!) {
+    for (const other of this.everLinkedTo.get(self)!) {
       this.time.after(SILENCE_TIMEOUT_MS, () => {
-        if (!machine.alive && machine.incarnation === incarnation) this.disconnect(self, other, 'failed');
+        if (!machine.isRunningOrPaused && machine.incarnation === incarnation) this.disconnect(self, other, 'failed');
       });
     }
   }
 
   private wants(self: NodeId, other: NodeId): boolean {
     const wanted = this.wantedNeighbours.get(self);
-    return this.machines.get(self)!.alive && (wanted === null || wanted?.has(other) === true);
+    return this.machines.get(self)!.isRunningOrPaused && (wanted === null || wanted?.has(other) === true);
   }
 
   private connectSoon(self: NodeId, other: NodeId): void {
@@ -95,9 +87,9 @@ export class WantedLinks {
       if (!this.wants(self, other)) return;
       const [a, b] = [this.machines.get(self)!, this.machines.get(other)!];
       // A node that is paused, crashed or cut off doesn't answer, so the attempt is repeated.
-      if (!b.responsive || !this.network.connect(a.transport, b.transport)) return this.connectSoon(self, other);
-      this.openedLinks.get(self)!.add(other);
-      this.openedLinks.get(other)!.add(self);
+      if (!b.isRunning || !this.network.connect(a.transport, b.transport)) return this.connectSoon(self, other);
+      this.everLinkedTo.get(self)!.add(other);
+      this.everLinkedTo.get(other)!.add(self);
     });
   }
 

@@ -1,6 +1,6 @@
 import type { Transport, TransportListener } from '#src/node/runtime/environment.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { CHUNK_BYTES, MAX_CARRIED_BYTES, MAX_DATAGRAM_BYTES, MAX_FRAME_BYTES, type Lane } from '#src/node/wire/lane.ts';
+import { CHUNK_BYTES, MAX_BYTES_BY_LANE, MAX_DATAGRAM_BYTES, MAX_FRAME_BYTES, type Lane } from '#src/node/wire/lane.ts';
 
 /**
  * What every transport must pass, as plain data: the same cases run in Node over the in-memory network, and
@@ -229,8 +229,8 @@ export const transportCompliance: readonly TransportCase[] = [
 
   withStations('TRANSPORT-5 a frame that is too large is an outcome', 2, async (h, a, b) => {
     const { self } = b.transport;
-    same(a.transport.send(self, new Uint8Array(MAX_CARRIED_BYTES.stream + 1), 'stream'), 'too-large', 'stream');
-    const datagram = new Uint8Array(MAX_CARRIED_BYTES.datagram + 1);
+    same(a.transport.send(self, new Uint8Array(MAX_BYTES_BY_LANE.stream + 1), 'stream'), 'too-large', 'stream');
+    const datagram = new Uint8Array(MAX_BYTES_BY_LANE.datagram + 1);
     same(a.transport.send(self, datagram, 'datagram'), 'too-large', 'datagram');
     same(a.transport.send(self, patterned(9, 0), 'stream'), 'sent', 'the next frame');
     await h.until('the next frame', () => b.ear.frames('stream').length === 1);

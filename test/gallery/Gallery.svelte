@@ -74,7 +74,7 @@
       version: past.changeCount,
       queues: [],
     }}
-    motion={motionOf(teacher, past)}
+    animationTime={motionOf(teacher, past)}
   />
 {:else if page === 'lobby'}
   <LobbyPage form={LOBBIES.get(state)!()} />
@@ -87,7 +87,7 @@
 {:else if page === 'traffic'}
   <TrafficStage fixture={TRAFFICS.get(state)!()} />
 {:else if page === 'logs'}
-  <main class="logs scroll"><LogsView {...LOGS.get(state)!()} /></main>
+  <main class="logs scroll-x"><LogsView {...LOGS.get(state)!()} /></main>
 {:else if page === 'replay'}
   <ReplayStage opened={REPLAYS.get(state)!()} />
 {:else}

@@ -13,7 +13,7 @@
 </script>
 
 <main class:tall={fixture.tall}>
-  <h1 class="unseen">Space and time</h1>
+  <h1 class="visually-hidden">Space and time</h1>
   <SpaceTime
     traceIndex={fixture.traceIndex}
     traceVersion={fixture.traceIndex.changeCount}
@@ -31,7 +31,7 @@
     position: fixed;
     inset: auto 0 0;
     height: 320px;
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   .tall {

@@ -29,7 +29,7 @@
     snapshot={still.snapshot}
     actions={teacherActions}
     classSnapshot={classSnapshotOf(still)}
-    motion={null}
+    animationTime={null}
   />
 {:else}
   {@const { snapshot } = still}

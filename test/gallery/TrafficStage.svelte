@@ -41,6 +41,6 @@
     position: fixed;
     inset: auto 0 0;
     height: 280px;
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 </style>

@@ -3,7 +3,7 @@ import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts'
 import type { StudentActivityView } from '#client/session/student/snapshot/activity-view.ts';
 import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 import howLong from '#src/course/labs/how-long/lab.ts';
-import { type AnyLab, startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings, answerTextOf } from '#src/lesson/lab-kit/lab.ts';
 import { ALGORITHMS, DELAYS, FAILURES } from '#src/lesson/lab-kit/system-models.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import pickYourModel from '#src/course/labs/pick-your-model/lab.ts';
@@ -22,21 +22,21 @@ const nodes = ANIMALS.slice(0, CLASS).map((name, i) => ({ id: idOf(i), name, isS
 const nameOf = (id: NodeId) => nodes.find((node) => node.id === id)!.name;
 
 const simulated = (lab: AnyLab) =>
-  playRound(withSystemModels(lab), startingSettings(lab), 1, { nodes: CLASS, reportLossShare: 0, withStory: true });
+  playRound(withSystemModels(lab), defaultSettings(lab), 1, { nodes: CLASS, reportLossShare: 0, withStory: true });
 
 function played(
   lab: AnyLab,
   { groups: made, story }: Pick<ReturnType<typeof simulated>, 'groups' | 'story'> = simulated(lab),
 ) {
-  const settings = startingSettings(lab);
+  const settings = defaultSettings(lab);
   // The simulator makes its own ids.
   const drawn = made.flat().map(({ id }) => id);
   const ours = (id: NodeId) => idOf(drawn.indexOf(id));
   const groups = made.map((group) =>
     group.map((seen) => ({ ...seen, id: ours(seen.id), group: seen.group.map(ours) })),
   ) as unknown as typeof made;
-  const { setup: before, question: ask, answers } = lab.question(settings, CLASS);
-  const question = { title: lab.title, before, ask, answers: answers.map(textOf) };
+  const { setup, question: text, answers } = lab.question(settings, CLASS);
+  const question = { title: lab.title, setup, text, answers: answers.map(answerTextOf) };
   const counts = Object.fromEntries(question.answers.map((text, i) => [text, COUNTS[i] ?? 0]));
   const asked: Activity = { ...NO_ACTIVITY, lab: lab.name, number: 1, settings, question, size: CLASS };
   const result = lab.result(groups as never, settings);
@@ -98,9 +98,12 @@ const { question, counts: shown, result } = generals;
 const general = generals.groups[0]![1];
 const role = twoGenerals.role(general as never, generals.settings as never, nameOf);
 const asked: StudentActivityView = {
-  ...question,
+  title: question.title,
+  setup: question.setup,
+  question: question.text,
+  answers: question.answers,
   self: general.id,
-  hasProtocol: true,
+  isLab: true,
   name: twoGenerals.name,
   usesBoard: false,
   focus: null,

@@ -1,5 +1,5 @@
 import { snapshotBoard } from '#client/pages/student/board/open-board.ts';
-import type { BoardActions, OpenBoard } from '#client/pages/student/board/picture.ts';
+import type { BoardActions, OpenBoard } from '#client/pages/student/board/view-model.ts';
 import type { EngineLoader } from '#client/views/board/comparison/engines.svelte.ts';
 import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
 import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';

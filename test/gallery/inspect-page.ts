@@ -4,7 +4,7 @@ const TOUCH_TARGET_PX = 44;
 const PHONE_PX = 600;
 
 /** Controls that people need all the time on a phone. */
-const PRIMARY = 'nav button, .main, [role="switch"], .do a, form button, .row button, p.beside button, .steps button';
+const PRIMARY = 'nav button, .main, [role="switch"], .do a, form button, .row button, p.flex-row button, .steps button';
 
 /** The last row can't read smaller text on a projector with this many lines. */
 const MIN_PROJECTED_TEXT = { px: 24, ofLines: 1080 };
@@ -69,7 +69,9 @@ function pageFaults(): Fault[] {
 function isSeen(element: Element): boolean {
   // This is how a text is left to screen readers.
   if (getComputedStyle(element).clipPath === 'inset(50%)') return false;
-  return element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest('.unseen');
+  return (
+    element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest('.visually-hidden')
+  );
 }
 
 function hasOwnText(element: Element): boolean {
@@ -95,7 +97,7 @@ function drawnTextOf(element: Element): string {
 
 function textFaults(element: Element): Fault[] {
   // A wide table scrolls in its own frame.
-  if (element.closest('.scroll')) return [];
+  if (element.closest('.scroll-x')) return [];
   const faults: Fault[] = [];
   const box = element.getBoundingClientRect();
   if (box.left < -1 || box.right > innerWidth + 1)

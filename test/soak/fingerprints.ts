@@ -1,8 +1,10 @@
 import { LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
-import { type AnyLab, type AnyLabTypes, type Groups, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, type AnyLabTypes, type PlayerGroups, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { runOf } from '#src/course/system-models/run.ts';
+import { ALGORITHMS, DELAYS, FAILURES } from '#src/lesson/lab-kit/system-models.ts';
 import { SIMULATIONS } from '#src/course/simulations.ts';
-import { playRound, SURPRISES } from '#src/simulator/rounds/lab-round.ts';
+import { playRound, DISRUPTIONS } from '#src/simulator/rounds/lab-round.ts';
 import { TraceHash } from '#src/simulator/trace-hash.ts';
 import { consoleEventOf } from '#src/node/trace/console-event.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -24,7 +26,7 @@ const MONKEY_RUNS = 10;
 
 export const fingerprints: Soak = async ({ tell }) => {
   let runs = 0;
-  for (const lines of [simulatedRounds(), scenarioRuns(), virtualRounds(), monkeyRuns()])
+  for (const lines of [simulatedRounds(), scenarioRuns(), systemModelRuns(), virtualRounds(), monkeyRuns()])
     for await (const line of lines) {
       tell(line);
       runs += 1;
@@ -37,23 +39,23 @@ async function* simulatedRounds(): AsyncGenerator<string> {
   for (const { name } of LABS) {
     const lab = (await labToSimulate(name))!;
     for (const [variant, changes] of Object.entries({ default: {}, ...lab.variants }))
-      for (const seed of SURPRISES.keys())
+      for (const seed of DISRUPTIONS.keys())
         yield `simulator, ${name}, ${variant}, seed ${seed}: ${playSimulated(lab, changes, seed)}`;
   }
 }
 
 function playSimulated(lab: AnyLab, changes: object, seed: number): string {
-  const settings = { ...startingSettings(lab), ...changes };
+  const settings = { ...defaultSettings(lab), ...changes };
   const hash = new TraceHash();
   const { groups, story, stuckStep } = playRound(lab, settings, seed, {
-    ...SURPRISES[seed],
+    ...DISRUPTIONS[seed],
     nodes: SIMULATED_NODES,
     reportLossShare: 0.1,
     withStory: true,
-    onEvent: (event) => hash.text(occurrenceOf(event)),
+    onEvent: (event) => hash.addText(occurrenceOf(event)),
   });
   const result =
-    stuckStep === null && groups.length > 0 ? lab.result(groups as Groups<AnyLabTypes>, settings) : stuckStep;
+    stuckStep === null && groups.length > 0 ? lab.result(groups as PlayerGroups<AnyLabTypes>, settings) : stuckStep;
   const moments = typeof story === 'object' && story !== null ? story.moments.map(({ says }) => says) : story;
   return `${hash.hex} ${JSON.stringify([result, moments])}`;
 }
@@ -62,9 +64,20 @@ async function* scenarioRuns(): AsyncGenerator<string> {
   for (const { name, run } of SIMULATIONS)
     for (let seed = 1; seed <= SCENARIO_SEEDS; seed++) {
       const hash = new TraceHash();
-      run(SIMULATED_NODES, seed, undefined, (event) => hash.text(occurrenceOf(event)));
+      run(SIMULATED_NODES, seed, undefined, (event) => hash.addText(occurrenceOf(event)));
       yield `scenario, ${name}, seed ${seed}: ${hash.hex}`;
     }
+}
+
+/** Every algorithm under every system model. */
+async function* systemModelRuns(): AsyncGenerator<string> {
+  for (const algorithm of ALGORITHMS)
+    for (const delays of DELAYS)
+      for (const failures of FAILURES) {
+        const hash = new TraceHash();
+        runOf({ algorithm, delays, failures }, 1, { event: (event) => hash.addText(occurrenceOf(event)) });
+        yield `system model, ${algorithm}, ${delays}, ${failures}: ${hash.hex}`;
+      }
 }
 
 async function* virtualRounds(): AsyncGenerator<string> {
@@ -85,7 +98,7 @@ async function* monkeyRuns(): AsyncGenerator<string> {
   for (let number = 0; number < MONKEY_RUNS; number++) {
     const { timingHash, log } = await play(sequenceOf(`fingerprint-${number}`));
     const hash = new TraceHash();
-    hash.text(log.join('\n'));
+    hash.addText(log.join('\n'));
     yield `monkey, run ${number}: ${timingHash} ${hash.hex}`;
   }
 }

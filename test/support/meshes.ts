@@ -1,6 +1,6 @@
 import type { Timers } from '#client/platform/time/timers.ts';
 import type { PeerNetwork } from '#client/platform/webrtc/connection.ts';
-import { type IceSetup, WITHOUT_SERVERS } from '#client/platform/webrtc/ice.ts';
+import { type IceSetup, NO_ICE_SERVERS } from '#client/platform/webrtc/ice.ts';
 import { Mesh } from '#client/platform/webrtc/mesh.ts';
 import { RuledTransport } from '#src/node/network/ruled-transport.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
@@ -45,7 +45,7 @@ const memberOf = (id: NodeId, plugged = true): RoomMember => ({
 
 /** Runs the transport's suite over real meshes, in a page or in Node.js. Only the server between them is replaced. */
 export function meshHarness(options: MeshHarnessOptions): TransportHarness {
-  const { timers, pass, networkOf, ice = WITHOUT_SERVERS, isRuled } = options;
+  const { timers, pass, networkOf, ice = NO_ICE_SERVERS, isRuled } = options;
   const meshes = new Map<NodeId, Mesh>();
 
   function addMesh(index: number): Mesh {

@@ -23,7 +23,7 @@ const LESSON_LAYERS = [['lab-kit', 'board-scene'], ['plan'], ['lead'], ['observe
 const WORKSHOP_LAYERS = [['student-code'], ['projects']];
 
 /** They only meet in `node-protocols.ts` and `consensus.ts`. The store is built on Raft, and the board and notes on gossip. */
-const SERVICES = ['membership', '(gossip|board|notes)', 'epidemic', 'timesync', 'channels', '(raft|store)'];
+const PROTOCOLS = ['membership', '(gossip|board|notes)', 'epidemic', 'timesync', 'channels', '(raft|store)'];
 
 const CLIENT_LAYERS = [['platform'], ['apps', 'sandbox'], ['session'], ['views', 'demo'], ['pages']];
 
@@ -120,7 +120,7 @@ export const DIRECTIONS = [
     to: '^src/(node/network|room|protocols)/',
     toNot: '^src/protocols/merge/',
   },
-  ...strangers('src/protocols/', SERVICES, 'services don’t know each other'),
+  ...strangers('src/protocols/', PROTOCOLS, 'protocols don’t know each other'),
   {
     comment: 'the board and notes are built on gossip',
     from: '^src/protocols/gossip/',

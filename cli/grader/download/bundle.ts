@@ -1,9 +1,7 @@
 import { build, mergeConfig, type Rolldown } from 'vite';
 import { nodeProgramConfig } from '../../vite.config.ts';
 
-/**
- * Bundles `try.ts` with all its imports into the text of `try.mjs`, which students download to test their code at home.
- */
+/** Bundles `try.ts` and its imports into the text of `try.mjs`, which students download to test their code at home. */
 export async function bundleTryProgram(): Promise<string> {
   const built = await build(
     mergeConfig(nodeProgramConfig(), {

@@ -13,5 +13,6 @@ serve({
   load() {
     studentExports = loadCrdts(modules.get(CRDT_FILE)!);
   },
-  receive: ([type, method, args]: [CrdtType, CrdtMethod, string]) => callCrdt(studentExports, type, method, args),
+  receive: ([type, method, argsJson]: [CrdtType, CrdtMethod, string]) =>
+    callCrdt(studentExports, type, method, argsJson),
 });

@@ -14,9 +14,10 @@ let stub: Stub;
 
 serve({
   load(labName: string) {
+    // `linkLab` runs the lab's files (`modules`), among them the student's, and returns the lab that they define.
     const program = labProgram((globals) => linkLab(labName, (file) => modules.get(file), globals));
     stub = new Stub(transport, program);
-    // The simulator is outside the sandbox, and needs to know which messages the student's protocol has.
+    // The simulator is outside the sandbox, and needs to know the types and field names of the student's messages.
     return outlineOf(program.messages);
   },
   receive: (event) => stub.receive(event),

@@ -1,7 +1,4 @@
-/**
- * The code in the QuickJS sandbox imports MessagePack, which needs TextEncoder and TextDecoder. QuickJS has neither, so
- * this file adds them.
- */
+/** Adds TextEncoder and TextDecoder to the QuickJS sandbox, which lacks them, because MessagePack needs them. */
 
 /** `encodeURIComponent` writes UTF-8 as escapes, and `unescape` turns each of those into one character. */
 const utf8BytesOf = (text: string) =>

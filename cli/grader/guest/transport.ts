@@ -14,15 +14,18 @@ declare function send(text: string): string;
 /** The student's files, by name. */
 export const modules = new Map<string, CompiledModule>();
 
-/** While tracing, each call carries a stack trace, and `console.log` is passed on. */
+/**
+ * Tracing is on while a failed run is repeated to explain it. Then each call carries a stack trace, and `console.log`
+ * is passed on.
+ */
 let isTracing = false;
 
-/** The calls that haven't left the sandbox yet, as JSON, with commas between them. */
+/** The calls that haven't left the sandbox, each as JSON `[name, stack trace, arguments]`, joined by commas. */
 let pendingCallsJson = '';
 
 /**
- * Carries the code's calls to the simulator. Leaving the sandbox is slow, so `post` only queues a call. The queue is
- * sent when `call` needs a result, or when the current event has been handled.
+ * Carries the student's calls, such as to send a message, to the simulator. Leaving the sandbox is slow, so `post` only
+ * queues a call. The queue is sent when `call` needs a result, or when the current event has been handled.
  */
 export const transport: CallTransport = {
   post(name, args) {
@@ -32,6 +35,7 @@ export const transport: CallTransport = {
   },
   call(name, args) {
     transport.post(name, args);
+    // The answer comes as the only item of an array.
     return (JSON.parse(send(flushWith(undefined))) as [unknown])[0];
   },
 };
@@ -45,14 +49,14 @@ function flushWith(result: unknown): string {
 
 /** A program that runs in the sandbox. */
 interface Guest {
-  /** Runs once, before the snapshot of the engine's memory from which a node begins at each start or restart. */
+  /** Runs only once. QuickJS's memory is then saved, and the simulated node begins from that copy at each start. */
   load(...args: never[]): unknown;
   receive(input: never): unknown;
 }
 
 /**
- * Defines the two globals that are called by name from outside: `define` adds a student's file, and `receive` takes all
- * input.
+ * Defines the two globals that are called by name from outside: `define` adds a student's file, and `receive` takes
+ * `['load', ...arguments]`, `['trace']` to turn tracing on, or any other input for the guest.
  */
 export function serve(guest: Guest): void {
   function receive(text: string): string {

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { LABS } from '#src/course/contents.ts';
 import { LAB_CODE_FORMAT } from '#client/sandbox/own-code.ts';
 import type { ProtocolCode } from '#client/sandbox/requests.ts';
-import { plainText } from '../report/plain-text.ts';
+import { safePlainText } from '../report/plain-text.ts';
 import { projectOf } from './project-of.ts';
 
 /**
@@ -13,7 +13,7 @@ import { projectOf } from './project-of.ts';
  * kinds and sizes of files.
  */
 
-/** More than thirty times the model solution. */
+/** More than thirty times the size of Netsplit's own Raft. */
 const MAX_FILE_KB = 256;
 
 /** How many files of one student's folder are looked at, in search of a saved exercise. */
@@ -24,7 +24,7 @@ const TOOL_FILES = ['package.json', 'package-lock.json', 'tsconfig.json'];
 
 /** The code for one task. */
 export interface Solution {
-  /** A project, or the name of a lab. Null for code that could be meant for either project. */
+  /** The name of a project or of a lab. Null for code that could be meant for either project. */
   readonly task: string | null;
   readonly code: ProtocolCode;
 }
@@ -81,7 +81,7 @@ export function submissionsIn(folder: string, isGraderOutput: (name: string) => 
   const uniqueName = makeUniqueNamer();
   return entriesOf(Buffer.from(folder)).flatMap((entry) => {
     const submission = isGraderOutput(entry.name) ? null : readSubmission(entry);
-    return submission ? { ...submission, name: uniqueName(plainText(submission.name).trim() || 'unnamed') } : [];
+    return submission ? { ...submission, name: uniqueName(safePlainText(submission.name).trim() || 'unnamed') } : [];
   });
 }
 
@@ -89,12 +89,10 @@ export function submissionsIn(folder: string, isGraderOutput: (name: string) => 
 export function submissionFrom(path: string): Submission {
   const name = basename(path);
   const submission = readSubmission({ name, path: Buffer.from(path) }) ?? { solutions: [], problem: null };
-  return { ...submission, name: plainText(name) };
+  return { ...submission, name: safePlainText(name) };
 }
 
-/**
- * Returns a function that numbers repeated names. It ignores case and how accents are encoded, as many file systems do.
- */
+/** Returns a function that numbers repeated names. Like many file systems, it ignores case and accents' encoding. */
 export function makeUniqueNamer(): (name: string) => string {
   const takenKeys = new Set<string>();
   const keyOf = (name: string) => name.normalize().toLowerCase();

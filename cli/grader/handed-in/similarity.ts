@@ -1,6 +1,6 @@
 /** Finds copied code among students' files, by w-shingling: it compares the sets of their short token sequences. */
 
-/** The length of a shingle. Two files rarely share so long a sequence by accident. */
+/** Two files rarely share so long a sequence by accident. */
 const SHINGLE_TOKENS = 14;
 
 /**
@@ -29,11 +29,7 @@ export function shinglesOf(text: string): ReadonlySet<string> {
   return new Set(tokens.slice(SHINGLE_TOKENS - 1).map((_, i) => tokens.slice(i, i + SHINGLE_TOKENS).join(' ')));
 }
 
-/**
- * The share of one file's shingles that the other has, too.
- *
- * @param starterShingles the shingles of the starter code, which don't count
- */
+/** The share of one file's shingles that the other has, too. Those of the starter code don't count. */
 export function similarity(
   shingles: ReadonlySet<string>,
   otherShingles: ReadonlySet<string>,

@@ -1,10 +1,10 @@
 import { hasPassed, type StepResult } from '../result.ts';
-import { plainText } from './plain-text.ts';
+import { safePlainText } from './plain-text.ts';
 import { counterexampleLines } from './counterexample-lines.ts';
 
 /** Gradescope's `results.json`: https://gradescope-autograders.readthedocs.io/en/latest/specs/ */
 export interface GradescopeResults {
-  /** Without it, Gradescope adds up the tests. */
+  /** Without a `score`, Gradescope adds up those of the tests. */
   readonly score?: number;
   readonly output?: string;
   readonly tests: readonly {
@@ -29,22 +29,18 @@ interface GradingOutcome {
   readonly hasMark: boolean;
 }
 
-/**
- * Turns one student's results into Gradescope's format.
- *
- * @param titles the titles of the task's steps. Each step becomes a test.
- */
+/** Turns one student's results into Gradescope's format, with a test for each step of the task. */
 export function gradescopeResults(
-  titles: readonly string[],
+  stepTitles: readonly string[],
   { results, problem, hasMark }: GradingOutcome,
 ): GradescopeResults {
   // Gradescope refuses results without a score.
   if (!hasMark)
-    return { score: 0, output: `${plainText(problem ?? '')} Ask your teacher to grade it again.`, tests: [] };
-  const pointsPerStep = TOTAL_POINTS / titles.length;
+    return { score: 0, output: `${safePlainText(problem ?? '')} Ask your teacher to grade it again.`, tests: [] };
+  const pointsPerStep = TOTAL_POINTS / stepTitles.length;
   const whyNotPlayed = problem ?? `This step wasn’t played, because the code stopped in step ${results.at(-1)?.step}.`;
   return {
-    tests: titles.map((name, i) => {
+    tests: stepTitles.map((name, i) => {
       const result = results.find(({ step }) => step === i + 1);
       return {
         name,
@@ -52,14 +48,14 @@ export function gradescopeResults(
         score: (pointsPerStep * Math.floor(100 * (result?.mark ?? 0))) / 100,
         max_score: pointsPerStep,
         status: result && hasPassed(result) ? 'passed' : 'failed',
-        output: result ? reasonOf(result) : plainText(whyNotPlayed),
+        output: result ? feedbackOf(result) : safePlainText(whyNotPlayed),
         output_format: 'text',
       };
     }),
   };
 }
 
-function reasonOf(result: StepResult): string {
+function feedbackOf(result: StepResult): string {
   const sentence = result.problem ?? result.finding?.says ?? `All ${result.runs} runs went well.`;
-  return [plainText(sentence), ...counterexampleLines(result)].join('\n');
+  return [safePlainText(sentence), ...counterexampleLines(result)].join('\n');
 }

@@ -6,29 +6,22 @@ import {
   type QuickJSHandle,
 } from 'quickjs-emscripten-core';
 
-/**
- * Runs a student's code in QuickJS, a JavaScript interpreter compiled to WebAssembly, with limits on its memory and its
- * work.
- */
+/** Runs a student's code in QuickJS, a JavaScript interpreter in WebAssembly, with limits on memory and work. */
 
 /**
- * All the memory of one engine, which runs one simulated node, QuickJS's own included. The model solution needs a fifth
- * of it.
+ * The memory of one engine (an instance of QuickJS), which runs one simulated node. It includes what QuickJS itself
+ * needs. Netsplit's own Raft takes a fifth of it.
  */
 export const MAX_MEMORY_MB = 32;
 
 /** QuickJS's default, which is enough for some thousand nested calls. */
 const MAX_STACK_BYTES = 2 ** 20;
 
-/**
- * QuickJS counts calls, jumps and the moves of regular expressions as steps, and polls for an interrupt after this
- * many.
- */
+/** QuickJS polls for an interrupt after this many steps: calls, jumps and the work of regular expressions. */
 const STEPS_PER_POLL = 10_000;
 
-/** The size of a page of WebAssembly's memory. */
-const PAGE_BYTES = 2 ** 16;
-const BLANK_PAGE = Buffer.alloc(PAGE_BYTES);
+const WASM_PAGE_BYTES = 2 ** 16;
+const BLANK_PAGE = Buffer.alloc(WASM_PAGE_BYTES);
 
 /** Everything that code in an engine can make happen outside of it. */
 export interface EngineHost {
@@ -61,7 +54,7 @@ export class QuickJsEngine {
   private snapshot: readonly { readonly offset: number; readonly bytes: Uint8Array }[] = [];
 
   static async create(host: EngineHost): Promise<QuickJsEngine> {
-    const pageCount = (MAX_MEMORY_MB * 2 ** 20) / PAGE_BYTES;
+    const pageCount = (MAX_MEMORY_MB * 2 ** 20) / WASM_PAGE_BYTES;
     // QuickJS's own limit can't measure allocations in WebAssembly, so the memory has a fixed size instead.
     const wasmMemory = new WebAssembly.Memory({ initial: pageCount, maximum: pageCount });
     wasmMemory.grow = () => {
@@ -84,12 +77,15 @@ export class QuickJsEngine {
     this.context = context;
   }
 
-  /** @param file its name in stack traces */
+  /** @param file the script's name in stack traces */
   evaluate(script: string, file: string): void {
     this.unwrap(this.context.evalCode(script, file, { type: 'global' })).dispose();
   }
 
-  /** Calls the code's global function `receive`. The first call must come before the snapshot. */
+  /**
+   * Calls the code's global function `receive`. The first call must come before the snapshot, so that the handle which
+   * it keeps survives a restore.
+   */
   call(text: string): string {
     const { context } = this;
     const receiveFunction = (this.receiveFunction ??= context.getProp(context.global, 'receive'));
@@ -105,12 +101,12 @@ export class QuickJsEngine {
    */
   takeSnapshot(): void {
     const { memory } = this;
-    const isBlank = Array.from({ length: memory.length / PAGE_BYTES }, (_, page) =>
-      BLANK_PAGE.equals(memory.subarray(page * PAGE_BYTES, (page + 1) * PAGE_BYTES)),
+    const isBlank = Array.from({ length: memory.length / WASM_PAGE_BYTES }, (_, page) =>
+      BLANK_PAGE.equals(memory.subarray(page * WASM_PAGE_BYTES, (page + 1) * WASM_PAGE_BYTES)),
     );
     const copy = (firstPage: number, endPage: number) => ({
-      offset: firstPage * PAGE_BYTES,
-      bytes: Uint8Array.from(memory.subarray(firstPage * PAGE_BYTES, endPage * PAGE_BYTES)),
+      offset: firstPage * WASM_PAGE_BYTES,
+      bytes: Uint8Array.from(memory.subarray(firstPage * WASM_PAGE_BYTES, endPage * WASM_PAGE_BYTES)),
     });
     const stackPage = isBlank.indexOf(true);
     this.snapshot = [copy(0, stackPage), copy(isBlank.indexOf(false, stackPage), isBlank.lastIndexOf(false) + 1)];

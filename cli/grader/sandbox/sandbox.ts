@@ -4,24 +4,24 @@ import { moduleSourceOf } from '#src/workshop/student-code/globals.ts';
 import { decode } from '#src/workshop/student-code/json.ts';
 import { NEVER_ENDS, UNREADABLE } from '#src/workshop/student-code/mistake.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { BadCode, FILE_AND_LINE, STUDENTS_FOLDER, toScript } from '#client/sandbox/script.ts';
+import { StudentCodeError, FILE_AND_LINE, STUDENTS_FOLDER, toScript } from '#client/sandbox/script.ts';
 import type { ProtocolCode } from '#client/sandbox/requests.ts';
 import { QuickJsEngine, MAX_MEMORY_MB, type EngineHost, GuestError } from './quickjs.ts';
 
 /**
- * The grader's sandbox: it runs a student's code in QuickJS, with an engine for each simulated node. The program inside
- * an engine is the guest, and `../guest/transport.ts` is its end of the connection. Only JSON crosses, and nothing that
- * comes out is trusted, because the student's code can replace all of `guest/`. No limit here depends on time or on the
- * computer.
+ * The grader's sandbox: it runs a student's code in QuickJS, with an engine (an interpreter) for each simulated node.
+ * The program inside an engine is the guest, and `../guest/transport.ts` is its end of the connection. Only JSON
+ * crosses, and nothing that comes out is trusted, because the student's code can replace all of `guest/`. No limit here
+ * depends on time or on the computer.
  */
 
 /**
- * The calls and jumps that QuickJS may make for all nodes of one run together. The model solution's busiest runs take
- * less than a million.
+ * The calls and jumps that QuickJS may make for all nodes of one run together. The busiest runs of Netsplit's own Raft
+ * take less than a million.
  */
 const MAX_INTERPRETER_STEPS = 30_000_000;
 
-/** Crossing into or out of QuickJS takes as long as this many steps. Each character that comes out is one more. */
+/** Crossing into or out of QuickJS takes as long as this many steps. Each character that comes out costs a step. */
 const STEPS_PER_CROSSING = 100;
 
 /** Hands one node's guest an input, and returns its result. It does nothing once that node has restarted. */
@@ -30,10 +30,7 @@ export type CallGuest = (input: readonly unknown[]) => unknown;
 /** One node from its start until it restarts. */
 interface NodeInstance {
   readonly id: NodeId;
-  /**
-   * Checks and carries out the code's calls, such as sending a message. Null for code that may make none, such as
-   * CRDTs.
-   */
+  /** Checks and carries out the code's calls, such as sending a message. Null for a CRDT, which may make none. */
   readonly dispatcher: Dispatcher | null;
 }
 
@@ -47,7 +44,7 @@ export interface SandboxOptions {
   /** A program of `guest/`, as text. */
   readonly guestScript: string;
   readonly code: ProtocolCode;
-  /** The arguments of the guest's entry point `load`, which runs once before the snapshot. */
+  /** The arguments of the guest's entry point `load`, which runs once. Nodes start from a snapshot taken after it. */
   readonly loadArguments: readonly unknown[];
   readonly maxNodes: number;
 }
@@ -65,7 +62,7 @@ export class QuickJsSandbox {
   private engines: readonly QuickJsEngine[] = [];
   /** What the guest's `load` returned, for the engines in which it has run. */
   private readonly loadResults = new Map<QuickJsEngine, unknown>();
-  /** The nodes of this run. Each uses the engine with its index. */
+  /** The nodes of this run. A node uses the engine at the same index in `engines`. */
   private nodeIds: NodeId[] = [];
   private readonly instances = new Map<QuickJsEngine, NodeInstance>();
   private stepCount = 0;
@@ -91,7 +88,6 @@ export class QuickJsSandbox {
     this.scripts = Object.entries(options.code).map(([file, text]) => [file, scriptOf(file, text)]);
   }
 
-  /** What the guest's entry point `load` returns. */
   loadResult(): unknown {
     return this.ensureLoaded(this.engines[0]!);
   }
@@ -105,13 +101,12 @@ export class QuickJsSandbox {
     this.failure = null;
   }
 
+  /** `startNode`, in the form that the simulator's side of a student's node expects. */
   connect(id: NodeId): Connect {
     return (dispatcher) => this.startNode(id, dispatcher);
   }
 
-  /**
-   * Gives a node a fresh copy of the code, which shares nothing with other nodes, or with this node before a restart.
-   */
+  /** Gives a node a fresh copy of the code, which shares nothing with other nodes or with earlier incarnations. */
   startNode(id: NodeId, dispatcher: Dispatcher | null): CallGuest {
     if (!this.nodeIds.includes(id)) this.nodeIds.push(id);
     const engine = this.engines[this.nodeIds.indexOf(id)];
@@ -129,9 +124,12 @@ export class QuickJsSandbox {
   /** While tracing, the line of the call that is being carried out, such as `raft.ts:57`. */
   readonly currentSourceLine = (): string | null => FILE_AND_LINE.exec(this.stackTrace)?.slice(1).join(':') ?? null;
 
-  /** Calls are batched, so the error of a refused call has no line. This plays the run again with tracing, to find it. */
+  /**
+   * The guest sends its calls in batches, so if the dispatcher refuses one, the error has no source line. This plays
+   * the run again with tracing, to find it.
+   */
   addSourceLine(error: unknown, playAgain: () => void): unknown {
-    if (!(error instanceof BadCode) || error.problem.line !== null) return error;
+    if (!(error instanceof StudentCodeError) || error.problem.line !== null) return error;
     this.isTracing = true;
     try {
       playAgain();
@@ -143,8 +141,8 @@ export class QuickJsSandbox {
 
   private ensureLoaded(engine: QuickJsEngine): unknown {
     if (this.loadResults.has(engine)) return this.loadResults.get(engine);
-    // Engines are loaded when they're first needed, and the run that happens to need one doesn't pay for that.
-    const { stepCount } = this;
+    // An engine is loaded during the first run that needs it. The steps of loading don't count against that run.
+    const stepsOfRun = this.stepCount;
     this.stepCount = 0;
     this.failRunOnError(() => {
       engine.evaluate(this.options.guestScript, 'guest.js');
@@ -156,7 +154,7 @@ export class QuickJsSandbox {
     const loadResult = this.callGuest(engine, ['load', ...this.options.loadArguments]);
     engine.takeSnapshot();
     this.loadResults.set(engine, loadResult);
-    this.stepCount = stepCount;
+    this.stepCount = stepsOfRun;
     return loadResult;
   }
 
@@ -196,13 +194,10 @@ export class QuickJsSandbox {
   }
 
   private fail(message: string): void {
-    this.failure ??= new BadCode({ message, file: null, line: null });
+    this.failure ??= new StudentCodeError({ message, file: null, line: null });
   }
 
-  /**
-   * Turns whatever goes wrong in `action` into the run's failure, and throws that. After a failure, `action` isn't
-   * called.
-   */
+  /** Makes any error in `action` the run's failure, and throws it. Once the run has failed, `action` isn't called. */
   private failRunOnError<Result>(action: () => Result): Result {
     try {
       const result = this.failure === null ? action() : undefined;
@@ -221,7 +216,7 @@ function scriptOf(file: string, text: string): string {
   try {
     return toScript(file, text);
   } catch (error) {
-    throw error instanceof BadCode && dependsOnComputer(error.cause) ? error.cause : error;
+    throw error instanceof StudentCodeError && mayBeComputersFault(error.cause) ? error.cause : error;
   }
 }
 
@@ -233,21 +228,20 @@ function parseOutput(text: string): v.InferOutput<typeof outputSchema> {
   }
 }
 
-/** QuickJS couldn't be started. */
 class EngineStartError extends Error {}
 
 /**
  * Whether this error might not happen on another computer, so that it mustn't cost a mark. QuickJS's limits are the
  * same everywhere, but Node's own stack and memory differ.
  */
-export const dependsOnComputer = (error: unknown): boolean =>
+export const mayBeComputersFault = (error: unknown): boolean =>
   error instanceof EngineStartError ||
   (error instanceof RangeError && /call stack|allocation failed/.test(error.message));
 
 /** Adds the student's line, if the error has none yet and the trace shows one. */
 function withSourceLine(error: Error, trace: string): Error {
-  if (dependsOnComputer(error) || (error instanceof BadCode && error.problem.file !== null)) return error;
+  if (mayBeComputersFault(error) || (error instanceof StudentCodeError && error.problem.file !== null)) return error;
   const [, file = null, line] = FILE_AND_LINE.exec(trace) ?? [];
   const message = error instanceof WebAssembly.RuntimeError ? 'It crashed the JavaScript engine.' : error.message;
-  return new BadCode({ message, file, line: line === undefined ? null : Number(line) });
+  return new StudentCodeError({ message, file, line: line === undefined ? null : Number(line) });
 }

@@ -14,9 +14,9 @@
   import { addressOf } from './address.ts';
 
   /**
-   * The first page of /learn, where somebody takes the course alone. It lists the items of a plan (labs, puzzles,
-   * questions and so on), and ticks those that were done in this browser. The plan is the whole course or a shorter
-   * one.
+   * The first page of /learn, where somebody takes the course alone. It lists the items (`steps`) of a lesson
+   * plan, such as labs, puzzles and questions, and ticks those that were done in this browser. The plan is the whole
+   * course or a shorter one. `problem` says what was wrong with the page's address.
    */
   const { plan, problem }: { plan: Plan; problem: string | null } = $props();
   const isCourse = $derived(plan === COURSE);
@@ -39,6 +39,7 @@
       ? CHAPTERS.map(({ title }) => ({ title, rows: rows.filter(({ index }) => chapterOf(index) === title) }))
       : [{ title: 'Steps', rows }],
   );
+  /** A lab item with settings of its own is a variant of that lab. */
   const captionOf = (item: Item) =>
     'lab' in item ? `${item.settings ? 'Variant' : 'Lab'} · ${TOPIC_OF.get(item.lab)}` : KIND_TITLES[kindOf(item)];
 
@@ -48,7 +49,7 @@
   ];
   const solvedPuzzleCount = [...PUZZLES.keys()].filter((name) => isDone(`puzzle:${name}`)).length;
 
-  function forget(): void {
+  function forgetAndReload(): void {
     forgetProgress();
     location.reload();
   }
@@ -61,7 +62,7 @@
     <a {href}>
       <span class="tick" class:done role="img" aria-label={done ? 'Done:' : 'Not done:'}>{done ? '✓' : ''}</span>
       <b>{title}</b>
-      <span class="small dim">{caption}</span>
+      <span class="small muted">{caption}</span>
     </a>
   </li>
 {/snippet}
@@ -74,7 +75,7 @@
       </p>{/if}
     {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
     <h2>{isCourse ? 'Learn distributed systems by breaking them' : plan.title}</h2>
-    <p class="dim">
+    <p class="muted">
       You are one node in a class of simulated students. In each lab, you predict what will happen, play it, and read
       why. Then you break it yourself. A lab takes a few minutes.
     </p>
@@ -88,14 +89,14 @@
         >
       </p>
     {/if}
-    <p data-testid="course-progress" class="dim" role="status">
+    <p data-testid="course-progress" class="muted" role="status">
       <progress value={doneCountOf(plan)} max={plan.steps.length} aria-hidden="true"></progress>
       You have done {nextItemIndex === null ? 'all' : `${doneCountOf(plan)} of`}
       {plan.steps.length} steps{isCourse ? ': the labs, and the first puzzle of each' : ''}. This browser remembers
       them.
     </p>
     {#if isCourse}
-      <p class="beside wrap more">
+      <p class="flex-row wrap more">
         <a href={site.puzzles}>All puzzles ({solvedPuzzleCount} of {PUZZLES.size} solved)</a>
         <a href={site.playground}>The merge playground</a>
       </p>
@@ -121,7 +122,7 @@
   {#if isCourse}
     {#each PROJECTS as { name, title, duration, steps } (name)}
       <section aria-label={title}>
-        <h3>{title} <span class="dim">A project for {duration}</span></h3>
+        <h3>{title} <span class="muted">A project for {duration}</span></h3>
         <ol>
           {#each steps as step, index (index)}
             {@render entry(site.write(name), step.title, `Step ${index + 1}`, isDone(`project:${name}.${index + 1}`))}
@@ -138,14 +139,14 @@
         {/each}
       </ul>
     </section>
-    <footer class="beside wrap">
+    <footer class="flex-row wrap">
       <a class="back" href={site.home}>← Front page</a>
       <ConfirmButton
         label="Forget my progress"
         look="plain"
         question="This removes all ticks in this browser. Your code stays."
         confirm="Forget it"
-        onconfirm={forget}
+        onconfirm={forgetAndReload}
       />
     </footer>
   {/if}
@@ -167,7 +168,7 @@
   }
 
   h2 {
-    color: var(--ink);
+    color: var(--text);
     font-size: var(--size-title);
     font-weight: 700;
     letter-spacing: -0.02em;
@@ -177,7 +178,7 @@
     display: inline-block;
     padding: 13px 20px;
     border-radius: var(--radius);
-    background: var(--ink);
+    background: var(--text);
     color: var(--surface);
     font-weight: 600;
     text-decoration: none;
@@ -201,7 +202,7 @@
 
   h3 {
     padding-bottom: var(--gap-1);
-    border-bottom: 1.5px solid var(--ink);
+    border-bottom: 1.5px solid var(--text);
     font-size: var(--size-large);
   }
 
@@ -216,7 +217,7 @@
   }
 
   li {
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
     break-inside: avoid;
   }
 
@@ -240,7 +241,7 @@
     align-self: center;
     width: 24px;
     height: 24px;
-    border: 1.5px solid var(--mark);
+    border: 1.5px solid var(--border-strong);
     border-radius: 50%;
     line-height: 1;
   }

@@ -8,13 +8,13 @@
 
   /**
    * The bar at the bottom of /learn. It says what a teacher would say, and has the one button that moves on through the
-   * plan, whose entries are called items.
+   * lesson plan. `item` is the plan's current entry, and `activity` the open lab or question.
    */
   const { learner }: { learner: LearnerSession } = $props();
   const { item, nextMove, problem, plan, itemIndex } = $derived(learner);
   const { activity } = $derived(learner.teacher.snapshot);
 
-  /** For an item in which the learner plays freely with a service. */
+  /** For a 'watch' item, in which the learner plays freely with one of these protocols. */
   const FREE_PLAY_HINTS: { readonly [Name in Service]: string } = {
     gossip: 'Start a rumour, and watch below how it spreads. Does everybody hear it?',
     clocks: 'Send a few notes, and watch your vector clock. Then unplug yourself, and send another.',
@@ -22,9 +22,9 @@
     board: 'Last write wins is only as right as the clocks are.',
   };
 
-  /** The board's scene is a demonstration of merging, in steps: the class is split, writes, and is healed. */
+  /** A guided demonstration of merging on the shared board: the class is split, writes, and is healed. */
   const scene = $derived(learner.teacher.snapshot.roomState.choices.boardScene);
-  const SCENE_HINTS: { readonly [Name in SceneStepName]: string } = {
+  const HINT_BY_SCENE_STEP: { readonly [Name in SceneStepName]: string } = {
     together: 'Add a thing, and watch the others come.',
     split: 'The class is split. Add another thing: the other side does, too.',
     predict: 'What do you expect? Choose an answer.',
@@ -48,16 +48,17 @@
       : `Next: ${titleOf(next, CATALOGUE)}`;
   });
 
-  /** The current step of the lab's script. */
+  /** The current step of the running lab's script. */
   const roundStep = $derived(activity?.steps.find(({ isDone }) => !isDone));
   /** Whether the round is waiting for a choice of the learner's. */
-  const isMyTurn = $derived(activity?.chooserIds.includes(learner.node.roomConnection.mesh.self) ?? false);
+  const isMyTurn = $derived(activity?.chooserIds.includes(learner.studentNode.roomConnection.mesh.self) ?? false);
 
   /** What the bar says now, and the label of its button. Without a button, the learner can only skip the item. */
   const guide = $derived.by((): { readonly text: string; readonly buttonLabel?: string } => {
     if (problem !== null) return { text: problem, buttonLabel: 'Try again' };
     // `nextMove` is what a teacher's ‘Next’ button would do now.
     switch (nextMove?.kind) {
+      // The class is still joining, or the round is about to start.
       case undefined:
       case 'play':
         return { text: 'Your class is getting ready…' };
@@ -75,7 +76,7 @@
       case 'start over':
         return { text: 'This round has lost a node that it needs.', buttonLabel: 'Start over' };
       case 'scene':
-        return { text: SCENE_HINTS[stepOf(scene!).name], buttonLabel: nextMove.label };
+        return { text: HINT_BY_SCENE_STEP[stepOf(scene!).name], buttonLabel: nextMove.label };
       // The item is an example of merging.
       case 'merge':
         return { text: 'Predict the result, and press ‘Merge’.', buttonLabel: nextLabel };
@@ -89,7 +90,7 @@
   const progress = $derived(activity?.phase === 'play' && !isMyTurn ? roundStep?.progress : null);
 </script>
 
-<section class="beside wrap" aria-label="Your guide">
+<section class="flex-row wrap" aria-label="Your guide">
   <div class="says" hidden={guide.text === ''}>
     <p data-testid="guide-{nextMove?.kind}" role="status" class:alarm={problem !== null}>{guide.text}</p>
     {#if typeof progress === 'number'}<progress value={progress} aria-label="How far it is"></progress>{/if}
@@ -108,7 +109,7 @@
     justify-content: end;
     min-height: 61px;
     padding: var(--gap-2) max(var(--gap-5), 50% - 20rem + var(--gap-5)) max(var(--gap-2), env(safe-area-inset-bottom));
-    border-top: 1.5px solid var(--ink);
+    border-top: 1.5px solid var(--text);
   }
 
   .says {

@@ -5,15 +5,15 @@
   import LazyComponent from '../../ui/LazyComponent.svelte';
 
   /**
-   * Creates a room for somebody who takes the course alone, and then starts the plan at `itemIndex`. The simulated
-   * class's modules only load after that, so that the course map loads fast.
+   * Creates a room for somebody who takes the course alone, and then starts the lesson plan at its entry `itemIndex`.
+   * The simulated class's modules only load after that, so that the course map loads fast.
    */
   const { plan, itemIndex }: { plan: Plan; itemIndex: number } = $props();
   const loadClass = () => import('./OwnClass.svelte');
 </script>
 
 {#await lobby.createRoom({ isPersistent: false })}
-  <p class="dim" role="status">Your class is on its way…</p>
+  <p class="muted" role="status">Your class is on its way…</p>
 {:then room}
   <Boundary what="your class">
     {#if room.ok}

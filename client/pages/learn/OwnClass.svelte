@@ -20,7 +20,8 @@
 
   /**
    * The page of somebody who takes the course alone, among simulated students. It has the student's page, below that
-   * what the projector would show, and a guide bar in the teacher's place.
+   * what the projector would show, and a guide bar in the teacher's place. It goes through the items of a lesson plan,
+   * such as labs and puzzles. `teacher` is a teacher's session that runs in this page.
    */
   const props: { plan: Plan; itemIndex: number; room: NewRoom } = $props();
   const learner = untrack(() => new LearnerSession(props.plan, props.itemIndex, props.room));
@@ -29,35 +30,35 @@
   learner.start();
   onDestroy(() => learner.stop());
 
+  /** The open lab or question. */
   const { activity } = $derived(teacher.snapshot);
   const { classSnapshot } = $derived(teacher);
   /**
-   * For a 'watch' item, the service (gossip, clocks or leader) whose view goes below the student's page. It's never the
-   * board, which that page already shows.
+   * In a 'watch' item, the learner plays freely with a service: gossip, clocks or a leader. Its view goes below the
+   * student's page. The shared board needs none, because that page already shows it.
    */
   const service = $derived('watch' in learner.item && learner.item.watch !== 'board' ? learner.item.watch : null);
   const pageState = new StageState();
-  /** The clock for the picture's animations. */
   const animationTime = liveAnimationTime;
 
-  const ownNode = $derived(teacher.snapshot.nodes.find(({ id }) => id === learner.node.roomConnection.self.id));
+  const ownNode = $derived(teacher.snapshot.nodes.find(({ id }) => id === learner.studentNode.roomConnection.self.id));
   const ownId = $derived(ownNode?.id);
-  // Selects the learner's own node, so that the picture of the class draws a ring around it.
+  // Selects the learner's own node, so that the drawing of the mesh puts a ring around it.
   $effect(() => void (ownId && untrack(() => pageState.selection.selectNode(ownId))));
 
   // In a real class, the teacher's controls start the first election. There are none here, so this page does it.
-  // `choices` has the options that the teacher has set for the room.
-  const choices = $derived(teacher.snapshot.roomState.choices);
+  // The room's options, which the teacher sets with 'choose', name the open service and the latest election.
+  const options = $derived(teacher.snapshot.roomState.choices);
   const mustElect = $derived(
-    choices.watching === 'leader' &&
-      needsElection(classSnapshot.classMoment, classSnapshot.traceIndex, choices.election),
+    options.watching === 'leader' &&
+      needsElection(classSnapshot.classMoment, classSnapshot.traceIndex, options.election),
   );
   $effect(() => {
     if (mustElect) untrack(elect);
   });
 
   function elect(): void {
-    const election = nextElectionOrder(classSnapshot.classMoment.nodes, null, choices.election);
+    const election = nextElectionOrder(classSnapshot.classMoment.nodes, /* mostUpToDate */ null, options.election);
     if (election) void teacher.change({ do: 'choose', choices: { election } });
   }
 
@@ -73,9 +74,9 @@
 <svelte:head><title>{titleOf(learner.item, CATALOGUE)} · Netsplit</title></svelte:head>
 
 {#snippet header()}
-  <header class="beside">
+  <header class="flex-row">
     <a href={addressOf({ plan, itemIndex: null })}>← Map</a>
-    <h1 data-testid="learner-step" class="clip dim">
+    <h1 data-testid="learner-step" class="truncate muted">
       Step {learner.itemIndex + 1} of {plan.steps.length}{ownNode && activity ? ` · You are ${ownNode.name}` : ''}
     </h1>
     <ThemeMenu />
@@ -87,7 +88,7 @@
     <LazyComponent
       what="this view"
       from={SERVICE_VIEWS[service]}
-      props={{ classSnapshot, motion: animationTime, pageState, activity: null, teacher: null }}
+      props={{ classSnapshot, animationTime, pageState, activity: null, teacher: null }}
     />
   {/if}
 {/snippet}
@@ -112,7 +113,7 @@
       <p><Button onclick={() => void learner.playAgain()}>Play it again</Button></p>
       <details hidden={activity.variants.length === 0}>
         <summary>Try a variant of this lab</summary>
-        <div class="beside wrap">
+        <div class="flex-row wrap">
           {#each activity.variants as { label, settings } (label)}
             <Button onclick={() => void learner.playVariant(activity.name, settings)}>{label}</Button>
           {/each}
@@ -123,7 +124,9 @@
 {/snippet}
 
 <div class="page" bind:this={page}>
-  <div class="student" class:waiting={!learner.hasBegun}><Student studentNode={learner.node} {header} {below} /></div>
+  <div class="student" class:waiting={!learner.hasBegun}>
+    <Student studentNode={learner.studentNode} {header} {below} />
+  </div>
   <Boundary what="the guide">
     <GuideBar {learner} />
   </Boundary>
@@ -149,7 +152,7 @@
 
   header {
     padding-inline: var(--gap-5) var(--gap-2);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   a {
@@ -169,7 +172,7 @@
     min-height: min(34rem, 62dvh);
     max-width: 80rem;
     margin-inline: auto;
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   .above :global(.stage) {

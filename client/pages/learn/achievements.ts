@@ -1,9 +1,9 @@
 import type { Plan, Item } from '#src/lesson/plan/plan.ts';
 import { type Achievement, isDone } from '../../platform/storage/progress.ts';
 
-/** Which items of a plan (its labs, puzzles, questions and so on) a learner has done in this browser. */
+/** Which items of a lesson plan (its labs, puzzles, questions and so on) a learner has done in this browser. */
 
-/** The key under which an item is marked as done. It's the same in every plan. A lab's variant has a key of its own. */
+/** The key under which an item is marked as done. It's the same in every plan. A lab's settings are part of it. */
 export function achievementOf(item: Item): Achievement {
   if ('lab' in item) return `lab:${item.lab}${item.settings ? ` ${JSON.stringify(item.settings)}` : ''}`;
   if ('puzzle' in item) return `puzzle:${item.puzzle}`;

@@ -18,17 +18,18 @@ const CHANGE_ANSWER_WITHIN_MS: Milliseconds = 1_500;
 /**
  * Runs a whole class in one page, for somebody who takes the course alone: the learner's node, simulated students, and
  * a teacher's session without a page. Within a lab, this presses the teacher's ‘Next’ by itself, from the prediction to
- * the result. The learner presses it between the plan's items (its labs, puzzles and so on).
+ * the result. The learner presses ‘Next’ between the items of the lesson plan (its `steps`: labs, puzzles and so on).
  */
 export class LearnerSession {
   readonly plan: Plan;
-  readonly node: StudentNode;
+  readonly studentNode: StudentNode;
   readonly teacher: TeacherSession;
   problem = $state<string | null>(null);
   readonly itemIndex: number = $derived.by(() => Math.max(this.#planView?.itemIndex ?? -1, this.#firstIndex));
   readonly item: Item = $derived.by(() => this.plan.steps[this.itemIndex]!);
+  /** Whether the first item has been opened. */
   readonly hasBegun: boolean = $derived.by(() => (this.#planView?.itemIndex ?? -1) >= 0);
-  /** What the teacher's ‘Next’ would do now. Null while the class is joining, or the last press is still at work. */
+  /** What the teacher's ‘Next’ would do now. Null while the class is joining, or a press is being carried out. */
   readonly nextMove = $derived.by(() =>
     this.hasBegun && !this.#planView!.isBusy ? moves(this.teacher.snapshot).next : null,
   );
@@ -41,29 +42,30 @@ export class LearnerSession {
   constructor(plan: Plan, firstIndex: number, { code, key }: NewRoom) {
     this.plan = plan;
     this.#firstIndex = firstIndex;
-    this.node = new StudentNode(code, tabDevice(code, 'node', pageNetwork()));
-    this.teacher = new TeacherSession(code, key, { keepsRecords: false, hasProjector: false });
+    this.studentNode = new StudentNode(code, tabDevice(code, /* storageName */ 'node', pageNetwork()));
+    // Nothing about this class is stored, and without a projector a lab's result is shown all at once.
+    this.teacher = new TeacherSession(code, key, { usesBrowserStorage: false, hasProjector: false });
   }
 
   /** Call this while a component is being set up, because it creates Svelte effects. */
   start(): void {
     this.teacher.start();
-    this.node.start();
-    openConsole(this.node);
+    this.studentNode.start();
+    openConsole(this.studentNode);
 
-    const isInRoom = $derived(this.teacher.snapshot.nodes.length > 0);
+    const isLearnerInRoom = $derived(this.teacher.snapshot.nodes.length > 0);
     let wasInRoom = false;
     $effect(() => {
-      if (isInRoom && !wasInRoom) void this.#begin();
-      wasInRoom ||= isInRoom;
+      if (isLearnerInRoom && !wasInRoom) void this.#begin();
+      wasInRoom ||= isLearnerInRoom;
     });
 
-    // Presses ‘Next’ once the learner has predicted ('answers'), and again to start the round ('play').
-    const nextKind = $derived(this.problem === null ? this.nextMove?.kind : undefined);
+    // Presses ‘Next’ once the learner has answered the lab's question ('answers'), and to start the round ('play').
+    const nextMoveKind = $derived(this.problem === null ? this.nextMove?.kind : undefined);
     const prediction = $derived(this.teacher.snapshot.activity?.answers.find(({ count }) => count > 0)?.text);
     $effect(() => {
-      const hasPredicted = nextKind === 'answers' && prediction !== undefined;
-      if (!hasPredicted && nextKind !== 'play') return;
+      const hasPredicted = nextMoveKind === 'answers' && prediction !== undefined;
+      if (!hasPredicted && nextMoveKind !== 'play') return;
       const timer = setTimeout(() => void this.next(), hasPredicted ? CHANGE_ANSWER_WITHIN_MS : 0);
       return () => clearTimeout(timer);
     });
@@ -71,14 +73,14 @@ export class LearnerSession {
     $effect(() => {
       // A lab or question is done once it has a result, and ‘Next’ would go to the next item ('step').
       const isOver = this.teacher.snapshot.activity?.phase === 'result';
-      if (isOver && nextKind === 'step' && !this.isItemDone) markDone(achievementOf(this.item));
+      if (isOver && nextMoveKind === 'step' && !this.isItemDone) markDone(achievementOf(this.item));
     });
 
     $effect(() => history.replaceState(null, '', addressOf({ plan: this.plan, itemIndex: this.itemIndex })));
   }
 
   stop(): void {
-    this.node.stop();
+    this.studentNode.stop();
     this.teacher.stop();
   }
 
@@ -99,7 +101,7 @@ export class LearnerSession {
     else location.hash = addressOf({ plan: this.plan, itemIndex: null });
   }
 
-  /** Goes back to before the round, so that the plan plays it again. */
+  /** Returns the lab to before its round, which is then played again. */
   async playAgain(): Promise<void> {
     await this.#showProblemOf(this.teacher.activity.back());
   }
@@ -110,7 +112,7 @@ export class LearnerSession {
 
   async #begin(): Promise<void> {
     const { teacher } = this;
-    // The simulated students don't act by themselves (`alive` is off), so that every turn is the learner's.
+    // By default, simulated students don't act by themselves, so every turn is the learner's.
     const simulatedJoined = teacher.setSimulated({ count: CLASS_SIZES.seminar });
     void teacher.change({ do: 'choose', choices: { studentsMayUnplug: true } });
     // A lab would add more simulated students if these hadn't joined yet. Questions and puzzles needn't wait for them.

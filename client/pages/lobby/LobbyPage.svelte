@@ -9,7 +9,7 @@
   import SplitMesh from './SplitMesh.svelte';
 
   /**
-   * The front page, where people join a room, make one, or learn alone. The demo has no server (`site.hasServer`), so
+   * The front page, where people join a room, make one, or learn alone. The site's static demo has no server, so
    * there a room only has simulated students and other tabs of this browser.
    */
   interface Props {
@@ -25,9 +25,9 @@
 
 <svelte:head><title>Netsplit</title></svelte:head>
 
-{#snippet learn()}
+{#snippet learnAlone()}
   <h2 id="learn">Learn on your own</h2>
-  <p class="dim small">Be one node among simulated students: predict, play, read why, and break it yourself.</p>
+  <p class="muted small">Be one node among simulated students: predict, play, read why, and break it yourself.</p>
   <div class="row"><a class="button" href={site.learn}>Start learning</a></div>
   <p class="small links">
     <a href={site.puzzles}>Puzzles</a>
@@ -37,7 +37,7 @@
   </p>
 {/snippet}
 
-{#snippet forTeachers()}
+{#snippet teacherLinks()}
   <p class="small links">
     <a href={site.plan}><b>Prepare a lesson</b></a>
     <a href={site.replay}>Open a recording</a>
@@ -60,11 +60,11 @@
       {#if site.hasServer}
         <form onsubmit={join}>
           <h2><label for="code">Join with a code</label></h2>
-          <p class="dim small" id="code-hint">The six letters and digits that your teacher shows.</p>
+          <p class="muted small" id="code-hint">The six letters and digits that your teacher shows.</p>
           <div class="row">
             <input
               id="code"
-              class="code"
+              class="room-code"
               type="text"
               autocomplete="off"
               autocapitalize="characters"
@@ -81,10 +81,10 @@
           </div>
           <p class="alarm" id="join-problem" role="alert">{form.joinProblem ?? ''}</p>
         </form>
-        <section aria-labelledby="learn">{@render learn()}</section>
+        <section aria-labelledby="learn">{@render learnAlone()}</section>
         <section aria-labelledby="make">
           <h2 id="make">Teach a class</h2>
-          <p class="dim small">
+          <p class="muted small">
             A new room comes with a code for the class and a page for you. If you need that page in another tab or
             browser, copy the Teach link under ‘Class’.
           </p>
@@ -94,7 +94,7 @@
             </Button>
           </div>
           <p class="alarm" role="alert">{form.createProblem ?? ''}</p>
-          {@render forTeachers()}
+          {@render teacherLinks()}
         </section>
         <section aria-labelledby="rehearse">
           <h2 id="rehearse">Rehearse with simulated students</h2>
@@ -106,7 +106,7 @@
       {:else}
         <section class="first" aria-labelledby="make">
           <h2 id="make">Teach a class</h2>
-          <p class="dim small">
+          <p class="muted small">
             Simulated students come and live in this page. They are real nodes, and you teach them.
           </p>
           <TryItAlone
@@ -116,9 +116,9 @@
             onstart={(simulatedSettings) => void form.createRoom(simulatedSettings)}
           />
           <p class="alarm" role="alert">{form.createProblem ?? ''}</p>
-          {@render forTeachers()}
+          {@render teacherLinks()}
         </section>
-        <section aria-labelledby="learn">{@render learn()}</section>
+        <section aria-labelledby="learn">{@render learnAlone()}</section>
         <section class="small"><JoinHere /></section>
       {/if}
     </div>
@@ -138,7 +138,7 @@
     align-items: center;
     min-height: 56px;
     padding: 4px var(--gap-2) 4px var(--gap-5);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   main {
@@ -159,7 +159,7 @@
   .about p {
     margin-top: var(--gap-4);
     font-size: var(--size-large);
-    color: var(--ink-2);
+    color: var(--text-muted);
     max-width: 34rem;
   }
 
@@ -170,13 +170,13 @@
 
   h2 {
     font-size: var(--size-large);
-    color: var(--ink);
+    color: var(--text);
   }
 
   section:not(.first) {
     margin-top: var(--gap-2);
     padding-top: var(--gap-5);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   .row {
@@ -190,15 +190,15 @@
     width: 0;
     min-height: 52px;
     padding: 0 var(--gap-4);
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
     font-size: 1.5rem;
     text-transform: uppercase;
   }
 
   input::placeholder {
-    color: var(--ink-2);
+    color: var(--text-muted);
     opacity: 0.6;
   }
 
@@ -215,10 +215,10 @@
   .button {
     display: grid;
     place-items: center;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
     padding-inline: 20px;
     border-radius: var(--radius);
-    background: var(--ink);
+    background: var(--text);
     color: var(--surface);
     font-weight: 600;
     text-decoration: none;

@@ -7,7 +7,6 @@
   /** The front page's illustration: a mesh of seven nodes, which a partition splits in two. */
 
   const RADIUS = 17;
-  /** The positions are in the units of the SVG's `viewBox`. */
   const nodes: readonly { x: number; y: number; side: 'left' | 'right'; look: NodeLook }[] = [
     { x: 60, y: 58, side: 'left', look: 'joined' },
     { x: 176, y: 34, side: 'left', look: 'joined' },
@@ -22,6 +21,7 @@
     for (const b of nodes.slice(i + 1)) {
       const isOpen = a.side === b.side && a.look === 'joined' && b.look === 'joined';
       const linkState = isOpen ? 'open' : 'closed';
+      // A link has a state at each of its ends, `a` and `b`.
       addLink(paths, faultlessLink({ a: linkState, b: linkState }), { ...a, radius: RADIUS }, { ...b, radius: RADIUS });
     }
 </script>
@@ -42,7 +42,7 @@
 
   .wall {
     fill: none;
-    stroke: var(--wall);
+    stroke: var(--partition-color);
     stroke-width: 2;
     stroke-dasharray: 7 7;
   }

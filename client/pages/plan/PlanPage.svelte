@@ -17,13 +17,13 @@
   let draft = $state.raw<PlanDraft | null>(null);
   let problem = $state<string | null>(null);
 
-  function edit(chosenDraft: PlanDraft | null): void {
+  function showDraft(chosenDraft: PlanDraft | null): void {
     [draft, problem] = [chosenDraft, null];
     scrollTo(0, 0);
   }
 
   /** Opens the plan that a shared link carries in its fragment. */
-  async function followLink(): Promise<void> {
+  async function openLinkedPlan(): Promise<void> {
     const fragment = location.hash.slice(1);
     if (fragment === '') return;
     const decoded = await planInLink(fragment);
@@ -34,7 +34,7 @@
     const linkedDraft = new PlanDraft(decoded.plan);
     // Once the plan is saved in this browser, the fragment is dropped, so that a reload can't undo later edits.
     if (savePlan(linkedDraft.id, decoded.plan)) history.replaceState(null, '', location.pathname);
-    edit(linkedDraft);
+    showDraft(linkedDraft);
   }
 
   /** Creates a room, stores the plan for it in this browser, and goes to the teacher's page. */
@@ -46,16 +46,16 @@
     else location.assign(site.teacher(room.value.code, room.value.key));
   }
 
-  onMount(() => void followLink());
+  onMount(() => void openLinkedPlan());
 </script>
 
-<svelte:window onhashchange={() => void followLink()} />
+<svelte:window onhashchange={() => void openLinkedPlan()} />
 <svelte:head><title>Prepare a lesson · Netsplit</title></svelte:head>
 
 <PageHeader code="" subtitle="Prepare a lesson" />
 <main class="stack">
   {#if draft}
-    <p><Button look="plain" onclick={() => edit(null)}>← All plans</Button></p>
+    <p><Button look="plain" onclick={() => showDraft(null)}>← All plans</Button></p>
   {:else}
     <p><a href={site.home}>← Front page</a></p>
   {/if}
@@ -68,7 +68,7 @@
       </Boundary>{/key}
   {:else}
     <Boundary what="your plans">
-      <PlanChooser onteach={teach} onedit={edit} />
+      <PlanChooser onteach={teach} onedit={showDraft} />
     </Boundary>
   {/if}
 </main>

@@ -2,7 +2,7 @@
   import { EXAMPLE_GROUPS, type MergeExample } from '#src/protocols/merge/comparison/examples.ts';
   import { INITIAL_EDITS } from '../../views/playground/playground-address.ts';
 
-  /** The merge playground's menu: ready-made examples of concurrent edits, and an empty one for each kind of field. */
+  /** The merge playground's menu: examples of concurrent edits, and a fresh start for each kind of data. */
   const { current }: { current: MergeExample | null } = $props();
 </script>
 
@@ -16,7 +16,7 @@
     </ul>
   {/each}
   <h2>Make your own</h2>
-  <ul class="beside wrap">
+  <ul class="flex-row wrap">
     {#each Object.keys(INITIAL_EDITS) as kind (kind)}
       <li><a class="kind" href="#new-{kind}">{kind}</a></li>
     {/each}
@@ -30,14 +30,14 @@
 
   h2 {
     padding-block: var(--gap-5) var(--gap-1);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   a {
     display: flex;
     align-items: center;
-    min-height: max(34px, var(--finger));
-    color: var(--ink);
+    min-height: max(34px, var(--min-control-size));
+    color: var(--text);
     text-decoration: none;
   }
 
@@ -47,7 +47,7 @@
   }
 
   .kind {
-    min-width: var(--finger);
+    min-width: var(--min-control-size);
     color: var(--accent);
   }
 

@@ -8,8 +8,8 @@
   import type { Playground } from '../../views/playground/playground.svelte.ts';
 
   /**
-   * The page at /merge, where somebody edits copies of a field apart, and sees how each merge engine merges them. It
-   * needs no room, and its address carries all edits.
+   * The page at /merge, where somebody edits replicas of a value concurrently, and sees how each merge algorithm merges
+   * them. It needs no room, and its address carries the open case: the starting value and all edits.
    */
   const { playground }: { playground: Playground } = $props();
 
@@ -62,7 +62,7 @@
   }
 
   aside {
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   @media (min-width: 900px) {
@@ -83,7 +83,7 @@
 
     aside {
       border-top: 0;
-      border-inline-start: 1px solid var(--line);
+      border-inline-start: 1px solid var(--border-subtle);
     }
   }
 </style>

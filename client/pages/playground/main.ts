@@ -2,7 +2,10 @@ import { showPage } from '../../views/page/show-page.ts';
 import { Playground } from '../../views/playground/playground.svelte.ts';
 import PlaygroundPage from './PlaygroundPage.svelte';
 
-/** The entry point of the merge playground at /merge. `netsplit.merge.play(…)` opens a case from the console. */
+/**
+ * The entry point of the playground at /merge, for merging concurrent edits. In the browser's console,
+ * `netsplit.merge.play(…)` opens a case: a starting value, and each replica's edits.
+ */
 
 const playground = new Playground();
 playground.open(location.hash);

@@ -10,10 +10,7 @@
   import Button from '../../ui/Button.svelte';
   import PageHeader from '../../views/page/PageHeader.svelte';
 
-  /**
-   * The page at /puzzles: the list of all puzzles, or the one that the address's fragment names. In a puzzle, the
-   * player breaks a protocol with a few moves, such as losing a message.
-   */
+  /** The page at /puzzles: the list of all puzzles, or the one that the address's fragment names. */
   const { address }: { address: Pick<URL, 'hash'> } = $props();
 
   const puzzleNames = [...PUZZLES.keys()];
@@ -37,18 +34,18 @@
 
 <PageHeader code="" subtitle="Puzzles" />
 <main class="stack" tabindex="-1">
-  <nav class="beside">
+  <nav class="flex-row">
     <a href={site.home}>Home</a>
     <a href={site.learn}>Map of the course</a>
     {#if openPuzzle}<a href="#all">All puzzles</a>{/if}
   </nav>
   {#if openPuzzle}
-    <p class="dim">
+    <p class="muted">
       {puzzleNames.indexOf(name) + 1} of {puzzleNames.length}: {openPuzzle.title}
       {#if solvedNames.has(name)}<Tick />{/if}
     </p>
     <Puzzle {name} onsolved={() => solvedNames.add(name)} />
-    <p class="beside wrap">
+    <p class="flex-row wrap">
       {#if nextUnsolvedName}
         <Button look={solvedNames.has(name) ? 'main' : 'normal'} onclick={() => (location.hash = nextUnsolvedName)}
           >Next puzzle</Button
@@ -66,13 +63,14 @@
       In each puzzle, a few nodes run a real protocol. You lose, delay or repeat their messages, or you pause or restart
       a node. Reach the goal in as few moves as you can.
     </p>
-    <p class="beside wrap start">
+    <p class="flex-row wrap start">
       {#if nextUnsolvedName}
         <Button look="main" onclick={() => (location.hash = nextUnsolvedName)}>
           {solvedNames.size === 0 ? 'Begin with the easiest' : 'Next puzzle'}
         </Button>
       {/if}
-      <span data-testid="solved-puzzles" class="dim">You have solved {solvedNames.size} of {puzzleNames.length}.</span>
+      <span data-testid="solved-puzzles" class="muted">You have solved {solvedNames.size} of {puzzleNames.length}.</span
+      >
     </p>
     <div class="levels">
       {#each moveCounts as moveCount (moveCount)}
@@ -82,8 +80,8 @@
             {#each [...PUZZLES].filter(([, { moves }]) => moves === moveCount) as [puzzleName, { title, lab }] (puzzleName)}
               <li>
                 <a href="#{puzzleName}">
-                  <span class="number dim">{puzzleNames.indexOf(puzzleName) + 1}</span>
-                  <span class="name"><b>{title}</b> <span class="dim small">Lab: {titleOfLab(lab)}</span></span>
+                  <span class="number muted">{puzzleNames.indexOf(puzzleName) + 1}</span>
+                  <span class="name"><b>{title}</b> <span class="muted small">Lab: {titleOfLab(lab)}</span></span>
                   {#if solvedNames.has(puzzleName)}<Tick />{/if}
                 </a>
               </li>
@@ -111,12 +109,12 @@
   nav a {
     display: grid;
     align-content: center;
-    min-width: var(--touch);
-    min-height: var(--touch);
+    min-width: var(--touch-target-size);
+    min-height: var(--touch-target-size);
   }
 
   .title {
-    color: var(--ink);
+    color: var(--text);
     font-size: var(--size-title);
     font-weight: 700;
   }
@@ -145,7 +143,7 @@
     align-items: center;
     gap: var(--gap-3);
     padding: 6px var(--gap-2) 6px 0;
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
     color: inherit;
     text-decoration: none;
   }

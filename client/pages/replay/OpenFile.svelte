@@ -4,7 +4,6 @@
   /** A button that opens the browser's file chooser, for a recording of a lesson. */
   interface Props {
     label: string;
-    /** Draws the button as the page's main action. */
     isMain?: boolean;
     onopen: (file: File) => void;
   }
@@ -22,7 +21,7 @@
 
 <input
   bind:this={input}
-  class="unseen"
+  class="visually-hidden"
   type="file"
   accept=".ndjson,application/x-ndjson"
   tabindex="-1"

@@ -8,7 +8,7 @@
   /** The controls for playing a recorded lesson: play, step, speed, and a slider on which each lab is marked. */
   interface Props {
     recording: OpenRecording;
-    /** The class at the playback's position. */
+    /** The state of the class at the playback's `position`, which is a time in milliseconds. */
     frame: ReplayFrame;
     /** Runs `act` on the playback, and then updates the page. */
     oncontrol: (act: (playback: Playback) => void) => void;
@@ -16,12 +16,11 @@
   const { recording, frame, oncontrol }: Props = $props();
 
   const SPEED_WORDS: { readonly [speed in Speed]: string } = { 0.25: '¼ ×', 1: '1 ×', 4: '4 ×' };
-  /** When the recording starts and ends, in milliseconds. */
   const { startTime, endTime } = $derived(recording.playback);
-  /** The teacher's latest change to the room before this frame, such as a split. */
+  /** The teacher's latest change to the room before this frame, such as a partition. */
   const { latestChange } = $derived(frame.classMoment);
-  const orderText = $derived(latestChange === null ? '' : `The teacher ${latestChange.title}`);
-  const labs = $derived(recording.activity?.labs ?? []);
+  const latestChangeText = $derived(latestChange === null ? '' : `The teacher ${latestChange.title}`);
+  const recordedLabs = $derived(recording.activity?.labs ?? []);
   /** Where a time is on the track, as a CSS percentage. */
   const trackPosition = (timeMs: number): string =>
     `${(100 * (Math.min(endTime, Math.max(startTime, timeMs)) - startTime)) / (endTime - startTime)}%`;
@@ -29,7 +28,7 @@
   const elapsedLabel = (timeMs: number): string => formatElapsed(timeMs - startTime, LABEL_PRECISION_MS);
 </script>
 
-<section class="beside wrap" aria-label="Playing">
+<section class="flex-row wrap" aria-label="Playing">
   <Button
     look="main"
     title="Play or pause (Space)"
@@ -40,10 +39,10 @@
   <Button title="One event back (,)" onclick={() => oncontrol((playback) => playback.step(-1))}>Back</Button>
   <Button title="One event on (.)" onclick={() => oncontrol((playback) => playback.step(1))}>On</Button>
   <div class="track">
-    {#each labs as lab, nth (nth)}
+    {#each recordedLabs as lab, nth (nth)}
       <button
         type="button"
-        class="tiny clip"
+        class="tiny truncate"
         title="{lab.title}: {elapsedLabel(lab.from)}"
         style:left={trackPosition(lab.from)}
         style:right="calc(100% - {trackPosition(lab.to)})"
@@ -61,9 +60,9 @@
       oninput={({ currentTarget }) => oncontrol((playback) => playback.seek(currentTarget.valueAsNumber))}
     />
   </div>
-  <span class="mono small">{elapsedLabel(frame.position)} <span class="dim">of {elapsedLabel(endTime)}</span></span>
+  <span class="mono small">{elapsedLabel(frame.position)} <span class="muted">of {elapsedLabel(endTime)}</span></span>
   <label>
-    <span class="unseen">Speed</span>
+    <span class="visually-hidden">Speed</span>
     <select
       value={frame.speed}
       onchange={({ currentTarget }) =>
@@ -72,13 +71,13 @@
       {#each SPEEDS as speed (speed)}<option value={speed}>{SPEED_WORDS[speed]}</option>{/each}
     </select>
   </label>
-  <span data-testid="last-order" class="order dim small clip" title={orderText}>{orderText}</span>
+  <span data-testid="last-order" class="order muted small truncate" title={latestChangeText}>{latestChangeText}</span>
 </section>
 
 <style>
   section {
     padding: var(--gap-2) var(--gap-5);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   .track {
@@ -100,14 +99,14 @@
     top: 0;
     height: 24px;
     padding-inline: 6px 2px;
-    border-inline-start: 2px solid var(--ink);
+    border-inline-start: 2px solid var(--text);
     text-align: start;
   }
 
   select {
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
     padding: 0 var(--gap-2);
-    color: var(--ink);
+    color: var(--text);
   }
 
   .order {

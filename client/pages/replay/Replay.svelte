@@ -9,7 +9,7 @@
 
   onMount(() => {
     replay.start();
-    // The address's fragment may name a simulated run, which then opens instead of a file.
+    // The address's fragment may describe a run of the simulator, which is then shown instead of a file.
     void replay.openSimulatedRun(location.hash);
     return () => replay.stop();
   });

@@ -19,7 +19,7 @@
   const DATE_FORMAT = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
   let isDraggedOver = $state(false);
 
-  function drop(event: DragEvent): void {
+  function openDroppedFile(event: DragEvent): void {
     event.preventDefault();
     isDraggedOver = false;
     const file = event.dataTransfer?.files[0];
@@ -34,13 +34,13 @@
     isDraggedOver = true;
   }}
   ondragleave={() => (isDraggedOver = false)}
-  ondrop={drop}
+  ondrop={openDroppedFile}
 />
 
-<div class="room" class:over={isDraggedOver}>
+<div class="room-layout" class:over={isDraggedOver}>
   {#if replay.status === 'open'}
-    {@const { head, name } = replay.recording}
-    <PageHeader code={head.room} subtitle="{name}, of {DATE_FORMAT.format(head.exportedAt)}">
+    {@const { head: fileHeader, name: fileName } = replay.recording}
+    <PageHeader code={fileHeader.room} subtitle="{fileName}, of {DATE_FORMAT.format(fileHeader.exportedAt)}">
       <OpenFile {onopen} label="Open another" />
     </PageHeader>
   {:else}
@@ -57,7 +57,7 @@
     <main class="empty">
       <h1>Reading the recording</h1>
       <progress value={replay.progress} aria-label="Read so far"></progress>
-      <p class="dim clip">{replay.name}</p>
+      <p class="muted truncate">{replay.name}</p>
     </main>
   {:else}
     <main class="empty">
@@ -67,13 +67,13 @@
         file.
       </p>
       <p><OpenFile {onopen} label="Open a recording" isMain /></p>
-      <p class="dim">Or drop the file anywhere on this page.</p>
+      <p class="muted">Or drop the file anywhere on this page.</p>
     </main>
   {/if}
 </div>
 
 <style>
-  .room > :global(main) {
+  .room-layout > :global(main) {
     grid-row: 3;
   }
 
@@ -84,7 +84,7 @@
 
   .problem {
     padding: var(--gap-3) var(--gap-5);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   .empty {
@@ -99,7 +99,7 @@
   .lead {
     max-width: 34rem;
     font-size: var(--size-large);
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   progress {

@@ -18,12 +18,12 @@
   import PlaybackBar from './PlaybackBar.svelte';
 
   /**
-   * Shows a recorded lesson as the projector did: the stage (the picture of the class and its space-time diagram), the
+   * Shows a recorded lesson as the projector did: the stage (the picture of the mesh and its space-time diagram), the
    * playback controls, and a panel for the lab that was open.
    */
   interface Props {
     recording: OpenRecording;
-    /** The class at the playback's position. */
+    /** The state of the class at the playback's position, with the lab that was open then (`activity`). */
     frame: ReplayFrame;
     /** Runs `act` on the playback, and then updates the page. */
     oncontrol: (act: (playback: Playback) => void) => void;
@@ -46,21 +46,20 @@
   const pageState = new ReplayPageState();
   const { activity } = $derived(frame);
   const { traceIndex } = $derived(recording);
-  /** A lab's question or result, which can cover the picture of the class. */
+  /** A lab's question or result, which can cover the picture. `content` names which of the two. */
   const cover = new Cover(() => frame.activity);
-  /** The clock for the picture's animations. */
+  /** The clock by which messages in flight are drawn. */
   const animationTime = () => recording.playback.position;
   const classSnapshot = $derived({
     classMoment: frame.classMoment,
     traceIndex,
     version: traceIndex.changeCount,
+    // Recordings don't have the sizes of links' send queues.
     queues: null,
   });
-  /**
-   * For each service, the protocol whose annotations (the events that it records in the trace) its view is drawn from.
-   */
+  /** A service's view is drawn from its protocol's annotations: the events that the protocol has recorded itself. */
   const PROTOCOL_BY_SERVICE = { gossip: 'epidemic', clocks: 'notes', leader: 'election', board: 'board' };
-  /** The picture of the class, and each service of which the recording has annotations. */
+  /** The picture of the mesh, and each service for which the recording has annotations, its own or its labs'. */
   const viewOptions = $derived([
     { value: 'picture', name: 'Picture' } as const,
     ...SERVICES.filter((name) =>
@@ -111,22 +110,22 @@
     <LazyComponent
       what="this view"
       from={SERVICE_VIEWS[selectedView]}
-      props={{ classSnapshot, motion: animationTime, pageState, activity, teacher: null }}
+      props={{ classSnapshot, animationTime, pageState, activity, teacher: null }}
     />
   {/if}
 {/snippet}
-{#snippet question()}{#if activity}<Boundary what="the lab">
+{#snippet labCover()}{#if activity}<Boundary what="the lab">
       <LabCover {activity} {cover} {classSnapshot} openVariant={null} />
     </Boundary>{/if}{/snippet}
 
-<main class="staged">
+<main class="stage-layout">
   <Stage
     label="The mesh as it was"
     {classSnapshot}
     {animationTime}
     {activity}
     {pageState}
-    cover={selectedView !== 'picture' ? serviceView : cover.isShown ? question : null}
+    cover={selectedView !== 'picture' ? serviceView : cover.isShown ? labCover : null}
     {playback}
   />
   {#if recording.activity}
@@ -138,13 +137,13 @@
         </Boundary>
         {#if cover.content}
           <section>
-            <Button onclick={() => cover.show(!cover.isShown)}
+            <Button onclick={() => cover.setShown(!cover.isShown)}
               >Show the {cover.isShown ? 'class' : cover.content}</Button
             >
           </section>
         {/if}
       {:else}
-        <section class="dim">No lab was open at this moment. Play on, or choose another one.</section>
+        <section class="muted">No lab was open at this moment. Play on, or choose another one.</section>
       {/if}
     </aside>
   {/if}

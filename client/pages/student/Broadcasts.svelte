@@ -28,7 +28,7 @@
 
 <section aria-labelledby="say">
   <h2 id="say">Say something to all</h2>
-  <form class="beside" onsubmit={send}>
+  <form class="flex-row" onsubmit={send}>
     <input
       type="text"
       aria-labelledby="say"
@@ -40,9 +40,9 @@
     />
     <Button type="submit" look="main" disabled={hasCrashed}>Send</Button>
   </form>
-  <h3 class="small dim">What has reached me</h3>
+  <h3 class="small muted">What has reached me</h3>
   {#if newestFirst.length === 0}
-    <p class="dim">
+    <p class="muted">
       {hasCrashed
         ? 'Nothing that I remember.'
         : 'Nothing yet. Your neighbours pass on what you send, until everybody has it.'}
@@ -50,13 +50,14 @@
   {:else}
     <ol>
       {#each listedDeliveries as delivery (delivery.id)}
+        <!-- `shownWords` gives a placeholder if the teacher has hidden the text or its author. -->
         {@const text = shownWords(snapshot.hidden, delivery.from, payloadText(delivery.payload))}
         <li>
           <span class="from">
-            <b class="clip" title={delivery.fromName}>
+            <b class="truncate" title={delivery.fromName}>
               {delivery.from === snapshot.self.id ? 'Me' : delivery.fromName}
             </b>
-            <time class="mono tiny dim">{timeOfDay(delivery.receivedAt)}</time>
+            <time class="mono tiny muted">{timeOfDay(delivery.receivedAt)}</time>
           </span>
           <span class="text" title={text}>{text}</span>
         </li>
@@ -78,11 +79,11 @@
   input {
     flex: 1;
     min-width: 0;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
     padding: 0 var(--gap-3);
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
   }
 
   input:disabled {
@@ -97,7 +98,7 @@
 
   li {
     padding-block: var(--gap-2);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   .from {

@@ -8,10 +8,7 @@
   }
   const { reachesNobody }: Props = $props();
 
-  /**
-   * On a Mac, Chrome and Firefox need the Local Network permission. Apple exempts Safari, and with it all browsers on
-   * iPhones and iPads.
-   */
+  /** On a Mac, Chrome and Firefox need the Local Network permission. Safari and all iOS browsers are exempt. */
   const needsLanPermission = /Macintosh.*(Chrome|Firefox)\//.test(navigator.userAgent);
 </script>
 

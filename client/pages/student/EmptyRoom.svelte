@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { isOneNode } from '../../platform/identity/phone-storage.ts';
+  import { tabsShareOneNode } from '../../platform/identity/phone-storage.ts';
   import { site } from '../../route.ts';
   import JoinHere from '../../views/join/JoinHere.svelte';
 
   /**
-   * Tells a student who is alone in the room how to add a second node. The demo has no server, so there only another
-   * tab can join. On a phone, all tabs are the same node, so no second tab is offered.
+   * Tells a student who is alone in the room how to add a second node. In the demo (the build without a server), only
+   * another tab of this browser can join. Otherwise all tabs of a phone are one node, so it's offered no second tab.
    */
   const { code }: { code: string } = $props();
   const path = $derived(site.student(code));
@@ -14,11 +14,11 @@
 <!-- The link has `noopener`, or the new tab would start with a copy of this one's identity. -->
 <div>
   {#if site.hasServer}
-    <p class="dim">A mesh needs two. On another device, open</p>
+    <p class="muted">A mesh needs two. On another device, open</p>
     <p class="mono address">{location.host}{path}</p>
-    <p class="dim">or type the code</p>
-    <p class="code big">{code}</p>
-    {#if !isOneNode()}<p><a href={path} target="_blank" rel="noopener">Open a second tab here</a></p>{/if}
+    <p class="muted">or type the code</p>
+    <p class="room-code big">{code}</p>
+    {#if !tabsShareOneNode()}<p><a href={path} target="_blank" rel="noopener">Open a second tab here</a></p>{/if}
   {:else}
     <p>A mesh needs two.</p>
     <JoinHere {code} />
@@ -45,6 +45,6 @@
   a {
     display: inline-flex;
     align-items: center;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
   }
 </style>

@@ -12,7 +12,7 @@
   let section: HTMLElement;
 
   onMount(() => {
-    // Browsers only play the video after a tap, so `onTap` starts it.
+    // `update` takes the wake lock now. Browsers only play a video after a tap, so the video waits for `onTap`.
     if (!screenOn.usesVideo) screenOn.update();
     return () => screenOn.stop();
   });
@@ -27,8 +27,8 @@
 <svelte:document onvisibilitychange={() => screenOn.update()} />
 
 <section bind:this={section} aria-label="My screen">
-  <Switch on={screenOn.isOn} label="Keep the screen on" onchange={(on) => screenOn.choose(on)} />
-  <p class="small dim">
+  <Switch on={screenOn.isOn} label="Keep the screen on" onchange={(on) => screenOn.setWanted(on)} />
+  <p class="small muted">
     Your node is paused while the screen is off.
     {#if screenOn.usesVideo}This plays a silent video, and may stop your music.{/if}
   </p>

@@ -12,24 +12,25 @@
 
   const { studentNode }: { studentNode: StudentNode } = $props();
 
-  /** Long enough to read the notice twice. An accusation that arrives later than this isn't blamed on the pause. */
+  /** Long enough to read the notice twice. A verdict that arrives later than this isn't blamed on the pause. */
   const NOTICE_DURATION_MS: Milliseconds = 15_000;
 
   let text = $state('');
   let latestPause: PagePause | null = null;
   let isHidden = $state(true);
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  let hideTimer: ReturnType<typeof setTimeout> | undefined;
 
   function update(): void {
     const { roomConnection, accusedAt } = studentNode;
     const pause = roomConnection.wakeDetector?.lastPause;
-    if (roomConnection.phase.status !== 'inside') return void (isHidden = true);
+    const isInRoom = roomConnection.phase.status === 'inside';
+    if (!isInRoom) return void (isHidden = true);
     if (!pause || document.hidden) return;
     if (pause !== latestPause) {
       latestPause = pause;
       isHidden = false;
-      clearTimeout(timer);
-      timer = setTimeout(() => (isHidden = true), NOTICE_DURATION_MS);
+      clearTimeout(hideTimer);
+      hideTimer = setTimeout(() => (isHidden = true), NOTICE_DURATION_MS);
     }
     if (isHidden) return;
     // `accusedAt` has the times at which this node last learnt that it was suspected or declared dead.
@@ -38,6 +39,7 @@
     text = pauseSentences({
       pausedMs: pause.endedAt - pause.startedAt,
       verdict: (['dead', 'suspect'] as const).find((verdict) => isAboutPause(accusedAt[verdict])) ?? null,
+      // A node refutes a verdict as soon as it has an open link.
       hasRefuted: studentNode.peers().some(({ link }) => link === 'open'),
     });
   }
@@ -46,7 +48,7 @@
     const unsubscribe = studentNode.subscribe(update);
     return () => {
       unsubscribe();
-      clearTimeout(timer);
+      clearTimeout(hideTimer);
     };
   });
 </script>
@@ -70,8 +72,8 @@
     gap: var(--gap-3);
     min-height: 56px;
     padding: var(--gap-1) var(--gap-3) var(--gap-1) var(--gap-5);
-    border-bottom: 1px solid var(--line);
-    background: var(--sunk);
+    border-bottom: 1px solid var(--border-subtle);
+    background: var(--surface-sunken);
   }
 
   p {

@@ -13,7 +13,7 @@
    */
   interface Props {
     studentNode: StudentNode;
-    /** For the /learn page: `header` replaces the room's header, and `below` goes under the activity or service. */
+    /** On /learn, `header` replaces the room's header, and `below` goes under `classView`. */
     header?: Snippet;
     below?: Snippet;
   }
@@ -24,10 +24,10 @@
   const activity = $derived(session.snapshot.activity);
   const exercise = $derived(session.snapshot.exercise);
   /** The service that the teacher has put on the students' pages, if any. */
-  const watching = $derived(exercise ? null : session.snapshot.watching);
+  const service = $derived(exercise ? null : session.snapshot.watching);
+  /** An activity begins with a question: students answer it ('ask'), and then see how the class did ('answers'). */
   const isQuestionShown = $derived(activity?.phase === 'ask' || activity?.phase === 'answers');
-  /** Whether the shared board is in use. */
-  const needsBoard = $derived(activity ? activity.usesBoard : watching === 'board');
+  const needsBoard = $derived(activity ? activity.usesBoard : service === 'board');
   const loadBoard = () => import('./board/OwnBoard.svelte');
   // Loads the board's code while everybody thinks about the question. Later, the server may be down.
   $effect(() => void (needsBoard && loadBoard().catch(() => {})));
@@ -38,7 +38,7 @@
   });
 </script>
 
-{#snippet lab()}
+{#snippet classView()}
   {#if activity}
     <LazyComponent
       what="the lesson"
@@ -47,7 +47,8 @@
     />
   {:else if exercise}
     <LazyComponent what="the exercise" from={() => import('../../views/Exercise.svelte')} props={{ exercise }} />
-  {:else if watching && !session.snapshot.scene}
+  {:else if service && !session.snapshot.scene}
+    <!-- The scene, a guided demonstration on the shared board, has its own view in `OwnBoard`. -->
     <LazyComponent
       what="this view"
       from={() => import('./service-views/OwnServiceView.svelte')}
@@ -66,7 +67,7 @@
 
 <!-- The session lives outside this boundary, so it goes on if an error replaces the page. -->
 <Boundary what="this page">
-  <StudentPage snapshot={session.snapshot} actions={session} {lab} header={props.header} />
+  <StudentPage snapshot={session.snapshot} actions={session} lab={classView} header={props.header} />
 </Boundary>
 {#await import('./PauseNotice.svelte').catch(() => null) then noticeModule}
   <Boundary what="the notice of a pause"

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isOneNode } from '../../platform/identity/phone-storage.ts';
+  import { tabsShareOneNode } from '../../platform/identity/phone-storage.ts';
   import type { StudentActions, StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../ui/Button.svelte';
   import LazyComponent from '../../ui/LazyComponent.svelte';
@@ -14,6 +14,7 @@
     actions: StudentActions;
     /** The view of what the class does together: a lab, an exercise or a service. */
     lab: Snippet;
+    /** Replaces the room's header. */
     header?: Snippet | undefined;
   }
   const props: Props = $props();
@@ -22,7 +23,7 @@
     () => props.actions,
     () => props.snapshot,
   );
-  /** Another tab has taken over this node's identity. */
+  /** Whether this tab is out of the room because another tab has taken over its node. */
   const isSuperseded = $derived(snapshot.phase.status === 'out' && snapshot.phase.code === 'superseded');
 
   const SHORTCUTS = [
@@ -32,7 +33,7 @@
     { key: 'Esc', action: 'close it, or leave a field as it was' },
   ];
   /** The states of a node whose symbols the help explains. */
-  const LEGEND_LOOKS = [
+  const LEGEND_STATES = [
     'joined',
     'joining',
     'suspected',
@@ -48,7 +49,7 @@
 
 {#snippet startAnewButton()}
   <Button look="main" onclick={() => actions.startAnew()}
-    >{isOneNode() ? 'Continue here' : 'Start as a new node'}</Button
+    >{tabsShareOneNode() ? 'Continue here' : 'Start as a new node'}</Button
   >
 {/snippet}
 
@@ -60,7 +61,7 @@
       from={() => import('../../views/page/Help.svelte')}
       props={{
         keys: SHORTCUTS,
-        looks: LEGEND_LOOKS,
+        looks: LEGEND_STATES,
         intro:
           'This tab is a node. It talks straight to the other tabs of your class, and shows what it knows of them: not the truth, only what has reached it.',
         onclose: () => (pageState.helpOpen = false),

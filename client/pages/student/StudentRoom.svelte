@@ -16,7 +16,7 @@
   import PeerList from './links/PeerList.svelte';
   import RoomNotices from '../../views/notices/RoomNotices.svelte';
   import Notice from '../../views/notices/Notice.svelte';
-  import { DISK_WORDS } from './disk-words.ts';
+  import { DISK_PROBLEM_TEXTS } from './disk-words.ts';
   import EmptyRoom from './EmptyRoom.svelte';
   import DeviceNotices from './DeviceNotices.svelte';
   import OwnNode from './node/OwnNode.svelte';
@@ -25,13 +25,14 @@
 
   /**
    * The layout of a student's page inside a room. It has three parts: the student's own node ('me'), its links ('mesh')
-   * and broadcasts ('say'). A fourth part, 'lab', shows whatever the class does together.
+   * and broadcasts ('say'). A fourth part, 'lab', shows whatever the class does together: an activity (a lab or a
+   * question), an exercise (such as a puzzle), or a service (such as gossip).
    */
   interface Props {
     snapshot: StudentSnapshot;
     actions: StudentActions;
     pageState: StudentPageState;
-    /** The view of the lab, exercise or service. While it's shown, it replaces all other parts of the page. */
+    /** The content of the part 'lab'. While it's shown, it replaces all other parts of the page. */
     lab: Snippet;
     /** Replaces the room's header and notices. */
     header?: Snippet | undefined;
@@ -54,36 +55,34 @@
         () => {},
       );
   });
-  /**
-   * The title of what the class does together, or null. `watching` is the service that the teacher has put on the
-   * students' pages, such as gossip.
-   */
-  const activityTitle = $derived.by(() => {
-    const { activity, exercise, watching } = snapshot;
+  /** Null while the class does nothing together. */
+  const labPartTitle = $derived.by(() => {
+    const { activity, exercise, watching: service } = snapshot;
     if (activity) return 'Lab';
-    return exercise ? 'Exercise' : watching && SERVICE_TITLES[watching];
+    return exercise ? 'Exercise' : service && SERVICE_TITLES[service];
   });
-  /** Changes when the activity advances, or the teacher chooses an exercise or a service. The page then shows it. */
-  const activityKey = $derived(
+  /** Changes with the activity's phase, the exercise or the service. Each change brings up the part 'lab'. */
+  const labPartKey = $derived(
     snapshot.activity
       ? `${snapshot.activity.round} ${snapshot.activity.phase}`
-      : (snapshot.exercise?.name ?? activityTitle),
+      : (snapshot.exercise?.name ?? labPartTitle),
   );
-  /** The latest lab with a protocol. The link to its code editor stays after the teacher has closed the lab. */
+  /** The last lab that was open, whose code editor stays linked after it has closed. A mere question has no code. */
   let latestLab = $state.raw<{ readonly name: string; readonly title: string } | null>(null);
   $effect(() => {
-    if (activityKey !== null) pageState.part = 'lab';
+    if (labPartKey !== null) pageState.part = 'lab';
     else if (untrack(() => latestLab !== null || pageState.part === 'lab')) pageState.part = 'me';
     const activity = untrack(() => snapshot.activity);
-    if (activity?.hasProtocol) latestLab = activity;
+    if (activity?.isLab) latestLab = activity;
   });
+  /** Whether the node has no open link ('isolated'), although not all its links were cut on purpose. */
   const reachesNobody = $derived(
     snapshot.self.state === 'isolated' && snapshot.peers.some(({ link }) => link !== 'cut'),
   );
   const parts = $derived(
-    activityTitle === null ? PAGE_PARTS : [...PAGE_PARTS, { part: 'lab', label: activityTitle } as const],
+    labPartTitle === null ? PAGE_PARTS : [...PAGE_PARTS, { part: 'lab', label: labPartTitle } as const],
   );
-  /** Whether a link that should be open isn't. In a partial mesh, most links are closed on purpose. */
+  /** Whether a link that should be open isn't. In a large class's partial mesh, most are closed on purpose. */
   const linksMissing = $derived(
     snapshot.peers.some(({ link }) => link !== 'open' && (link !== 'closed' || !snapshot.isPartial)),
   );
@@ -91,7 +90,7 @@
 
 <svelte:head><title>{title}</title></svelte:head>
 
-{#snippet badge(radius: number)}
+{#snippet roleBadge(radius: number)}
   {#if electionViews}<electionViews.RoleBadge {snapshot} node={snapshot.self} {radius} />{/if}
 {/snippet}
 
@@ -99,9 +98,9 @@
   {#if header}{@render header()}{:else}
     <PageHeader {code} subtitle={snapshot.room?.name ?? ''} onhelp={() => (pageState.helpOpen = true)}>
       <div class="wide">
-        {#if activityTitle !== null}
+        {#if labPartTitle !== null}
           <Button onclick={() => pageState.toggleLab()}>
-            {pageState.part === 'lab' ? 'Back to my node' : activityTitle}
+            {pageState.part === 'lab' ? 'Back to my node' : labPartTitle}
           </Button>
         {/if}
       </div>
@@ -110,7 +109,7 @@
       <Boundary what="the notices">
         <RoomNotices {snapshot} links={snapshot.peers} {linksMissing} />
         <DeviceNotices {reachesNobody} />
-        {#if snapshot.diskProblem !== null}<Notice>{DISK_WORDS[snapshot.diskProblem]}</Notice>{/if}
+        {#if snapshot.diskProblem !== null}<Notice>{DISK_PROBLEM_TEXTS[snapshot.diskProblem]}</Notice>{/if}
       </Boundary>
     </div>
   {/if}
@@ -120,7 +119,7 @@
       </div>{/if}
     <div class="me part">
       <Boundary what="your node">
-        <OwnNode {snapshot} {actions} {pageState} {badge} />
+        <OwnNode {snapshot} {actions} {pageState} badge={roleBadge} />
       </Boundary>
       {#if !header && isPhoneOrTablet()}
         <div class="screen">
@@ -146,9 +145,9 @@
       <section aria-labelledby="peers" class="peers">
         <h2 id="peers">Who I believe is there</h2>
         {#if hasCrashed}
-          <p class="dim">I know of nobody any more.</p>
+          <p class="muted">I know of nobody any more.</p>
         {:else if snapshot.peers.length === 0}
-          <p class="dim wide">Nobody yet.</p>
+          <p class="muted wide">Nobody yet.</p>
           <div class="narrow"><EmptyRoom {code} /></div>
         {:else}
           <Boundary what="your classmates">
@@ -158,7 +157,7 @@
       </section>
     </div>
     <section class="mesh part" aria-labelledby="mesh">
-      <header class="beside wrap">
+      <header class="flex-row wrap">
         <h2 id="mesh">{showsWholeClass ? 'The room from above' : 'The mesh as I know it'}</h2>
         {#if snapshot.room?.godView}
           <Switch
@@ -181,7 +180,7 @@
       {:else if hasCrashed}
         <div class="lone">
           <NodeDisc look="crashed" size={96} />
-          <p class="dim">
+          <p class="muted">
             My links are closed and nobody was told. The others find out by themselves, each in its own time.
           </p>
         </div>
@@ -235,15 +234,15 @@
   }
 
   .me :global(section:not(:last-child)) {
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   /* Reserves space for the switch while it loads, so that nothing moves under a finger. */
   .screen {
-    min-height: calc(var(--touch) + 4.25rem);
+    min-height: calc(var(--touch-target-size) + 4.25rem);
     display: grid;
     align-content: center;
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   .screen > :global(section) {
@@ -288,13 +287,13 @@
     display: grid;
     grid-auto-flow: column;
     grid-auto-columns: 1fr;
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
     padding-bottom: env(safe-area-inset-bottom);
   }
 
   nav button {
     min-height: 52px;
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   nav button:focus-visible {
@@ -302,9 +301,9 @@
   }
 
   nav [aria-current] {
-    color: var(--ink);
+    color: var(--text);
     font-weight: 700;
-    box-shadow: inset 0 2px var(--ink);
+    box-shadow: inset 0 2px var(--text);
   }
 
   @media (max-width: 899px) {
@@ -336,11 +335,11 @@
 
     .me {
       grid-row: 1 / 3;
-      border-inline-end: 1px solid var(--line);
+      border-inline-end: 1px solid var(--border-subtle);
     }
 
     .say {
-      border-top: 1px solid var(--line);
+      border-top: 1px solid var(--border-subtle);
     }
   }
 
@@ -355,7 +354,7 @@
 
     .say {
       border-top: 0;
-      border-inline-start: 1px solid var(--line);
+      border-inline-start: 1px solid var(--border-subtle);
     }
   }
 

@@ -9,11 +9,11 @@
 
   /**
    * Shows a student the state of all nodes, as the projector does, if the teacher allows it. For that, the tab joins
-   * the room a second time, as an observer.
+   * the room a second time, as an observer: a member that all nodes report to.
    */
   interface Props {
     code: RoomCode;
-    /** The student's name, which the observer uses too. */
+    /** The student's name, under which the tab also joins as an observer. */
     name: string;
     onclose: () => void;
   }
@@ -30,16 +30,17 @@
   });
 </script>
 
+<!-- After 'refused', joining may be tried again. 'out' is final, as when the teacher withdraws the permission. -->
 {#if phase.status === 'refused' || phase.status === 'out'}
   <div class="said">
     <p>{phase.message}</p>
-    <p class="beside">
+    <p class="flex-row">
       {#if phase.status === 'refused'}<Button onclick={() => classView.retry()}>Try again</Button>{/if}
       <Button onclick={() => props.onclose()}>Back to what I know</Button>
     </p>
   </div>
 {:else if phase.status === 'entering'}
-  <p class="dim">Asking all nodes what they see…</p>
+  <p class="muted">Asking all nodes what they see…</p>
 {:else}
   <div class="above">
     <Stage

@@ -14,6 +14,7 @@ import { StudentNode } from '../../session/student/student-node.ts';
 
 const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown'] as const;
 
+/** Writes index.html's heading ('arriving') or the line below it ('links'). */
 function setText(id: 'arriving' | 'links', text: string): void {
   const element = document.getElementById(id);
   if (element) element.textContent = text;
@@ -23,18 +24,20 @@ function setText(id: 'arriving' | 'links', text: string): void {
  * Downloads files into the browser's cache, so that they're there even if the server dies. It takes one at a time, so
  * that nothing else has to wait, and rejects if one doesn't arrive.
  *
- * @param fileList the <meta> element in which the build has listed them: 'page' has those of the full page, and
- * 'follows' those that it imports later
+ * @param fileList the name of the <meta> element that lists them: 'page' has those of the full page, and
+ * 'follows' those that the full page imports later
  */
-async function fetchAhead(fileList: 'page' | 'follows'): Promise<void> {
+async function prefetch(fileList: 'page' | 'follows'): Promise<void> {
   const listElement = document.querySelector<HTMLMetaElement>(`meta[name="${fileList}"]`);
   for (const path of listElement?.content.split(' ') ?? []) await download(path);
 }
 
+/** Downloads the full page, again and again if need be, and shows it. */
 async function showPage(studentNode: StudentNode): Promise<void> {
   await retryDownload(studentNode.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, () =>
-    fetchAhead('page').catch((error: unknown) => {
-      if (studentNode.roomConnection.phase.status === 'inside') setText('arriving', 'This tab is a node');
+    prefetch('page').catch((error: unknown) => {
+      const isInRoom = studentNode.roomConnection.phase.status === 'inside';
+      if (isInRoom) setText('arriving', 'This tab is a node');
       setText('links', PAGE_MISSING_TEXT);
       throw error;
     }),
@@ -46,6 +49,7 @@ const route = site.routeOf(location);
 if (route.page === 'student') {
   const studentNode = new StudentNode(route.code, studentDevice(route.code));
   studentNode.start();
+  // This provides `window.netsplit`, for the browser's developer console.
   openConsole(studentNode);
   const firstInput = new Promise((resolve) => {
     for (const kind of INPUT_EVENTS) addEventListener(kind, resolve, { once: true });
@@ -57,9 +61,9 @@ if (route.page === 'student') {
     onLinked: () => setText('arriving', `You are ${studentNode.roomConnection.self.name}`),
   });
   await showPage(studentNode);
-  // Once the room is quiet, each tab waits for a random time, so that the class doesn't download all at once.
+  // Once nobody is joining any more, each tab waits for a random time, so that the class doesn't download all at once.
   await whenSettled(studentNode);
-  setTimeout(() => void fetchAhead('follows').catch(() => {}), staggerDelayMs(studentNode.peers().length + 1));
+  setTimeout(() => void prefetch('follows').catch(() => {}), staggerDelayMs(studentNode.peers().length + 1));
 } else {
   (await import('./page.ts')).showNotFound();
 }

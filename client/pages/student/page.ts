@@ -8,6 +8,7 @@ import Student from './Student.svelte';
 
 export function showStudent(studentNode: StudentNode): void {
   showPage(Student, { studentNode });
+  // Signs a few dummy messages, so that the JIT compiler has optimised that code before a real message waits for it.
   void warmUpSigning();
 }
 

@@ -5,7 +5,7 @@ export interface PauseFacts {
   readonly pausedMs: Milliseconds;
   /** The worst verdict of its neighbours' failure detectors since the pause began. Null if there was none. */
   readonly verdict: 'dead' | 'suspect' | null;
-  /** Whether it has a working link again, and so has told the others that it's alive. */
+  /** Whether the node has a working link again, and so has told the others that it's alive. */
   readonly hasRefuted: boolean;
 }
 

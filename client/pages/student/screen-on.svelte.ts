@@ -31,7 +31,7 @@ export class ScreenOn {
     this.#keeper.stop();
   }
 
-  choose(isWanted: boolean): void {
+  setWanted(isWanted: boolean): void {
     this.#isWanted = isWanted;
     this.update();
     try {

@@ -1,12 +1,11 @@
-// The local state of a student's page (the part that is shown, and the draft of a broadcast), and its keyboard
-// shortcuts.
+// The local state of a student's page, such as the part that is shown, and its keyboard shortcuts.
 
 import type { StudentActions, StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
 import { shortcut } from '../../ui/dom/shortcut.ts';
 
 /**
  * The parts of the page. A phone shows one at a time, and a larger screen all three. A fourth part, 'lab', has what the
- * class does together (a lab, an exercise or a service), and replaces them on any screen.
+ * class does together (a lab, an exercise or a service), and replaces the three on any screen.
  */
 export const PAGE_PARTS = [
   { part: 'me', label: 'Me' },
@@ -44,9 +43,10 @@ export class StudentPageState {
     else this.#actions().plug();
   }
 
+  /** Switches between the parts 'lab' and 'me', if the class is doing something together. */
   toggleLab(): void {
-    const { activity, exercise, watching } = this.#snapshot();
-    if (!(activity ?? exercise ?? watching)) return;
+    const { activity, exercise, watching: service } = this.#snapshot();
+    if (!(activity ?? exercise ?? service)) return;
     this.part = this.part === 'lab' ? 'me' : 'lab';
   }
 
@@ -58,7 +58,8 @@ export class StudentPageState {
   }
 
   onKeydown(event: KeyboardEvent): void {
-    if (this.#snapshot().phase.status !== 'inside') return;
+    const isInRoom = this.#snapshot().phase.status === 'inside';
+    if (!isInRoom) return;
     const key = shortcut(event);
     if (key === 'p') this.togglePlug();
     else if (key === 'l') this.toggleLab();

@@ -28,6 +28,6 @@
     snapshot={session.snapshot}
     actions={session}
     classSnapshot={session.classSnapshot}
-    motion={liveAnimationTime}
+    animationTime={liveAnimationTime}
   />
 </Boundary>

@@ -39,41 +39,43 @@
   import { SERVICE_VIEWS } from './service-views/view-loaders.ts';
 
   /**
-   * The teacher's page, which is usually on the projector. The stage is its large area: the picture of the mesh,
-   * another view, or a slide that covers them. A panel is beside it. Elements with the class `tool` are only for the
-   * teacher, and fade out while a lab or a lesson plan is being presented.
+   * The teacher's page, which is usually on the projector. Its large area, the stage, has the mesh, another view, or a
+   * slide that covers them (`cover`). The activity is the open lab or question. Elements with the class `tool` are only
+   * for the teacher, and fade out while a lab or a lesson plan is being presented.
    */
   interface Props {
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
+    /** What the nodes have reported: their trace, and in `classMoment` their current states and links. */
     classSnapshot: ClassSnapshot;
     /** Returns the time at which messages in flight are drawn. Null turns their animation off. */
-    motion: (() => Milliseconds) | null;
+    animationTime: (() => Milliseconds) | null;
   }
   const props: Props = $props();
-  const { snapshot, actions, classSnapshot, motion } = $derived(props);
+  const { snapshot, actions, classSnapshot, animationTime } = $derived(props);
   const pageState = new TeacherPageState(
     () => props.actions,
     () => props.snapshot,
   );
   pageState.start();
   const { activity, plan } = $derived(snapshot);
-  /** The students' names and words that the teacher has hidden. All components get them through the context. */
+  /** The students' names and words that the teacher has hidden. `setHidden` puts them in Svelte's context. */
   const { hidden } = $derived(snapshot.roomState.choices);
   setHidden(() => hidden);
   const nameOf = (id: NodeId) =>
     snapshot.nodes.find((node) => node.id === id)?.name ?? classSnapshot.formerNameOf?.(id);
-  /** The puzzle or example on the projector. A lab or another view hides it here, but it stays on the phones. */
+  /** The puzzle or the example of merging edits that is open. A lab or another view hides it on this page. */
   const exercise = $derived(activity || pageState.view ? null : snapshot.roomState.choices.exercise);
   const loadExercise = () => import('../../views/Exercise.svelte');
   const loadPlanPanel = () => import('./plan/PlanPanel.svelte');
   const offline = $derived(snapshot.server !== 'connected');
   const hasWrongKey = $derived(snapshot.phase.status === 'refused' && snapshot.phase.code === 'wrong-key');
+  /** Whether a link is down without having been cut. `fromA` is its state as one of its ends reports it. */
   const linksMissing = $derived(
     classSnapshot.classMoment.links.some(({ fromA }) => fromA !== 'open' && fromA !== 'cut'),
   );
   const { cover, presenter } = pageState;
-  const { isPresenting, areToolsAway } = $derived(pageState);
+  const { isPresenting, areToolsFadedOut } = $derived(pageState);
   const hasNodes = $derived(snapshot.nodes.length > 0);
   const service = $derived(pageState.shownService);
   // Preloads the services' views (gossip, clocks, leader, board), because they must work if the server goes away.
@@ -97,10 +99,9 @@
     play: 'it happens',
     result: 'what happened',
   } as const;
-  /** The value of the option for the default view, the picture of the mesh. */
-  const PICTURE = 'picture';
+  const MESH_VIEW = 'picture';
   const VIEW_OPTIONS = [
-    { value: PICTURE, name: 'Picture' },
+    { value: MESH_VIEW, name: 'Picture' },
     ...VIEWS.map(({ name, title, key }) => ({
       value: name,
       name: title,
@@ -135,7 +136,7 @@
     ...SPACE_TIME_KEYS.map(({ key, action }) => ({ key, action: `in the picture of time: ${action}` })),
     { key: '?', action: 'this help' },
   ];
-  /** The looks of a node that the help's legend explains. */
+  /** The states of a node whose symbols the help's legend explains. */
   const LEGEND_LOOKS = [
     'joined',
     'joining',
@@ -153,7 +154,7 @@
 <svelte:window
   onkeydown={(event) => pageState.onKeydown(event)}
   onpointermove={(event) => presenter.onPointerMove(event)}
-  onpointerdowncapture={(event) => presenter.onPointerDown(event, areToolsAway)}
+  onpointerdowncapture={(event) => presenter.onPointerDown(event, areToolsFadedOut)}
   onclickcapture={(event) => presenter.onClick(event)}
 />
 <svelte:head><title>Teach {snapshot.code} · Netsplit</title></svelte:head>
@@ -190,7 +191,7 @@
     <LazyComponent
       what="this view"
       from={SERVICE_VIEWS[service]}
-      props={{ classSnapshot, motion, pageState, activity, teacher: { snapshot, actions, pageState } }}
+      props={{ classSnapshot, animationTime, pageState, activity, teacher: { snapshot, actions, pageState } }}
     />
   {/if}
 {/snippet}
@@ -214,7 +215,7 @@
     <Boundary what="the links">
       <LinkMatrix networkTools={pageState.networkTools} classMoment={classSnapshot.classMoment} />
     </Boundary>
-  {:else if pageState.view !== null && pageState.viewedService === null}
+  {:else if pageState.view !== null && pageState.chosenService === null}
     {#key pageState.view}
       <LazyComponent
         what="this view"
@@ -226,7 +227,7 @@
 {/snippet}
 
 {#if snapshot.phase.status === 'inside'}
-  <div class="room" class:presenting={isPresenting} class:tools-away={areToolsAway}>
+  <div class="room-layout" class:presenting={isPresenting} class:tools-away={areToolsFadedOut}>
     <div class="header tool">
       <PageHeader
         code={snapshot.code}
@@ -236,12 +237,12 @@
         onhelp={() => (pageState.helpOpen = true)}
       >
         {#if site.hasServer}
-          <span class="host dim clip" title={pageState.joinUrl}>{new URL(pageState.joinUrl).host}</span>
+          <span class="host muted truncate" title={pageState.joinUrl}>{new URL(pageState.joinUrl).host}</span>
         {/if}
         <Button title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>
           {site.hasServer ? 'Show QR' : 'Join in a second tab'}
         </Button>
-        {#if asleepCount > 0 && !areToolsAway}<span data-testid="awake-and-asleep" class="sleepers"
+        {#if asleepCount > 0 && !areToolsFadedOut}<span data-testid="awake-and-asleep" class="sleepers"
             >{snapshot.nodes.length - asleepCount} here, {asleepCount} asleep</span
           >{/if}
         {#snippet navigation()}
@@ -249,8 +250,8 @@
             <Choice
               label="What the stage shows"
               options={VIEW_OPTIONS}
-              chosen={cover.isShown ? '' : (pageState.view ?? PICTURE)}
-              onchoose={(chosen) => pageState.toggleView(chosen === PICTURE ? null : chosen)}
+              chosen={cover.isShown ? '' : (pageState.view ?? MESH_VIEW)}
+              onchoose={(chosen) => pageState.toggleView(chosen === MESH_VIEW ? null : chosen)}
             />
           {/if}
         {/snippet}
@@ -262,12 +263,12 @@
         {#each snapshot.storageProblems as problem (problem)}<Notice>{problem}</Notice>{/each}
       </Boundary>
     </div>
-    <main class="staged">
+    <main class="stage-layout">
       <Boundary what="the class">
         <Stage
           label="The mesh as the nodes report it"
           {classSnapshot}
-          animationTime={motion}
+          {animationTime}
           {activity}
           {pageState}
           tools={pageState.networkTools}
@@ -304,11 +305,11 @@
               <Boundary what="the lab’s controls">
                 <LabPanel {activity} actions={actions.activity} {offline}>
                   {#if cover.content}
-                    <Button look="plain" onclick={() => cover.show(!cover.isShown)}
+                    <Button look="plain" onclick={() => cover.setShown(!cover.isShown)}
                       >Show the {cover.isShown ? 'class' : cover.content}</Button
                     >
                   {:else if isPresenting && !service}
-                    <Button look="plain" onclick={() => cover.show(cover.isHidden)}
+                    <Button look="plain" onclick={() => cover.setShown(cover.isHidden)}
                       >{cover.isHidden ? 'Hide' : 'Show'} the timeline</Button
                     >
                   {/if}
@@ -337,9 +338,10 @@
     {#if activity}
       <div class="round-status" role="region" aria-label="Progress">
         <Boundary what="how far the lab is">
-          <RoundStatus {activity} hasCards={cover.isShown && cover.content === 'teams'} />
+          <RoundStatus {activity} areTeamCardsShown={cover.isShown && cover.content === 'teams'} />
         </Boundary>
-        {#if activity.unfolding}<div class="closer beside tool">
+        <!-- `unfolding` is set while a result is explained in steps. A detour leaves these steps for another slide. -->
+        {#if activity.unfolding}<div class="closer flex-row tool">
             {#if cover.detour === null}
               {#if whyNoWhatIf(activity.name) === undefined}
                 <Button onclick={() => cover.openDetour('what if')}>What if …?</Button>
@@ -360,14 +362,14 @@
       </Boundary>
     {/if}
   </div>
-  <p class="unseen" aria-live="polite">{pageState.announcer.sentence}</p>
+  <p class="visually-hidden" aria-live="polite">{pageState.announcer.sentence}</p>
   <Boundary what="who wrote this">
     <WordsMenu
       {hidden}
       {nameOf}
       {actions}
-      firstWriterOf={(by, words) => pageState.firstWriterOf?.(by, words)}
-      takesClicks={pageState.networkTools.tool === 'select'}
+      originalWriterOf={(by, words) => pageState.originalWriterOf?.(by, words)}
+      opensOnMeshClicks={pageState.networkTools.tool === 'select'}
     />
   </Boundary>
   {#if pageState.qrOpen}
@@ -422,7 +424,7 @@
     position: absolute;
   }
 
-  .tools-away .staged {
+  .tools-away .stage-layout {
     position: relative;
     grid-template-columns: minmax(0, 1fr);
   }

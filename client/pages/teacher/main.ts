@@ -8,8 +8,8 @@ import Teacher from './Teacher.svelte';
 
 const { pathname } = location;
 /** public/teacher-key.js has moved the teacher's key from the address to sessionStorage. */
-const key = sessionStorage.getItem(`netsplit.key ${pathname}`) ?? '';
-const route = site.routeOf({ pathname, hash: location.hash || key });
+const storedKey = sessionStorage.getItem(`netsplit.key ${pathname}`) ?? '';
+const route = site.routeOf({ pathname, hash: location.hash || storedKey });
 // If the Teach link is opened in this tab, only the fragment changes, and the browser wouldn't load the page again.
 addEventListener('hashchange', () => location.reload());
 

@@ -28,25 +28,25 @@ export const VIEWS = [
 
 export class TeacherPageState extends StageState {
   readonly networkTools: NetworkTools;
+  /** Moves through the lesson with ‘Next’ and ‘Back’, such as from a presenter's remote control. */
   readonly clicker: Clicker;
   /** The name of one of `VIEWS`. Null for the picture of the mesh. */
   view = $state<string | null>(null);
-  /** `view`, if it's one of `SERVICES`. Otherwise null. */
-  readonly viewedService = $derived(SERVICES.find((name) => name === this.view) ?? null);
+  readonly chosenService = $derived(SERVICES.find((name) => name === this.view) ?? null);
   panel = $state<'lab' | 'plan' | 'class'>('lab');
-  /** The slide of a lab or a plan, which covers the view while it's shown. */
+  /** The slide of a lab or a lesson plan, which covers the view while it's shown. */
   readonly cover = new Cover(
     () => this.#snapshot().activity,
     () => planSlideKey(this.#snapshot()),
   );
-  /** The service on the stage: `viewedService`, unless a slide covers it or the room is empty. */
+  /** The service on the stage: `chosenService`, unless a slide covers it or the room is empty. */
   readonly shownService = $derived.by(() =>
-    this.cover.isShown || this.#snapshot().nodes.length === 0 ? null : this.viewedService,
+    this.cover.isShown || this.#snapshot().nodes.length === 0 ? null : this.chosenService,
   );
   qrOpen = $state(false);
   helpOpen = $state(false);
   readonly presenter = new Presenter();
-  /** A narrower page is no projector, and has its tools below the stage. */
+  /** A narrower window can't be a projector, so it never presents. */
   readonly #isWide = new MediaQuery('min-width: 900px');
   /** A lab or a lesson plan runs, so the stage takes the whole width, and the teacher's tools may fade out. */
   readonly isPresenting = $derived.by(() => {
@@ -55,7 +55,7 @@ export class TeacherPageState extends StageState {
     return (isRunning || this.cover.isShown) && this.#isWide.current && !this.presenter.areToolsPinned;
   });
   /** Whether the teacher's tools have faded out. They stay while one of them is in use. */
-  readonly areToolsAway = $derived.by(() => {
+  readonly areToolsFadedOut = $derived.by(() => {
     // Before a plan's first item (index -1), its panel opens by itself, which doesn't count as using a tool.
     const isPanelAskedFor = this.panel === 'plan' ? this.#snapshot().plan?.itemIndex !== -1 : this.panel !== 'lab';
     const isInUse =
@@ -63,22 +63,21 @@ export class TeacherPageState extends StageState {
       this.networkTools.problem !== null ||
       this.selection.current.kind !== 'nothing' ||
       isPanelAskedFor ||
-      (this.view !== null && this.viewedService === null) ||
+      (this.view !== null && this.chosenService === null) ||
+      // The teacher has left a result's explanation for its details, or for ‘What if?’.
       this.cover.detour !== null;
     return this.isPresenting && !this.presenter.areToolsRevealed && !isInUse;
   });
   #chosenJoinUrl = $state<string | null>(null);
   /** Why nodes couldn't be removed from the room. */
   removalProblem = $state<string | null>(null);
-  /** Set while the board is shown. It finds the original writer of erased words that another node has restored. */
-  firstWriterOf: ((by: NodeId, words: string) => NodeId | undefined) | null = null;
+  /** Set while the shared text board is shown. Finds who wrote erased words that the node `by` has typed again. */
+  originalWriterOf: ((by: NodeId, words: string) => NodeId | undefined) | null = null;
   readonly announcer = new Announcer();
   readonly #actions: () => TeacherActions;
   readonly #snapshot: () => TeacherSnapshot;
-  /**
-   * If the teacher picked a tool while the board was shown, the page returns to the board once a partition is drawn.
-   */
-  #viewAfterWall: 'board' | null = null;
+  /** If the teacher picked a tool while the board was shown, the page returns there once a partition is drawn. */
+  #viewAfterSplit: 'board' | null = null;
   /** The services that this page has requested, oldest first, until the room's state confirms them. */
   #requestedServices: (Service | null)[] = [];
   #knownNames = new Map<NodeId, string>();
@@ -111,15 +110,15 @@ export class TeacherPageState extends StageState {
         : (LABS.find(({ name }) => name === labName)?.service ?? null),
     );
     $effect(() => {
-      // This also depends on whether a lab is open, so a lab shows its service even if the phones had it before.
+      // Reading `labName` reruns this when a lab opens, so the lab's service is shown even if it was followed before.
       const isInLab = labName !== undefined;
-      const name = followedService;
-      untrack(() => this.#followService(name, isInLab));
+      const service = followedService;
+      untrack(() => this.#followService(service, isInLab));
     });
     // The stage switches to each new item of the plan, whatever the teacher was looking at.
     $effect(() => {
       if (itemIndex === -1) this.panel = 'plan';
-      else if (itemIndex !== undefined) untrack(() => this.#showItem(followedService));
+      else if (itemIndex !== undefined) untrack(() => this.#clearStageForPlanItem(followedService));
     });
     // Speaker's notes that were opened for one plan mustn't stay open on the projector for the next.
     const hasPlan = $derived(itemIndex !== undefined);
@@ -127,7 +126,7 @@ export class TeacherPageState extends StageState {
       void hasPlan;
       this.presenter.showsSpeakerNotes = this.presenter.isSecondWindow;
     });
-    $effect(() => this.#watchRoster());
+    $effect(() => this.#announceRosterChanges());
     $effect(() => () => this.announcer.stop());
   }
 
@@ -141,12 +140,12 @@ export class TeacherPageState extends StageState {
   }
 
   async removeNodes(ids: readonly NodeId[]): Promise<void> {
-    this.removalProblem = await this.#actions().remove(ids);
+    this.removalProblem = await this.#actions().removeNodes(ids);
     if (this.removalProblem === null) this.selection.clear();
   }
 
   /** Announces to screen readers which nodes have joined or left, and deselects those that have left. */
-  #watchRoster(): void {
+  #announceRosterChanges(): void {
     const { nodes, phase } = this.#snapshot();
     if (phase.status !== 'inside') return;
     const namesById = new Map(nodes.map((node) => [node.id, node.name]));
@@ -167,6 +166,7 @@ export class TeacherPageState extends StageState {
     if (expectedService === watching && !choices.exercise) return;
     this.#requestedServices.push(watching);
     const actions = this.#actions();
+    // The board opens with its scene, a guided exercise. Any other service also closes an open puzzle (`exercise`).
     const problem = await (watching === 'board'
       ? actions.scene.open()
       : actions.change({ do: 'choose', choices: { watching, exercise: null } }));
@@ -181,12 +181,11 @@ export class TeacherPageState extends StageState {
   #followService(watching: Service | null, isInLab: boolean): void {
     const requestIndex = isInLab ? -1 : this.#requestedServices.indexOf(watching);
     this.#requestedServices = requestIndex < 0 ? [] : this.#requestedServices.slice(requestIndex + 1);
-    if (requestIndex < 0 && (watching !== null || this.viewedService !== null)) this.view = watching;
+    if (requestIndex < 0 && (watching !== null || this.chosenService !== null)) this.view = watching;
   }
 
-  /** Clears the stage for a new item of a plan. */
-  #showItem(watching: Service | null): void {
-    this.view = watching;
+  #clearStageForPlanItem(service: Service | null): void {
+    this.view = service;
     this.qrOpen = false;
     this.resetTools();
   }
@@ -199,29 +198,29 @@ export class TeacherPageState extends StageState {
   }
 
   #onSplit(): void {
-    if (this.isPresenting || this.#viewAfterWall !== null) this.networkTools.selectTool('select');
-    if (this.#viewAfterWall !== null) this.showView(this.#viewAfterWall);
+    if (this.isPresenting || this.#viewAfterSplit !== null) this.networkTools.selectTool('select');
+    if (this.#viewAfterSplit !== null) this.showView(this.#viewAfterSplit);
   }
 
-  /** Shows a view, or the picture if that view is already shown. Outside a lab, the phones follow to a service. */
+  /** Shows a view, or the mesh if that view is already shown. Outside a lab, a service is also put on the phones. */
   toggleView(view: string | null): void {
     this.showView(view === this.view && !this.cover.isShown ? null : view);
     const { activity, server } = this.#snapshot();
-    if (this.viewedService !== null && activity === null && server === 'connected')
-      void this.openService(this.viewedService);
+    if (this.chosenService !== null && activity === null && server === 'connected')
+      void this.openService(this.chosenService);
   }
 
   showView(view: string | null): void {
-    this.#viewAfterWall = null;
+    this.#viewAfterSplit = null;
     this.view = view;
-    this.cover.show(false);
+    this.cover.setShown(false);
   }
 
   pickTool(tool: Tool): void {
-    this.cover.show(false);
-    // Tools need the picture of the class. All services but the board have it, so only other views are closed.
-    if (this.view !== null && (this.viewedService === null || this.viewedService === 'board')) {
-      this.#viewAfterWall = this.view === 'board' ? 'board' : null;
+    this.cover.setShown(false);
+    // Tools need the picture of the mesh, so a view without one is closed. All services but the board have one.
+    if (this.view !== null && (this.chosenService === null || this.chosenService === 'board')) {
+      this.#viewAfterSplit = this.view === 'board' ? 'board' : null;
       this.view = null;
     }
     this.networkTools.selectTool(tool);
@@ -231,8 +230,8 @@ export class TeacherPageState extends StageState {
     if (this.#snapshot().phase.status !== 'inside') return;
     this.presenter.onKeydown(event);
     if (this.#handleLessonKey(event)) return event.preventDefault();
-    const mayChange = this.#snapshot().server === 'connected';
-    if (mayChange && isUndo(event)) {
+    const isConnected = this.#snapshot().server === 'connected';
+    if (isConnected && isUndo(event)) {
       event.preventDefault();
       if (this.#snapshot().canUndo) void this.networkTools.undo();
       return;
@@ -243,7 +242,7 @@ export class TeacherPageState extends StageState {
     if (key === null) return;
     const tool = TOOLS.find((each) => each.key === key.toUpperCase())?.tool;
     const view = VIEWS.find((each) => each.key === key);
-    if (tool !== undefined) this.pickTool(mayChange ? tool : 'select');
+    if (tool !== undefined) this.pickTool(isConnected ? tool : 'select');
     else if (view) this.toggleView(view.name);
     else if (key === 'c') this.panel = this.panel === 'class' ? 'lab' : 'class';
     else if (key === 'h') void this.networkTools.heal();
@@ -258,18 +257,15 @@ export class TeacherPageState extends StageState {
     event.preventDefault();
   }
 
-  /**
-   * Handles the keys that move through a lesson. They only work while their buttons are on the page.
-   *
-   * @returns whether the key was one of them
-   */
+  /** Handles a key that moves through a lesson, if its button is on the page. Returns whether it has done so. */
   #handleLessonKey(event: KeyboardEvent): boolean {
     const { plan, activity } = this.#snapshot();
     const hasLessonBar = plan !== null || activity !== null;
-    const isOnBoardScene = this.shownService === 'board' && this.clicker.next !== null;
+    const isOnBoardScene = this.shownService === 'board' && this.clicker.nextMove !== null;
     const [direction, key] = [clickerKey(event), shortcut(event)];
     if (direction !== null && (hasLessonBar || isOnBoardScene)) this.clicker.press(direction);
-    else if (key === 'End' && this.clicker.next?.kind === 'unfold') this.clicker.skipToEnd();
+    // `unfold` reveals the next step of a lab's result.
+    else if (key === 'End' && this.clicker.nextMove?.kind === 'unfold') this.clicker.skipToEnd();
     else if (key === 'n' && hasLessonBar) this.presenter.showsSpeakerNotes = !this.presenter.showsSpeakerNotes;
     else return false;
     return true;
@@ -284,7 +280,7 @@ export class TeacherPageState extends StageState {
     this.resetTools();
     this.presenter.hideTools();
     this.cover.openDetour(null);
-    if (this.viewedService === null) this.view = null;
+    if (this.chosenService === null) this.view = null;
   }
 }
 

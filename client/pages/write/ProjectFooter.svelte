@@ -2,9 +2,7 @@
   import { site } from '../../route.ts';
   import type { ProjectWorkbench } from './project-workbench.svelte.ts';
 
-  /**
-   * The foot of a project's page. It warns if this browser can't store the code, and offers the project as a download.
-   */
+  /** The foot of the pages ‘Build Raft’ and ‘Build a CRDT’. `workbench` holds the student's code. */
   const { workbench }: { workbench: ProjectWorkbench } = $props();
 </script>
 

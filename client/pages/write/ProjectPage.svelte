@@ -11,16 +11,17 @@
    */
   interface Props {
     title: string;
+    /** Its `workbench` holds the code and the results, and its `help` the completions and the reference of types. */
     editor: ProjectEditor;
     /** Names the file chooser for a screen reader. */
     fileLabel: string;
-    /** Stands beside ‘Try it’. */
+    /** Shown next to the button ‘Try it’, which runs the tests. */
     status: Snippet;
     children: Snippet;
   }
   const { title, editor, fileLabel, status, children }: Props = $props();
   const { workbench, help } = $derived(editor);
-  const { file } = $derived(workbench.project);
+  const { file: fileName } = $derived(workbench.project);
   let fileInput = $state<HTMLInputElement>();
 
   async function openChosenFile({ currentTarget: input }: { currentTarget: HTMLInputElement }): Promise<void> {
@@ -29,15 +30,15 @@
     if (chosenFile) editor.replaceCode(await chosenFile.text());
   }
 
-  onMount(() => () => editor.workbench.remove());
+  onMount(() => () => editor.workbench.removeSandboxes());
 </script>
 
 <svelte:head><title>{title} · Netsplit</title></svelte:head>
 
 {#snippet files()}
-  <span class="small dim">{file}</span>
+  <span class="small muted">{fileName}</span>
   <span class="small">
-    <Button look="plain" onclick={() => saveFile(new Blob([workbench.code]), file)}>Save it to hand in</Button>
+    <Button look="plain" onclick={() => saveFile(new Blob([workbench.code]), fileName)}>Save it to hand in</Button>
     <Button look="plain" onclick={() => fileInput?.click()}>Open…</Button>
     <input
       bind:this={fileInput}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { CodeProblem } from '../../sandbox/requests.ts';
 
-  /** An error that stopped a project's whole file from running. */
+  /** Shows an error that stopped a student's whole file from running. */
   const { problem }: { problem: CodeProblem } = $props();
 </script>
 

@@ -9,7 +9,7 @@
   code {
     padding-inline: 0.2em;
     border-radius: 3px;
-    background: var(--sunk);
+    background: var(--surface-sunken);
     font-size: 0.92em;
   }
 </style>

@@ -6,7 +6,7 @@ import BuildRaft from './raft/BuildRaft.svelte';
 import { RAFT_PROJECT } from './raft/raft-workbench.svelte.ts';
 import Write from './lab/Write.svelte';
 
-/** The entry point of `/write/NAME`, where NAME is one of the two projects or a lab. */
+/** The entry point of `/write/NAME`, where students write code. NAME is a lab, or one of two programming projects. */
 
 const exerciseName = site.labNameOf(location);
 if (exerciseName === RAFT_PROJECT) showPage(BuildRaft, {});

@@ -1,6 +1,6 @@
 import { isDone, markDone } from '../../platform/storage/progress.ts';
 
-/** The steps of a project that have ever passed in this browser, with whatever code. They're counted from 1. */
+/** The steps of a programming project whose tests have ever passed in this browser. They're counted from 1. */
 export class PassedSteps {
   readonly #project: string;
   readonly #stepCount: number;

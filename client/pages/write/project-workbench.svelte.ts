@@ -1,12 +1,12 @@
 import type { GenericSchema } from 'valibot';
 import { loadOwnCode, saveOwnCode } from '../../sandbox/own-code.ts';
-import { type CodeProblem, NO_ANSWER } from '../../sandbox/requests.ts';
+import { type CodeProblem, NO_ANSWER_TEXT } from '../../sandbox/requests.ts';
 import { Sandbox } from '../../sandbox/sandbox.ts';
 import { PassedSteps } from './passed-steps.svelte.ts';
 
 interface Project {
   readonly name: string;
-  /** The name of its one file, and the code that a student begins with. */
+  /** The name of the project's one file, and the code that a student begins with. */
   readonly file: string;
   readonly starter: string;
   readonly stepCount: number;
@@ -39,8 +39,8 @@ export abstract class ProjectWorkbench {
   /** How many steps the latest attempt has passed. */
   abstract get passedCount(): number;
 
-  /** What went wrong in the first step that failed, for the console. */
-  abstract get firstFinding(): { readonly step: number } | null;
+  /** What went wrong in the first step that failed, for `netsplit.write` in the browser's console. */
+  abstract get firstFailure(): { readonly step: number } | null;
 
   /** Tests the code in every step, as the button ‘Try it’ does. */
   abstract try(): Promise<void>;
@@ -53,16 +53,17 @@ export abstract class ProjectWorkbench {
     if (code === this.code) return;
     this.code = code;
     const { name, file } = this.project;
-    // `hadBug` and `isUsed` only matter for labs.
+    // Labs' code is stored in the same format. `hadBug` and `isUsed` mean nothing for a project.
     this.isSaved = saveOwnCode(name, { changed: { [file]: code }, hadBug: false, isUsed: false });
   }
 
-  remove(): void {
+  removeSandboxes(): void {
     this.#sandbox.remove();
   }
 
   /**
-   * Sends a request to the sandbox, and ends any earlier attempt. The first report that isn't about a step is the last.
+   * Sends a request to the sandbox, and ends any earlier attempt. The sandbox reports on each step, and finally that
+   * it's over, or the problem that stopped it.
    */
   protected async run<StepReport extends { readonly step: number }>(
     request: { readonly code: string },
@@ -71,11 +72,12 @@ export abstract class ProjectWorkbench {
   ): Promise<void> {
     const attemptNumber = (this.#lastAttemptNumber += 1);
     // Code that runs out of memory kills the sandbox's iframe, so a sandbox that didn't answer is replaced.
-    if (this.problem?.message === NO_ANSWER) {
+    if (this.problem?.message === NO_ANSWER_TEXT) {
       this.#sandbox.remove();
       this.#sandbox = new Sandbox();
     }
     [this.problem, this.isTrying, this.triedCode] = [null, true, request.code];
+    // The callback returns true once it wants no more reports.
     await this.#sandbox.run<StepReport | { readonly isOver: true }>(request, schema, (report) => {
       if (attemptNumber !== this.#lastAttemptNumber) return true;
       if ('step' in report) onStep(report);

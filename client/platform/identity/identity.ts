@@ -18,13 +18,13 @@ import type { NodeStorage, PhoneStorage } from './phone-storage.ts';
  */
 export interface Identity {
   readonly id: NodeId;
-  /** The secret key, in base64. The id is derived from its public key. It never leaves this browser. */
+  /** The secret key, in base64. The id is derived from its public key. The secret never leaves this browser. */
   readonly key: string;
   /** Rises by one with each restart of the node. */
   readonly incarnation: Incarnation;
   /** The name that the student has typed. Undefined until they do. */
   readonly chosenName: string | undefined;
-  /** The animal's name that the node has until its student types one. */
+  /** A random name, such as ‘Otter’, that the node has until its student types one. */
   readonly defaultName: string | undefined;
 }
 
@@ -85,14 +85,12 @@ export class IdentityHolder implements Signer {
     this.#channel.onmessage = (event: MessageEvent<IdentityProbe>) => this.#onProbe(event.data);
   }
 
-  /**
-   * If another tab has the stored identity, this one gets a new one. On a phone, the other tab stops its node instead.
-   */
+  /** If another tab holds the identity, this tab makes a new one. On a phone, the other tab stops its node instead. */
   async claim(timers: Timers): Promise<void> {
     this.#phoneStorage?.takeOver();
-    const isHeld = !this.#phoneStorage && this.#identity.incarnation > 1 && (await this.#probe(timers));
-    if (isHeld) this.#keys = undefined;
-    this.#save(isHeld ? newIdentity() : this.#identity);
+    const isTaken = !this.#phoneStorage && this.#identity.incarnation > 1 && (await this.#isTakenByOtherTab(timers));
+    if (isTaken) this.#keys = undefined;
+    this.#save(isTaken ? newIdentity() : this.#identity);
   }
 
   get identity(): Identity {
@@ -123,6 +121,7 @@ export class IdentityHolder implements Signer {
 
   /** Whether the member has a valid ticket, which proves that the server has admitted it to this room. */
   hasTicket({ id, ticket }: RoomMember): boolean {
+    // `splitTicket` verifies the ticket, and returns null unless it's that node's.
     return ticket !== undefined && this.#admittedSigner().splitTicket(id, fromBase64(ticket)!) !== null;
   }
 
@@ -134,6 +133,7 @@ export class IdentityHolder implements Signer {
     return this.#admittedSigner().hasSigned(id, text, proof);
   }
 
+  /** Makes a MAC, which only the node `to` can check. */
   authenticate(to: NodeId, text: string): Uint8Array {
     return this.#loadedMacs().authenticate(to, text);
   }
@@ -183,11 +183,9 @@ export class IdentityHolder implements Signer {
     this.storage.removeItem(storageKey(this.#storageName));
   }
 
-  /**
-   * Hides the identity from a phone's other tabs. A reload still continues this node, but a new tab makes a new one.
-   */
-  leaveToThisTab(): void {
-    this.#phoneStorage?.leaveToThisTab(storageKey(this.#storageName));
+  /** Hides the identity from a phone's other tabs. A reload still continues this node, but a new tab doesn't. */
+  stopSharing(): void {
+    this.#phoneStorage?.stopSharing(storageKey(this.#storageName));
   }
 
   #admittedSigner(): TicketSigner {
@@ -206,8 +204,8 @@ export class IdentityHolder implements Signer {
     this.storage.setItem(storageKey(this.#storageName), JSON.stringify(identity));
   }
 
-  /** Resolves to true if another tab holds this id, or wins it. */
-  #probe(timers: Timers): Promise<boolean> {
+  /** Sends a probe. Resolves to true if another tab holds this id, or wins the tie for it. */
+  #isTakenByOtherTab(timers: Timers): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (held: boolean): void => {
         this.#onClaimLost = undefined;

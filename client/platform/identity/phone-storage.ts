@@ -3,14 +3,14 @@ import { site } from '../../route.ts';
 import { randomHex } from '../random.ts';
 import { isPhoneOrTablet } from '../wake-lock.ts';
 
-/** Where a node keeps what must outlive a reload, and can't wait for its disk: its identity and its logical clocks. */
+/** Synchronous storage for a node's identity and logical clocks, which outlive a reload but can't await IndexedDB. */
 export type NodeStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
 /**
  * Whether all tabs of this device share one node. They don't in the demo, a build without a server, because there a
  * room can only be joined from tabs of the same browser.
  */
-export function isOneNode(): boolean {
+export function tabsShareOneNode(): boolean {
   return site.hasServer && isPhoneOrTablet();
 }
 
@@ -36,7 +36,6 @@ export class PhoneStorage implements NodeStorage {
     localStorage.setItem(`${this.#prefix}tab`, this.#tabId);
   }
 
-  /** Whether a newer tab has taken over. */
   get isSuperseded(): boolean {
     return (localStorage.getItem(`${this.#prefix}tab`) ?? this.#tabId) !== this.#tabId;
   }
@@ -52,12 +51,12 @@ export class PhoneStorage implements NodeStorage {
   }
 
   removeItem(key: string): void {
-    this.leaveToThisTab(key);
+    this.stopSharing(key);
     sessionStorage.removeItem(key);
   }
 
   /** Removes the item from the storage that all tabs share, but keeps this tab's copy. */
-  leaveToThisTab(key: string): void {
+  stopSharing(key: string): void {
     if (!this.isSuperseded) localStorage.removeItem(this.#prefix + key);
   }
 }

@@ -8,7 +8,8 @@ import {
 
 /**
  * The sending half of a connection without WebRTC. It counts its own backlog, as a data channel would, and has the same
- * limits. A lane is one of a connection's three channels.
+ * limits. It has three channels, or lanes: `stream` (reliable) and `datagram` (unreliable) for the node's protocols,
+ * and `management` for the link's own messages.
  */
 export abstract class CountedConnection {
   protected state: 'connecting' | 'open' | 'closed' = 'connecting';

@@ -13,10 +13,7 @@ import type {
 import { type Caller, createCaller, handleCalls } from '../worker/calls.ts';
 import { CountedConnection } from './counted-connection.ts';
 
-/**
- * After delivering packets for this long, the network yields, so that the thread can run timers, handle clicks and
- * draw.
- */
+/** After delivering packets for this long, the network yields, so the thread can run timers, handle clicks and draw. */
 const SLICE_MS: Milliseconds = 8;
 
 /** Names one end of a connection: `memory <random id of its thread's network> <number>`. */
@@ -24,6 +21,7 @@ type EndAddress = string;
 
 const END_ADDRESS_PATTERN = /^memory [0-9a-f]+ \d+$/;
 
+/** A `lane` is one of a connection's channels, such as the unreliable 'datagram'. */
 type Packet = { readonly from: EndAddress; readonly to: EndAddress } & (
   | { readonly type: 'open' | 'close' }
   | { readonly type: 'data'; readonly lane: ConnectionLane; readonly bytes: Uint8Array }
@@ -33,6 +31,7 @@ type Packet = { readonly from: EndAddress; readonly to: EndAddress } & (
 
 /** The calls between the page's network and its worker's. */
 interface OtherThread {
+  /** A tab of the calling thread has joined its network, or has left it. */
   attached(id: NodeId, isAttached: boolean): void;
   packets(packets: readonly Packet[]): void;
 }
@@ -43,7 +42,7 @@ interface OtherThread {
  * signalling, handshakes and injected faults work as usual, above it.
  */
 export class InPageNetwork {
-  readonly #prefix = `memory ${randomHex(4)} `;
+  readonly #addressPrefix = `memory ${randomHex(4)} `;
   readonly #nextTask: () => Promise<void>;
   readonly #tabsInThisThread = new Set<NodeId>();
   readonly #tabsInOtherThread = new Set<NodeId>();
@@ -51,14 +50,12 @@ export class InPageNetwork {
   readonly #ends = new Map<EndAddress, (packet: Packet) => void>();
   #endCount = 0;
   #otherThread: Caller<OtherThread> | null = null;
-  /**
-   * These packets overtake the others, as datagrams do on a real link, so that bulk data doesn't hold up heartbeats.
-   */
+  /** These packets overtake the others, as datagrams do on a real link, so bulk data doesn't hold up heartbeats. */
   readonly #urgentPackets: Packet[] = [];
   readonly #orderedPackets: Packet[] = [];
   /** Packets for the other thread. They're posted together after each round of deliveries. */
   readonly #outgoing: Packet[] = [];
-  #isDelivering = false;
+  #isDeliveryScheduled = false;
 
   /** @param nextTask resolves once the thread has been free for other work */
   constructor(nextTask: () => Promise<void>) {
@@ -99,7 +96,7 @@ export class InPageNetwork {
   }
 
   #connect(isCaller: boolean, listener: ConnectionListener): Connection {
-    const address = this.#prefix + ++this.#endCount;
+    const address = this.#addressPrefix + ++this.#endCount;
     const connection = new MemoryConnection(address, (packet) => this.#send(packet), {
       ...listener,
       close: (reason) => {
@@ -114,7 +111,7 @@ export class InPageNetwork {
   }
 
   #isInThisThread(address: EndAddress): boolean {
-    return address.startsWith(this.#prefix);
+    return address.startsWith(this.#addressPrefix);
   }
 
   #send(packet: Packet): void {
@@ -125,8 +122,8 @@ export class InPageNetwork {
   }
 
   #deliverSoon(): void {
-    if (this.#isDelivering) return;
-    this.#isDelivering = true;
+    if (this.#isDeliveryScheduled) return;
+    this.#isDeliveryScheduled = true;
     void this.#nextTask().then(() => this.#deliver());
   }
 
@@ -142,7 +139,7 @@ export class InPageNetwork {
       // One tab's error mustn't stop the others' packets.
       const outgoing = this.#outgoing.splice(0);
       if (outgoing.length > 0) this.#otherThread?.('packets', outgoing);
-      this.#isDelivering = false;
+      this.#isDeliveryScheduled = false;
       if (this.#urgentPackets.length + this.#orderedPackets.length > 0) this.#deliverSoon();
     }
   }
@@ -152,15 +149,16 @@ const isUrgent = (packet: Packet): boolean =>
   packet.type === 'open' || (packet.type === 'data' && packet.lane === 'datagram');
 
 /**
- * Imitates WebRTC's signalling: the `sdp` of the offer and of the answer is just the address of their end. When the
- * caller has the answer, it sends `open` to both ends.
+ * Imitates WebRTC's signalling: the `sdp` of the offer and of the answer is just its sender's address. When the
+ * caller (the end that made the offer) has the answer, it sends `open` to both ends.
  */
 class MemoryConnection extends CountedConnection implements Connection {
+  /** There's no ICE, so no path has to be found. */
   readonly hasPath = true;
   readonly #address: EndAddress;
   readonly #post: (packet: Packet) => void;
   readonly #listener: ConnectionListener;
-  #peer: EndAddress | null = null;
+  #peerAddress: EndAddress | null = null;
 
   constructor(address: EndAddress, post: (packet: Packet) => void, listener: ConnectionListener) {
     super();
@@ -170,12 +168,12 @@ class MemoryConnection extends CountedConnection implements Connection {
   }
 
   signal(signal: AttemptSignal): void {
-    if (signal.type === 'candidate' || this.#peer !== null || this.state === 'closed') return;
-    // The other end didn't know yet that this tab lives here, and has used WebRTC. Its next attempt won't.
+    if (signal.type === 'candidate' || this.#peerAddress !== null || this.state === 'closed') return;
+    // A real SDP means that the other end didn't know yet that this tab is in the same page. Its next attempt will.
     if (!END_ADDRESS_PATTERN.test(signal.sdp)) return this.#end('failed');
-    this.#peer = signal.sdp;
+    this.#peerAddress = signal.sdp;
     if (signal.type === 'offer') return this.#listener.signal({ type: 'answer', sdp: this.#address });
-    for (const to of [this.#peer, this.#address]) this.#post({ type: 'open', from: this.#address, to });
+    for (const to of [this.#peerAddress, this.#address]) this.#post({ type: 'open', from: this.#address, to });
   }
 
   receive(packet: Packet): void {
@@ -201,12 +199,13 @@ class MemoryConnection extends CountedConnection implements Connection {
 
   close(): void {
     if (this.state === 'closed') return;
-    if (this.#peer !== null) this.#post({ type: 'close', from: this.#address, to: this.#peer });
+    if (this.#peerAddress !== null) this.#post({ type: 'close', from: this.#address, to: this.#peerAddress });
     this.#end('closed-here');
   }
 
+  /** The base class calls this to send bytes, once it has counted them as backlog. */
   protected carry(lane: ConnectionLane, bytes: Uint8Array): void {
-    this.#post({ type: 'data', from: this.#address, to: this.#peer!, lane, bytes });
+    this.#post({ type: 'data', from: this.#address, to: this.#peerAddress!, lane, bytes });
   }
 
   #end(reason: CloseReason): void {

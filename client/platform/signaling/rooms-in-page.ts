@@ -4,22 +4,21 @@ import { PageClientSocket } from '#signaling/in-page/tabs.ts';
 import { randomBytes } from '../random.ts';
 
 /**
- * Importing this module makes the page run a signalling server of its own, by replacing two functions of `site`. Every
- * page of the demo (the build for static hosts) imports it, and so does the page ‘Learn on your own’.
+ * Importing this module makes the page run a signalling server of its own, by setting two hooks in the global
+ * object `site`. Every page of the demo (the build for static hosts) imports it, and so does ‘Learn on your own’.
  */
 
 let startingServer: ReturnType<typeof start> | null = null;
 
-/**
- * Starts the server once. The first call decides whether rooms are stored, and shared with the browser's other tabs.
- */
-const server = (isPersistent = true) => (startingServer ??= start(isPersistent));
+/** The first call decides whether rooms are stored, and shared with the browser's other tabs. */
+const startServerOnce = (isPersistent = true) => (startingServer ??= start(isPersistent));
 
 async function start(isPersistent: boolean) {
   const { startPageServer } = await import('#signaling/in-page/page-server.ts');
   const route = site.routeOf(location);
   return startPageServer({
     isPersistent,
+    // On a teacher's page, the room's code and key from the address.
     teachersRoom: route.page === 'teacher' ? route : null,
     joinUrlOf: (code) => new URL(site.student(code), location.href).href,
     randomBytes,
@@ -33,10 +32,11 @@ const CREATION_FAILED = {
 } as const;
 
 Object.assign(site, {
-  connect: () => new PageClientSocket(server().then(({ tabs }) => tabs)),
+  // `tabs` is the side of the server that accepts sockets.
+  connect: () => new PageClientSocket(startServerOnce().then(({ tabs }) => tabs)),
   async createRoom({ isPersistent }) {
     try {
-      const { rooms, clock } = await server(isPersistent);
+      const { rooms, clock } = await startServerOnce(isPersistent);
       const room = await rooms.create(clock());
       return room === 'full' ? TOO_MANY_ROOMS : { ok: true, value: { code: room.code, key: room.teacherKey } };
     } catch (error) {

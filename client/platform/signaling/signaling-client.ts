@@ -1,5 +1,5 @@
 import { io, type Socket } from 'socket.io-client';
-import { site, type TabLink } from '../../route.ts';
+import { site, type SignalingSocket } from '../../route.ts';
 import type { OrderAnswer, Admission, ServerToTab, TabToServer } from '#src/room/control-plane.ts';
 import { MAX_CHANGE_CHARACTERS, type RoomChange, type RoomState } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
@@ -13,7 +13,7 @@ import {
   type EnterRequest,
   type PresenceUpdate,
   type Refusal,
-  type RelayRequest,
+  type ForwardSignalRequest,
   type RoomInfo,
   type SettingsUpdate,
   type Signal,
@@ -24,11 +24,15 @@ import type { SignalSender } from '../webrtc/mesh.ts';
 /** On a LAN, an answer takes a few milliseconds. */
 const ANSWER_TIMEOUT_MS: Milliseconds = 5_000;
 
-/** Quick at first, because a restarted server is back within seconds. Jitter spreads out a class of 60. */
+/** Retries start quickly, because a restarted server is back within seconds. Jitter spreads out a class of 60. */
 const RECONNECT_MS: Milliseconds = 250;
 const MAX_RECONNECT_MS: Milliseconds = 3_000;
 
-/** Receives the server's events. `ServerToTab` documents those that are picked from it. */
+/**
+ * Receives the server's events. A `member` has joined or changed, is `gone` from the room, was `removed` by the
+ * teacher, or has `expired` after a long disconnection. `room` brings the room's settings, `refused` rejects an event
+ * of this tab, and `out` puts this tab out of the room for good.
+ */
 export interface SignalingListener extends Pick<
   ServerToTab,
   'member' | 'gone' | 'removed' | 'expired' | 'room' | 'refused' | 'out'
@@ -36,11 +40,12 @@ export interface SignalingListener extends Pick<
   /** The socket has connected or reconnected. Now `enter` the room. */
   connected(): void;
   disconnected(): void;
-  /** The server has sent the room's state, in the event `network`. */
+  /** The room's state holds the teacher's faults and options. The server sends it in the event `network`. */
   receiveRoomState(roomState: RoomState): void;
+  /** A WebRTC signal from another tab. The nonce says which attempt to connect it belongs to. */
   signal(from: NodeId, nonce: string, signal: Signal): void;
   /** Carries out a teacher's order for this node, such as to crash. The teacher's request waits for the answer. */
-  act(act: NodeOrder): Promise<OrderAnswer>;
+  act(order: NodeOrder): Promise<OrderAnswer>;
 }
 
 const NO_ANSWER: Refusal = {
@@ -53,7 +58,8 @@ const TOO_LARGE = {
   refusal: { code: 'too-large', message: TOO_LARGE_TEXT },
 } as const;
 
-type ServerSocket = Pick<Socket<ServerToTab, TabToServer>, keyof TabLink>;
+/** `SignalingSocket` is the untyped part of a socket.io socket that a tab uses. This is the same with typed events. */
+type ServerSocket = Pick<Socket<ServerToTab, TabToServer>, keyof SignalingSocket>;
 
 /**
  * Makes a socket to the signalling server, without connecting it yet. If the server runs in this page, `site.connect`
@@ -61,7 +67,7 @@ type ServerSocket = Pick<Socket<ServerToTab, TabToServer>, keyof TabLink>;
  *
  * @param room lets a load balancer choose among several servers
  */
-export function linkToServer(room: RoomCode): TabLink {
+export function linkToServer(room: RoomCode): SignalingSocket {
   return (
     site.connect?.() ??
     io({
@@ -83,8 +89,8 @@ export class SignalingClient implements SignalSender {
   #socket: ServerSocket;
   #hasEntered = false;
 
-  constructor(listener: SignalingListener, link: TabLink) {
-    this.#socket = link as ServerSocket;
+  constructor(listener: SignalingListener, socket: SignalingSocket) {
+    this.#socket = socket as ServerSocket;
     this.#socket.on('connect', () => listener.connected());
     this.#socket.on('disconnect', (reason) => {
       this.#hasEntered = false;
@@ -100,7 +106,7 @@ export class SignalingClient implements SignalSender {
     this.#socket.on('room', (room) => listener.room(room));
     this.#socket.on('signal', ({ from, nonce, signal }) => listener.signal(from, nonce, signal));
     this.#socket.on('network', (roomState) => listener.receiveRoomState(roomState));
-    this.#socket.on('act', (act, reply) => void listener.act(act).then(reply));
+    this.#socket.on('act', (order, reply) => void listener.act(order).then(reply));
     // The server asks whether this tab is still open, because another tab has entered with the same id.
     this.#socket.on('there', (reply) => reply());
     this.#socket.on('refused', (refusal) => listener.refused(refusal));
@@ -125,9 +131,7 @@ export class SignalingClient implements SignalSender {
     return this.#hasEntered && this.#socket.connected;
   }
 
-  /**
-   * Asks to join the room. The tab proves its id by signing the socket's id with `keys`, from which its id is derived.
-   */
+  /** Asks to join the room. The tab's id is derived from `keys`, so signing the socket's id with them proves it. */
   async enter(
     request: Omit<EnterRequest, 'version' | 'publicKey' | 'signature'>,
     keys: KeyPair,
@@ -147,13 +151,13 @@ export class SignalingClient implements SignalSender {
   }
 
   /** Asks the server to pass a WebRTC signal on to another tab. */
-  signal(relay: RelayRequest): void {
-    this.#socket.emit('signal', relay);
+  signal(request: ForwardSignalRequest): void {
+    this.#socket.emit('signal', request);
   }
 
   /** Updates what the server lists about this tab, such as its name. */
-  present(present: PresenceUpdate): Promise<ServerReply<object>> {
-    return this.#request((reply) => this.#withTimeout().emit('present', present, reply));
+  present(update: PresenceUpdate): Promise<ServerReply<object>> {
+    return this.#request((reply) => this.#withTimeout().emit('present', update, reply));
   }
 
   /** Pulls a classmate's plug, which cuts that node off from all others for a while. */
@@ -166,7 +170,7 @@ export class SignalingClient implements SignalSender {
     return this.#request((reply) => this.#withTimeout().emit('settings', settings, reply));
   }
 
-  /** @param listed the nodes that the teacher's page shows, which may return even if the room is locked */
+  /** Removes members from the room. The `listed` nodes, which the teacher's page shows, may return despite a lock. */
   remove(ids: readonly NodeId[], listed: NodeId[] = []): Promise<ServerReply<object>> {
     return this.#request((reply) => this.#withTimeout().emit('remove', { ids: [...ids], listed }, reply));
   }
@@ -177,14 +181,14 @@ export class SignalingClient implements SignalSender {
   }
 
   async changeRoom(change: RoomChange): Promise<ServerReply<{ roomState: RoomState }>> {
-    // The server would close the connection without an answer.
+    // The server would close the connection on so large a message, without an answer.
     if (JSON.stringify(change).length > MAX_CHANGE_CHARACTERS) return TOO_LARGE;
     return this.#request((reply) => this.#withTimeout().emit('network', change, reply));
   }
 
   /** Sends an order, such as to crash, to the node that it names. */
-  act(act: NodeOrder): Promise<ServerReply<object>> {
-    return this.#request((reply) => this.#withTimeout().emit('act', act, reply));
+  act(order: NodeOrder): Promise<ServerReply<object>> {
+    return this.#request((reply) => this.#withTimeout().emit('act', order, reply));
   }
 
   leave(): void {

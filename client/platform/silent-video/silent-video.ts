@@ -11,11 +11,10 @@ const REWIND_AFTER_SECONDS = 2;
  */
 export function silentVideo(onchange: (isOn: boolean) => void): ScreenKeeper {
   const video = document.createElement('video');
-  // A global class that hides an element from sight.
-  video.className = 'unseen';
+  video.className = 'visually-hidden';
   video.style.top = '0';
   video.setAttribute('aria-hidden', 'true');
-  // Otherwise an iPhone fills its screen with it.
+  // Otherwise an iPhone plays the video in full screen.
   video.playsInline = true;
   video.onplaying = () => onchange(true);
   video.onpause = () => onchange(false);

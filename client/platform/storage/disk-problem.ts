@@ -1,11 +1,11 @@
 /** Why a node can't use its disk, which is a database in IndexedDB. */
 export type DiskProblem =
-  /** The browser forbids it: storage is switched off, or the window is private. */
+  /** The browser forbids storage: it's switched off, or the window is private. */
   | 'refused'
   /** The database didn't open in time. */
   | 'blocked'
   | 'full'
-  /** Another version of Netsplit wrote it. It's left as it is. */
+  /** Another version of Netsplit wrote the database, which is left untouched. */
   | 'format'
   /** A read or write failed, and opening the database again didn't help. */
   | 'broken';

@@ -1,6 +1,4 @@
-/**
- * Which parts of the course a learner has completed in this browser. It outlives the tab, and never leaves the device.
- */
+/** Which parts of the course a learner has completed. It's stored in this browser, and never leaves the device. */
 
 const PREFIX = 'netsplit.done.';
 

@@ -35,7 +35,6 @@ export interface RecordingInfo {
 export interface RecordingChunk {
   readonly text: string;
   readonly eventCount: number;
-  /** How many summary lines it has. In a summary line, a node counts the events that it didn't report. */
   readonly summaryCount: number;
 }
 
@@ -53,7 +52,7 @@ const DATABASE_NAME = 'netsplit.recordings';
 
 interface Schema extends DBSchema {
   recordings: { key: string; value: RecordingInfo };
-  chunks: { key: [id: string, number: number]; value: RecordingChunk };
+  chunks: { key: [recordingId: string, chunkNumber: number]; value: RecordingChunk };
 }
 
 export async function openRecordingStore(): Promise<RecordingStore> {

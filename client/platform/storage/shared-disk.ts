@@ -60,7 +60,8 @@ export class SharedDisk {
       );
     };
 
-    // A new incarnation begins with what is durable, so it waits for the writes of the last one.
+    // Prepares for a restart. A new incarnation begins with what is durable, so this waits for all earlier writes,
+    // by queuing a write behind them. That write is empty, or deletes every key.
     const reset = (keepContents: boolean): Promise<void> =>
       new Promise((resolve, reject) => {
         incarnation += 1;
@@ -73,7 +74,7 @@ export class SharedDisk {
         });
       });
 
-    await reset(true);
+    await reset(/* keepContents */ true);
     this.#lossListeners.add(onLost);
     const close = (): void => {
       isClosed = true;

@@ -17,17 +17,17 @@ interface StoredEntry {
 }
 
 /**
- * The database's only store. Its number is the disk's format: raise it with every change of what a protocol stores,
- * because protocols trust what they load.
+ * The database's only store. The number in its name is the disk's format: raise it with every change of what a protocol
+ * stores, because protocols trust what they load.
  */
 const STORE_NAME = 'entries 3';
 
 interface Schema extends DBSchema {
-  /** The node's keys are strings. Numbers are for fencing. */
+  /** The node's keys are strings. The numeric keys are fencing tokens that may no longer write. */
   [STORE_NAME]: { key: string | number; value: StoredEntry };
 }
 
-/** A dummy value. Only its key matters: a number that is stored as a key is a token that may no longer write. */
+/** The dummy value that is stored under a fenced token. Only the key matters. */
 const FENCE: StoredEntry = { order: 0, value: null };
 /** The range of all string keys. IndexedDB sorts numbers before them. */
 const nodeKeyRange = () => IDBKeyRange.lowerBound('');
@@ -41,9 +41,9 @@ type Database = IDBPDatabase<Schema>;
  */
 export class TabDisk implements Disk {
   #database: Database;
-  /** A fencing token: how often the database had been taken over when this tab opened it. */
-  #token = 0;
-  /** Runs reads and writes one after the other. Each is one task, including its retry. */
+  /** How often the database had been taken over when this tab opened it. */
+  #fencingToken = 0;
+  /** Runs reads and writes one after the other. An operation and its retry are one task. */
   readonly #operations = new TaskQueue();
   readonly #timers: Timers;
   #onLost: (problem: DiskProblem) => void;
@@ -53,8 +53,7 @@ export class TabDisk implements Disk {
   #nextOrder = 0;
   /** The writes for the next transaction. Undefined deletes the key. */
   #queuedWrites = new Map<string, StoredEntry | undefined>();
-  /** The `done` callbacks of the queued writes. */
-  #doneCallbacks: (() => void)[] = [];
+  #queuedDoneCallbacks: (() => void)[] = [];
   #isWriting = false;
   #isClosed = false;
 
@@ -84,7 +83,7 @@ export class TabDisk implements Disk {
       throw new DiskFailure('format');
     }
     const disk = new TabDisk(database, timers, onLost);
-    await disk.#readAll(async (opened) => void (disk.#token = await takeToken(opened, takesOver)));
+    await disk.#readAll(async (opened) => void (disk.#fencingToken = await takeToken(opened, takesOver)));
     return disk;
   }
 
@@ -94,7 +93,7 @@ export class TabDisk implements Disk {
 
   write(batch: readonly DiskWrite[], done: () => void): void {
     for (const { key, value } of batch) this.#queue(key, value);
-    this.#doneCallbacks.push(done);
+    this.#queuedDoneCallbacks.push(done);
     if (!this.#isWriting) this.#writeQueued();
   }
 
@@ -104,9 +103,9 @@ export class TabDisk implements Disk {
    */
   reset(keepContents: boolean): Promise<void> {
     this.#queuedWrites.clear();
-    this.#doneCallbacks = [];
+    this.#queuedDoneCallbacks = [];
     return this.#readAll(async (database) => {
-      if (!keepContents) await commit(database, this.#token, [[nodeKeyRange(), undefined]]);
+      if (!keepContents) await commit(database, this.#fencingToken, [[nodeKeyRange(), undefined]]);
     });
   }
 
@@ -150,17 +149,17 @@ export class TabDisk implements Disk {
   #writeQueued(): void {
     if (this.#isClosed) return;
     const writes = this.#queuedWrites;
-    const doneCallbacks = this.#doneCallbacks;
+    const doneCallbacks = this.#queuedDoneCallbacks;
     this.#queuedWrites = new Map();
-    this.#doneCallbacks = [];
+    this.#queuedDoneCallbacks = [];
     this.#isWriting = true;
-    this.#withRetry((database) => commit(database, this.#token, [...writes])).then(
+    this.#withRetry((database) => commit(database, this.#fencingToken, [...writes])).then(
       () => {
         this.#isWriting = false;
         try {
           for (const done of doneCallbacks) done();
         } finally {
-          if (this.#doneCallbacks.length > 0 && !this.#isWriting) this.#writeQueued();
+          if (this.#queuedDoneCallbacks.length > 0 && !this.#isWriting) this.#writeQueued();
         }
       },
       (error: unknown) => this.#fail(diskProblemOf(error)),
@@ -220,6 +219,8 @@ async function takeToken(database: Database, takesOver: boolean): Promise<number
  * Writes in one transaction, which first adds the token as a key and deletes it again. If the token has been fenced,
  * that key exists, so adding it fails, and the whole transaction with it. Reading the key instead wouldn't do: a tab
  * that is frozen between the read and the write would block all others.
+ *
+ * @param writes each is a key or a range of keys, and the new entry. Undefined deletes
  */
 async function commit(
   database: Database,
@@ -266,7 +267,7 @@ async function openWithTimeout(timers: Timers, open: () => Promise<Database>): P
 /** The start of the localStorage key that says when a disk was last used. The room and the id follow. */
 const LAST_USED_PREFIX = 'netsplit.disk.';
 
-/** A tab has the same id in every room, but is a different node in each. */
+/** A tab keeps its id from room to room, but needs a separate disk in each. */
 export function diskName(room: RoomCode, id: NodeId): string {
   return `netsplit.node.${room}.${id}`;
 }
@@ -304,7 +305,8 @@ export async function deleteOldDisks(timers: Timers): Promise<void> {
     storedDisks()
       .slice(MAX_KEPT_DISKS)
       .map(async ({ room, id }) => {
-        if (await IdentityHolder.isHeld(id, timers)) return;
+        const isInOpenTab = await IdentityHolder.isHeld(id, timers);
+        if (isInOpenTab) return;
         await deleteDB(diskName(room, id));
         localStorage.removeItem(`${LAST_USED_PREFIX}${room}.${id}`);
       }),

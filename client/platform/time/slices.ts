@@ -14,7 +14,6 @@ export async function runInSlices<Result>(steps: Generator<void, Result>): Promi
   }
 }
 
-/** Runs the generator synchronously, without any pause. */
 export function runToEnd<Result>(steps: Generator<void, Result>): Result {
   for (;;) {
     const step = steps.next();

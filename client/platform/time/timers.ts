@@ -17,22 +17,22 @@ interface PendingTimer {
 /**
  * Timers that stay on time in a hidden page, where the browser's own only run once a second. Once the page has been
  * hidden, each timer also runs in a worker, and the first of the two fires. The worker isn't started earlier because
- * that's expensive: two dozen tabs on one machine would all pay for it just when they join.
+ * that's expensive: two dozen tabs on one machine would all start one just when they join.
  */
 export class TabTimers implements Timers {
   #worker: Worker | undefined;
   #pending = new Map<number, PendingTimer>();
   #lastId = 0;
-  #stopWatching: Cancel | undefined;
+  #removeVisibilityListener: Cancel | undefined;
 
   start(): void {
     document.addEventListener('visibilitychange', this.#onVisibility);
-    this.#stopWatching = () => document.removeEventListener('visibilitychange', this.#onVisibility);
+    this.#removeVisibilityListener = () => document.removeEventListener('visibilitychange', this.#onVisibility);
     this.#onVisibility();
   }
 
   stop(): void {
-    this.#stopWatching?.();
+    this.#removeVisibilityListener?.();
     this.#worker?.terminate();
     this.#worker = undefined;
     for (const { pageTimer } of this.#pending.values()) clearTimeout(pageTimer);

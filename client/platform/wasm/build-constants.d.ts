@@ -1,5 +1,3 @@
-/**
- * The uncompressed sizes of two libraries' WebAssembly files. vite.config.ts fills them in when it builds the pages.
- */
+/** The uncompressed sizes of two libraries' WebAssembly files, which vite.config.ts fills in during the build. */
 declare const AUTOMERGE_WASM_BYTES: number;
 declare const LORO_WASM_BYTES: number;

@@ -6,8 +6,8 @@ import type { Ed25519 } from '#src/node/runtime/key-pair.ts';
  * integers. Rejects if this browser can't run it.
  *
  * Libraries disagree about odd signatures, such as those with a point of small order, and replicas would diverge over
- * an edit that only some nodes accept. So libsodium may only accept: whatever it accepts is also valid by ZIP 215, the
- * rules that the given `verify` follows. Whatever it refuses is checked again by that `verify`.
+ * an edit that only some nodes accept. So only libsodium's ‘yes’ is trusted: whatever it accepts is also valid by ZIP
+ * 215, the rules that the given `verify` follows. Whatever it refuses is checked again by that `verify`.
  */
 export async function withLibsodium({ getPublicKey, verify }: Ed25519): Promise<Ed25519> {
   await sodium.ready;

@@ -13,7 +13,7 @@ export interface DownloadProgress {
   readonly total: number;
 }
 
-/** False if this browser can't unpack the files of the demo, the build for static hosts. That needs iOS 16.4. */
+/** False if this browser can't unpack the files of the demo, the build for static hosts. Unpacking needs iOS 16.4. */
 export function canFetchBytes(): boolean {
   return site.hasServer || typeof DecompressionStream !== 'undefined';
 }
@@ -30,15 +30,15 @@ export async function fetchBytes(
 ): Promise<Uint8Array<ArrayBuffer>> {
   const controller = new AbortController();
   const abortAsStalled = () => controller.abort(new Error('the server fell silent'));
-  let cancel = timers.after(STALL_TIMEOUT_MS, abortAsStalled);
+  let cancelStallTimer = timers.after(STALL_TIMEOUT_MS, abortAsStalled);
   const bytes = new Uint8Array(totalBytes);
   let received = 0;
   const onChunk = (chunk: Uint8Array): void => {
     if (received + chunk.length > totalBytes) throw new Error('the server has another version');
     bytes.set(chunk, received);
     received += chunk.length;
-    cancel();
-    cancel = timers.after(STALL_TIMEOUT_MS, abortAsStalled);
+    cancelStallTimer();
+    cancelStallTimer = timers.after(STALL_TIMEOUT_MS, abortAsStalled);
     onProgress({ received, total: totalBytes });
   };
   onProgress({ received, total: totalBytes });
@@ -50,7 +50,7 @@ export async function fetchBytes(
     if (error instanceof TypeError) throw new Error(NO_ANSWER_REASON, { cause: error });
     throw error;
   } finally {
-    cancel();
+    cancelStallTimer();
   }
   if (received < totalBytes) throw new Error('the server has another version');
   return bytes;

@@ -12,11 +12,11 @@ import type { Signal } from '#src/node/wire/signaling-messages.ts';
 /** Room for four of the largest messages that a node may send. */
 export const MAX_STREAM_BACKLOG_BYTES = 4 * 1024 * 1024;
 
-/** If this much is waiting, new datagrams are dropped, because old ones are of no use. */
+/** If this much is waiting to be sent, new datagrams are dropped, because old ones are of no use. */
 export const MAX_DATAGRAM_BACKLOG_BYTES = 64 * 1024;
 
 /**
- * A connection's three channels. The node's protocols use `stream`, which is reliable and ordered, and `datagram`,
+ * A lane is a data channel. The node's protocols use `stream`, which is reliable and ordered, and `datagram`,
  * which is neither. `management` is reliable, and carries the link's own messages and the reports to the teacher.
  */
 export type ConnectionLane = 'stream' | 'datagram' | 'management';
@@ -31,7 +31,8 @@ export type CloseReason =
   | 'failed';
 
 /**
- * The signals that make a connection: offer, answer and ICE candidate. The excluded ones request, cancel or refuse one.
+ * The signals that make a connection: offer, answer and ICE candidate. The excluded ones ask for a connection
+ * ('knock'), take that back ('never-mind'), or refuse one ('cut').
  */
 export type AttemptSignal = Exclude<Signal, { type: 'knock' | 'never-mind' | 'cut' }>;
 
@@ -46,8 +47,9 @@ export interface ConnectionListener {
   close(reason: CloseReason): void;
 }
 
-/** One attempt to connect to another tab and, if it succeeds, the connection, with three lanes. */
+/** One attempt to connect to another tab and, if it succeeds, the connection itself. */
 export interface Connection {
+  /** Takes a signal that the other side has sent. */
   signal(signal: AttemptSignal): void;
   /** Reliable and in order. Either all `chunks` are sent, or none. The connection keeps them, so don't change them. */
   sendStream(chunks: readonly Uint8Array[]): SendOutcome;

@@ -1,5 +1,5 @@
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
-import { splitIntoChunks, type Lane, MAX_CARRIED_BYTES, Reassembler, type SendOutcome } from '#src/node/wire/lane.ts';
+import { splitIntoChunks, type Lane, MAX_BYTES_BY_LANE, Reassembler, type SendOutcome } from '#src/node/wire/lane.ts';
 import {
   decodeLinkMessage,
   encodeLinkMessage,
@@ -17,7 +17,7 @@ import type { Timers } from '../time/timers.ts';
 /** How much data is buffered before the other side's hello. Lanes can overtake each other, so some may come early. */
 const MAX_EARLY_BYTES = 256 * 1024;
 
-/** A neighbour that sends more is disconnected. The busiest experiment sends a tenth of this over a link. */
+/** A neighbour that sends more is disconnected. The busiest lab sends a tenth of this over a link. */
 const MAX_MESSAGES_PER_SECOND = 3_000;
 
 /** One unreadable message may be our own bug. This many are the other side's fault. */
@@ -27,6 +27,7 @@ export type ManagementMessage = Exclude<LinkMessage, { type: 'hello' }>;
 
 export interface ConversationListener {
   signal(signal: AttemptSignal): void;
+  /** 'offered': the offer has its answer. 'candidates': ICE is trying addresses. 'channel': the channels are open. */
   reachedStage(connectionStage: ConnectionStage): void;
   /** The handshake is complete. `hello` is how the other side describes itself. */
   joined(hello: RoomMember): void;
@@ -39,16 +40,12 @@ export interface ConversationListener {
 export interface ConversationOptions extends PathRaceOptions {
   readonly peerId: NodeId;
   readonly room: RoomCode;
-  /**
-   * This tab's own description. It's a function, because the student may rename the node while the two tabs connect.
-   */
+  /** This tab's description. It's a function, because the student may rename the node while the two tabs connect. */
   readonly self: () => RoomMember;
   readonly shares: TimeShares;
 }
 
-/**
- * How much of this tab's time one neighbour may take. Beyond that, its datagrams are dropped and other messages wait.
- */
+/** How much of this tab's time a neighbour may take. Beyond that, its datagrams are dropped and other messages wait. */
 export interface TimeShares {
   readonly datagram: FairShare;
   readonly reliable: FairShare;
@@ -58,7 +55,7 @@ export interface TimeShares {
 const MAX_WAITING_BYTES = 16 * 1024 * 1024;
 
 export const createTimeShares = (timers: Timers): TimeShares => ({
-  datagram: new FairShare(timers, 0),
+  datagram: new FairShare(timers, /* maxWaitingBytes */ 0),
   reliable: new FairShare(timers, MAX_WAITING_BYTES),
 });
 
@@ -70,14 +67,13 @@ export const createTimeShares = (timers: Timers): TimeShares => ({
 export class Conversation {
   #options: ConversationOptions;
   #listener: ConversationListener | null;
+  /** Tries a direct connection and one through a TURN relay. Its `winner` is the one in use. */
   #race: PathRace;
   #reassembler = new Reassembler();
   #areLanesOpen = false;
   #peerHello: RoomMember | null = null;
-  /** This tab's description, as last sent to the other side. */
-  #sentMember: RoomMember | null = null;
+  #sentDescription: RoomMember | null = null;
   #hasJoined = false;
-  /** Data that has arrived before both sides have said hello. */
   #earlyData: { lane: Lane; bytes: Uint8Array }[] = [];
   #earlyBytes = 0;
   #unreadableCount = 0;
@@ -99,8 +95,8 @@ export class Conversation {
         if (this.#isFlooded()) return this.#closeForMisbehaviour();
         const isDatagram = lane === 'datagram';
         const share = isDatagram ? options.shares.datagram : options.shares.reliable;
-        if (!share.submit(bytes.length, () => this.#onMessage(lane, bytes)) && !isDatagram)
-          this.#closeForMisbehaviour();
+        const isAccepted = share.submit(bytes.length, () => this.#onMessage(lane, bytes));
+        if (!isAccepted && !isDatagram) this.#closeForMisbehaviour();
       },
       close: (reason) => this.#end(reason),
     });
@@ -112,7 +108,7 @@ export class Conversation {
   }
 
   send(frame: Uint8Array, lane: Lane): SendOutcome {
-    if (frame.length > MAX_CARRIED_BYTES[lane]) return 'too-large';
+    if (frame.length > MAX_BYTES_BY_LANE[lane]) return 'too-large';
     const connection = this.#race.winner;
     if (connection === null) return 'no-link';
     return lane === 'datagram' ? connection.sendDatagram(frame) : connection.sendStream(splitIntoChunks(frame));
@@ -145,8 +141,8 @@ export class Conversation {
     this.#areLanesOpen = true;
     this.#listener?.reachedStage('channel');
     const { room, self } = this.#options;
-    this.#sentMember = self();
-    this.sendManagement({ type: 'hello', version: LINK_VERSION, room, member: this.#sentMember });
+    this.#sentDescription = self();
+    this.sendManagement({ type: 'hello', version: LINK_VERSION, room, member: this.#sentDescription });
     this.#joinIfReady();
   }
 
@@ -200,8 +196,8 @@ export class Conversation {
     const earlyData = this.#earlyData;
     this.#earlyData = [];
     const self = this.#options.self();
-    // This tab's description has changed since its hello. A roster with one member updates it.
-    if (self !== this.#sentMember) this.sendManagement({ type: 'roster', members: [self] });
+    // This tab's description has changed since its hello. A 'roster' (a list of members) updates it.
+    if (self !== this.#sentDescription) this.sendManagement({ type: 'roster', members: [self] });
     this.#listener?.joined(this.#peerHello);
     for (const { lane, bytes } of earlyData) this.#onData(lane, bytes);
   }

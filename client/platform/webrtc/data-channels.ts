@@ -12,16 +12,16 @@ import {
   type PeerNetwork,
   totalBytes,
 } from './connection.ts';
-import { gatherInTurn, withoutTransports } from './webkit.ts';
+import { gatherOneAtATime, withoutTransports } from './webkit.ts';
 
 /**
  * A connection over WebRTC, with a data channel for each of its three lanes: `stream` (reliable), `datagram`
  * (unreliable) and `management` (reliable, for the link's own messages). No other file uses the library simple-peer.
  */
 
-/** simple-peer opens the stream's channel. These two must be negotiated in advance, or they would replace that one. */
-const DATAGRAM_CHANNEL = 10;
-const MANAGEMENT_CHANNEL = 12;
+/** These two channels are pre-negotiated, because simple-peer would mistake any announced channel for its stream. */
+const DATAGRAM_CHANNEL_ID = 10;
+const MANAGEMENT_CHANNEL_ID = 12;
 
 /**
  * How much of the stream the browser may buffer: enough to fill a fast LAN, yet little enough that the link's closing
@@ -35,7 +35,7 @@ const STREAM_LOW_WATER_BYTES = 64 * 1024;
  * silence for packet loss and sends one packet per second: a full buffer would arrive minutes late. There must be room
  * for a few, because a busy page learns late that earlier ones have left.
  */
-const STALE_MS: Milliseconds = 250;
+const STALE_DATAGRAM_MS: Milliseconds = 250;
 const MAX_STALE_BACKLOG_BYTES = 4 * 1024;
 
 /** A closing connection is destroyed after this long, because Chrome sometimes never finishes closing a channel. */
@@ -61,6 +61,7 @@ function forceGarbageCollection(): void {
 
 export const webRtc: PeerNetwork = {
   isAvailable: SimplePeer.WEBRTC_SUPPORT,
+  // Only a network in memory needs to know which tabs there are.
   attach: () => () => {},
   connectTo: () => (isCaller, configuration, listener) => new DataChannels(isCaller, configuration, listener),
 };
@@ -83,7 +84,7 @@ export class DataChannels implements Connection {
   constructor(isCaller: boolean, config: RTCConfiguration, listener: ConnectionListener) {
     this.#listener = listener;
     this.#peer = newPeer(isCaller, config);
-    // Safari may have refused the TURN URLs as they were.
+    // `_pc` is simple-peer's RTCPeerConnection. Safari may have refused to make one, over `?transport=` in a TURN URL.
     if (!this.#peer._pc) this.#peer = newPeer(isCaller, withoutTransports(config));
     this.#peer.getStats = answerWithoutStatistics;
     const peerConnection = this.#peer._pc;
@@ -91,16 +92,17 @@ export class DataChannels implements Connection {
       forceGarbageCollection();
       throw new Error('this browser makes no more connections');
     }
-    if (navigator.vendor?.startsWith('Apple')) gatherInTurn(peerConnection);
+    // WebKit opens far too many sockets if several connections gather ICE candidates at once.
+    if (navigator.vendor?.startsWith('Apple')) gatherOneAtATime(peerConnection);
     this.#datagram = peerConnection.createDataChannel('datagram', {
       negotiated: true,
-      id: DATAGRAM_CHANNEL,
+      id: DATAGRAM_CHANNEL_ID,
       ordered: false,
       maxRetransmits: 0,
     });
     this.#management = peerConnection.createDataChannel('management', {
       negotiated: true,
-      id: MANAGEMENT_CHANNEL,
+      id: MANAGEMENT_CHANNEL_ID,
     });
     this.#listen(peerConnection);
   }
@@ -129,9 +131,9 @@ export class DataChannels implements Connection {
     if (!this.#hasOpened || this.#isClosed || this.#datagram.readyState !== 'open') return 'no-link';
     const { bufferedAmount } = this.#datagram;
     const now = performance.now();
-    const isStale = this.#waitingDatagrams.oldestMs(bufferedAmount, now) > STALE_MS;
-    const limit = isStale ? MAX_STALE_BACKLOG_BYTES : MAX_DATAGRAM_BACKLOG_BYTES;
-    if (bufferedAmount > limit) return 'overflow';
+    const isStale = this.#waitingDatagrams.oldestMs(bufferedAmount, now) > STALE_DATAGRAM_MS;
+    const limitBytes = isStale ? MAX_STALE_BACKLOG_BYTES : MAX_DATAGRAM_BACKLOG_BYTES;
+    if (bufferedAmount > limitBytes) return 'overflow';
     this.#waitingDatagrams.add(bytes.length, now);
     this.#datagram.send(bytes as Uint8Array<ArrayBuffer>);
     return 'sent';
@@ -260,9 +262,7 @@ function answerWithoutStatistics(answer: (error: null, reports: readonly object[
   answer(null, [{ id: 'in use', type: 'candidate-pair' }]);
 }
 
-/**
- * The types of the two ICE candidates in use. Some browsers offer them directly, which is much cheaper than statistics.
- */
+/** The types of the two ICE candidates in use, if the browser offers them. That's much cheaper than statistics. */
 function selectedCandidateTypes(connection: RTCPeerConnection): string[] | undefined {
   const transport = connection.sctp?.transport.iceTransport as Partial<RTCIceTransport> | undefined;
   const pair = transport?.getSelectedCandidatePair?.();

@@ -17,7 +17,7 @@ const MESSAGE_OVERHEAD_BYTES = 256;
 export class FairShare {
   readonly #timers: Timers;
   readonly #maxWaitingBytes: number;
-  #waiting: { readonly bytes: number; readonly handle: () => void }[] = [];
+  #waiting: { readonly costBytes: number; readonly handle: () => void }[] = [];
   #waitingBytes = 0;
   /** When the bucket will be empty. Each message moves this on by its handling time, divided by `MAX_TIME_SHARE`. */
   #bucketEmptyAt: Milliseconds = 0;
@@ -37,7 +37,7 @@ export class FairShare {
     const costBytes = bytes + MESSAGE_OVERHEAD_BYTES;
     if (this.#waitingBytes + costBytes > this.#maxWaitingBytes) return false;
     this.#waitingBytes += costBytes;
-    if (this.#waiting.push({ bytes: costBytes, handle }) === 1) this.#drainLater();
+    if (this.#waiting.push({ costBytes, handle }) === 1) this.#drainLater();
     return true;
   }
 
@@ -56,8 +56,8 @@ export class FairShare {
       let handledCount = 0;
       try {
         while (handledCount < this.#waiting.length && this.#hasBudget()) {
-          const { bytes, handle } = this.#waiting[handledCount++]!;
-          this.#waitingBytes -= bytes;
+          const { costBytes, handle } = this.#waiting[handledCount++]!;
+          this.#waitingBytes -= costBytes;
           this.#handleAndCharge(handle);
         }
       } finally {

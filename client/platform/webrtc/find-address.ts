@@ -3,9 +3,7 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 /** A server answers within milliseconds, but this leaves time to resend a lost packet four times. */
 const TIMEOUT_MS: Milliseconds = 5_000;
 
-/**
- * Tests STUN or TURN servers: whether ICE gathers a candidate of this kind. `srflx` comes from STUN, `relay` from TURN.
- */
+/** Tests whether ICE gathers a candidate of this kind from these servers: `srflx` from STUN, or `relay` from TURN. */
 export async function findsAddress(kind: 'srflx' | 'relay', iceServers: RTCIceServer[]): Promise<boolean> {
   const connection = new RTCPeerConnection({ iceServers, iceTransportPolicy: kind === 'relay' ? 'relay' : 'all' });
   /** Phones give their real address instead of an mDNS name, and then leave out the one from STUN if it's the same. */

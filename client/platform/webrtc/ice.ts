@@ -7,16 +7,16 @@ export interface IceSetup {
   readonly relayed: RTCConfiguration | null;
 }
 
-export const WITHOUT_SERVERS: IceSetup = { direct: { iceServers: [] }, relayed: null };
+export const NO_ICE_SERVERS: IceSetup = { direct: { iceServers: [] }, relayed: null };
 
 type ServerAddress = Pick<URL, 'protocol' | 'hostname' | 'port'>;
 
-export const isTurn = ({ urls }: RTCIceServer) => String(urls).startsWith('turn');
+export const isTurnServer = ({ urls }: RTCIceServer) => String(urls).startsWith('turn');
 
 /**
- * The ICE servers to use: the STUN server and relay that are built into Netsplit's server, and those that its operator
- * has configured (`servers`). No others are contacted: a school may have no internet, and no third party should see
- * students' addresses. Each entry of `iceServers` has one URL.
+ * The ICE servers to use: the STUN server (on UDP port `stunPort`) and relay (with the login `relay`) of Netsplit's
+ * server, if it has them, and those that its operator has configured (`servers`). No others are contacted: a school may
+ * have no internet, and no third party should see students' addresses. Each entry of `iceServers` has one URL.
  */
 export function iceSetupFor({ stunPort, relay, servers }: IceAdvice, server: ServerAddress): IceSetup {
   const configuredServers = servers.flatMap(({ urls, ...login }) =>
@@ -24,8 +24,8 @@ export function iceSetupFor({ stunPort, relay, servers }: IceAdvice, server: Ser
   );
   const builtInStun = stunPort === null ? [] : [{ urls: `stun:${server.hostname}:${stunPort}` }];
   const allServers = [...builtInStun, ...configuredServers];
-  const direct = { iceServers: allServers.filter((each) => !isTurn(each)) };
-  if (relay === null) return { direct, relayed: allServers.some(isTurn) ? { iceServers: allServers } : null };
+  const direct = { iceServers: allServers.filter((each) => !isTurnServer(each)) };
+  if (relay === null) return { direct, relayed: allServers.some(isTurnServer) ? { iceServers: allServers } : null };
 
   const [scheme, defaultPort] = server.protocol === 'https:' ? ['turns', 443] : ['turn', 80];
   const overTcp = `${scheme}:${server.hostname}:${server.port || defaultPort}?transport=tcp`;

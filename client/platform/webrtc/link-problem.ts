@@ -12,11 +12,11 @@ export function linkProblemOf(
   return link.lastLostReason === null ? noAnswerText(peerName) : textFor(link.lastLostReason, peerName, link.hasRelay);
 }
 
-function textFor(reason: LostReason, peerName: string, hasRelay: boolean): string {
+function textFor(reason: LostReason, peerName: string, hasTurnRelay: boolean): string {
   switch (reason) {
     case 'timeout':
     case 'unreachable':
-      return hasRelay
+      return hasTurnRelay
         ? `${peerName} answers, but no path leads there, not even through the relay. Try a hotspot or a cable.`
         : `${peerName} answers, but no path leads there. Try a hotspot or a cable.`;
     case 'no-route':

@@ -41,26 +41,24 @@ export interface LinkOwner {
   readonly room: RoomCode;
   readonly timers: Timers;
   readonly network: PeerNetwork;
+  /** The WebRTC configurations for a direct connection, and for one through a TURN relay. */
   readonly ice: IceSetup;
+  /** Remembers whether any link of this tab has needed the TURN relay. */
   readonly relayMemory: RelayMemory;
-  /**
-   * Limits how many calls (WebRTC offers) run at once. Answers aren't limited, because the caller has already waited.
-   */
+  /** Limits how many calls run at once. Answers aren't limited, because the caller has already waited. */
   readonly callPacer: Pacer;
   /** The factor by which waits are stretched in a large class. It's 1 in a small one. */
   readonly slowdown: number;
-  /** This tab's own description. */
   selfMember(): RoomMember;
   /** Whether the link should exist. If so, it reconnects after a loss. */
   wantsLinkTo(to: NodeId): boolean;
-  /** Whether this tab must knock (ask for a call), because the other may not know that it should call. */
+  /** Whether this tab must knock, because the other may not know that it should call. */
   mustKnock(to: NodeId): boolean;
   route(to: NodeId): SignalRoute | null;
   sendSignal(route: SignalRoute, to: NodeId, nonce: string, signal: Signal): void;
 
   /** The link has opened. `hello` is how the other tab describes itself. */
   onJoined(link: Link, hello: RoomMember): void;
-  /** Called when an open link has closed. */
   onLost(link: Link, reason: LostReason): void;
   /** An attempt has failed, or an open link has closed. The link then checks whether to retry. */
   onFailed(link: Link, reason: LostReason): void;
@@ -68,6 +66,7 @@ export interface LinkOwner {
   onFrame(link: Link, bytes: Uint8Array, lane: Lane): void;
   /** A message for the mesh itself has arrived. */
   onManagement(link: Link, message: MeshMessage): void;
+  /** Some public field of a link has changed. */
   changed(): void;
 }
 
@@ -85,14 +84,17 @@ type Knock = Extract<Signal, { type: 'knock' }>;
  *      │      retry, knock, offer      ▼                ▼
  *      └───── want (callee) ──► waiting ◄───────────────┘
  *
- * `unwant` leads to idle from everywhere.
+ * `unwant` leads to idle from everywhere. `#transition(event, reason)` makes each move, and only uses the reason if
+ * that closes an open link.
  */
 export class Link {
+  /** The other tab's id. */
   readonly id: NodeId;
   readonly isCaller: boolean;
   phase: LinkPhase = 'idle';
   /** How far the current attempt has got. `signaled` means that it has begun, but no answer has been exchanged yet. */
   connectionStage: ConnectionStage = 'waiting';
+  /** Whether the open link is direct or relayed. Null until that's known. */
   path: LinkPath | null = null;
   /** Failed attempts in a row. */
   failures = 0;
@@ -103,6 +105,7 @@ export class Link {
   isInDoubt = false;
 
   #mesh: LinkOwner;
+  /** The current attempt's connection, with its handshake. */
   #conversation: Conversation | null = null;
   /** Identifies the current attempt in its signals. */
   #nonce = '';
@@ -179,7 +182,7 @@ export class Link {
 
   /** Answers a call by saying that this end's student has cut the link. A flood of calls gets few answers. */
   refuse(route: SignalRoute): void {
-    if (this.#isWithinRateLimit()) this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'cut' });
+    if (this.#admitRequest()) this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'cut' });
   }
 
   /**
@@ -219,7 +222,7 @@ export class Link {
     this.#isUrgent = isUrgent;
     this.renew();
     this.#isUrgent = false;
-    if (!this.isCaller && this.phase === 'waiting') this.#knock(true);
+    if (!this.isCaller && this.phase === 'waiting') this.#knock(/* isUrgent */ true);
   }
 
   /**
@@ -236,7 +239,7 @@ export class Link {
   signal(route: SignalRoute, nonce: string, signal: AttemptSignal | Knock): boolean {
     if (this.#mesh.timers.now() < this.#ignoredUntil) return false;
     if (signal.type === 'knock') {
-      if (!this.isCaller || !this.acceptNonce(nonce) || !this.#isWithinRateLimit()) return false;
+      if (!this.isCaller || !this.acceptNonce(nonce) || !this.#admitRequest()) return false;
       if (signal.isUrgent) this.#callAtOnce();
       else if (this.#callSeemsLost()) this.#resendCall();
       else {
@@ -245,10 +248,10 @@ export class Link {
       }
       return true;
     }
-    // An offer through the relay belongs to an attempt that has already begun.
+    // An offer for a connection through the TURN relay is the fallback within an attempt that has already begun.
     if (signal.type === 'offer' && !signal.viaRelay) {
       if (nextPhase(this.isCaller, this.phase, 'offer') === null) return false;
-      if (!this.acceptNonce(nonce) || !this.#isWithinRateLimit()) return false;
+      if (!this.acceptNonce(nonce) || !this.#admitRequest()) return false;
       this.#nonce = nonce;
       this.#route = route;
       this.#transition('offer', 'replaced');
@@ -257,7 +260,7 @@ export class Link {
     }
     if (nonce !== this.#nonce || !this.#conversation) return false;
     this.#conversation.signal(signal);
-    this.#expectProgress();
+    this.#restartProgressTimeout();
     return true;
   }
 
@@ -295,7 +298,7 @@ export class Link {
     return this.#mesh.timers.now() - this.#calledAt >= KNOCK_AFTER_MS;
   }
 
-  /** If the other end has accepted the call after all, it ignores this one, and no work is lost. */
+  /** If the other end has accepted the call after all, it ignores the repeat, and no work is lost. */
   #resendCall(): void {
     this.#calledAt = this.#mesh.timers.now();
     for (const signal of this.#sentSignals) this.#mesh.sendSignal(this.#route, this.id, this.#nonce, signal);
@@ -312,11 +315,11 @@ export class Link {
     if (next !== 'open') this.#closeConversation();
     this.phase = next;
     if (wasOpen) this.#mesh.onLost(this, reason);
-    this.#enter(next);
+    this.#enterPhase(next);
     this.#mesh.changed();
   }
 
-  #enter(phase: LinkPhase): void {
+  #enterPhase(phase: LinkPhase): void {
     switch (phase) {
       case 'idle':
         this.#hasRequested = false;
@@ -325,7 +328,7 @@ export class Link {
       case 'waiting':
         return this.#wait();
       case 'connecting':
-        if (!this.isCaller) this.#attempt();
+        if (!this.isCaller) this.#beginAttempt();
         else if (this.#isUrgent) this.#call();
         else
           this.#releasePacerSlot = this.#mesh.callPacer.request(
@@ -367,7 +370,7 @@ export class Link {
     this.#nonce = this.#makeNonce();
     this.#calledAt = this.#mesh.timers.now();
     this.#route = route;
-    this.#attempt();
+    this.#beginAttempt();
     this.#freeSlotIfUnanswered(this.#nonce);
   }
 
@@ -394,23 +397,21 @@ export class Link {
     return sortablePrefix.join('') + Array.from(randomBytes(6), (byte) => (byte % 36).toString(36)).join('');
   }
 
-  /**
-   * Rate-limits the other tab's requests to connect. Each costs work, and only a broken or hostile tab keeps asking.
-   */
-  #isWithinRateLimit(): boolean {
+  /** Counts one more request to connect, unless there are too many. Only a broken or hostile tab keeps asking. */
+  #admitRequest(): boolean {
     const now = this.#mesh.timers.now();
     this.#requestTimes = this.#requestTimes.filter((requestedAt) => now - requestedAt < REQUEST_WINDOW_MS);
     return this.#requestTimes.length < MAX_REQUESTS && this.#requestTimes.push(now) > 0;
   }
 
-  #attempt(): void {
+  #beginAttempt(): void {
     try {
       this.#conversation = this.#openConversation();
     } catch {
       return this.#failSoon('failed');
     }
     this.#reachStage('signaled');
-    this.#expectProgress();
+    this.#restartProgressTimeout();
   }
 
   /** Transitions can't nest, so this fails the attempt after the transition that began it. */
@@ -428,13 +429,13 @@ export class Link {
       ice: this.#mesh.ice,
       timers: this.#mesh.timers,
       headStartMs: this.#mesh.slowdown * (this.#mesh.relayMemory.wasNeeded ? SHORT_HEAD_START_MS : HEAD_START_MS),
+      // After a timeout, a firewall may be passing ICE's checks but no data, so the relay is tried in any case.
       trustsDirectPath: this.lastLostReason !== 'timeout',
       shares: this.#timeShares,
     };
     return new Conversation(options, {
       signal: (signal) => {
-        // It's only set once the offer leaves. A withdrawal that overtook the offer would make the other end ignore the
-        // offer as stale.
+        // This waits for the offer to leave: a withdrawal that overtook it would make the other end ignore it as stale.
         if (signal.type === 'offer') this.#hasRequested = true;
         if (this.isCaller) this.#sentSignals.push(signal);
         this.#mesh.sendSignal(this.#route, this.id, this.#nonce, signal);
@@ -484,12 +485,11 @@ export class Link {
   #reachStage(connectionStage: ConnectionStage): void {
     if (this.connectionStage === connectionStage) return;
     this.connectionStage = connectionStage;
-    this.#expectProgress();
+    this.#restartProgressTimeout();
     this.#mesh.changed();
   }
 
-  /** Restarts the timeout of the running attempt. */
-  #expectProgress(): void {
+  #restartProgressTimeout(): void {
     if (this.phase !== 'connecting') return;
     this.#cancelTimer?.();
     this.#cancelTimer = this.#mesh.timers.after(progressTimeoutMs(this.failures, this.#mesh.slowdown), () =>
@@ -563,25 +563,19 @@ let lastNonceAt: Milliseconds = 0;
 /** How long a connection stays open after a bye, so that the bye gets out. */
 export const BYE_FLUSH_MS: Milliseconds = 40;
 
-/**
- * How long a direct connection looks for a path before the relay is tried, too. On a LAN, it needs a tenth of a second.
- */
+/** How long a direct path is sought before the relay is tried, too. On a LAN, finding one takes about 100 ms. */
 const HEAD_START_MS: Milliseconds = 1_000;
 
-/**
- * The head start in a tab that has needed the relay before. As in Happy Eyeballs, it's enough for a good path to win.
- */
+/** The head start if this tab has needed the relay before. As in Happy Eyeballs, a good path can still win. */
 const SHORT_HEAD_START_MS: Milliseconds = 250;
 
 /** How often an open link checks its path. Browsers may switch from their first path to a better one, or to a relay. */
 const PATH_CHECK_EVERY_MS: Milliseconds = 10_000;
 
-/** How long to ignore a tab that has sent garbage. A node ignores a neighbour's invalid frames for the same time. */
+/** How long to ignore a tab that has sent garbage. It matches the node's own penalty for invalid messages. */
 const IGNORE_MS: Milliseconds = 30_000;
 
-/**
- * An honest tab backs off, so it makes about six requests in six seconds. More than this many in a window are ignored.
- */
+/** Further requests in one window are ignored. An honest tab backs off, and makes about six in six seconds. */
 const MAX_REQUESTS = 10;
 const REQUEST_WINDOW_MS: Milliseconds = 10_000;
 

@@ -6,12 +6,12 @@ import { freeName } from '#src/room/identity/names.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { Lane, SendOutcome } from '#src/node/wire/lane.ts';
 import type { Introduce, Introduced, LinkMessage, SelfReport, WatchRequest } from '#src/node/wire/link-messages.ts';
-import { MAX_CAPACITY, MAX_OBSERVERS } from '#src/node/wire/signaling-limits.ts';
-import type { RoomMember, RelayRequest, Signal } from '#src/node/wire/signaling-messages.ts';
+import { MAX_ROOM_CAPACITY, MAX_OBSERVERS } from '#src/node/wire/signaling-limits.ts';
+import type { RoomMember, ForwardSignalRequest, Signal } from '#src/node/wire/signaling-messages.ts';
 import type { PeerNetwork } from './connection.ts';
-import { type IceSetup, type RelayMemory, WITHOUT_SERVERS } from './ice.ts';
+import { type IceSetup, type RelayMemory, NO_ICE_SERVERS } from './ice.ts';
 import { Link, type LinkOwner, type LostReason, type MeshMessage, type SignalRoute } from './link.ts';
-import { callsAtOnce, Pacer } from './pacer.ts';
+import { maxConcurrentCalls, Pacer } from './pacer.ts';
 import { randomUnit } from '../random.ts';
 import type { Timers } from '../time/timers.ts';
 import { WantedLinks } from './wanted-links.ts';
@@ -20,6 +20,7 @@ import { WantedLinks } from './wanted-links.ts';
  * A room's members are nodes, which run the protocols, and observers, such as the teacher's page, which only watch. Two
  * faults are made on purpose: a cut closes one link until it's mended, and an unplugged node loses its links to all
  * other nodes. Signals set up a link: an offer (a call), a knock (a request for a call), an answer and ICE candidates.
+ * A signal's `nonce` identifies its attempt to connect.
  */
 
 /**
@@ -29,7 +30,7 @@ import { WantedLinks } from './wanted-links.ts';
 const UNLISTED_GRACE_MS: Milliseconds = 60_000;
 
 /** A room can't hold more members, so a longer roster is invalid. */
-const MAX_MEMBERS = MAX_CAPACITY + MAX_OBSERVERS;
+const MAX_MEMBERS = MAX_ROOM_CAPACITY + MAX_OBSERVERS;
 
 /** How many names of former nodes are remembered: enough for a room that was refilled a few times. */
 export const MAX_FORMER_NAMES = 256;
@@ -40,7 +41,8 @@ export type CutBy = 'teacher' | 'self' | 'peer';
 /** The connection to the signalling server. */
 export interface SignalSender {
   readonly connected: boolean;
-  signal(relay: RelayRequest): void;
+  /** Asks the server to pass a signal on to another tab. */
+  signal(request: ForwardSignalRequest): void;
 }
 
 /**
@@ -49,6 +51,7 @@ export interface SignalSender {
  */
 export interface TelemetryListener {
   linked?(to: NodeId): void;
+  /** An observer asks for this node's events. */
   subscribed?(via: NodeId, request: WatchRequest): void;
   /** `batch` holds encoded events, and hasn't been validated yet. */
   eventsReceived?(via: NodeId, batch: Uint8Array): void;
@@ -82,10 +85,11 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
   readonly room: RoomCode;
   readonly timers: Timers;
   readonly network: PeerNetwork;
-  ice: IceSetup = WITHOUT_SERVERS;
+  /** The STUN and TURN servers. ‘The relay’ in this file is the TURN server. */
+  ice: IceSetup = NO_ICE_SERVERS;
   relayMemory: RelayMemory = { wasNeeded: false, remember() {} };
   readonly callPacer = new Pacer(
-    () => callsAtOnce(this.#members.size),
+    () => maxConcurrentCalls(this.#members.size),
     () => this.timers.now(),
   );
   /** For debugging. To introduce two neighbours is to forward a signal between them, in the server's place. */
@@ -97,6 +101,7 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
     forgedSignals: 0,
     introductionsPassed: 0,
     introductionsUnreachable: 0,
+    /** Signals and introductions that were dropped because their link is cut. */
     cutSignals: 0,
     cutIntroductions: 0,
     /** How many links and attempts have failed, by reason. */
@@ -113,19 +118,18 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
   #self: RoomMember;
   #members = new Map<NodeId, RoomMember>();
   #links = new Map<NodeId, Link>();
-  /** The teacher's faults for links. The mesh only applies the cuts among them. */
-  #rules = new LinkRules();
+  /** Of the teacher's faults for links, the mesh only applies the cuts. */
+  #teacherRules = new LinkRules();
+  /** Which end wants each link. Its `chosen` has the links that this end wants, or null for all. */
   #wanted = new WantedLinks();
   /** The links that this tab's student has cut. They stay cut while the other end reloads. */
   #cutBySelf = new Set<NodeId>();
-  /**
-   * The links that the other end has said it has cut. If one is forgotten, that only costs a call, which is refused.
-   */
+  /** The links that the other end says it has cut. Forgetting one only costs a call, which is refused. */
   #cutByPeer = new Set<NodeId>();
   /** Members that the server no longer lists, but that are still linked. */
   #unlisted = new Set<NodeId>();
   /** Members that the teacher has removed: nobody can bring them back. The server limits how many there are. */
-  #removed = new Set<NodeId>();
+  #banned = new Set<NodeId>();
   /** The names of former members, oldest first, to show beside their edits on the shared board. */
   #formerNames = new Map<NodeId, string>();
   #nodeListener: TransportListener | null = null;
@@ -171,7 +175,7 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
       const [oldestId] = this.#formerNames.keys();
       if (this.#formerNames.size > MAX_FORMER_NAMES) this.#formerNames.delete(oldestId!);
     }
-    this.#links.get(id)?.unwant(null, 'closed-there');
+    this.#links.get(id)?.unwant(/* bye */ null, 'closed-there');
     this.#links.delete(id);
     this.#members.delete(id);
     this.#cutByPeer.delete(id);
@@ -181,7 +185,7 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
   /** Removes these members for good. Returns whether any of them was a member until now. */
   banMembers(ids: readonly NodeId[]): boolean {
     const members = ids.filter((id) => this.#members.has(id));
-    for (const id of ids) this.#removed.add(id);
+    for (const id of ids) this.#banned.add(id);
     for (const id of members) this.dropMember(id);
     return members.length > 0;
   }
@@ -192,11 +196,13 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
       this.counters.strangerSignals++;
       return;
     }
+    // `isCut` only covers the teacher's cuts.
     if (this.isCut(from)) {
       this.counters.cutSignals++;
       return;
     }
     if (signal.type === 'never-mind') {
+      // The sender withdraws its call or knock. `acceptNonce` rejects a replayed signal.
       const link = this.#linkTo(from);
       if (!link.acceptNonce(nonce)) return;
       this.#onPeerWant(from, false);
@@ -220,12 +226,12 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
     }
     const isAccepted = this.#linkTo(from).signal(route, nonce, signal);
     if (!isAccepted) this.counters.staleSignals++;
-    // A new call closes any old link that only looked open, so the peer's wish for a link is recorded afterwards.
+    // A new call closes any old link that only looked open, which forgets that the peer wants one. So it's set again.
     else if (isCall) this.#wanted.setWantedByPeer(from, true);
   }
 
   applyRules(rules: LinkRules): void {
-    this.#rules = rules;
+    this.#teacherRules = rules;
     for (const member of this.#members.values()) this.#reconcileLink(member);
   }
 
@@ -264,6 +270,7 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
     this.changed();
   }
 
+  /** Tells all observers about this node's own state. */
   report(report: SelfReport): void {
     this.#sendToAll(report, 'observer');
   }
@@ -279,6 +286,7 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
     return [this.#self, ...this.#members.values()].filter(({ role }) => role === 'node').length;
   }
 
+  /** The factor by which timeouts are stretched in a large class. It's 1 in a small one. */
   get slowdown(): number {
     return slowdownOf(this.classSize());
   }
@@ -321,8 +329,8 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
   }
 
   /**
-   * The relay has restarted. Browsers would take half a minute to notice that its links are dead, and attempts that are
-   * under way have its old credentials.
+   * Starts links over after the relay has restarted. Browsers would take half a minute to notice that relayed links
+   * are dead, and attempts that are under way have the relay's old credentials.
    */
   renewRelayedLinks(): void {
     if (!this.relayMemory.wasNeeded) return;
@@ -361,19 +369,18 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
     return link && this.#areBothNodes(to) ? link.send(frame, lane) : 'no-link';
   }
 
-  /** Whether both this tab and that member are nodes, not observers. */
   #areBothNodes(id: NodeId): boolean {
     return this.#self.role === 'node' && this.#members.get(id)?.role === 'node';
   }
 
   /** Whether the teacher has cut this link. Links to observers are never cut. */
   isCut(id: NodeId): boolean {
-    return this.#areBothNodes(id) && this.#rules.isCut(this.self, id);
+    return this.#areBothNodes(id) && this.#teacherRules.isCut(this.self, id);
   }
 
   /** Whether the teacher has cut the direction from this node to that one. The other direction may still work. */
   isSendingCutTo(id: NodeId): boolean {
-    return this.#areBothNodes(id) && this.#rules.cutsDirection(this.self, id);
+    return this.#areBothNodes(id) && this.#teacherRules.cutsDirection(this.self, id);
   }
 
   /** Who keeps this node from sending to that one. Null if nobody does. */
@@ -433,14 +440,12 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
     return member !== undefined && this.#shouldLinkTo(member);
   }
 
+  /** A link that this node has chosen by itself must be asked for, because the other end doesn't know about it. */
   mustKnock(to: NodeId): boolean {
     return this.#areBothNodes(to) && this.#wanted.chosen?.has(to) === true;
   }
 
-  /**
-   * How a signal reaches that tab: through the server if both are connected to it, otherwise through a random
-   * neighbour.
-   */
+  /** A signal goes through the server if both tabs are connected to it, and otherwise through a random neighbour. */
   route(to: NodeId): SignalRoute | null {
     if (this.#options.signaling.connected && this.#members.get(to)?.present) return 'server';
     const forwarders = [...this.#links.values()].filter((link) => link.open && link.id !== to);
@@ -450,11 +455,14 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
   sendSignal(route: SignalRoute, to: NodeId, nonce: string, signal: Signal): void {
     if (route === 'server') this.#options.signaling.signal({ to, nonce, signal });
     else {
-      const proof = isSigned(signal) ? this.#options.signer.sign(this.#signedText(this.self, to, nonce, signal)) : null;
+      const proof = needsSignature(signal)
+        ? this.#options.signer.sign(this.#signedText(this.self, to, nonce, signal))
+        : null;
       this.#links.get(route)?.sendManagement({ type: 'introduce', to, nonce, signal, proof });
     }
   }
 
+  /** A link has opened. `hello` is how the other tab has described itself in the handshake. */
   onJoined(link: Link, hello: RoomMember): void {
     if (this.#areBothNodes(link.id)) this.#wanted.opened(link.id);
     this.updateMember(this.#sanitiseMember(hello));
@@ -492,7 +500,7 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
     this.#options.changed();
   }
 
-  /** Handles a management message. This is where it's decided how far the other tab is trusted. */
+  /** Handles a message for the mesh itself, not for its node, and decides how far the other tab is trusted. */
   onManagement(link: Link, message: MeshMessage): void {
     const { telemetry, reported, teacherMessage } = this.#options;
     const member = this.#members.get(link.id);
@@ -526,7 +534,7 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
         if (member?.role === 'node') telemetry?.eventsReceived?.(link.id, message.batch);
         return;
       case 'teach':
-        // Only the server can declare that a member is a teacher's page.
+        // `teaches` marks a teacher's page, and only the server can set it.
         if (member?.teaches === true) teacherMessage?.(message.body);
     }
   }
@@ -542,7 +550,7 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
   /** Forwards a signal between two neighbours that can't use the server. */
   #introduce(from: Link, { to, nonce, signal, proof }: Introduce): void {
     const target = this.#links.get(to);
-    const isCut = this.#rules.isCut(from.id, to);
+    const isCut = this.#teacherRules.isCut(from.id, to);
     if (isCut || !target?.open) {
       this.counters[isCut ? 'cutIntroductions' : 'introductionsUnreachable']++;
       return from.sendManagement({ type: 'unreachable', to, nonce });
@@ -559,7 +567,7 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
     const { signer } = this.#options;
     const isProven = () =>
       proof !== null && signer.hasSigned(from, this.#signedText(from, this.self, nonce, signal), proof);
-    if (!isSigned(signal) || isProven()) this.receiveSignal(via, from, nonce, signal);
+    if (!needsSignature(signal) || isProven()) this.receiveSignal(via, from, nonce, signal);
     else this.counters.forgedSignals++;
   }
 
@@ -602,11 +610,9 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
       if (link.open && this.#members.get(link.id)?.role === role) link.sendManagement(message);
   }
 
-  /**
-   * @returns false if the member is ignored: it's this tab, was removed, is an older incarnation, or the room is full
-   */
+  /** Returns false if the member is ignored: it's this tab, banned or an older incarnation, or the room is full. */
   #storeMember(member: RoomMember): boolean {
-    if (member.id === this.self || this.#removed.has(member.id)) return false;
+    if (member.id === this.self || this.#banned.has(member.id)) return false;
     const stored = this.#members.get(member.id);
     if (!stored && this.#members.size >= MAX_MEMBERS) return false;
     if (stored && stored.incarnation > member.incarnation) return false;
@@ -658,6 +664,7 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
     this.changed();
   }
 
+  /** Tells the other end whether this one wants the link, if that has changed. */
   #sendWant(link: Link): void {
     const update = this.#areBothNodes(link.id) ? this.#wanted.takeUpdate(link.id) : null;
     if (update) link.sendManagement({ type: 'want', ...update });
@@ -665,6 +672,6 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
 }
 
 /** ICE candidates need no signature: there are many of them, and a forged one only leads nowhere. */
-function isSigned({ type }: Signal): boolean {
+function needsSignature({ type }: Signal): boolean {
   return type !== 'candidate';
 }

@@ -10,13 +10,13 @@ const SMALL_CLASS_SIZE = 12;
  * Connecting is mostly cryptography. If two dozen tabs on one old laptop all call each other at once, every call times
  * out, and they retry for minutes.
  */
-const CALLS_IN_A_LARGE_CLASS = 4;
+const MAX_CALLS_IN_A_LARGE_CLASS = 4;
 
-export function callsAtOnce(otherTabCount: number): number {
-  return otherTabCount < SMALL_CLASS_SIZE ? SMALL_CLASS_SIZE : CALLS_IN_A_LARGE_CLASS;
+export function maxConcurrentCalls(otherTabCount: number): number {
+  return otherTabCount < SMALL_CLASS_SIZE ? SMALL_CLASS_SIZE : MAX_CALLS_IN_A_LARGE_CLASS;
 }
 
-/** At least two, because one call may be to a tab that never answers, and mustn't hold up the others. */
+/** One call may be to a tab that never answers, and mustn't hold up the others. */
 const MIN_CALLS_AT_ONCE = 2;
 
 /** A call that takes longer than this has had to queue, because other tabs need the same machine. */

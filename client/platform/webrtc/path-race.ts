@@ -8,6 +8,7 @@ export interface PathRaceOptions {
   /** Whether this side makes the offers, and decides who wins. */
   readonly isCaller: boolean;
   readonly connect: Connect;
+  /** The WebRTC configurations of both connections. `relayed` is null if there's no relay. */
   readonly ice: IceSetup;
   readonly timers: Pick<Timers, 'after' | 'now'>;
   /**
@@ -19,9 +20,7 @@ export interface PathRaceOptions {
   readonly trustsDirectPath: boolean;
 }
 
-/**
- * A busy machine gets a longer head start, but only so much: the attempt mustn't time out before the relay is tried.
- */
+/** Busy machines get a longer head start, but the attempt mustn't time out before the relay is tried. */
 const MAX_EXTRA_HEAD_START_MS: Milliseconds = 5_000;
 
 type PathKind = 'direct' | 'relayed';
@@ -59,6 +58,7 @@ export class PathRace {
     this.#start('direct', options.ice.direct);
   }
 
+  /** Takes an offer, an answer or a candidate from the other side. On the caller, this restarts the head start. */
   signal(signal: AttemptSignal): void {
     const { isCaller, timers, headStartMs } = this.#options;
     if (!isCaller && signal.viaRelay && signal.type === 'offer') this.#startRelayed();
@@ -98,6 +98,7 @@ export class PathRace {
       signal: (signal) => {
         if (isInRace()) listener.signal(kind === 'relayed' ? { ...signal, viaRelay: true } : signal);
       },
+      // ICE has begun to check pairs of addresses.
       trying: () => {
         if (isInRace() && this.winner === null) listener.trying();
       },

@@ -7,21 +7,21 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
  */
 
 /** The first candidate comes within milliseconds. A connection that finds none mustn't hold up the others for long. */
-export const MAX_TURN_MS: Milliseconds = 100;
+export const MAX_GATHERING_WAIT_MS: Milliseconds = 100;
 
 const gatheringQueue = new TaskQueue();
 
 /**
  * Makes this connection wait for its turn to gather ICE candidates. If n connections begin at once, WebKit opens n²
  * sockets (its bug 321225). Gathering begins with `setLocalDescription`, so that call waits until the previous
- * connection has its first candidate. This covers answers too, which the limit on calls in `pacer.ts` doesn't.
+ * connection has its first candidate. Limiting offers isn't enough, because answers gather candidates too.
  */
-export function gatherInTurn(connection: RTCPeerConnection): void {
+export function gatherOneAtATime(connection: RTCPeerConnection): void {
   const setLocalDescription = connection.setLocalDescription.bind(connection);
   const firstCandidate = () =>
     new Promise((resolve) => {
       connection.addEventListener('icecandidate', resolve);
-      setTimeout(resolve, MAX_TURN_MS);
+      setTimeout(resolve, MAX_GATHERING_WAIT_MS);
     });
   connection.setLocalDescription = (description?: RTCLocalSessionDescriptionInit) =>
     new Promise((resolve) => {

@@ -4,8 +4,7 @@
  * function, the other side can call it back once.
  */
 
-/** The constraint that every member of `Handlers` is a function. */
-type Calls<Handlers> = { readonly [Name in keyof Handlers]: (...args: never[]) => void };
+type AllFunctions<Handlers> = { readonly [Name in keyof Handlers]: (...args: never[]) => void };
 
 type Port = Pick<MessagePort, 'addEventListener'> & {
   postMessage(message: unknown, options: StructuredSerializeOptions): void;
@@ -19,14 +18,14 @@ interface CallMessage {
 }
 
 /** Calls the other side's handler of that name. */
-export type Caller<Handlers extends Calls<Handlers>> = <Name extends keyof Handlers & string>(
+export type Caller<Handlers extends AllFunctions<Handlers>> = <Name extends keyof Handlers & string>(
   name: Name,
   ...args: Parameters<Handlers[Name]>
 ) => void;
 
 const isPort = (value: unknown): value is MessagePort => value instanceof MessagePort;
 
-export function createCaller<Handlers extends Calls<Handlers>>(port: Port): Caller<Handlers> {
+export function createCaller<Handlers extends AllFunctions<Handlers>>(port: Port): Caller<Handlers> {
   return (name, ...allArgs) => {
     const lastArg: unknown = allArgs.at(-1);
     const replyTo = typeof lastArg === 'function' ? replyPortFor(lastArg as (...answer: unknown[]) => void) : null;
@@ -35,10 +34,10 @@ export function createCaller<Handlers extends Calls<Handlers>>(port: Port): Call
   };
 }
 
-export function handleCalls<Handlers extends Calls<Handlers>>(port: Port, handlers: Handlers): void {
+export function handleCalls<Handlers extends AllFunctions<Handlers>>(port: Port, handlers: Handlers): void {
   port.addEventListener('message', ({ data: { name, args, replyTo } }: MessageEvent<CallMessage>) => {
-    const reply = replyTo ? [(...answer: unknown[]) => replyTo.postMessage(answer, answer.filter(isPort))] : [];
-    handlers[name as keyof Handlers](...([...args, ...reply] as never[]));
+    const replyArg = replyTo ? [(...answer: unknown[]) => replyTo.postMessage(answer, answer.filter(isPort))] : [];
+    handlers[name as keyof Handlers](...([...args, ...replyArg] as never[]));
   });
   port.start?.();
 }

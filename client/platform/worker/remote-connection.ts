@@ -17,7 +17,7 @@ import { type Caller, createCaller, handleCalls } from './calls.ts';
 /** How often the page tells the worker its status, while it's connecting or has bytes queued. */
 const STATUS_EVERY_MS: Milliseconds = 100;
 
-/** Bytes since the connection began, for each of its two reliable channels. */
+/** All bytes so far on the reliable channels: `stream` is for the node's protocols, `management` for the link. */
 interface ByteCounts {
   stream: number;
   management: number;
@@ -35,7 +35,10 @@ interface PageEnd {
 
 /** What the page calls in the worker. */
 interface WorkerEnd extends ConnectionListener {
-  /** @param flushed how many of the bytes that the worker has sent are no longer queued in the page */
+  /**
+   * @param hasPath whether ICE has found a path
+   * @param flushed how many of the bytes that the worker has sent are no longer queued in the page
+   */
   status(hasPath: boolean, flushed: ByteCounts): void;
 }
 
@@ -50,7 +53,7 @@ export class RemoteConnection implements Connection {
   #flushedBytes: ByteCounts = { stream: 0, management: 0 };
   #isOpen = false;
 
-  /** @param port its other end has gone to `serveConnection` */
+  /** The other end of `port` has gone to `serveConnection`. */
   constructor(port: MessagePort, listener: ConnectionListener) {
     this.#call = createCaller<PageEnd>(port);
     handleCalls<WorkerEnd>(port, {
@@ -119,7 +122,7 @@ export function serveConnection(
   connect: (listener: ConnectionListener) => QueuingConnection,
 ): void {
   const call = createCaller<WorkerEnd>(port);
-  const receivedBytes: ByteCounts = { stream: 0, management: 0 };
+  const bytesFromWorker: ByteCounts = { stream: 0, management: 0 };
   let state: 'connecting' | 'open' | 'closed' = 'connecting';
   const close = (reason: CloseReason) => {
     state = 'closed';
@@ -142,6 +145,7 @@ export function serveConnection(
     return close('failed');
   }
 
+  // `coalesced` runs the last function once after the delay, and again for as long as it returns true.
   const sendStatusSoon = coalesced(
     timers,
     () => STATUS_EVERY_MS,
@@ -149,8 +153,8 @@ export function serveConnection(
       if (state === 'closed') return false;
       const { hasPath, streamBacklogBytes, managementBacklogBytes } = connection;
       call('status', hasPath, {
-        stream: receivedBytes.stream - streamBacklogBytes,
-        management: receivedBytes.management - managementBacklogBytes,
+        stream: bytesFromWorker.stream - streamBacklogBytes,
+        management: bytesFromWorker.management - managementBacklogBytes,
       });
       return state === 'connecting' || streamBacklogBytes + managementBacklogBytes > 0;
     },
@@ -160,13 +164,13 @@ export function serveConnection(
   handleCalls<PageEnd>(port, {
     signal: (signal) => connection.signal(signal),
     sendStream: (chunks) => {
-      receivedBytes.stream += totalBytes(chunks);
+      bytesFromWorker.stream += totalBytes(chunks);
       connection.sendStream(chunks);
       sendStatusSoon();
     },
     sendDatagram: (bytes) => connection.sendDatagram(bytes),
     sendManagement: (bytes) => {
-      receivedBytes.management += bytes.length;
+      bytesFromWorker.management += bytes.length;
       connection.sendManagement(bytes);
       sendStatusSoon();
     },

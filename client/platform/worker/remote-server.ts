@@ -1,10 +1,10 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import type { TabLink } from '../../route.ts';
+import type { SignalingSocket } from '../../route.ts';
 import { type Caller, createCaller, handleCalls } from './calls.ts';
 
 /**
- * Lets a simulated student in a worker use the signalling server that runs in its page. `TabLink` is the part of a
- * socket.io socket that a tab needs, and the worker gets a proxy for one.
+ * Lets a simulated student in a worker use the signalling server that runs in its page. `SignalingSocket` is the part
+ * of a socket.io socket that a tab needs, and the worker gets a proxy for one.
  */
 
 /** What the worker calls in the page. */
@@ -22,7 +22,7 @@ interface WorkerEnd {
   onEvent(id: string | undefined, event: string, ...args: unknown[]): void;
 }
 
-export class RemoteServerLink implements TabLink {
+export class RemoteServerLink implements SignalingSocket {
   id: string | undefined;
   readonly #call: Caller<PageEnd>;
   readonly #listeners = new Map<string, (...args: unknown[]) => void>();
@@ -65,7 +65,7 @@ export class RemoteServerLink implements TabLink {
 }
 
 /** Runs in the page, and serves `link` to the `RemoteServerLink` at the port's other end. */
-export function serveServerLink(port: MessagePort, link: TabLink): void {
+export function serveServerLink(port: MessagePort, link: SignalingSocket): void {
   const call = createCaller<WorkerEnd>(port);
   handleCalls<PageEnd>(port, {
     listen: (event) => link.on(event, (...args) => call('onEvent', link.id, event, ...args)),

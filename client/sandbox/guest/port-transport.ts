@@ -21,10 +21,7 @@ import {
  * is one step, whose calls are collected and sent back together. `../port-transport.ts` is the node's end.
  */
 export function playInClass(request: PlayLabRequest | PlayRaftRequest, port: MessagePort): void {
-  /**
-   * The node's monotonic clock and wall clock when it sent the current event. As in the simulator, they stand still
-   * during a step.
-   */
+  /** The node's monotonic and wall clock at the current event. As in the simulator, they stand still in a step. */
   let clocks: NodeEventMessage['clocks'] = [0, 0];
   const calls: CodeStep['calls'] = [];
   let jsonLength = 0;
@@ -33,16 +30,17 @@ export function playInClass(request: PlayLabRequest | PlayRaftRequest, port: Mes
     jsonLength = 0;
   };
 
-  /** A port can't wait for a result, so the calls that have one are answered on this side. */
+  /** A port can't wait for a result, so the calls that have one are answered in the worker. */
   const localCalls: CallTable = {
     random: () => Math.random(),
     monotonic: () => clocks[0],
     wallClock: () => clocks[1],
+    // 'play' starts a lab's protocol. Any other request starts a Raft, which signs nothing.
     ...(request.kind === 'play' && delegatedSigning(request)),
   };
   const transport: CallTransport = {
     post(name, args) {
-      // Beyond a limit, further calls are dropped: the first one over it already makes the node stop the code.
+      // The node stops code that exceeds a limit. The first call over it proves that, so later ones are dropped.
       if (calls.length > MAX_CALLS_PER_SECOND || jsonLength > MAX_JSON_LENGTH_PER_SECOND) return;
       const json = encode(args);
       jsonLength += json.length;
@@ -62,6 +60,7 @@ export function playInClass(request: PlayLabRequest | PlayRaftRequest, port: Mes
       endStep(problemOf(error));
     }
   };
+  /** Turns the node's events into calls of the student's handlers, and the code's calls into data for `transport`. */
   let stub: Stub | undefined;
   runStep(() => {
     const load = request.kind === 'play' ? labLoader(request.lab, request.code) : raftLoader(request.code);
@@ -75,6 +74,7 @@ export function playInClass(request: PlayLabRequest | PlayRaftRequest, port: Mes
 
 /**
  * The calls `sign` and `hasSigned`. The code signs with a key that its node has delegated to it for this round only.
+ * Other nodes' keys are checked by their tickets: certificates that the server has signed (`issuerKey`).
  */
 function delegatedSigning({ lab, keys: { delegation, room, issuerKey } }: PlayLabRequest): CallTable {
   const tickets = new TicketVerifier(issuerKey);

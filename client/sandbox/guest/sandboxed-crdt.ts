@@ -8,16 +8,16 @@ import { compileCrdt, problemOf } from '../compile.ts';
 import type { CrdtReport, ReplayCrdtRequest, ReplayReport, TryCrdtRequest } from '../crdt-requests.ts';
 import { resetLoopGuard } from '../loop-guard.ts';
 
-/** Handles the requests about a student's CRDTs inside the sandbox's worker: checking them, and replaying edits. */
+/** Handles the requests about a student's CRDTs inside the sandbox's worker: testing them, and replaying edits. */
 
 /** The page stops a worker that reports nothing, so a long replay says this often that it's still busy. */
 const BUSY_REPORT_EVERY_MS = 1_000;
 
 /** Compiles a student's file for `checkSteps`. Each call of the code gets a fresh budget against endless loops. */
 export function checkOptionsOf(code: string): CheckOptions {
-  const runFile = compileCrdt(code);
+  const evaluateFile = compileCrdt(code);
   const load = (): CrdtCaller => {
-    const exports = runFile();
+    const exports = evaluateFile();
     return (type, method, args) => {
       resetLoopGuard();
       return callCrdt(exports, type, method, args);
@@ -26,6 +26,7 @@ export function checkOptionsOf(code: string): CheckOptions {
   return { load, problemOf };
 }
 
+/** Tests the code in each step of the project ‘Build a CRDT’, and reports on each step that was checked. */
 export async function tryCrdt({ code }: TryCrdtRequest, report: (report: CrdtReport) => void): Promise<void> {
   try {
     const options = checkOptionsOf(code);
@@ -37,7 +38,10 @@ export async function tryCrdt({ code }: TryCrdtRequest, report: (report: CrdtRep
   }
 }
 
-/** Reports once for each field of the shared board, in their order, unless the file itself can't be run. */
+/**
+ * Replays a class's edits of its shared board through the code. Each field of the board, such as a text or a counter,
+ * gets one report: its outcome, or the error that `stopped` the code there. A `problem` concerns the whole file.
+ */
 export function replayCrdt({ code, fields }: ReplayCrdtRequest, report: (report: ReplayReport) => void): void {
   let reportedAt = performance.now();
   const beforeCall = () => {

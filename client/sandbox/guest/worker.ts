@@ -1,7 +1,7 @@
-import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { CounterexampleSearch } from '#src/simulator/search/search.ts';
-import { triedText } from '#src/simulator/search/aimed-runs.ts';
+import { triedFaultsSentence } from '#src/simulator/search/aimed-runs.ts';
 import { type SimulatedRound, type WhatIfResult, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
 import { trySteps } from '#src/workshop/projects/build-raft/search.ts';
@@ -36,14 +36,15 @@ const REPORT_EVERY_MS = 150;
 Reflect.deleteProperty(globalThis, 'Worker');
 
 /**
- * Tests a student's protocol for a lab: first in classes with random faults, then with faults aimed at chosen messages.
+ * Tests a student's protocol for a lab: first in simulated classes with random faults, then with faults aimed at chosen
+ * messages. Workers divide the aimed runs among them, and `aimedShare` says which are this one's.
  */
 function tryLab(
   { lab, code, builtInCode, runs, firstRun, aimedShare }: TryLabRequest,
   report: (report: TryLabReport) => void,
 ): void {
   try {
-    // The lab with its own protocol, to which the student's is compared.
+    // `withSystemModels` only matters for a lab that runs simulations of its own.
     const referenceLab = withSystemModels(builtInLab(lab, builtInCode));
     const search = new CounterexampleSearch(compileLab(referenceLab, code), referenceLab);
     let [totalRuns, playedCount, reportedAt] = [runs, 0, performance.now()];
@@ -63,13 +64,14 @@ function tryLab(
     const aimedRuns = aimedShare ? [...search.aimed.runs.keys()].filter(isForThisWorker) : [];
     totalRuns += aimedRuns.length;
     playAll(aimedRuns, (number) => search.playAimed(number));
-    const aimedSummary = aimedRuns.length > 0 ? triedText(search.aimed) : null;
+    const aimedSummary = aimedRuns.length > 0 ? triedFaultsSentence(search.aimed) : null;
     report({ shortest: search.shortest(currentSourceLine), aimedSummary });
   } catch (error) {
     report({ problem: problemOf(error) });
   }
 }
 
+/** Tests a student's Raft in the steps of the project ‘Build Raft’. `lastFailure` is a failed run to play again. */
 function tryRaft({ code, runs, lastFailure }: TryRaftRequest, report: (report: RaftReport) => void): void {
   try {
     const runsByStep = new Map<number, number>();
@@ -89,6 +91,7 @@ function tryRaft({ code, runs, lastFailure }: TryRaftRequest, report: (report: R
   }
 }
 
+/** A ‘what if’ replays one run with `changes` to single messages, such as losing one. Null if the code throws. */
 function whatIfRaft({ code, step, seed, changes }: WhatIfRaftRequest): WhatIfResult | null {
   try {
     return whatIfOf(playRaftRun(RAFT_STEPS[step - 1]!, compileRaft(code), seed, { messageFaults: changes }));
@@ -101,13 +104,14 @@ function whatIfRaft({ code, step, seed, changes }: WhatIfRaftRequest): WhatIfRes
 const SMALL_CLASS_SIZE = 3;
 
 /**
- * Enough nodes for one group or, in a lab without groups, one for each special role (such as a server) and two more.
+ * `groups` gives the sizes of the groups into which a lab divides the class, and one group is enough. A lab without
+ * groups needs a node for each special role (such as a server), and two more.
  */
-const minNodeCount = ({ groups, reservedRoles = 0 }: AnyLab, settings: object) =>
-  groups?.(settings as never)[0] ?? reservedRoles + 2;
+const minNodeCount = ({ groups, specialRoleCount = 0 }: AnyLab, settings: object) =>
+  groups?.(settings as never)[0] ?? specialRoleCount + 2;
 
 function smallestRound(lab: AnyLab): SimulatedRound {
-  const settings = startingSettings(lab);
+  const settings = defaultSettings(lab);
   return { settings, nodes: Math.max(SMALL_CLASS_SIZE, minNodeCount(lab, settings)), seed: 1, changes: [] };
 }
 

@@ -1,7 +1,7 @@
 import type { Disk } from '#src/node/runtime/environment.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
-import { isOneNode, PhoneStorage } from '../../platform/identity/phone-storage.ts';
+import { tabsShareOneNode, PhoneStorage } from '../../platform/identity/phone-storage.ts';
 import { linkToServer } from '../../platform/signaling/signaling-client.ts';
 import type { DiskProblem } from '../../platform/storage/disk-problem.ts';
 import { deleteOldDisks, openNodeDisk } from '../../platform/storage/tab-disk.ts';
@@ -9,7 +9,7 @@ import { TabTimers } from '../../platform/time/timers.ts';
 import { mayBeSuspended } from '../../platform/wake-lock.ts';
 import type { PeerNetwork } from '../../platform/webrtc/connection.ts';
 import { webRtc } from '../../platform/webrtc/data-channels.ts';
-import type { TabLink } from '../../route.ts';
+import type { SignalingSocket } from '../../route.ts';
 import type { CodeRunner } from '../../sandbox/port-transport.ts';
 
 /** Deleting the disks of closed tabs waits this long, so that it doesn't slow down joining. */
@@ -29,19 +29,19 @@ export interface Device {
   /** Only a real phone has this, so that all its tabs are one node. Elsewhere each tab has an identity of its own. */
   readonly phoneStorage?: PhoneStorage;
   readonly isSimulated: boolean;
-  /** Whether the choices that a lab offers to a student are made automatically. Only true of simulated students. */
+  /** Whether the decisions that a lab asks of a student are made automatically. Only true of simulated students. */
   choosesByItself(): boolean;
   readonly timers: Pick<TabTimers, 'now' | 'after' | 'start' | 'stop'>;
   readonly network: PeerNetwork;
   /** The socket to the signalling server. */
-  readonly server: TabLink;
+  readonly server: SignalingSocket;
   /** Rejects with a DiskFailure if the browser provides no storage. */
   openDisk(id: NodeId, onLost: (problem: DiskProblem) => void): Promise<DurableDisk>;
   /** Resolves to a function that makes a sandbox for a student's code. */
   loadSandbox(): Promise<() => CodeRunner>;
   /** Loads the code that checks connections after the device has slept. It needs a document, so a worker lacks it. */
   loadWakeDetector?(): Promise<typeof import('./waking.ts')>;
-  /** Whether it's a phone or tablet on which the page is hidden. A laptop's hidden tab keeps running. */
+  /** Whether the device is a phone or tablet on which the page is hidden. A laptop's hidden tab keeps running. */
   readonly mayBeSuspended: () => boolean;
   onVisibilityChange(listener: () => void): Cancel;
   /** Restarts as a new node, after the stored identity has been deleted. A tab reloads for that. */
@@ -59,7 +59,9 @@ export function tabDevice(room: RoomCode, storageName: string, network = webRtc)
     server: linkToServer(room),
     openDisk(id, onLost) {
       timers.after(DELETE_OLD_DISKS_AFTER_MS, () => void deleteOldDisks(timers));
-      return openNodeDisk(room, id, timers, onLost, this.phoneStorage !== undefined);
+      // On a phone, the newest tab takes the disk over, so that older tabs can no longer write to it.
+      const takesOver = this.phoneStorage !== undefined;
+      return openNodeDisk(room, id, timers, onLost, takesOver);
     },
     async loadSandbox() {
       const { Sandbox } = await import('../../sandbox/sandbox.ts');
@@ -77,5 +79,5 @@ export function tabDevice(room: RoomCode, storageName: string, network = webRtc)
 
 /** The device of a student's page. On a phone, all tabs are one node. */
 export function studentDevice(room: RoomCode): Device {
-  return { ...tabDevice(room, 'node'), ...(isOneNode() && { phoneStorage: new PhoneStorage(room) }) };
+  return { ...tabDevice(room, 'node'), ...(tabsShareOneNode() && { phoneStorage: new PhoneStorage(room) }) };
 }

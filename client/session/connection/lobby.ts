@@ -34,6 +34,7 @@ const NO_ANSWER_TEXT = 'The server does not answer. Check that it runs and that 
 const NOT_UNDERSTOOD_TEXT = 'The server answered something else than expected. Reload this page.';
 
 export const lobby: Lobby = {
+  // `site.createRoom` is only set where the signalling server runs inside the page, as in the static demo.
   createRoom: (options = { isPersistent: true }) =>
     site.createRoom?.(options) ?? fetchJson('/rooms', { method: 'POST' }, newRoomSchema),
   findRoom: (code) => fetchJson(`/rooms/${code}`, {}, foundRoomSchema),

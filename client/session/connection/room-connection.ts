@@ -22,6 +22,7 @@ export type ServerStatus = 'connecting' | 'connected' | 'gone';
 /** How far the tab has got in joining its room. */
 export type JoinPhase =
   | { readonly status: 'no-webrtc' }
+  /** The server hasn't admitted the tab yet. */
   | { readonly status: 'entering' }
   | { readonly status: 'inside' }
   /** The server has rejected the tab, but trying again may help. */
@@ -36,7 +37,7 @@ const RETRY_MS: Milliseconds = 1_000;
 const FINAL_REFUSALS: ReadonlySet<RefusalCode> = new Set(['removed', 'superseded', 'room-ended', 'god-view-off']);
 
 /**
- * After a transient error, the tab soon retries. The silent ones pass so quickly that the page doesn't show them,
+ * After a transient error, the tab soon retries. The silent errors pass so quickly that the page doesn't show them,
  * unlike a full server or its full disk ('not-saved').
  */
 const SILENT_REFUSALS: ReadonlySet<RefusalCode> = new Set(['too-fast', 'closing']);
@@ -44,12 +45,19 @@ const TRANSIENT_REFUSALS: ReadonlySet<RefusalCode> = new Set([...SILENT_REFUSALS
 
 const SUPERSEDED: Refusal = { code: 'superseded', message: SUPERSEDED_TEXT };
 
-/** What a teacher's page sends straight to a node while the server is down: a new state of the room, or an order. */
+/** What a teacher's page sends straight to a node while the server is down. */
 export interface TeacherMessage {
+  /** The faults and the protocols' options that the teacher has set, with a version number. */
   readonly roomState?: RoomState;
+  /** An order to do something once, such as to crash. */
   readonly act?: NodeOrder;
 }
 
+/**
+ * The mesh gets `MeshOptions`. `changed` is called after any change, `reported` with a node's report of its
+ * state, and `telemetry` with traffic about trace events. `willChoose` says whether, in a class of that size, the node
+ * will pick a few neighbours instead of linking to all.
+ */
 export interface RoomConnectionOptions extends Pick<
   MeshOptions,
   'room' | 'changed' | 'reported' | 'telemetry' | 'willChoose'
@@ -130,7 +138,9 @@ export class RoomConnection implements SignalingListener {
       ...(willChoose && { willChoose }),
       teacherMessage: (message) => this.#onTeacherMessage(message as unknown as TeacherMessage),
     });
+    // Remembers whether this network has needed a TURN relay.
     this.mesh.relayMemory = relayMemory;
+    // The teacher can hide a student's name, such as a rude one.
     this.mesh.shownName = (id, name) => shownName(this.roomState.choices.hidden, id, name);
   }
 
@@ -145,7 +155,7 @@ export class RoomConnection implements SignalingListener {
     addEventListener('pagehide', this.#onPageHide);
     addEventListener('pageshow', this.#onPageShow);
     addEventListener('storage', this.leaveIfSuperseded);
-    void this.#identify();
+    void this.#claimIdentityAndJoin();
   }
 
   stop(): void {
@@ -163,7 +173,10 @@ export class RoomConnection implements SignalingListener {
     this.timers.after(2 * BYE_FLUSH_MS, () => this.timers.stop());
   }
 
-  /** Announces a new name, or that the node is plugged in or not: to the peers, and to the server if it's connected. */
+  /**
+   * Tells the peers, and the server if it's connected, of a new name or a change of `plugged`. Unplugging a node is a
+   * simulated fault that closes its links to other nodes.
+   */
   announce(change: { name?: string; plugged?: boolean }): void {
     this.mesh.setSelf({ ...this.self, ...change });
     if (this.signaling.connected) void this.#sendPresence(change);
@@ -173,17 +186,15 @@ export class RoomConnection implements SignalingListener {
   async #sendPresence(change: PresenceUpdate): Promise<void> {
     const answer = await this.signaling.present(change);
     // Another tab has taken this name first. Joining again gets a free one.
-    if (!answer.ok && answer.refusal.code === 'name-taken') void this.enter();
+    if (!answer.ok && answer.refusal.code === 'name-taken') void this.join();
   }
 
-  /**
-   * Rejoins with the same id and the next incarnation number. To others, a restarted node looks like a reloaded page.
-   */
+  /** Rejoins with the same id and the next incarnation number, so a restart looks to others like a reload. */
   startNewIncarnation(): void {
     this.identityHolder.renew();
     const { incarnation } = this.identityHolder.identity;
     this.mesh.revive({ ...this.self, incarnation });
-    void this.enter();
+    void this.join();
     this.#options.changed();
   }
 
@@ -201,7 +212,7 @@ export class RoomConnection implements SignalingListener {
   };
 
   /** Asks the server to let this tab in. It does nothing until the identity is claimed and the socket is connected. */
-  async enter(): Promise<void> {
+  async join(): Promise<void> {
     this.leaveIfSuperseded();
     if (!this.#hasClaimedIdentity || this.server !== 'connected' || this.phase.status === 'out') return;
     const { room, key, device } = this.#options;
@@ -211,13 +222,13 @@ export class RoomConnection implements SignalingListener {
     const request = { room, id, incarnation, name, role, plugged, takesOver, ...(key !== undefined && { key }) };
     const answer = await this.signaling.enter(request, this.identityHolder.keys);
     if (this.#isStopped || (this.phase as JoinPhase).status === 'out') return;
-    if (answer.ok) this.#admit(answer, name);
+    if (answer.ok) this.#onAdmission(answer, name);
     else this.refused(answer.refusal);
   }
 
   connected(): void {
     this.server = 'connected';
-    void this.enter();
+    void this.join();
     this.#options.changed();
   }
 
@@ -228,13 +239,12 @@ export class RoomConnection implements SignalingListener {
 
   /** A member has joined or changed. It's `present` while the server has a connection to it. */
   member(member: RoomMember): void {
-    const before = this.mesh.member(member.id);
+    const previous = this.mesh.member(member.id);
     this.mesh.updateMember(member);
-    const wasPresentInThisIncarnation = before?.present === true && before.incarnation === member.incarnation;
+    const wasPresentInThisIncarnation = previous?.present === true && previous.incarnation === member.incarnation;
     if (wasPresentInThisIncarnation && !member.present) this.#options.onMemberDisconnected?.(member.id);
   }
 
-  /** A member has left the room. */
   gone(id: NodeId): void {
     this.mesh.dropMember(id);
     this.#options.onMemberDisconnected?.(id);
@@ -267,10 +277,9 @@ export class RoomConnection implements SignalingListener {
     this.#options.changed();
   }
 
-  /** Carries out a teacher's order for this node. */
   async act(act: NodeOrder): Promise<OrderAnswer> {
-    const { carryOutOrder: perform } = this.#options;
-    const message = perform ? await perform(act) : 'This tab takes no orders.';
+    const { carryOutOrder } = this.#options;
+    const message = carryOutOrder ? await carryOutOrder(act) : 'This tab takes no orders.';
     return message === null ? { ok: true } : { ok: false, message };
   }
 
@@ -279,16 +288,14 @@ export class RoomConnection implements SignalingListener {
     if (act) void this.act(act);
   }
 
-  /**
-   * Handles a rejected attempt to join. Once the tab is in the room, a refusal is about one message, and is ignored.
-   */
+  /** Handles a rejected attempt to join. Inside the room, a refusal is only about one message, and is ignored. */
   refused(refusal: Refusal): void {
     if (this.signaling.connected) return;
     if (FINAL_REFUSALS.has(refusal.code)) return this.out(refusal);
     if (refusal.code === 'id-taken') return this.startAnew();
     if (TRANSIENT_REFUSALS.has(refusal.code)) {
       this.#cancelRetry?.();
-      this.#cancelRetry = this.timers.after(RETRY_MS, () => void this.enter());
+      this.#cancelRetry = this.timers.after(RETRY_MS, () => void this.join());
     }
     if (!SILENT_REFUSALS.has(refusal.code)) this.#setPhase({ status: 'refused', ...refusal });
   }
@@ -297,14 +304,14 @@ export class RoomConnection implements SignalingListener {
   out(refusal: Refusal): void {
     this.mesh.stop();
     this.signaling.stop();
-    // A phone's next tab mustn't inherit the removed identity.
-    if (refusal.code === 'removed') this.identityHolder.leaveToThisTab();
+    // Hides the removed identity from the phone's other tabs, so that the next one joins as a new node.
+    if (refusal.code === 'removed') this.identityHolder.stopSharing();
     if (refusal.code === 'superseded') this.#options.onSuperseded?.();
     this.#setPhase({ status: 'out', ...refusal });
   }
 
   /**
-   * Joins as a new node. The device reloads for that, so that nothing of the old one stays. A superseded tab can't
+   * Joins as a new node. The device reloads for that, so that nothing of the old node stays. A superseded tab can't
    * delete the phone's identity, so after the reload it takes that node over again.
    */
   startAnew(): void {
@@ -312,7 +319,7 @@ export class RoomConnection implements SignalingListener {
     this.#options.device.startAnew();
   }
 
-  async #identify(): Promise<void> {
+  async #claimIdentityAndJoin(): Promise<void> {
     await this.identityHolder.claim(this.timers);
     if (this.#isStopped) return;
     const { id, incarnation } = this.identityHolder.identity;
@@ -320,10 +327,10 @@ export class RoomConnection implements SignalingListener {
     this.#hasClaimedIdentity = true;
     this.#detachFromNetwork = this.mesh.network.attach(id);
     this.#options.onReady?.();
-    void this.enter();
+    void this.join();
   }
 
-  #admit(admission: Admission, requestedName: string): void {
+  #onAdmission(admission: Admission, requestedName: string): void {
     const relayBefore = this.admission?.ice.relay;
     this.admission = admission;
     this.identityHolder.setTicket(admission);
@@ -371,7 +378,7 @@ export class RoomConnection implements SignalingListener {
   };
 }
 
-/** How much of its id names an unknown node: enough to tell apart the few that left before this tab joined. */
+/** An unknown node is named after this many characters of its id: enough to tell the few such nodes apart. */
 const ID_SUFFIX_LENGTH = 4;
 
 /** The name that the student has chosen or, without one, the animal's name that the tab was given. */

@@ -7,10 +7,10 @@ import type { Mesh } from '../../platform/webrtc/mesh.ts';
 
 /**
  * After a phone has slept, its socket and its links may look open and be dead. Their own timeouts would take up to half
- * a minute to find out, so a page that wakes up probes them all at once. It replaces those that don't answer.
+ * a minute to find out, so a page that wakes up probes them all at once, and replaces those that don't answer.
  */
 
-/** A period in which the browser ran none of this page's code. It's by the wall clock, because others may stop, too. */
+/** A period in which the browser ran none of this page's code. By the wall clock, as `performance.now` may stop too. */
 export interface PagePause {
   readonly startedAt: Milliseconds;
   readonly endedAt: Milliseconds;
@@ -21,8 +21,10 @@ interface WatchedConnection {
   readonly timers: Timers;
   readonly signaling: SignalingClient;
   readonly mesh: Mesh;
+  /** The status is 'out' once the tab has left the room for good. */
   readonly phase: { readonly status: string };
   reconnect(): void;
+  /** Leaves the room if a newer tab of this phone has taken over its node. */
   leaveIfSuperseded(): void;
 }
 
@@ -44,10 +46,8 @@ const LONG_PROBE_TIMEOUT_MS: Milliseconds = 4_000;
  */
 const PROBE_STEP_MS: Milliseconds = 250;
 
-/**
- * How long a page counts as just woken. The probe and new links take about a second and a half, once the Wi-Fi is back.
- */
-const RELINK_MS: Milliseconds = 5_000;
+/** Once the Wi-Fi is back, the probe and new links take about a second and a half. */
+const JUST_WOKEN_MS: Milliseconds = 5_000;
 
 /** Browsers keep up to this many HTTP/1.1 connections to one server. */
 const MAX_HTTP_CONNECTIONS = 6;
@@ -73,7 +73,7 @@ export class WakeDetector {
 
   /** For a moment after a pause, it's normal to have no links. */
   get hasJustWoken(): boolean {
-    return this.lastPause !== null && Date.now() - this.lastPause.endedAt < RELINK_MS;
+    return this.lastPause !== null && Date.now() - this.lastPause.endedAt < JUST_WOKEN_MS;
   }
 
   start(): void {
@@ -122,10 +122,11 @@ export class WakeDetector {
   }
 
   /**
-   * Pings the server and all links. It replaces a probe that is under way, but a link's answer to that still counts.
+   * Pings the server and all links. A link `isInDoubt` until it has answered this ping or an earlier one. If a probe is
+   * under way, its timeout starts again.
    */
   #probe(): void {
-    // A tab that was frozen may have missed that a newer one has taken over.
+    // A paused tab may have missed that a newer one has taken over.
     this.#connection.leaveIfSuperseded();
     const { signaling, timers, phase } = this.#connection;
     if (phase.status === 'out') return;
@@ -139,14 +140,14 @@ export class WakeDetector {
     for (const link of this.#links()) link.probe();
     this.#onChange();
 
-    const wait = (remainingMs: Milliseconds): void => {
+    const awaitAnswers = (remainingMs: Milliseconds): void => {
       if (remainingMs <= 0) return this.#endProbe(isServerSilent);
       this.#cancelProbe = timers.after(PROBE_STEP_MS, () => {
         for (const link of this.#links()) if (link.isInDoubt) link.probe();
-        wait(remainingMs - PROBE_STEP_MS);
+        awaitAnswers(remainingMs - PROBE_STEP_MS);
       });
     };
-    wait(this.#expectsDeadConnections ? PROBE_TIMEOUT_MS : LONG_PROBE_TIMEOUT_MS);
+    awaitAnswers(this.#expectsDeadConnections ? PROBE_TIMEOUT_MS : LONG_PROBE_TIMEOUT_MS);
   }
 
   #endProbe(isServerSilent: boolean): void {
@@ -154,7 +155,8 @@ export class WakeDetector {
     if (phase.status === 'out') return;
     if (isServerSilent) this.#reconnect();
     this.#awaitsServer = !signaling.connected;
-    // An unanswered attempt to connect may be from before the pause, and would take seconds to time out.
+    // In these stages, no WebRTC offer has been answered yet. Such an attempt may be from before the pause, and would
+    // take seconds to time out.
     const isStuck = ({ connectionStage }: Link) => connectionStage === 'waiting' || connectionStage === 'signaled';
     this.#replace(this.#links().filter((link) => link.isInDoubt || (this.#expectsDeadConnections && isStuck(link))));
     this.#expectsDeadConnections = false;
@@ -166,9 +168,7 @@ export class WakeDetector {
     dropIdleConnections();
   }
 
-  /**
-   * Reconnects these links. Those to observers, such as the teacher's page, go first: they carry the student's answers.
-   */
+  /** Links to observers, such as the teacher's page, reconnect first, because they carry the student's answers. */
   #replace(links: readonly Link[]): void {
     for (const link of links) link.replace(this.#connection.mesh.member(link.id)?.role === 'observer');
   }
@@ -194,8 +194,8 @@ function watchKindOfNetwork(onChange: () => void, signal: AbortSignal): void {
 }
 
 /**
- * If the socket was dead, so are the idle HTTP connections that the browser keeps for the next download. The browser
- * closes a connection when a request on it is aborted, so this sends one on each, with a short timeout.
+ * If the socket was dead, so are the idle HTTP connections that the browser keeps for the next download. An aborted
+ * request closes its connection, so this sends a request with a short timeout on every one of them.
  */
 function dropIdleConnections(): void {
   for (let i = 0; i < MAX_HTTP_CONNECTIONS; i++)

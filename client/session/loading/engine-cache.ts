@@ -20,8 +20,8 @@ interface EngineCacheOptions {
 }
 
 /**
- * The merge engines (ways to merge edits of the shared board) that a page or a worker has loaded. The small ones are
- * built in. Yjs, Automerge and Loro are downloaded when they're first asked for.
+ * The merge engines (ways to merge edits of the class's shared document) that a page or a worker has loaded. Yjs,
+ * Automerge and Loro are downloaded when they're first asked for, unless the caller has imported them.
  */
 export class EngineCache {
   readonly #loaded: Map<EngineName, EngineFactory>;
@@ -30,29 +30,27 @@ export class EngineCache {
   readonly #downloads = new Map<EngineName, Promise<void>>();
   readonly #onChange: (name: EngineName) => void;
 
-  /** @param builtIn the engines that the caller has imported itself */
   constructor(
-    builtIn: { readonly [Name in EngineName]?: EngineFactory },
+    imported: { readonly [Name in EngineName]?: EngineFactory },
     { onChange = () => {}, mapType = Map }: EngineCacheOptions = {},
   ) {
     this.#loaded = new mapType();
     this.#downloadStates = new mapType();
     this.#onChange = onChange;
-    for (const [name, factory] of Object.entries(builtIn)) this.#loaded.set(name as EngineName, factory);
+    for (const [name, factory] of Object.entries(imported)) this.#loaded.set(name as EngineName, factory);
   }
 
-  /** Undefined until the engine is loaded. */
   get(name: EngineName): EngineFactory | undefined {
     return this.#loaded.get(name);
   }
 
-  /** From 0 to 1. Null unless its WebAssembly is being downloaded. */
+  /** From 0 to 1. Null unless the engine's WebAssembly is being downloaded. */
   progressOf(name: EngineName): number | null {
     const state = this.#downloadStates.get(name);
     return state && 'share' in state ? state.share : null;
   }
 
-  /** Null unless its last download has failed. */
+  /** Null unless the engine's last download has failed. */
   failureOf(name: EngineName): LoadFailure | null {
     const state = this.#downloadStates.get(name);
     return state && 'failed' in state ? state : null;
@@ -99,7 +97,7 @@ async function loadEngine(
 ): Promise<EngineFactory> {
   if (name === 'yjs') {
     const { YjsEngine } = await import('#src/protocols/merge/yjs/yjs-engine.ts');
-    return (world) => new YjsEngine(world);
+    return (context) => new YjsEngine(context);
   }
   if (name === 'automerge') {
     const [{ loadAutomerge }, { AutomergeEngine }] = await Promise.all([
@@ -107,12 +105,12 @@ async function loadEngine(
       import('#src/protocols/merge/automerge/automerge-engine.ts'),
     ]);
     const library = await loadAutomerge(PAGE_TIMERS, onProgress);
-    return (world) => new AutomergeEngine(world, library);
+    return (context) => new AutomergeEngine(context, library);
   }
   const [{ loadLoro }, { LoroEngine }] = await Promise.all([
     import('../../platform/wasm/load-loro.ts'),
     import('#src/protocols/merge/loro/loro-engine.ts'),
   ]);
   const library = await loadLoro(PAGE_TIMERS, onProgress);
-  return (world) => new LoroEngine(world, library);
+  return (context) => new LoroEngine(context, library);
 }

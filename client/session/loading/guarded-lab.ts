@@ -6,8 +6,8 @@ import { ownQuestion } from '#src/lesson/plan/own-question.ts';
 export const UNREADABLE_RESULT = 'Somebody’s node reported what this lab can’t read.';
 
 /**
- * Downloads a lab (an experiment that the class plays), and guards its functions. Null if no lab has this name. A
- * teacher's own question is a built-in lab that needs no download.
+ * Downloads a lab, and keeps its functions from throwing. Null if no lab has this name. A question that the teacher
+ * has written is run as the lab `ownQuestion`, which needs no download.
  */
 export async function fetchLab(name: string): Promise<AnyLab | null> {
   if (name === ownQuestion.name) return ownQuestion;
@@ -18,9 +18,9 @@ export async function fetchLab(name: string): Promise<AnyLab | null> {
 }
 
 /**
- * Wraps a lab's functions so that they return a fallback instead of throwing. They read what nodes report, and
- * although its types are checked, a hostile tab may report what a lab can't handle. Then the page shows less, and the
- * lesson goes on.
+ * Makes a lab's functions return a fallback instead of throwing, because a hostile tab may send a well-typed report
+ * that the lab can't handle. Then the page shows less, and the lesson goes on. Each fallback is the value that claims
+ * least: no text, no number, no broken property, and no progress in the lab's script of steps.
  */
 function withFallbacks(lab: AnyLab): AnyLab {
   const orFallback =
@@ -43,14 +43,14 @@ function withFallbacks(lab: AnyLab): AnyLab {
     ...(live && { live: orFallback(live, null) }),
     ...(links && { links: orFallback(links, []) }),
     ...(personalResult && { personalResult: orFallback(personalResult, null) }),
-    ...(chart?.kind === 'dots' && { chart: { ...chart, of: orFallback(chart.of, null) } }),
+    ...(chart?.kind === 'dots' && { chart: { ...chart, dotOf: orFallback(chart.dotOf, null) } }),
     properties: (settings) =>
       propertiesOf(lab, settings).map((property) => ({ ...property, holds: orFallback(property.holds, true) })),
     script: (settings) =>
       lab.script(settings).map((step) => ({
         ...step,
         until: orFallback(step.until, false),
-        ...(step.howFar && { howFar: orFallback(step.howFar, 0) }),
+        ...(step.progress && { progress: orFallback(step.progress, 0) }),
       })),
     choices: Object.fromEntries(
       Object.entries(choices).map(([question, choice]) => [

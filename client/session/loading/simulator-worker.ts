@@ -21,6 +21,7 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
  * takes the `name` of its lab or puzzle, and returns null if there is none by that name.
  */
 
+/** A puzzle is a fixed round in which a student tries to reach a goal by changing messages. */
 async function playPuzzle(name: string, changes: readonly MessageAction[]): Promise<PlayedPuzzle | null> {
   const entry = PUZZLES.get(name);
   if (entry === undefined) return null;
@@ -39,7 +40,7 @@ async function canRepeat(name: string, recorded: RecordedRound): Promise<boolean
   return lab !== null && simulator.reproduceRound(lab, recorded) !== null;
 }
 
-/** Finds the round that the button ‘What if?’ lets people change: the class's own, or a simulated one like it. */
+/** Finds the round that the button ‘What if?’ replays with changes: the class's own, or a simulated one like it. */
 async function findRound(name: string, classRound: ClassRound): Promise<RoundToChange | null> {
   const [lab, { roundToChange }] = await Promise.all([
     labToSimulate(name),
@@ -83,13 +84,14 @@ async function outcomesOf(name: string, settings: object, nodeCount: number): Pr
 /** How long the recording goes on after safety was violated. */
 const RECORD_AFTER_VIOLATION_MS: Milliseconds = 500;
 
-/** Simulates an algorithm under a system model, and returns a recording's text. `runNumber` seeds the simulation. */
-function recordRun(assumptions: Assumptions, runNumber: number, recordedAt: Milliseconds): string {
-  const simulateRun = (event: (event: TraceEvent) => void, activity: (activity: Activity) => void) => {
-    const { unsafeAt } = runOf(assumptions, runNumber, { event, activity });
+/** Simulates an algorithm under a system model, and returns the text of a trace file for the replay page. */
+function recordRun(assumptions: Assumptions, seed: number, recordedAt: Milliseconds): string {
+  // Passes on each trace event and each state of the lab, and returns the time at which the recording is to end.
+  const simulateRun = (onEvent: (event: TraceEvent) => void, onActivity: (activity: Activity) => void) => {
+    const { unsafeAt } = runOf(assumptions, seed, { event: onEvent, activity: onActivity });
     return unsafeAt === null ? Infinity : unsafeAt + RECORD_AFTER_VIOLATION_MS;
   };
-  return recordingOf(simulateRun, [], recordedAt);
+  return recordingOf(simulateRun, /* names */ [], recordedAt);
 }
 
 const tasks = {

@@ -22,9 +22,9 @@ interface PendingTask {
   reject(error: Error): void;
 }
 
-/** One worker, which does one task after the other. It's started for the first task. */
+/** Does one task after the other, in a worker that starts when the first task comes. */
 class SimulatorWorker {
-  /** Comlink doesn't notice when a worker fails as a whole, and would leave these waiting for ever. */
+  /** Comlink doesn't notice when a worker fails as a whole, and would leave its tasks waiting for ever. */
   readonly #pendingTasks = new Set<PendingTask>();
   #running: { readonly worker: Worker; readonly tasks: Remote<SimulatorTasks> } | null = null;
 
@@ -75,9 +75,11 @@ const sharedWorker = new SimulatorWorker();
 export const simulate = (assumptions: Assumptions, runNumber: number): Promise<RunEnding> =>
   sharedWorker.run((tasks) => tasks.runOf(assumptions, runNumber));
 
+/** The run of `simulate` as a trace file, for the replay page. */
 export const recordingOfRun = async (assumptions: Assumptions, runNumber: number): Promise<Blob> =>
   new Blob([await sharedWorker.run((tasks) => tasks.recordRun(assumptions, runNumber, trueTime()))]);
 
+/** The run of `simulate` as a space-time diagram. */
 export const timelineOfRun = (assumptions: Assumptions, runNumber: number): Promise<Timeline> =>
   sharedWorker.run((tasks) => tasks.timelineOfRun(assumptions, runNumber));
 
@@ -95,7 +97,7 @@ export type PlayAgain = (
 export const canRepeat = (lab: string, recorded: RecordedRound): Promise<boolean> =>
   sharedWorker.run((tasks) => tasks.canRepeat(lab, recorded));
 
-/** The round that the button ‘What if?’ lets people change: the class's own, or a simulated one like it. */
+/** The round that the button ‘What if?’ replays with changes: the class's own, or a simulated one like it. */
 export const roundToChange = (lab: string, classRound: ClassRound): Promise<RoundToChange | null> =>
   sharedWorker.run((tasks) => tasks.findRound(lab, classRound));
 
@@ -114,5 +116,6 @@ export function playInBackground(lab: string, round: SimulatedRound, signal: Abo
   return (changes) => worker.run((tasks) => tasks.playForResult(lab, { ...round, changes }));
 }
 
+/** A puzzle is a fixed round in which a student tries to reach a goal by changing messages. */
 export const playPuzzle = (puzzle: string, changes: readonly MessageAction[]): Promise<PlayedPuzzle | null> =>
   sharedWorker.run((tasks) => tasks.playPuzzle(puzzle, changes));

@@ -23,13 +23,11 @@ export interface ClassSnapshot {
   /** The nodes and links, as they are at this moment. */
   readonly classMoment: ClassMoment;
   readonly traceIndex: TraceIndex;
-  /**
-   * `traceIndex.changeCount` when the snapshot was taken. The index is changed in place, so only this shows a change.
-   */
+  /** `traceIndex.changeCount` at the snapshot. The index is changed in place, so only this number shows a change. */
   readonly version: number;
   /** The bytes that wait to be sent on each link. Null in a replay, because events don't include queues. */
   readonly queues: readonly LinkQueue[] | null;
-  /** Looks up the name of a node that has left. A replay doesn't need it, because its moments include all nodes. */
+  /** Looks up the name of a node that has left. A replay doesn't need it: its `classMoment` includes such nodes. */
   readonly formerNameOf?: (id: NodeId) => string | undefined;
 }
 
@@ -45,6 +43,7 @@ export function classSnapshotOf(observer: Observer, observed: ObservedMesh): Cla
 }
 
 export interface WholeClassSnapshot extends ClassSnapshot {
+  /** How far the observer has got in joining the room. */
   readonly phase: JoinPhase;
   readonly server: ServerStatus;
   /** The students' names and texts that the teacher has hidden from the class. */
@@ -75,9 +74,9 @@ export class WholeClassView {
     this.#observer.roomConnection.stop();
   }
 
-  /** Tries to enter the room again. */
+  /** Tries to join the room again. */
   retry(): void {
-    void this.#observer.roomConnection.enter();
+    void this.#observer.roomConnection.join();
   }
 
   #takeSnapshot(): WholeClassSnapshot {

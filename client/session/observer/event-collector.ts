@@ -26,14 +26,10 @@ const MAX_REPORTING_NODES = MAX_VECTOR_ENTRIES;
  */
 const MAX_BURST_EVENTS = 2 * MAX_RECORDED_EVENTS;
 
-/**
- * No lesson takes longer than this. An event that claims to be older, or from the future, would ruin a replay's scale.
- */
+/** No lesson takes longer. An event that claims to be older, or from the future, would ruin a replay's scale. */
 const MAX_AGE_MS: Milliseconds = 12 * 3_600_000;
 
-/**
- * Removes unknown ids from a vector clock that has more entries than there are nodes. A hostile node may invent them.
- */
+/** A hostile node may invent ids, so a vector clock with more entries than there are nodes loses its unknown ones. */
 function withKnownIds(
   { vector }: TraceEvent,
   nodeCount: number,
@@ -47,10 +43,9 @@ interface ReportingNode {
   /** Estimates the offset between the node's clock and this machine's. */
   readonly clock: ObservedClock;
   readonly rateLimit: TokenBucket;
-  /** The tick of its newest event so far. A tick is the node's own entry in the event's vector clock. */
+  /** The node's own entry in the vector clock of its newest event so far. */
   newestTick: Tick;
-  /** How many of its batches couldn't be decoded. */
-  unreadableCount: number;
+  unreadableBatchCount: number;
 }
 
 export interface EventCollectorOptions {
@@ -72,8 +67,8 @@ export class EventCollector {
   #options: EventCollectorOptions;
   #reporters = new Map<NodeId, ReportingNode>();
   #linkedCount = 0;
-  /** All nodes' allowances share this object, so a change applies to each of them. */
-  readonly #rate = { burst: MAX_BURST_EVENTS, perSecond: TOTAL_EVENTS_PER_SECOND };
+  /** All nodes' rate limits share this object, so a change applies to each of them. */
+  readonly #ratePerNode = { burst: MAX_BURST_EVENTS, perSecond: TOTAL_EVENTS_PER_SECOND };
 
   constructor(options: EventCollectorOptions) {
     this.#options = options;
@@ -93,9 +88,10 @@ export class EventCollector {
     const batch = decodeEventBatch(bytes, node);
     const reporter = this.#reporterOf(node);
     if (batch === undefined) {
-      reporter.unreadableCount += 1;
+      reporter.unreadableBatchCount += 1;
       return;
     }
+    // The node has sampled one in 2^`level` messages. `leftOut` counts the rest, and `lost` the events it had to drop.
     const { sentAt, level, lost, leftOut, events } = batch;
     const { clock, rateLimit } = reporter;
     const now = this.#options.trueTime();
@@ -109,7 +105,8 @@ export class EventCollector {
     const accepted = events.slice(0, Math.max(0, rateLimit.refill(now)));
     rateLimit.spend(accepted.length);
     for (const event of accepted)
-      this.#add({
+      this.#addIfNew({
+        // This cuts overlong texts and lists.
         ...boundedEvent(event),
         vector: withKnownIds(event, nodeCount, isKnown),
         at: correctedTime(event.at),
@@ -127,9 +124,7 @@ export class EventCollector {
     this.#options.onSummary(node, summary);
   }
 
-  /**
-   * For each node, the highest tick that a recent event depends on. Once those events are here, no cause is missing.
-   */
+  /** For each node, the highest tick that a recent event depends on. Once those have arrived, no cause is missing. */
   causalFrontier(): ReadonlyMap<NodeId, Tick> {
     const newestByNode = new Map(this.recentEvents.since(0, Infinity).events.map((event) => [event.node, event]));
     const causalFrontier = new Map<NodeId, Tick>();
@@ -145,10 +140,10 @@ export class EventCollector {
   }
 
   unreadableBatchCount(node: NodeId): number {
-    return this.#reporters.get(node)?.unreadableCount ?? 0;
+    return this.#reporters.get(node)?.unreadableBatchCount ?? 0;
   }
 
-  #add(event: TraceEvent): void {
+  #addIfNew(event: TraceEvent): void {
     if (!this.traceIndex.add(event)) return;
     this.recentEvents.record(event);
     this.#options.onEvent(event);
@@ -158,7 +153,7 @@ export class EventCollector {
     const nodes = this.#options.linkedNodes();
     this.#linkedCount = nodes.length;
     const eventsPerSecond = TOTAL_EVENTS_PER_SECOND / Math.max(1, nodes.length);
-    this.#rate.perSecond = eventsPerSecond;
+    this.#ratePerNode.perSecond = eventsPerSecond;
     for (const node of nodes) {
       // Only a new link asks for a backlog: the events after the last one that arrived. Null just changes the rate.
       const afterTick = node === newlyLinked ? (this.#reporters.get(node)?.newestTick ?? 0) : null;
@@ -170,8 +165,8 @@ export class EventCollector {
     let reporter = this.#reporters.get(node);
     if (!reporter) {
       if (this.#reporters.size >= MAX_REPORTING_NODES) this.#reporters.delete(this.#reporters.keys().next().value!);
-      const rateLimit = new TokenBucket(this.#rate, this.#options.trueTime());
-      reporter = { clock: new ObservedClock(), rateLimit, newestTick: 0, unreadableCount: 0 };
+      const rateLimit = new TokenBucket(this.#ratePerNode, this.#options.trueTime());
+      reporter = { clock: new ObservedClock(), rateLimit, newestTick: 0, unreadableBatchCount: 0 };
       this.#reporters.set(node, reporter);
     }
     return reporter;

@@ -25,14 +25,12 @@ export interface ObserverOptions extends Pick<RoomConnectionOptions, 'onReady' |
   /** The room's secret key, which only a teacher's page has. */
   readonly key?: string;
   readonly name: string;
-  /** Whether the events are saved on this device, for a replay. */
-  readonly keepsRecords?: boolean;
+  /** Whether the trace events are saved, for a replay. */
+  readonly usesBrowserStorage?: boolean;
   readonly onChange: () => void;
   /** Called when a link to a node has opened. */
   readonly onLinked?: (id: NodeId) => void;
-  /**
-   * Returns undefined unless that node is a simulated student of this page. A habit is a quirk, such as coming late.
-   */
+  /** Returns undefined unless this page simulates that student. A habit is a quirk, such as coming late. */
   readonly simulatedStudentOf?: (id: NodeId) => { readonly habit: Habit | null } | undefined;
 }
 
@@ -45,7 +43,7 @@ export class Observer {
   readonly collector = new EventCollector({
     trueTime,
     linkedNodes: () => this.linkedNodes(),
-    subscribe: (node, watch) => this.roomConnection.mesh.link(node)?.sendManagement(watch),
+    subscribe: (node, request) => this.roomConnection.mesh.link(node)?.sendManagement(request),
     onEvent: (event) => {
       this.recording?.addEvent(event);
       this.#eventListener?.(event);
@@ -56,7 +54,7 @@ export class Observer {
   readonly sleepers: Sleepers;
   /** Each real device's latest report about itself, such as its browser. It's kept after the device has left. */
   readonly devices = new Map<NodeId, DeviceReport>();
-  /** Null unless `keepsRecords` is set. */
+  /** Null unless `usesBrowserStorage` is set. */
   readonly recording: Recording | null;
   /** Each node's latest report about its state and its links. */
   #reports = new Map<NodeId, LinkReport>();
@@ -67,7 +65,7 @@ export class Observer {
   #eventListener: ((event: TraceEvent) => void) | null = null;
 
   constructor(options: ObserverOptions) {
-    const { room, key, name, keepsRecords = false, onChange } = options;
+    const { room, key, name, usesBrowserStorage = false, onChange } = options;
     this.room = room;
     this.#simulatedStudentOf = options.simulatedStudentOf ?? (() => undefined);
     this.roomConnection = new RoomConnection({
@@ -114,7 +112,9 @@ export class Observer {
       },
     });
     const { timers, mesh } = this.roomConnection;
-    this.recording = keepsRecords ? new Recording({ timers, trueTime, openStore: openRecordingStore, onChange }) : null;
+    this.recording = usesBrowserStorage
+      ? new Recording({ timers, trueTime, openStore: openRecordingStore, onChange })
+      : null;
     const nodes = () =>
       mesh.members().map(({ id, incarnation }) => ({ id, incarnation, isLinked: mesh.link(id)?.open ?? false }));
     this.sleepers = new Sleepers({ timers, nodes, onChange });
@@ -138,7 +138,7 @@ export class Observer {
 
   observed(): ObservedMesh {
     const nodes = this.nodes();
-    return { nodes, links: this.#links(nodes) };
+    return { nodes, links: this.#observedLinks(nodes) };
   }
 
   /** Sorted by name. Also drops the reports of nodes that have left. */
@@ -149,9 +149,10 @@ export class Observer {
     for (const id of this.#reports.keys()) if (!ids.has(id)) this.#reports.delete(id);
     for (const { id, name } of members) this.recording?.setName(id, name);
     return members
-      .map(({ id, name, incarnation, plugged: wasPlugged, present }) => {
+      .map(({ id, name, incarnation, plugged: pluggedPerServer, present }) => {
         // `watched`: this page has a link to the node. `present`: the node is connected to the server. `plugged`: it
-        // hasn't been unplugged, a simulated fault that closes its links to other nodes.
+        // hasn't been unplugged, a simulated fault that closes its links to other nodes. A sleep has a depth (hidden or
+        // suspended), which is null while the node is awake.
         const watched = mesh.link(id)?.open ?? false;
         const reportedState = watched ? (this.#reports.get(id)?.state ?? null) : null;
         const state = this.sleepers.depthOf(id) === null ? reportedState : ('asleep' as const);
@@ -159,7 +160,7 @@ export class Observer {
         const usesReportedPlug =
           !signaling.connected &&
           (reportedState === 'unplugged' || reportedState === 'joined' || reportedState === 'isolated');
-        const plugged = usesReportedPlug ? reportedState !== 'unplugged' : wasPlugged;
+        const plugged = usesReportedPlug ? reportedState !== 'unplugged' : pluggedPerServer;
         const simulated = this.#simulatedStudentOf(id);
         const [isSimulated, habit] = [simulated !== undefined, simulated?.habit];
         return { id, name, incarnation, isSimulated, ...(habit && { habit }), plugged, present, watched, state };
@@ -167,9 +168,9 @@ export class Observer {
       .sort(byName);
   }
 
-  #links(nodes: readonly ObservedNode[]): ObservedLink[] {
+  #observedLinks(nodes: readonly ObservedNode[]): ObservedLink[] {
     const watchedIds = new Set(nodes.filter((node) => node.watched).map((node) => node.id));
-    return this.#pairs(nodes.map((node) => node.id).sort()).map(([a, b]) => {
+    return this.#pairsToShow(nodes.map((node) => node.id).sort()).map(([a, b]) => {
       const reportOfA = watchedIds.has(a) ? this.#linkReport(a, b) : undefined;
       const reportOfB = watchedIds.has(b) ? this.#linkReport(b, a) : undefined;
       return {
@@ -184,17 +185,15 @@ export class Observer {
     });
   }
 
-  /**
-   * The pairs of nodes to show. In a large class, only pairs with a link or a fault count, because 150 nodes make over
-   * 11,000 pairs.
-   */
-  #pairs(ids: readonly NodeId[]): readonly (readonly [NodeId, NodeId])[] {
+  /** In a large class, only pairs with a link or a fault are shown, because 150 nodes make over 11,000 pairs. */
+  #pairsToShow(ids: readonly NodeId[]): readonly (readonly [NodeId, NodeId])[] {
     const { rules, choices } = this.roomState;
     if (isFullMesh(ids.length, choices)) return ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
     const higherIdsById = new Map(ids.map((id) => [id, new Set<NodeId>()]));
     const addPair = (a: NodeId, b: NodeId) =>
       higherIdsById.has(a) && higherIdsById.has(b) && higherIdsById.get(a < b ? a : b)!.add(a < b ? b : a);
     for (const from of ids) for (const to of this.#linkReports.get(from)?.keys() ?? []) addPair(from, to);
+    // Links get faults from the teacher, from the open lab, and from the guided exercise on the shared board.
     for (const { from, to } of [...rules, ...(choices.lesson?.links ?? []), ...sceneCutsOf(choices)]) addPair(from, to);
     return [...higherIdsById].flatMap(([a, others]) => [...others].map((b) => [a, b] as const));
   }
@@ -228,7 +227,7 @@ export class Observer {
     return teams.every((team) => team.every((a) => team.every((b) => isOpen(a, b))));
   }
 
-  /** Sets the one listener that gets every event. It replaces any earlier one. */
+  /** The listener gets every event, and replaces any earlier listener. */
   setEventListener(listener: (event: TraceEvent) => void): void {
     this.#eventListener = listener;
   }
@@ -239,9 +238,7 @@ export class Observer {
     return members.flatMap(({ id }) => (mesh.link(id)?.open ? [id] : []));
   }
 
-  /**
-   * The nodes that are connected to the server, but have no open link to this page or to a node that it's linked to.
-   */
+  /** The nodes that reach the server, but have no open link to this page or to a node that this page is linked to. */
   unlinkedNodes(): NodeId[] {
     const linked = this.linkedNodes();
     const openLinks = linked.flatMap((id) => this.#reports.get(id)?.links ?? []).filter(({ link }) => link === 'open');

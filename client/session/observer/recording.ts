@@ -50,7 +50,7 @@ const MAX_WAITING_CHARACTERS = 32 * 1024 * 1024;
 /** How many events can wait for the store to open. That takes milliseconds, or a few seconds on a slow machine. */
 const MAX_EARLY_EVENTS = 20_000;
 
-/** If a page is reopened later than this, it starts a new recording. */
+/** If a page is reopened more than this long after its last save, it starts a new recording. */
 export const SAME_LESSON_MS: Milliseconds = 12 * 3_600_000;
 
 export interface RecordingLimits {
@@ -79,8 +79,8 @@ export class Recording {
   #unsavedLines = new RecordingLines();
   /** For each node, the tick (sequence number) of its newest recorded event. Events that arrive again are skipped. */
   #newestTicks = new Map<NodeId, Tick>();
-  #names = new Map<NodeId, string>();
-  #unsavedCount = 0;
+  #nodeNames = new Map<NodeId, string>();
+  #neverSavedCount = 0;
   #problem: string | null = null;
   /** The size of all other recordings on this device. */
   #otherBytes = 0;
@@ -117,7 +117,7 @@ export class Recording {
       this.#problem = 'Another version of Netsplit began this lesson’s recording, so a new one begins here.';
     this.#info = resumed ?? newRecording(room, recordedBy, now);
     this.#newestTicks = new Map(this.#info.latestTicks);
-    this.#names = new Map([...this.#info.names, ...this.#names]);
+    this.#nodeNames = new Map([...this.#info.names, ...this.#nodeNames]);
     this.#otherBytes = storedRecordings.filter((info) => info !== resumed).reduce((sum, i) => sum + i.bytes, 0);
     for (const event of this.#earlyEvents.splice(0)) this.addEvent(event);
     this.#cancelSave = this.#saveLater();
@@ -133,20 +133,20 @@ export class Recording {
   addEvent(event: TraceEvent): void {
     if (this.#info === null) {
       if (this.#earlyEvents.length < MAX_EARLY_EVENTS) this.#earlyEvents.push(event);
-      else this.#unsavedCount += 1;
+      else this.#neverSavedCount += 1;
       return;
     }
     const tick = tickOf(event);
     if (tick <= (this.#newestTicks.get(event.node) ?? 0)) return;
     if (this.#unsavedLines.characters > MAX_WAITING_CHARACTERS) {
-      this.#unsavedCount += 1;
+      this.#neverSavedCount += 1;
       return;
     }
     this.#unsavedLines.addEvent(event);
     this.#newestTicks.set(event.node, tick);
   }
 
-  /** Records the current state of the activity (the open lab or question), as an `ActivityAnnotation`. */
+  /** Records the current state of the activity (the open lab or question). It's stored as JSON, unread. */
   addActivity(state: unknown): void {
     this.#unsavedLines.addActivity({ at: this.#options.trueTime(), state });
   }
@@ -157,11 +157,11 @@ export class Recording {
   }
 
   setName(node: NodeId, name: string): void {
-    this.#names.set(node, name);
+    this.#nodeNames.set(node, name);
   }
 
   nameOf(node: NodeId): string | undefined {
-    return this.#names.get(node);
+    return this.#nodeNames.get(node);
   }
 
   view(): RecordingView {
@@ -170,7 +170,7 @@ export class Recording {
       events: eventCount,
       bytes,
       since: startedAt,
-      dropped: droppedCount + this.#unsavedCount,
+      dropped: droppedCount + this.#neverSavedCount,
       problem: this.#problem,
     };
   }
@@ -189,7 +189,7 @@ export class Recording {
       eventCount += chunk.eventCount;
       summaryCount += chunk.summaryCount;
     }
-    const names = Object.fromEntries(this.#names);
+    const names = Object.fromEntries(this.#nodeNames);
     const head = headLine({ room: info.room, exportedAt: this.#options.trueTime(), names });
     const lines = [head, ...pieces, endLine(eventCount, summaryCount)];
     return { room: info.room, file: new Blob(lines, { type: 'application/x-ndjson' }) };
@@ -215,21 +215,19 @@ export class Recording {
     try {
       await this.#appendFreeingSpace(chunk);
     } catch {
-      this.#unsavedCount += chunk.eventCount;
+      this.#neverSavedCount += chunk.eventCount;
       this.#problem =
         'This device has no room left for the recording. Nothing more is recorded: export the recording, and free some space.';
     }
     this.#options.onChange();
   }
 
-  /**
-   * If the device is full before our own limit is reached, deletes other recordings, one at a time, and tries again.
-   */
+  /** If the device is full below `maxBytes`, deletes other recordings, one at a time, and tries again. */
   async #appendFreeingSpace(chunk: RecordingChunk): Promise<void> {
     try {
       await this.#append(chunk);
     } catch (error) {
-      const [oldest] = diskProblemOf(error, 'broken') === 'full' ? await this.#otherRecordings() : [];
+      const [oldest] = diskProblemOf(error) === 'full' ? await this.#otherRecordings() : [];
       if (oldest === undefined) throw error;
       await this.#delete(oldest);
       await this.#appendFreeingSpace(chunk);
@@ -263,7 +261,7 @@ export class Recording {
       firstChunk,
       nextChunk: nextChunk + 1,
       latestTicks: new Map(this.#newestTicks),
-      names: new Map(this.#names),
+      names: new Map(this.#nodeNames),
     };
     await this.#store.append(info, chunk, evictedChunks);
     this.#info = info;
@@ -317,8 +315,8 @@ function recordingFullText(maxEvents: number): string {
 }
 
 /**
- * Collects the lines of the next chunk. A node's summaries are added up into one line while its sampling level stays
- * the same.
+ * Collects the lines of the next chunk. A node's summaries are added up into one line while their `level` (how thinly
+ * the node samples its messages) stays the same.
  */
 class RecordingLines {
   #lines: string[] = [];
@@ -371,6 +369,7 @@ class RecordingLines {
   }
 }
 
+/** `leftOut` counts the messages that sampling has skipped, by protocol. */
 function sumOf(a: BatchSummary, b: BatchSummary): BatchSummary {
   const leftOut = new Map<string, LeftOutCounts>(a.leftOut);
   for (const [protocol, added] of b.leftOut) {

@@ -11,21 +11,16 @@ const MIN_GAP_MS: Milliseconds = 100;
 /** The largest share of its time that a tab which only observes, such as the teacher's, spends drawing. */
 const OBSERVER_TIME_SHARE = 1 / 40;
 
-/**
- * The largest share of its time that a node's tab spends drawing: on a slow or crowded machine, the node comes first.
- */
+/** The largest share of its time that a node's tab spends drawing. On a busy machine, the node comes first. */
 export const NODE_TIME_SHARE = 1 / 200;
 
-/**
- * A gap between redraws is shortened at random by up to this share, so that a machine's pages don't all draw at once.
- */
+/** A gap between redraws shrinks at random by up to this share, so that a machine's pages don't all draw at once. */
 const JITTER = 0.5;
 
 /** No change waits longer than this to be drawn. */
 export const MAX_GAP_MS: Milliseconds = 2_000;
 
 export interface PublisherOptions {
-  /** The largest share of the tab's time that drawing may take. */
   readonly maxTimeShare?: number;
   /** How long until the page must be redrawn even if nothing happens. */
   readonly staleInMs?: () => Milliseconds;
@@ -43,7 +38,7 @@ export class Publisher {
   #earliestDrawAt: Milliseconds = -Infinity;
   /** When the next redraw was first requested. */
   #requestedAt: Milliseconds | null = null;
-  #afterPaint = new MessageChannel();
+  #afterPaintChannel = new MessageChannel();
   #frameRequest: number | null = null;
   #delayTimer: ReturnType<typeof setTimeout> | null = null;
   #staleTimer: ReturnType<typeof setTimeout> | null = null;
@@ -112,14 +107,14 @@ export class Publisher {
       const startedAt = performance.now();
       this.#earliestDrawAt = startedAt + MIN_GAP_MS;
       // Painting costs most, so the time is taken after it: a message posted within a frame arrives only then.
-      this.#afterPaint.port1.onmessage = () => {
+      this.#afterPaintChannel.port1.onmessage = () => {
         const costMs = performance.now() - startedAt;
-        const fairGapMs = Math.min(MAX_GAP_MS, costMs / this.#maxTimeShare);
-        const gapMs = fairGapMs * (1 - JITTER * randomUnit());
+        const affordableGapMs = Math.min(MAX_GAP_MS, costMs / this.#maxTimeShare);
+        const gapMs = affordableGapMs * (1 - JITTER * randomUnit());
         this.#earliestDrawAt = startedAt + Math.max(MIN_GAP_MS, gapMs);
       };
       this.#tryToDraw();
-      this.#afterPaint.port2.postMessage(null);
+      this.#afterPaintChannel.port2.postMessage(null);
       if (this.#staleTimer !== null) clearTimeout(this.#staleTimer);
       this.#staleTimer = setTimeout(() => this.publishSoon(), this.#staleInMs());
     });

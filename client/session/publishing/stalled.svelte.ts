@@ -5,16 +5,14 @@
  */
 
 interface SnapshotSource {
-  /** Makes another snapshot in the next frame. */
   publishNextFrame(): void;
 }
 
-/** The sources whose latest snapshot has failed. */
-let sources = $state.raw<readonly SnapshotSource[]>([]);
+let stalled = $state.raw<readonly SnapshotSource[]>([]);
 
-export const stalledSources = (): readonly SnapshotSource[] => sources;
+export const stalledSources = (): readonly SnapshotSource[] => stalled;
 
 export function setStalled(source: SnapshotSource, isStalled: boolean): void {
-  if (sources.includes(source) !== isStalled)
-    sources = isStalled ? [...sources, source] : sources.filter((other) => other !== source);
+  if (stalled.includes(source) !== isStalled)
+    stalled = isStalled ? [...stalled, source] : stalled.filter((other) => other !== source);
 }

@@ -18,13 +18,10 @@ const SLICE_BYTES = 64 * 1024;
 /** Twice `MAX_STORED_BYTES`, the limit for all recordings in one browser. */
 export const MAX_FILE_BYTES = 2 * 1024 * 1024 * 1024;
 
-/**
- * Enough for a day of a dozen large classes. It's limited because finding an event's causal future compares each node
- * with all others.
- */
+/** Enough for a day of a dozen large classes. Finding an event's effects takes time quadratic in the node count. */
 export const MAX_FILE_NODES = 2_000;
 
-/** How often the activity (the open lab or question) may change in one recording. One round makes about ten changes. */
+/** How often the activity (the open lab or question) may change in a recording. Playing a lab once takes about ten. */
 export const MAX_ACTIVITY_CHANGES = 10_000;
 
 /** The year 2286. Far larger times are too imprecise for a diagram's scale, or aren't valid dates at all. */
@@ -36,6 +33,7 @@ const IMPOSSIBLE_TIME_TEXT = 'It has a time that no clock shows, so it was damag
 export type ImportResult =
   | {
       readonly ok: true;
+      /** The file's first line. */
       readonly head: TraceFileHead;
       readonly traceIndex: TraceIndex;
       readonly names: ReadonlyMap<NodeId, string>;
@@ -50,14 +48,15 @@ export async function importTrace(file: Blob, onProgress: (share: number) => voi
   // Enough for the largest file, so no event is evicted.
   const traceIndex = new TraceIndex(MAX_FILE_EVENTS);
   const activities: ActivityAt[] = [];
-  const nodes = new Set<NodeId>();
+  const nodeIds = new Set<NodeId>();
 
   /** Adds what one slice contained. Returns null, or a sentence that says why the file can't be a real recording. */
   function addPortion(portion: Extract<TraceFilePortion, { ok: true }>): string | null {
+    // A summary counts the events that a node has reported, sampled out or lost.
     const { events, summaries } = portion;
     if (![...events, ...portion.activities].every(({ at }) => isPlausibleTime(at))) return IMPOSSIBLE_TIME_TEXT;
-    for (const { node } of events) nodes.add(node);
-    if (nodes.size > MAX_FILE_NODES)
+    for (const { node } of events) nodeIds.add(node);
+    if (nodeIds.size > MAX_FILE_NODES)
       return `It has more than ${MAX_FILE_NODES} nodes, so it was damaged or made by hand.`;
     if (activities.push(...portion.activities) > MAX_ACTIVITY_CHANGES)
       return `Its lesson changes more than ${MAX_ACTIVITY_CHANGES} times, so it was damaged or made by hand.`;

@@ -42,32 +42,32 @@ export class Playback {
     return this.#speed;
   }
 
-  /** Restarts from the beginning if it's at the end. */
+  /** At the end of the recording, this starts again from the beginning. */
   play(): void {
-    this.#moveTo(this.position < this.endTime ? this.position : this.startTime, true);
+    this.#moveTo(this.position < this.endTime ? this.position : this.startTime, { shouldPlay: true });
   }
 
   pause(): void {
-    this.#moveTo(this.position, false);
+    this.#moveTo(this.position, { shouldPlay: false });
   }
 
   setSpeed(speed: Speed): void {
-    this.#moveTo(this.position, this.isPlaying);
+    this.#moveTo(this.position);
     this.#speed = speed;
   }
 
   seek(position: Milliseconds): void {
-    this.#moveTo(position, this.isPlaying);
+    this.#moveTo(position);
   }
 
   /** Pauses at the next event or the previous one. */
   step(direction: 1 | -1): void {
     const { position } = this;
     const event = direction === 1 ? this.#traceIndex.after(position) : this.#traceIndex.before(position);
-    this.#moveTo(event?.at ?? (direction === 1 ? this.endTime : this.startTime), false);
+    this.#moveTo(event?.at ?? (direction === 1 ? this.endTime : this.startTime), { shouldPlay: false });
   }
 
-  #moveTo(position: Milliseconds, shouldPlay: boolean): void {
+  #moveTo(position: Milliseconds, { shouldPlay = this.isPlaying } = {}): void {
     this.#basePosition = Math.min(this.endTime, Math.max(this.startTime, position));
     this.#playingSince = shouldPlay ? this.#now() : null;
   }

@@ -30,12 +30,13 @@ export interface ReplayFrame {
 
 export class OpenRecording {
   readonly name: string;
+  /** The file's first line, with the room and the time of the export. */
   readonly head: TraceFileHead;
   readonly traceIndex: TraceIndex;
   readonly playback: Playback;
   /** The labs of the recording. Null if it has none. */
   readonly activity: Pick<ReplayedActivity, 'viewAt' | 'labs'> | null;
-  #names: ReadonlyMap<NodeId, string>;
+  #nodeNames: ReadonlyMap<NodeId, string>;
 
   constructor(
     name: string,
@@ -48,7 +49,7 @@ export class OpenRecording {
     this.name = name;
     this.head = head;
     this.traceIndex = traceIndex;
-    this.#names = names;
+    this.#nodeNames = names;
     this.playback = new Playback(traceIndex, () => performance.now());
     const { startTime, endTime } = this.playback;
     if (endTime - startTime < SHORT_RECORDING_MS) this.playback.setSpeed(SPEEDS[0]);
@@ -60,7 +61,7 @@ export class OpenRecording {
       position,
       isPlaying,
       speed,
-      classMoment: replayMoment(this.traceIndex, this.#names, position),
+      classMoment: replayMoment(this.traceIndex, this.#nodeNames, position),
       activity: this.activity?.viewAt(position) ?? null,
     };
   }
@@ -76,14 +77,14 @@ export class ReplaySession {
   /** A sentence that says why a file, or a part of it, could not be opened. */
   problem = $state<string | null>(null);
 
-  #publisher = new Publisher(() => this.#updateFrame());
+  #redrawThrottle = new Publisher(() => this.#updateFrame());
 
   start(): void {
-    this.#publisher.start();
+    this.#redrawThrottle.start();
   }
 
   stop(): void {
-    this.#publisher.stop();
+    this.#redrawThrottle.stop();
   }
 
   /** If the new file can't be read, the current one stays open. */
@@ -91,9 +92,7 @@ export class ReplaySession {
     await this.#read(file.name, async () => file);
   }
 
-  /**
-   * Opens a run of the simulator, if the URL's hash names one: by a system model's assumptions and the run's number.
-   */
+  /** Opens a simulated run, if the URL's hash gives the system model's assumptions and the number that determine it. */
   async openSimulatedRun(hash: string): Promise<void> {
     const params = new URLSearchParams(hash.slice(1));
     const [assumptions, runNumber] = [parseAssumptions((name) => params.get(name)), Number(params.get('run'))];
@@ -133,7 +132,7 @@ export class ReplaySession {
   control(action: (playback: Playback) => void): void {
     if (this.state.status !== 'open') return;
     action(this.state.recording.playback);
-    this.#publisher.publishNextFrame();
+    this.#redrawThrottle.publishNextFrame();
   }
 
   #updateFrame(): void {
@@ -143,7 +142,7 @@ export class ReplaySession {
     const { frame } = state;
     if (frame.position === position && frame.isPlaying === isPlaying && frame.speed === speed) return;
     this.state = { ...state, frame: state.recording.currentFrame() };
-    if (isPlaying) this.#publisher.publishSoon();
+    if (isPlaying) this.#redrawThrottle.publishSoon();
   }
 }
 

@@ -7,7 +7,7 @@ import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { ActivityAt } from '#src/node/trace/file/trace-file.ts';
 import { type Json, parseNodeId, type Milliseconds, type NodeId } from '#src/node/vocabulary.ts';
-import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/time/timers.ts';
 import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
@@ -24,11 +24,12 @@ const nodeIdsSchema = v.array(v.custom<NodeId>((id) => typeof id === 'string' &&
 const annotationSchema = v.strictObject({ activity: activitySchema, simulatedIds: nodeIdsSchema });
 
 /**
- * How many earlier results a plot may compare a round with. Each costs a pass over all events, and a day of lessons has
- * fewer.
+ * A round's plots also show the results of earlier rounds. At most this many are worked out, because each costs a pass
+ * over all events. A day of lessons has fewer.
  */
 const MAX_COMPARED_RESULTS = 200;
 
+/** The activity after one change, with the ids of the simulated students at that time. */
 interface ActivityVersion extends ActivityAnnotation {
   /** When this version began. */
   readonly at: Milliseconds;
@@ -43,7 +44,7 @@ export class ReplayedActivity {
   readonly #versions: readonly ActivityVersion[];
   readonly #events: readonly TraceEvent[];
   readonly #nodes: readonly { readonly id: NodeId; readonly name: string }[];
-  readonly #rounds: PlayedRound[] = [];
+  readonly #finishedRounds: PlayedRound[] = [];
   /** The round's state as last computed, with the index of the first event that it doesn't include yet. */
   #cache: { readonly version: ActivityVersion; readonly roundState: RoundState; nextIndex: number } | null = null;
 
@@ -55,10 +56,11 @@ export class ReplayedActivity {
   ) {
     this.#versions = versions;
     this.isComplete = isComplete;
-    const labs = new Set(versions.map(({ activity }) => activity.lab));
+    const labNames = new Set(versions.map(({ activity }) => activity.lab));
+    // Nodes report on a round in annotations: events that the lab's protocol records, under the lab's name.
     const isRelevant = (event: TraceEvent) =>
       event.type === 'annotation'
-        ? labs.has(event.protocol)
+        ? labNames.has(event.protocol)
         : ['crash', 'pause', 'start', 'resume'].includes(event.type);
     this.#events = traceIndex.between(-Infinity, Infinity).filter(isRelevant);
     this.#nodes = traceIndex.nodes().map((id) => ({ id, name: names.get(id) ?? id }));
@@ -83,15 +85,15 @@ export class ReplayedActivity {
       await nextTask();
     }
     const replayed = new ReplayedActivity(versions, isComplete, traceIndex, names);
-    const results = versions.filter(({ lab, activity }) => lab !== null && activity.phase === 'result');
-    for (const version of results.slice(-MAX_COMPARED_RESULTS)) {
-      replayed.#rounds.push(playedRound(replayed.#view(version, version.at)!, version.lab!, version.at));
+    const resultVersions = versions.filter(({ lab, activity }) => lab !== null && activity.phase === 'result');
+    for (const version of resultVersions.slice(-MAX_COMPARED_RESULTS)) {
+      replayed.#finishedRounds.push(playedRound(replayed.#view(version, version.at)!, version.lab!, version.at));
       await nextTask();
     }
     return replayed;
   }
 
-  /** Each period in which a lab was open, with its start and end time. */
+  /** The periods in which a lab was open. */
   get labs(): readonly { readonly title: string; readonly from: Milliseconds; readonly to: Milliseconds }[] {
     const labs: { title: string; from: Milliseconds; to: Milliseconds }[] = [];
     this.#versions.forEach(({ lab, at }, i) => {
@@ -104,26 +106,24 @@ export class ReplayedActivity {
   }
 
   viewAt(at: Milliseconds): TeacherActivityView | null {
-    const version = this.#versions.findLast((each) => each.at <= at);
+    const version = this.#versions.findLast(({ at: beganAt }) => beganAt <= at);
     return version ? this.#view(version, at) : null;
   }
 
   #view(version: ActivityVersion, at: Milliseconds): TeacherActivityView | null {
     const { lab, activity, simulatedIds } = version;
     if (lab === null) return null;
+    // The live teacher's page makes its view with the same function.
     return leadView({
       lab,
       activity,
       roundState: this.#roundStateAt(lab, version, at),
       nodes: this.#nodes.map((node) => ({ ...node, isSimulated: simulatedIds.includes(node.id) })),
-      rounds: this.#rounds.filter((round) => round.at < version.at),
+      rounds: this.#finishedRounds.filter((round) => round.at < version.at),
     });
   }
 
-  /**
-   * What the nodes had reported in the round by that time. During playback, it only adds the events since the last
-   * call.
-   */
+  /** What the nodes had reported in the round by `at`. Playback only adds the events since the last call. */
   #roundStateAt(lab: AnyLab, version: ActivityVersion, at: Milliseconds): RoundState {
     const events = this.#events;
     const previous = this.#cache;
@@ -136,10 +136,10 @@ export class ReplayedActivity {
   }
 }
 
-/** Whether a recorded activity is safe to show. Labs trust their settings and groups, but a file can claim anything. */
+/** Whether an activity is safe to show. Labs trust their settings and players, but a file can claim anything. */
 function canShow(lab: AnyLab, activity: Activity): boolean {
   const players = activity.groups.flat();
-  if (players.length > MAX_CAPACITY || new Set(players).size < players.length) return false;
+  if (players.length > MAX_ROOM_CAPACITY || new Set(players).size < players.length) return false;
   const settings = Object.entries(lab.settings) as [string, Setting<Json>][];
   if (!settings.every(([name, setting]) => isPlausible(activity.settings[name], setting))) return false;
   try {
@@ -154,8 +154,8 @@ function canShow(lab: AnyLab, activity: Activity): boolean {
  * Whether a recorded value suits a lab's setting. A simulated run may use a value that the lab doesn't offer, so only
  * its type is checked. Numbers must also be in the offered range, because labs use some as the bounds of loops.
  */
-function isPlausible(value: Json | undefined, { of }: Setting<Json>): boolean {
-  if (typeof value !== 'number') return of.some((offered) => typeof offered === typeof value);
-  const numbers = of.filter((offered) => typeof offered === 'number');
+function isPlausible(value: Json | undefined, { values }: Setting<Json>): boolean {
+  if (typeof value !== 'number') return values.some((offered) => typeof offered === typeof value);
+  const numbers = values.filter((offered) => typeof offered === 'number');
   return Math.min(...numbers) <= value && value <= Math.max(...numbers);
 }

@@ -12,31 +12,26 @@ import { NOTES, RUMOURS } from '../student/things-to-say.ts';
 import { SENTENCES, SILLY_SENTENCES, SILLY_THINGS, SNACKS, THINGS } from './words.ts';
 
 /**
- * What simulated students do without being asked: answer questions, write on the shared board, start rumours and so on.
- * Each behaviour is a generator that yields its pauses. They only see what a student's page shows, and only do what it
- * offers. A student's seat is their index in the simulated class, from 0.
+ * What simulated students do without being asked: answer questions, write on the board (a document that the class
+ * shares), start rumours that spread by gossip, and so on. They only see what a student's page shows, and only do what
+ * it allows. A student's seat is their index in the simulated class, from 0. A lecture is a class of about 100.
  */
 
 /** What a student's page shows. */
 export interface StudentScreen {
-  /** The service that the page shows. Null if there is none, or a lab or an exercise hides it. */
+  /** The demonstration that the page shows, such as gossip. Null if there is none, or a lab or an exercise hides it. */
   readonly watching: Service | null;
-  /**
-   * The question that can be answered now. `right` lists its right answers, if there are any and the node knows them.
-   */
+  /** The open question, which `round` identifies. `right` lists its right answers, if the node knows any. */
   readonly question: {
     readonly round: number;
     readonly answers: readonly string[];
     readonly right: readonly string[];
   } | null;
-  /**
-   * How often the teacher has wiped the free board, which is the board outside of its scene. Null until the board has
-   * loaded, and during the scene.
-   */
+  /** Rises whenever the teacher wipes the board. Null until the board has loaded, and during the `scene`. */
   readonly boardEdition: number | null;
   /**
-   * The board's scene, in which the teacher leads the class through scripted steps. `stepKey` changes whenever there
-   * may be something new to do, and `hasWall` says whether the scene has split the class.
+   * The guided exercise on the board, which the teacher leads step by step. `stepKey` changes whenever there may be
+   * something new to do, `hasWall` says whether the class is partitioned, and `offers` returns the edits allowed now.
    */
   readonly scene: { readonly stepKey: string; readonly hasWall: boolean; offers(): Offers } | null;
   /** Whether a link of this node is cut, or loses every message. */
@@ -54,6 +49,7 @@ export interface StudentScreen {
 /** What a simulated student can see and do on their phone. */
 export interface PhoneUser {
   readonly id: NodeId;
+  /** A quirk, such as reloading the page now and then. */
   readonly habit: Habit | null;
   /** Null while there's nothing to do: the node is joining, paused or crashed, or the phone sleeps. */
   screen(): StudentScreen | null;
@@ -102,15 +98,15 @@ export const PAUSES_MS = {
 /** Writers are staggered by about this much each, so that they don't all begin at once. */
 const WRITERS_BEGIN_EVERY_MS: Milliseconds = 400;
 
-/** The pause before seat 0 acts in a step of the board's scene. It isn't random, or two turns could coincide. */
+/** The pause before seat 0 edits in a step of the scene. It isn't random, or two students could edit at once. */
 const FIRST_TURN_AFTER_MS: Milliseconds = 1_500;
 
 /**
  * How long to wait after the teacher has split the class, for each node. Every node then suspects half of the class and
- * opens new links. Real phones share that work, but here one thread does it all. Meanwhile an edit takes a second for
- * each hop, and last write wins would lose edits that it keeps in a real class.
+ * opens new links. Real phones share that work, but here one thread does it all. Until it's done, an edit takes a
+ * second for each hop. Edits would then be concurrent that aren't in a real class, and last write wins would lose them.
  */
-const WALL_SETTLES_MS_PER_NODE: Milliseconds = 150;
+const SPLIT_SETTLES_MS_PER_NODE: Milliseconds = 150;
 
 /**
  * Every node of the page has to merge every edit, all on one thread. So in a class larger than this, fewer write: in a
@@ -126,11 +122,11 @@ const RIGHT_ANSWER_PROBABILITY = 0.45;
 /** How likely a writer is to also add a snack to the board's list and, independently, to increment its counter. */
 const EXTRA_EDIT_PROBABILITY = 0.2;
 
-/** Notes pass among this many students, so that many are answers to others, and some are concurrent. */
+/** Only this many students send each other notes (short messages), so that many are causally related, and some not. */
 const MAX_NOTE_WRITERS = 5;
 
 /** Starts the routines of one student. Returns a function that stops them. */
-export function startBehaviour(
+export function startStudentRoutines(
   student: PhoneUser,
   seat: number,
   classSize: () => number,
@@ -144,13 +140,13 @@ export function startBehaviour(
       answering(student, seatRandom.fork('answers')),
       writing(
         student,
-        { seat, classSize, phrases: shuffled(SENTENCES, random.fork('sentences').next) },
+        { seat, classSize, textsToWrite: shuffled(SENTENCES, random.fork('sentences').next) },
         seatRandom.fork('board'),
       ),
       erasing(student, seatRandom.fork('erase')),
       playingScene(
         student,
-        { seat, classSize, phrases: shuffled(THINGS, random.fork('things').next) },
+        { seat, classSize, textsToWrite: shuffled(THINGS, random.fork('things').next) },
         seatRandom.fork('scene'),
       ),
     );
@@ -162,7 +158,7 @@ export function startBehaviour(
 }
 
 /** Starts the routines in which one student at a time acts for the whole class. Returns a function that stops them. */
-export function startClassBehaviour(students: () => readonly PhoneUser[], random: Random, timers: Timers): Cancel {
+export function startTakingTurns(students: () => readonly PhoneUser[], random: Random, timers: Timers): Cancel {
   const cancels = [gossiping, passingNotes, pullingPlugs].map((routine, nth) =>
     runRoutine(routine(students, random.fork(`class ${nth}`)), timers),
   );
@@ -188,15 +184,15 @@ function* answering(student: PhoneUser, random: Random): Routine {
 interface WriterSetup {
   readonly seat: number;
   readonly classSize: () => number;
-  /** What there is to write, in the same order for all. Writers take phrases in turn, so that no two write the same. */
-  readonly phrases: readonly string[];
+  /** All writers get the same list, and take its texts in turn, so that no two write the same. */
+  readonly textsToWrite: readonly string[];
 }
 
 /**
  * Writes a sentence on each occasion: when the board is new, and when the class has been split. Nothing is written
  * after a split has healed, so that the merged text stays in sight.
  */
-function* writing(student: PhoneUser, { seat, classSize, phrases }: WriterSetup, random: Random): Routine {
+function* writing(student: PhoneUser, { seat, classSize, textsToWrite }: WriterSetup, random: Random): Routine {
   let lastSeen: Pick<StudentScreen, 'boardEdition' | 'isSplit'> | null = null;
   for (let occasion = 0; ; occasion++) {
     yield* until(() => {
@@ -206,7 +202,7 @@ function* writing(student: PhoneUser, { seat, classSize, phrases }: WriterSetup,
       lastSeen = screen;
       return isDue;
     });
-    // With an exponent above 1, a lecture has fewer writers than a class, because each edit costs more there.
+    // With an exponent above 1, a very large class has even fewer writers in all, because each edit costs more there.
     const seatsPerWriter = Math.ceil(Math.max(1, classSize() / MAX_CLASS_WHERE_ALL_WRITE) ** 1.5);
     const isSilly = student.habit === 'is silly';
     if (!isSilly && (seat + occasion) % seatsPerWriter !== 0) continue;
@@ -223,14 +219,14 @@ function* writing(student: PhoneUser, { seat, classSize, phrases }: WriterSetup,
     } while (lastSeen === null);
 
     const { boardEdition } = lastSeen;
-    const phraseIndex = Math.floor(seat / seatsPerWriter) + occasion * writerCount;
+    const textIndex = Math.floor(seat / seatsPerWriter) + occasion * writerCount;
     const sentence = isSilly
       ? SILLY_SENTENCES[occasion % SILLY_SENTENCES.length]!
-      : phrases[phraseIndex % phrases.length]!;
+      : textsToWrite[textIndex % textsToWrite.length]!;
     const isSameBoard = () => freeBoardScreenOf(student)?.boardEdition === boardEdition;
     yield* typing(student, sentence, isSameBoard, random);
     if (isSameBoard() && random.next() < EXTRA_EDIT_PROBABILITY)
-      student.edit({ do: 'insert', key: DEFAULT_KEYS.list, position: 0, item: SNACKS[phraseIndex % SNACKS.length]! });
+      student.edit({ do: 'insert', key: DEFAULT_KEYS.list, position: 0, item: SNACKS[textIndex % SNACKS.length]! });
     if (isSameBoard() && random.next() < EXTRA_EDIT_PROBABILITY)
       student.edit({ do: 'increment', key: DEFAULT_KEYS.counter, by: 1 });
   }
@@ -251,8 +247,8 @@ function* typing(student: PhoneUser, sentence: string, mayGoOn: () => boolean, r
   }
 }
 
-/** In each step of the board's scene, makes one of the edits that the student's page offers. */
-function* playingScene(student: PhoneUser, { seat, classSize, phrases }: WriterSetup, random: Random): Routine {
+/** In each step of the board's scene, makes one of the edits that the student's page allows. */
+function* playingScene(student: PhoneUser, { seat, classSize, textsToWrite }: WriterSetup, random: Random): Routine {
   let doneStepKey: string | null = null;
   let hadWall = false;
   for (let addedCount = 0; ;) {
@@ -260,22 +256,26 @@ function* playingScene(student: PhoneUser, { seat, classSize, phrases }: WriterS
       const scene = student.screen()?.scene;
       return scene?.stepKey !== doneStepKey && scene;
     });
-    const settlingMs = hasWall && !hadWall ? classSize() * WALL_SETTLES_MS_PER_NODE : 0;
+    const settlingMs = hasWall && !hadWall ? classSize() * SPLIT_SETTLES_MS_PER_NODE : 0;
     hadWall = hasWall;
     const seatsPerWriter = Math.ceil(classSize() / MAX_CLASS_WHERE_ALL_WRITE);
     const writerCount = Math.ceil(classSize() / seatsPerWriter);
-    // They take turns by seat. In a lecture, their one thread needs about a second to bring an edit to all.
+    // Students take turns by seat. In a lecture, their one thread needs about a second to bring an edit to all.
     yield settlingMs + FIRST_TURN_AFTER_MS + seat * WRITERS_BEGIN_EVERY_MS;
     const scene = student.screen()?.scene;
     if (scene?.stepKey !== stepKey) continue;
     doneStepKey = stepKey;
     const isSilly = student.habit === 'is silly';
     if (!isSilly && seat % seatsPerWriter !== 0) continue;
+    // An offer is null unless this step allows it: adding a thing to the list, guessing what a merge will keep,
+    // removing or adding again the thing that the two sides dispute, and naming oneself captain.
     const { add, guess, disagree, becomeCaptain } = scene.offers();
-    const phraseIndex = Math.floor(seat / seatsPerWriter) + addedCount * writerCount;
-    const thing = isSilly ? SILLY_THINGS[addedCount % SILLY_THINGS.length]! : phrases[phraseIndex % phrases.length]!;
-    const answer = guess?.choose(random.below(GUESS_ANSWERS[guess.act].length));
-    for (const action of add?.(thing) ?? answer ?? disagree ?? becomeCaptain ?? []) student.edit(action);
+    const textIndex = Math.floor(seat / seatsPerWriter) + addedCount * writerCount;
+    const thing = isSilly
+      ? SILLY_THINGS[addedCount % SILLY_THINGS.length]!
+      : textsToWrite[textIndex % textsToWrite.length]!;
+    const guessEdits = guess?.choose(random.below(GUESS_ANSWERS[guess.act].length));
+    for (const action of add?.(thing) ?? guessEdits ?? disagree ?? becomeCaptain ?? []) student.edit(action);
     if (add) addedCount += 1;
   }
 }
@@ -316,7 +316,8 @@ function* reloading(student: PhoneUser, random: Random): Routine {
 }
 
 /**
- * Only writes a rumour when none has started for a long time, so that real students come first in the teacher's queue.
+ * Proposes a rumour, which waits until the teacher picks it. It only does so when none has started for a long time, so
+ * that real students' rumours come first.
  */
 function* gossiping(students: () => readonly PhoneUser[], random: Random): Routine {
   for (let rumourCount = 0; ;) {
@@ -380,10 +381,9 @@ function freeBoardScreenOf(student: PhoneUser): StudentScreen | null {
   return screen?.watching === 'board' && screen.boardEdition !== null ? screen : null;
 }
 
-/** Polls `look` until it returns something. */
-function* until<Found>(look: () => Found | false | null | undefined): Routine<Found> {
+function* until<Found>(poll: () => Found | false | null | undefined): Routine<Found> {
   for (;;) {
-    const found = look();
+    const found = poll();
     if (found) return found;
     yield POLL_SCREEN_MS;
   }

@@ -12,6 +12,7 @@ import type { SimulatedSettings } from './settings.ts';
 export interface SimulatedStudentView {
   /** What `netsplit.self()` returns in this student's console. */
   readonly self: ReturnType<NetsplitConsole['self']>;
+  /** A quirk, such as coming late. */
   readonly habit: Habit | null;
   /** Whether the student is in the room or joining it. Latecomers and removed students aren't. */
   readonly isExpected: boolean;
@@ -23,7 +24,7 @@ export interface WorkerSetup {
   readonly observerId: NodeId;
   /** A copy of the page's sessionStorage. */
   readonly storage: readonly (readonly [key: string, value: string])[];
-  /** The page's `site.hasServer`. */
+  /** Whether a Netsplit server serves the page. False in the demo, which is only static files. */
   readonly hasServer: boolean;
   /** Whether the signalling server runs inside the page. Then the worker can only reach it through the page. */
   readonly isServerInPage: boolean;
@@ -35,12 +36,18 @@ export type CallOutcome = { readonly value: unknown } | { readonly error: unknow
 export interface WorkerCalls {
   /** @param memoryPort connects the in-memory networks of the two threads */
   start(setup: WorkerSetup, memoryPort: MessagePort, onStarted: () => void): void;
-  /** @param reply gets the names of all functions of a student's console, such as 'board.type' */
+  /**
+   * Sets how many students there are, and how they behave.
+   * @param reply gets the names of all functions of a student's console, such as 'board.type'
+   */
   set(settings: SimulatedSettings, reply: (outcome: CallOutcome) => void): void;
   callConsole(seat: number, name: string, args: readonly unknown[], reply: (outcome: CallOutcome) => void): void;
 }
 
-/** What the worker asks of the page, which alone has sessionStorage, WebRTC and frames. Each port serves one object. */
+/**
+ * What the worker asks of the page, which alone has sessionStorage, WebRTC and iframes. A call with a port creates a
+ * connection or a sandbox, which the worker then controls through that port.
+ */
 export interface PageCalls {
   changed(views: readonly SimulatedStudentView[]): void;
   /** @param value null to remove the item */
@@ -53,6 +60,8 @@ export interface PageCalls {
 /** Controls the sandbox in which a simulated student's node runs code that a student has written. */
 export interface SandboxCalls {
   start(reply: (port: MessagePort) => void): void;
+  /** Ends the code that is running. */
   stop(): void;
+  /** Disposes of the sandbox itself. */
   remove(): void;
 }

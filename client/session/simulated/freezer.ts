@@ -2,11 +2,9 @@ import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 import type { PeerNetwork } from '../../platform/webrtc/connection.ts';
-import type { TabLink } from '../../route.ts';
+import type { SignalingSocket } from '../../route.ts';
 
-/**
- * Far more than arrive during one sleep. At this limit the tab thaws, because dropping events would break its links.
- */
+/** Far more than arrive in one freeze. At this limit the tab thaws, because dropping events would break its links. */
 export const MAX_FROZEN_EVENTS = 100_000;
 
 /**
@@ -73,8 +71,10 @@ export class Freezer {
   }
 
   /** Changes the socket in place, so that the server's events wait while the tab is frozen. */
-  gateServer(link: TabLink): TabLink {
-    const on = link.on.bind(link);
-    return Object.assign(link, { on: (event, listener) => on(event, this.gated(listener)) } satisfies Partial<TabLink>);
+  gateServer(socket: SignalingSocket): SignalingSocket {
+    const on = socket.on.bind(socket);
+    return Object.assign(socket, {
+      on: (event, listener) => on(event, this.gated(listener)),
+    } satisfies Partial<SignalingSocket>);
   }
 }

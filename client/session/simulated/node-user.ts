@@ -20,10 +20,13 @@ export abstract class NodeUser {
   }
 
   screen(): StudentScreen | null {
+    // `choices` are the options that the teacher has set, `activity` is the open lab or question, and `board` is the
+    // document that the class shares.
     const { roomConnection, lifecycle, choices, activity, board, rumour, loadedConsensus } = this.node;
     if (roomConnection.phase.status !== 'inside' || lifecycle.state !== 'up') return null;
     const { roomState, mesh } = roomConnection;
-    const others = () => mesh.members().filter(({ role }) => role === 'node');
+    const otherNodes = () => mesh.members().filter(({ role }) => role === 'node');
+    // The scene is a guided exercise on the board, and its wall is a partition. Each wipe raises the board's edition.
     const scene = shownScene(choices);
     return {
       watching: isLabOpen(choices) || choices.exercise !== null ? null : choices.watching,
@@ -44,9 +47,10 @@ export abstract class NodeUser {
             }
           : null,
       rumourKey: rumour && `${rumour.rumour.number} ${rumour.rumour.origin}`,
+      // To pull a node's plug is to take it off the network for a while.
       mayPullPlugs: mayPull(choices),
       isAnyPlugOut: roomState.pulls.length > 0,
-      // Each student looks several times a second, so the costly fields are getters.
+      // Each student reads the screen several times a second, so the costly fields are getters.
       get isSplit() {
         return roomState.rules.some(({ from, cut, loss }) => from === mesh.self && (cut === true || loss === 1));
       },
@@ -54,7 +58,7 @@ export abstract class NodeUser {
         return loadedConsensus?.elections.state().leader ?? null;
       },
       get otherNodeIds() {
-        return others().map(({ id }) => id);
+        return otherNodes().map(({ id }) => id);
       },
     };
   }

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 
-/** How many simulated students a teacher's page has, and how they behave. */
+/** How many simulated students (‘classmates’ in the console) a teacher's page has, and how they behave. */
 
 /** Enough for a lecture. They all share one thread. */
 export const MAX_SIMULATED_STUDENTS = 100;
@@ -13,19 +13,19 @@ export const MAX_SIMULATED_ON_WEBRTC = 12;
 export const CLASS_SIZES = { seminar: 6, class: 28, lecture: 100 } as const;
 
 const flagSchema = (name: string) => v.boolean(`${name} must be true or false.`);
-const countProblem = ({ received }: v.BaseIssue<unknown>) =>
+const countErrorMessage = ({ received }: v.BaseIssue<unknown>) =>
   `A page can hold 0 to ${MAX_SIMULATED_STUDENTS} classmates, not ${received}.`;
 
 const settingsSchema = v.pipe(
   v.strictObject(
     {
       count: v.pipe(
-        v.number(countProblem),
-        v.check((count) => Number.isInteger(count) && count >= 0 && count <= MAX_SIMULATED_STUDENTS, countProblem),
+        v.number(countErrorMessage),
+        v.check((count) => Number.isInteger(count) && count >= 0 && count <= MAX_SIMULATED_STUDENTS, countErrorMessage),
       ),
-      /** They answer, write and pass notes without being asked. Otherwise they only play their part in a lab. */
+      /** Whether the students act by themselves, such as by answering questions. Otherwise they only play labs. */
       alive: flagSchema('alive'),
-      /** While they're alive, some also behave badly: see `habits.ts`. */
+      /** Whether some of them also behave badly, such as by coming late. It needs `alive`. */
       habits: flagSchema('habits'),
       /** The same seed gives the same words, answers and pauses. */
       seed: v.union([v.number(), v.string()], 'seed must be a number or a text.'),

@@ -3,14 +3,14 @@ import { Random } from '#src/node/runtime/random.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { animalName } from '../../platform/identity/animal-names.ts';
 import { TabTimers } from '../../platform/time/timers.ts';
-import { startBehaviour, startClassBehaviour, randomPauseMs } from './behaviour.ts';
+import { startStudentRoutines, startTakingTurns, randomPauseMs } from './behaviour.ts';
 import { SimulatedStudent, type SharedResources } from './simulated-student.ts';
 import { habitOf } from './habits.ts';
 import { type SimulatedSettings, NO_SIMULATED_STUDENTS } from './settings.ts';
 
 const ADVANCE_JOINING_EVERY_MS: Milliseconds = 50;
 
-/** Browsers delay a new WebSocket by seconds if many others are still opening, so only a few enter at a time. */
+/** Browsers delay a new WebSocket by seconds if many others are still opening, so only a few join at a time. */
 const MAX_ENTERING = 6;
 
 /** The range of how late a student with the habit 'comes late' arrives. */
@@ -32,15 +32,15 @@ interface SimulatedSeat {
 
 /**
  * All simulated students of a page: creates them, lets them join the room a few at a time, and starts their behaviour.
- * Each has a seat, which is their index in this class.
+ * Each has a seat, which is their index in this class. The setting `alive` makes them act by themselves, and `habits`
+ * gives some of them a quirk, such as coming late.
  */
 export class SimulatedClass {
   readonly #resourcesFor: (settings: SimulatedSettings) => SharedResources;
   readonly #timers = new TabTimers();
   readonly #seats: SimulatedSeat[] = [];
   #settings = NO_SIMULATED_STUDENTS;
-  #stopClassBehaviour: Cancel | null = null;
-  /** Calls of `set` that wait until all have joined. */
+  #stopTakingTurns: Cancel | null = null;
   #pendingSetCalls: { readonly resolve: () => void; readonly reject: (error: Error) => void }[] = [];
   #cancelJoiningTimer: Cancel | null = null;
 
@@ -52,7 +52,7 @@ export class SimulatedClass {
     return this.#seats.map(({ student }) => student);
   }
 
-  /** Whether a student is in the room, or on the way. Latecomers and removed students aren't. */
+  /** Whether a student is in the room, or on the way. Latecomers aren't, nor are those who were shut out for good. */
   isExpected(seat: number): boolean {
     const { student, lateUntil } = this.#seats[seat]!;
     return lateUntil === null && student.node.roomConnection.phase.status !== 'out';
@@ -126,10 +126,9 @@ export class SimulatedClass {
       seat.student.habit = this.#habitOf(index);
       if (seat.student.habit !== 'comes late') seat.lateUntil = null;
       if (this.#settings.alive)
-        seat.stopBehaviour ??= startBehaviour(seat.student, index, classSize, random, this.#timers);
+        seat.stopBehaviour ??= startStudentRoutines(seat.student, index, classSize, random, this.#timers);
     }
-    if (this.#settings.alive)
-      this.#stopClassBehaviour ??= startClassBehaviour(() => this.students, random, this.#timers);
+    if (this.#settings.alive) this.#stopTakingTurns ??= startTakingTurns(() => this.students, random, this.#timers);
   }
 
   #stopBehaviours(): void {
@@ -137,8 +136,8 @@ export class SimulatedClass {
       seat.stopBehaviour?.();
       seat.stopBehaviour = null;
     }
-    this.#stopClassBehaviour?.();
-    this.#stopClassBehaviour = null;
+    this.#stopTakingTurns?.();
+    this.#stopTakingTurns = null;
   }
 
   /** Lets the next students in, and settles the calls of `set`. It repeats until all have joined. */
@@ -154,9 +153,10 @@ export class SimulatedClass {
       if (phase.status !== 'refused' && phase.status !== 'out') continue;
       // If no call of `set` waits, as with a latecomer, there's no promise to reject, and all other students stay.
       if (this.#pendingSetCalls.length === 0) seat.hasJoined = true;
-      else return this.#giveUp(seat, new Error(`${phase.code}: ${phase.message}`));
+      else return this.#dropSeatsFrom(seat, new Error(`${phase.code}: ${phase.message}`));
     }
 
+    // A student is 'entering' until the server has admitted them.
     const entering = dueSeats.filter((seat) => seat.student.hasStarted && phaseOf(seat).status === 'entering');
     const notStarted = dueSeats.filter(({ student }) => !student.hasStarted);
     for (const { student } of notStarted.slice(0, Math.max(0, MAX_ENTERING - entering.length))) student.start();
@@ -168,7 +168,7 @@ export class SimulatedClass {
       this.#cancelJoiningTimer = this.#timers.after(ADVANCE_JOINING_EVERY_MS, () => this.#advanceJoining());
   }
 
-  #giveUp(seat: SimulatedSeat, error: Error): void {
+  #dropSeatsFrom(seat: SimulatedSeat, error: Error): void {
     this.#truncateTo(this.#seats.indexOf(seat));
     for (const { reject } of this.#pendingSetCalls.splice(0)) reject(error);
     this.#advanceJoining();
@@ -182,6 +182,7 @@ export class SimulatedClass {
     const { node } = seat.student;
     if (node.state() === 'joining') return false;
     seat.firstLinkedAt ??= now;
+    // `slowdown` is the factor by which a large class stretches timeouts.
     const waitsForRealPhones = now - seat.firstLinkedAt < MAX_LINK_WAIT_MS * node.roomConnection.mesh.slowdown;
     const simulatedById = new Map(this.students.map((student) => [student.id, student]));
     const isAwaited = (id: NodeId) => (simulatedById.has(id) ? !simulatedById.get(id)!.isAsleep : waitsForRealPhones);

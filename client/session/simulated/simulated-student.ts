@@ -3,7 +3,7 @@ import type { RoomCode } from '#src/node/vocabulary.ts';
 import type { SharedDisk } from '../../platform/storage/shared-disk.ts';
 import { TabTimers } from '../../platform/time/timers.ts';
 import type { PeerNetwork } from '../../platform/webrtc/connection.ts';
-import type { TabLink } from '../../route.ts';
+import type { SignalingSocket } from '../../route.ts';
 import type { CodeRunner } from '../../sandbox/port-transport.ts';
 import type { Device } from '../connection/device.ts';
 import { StudentNode } from '../student/student-node.ts';
@@ -16,15 +16,15 @@ export interface SharedResources {
   readonly room: RoomCode;
   readonly network: PeerNetwork;
   readonly disk: SharedDisk;
-  linkToServer(): TabLink;
+  linkToServer(): SignalingSocket;
   newSandbox(): CodeRunner;
 }
 
 /** One simulated student: a real node on a simulated phone. Each simulated reload replaces the node. */
 export class SimulatedStudent extends NodeUser implements PhoneUser {
+  /** A quirk, such as coming late. */
   habit: Habit | null = null;
   node: StudentNode;
-  /** False until the node has begun to join the room. */
   hasStarted = false;
   readonly #resources: SharedResources;
   /** The student's index in the class. An identity is stored for each seat, so a restarted node keeps its id. */
@@ -86,6 +86,7 @@ export class SimulatedStudent extends NodeUser implements PhoneUser {
     const device: Device = {
       storageName: `simulated.${this.#seat}`,
       isSimulated: true,
+      // Whether the node makes the decisions that a lab asks of its student.
       choosesByItself: () => this.habit !== 'never answers',
       timers: {
         now: () => timers.now(),

@@ -18,8 +18,7 @@ import { SimulatedClass } from './simulated-class.ts';
 
 /**
  * The worker in which a page's simulated students run, so that they never hold up the teacher's page on the projector.
- * It lacks WebRTC, sessionStorage and frames, so it asks the page for those (`worker-host.ts`). A student's seat is
- * their index in the class.
+ * It lacks WebRTC, sessionStorage and iframes, so it asks the page for those (`worker-host.ts`).
  */
 
 /** How soon the page learns of a student's new name or state. */
@@ -34,6 +33,7 @@ let lastViewsJson = '';
 
 handleCalls<WorkerCalls>(self, {
   start(setup, memoryPort, onStarted) {
+    // `site` says how the pages are served, which a worker can't find out for itself.
     Object.assign(site, { hasServer: setup.hasServer });
     Object.assign(self, { sessionStorage: copyOfStorage(setup) });
     simulatedClass = createClass(setup, memoryPort);
@@ -51,8 +51,8 @@ handleCalls<WorkerCalls>(self, {
       joined.then(() => (settings.count > 0 ? [...consoleFunctionsOf(0).keys()] : [])),
     );
   },
-  callConsole: (seat, name, args, reply) =>
-    void replyWithOutcome(reply, () => consoleFunctionsOf(seat).get(name)!(...args)),
+  callConsole: (studentIndex, name, args, reply) =>
+    void replyWithOutcome(reply, () => consoleFunctionsOf(studentIndex).get(name)!(...args)),
 });
 
 function createClass({ room, observerId, isServerInPage }: WorkerSetup, memoryPort: MessagePort): SimulatedClass {
@@ -90,7 +90,6 @@ function sandboxOfPage(): CodeRunner {
   };
 }
 
-/** Makes a channel, hands one end over, and returns the other. */
 function openChannel(handOver: (port: MessagePort) => void): MessagePort {
   const { port1, port2 } = new MessageChannel();
   handOver(port2);
@@ -114,10 +113,10 @@ function copyOfStorage({ storage }: WorkerSetup): Pick<Storage, 'getItem' | 'set
 }
 
 function publishViews(): void {
-  const views = simulatedClass.students.map(({ node, habit }, seat) => ({
+  const views = simulatedClass.students.map(({ node, habit }, studentIndex) => ({
     self: describeSelf(node),
     habit,
-    isExpected: simulatedClass.isExpected(seat),
+    isExpected: simulatedClass.isExpected(studentIndex),
   }));
   const viewsJson = JSON.stringify(views);
   if (viewsJson !== lastViewsJson) callPage('changed', views);
@@ -127,14 +126,14 @@ function publishViews(): void {
 type ConsoleCall = (...args: readonly unknown[]) => unknown;
 
 /** The functions of a student's console, by names such as 'crash' and 'board.type'. */
-function consoleFunctionsOf(seat: number): ReadonlyMap<string, ConsoleCall> {
-  const student = simulatedClass.students[seat];
+function consoleFunctionsOf(studentIndex: number): ReadonlyMap<string, ConsoleCall> {
+  const student = simulatedClass.students[studentIndex];
   if (student === undefined) throw new Error('This classmate has left again.');
   const netsplit: NetsplitConsole = consoleOf(student.node);
   const calls = Object.entries(netsplit).flatMap(([name, member]) =>
     typeof member === 'function'
       ? [[name, member]]
-      : Object.entries(member).map(([part, call]) => [`${name}.${part}`, call]),
+      : Object.entries(member).map(([method, call]) => [`${name}.${method}`, call]),
   );
   return new Map(calls as [string, ConsoleCall][]);
 }

@@ -17,7 +17,7 @@ type Async<Calls> = {
     : Async<Calls[Name]>;
 };
 
-/** A simulated student's console. It lives on another thread, so every call but `self` returns a promise. */
+/** A simulated student's `window.netsplit` API. It's on another thread, so every call but `self` returns a promise. */
 export type SimulatedConsole = Pick<NetsplitConsole, 'self'> & Async<Omit<NetsplitConsole, 'self'>>;
 
 export interface SimulatedStudentsOptions {
@@ -54,10 +54,10 @@ export class SimulatedStudents {
     );
   }
 
-  /** Starts the students that this tab had before a reload, or that the teacher asked for in the lobby. */
+  /** Starts the students that this tab had before a reload, or that the teacher asked for on the start page. */
   restore(): void {
     const stored = loadSimulatedSettings(this.#options.room);
-    // If the room rejects them, the teacher can try again, and then sees why.
+    // If the room rejects the students, the teacher can try again, and then sees why.
     if (stored !== null && this.#worker === null) void this.set(stored).catch(() => {});
   }
 
@@ -119,8 +119,8 @@ export class SimulatedStudents {
         valueOrThrow(
           await new Promise<CallOutcome>((resolve) => worker.call('callConsole', seat, name, args, resolve)),
         );
-      const [group, part] = name.split('.') as [string, string?];
-      calls[group] = part === undefined ? call : { ...calls[group], [part]: call };
+      const [outerName, innerName] = name.split('.') as [string, string?];
+      calls[outerName] = innerName === undefined ? call : { ...calls[outerName], [innerName]: call };
     }
     const self = () => {
       const view = this.#views[seat];

@@ -5,9 +5,9 @@ import { toBase64 } from '#src/node/wire/base64.ts';
 export const MAX_CACHED_RESULTS = 512;
 
 /**
- * Puts an LRU cache in front of signature verification. Every node verifies each edit of the board and each ticket (a
- * key that the server has signed), but simulated students share a thread, so once is enough for all of them. Without
- * the cache, verifying takes a third of the time that they spend on the board.
+ * Puts an LRU cache in front of signature verification. Every node verifies each edit of the class's shared document
+ * and each ticket (a key that the server has signed), but simulated students share a thread, so once is enough for all
+ * of them. Without the cache, verifying takes a third of the time that they spend on edits.
  */
 export function withVerificationCache(verify: Ed25519['verify']): Ed25519['verify'] {
   const results = new Map<string, boolean>();

@@ -26,15 +26,16 @@ export interface SimulatedStudentsWorker {
 export async function startWorker(
   room: RoomCode,
   observerId: NodeId,
-  changed: PageCalls['changed'],
+  onStudentsChanged: PageCalls['changed'],
 ): Promise<SimulatedStudentsWorker> {
   const worker = startModuleWorker(workerUrl, 'classmates');
   const timers = new TabTimers();
   handleCalls<PageCalls>(worker, {
-    changed,
+    changed: onStudentsChanged,
     store: (key, value) => (value === null ? sessionStorage.removeItem(key) : sessionStorage.setItem(key, value)),
     connectByWebRtc: (port, isCaller, configuration) =>
       serveConnection(port, timers, (listener) => new DataChannels(isCaller, configuration, listener)),
+    // The worker only asks for this if the signalling server runs in the page, and then `site.connect` is set.
     linkToServer: (port) => serveServerLink(port, site.connect!()),
     openSandbox: (port) => void serveSandbox(port),
   });
@@ -58,7 +59,7 @@ export async function startWorker(
   return { call, stop: () => worker.terminate() };
 }
 
-/** Runs a sandbox for students' code on the worker's behalf. Calls wait in the port until this has loaded it. */
+/** Runs a sandbox for students' code on the worker's behalf. Calls wait in the port until it has loaded. */
 async function serveSandbox(port: MessagePort): Promise<void> {
   const { Sandbox } = await import('../../sandbox/sandbox.ts');
   const sandbox = new Sandbox();

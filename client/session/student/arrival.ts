@@ -6,8 +6,8 @@ import type { JoinPhase, ServerStatus } from '../connection/room-connection.ts';
 
 /**
  * Decides when a student's tab that has just joined draws its whole page. Drawing costs as much as opening several
- * links. So a tab first shows only its name and its number of links, until they're open and nobody else is joining, or
- * somebody touches the page.
+ * links. So a tab first shows only its name and its number of links, until those are open and either nobody else is
+ * joining or somebody touches the page.
  */
 
 const POLL_EVERY_MS: Milliseconds = 300;
@@ -21,13 +21,11 @@ const PROGRESS_EVERY_MS: Milliseconds = 1_000;
  */
 const MIN_QUIET_MS: Milliseconds = 500;
 
-/** On a slow machine, the next tab may take 1.5 times as long to appear as this one took to join. */
+/** If somebody opens tab after tab on a slow machine, the next may take 1.5 times as long as this one took to join. */
 const NEXT_TAB_FACTOR = 3 / 2;
 const MAX_NEXT_TAB_MS: Milliseconds = 1_000;
 
-/**
- * If joining took very long, a dozen tabs on this machine are probably joining too, so wait half that time for them.
- */
+/** If joining was very slow, many tabs on this machine are probably joining, so this one waits half that time. */
 const CROWDED_MACHINE_FACTOR = 1 / 2;
 
 /** If no link has made progress for this long, the page is drawn, because it shows which link is stuck and why. */
@@ -50,7 +48,6 @@ interface ArrivalHooks {
   readonly onLinked: () => void;
 }
 
-/** Waits until there's time to draw the whole page. */
 export function whenReadyToDraw(
   studentNode: ArrivingNode,
   { onProgress, whenTouched, onLinked }: ArrivalHooks,
@@ -125,12 +122,13 @@ export async function whenSettled(studentNode: Pick<ArrivingNode, 'subscribe'>):
 }
 
 /** Tracks when the node last changed. Broadcasts don't count, because a class may send them all the time. */
-function watchChanges(studentNode: Pick<ArrivingNode, 'subscribe'>, changed = () => {}) {
+function watchChanges(studentNode: Pick<ArrivingNode, 'subscribe'>, onChange = () => {}) {
   let changedAt = performance.now();
   const stop = studentNode.subscribe((change) => {
-    if (change === 'deliveries') return;
+    const isBroadcast = change === 'deliveries';
+    if (isBroadcast) return;
     changedAt = performance.now();
-    changed();
+    onChange();
   });
   return { lastAt: () => changedAt, stop };
 }
@@ -140,7 +138,7 @@ function cannotJoin({ roomConnection: { phase, server } }: ArrivingNode): boolea
   return phase.status === 'entering' ? server === 'gone' : phase.status !== 'inside';
 }
 
-/** Shown if the node runs, but the code of its page couldn't be downloaded. ‘Its’ means the node's. */
+/** This is shown below ‘This tab is a node’ if the code of the whole page couldn't be downloaded. */
 export const PAGE_MISSING_TEXT =
   'Its page could not be fetched. It follows when the server answers again; if not, reload it then.';
 

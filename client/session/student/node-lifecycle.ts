@@ -20,7 +20,7 @@ export interface NodeLifecycleOptions<Protocols> {
   readonly incarnation: () => Incarnation;
   /** Adds the protocols to a new incarnation, and returns them. */
   readonly protocols: (node: Node) => Protocols;
-  /** Called when neighbours use a protocol that this node doesn't run, or its disk has data of one. */
+  /** Called when neighbours use a protocol that this node doesn't run, or the disk has data of such a protocol. */
   readonly onMissingProtocol?: (protocol: string) => void;
   readonly onStarted: (node: Node) => void;
   /** Called after a crash: the node's links must be closed. */
@@ -55,8 +55,8 @@ export class NodeLifecycle<Protocols> {
 
   #options: NodeLifecycleOptions<Protocols>;
   #disk: DurableDisk | null = null;
-  #cancelWake: Cancel | null = null;
-  #cancelResume: Cancel | null = null;
+  #cancelWakeTimer: Cancel | null = null;
+  #cancelPauseTimer: Cancel | null = null;
   #restarting: Promise<void> | null = null;
 
   constructor(options: NodeLifecycleOptions<Protocols>) {
@@ -90,8 +90,8 @@ export class NodeLifecycle<Protocols> {
     this.node?.pause();
     this.state = 'paused';
     this.resumesAt = this.#options.timers.now() + durationMs;
-    this.#cancelResume?.();
-    this.#cancelResume = this.#options.timers.after(durationMs, () => {
+    this.#cancelPauseTimer?.();
+    this.#cancelPauseTimer = this.#options.timers.after(durationMs, () => {
       this.state = 'up';
       this.resumesAt = null;
       this.node?.resume();
@@ -112,7 +112,7 @@ export class NodeLifecycle<Protocols> {
   restart(keepDisk: boolean): Promise<void> {
     this.crash();
     if (this.state !== 'crashed') return Promise.resolve();
-    this.#restarting ??= this.#prepareDiskAndBoot(keepDisk).finally(() => (this.#restarting = null));
+    this.#restarting ??= this.#resetDiskAndStart(keepDisk).finally(() => (this.#restarting = null));
     return this.#restarting;
   }
 
@@ -120,10 +120,11 @@ export class NodeLifecycle<Protocols> {
   drift(ppm: number): void {
     this.monotonic.setRatePpm(ppm);
     this.wallClock.setDriftPpm(ppm);
+    // Waking makes the node set its next timer by the new rate.
     this.node?.wake();
   }
 
-  async #prepareDiskAndBoot(keepDisk: boolean): Promise<void> {
+  async #resetDiskAndStart(keepDisk: boolean): Promise<void> {
     try {
       await this.#disk?.reset(keepDisk);
     } catch (error) {
@@ -145,6 +146,7 @@ export class NodeLifecycle<Protocols> {
     transport.start(node);
     node.start();
     this.#options.onStarted(node);
+    // Tells the new node of the links that are open already.
     for (const neighbour of transport.neighbours()) node.up(neighbour);
     this.#options.changed();
   }
@@ -171,26 +173,26 @@ export class NodeLifecycle<Protocols> {
   /** Sets the node's only timer. `moment` is on the node's monotonic clock, which may drift. Null cancels the timer. */
   #wakeAt(node: Node, moment: Milliseconds | null): void {
     const { timers } = this.#options;
-    this.#cancelWake?.();
-    this.#cancelWake = null;
+    this.#cancelWakeTimer?.();
+    this.#cancelWakeTimer = null;
     if (moment === null) return;
     const delayMs = Math.max(0, this.monotonic.trueTimeOf(moment) - timers.now());
-    this.#cancelWake = timers.after(delayMs, () => node.wake());
+    this.#cancelWakeTimer = timers.after(delayMs, () => node.wake());
   }
 
   /** If the disk fails, the node crashes too: messages that wait for a write must never be sent. */
   #onDiskLost(trouble: DiskProblem): void {
     this.#disk = null;
     this.disk = { state: 'none', trouble };
-    if (this.state === 'up' || this.state === 'paused') void this.restart(true);
+    if (this.state === 'up' || this.state === 'paused') void this.restart(/* keepDisk */ true);
     else this.#options.changed();
   }
 
   #discardNode(): void {
-    this.#cancelWake?.();
-    this.#cancelResume?.();
-    this.#cancelWake = null;
-    this.#cancelResume = null;
+    this.#cancelWakeTimer?.();
+    this.#cancelPauseTimer?.();
+    this.#cancelWakeTimer = null;
+    this.#cancelPauseTimer = null;
     this.resumesAt = null;
     this.node = null;
     this.protocols = null;

@@ -10,14 +10,15 @@ import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/fetch-again.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { ActivityTab, TabActivity } from './tab-activity.ts';
 
-/** The parts of `StudentNode` that these protocols need. */
+/** The parts of `StudentNode` that these protocols need. Its `changed` asks for a redraw, at once with 'now'. */
 interface ProtocolTab extends ActivityTab, Pick<BoardTab, 'choices' | 'activity'> {
   readonly lifecycle: Pick<NodeLifecycle<NodeProtocols>, 'node' | 'protocols'>;
 }
 
 /**
- * The protocols that a tab only downloads when they're needed, to keep its first download small: the shared board,
- * Raft's elections and store, the spreading of rumours (`epidemic`), and the open lab or question (`activity`).
+ * The protocols that a tab only downloads when they're needed, to keep its first download small: the document that the
+ * class shares (`board`), Raft and its store (`elections`), the spreading of rumours (`epidemic`), and the open lab or
+ * question (`activity`). `choices` are the options that the teacher has set for the room.
  */
 export class OptionalProtocols {
   readonly board: LazyProtocol<TabBoard>;
@@ -51,7 +52,7 @@ export class OptionalProtocols {
       (addToNode, node, protocols) => {
         const { elections, fencing } = (protocols.consensus = addToNode(node, protocols));
         elections.maySuspend = tab.device.mayBeSuspended;
-        // The elections were loaded after the room's options had arrived, so they have to catch up.
+        // Raft was loaded after the room's options had arrived, so it has to catch up.
         tab.lifecycle.node?.dispatch(() => elections.setOptions(tab.choices));
         for (const protocol of [elections, fencing]) protocol.onChange(changed);
         this.#useRaft(tab.choices.raft, elections, node);
@@ -115,40 +116,39 @@ export class OptionalProtocols {
     this.board.loaded?.applyOptions();
     if (activity?.lab) this.activity.loadInBackground();
     this.activity.loaded?.apply(activity);
-    // It's updated again afterwards, because opening or closing a lab changes the merge engines that it must run.
+    // The board is updated again, because opening or closing a lab changes the merge engines that it must run.
     this.board.loaded?.applyOptions();
     if (election !== null || raft !== null) this.elections.loadInBackground();
     const { node, protocols } = this.#tab.lifecycle;
     if (node && protocols?.consensus) this.#useRaft(raft, protocols.consensus.elections, node);
   }
 
-  /**
-   * Switches to the Raft that the teacher has chosen for the class: a student's code or, with null, the built-in one.
-   */
+  /** Switches to the Raft that the teacher has chosen: a student's code or, with null, the built-in one. */
   #useRaft(studentRaft: ProtocolOptions['raft'], elections: ReconfigurableRaft, node: Node): void {
     if (this.#raft?.node === node && this.#raft.code === (studentRaft?.code ?? null)) return;
     this.#raft?.end();
-    const current = { node, code: studentRaft?.code ?? null, end: () => {} };
+    const chosenRaft = { node, code: studentRaft?.code ?? null, end: () => {} };
     const isNewIncarnation = this.#raft?.node !== node;
-    this.#raft = current;
+    this.#raft = chosenRaft;
     if (studentRaft === null) {
       if (isNewIncarnation) return;
       const others = this.#tab.roomConnection.mesh.members().filter(({ role }) => role === 'node');
       node.dispatch(() => {
         elections.useRaft();
-        // Like a hostile node, a wrong Raft may have left the members unable to elect anybody.
+        // A student's faulty Raft may have left the members unable to elect anybody. The remedy is the same as after
+        // the teacher has removed a hostile node: if there's no leader, one node starts a new Raft configuration.
         elections.afterRemoval(others.map(({ id }) => id));
       });
       return;
     }
-    const runAsStep = (act: () => void) => void (this.#raft === current && node.dispatch(act));
+    const runAsStep = (act: () => void) => void (this.#raft === chosenRaft && node.dispatch(act));
     const onFailed = ({ message, line }: CodeProblem) =>
       elections.abandonStudentRaft(line === null ? message : `Line ${line}: ${message}`);
     const loading = Promise.all([import('../../sandbox/own-raft.ts'), this.#tab.device.loadSandbox()]);
     void loading.then(([{ sandboxedRaft }, newSandbox]) => {
-      if (this.#raft !== current) return;
+      if (this.#raft !== chosenRaft) return;
       const { raft, end } = sandboxedRaft({ code: studentRaft.code, sandbox: newSandbox(), runAsStep, onFailed });
-      current.end = end;
+      chosenRaft.end = end;
       node.dispatch(() => elections.useRaft(raft));
     });
   }
@@ -158,6 +158,7 @@ export class OptionalProtocols {
 class LazyProtocol<Loaded> {
   /** What `load` has returned. Null until then. */
   loaded: Loaded | null = null;
+  /** Only downloads the code. Callers use `fetch`. */
   readonly load: () => Promise<Loaded>;
   /** Adds the protocol to a node, which may already be running. */
   readonly add: (loaded: Loaded, node: Node, protocols: NodeProtocols) => void;
@@ -176,7 +177,7 @@ class LazyProtocol<Loaded> {
     return (this.#fetching ??= this.#fetch());
   }
 
-  /** Retries until it's loaded. */
+  /** Retries until the protocol is loaded. */
   loadInBackground(): void {
     if (this.#isRetrying) return;
     this.#isRetrying = true;

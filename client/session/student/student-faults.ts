@@ -8,12 +8,14 @@ import type { RoomConnection } from '../connection/room-connection.ts';
 /** The parts of `StudentNode` that these faults act on. */
 interface FaultedTab {
   readonly roomConnection: RoomConnection;
+  /** `record` writes a fault into the node's trace, whoever made it. */
   readonly teacherOrders: { record(title: string): void };
   readonly nameOf: (id: NodeId) => string;
+  /** Takes the node off the network or puts it back, according to all who may have pulled its plug. */
   updatePlug(): void;
 }
 
-/** The server ends a pull after `PULL_MS`, at most a second late. If it has died, the tab does so after this long. */
+/** The server ends a pull after `PULL_MS`, at most a second late. Without a server, the tab does so after this long. */
 const PULL_FALLBACK_MS: Milliseconds = PULL_MS + 3_000;
 
 const NO_SUCH_CLASSMATE = 'No classmate has this id. netsplit.peers() lists them.';
@@ -24,15 +26,13 @@ const NO_SUCH_CLASSMATE = 'No classmate has this id. netsplit.peers() lists them
  * `Pull`. While a lab (an experiment for the whole class) is open, there are no cuts and no pulls.
  */
 export class StudentFaults {
-  /** Whether its own student has left the plug in. */
+  /** Whether this node's own student has left the plug in. */
   isOwnPlugIn = true;
   /** Null unless a classmate has pulled this node's plug. */
   pull: Pull | null = null;
 
   readonly #tab: FaultedTab;
-  /**
-   * How often the teacher had pressed ‘Heal all’ in the last state. If the count rises, students' faults are undone.
-   */
+  /** How often the teacher has pressed ‘Heal all’. Whenever this count rises, students' faults are undone. */
   #healCount = 0;
   #isLabOpen = false;
   /** When the latest pull began. It distinguishes a new pull from one that this tab has already ended. */
@@ -78,13 +78,13 @@ export class StudentFaults {
 
   applyRoomState({ heals, pulls, choices }: RoomState): void {
     const { mesh, timers } = this.#tab.roomConnection;
-    const isHealed = heals > this.#healCount;
-    const opensLab = isLabOpen(choices) && !this.#isLabOpen;
+    const hasNewHeal = heals > this.#healCount;
+    const hasLabJustOpened = isLabOpen(choices) && !this.#isLabOpen;
     this.#healCount = heals;
     this.#isLabOpen = isLabOpen(choices);
 
-    // Pulls are ignored while they aren't allowed: without the server, the teacher's page can open a lab and leave them
-    // in the state.
+    // Pulls are ignored while the teacher's options (`choices`) forbid them. The state may still list one then, if the
+    // teacher's page has opened a lab while the server was down.
     const pull = mayPull(choices) ? pulls.find(({ id }) => id === mesh.self) : undefined;
     if (pull?.at !== this.#pulledAt) {
       this.#cancelPullTimer?.();
@@ -92,9 +92,9 @@ export class StudentFaults {
       this.pull = pull ?? null;
       this.#pulledAt = pull?.at ?? this.#pulledAt;
     }
-    if (isHealed) this.isOwnPlugIn = true;
+    if (hasNewHeal) this.isOwnPlugIn = true;
     this.#tab.updatePlug();
-    if (isHealed || opensLab) mesh.mendAll();
+    if (hasNewHeal || hasLabJustOpened) mesh.mendAll();
   }
 
   /** Adds the students' faults to the teacher's, for the node's trace. */

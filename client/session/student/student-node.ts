@@ -81,16 +81,16 @@ export class StudentNode {
   readonly #room: RoomCode;
   /** The protocols that are only downloaded when they're needed. */
   #optionalProtocols: OptionalProtocols;
-  /** The notes service of the latest incarnation. */
+  /** The latest incarnation's protocol for notes. */
   #notes: Notes | null = null;
   #listeners = new Set<(change: NodeChange) => void>();
   #reporter: Reporter;
   #heartbeats: Heartbeats;
   /** Sends events to observers. It's loaded when the first one subscribes. */
   #telemetry: Promise<Telemetry> | null = null;
-  #enteredAt: Milliseconds = Infinity;
+  #admittedAt: Milliseconds = Infinity;
   #hasBeenLinked = false;
-  #isReportingDevice = false;
+  #hasStartedDeviceReports = false;
   /** The neighbours whose links go through the TURN relay, as the membership protocol was last told. */
   #relayedNeighbours = new Set<NodeId>();
 
@@ -106,22 +106,25 @@ export class StudentNode {
       onAdmitted: () => this.#onAdmitted(),
       onRoomState: (roomState) => this.applyRoomState(roomState),
       onMemberDisconnected: (id) => this.#dispatch(({ membership }) => membership.serverSawDisconnect(id)),
+      // If the class has no leader after the teacher has removed a node, Raft starts a new configuration.
       onRemoved: () =>
         this.#dispatch(({ consensus }) => consensus?.elections.afterRemoval(this.#otherNodes().map(({ id }) => id))),
       onLeaving: () => this.#dispatch(({ membership }) => membership.leave()),
       onSuperseded: () => this.lifecycle.stop(),
       carryOutOrder: (order) => this.teacherOrders.carryOut(order),
-      changed: () => this.#somethingChanged(),
+      changed: () => this.#redrawAndReport(),
       telemetry: {
         linked: (to) => this.#onLinked(to),
         subscribed: (observer, request) => void this.#subscribeObserver(observer, request),
       },
+      // Whether the node will pick a few neighbours, instead of linking to all.
       willChoose: (classSize) => !isFullMesh(classSize, this.choices),
     });
     const { timers, mesh, identityHolder } = this.roomConnection;
     this.#reporter = new Reporter(
       timers,
-      () => this.#report(),
+      () => this.#reportToObservers(),
+      // The factor by which a large class stretches intervals.
       () => mesh.slowdown,
     );
     this.#heartbeats = new Heartbeats(device, (heartbeat) => mesh.report(heartbeat));
@@ -143,6 +146,7 @@ export class StudentNode {
         this.deliveries.length = 0;
         mesh.crash();
       },
+      // This is called before each restart.
       renew: () => {
         this.#hasBeenLinked = false;
         this.roomConnection.startNewIncarnation();
@@ -151,7 +155,7 @@ export class StudentNode {
         this.recorder.record(event);
         this.activity?.onEvent(event);
       },
-      changed: () => this.#somethingChanged(),
+      changed: () => this.#redrawAndReport(),
     });
     this.#optionalProtocols = new OptionalProtocols(this);
     this.teacherOrders = new TeacherOrders(this);
@@ -191,7 +195,7 @@ export class StudentNode {
 
   applyRoomState(roomState: RoomState): void {
     this.teacherOrders.applyRoomState(roomState);
-    this.#somethingChanged();
+    this.#redrawAndReport();
   }
 
   /** @param to null for everybody */
@@ -200,15 +204,15 @@ export class StudentNode {
     if (this.roomConnection.admission === null) throw new Error(NOT_A_NODE_YET);
     const sentAt = trueTime();
     const { self } = this.roomConnection.mesh;
-    const ownLastSecond = this.deliveries.filter(
+    const recentOwnBroadcasts = this.deliveries.filter(
       ({ from, receivedAt }) => from === self && sentAt - receivedAt < SECOND_MS,
     );
-    if (ownLastSecond.length >= MAX_BROADCASTS_PER_SECOND)
+    if (recentOwnBroadcasts.length >= MAX_BROADCASTS_PER_SECOND)
       throw new Error('These are too many broadcasts at once. Wait a moment.');
     return { id: node.step(() => this.#notes!.write(payload, to)).id, sentAt };
   }
 
-  /** Null until this tab is a node. */
+  /** The Lamport and vector clocks that count notes. Null until this tab is a node. */
   get noteClocks(): NoteClocks | null {
     return this.#notes?.clocks ?? null;
   }
@@ -234,7 +238,7 @@ export class StudentNode {
     return this.node!.step(() => (when === 'now' ? epidemic.startRumour(text) : epidemic.queueRumour(text)));
   }
 
-  /** Like `broadcast`, but it returns null, or a sentence that says why it can't. */
+  /** Like `broadcast`, but instead of throwing, it returns a sentence that says why it failed. */
   sendNote(text: string, to: NodeId | null): string | null {
     try {
       this.broadcast(text, to);
@@ -313,7 +317,7 @@ export class StudentNode {
     if (pluggedNodes.length === 0 || mesh.neighbours().length > 0) return 'joined';
     if (pluggedNodes.every(({ id }) => mesh.isCutByAnybody(id))) return 'isolated';
     if (this.roomConnection.wakeDetector?.hasJustWoken) return 'joining';
-    const waitedMs = this.roomConnection.timers.now() - this.#enteredAt;
+    const waitedMs = this.roomConnection.timers.now() - this.#admittedAt;
     return this.#hasBeenLinked || waitedMs > MAX_JOINING_MS ? 'isolated' : 'joining';
   }
 
@@ -322,7 +326,7 @@ export class StudentNode {
     return this.lifecycle.protocols?.overlay.isPartial ?? false;
   }
 
-  /** All known nodes except this one, by name. */
+  /** All known nodes except this one, sorted by name. */
   peers(): PeerView[] {
     const membership = this.lifecycle.protocols?.membership;
     const { mesh } = this.roomConnection;
@@ -340,8 +344,8 @@ export class StudentNode {
 
   /** The node is plugged in unless its own student, a classmate or the teacher has pulled its plug. */
   updatePlug(): void {
-    const { isOwnPlugIn, pull } = this.studentFaults;
-    const plugged = isOwnPlugIn && pull === null && this.teacherOrders.condition.unplugged !== true;
+    const { isOwnPlugIn, pull: classmatesPull } = this.studentFaults;
+    const plugged = isOwnPlugIn && classmatesPull === null && this.teacherOrders.condition.unplugged !== true;
     if (this.roomConnection.self.plugged !== plugged) this.roomConnection.announce({ plugged });
   }
 
@@ -354,6 +358,7 @@ export class StudentNode {
 
   setOptions(choices: ProtocolOptions): void {
     this.#optionalProtocols.applyOptions(choices);
+    // A higher edition means that the teacher has cleared the notes.
     this.#notes?.advanceToEdition(choices.notesEdition);
     this.#dispatch((protocols) => applyOptions(protocols, choices));
   }
@@ -363,7 +368,7 @@ export class StudentNode {
   }
 
   #onAdmitted(): void {
-    this.#enteredAt = this.roomConnection.timers.now();
+    this.#admittedAt = this.roomConnection.timers.now();
     const { identityHolder, self } = this.roomConnection;
     const name = renameIfTaken(identityHolder, self, this.#otherNodes());
     if (name !== null) this.roomConnection.announce({ name });
@@ -376,7 +381,7 @@ export class StudentNode {
     return { node, protocols };
   }
 
-  /** For the student's own actions, so that the page doesn't blame the teacher for them. */
+  /** Also notes that the student is acting, so that the page doesn't blame the teacher for the pause or crash. */
   #lifecycleForOwnAction(): NodeLifecycle<NodeProtocols> {
     const lifecycle = this.#requireStarted();
     this.teacherOrders.stoppedByTeacher = false;
@@ -402,7 +407,7 @@ export class StudentNode {
       if (this.deliveries.length > MAX_DELIVERIES) this.deliveries.shift();
       this.changed('deliveries');
     };
-    protocols.membership.onVerdict(() => this.#somethingChanged());
+    protocols.membership.onVerdict(() => this.#redrawAndReport());
     protocols.membership.onAccused = (state) => {
       this.accusedAt[state] = Date.now();
       this.changed();
@@ -428,8 +433,8 @@ export class StudentNode {
   #onLinked(to: NodeId): void {
     const { mesh, timers } = this.roomConnection;
     if (mesh.member(to)?.role === 'observer') this.#heartbeats.sendNow();
-    if (this.#isReportingDevice || this.device.isSimulated) return;
-    this.#isReportingDevice = true;
+    if (this.#hasStartedDeviceReports || this.device.isSimulated) return;
+    this.#hasStartedDeviceReports = true;
     const linkedAfterMs = Math.round(timers.now());
     // The report is only for finding bugs, so a page that can't load it does without.
     import('./reporting/device-report.ts').then(
@@ -462,14 +467,14 @@ export class StudentNode {
     for (const listener of this.#listeners) listener(change);
   }
 
-  #somethingChanged(): void {
+  #redrawAndReport(): void {
     this.#hasBeenLinked ||= this.roomConnection.mesh.neighbours().length > 0;
-    this.#recordRelayed();
+    this.#updateRelayedNeighbours();
     this.changed();
     this.#reporter.changed();
   }
 
-  #recordRelayed(): void {
+  #updateRelayedNeighbours(): void {
     const { mesh } = this.roomConnection;
     for (const id of mesh.neighbours()) {
       const isRelayed = mesh.link(id)!.path === 'relay';
@@ -480,8 +485,8 @@ export class StudentNode {
     }
   }
 
-  /** Sends the node's state to its observers. Returns false if there are none. */
-  #report(): boolean {
+  /** Returns false if the node has no observers. */
+  #reportToObservers(): boolean {
     if (!this.isWatched) return false;
     this.roomConnection.mesh.report(reportOf(this.state(), this.peers(), this.transport, this.isPartial));
     return true;

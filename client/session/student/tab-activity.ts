@@ -35,6 +35,7 @@ export interface ActivityTab {
   readonly node: Node | null;
   readonly nameOf: (id: NodeId) => string;
   readonly loadedConsensus: ConsensusProtocols | null;
+  /** The document that the class shares. Null until it has loaded. */
   readonly board: Board | null;
   readonly device: Device;
   consensus(): Promise<ConsensusProtocols>;
@@ -45,8 +46,9 @@ export interface ActivityTab {
 
 /**
  * Runs the activity, the lab or question that the teacher has opened, in a student's tab. A lab is an experiment: the
- * students predict its outcome, and then their nodes play a round of its protocol. This class loads the lab, adds its
- * protocol to the node, and keeps the student's answer. A student may replace the protocol with their own code.
+ * students predict its outcome (the phase 'ask'), and then their nodes play a round of its protocol, each as a player.
+ * This class loads the lab, adds its protocol to the node, and keeps the student's answer. A student may replace the
+ * protocol with their own code.
  */
 export class TabActivity {
   readonly #tab: ActivityTab;
@@ -56,7 +58,7 @@ export class TabActivity {
   #simulator: typeof import('../loading/simulator.ts') | null = null;
   /** The number of the last round in which a run of the simulator threw. */
   #simulatorFailedRound: number | undefined;
-  /** The `Node` to which `#labProtocols` were added. Each restart makes a new one. */
+  /** The `Node` to which `#labProtocols` were added. Each restart makes a new `Node`. */
   #protocolsNode: Node | null = null;
   /** The protocols that have been added to this incarnation, by the lab's name. */
   readonly #labProtocols = new Map<string, LabNode>();
@@ -80,7 +82,10 @@ export class TabActivity {
     return this.#lab && this.#lab.name === this.#activity?.lab ? boardEnginesOf(this.#lab) : null;
   }
 
-  /** Call it before a new incarnation runs, and again once it does, because `dispatch` has no effect before that. */
+  /**
+   * Call it twice for each incarnation: before the node starts, to add the lab's protocol, and afterwards, because a
+   * node ignores `dispatch` until it runs.
+   */
   onNodeStart(): void {
     this.#runLab();
     this.#recordAnswer();
@@ -96,8 +101,8 @@ export class TabActivity {
     // Crashes that were planned for one phase of a round mustn't happen in a later one.
     if (hasAdvanced) this.#onceSentCallbacks.clear();
     if (isNewRound && activity?.phase === 'ask') this.#chosenAnswer = null;
-    const name = activity?.lab ?? null;
-    if (name !== null && this.#lab?.name !== name) void this.#fetchLab(name);
+    const labName = activity?.lab ?? null;
+    if (labName !== null && this.#lab?.name !== labName) void this.#fetchLab(labName);
     this.#runLab();
     if (hasAdvanced) this.#tab.changed('now');
   }
@@ -138,7 +143,7 @@ export class TabActivity {
     this.#tab.node?.dispatch(() => this.#protocol?.answer(activity.number, text));
   }
 
-  /** Takes a choice that the student makes for their node during a round. Returns false if it isn't on offer. */
+  /** Takes a choice that the student makes for their node during a round. Returns false if it can't be made now. */
   decide(question: string, choice: Json): boolean {
     let isAccepted = false;
     this.#tab.node?.dispatch(() => (isAccepted = this.#protocol?.choose(question, choice) ?? false));
@@ -161,17 +166,21 @@ export class TabActivity {
     // one, the activity's own fields have the result of the whole class.
     const [ending = activity] = activity.endings;
     const team = activity.endings[0] && activity.groups[activity.endings[0].team];
+    // The data with which the simulator can repeat the round. It may be of another team than this student's.
     const recorded = activity.recorded as RecordedRound | null;
-    const isRecorded = !team || recorded?.groups.flat().includes(self);
+    const isOwnTeamRecorded = !team || recorded?.groups.flat().includes(self);
     // A student who isn't in a team reads the result of a typical one, and isn't told which team that is.
     const players = team ?? (lab?.groups ? activity.groups.flat() : (activity.groups[0] ?? []));
     return roundWithShownNames(this.#tab.roomConnection.roomState.choices.hidden, {
-      ...activity.question,
+      title: activity.question.title,
+      setup: activity.question.setup,
+      question: activity.question.text,
+      answers: activity.question.answers,
       self,
       name: activity.lab,
-      hasProtocol: activity.lab !== OWN_QUESTION,
+      isLab: activity.lab !== OWN_QUESTION,
       usesBoard: lab?.uses?.board === true,
-      focus: lab?.focus?.(settings) ?? null,
+      focus: lab?.boardFocus?.(settings) ?? null,
       opener: playerView?.group[0] ?? null,
       round,
       phase,
@@ -196,7 +205,7 @@ export class TabActivity {
       story: ending.story,
       settings,
       names: phase === 'result' ? players.map(nameOf) : [],
-      recorded: isRecorded ? recorded : null,
+      recorded: isOwnTeamRecorded ? recorded : null,
       concept: phase === 'result' ? (lab?.concept?.(settings) ?? null) : null,
       why: phase === 'result' ? (lab?.explanation ?? null) : null,
       ownCode: this.#ownCode,
@@ -208,7 +217,7 @@ export class TabActivity {
   state() {
     const [view, name] = [this.view(), this.#activity?.lab];
     if (view === null) return null;
-    const { phase, ask: question, answers, chosen, answerCounts, result, own, ownCode: code } = view;
+    const { phase, question, answers, chosen, answerCounts, result, own, ownCode: code } = view;
     const role = view.role && `${view.role.title}. ${view.role.text}`;
     const questions = [...new Set(view.choices.map((choice) => choice.question))];
     const choices = questions.map((question) => ({
@@ -218,10 +227,7 @@ export class TabActivity {
     return { name, phase, question, answers, chosen, shown: answerCounts, role, choices, result, own, ownCode: code };
   }
 
-  /**
-   * Downloads the lab, and retries for as long as it's open, because the student's answer only counts once it has
-   * loaded.
-   */
+  /** Retries for as long as the lab is open, because the student's answer only counts once the lab has loaded. */
   async #fetchLab(name: string): Promise<void> {
     const fetchNumber = ++this.#fetchCount;
     const attempt = async () =>
@@ -252,9 +258,7 @@ export class TabActivity {
     this.#runLab();
   }
 
-  /**
-   * Returns a function that starts the student's own code. It reads the code for each round, because it may be edited.
-   */
+  /** Returns a function that starts the student's own code, which is read anew for each round, as it may be edited. */
   #ownPlayer(lab: AnyLab, node: Node): NonNullable<LabEnvironment['ownPlayer']> {
     const { code: room, identityHolder } = this.#tab.roomConnection;
     return (host, round, signer) => {
@@ -283,10 +287,7 @@ export class TabActivity {
     };
   }
 
-  /**
-   * Loads the replicated store, and reads the root of its ZooKeeper-like tree, which starts an election if there's no
-   * leader.
-   */
+  /** Loads the replicated store, a ZooKeeper-like tree. Reading its root starts an election if there's no leader. */
   async #fetchTree(): Promise<void> {
     const consensus = await this.#tab.consensus().catch(() => null);
     await consensus?.call<KvOutcome>((onEnd) => consensus.kv.tree.look('/', onEnd));
@@ -339,6 +340,7 @@ export class TabActivity {
     if (protocol === undefined) {
       const { device } = this.#tab;
       const environment: LabEnvironment = {
+        // To a lab, a simulated node is any node that makes its student's choices.
         get isSimulated() {
           return device.choosesByItself();
         },
@@ -356,6 +358,7 @@ export class TabActivity {
     if (lab.uses?.tree && !tree) return void this.#fetchTree();
     if (lab.uses?.board && !board) return void this.#fetchBoard();
     if (lab.uses?.simulator && !simulator) return void this.#fetchSimulator();
+    // This node's part in the round, such as its group.
     const assignment = activity.groups.length > 0 ? assignmentOf(activity, this.#tab.roomConnection.mesh.self) : null;
     node.dispatch(() => protocol.assign(assignment));
   }
@@ -368,5 +371,6 @@ export class TabActivity {
 const firstPerQuestion = (openChoices: readonly PendingChoice[]): readonly PendingChoice[] =>
   openChoices.filter(({ question }, i) => openChoices.findIndex((each) => each.question === question) === i);
 
+/** A lab lists a wrong answer as a plain string, and a right one as `{ right: text }`. */
 const rightAnswersOf = (lab: AnyLab, { settings, size }: Activity): readonly string[] =>
   lab.question(settings, size).answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right));

@@ -21,8 +21,10 @@ interface OrderedTab {
   readonly activity: TabActivity | null;
   readonly studentFaults: Pick<StudentFaults, 'applyRoomState' | 'addTo'>;
   readonly nameOf: (id: NodeId) => string;
+  /** Keeps the node off the network for as long as anybody has unplugged it, and then puts it back. */
   updatePlug(): void;
   setOptions(choices: ProtocolOptions): void;
+  /** The next three act as the student would: they edit the shared document, start gossip, and send a message. */
   editBoard(actions: readonly unknown[]): string | Promise<string | null>;
   startRumour(text: string): string | null;
   sendNote(text: string, to: NodeId): string | null;
@@ -75,9 +77,7 @@ export class TeacherOrders {
     this.#record(lifecycle.node, roomState.title, roomState.version);
   }
 
-  /**
-   * Records the faults that still apply in the trace of a new incarnation. Version 0 is a room that was never changed.
-   */
+  /** Records the faults that still apply in a new incarnation's trace. Version 0 is a room that was never changed. */
   onNodeStarted(node: Node): void {
     this.stoppedByTeacher = false;
     this.#recordedFaultsJson = NO_FAULTS_JSON;
@@ -86,44 +86,46 @@ export class TeacherOrders {
     else if (JSON.stringify(this.#faults()) !== NO_FAULTS_JSON) this.#record(node, 'its own faults stay', null);
   }
 
-  /** Records a fault that a student has made or undone at this node. `title` describes it. */
+  /** Records a fault that a student has made or undone at this node. */
   record(title: string): void {
     this.#record(this.#tab.lifecycle.node, title, null);
   }
 
   /** Carries out a single order. Returns null when it's done, or a sentence that says why it failed. */
-  carryOut(act: NodeOrder): string | null | Promise<string | null> {
+  carryOut(order: NodeOrder): string | null | Promise<string | null> {
     const { lifecycle, activity, nameOf } = this.#tab;
-    const refusal = refusalOf(act, lifecycle.state);
+    const refusal = refusalOf(order, lifecycle.state);
     if (refusal !== null) return refusal;
-    const orderEvent = { title: titleOfOrder(act, nameOf), version: null, under: null };
+    // `under` would list the node's lasting faults. It's null because a single order doesn't change them.
+    const orderEvent = { title: titleOfOrder(order, nameOf), version: null, under: null };
     const { node } = lifecycle;
-    const isEmptyEdit = act.do === 'edit' && act.actions.length === 0;
+    const isEmptyEdit = order.do === 'edit' && order.actions.length === 0;
     if (!isEmptyEdit) node?.recordOrder(orderEvent);
-    switch (act.do) {
+    switch (order.do) {
       case 'edit':
-        return this.#tab.editBoard(act.actions);
+        return this.#tab.editBoard(order.actions);
       case 'rumour':
-        return this.#tab.startRumour(act.text);
+        return this.#tab.startRumour(order.text);
       case 'note':
-        return this.#tab.sendNote(act.text, act.to);
+        return this.#tab.sendNote(order.text, order.to);
       case 'jump':
-        lifecycle.wallClock.jump(act.byMs);
-        this.jumpedMs += act.byMs;
+        lifecycle.wallClock.jump(order.byMs);
+        this.jumpedMs += order.byMs;
         break;
       case 'pause':
         this.stoppedByTeacher = true;
-        lifecycle.pause(act.ms);
+        lifecycle.pause(order.ms);
         break;
       case 'decide':
-        return activity?.decide(act.question, act.choice as Json) ? null : 'This is not asked now.';
+        return activity?.decide(order.question, order.choice as Json) ? null : 'This is not asked now.';
       case 'crash':
-        if (act.onceSent === undefined) this.#crash(act);
-        else activity?.onceSent(act.onceSent, () => this.#after(SEND_FLUSH_MS, () => this.#crash(act)));
+        // `onceSent` is a kind of message. With it, the crash waits until the node has sent one.
+        if (order.onceSent === undefined) this.#crash(order);
+        else activity?.onceSent(order.onceSent, () => this.#after(SEND_FLUSH_MS, () => this.#crash(order)));
         break;
       case 'restart':
         // A crashed node can only record the order after its restart.
-        void lifecycle.restart(act.keepDisk).then(() => node ?? lifecycle.node?.recordOrder(orderEvent));
+        void lifecycle.restart(order.keepDisk).then(() => node ?? lifecycle.node?.recordOrder(orderEvent));
     }
     return null;
   }
@@ -154,23 +156,23 @@ export class TeacherOrders {
    */
   #record(node: Node | null, title: string, version: number | null): void {
     const activeFaults = this.#faults();
-    const serialised = JSON.stringify(activeFaults);
-    node?.recordOrder({ title, version, under: serialised === this.#recordedFaultsJson ? null : activeFaults });
-    if (node !== null) this.#recordedFaultsJson = serialised;
+    const faultsJson = JSON.stringify(activeFaults);
+    node?.recordOrder({ title, version, under: faultsJson === this.#recordedFaultsJson ? null : activeFaults });
+    if (node !== null) this.#recordedFaultsJson = faultsJson;
   }
 }
 
 /** A sentence that says why a node in this state can't carry out the order. Null if it can. */
-function refusalOf(act: NodeOrder, state: NodeLifecycle<unknown>['state']): string | null {
+function refusalOf(order: NodeOrder, state: NodeLifecycle<unknown>['state']): string | null {
   switch (state) {
     case 'starting':
       return 'This tab is not a node yet.';
     case 'stopped':
       return 'This tab is closing.';
     case 'crashed':
-      return act.do === 'jump' || act.do === 'restart' ? null : 'This node has crashed already.';
+      return order.do === 'jump' || order.do === 'restart' ? null : 'This node has crashed already.';
     case 'paused':
-      return ['edit', 'rumour', 'note'].includes(act.do) ? 'This node is paused.' : null;
+      return ['edit', 'rumour', 'note'].includes(order.do) ? 'This node is paused.' : null;
     case 'up':
       return null;
   }

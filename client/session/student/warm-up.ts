@@ -4,8 +4,8 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 /** Enough signatures for a browser to compile Ed25519's arithmetic to machine code. */
 const SIGNATURE_COUNT = 32;
 
-/** The pause between two signatures, so that they don't hold up the node or the page. */
-const GAP_MS: Milliseconds = 25;
+/** Signatures are spaced out, so that they don't hold up the node or the page. */
+const PAUSE_MS: Milliseconds = 25;
 
 /**
  * Warms up the JIT compiler. A browser interprets code that has rarely run, so a tab's first signatures take several
@@ -15,7 +15,7 @@ export async function warmUpSigning(): Promise<void> {
   // The signatures are thrown away, so the key needn't be secret.
   const keys = new KeyPair(new Uint8Array(SECRET_KEY_BYTES));
   for (let i = 0; i < SIGNATURE_COUNT; i++) {
-    await new Promise((resolve) => setTimeout(resolve, GAP_MS));
+    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
     keys.sign(`warm-up ${i}`);
   }
 }

@@ -26,22 +26,19 @@ import type { Leads } from './leads.ts';
 
 /**
  * `window.netsplit` on the teacher's page: the API for the browser's console. docs/console.md describes each call, and
- * fixes its name and the fields that it returns. So some of them differ from the words of the code: `lesson` is the
- * open lab or question, and `classmates` are simulated students.
+ * fixes its name and the fields that it returns. So some names differ from the code's: `lesson` is the open lab or
+ * question, and `classmates` are simulated students.
  */
 
 const DEFAULT_TRACE_LIMIT = 1_000;
 
 type Partition = Extract<RoomChange, { do: 'partition' }>;
 
-/**
- * The message of an error from the server begins with the refusal's code.
- * @param leadsLoaded resolves to the objects that run labs and plans, which are downloaded separately
- */
+/** `leadsLoaded` resolves to the objects that run labs and plans, which are downloaded separately. */
 function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, leadsLoaded: Promise<Leads>) {
   const { roomConnection } = observer;
 
-  /** Waits for a change, and returns the version of the room's state. Throws if the change was refused. */
+  /** Returns the room's version after a change. A refusal is thrown, with its code at the start of the message. */
   async function versionOrThrow(pending: Promise<Refusal | null>): Promise<{ version: number }> {
     const refused = await pending;
     if (refused) throw new Error(`${refused.code}: ${refused.message}`);
@@ -63,14 +60,15 @@ function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, le
     teacher: {
       links: (rules: readonly LinkRule[]) =>
         versionOrThrow(commands.changeRoom({ do: 'links', rules: rules as LinkRule[] })),
+      /** `style` says whether the links between the groups are closed, or silently lose everything. */
       partition: (groups: readonly (readonly NodeId[])[], { style = 'cut' }: { style?: Partition['style'] } = {}) =>
         versionOrThrow(commands.changeRoom({ do: 'partition', groups: groups as NodeId[][], style })),
       heal: () => versionOrThrow(commands.changeRoom({ do: 'heal' })),
       /** Sets the protocols' options for the whole room. */
       choose: (choices: SomeOptions) => versionOrThrow(commands.changeRoom({ do: 'choose', choices })),
       /** Hides a student's name and texts from the class. */
-      hide: (id: NodeId) => versionOrThrow(commands.hide(hideAuthor(id, observer.formerNameOf(id)))),
-      unhide: (id: NodeId) => versionOrThrow(commands.hide(showAuthor(id))),
+      hide: (id: NodeId) => versionOrThrow(commands.changeHidden(hideAuthor(id, observer.formerNameOf(id)))),
+      unhide: (id: NodeId) => versionOrThrow(commands.changeHidden(showAuthor(id))),
       /** Gives one node faults, such as a crash or a wrong clock. */
       node: async (id: NodeId, fields: NodeFields) => {
         const orders = parseNodeFields(id, fields);
@@ -94,7 +92,6 @@ function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, le
       told: () => Object.fromEntries(observer.collector.traceIndex.accounts()),
       recording: () => observer.recording?.view() ?? null,
       exportRecording: () => observer.exportRecording(),
-      /** Sets the number of simulated students. */
       classmates: (count: number, options: Partial<Omit<SimulatedSettings, 'count'>> = {}) =>
         simulatedStudents.set({ ...NO_SIMULATED_STUDENTS, ...options, count }),
       labs: () =>
@@ -103,7 +100,7 @@ function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, le
         ),
       open: async (name: string, settings?: { readonly [setting: string]: Json }) =>
         (await leadsLoaded).activity.open(name, settings),
-      /** Returns the lesson plan and the position in it. With an argument, it first chooses that plan. */
+      /** Returns the plan (the lesson's list of labs and questions) and the position in it. An argument sets a plan. */
       plan: async (input?: unknown) => {
         const leads = await leadsLoaded;
         if (input !== undefined) await leads.plan.use(input);
@@ -117,12 +114,12 @@ function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, le
       /** Repeats the finished round in the simulator, with some of its messages treated differently. */
       whatIf: async (input: unknown = []) => {
         const changes = checkedChanges(input);
-        const lead = (await leadsLoaded).activity;
-        const recorded = await lead.whatIfRecording();
-        const view = lead.view();
+        const activityLead = (await leadsLoaded).activity;
+        const recorded = await activityLead.whatIfRecording();
+        const view = activityLead.view();
         if (view?.phase !== 'result') return null;
         const baseRound = await roundToChange(view.name, classRoundOf({ ...view, recorded }));
-        const replayed = baseRound && (await playAgain(view.name, baseRound.round)(changes, null));
+        const replayed = baseRound && (await playAgain(view.name, baseRound.round)(changes, /* baseline */ null));
         return replayed && { result: replayed.result, messages: replayed.messages, isSimulated: baseRound.isSimulated };
       },
       lesson: async () => {
@@ -136,7 +133,7 @@ function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, le
           phase,
           /** The step of the result that the projector shows. */
           moment: phase === 'result' ? { index: unfolding?.index ?? 0, count: unfolding?.steps.length ?? 1 } : null,
-          question: view.ask,
+          question: view.question,
           answered: answeredCount,
           canEnd,
           result,
@@ -167,6 +164,7 @@ function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, le
                     says,
                   })),
                 },
+          /** The round's measurements, each with the value that theory predicts. */
           measures: Object.fromEntries(
             measures.map(({ name: measure, value, theory }) => [measure, { value, theory }]),
           ),
@@ -176,7 +174,6 @@ function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, le
   };
 }
 
-/** The console's word for a simulated student is ‘classmate’. */
 function nodeAsJson({ id, name, incarnation, isSimulated, ...rest }: ObservedNode) {
   return { id, name, incarnation, isClassmate: isSimulated, ...rest };
 }
@@ -240,7 +237,7 @@ export function parseNodeFields(id: string, fields: NodeFields): readonly Condit
   return checked;
 }
 
-/** The fields that are one-off orders. It's a `Map`, because any name may be typed into the console. */
+/** The fields that are one-off orders. This is a `Map`, because any name may be typed into the console. */
 const ORDER_BY_FIELD: ReadonlyMap<string, (value: unknown) => object> = new Map([
   ['pauseMs', (ms: unknown): object => ({ do: 'pause', ms })],
   ['wallJumpMs', (byMs: unknown) => ({ do: 'jump', byMs })],

@@ -3,8 +3,8 @@ import type { DeviceReport, LinkPath } from '#src/node/wire/link-messages.ts';
 import type { Sleep } from '#src/lesson/observer/sleepers.ts';
 
 /**
- * The data for ‘Save a report’: how a real class's devices and network behaved during a lesson. It has no field for a
- * name, an id or an address.
+ * Data from the field, for the button ‘Save a report’: how a real class's devices and network behaved during a lesson.
+ * It includes no name, id or address.
  */
 export interface FieldData {
   readonly isHttps: boolean;
@@ -27,7 +27,7 @@ const PATH_LABELS: { readonly [Kind in LinkPath]: string } = {
   memory: 'in memory',
 };
 
-/** A call is an attempt to set up a WebRTC link. Any other kind is the name of an error that the page threw. */
+/** A call is an attempt to set up a WebRTC link. A kind that isn't listed names an error that the page threw. */
 const PROBLEM_LABELS: { readonly [Kind in DeviceReport['problems'][number]['kind']]?: string } = {
   unreachable: 'a link found no path, or lost it',
   failed: 'WebRTC refused to connect',
@@ -42,7 +42,7 @@ export function fieldReport({ isHttps, devices, unreportedCount, paths, sleeps, 
   const deviceLabels = devices.map(
     ({ browser, version, system }) => `${browser}${version ? ` ${version}` : ''} on ${system}`,
   );
-  const unannouncedCount = sleeps.filter(({ wasAnnounced }) => !wasAnnounced).length;
+  const silentSleepCount = sleeps.filter(({ wasAnnounced }) => !wasAnnounced).length;
   const problems = devices.flatMap((device, i) =>
     device.problems.map(({ kind, count }): LabelCount => [
       `${PROBLEM_LABELS[kind] ?? `the page threw ${kind}`} (${deviceLabels[i]})`,
@@ -57,7 +57,7 @@ export function fieldReport({ isHttps, devices, unreportedCount, paths, sleeps, 
     'From opening the page to its first link': medianAndLongest(devices.map(({ linkedAfterMs }) => linkedAfterMs)),
     'Links between students, now': tally(paths.map((path) => countOnce(PATH_LABELS[path]))),
     Sleeps: [
-      `${sleeps.length} ended, ${unannouncedCount} of them without the page saying that it was hidden`,
+      `${sleeps.length} ended, ${silentSleepCount} of them without the page saying that it was hidden`,
       ...medianAndLongest(sleeps.map(({ lengthMs }) => lengthMs)),
       `${asleepCount} asleep now`,
     ],

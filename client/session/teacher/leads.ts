@@ -17,8 +17,8 @@ import type { TaughtRoom } from './taught-room.ts';
 
 /**
  * Holds the three leads, each of which takes the class through one thing: an activity (a lab or a question), the
- * board's scene (a guided exercise on the shared board), or a lesson plan. It carries out moves, which are what ‘Next’
- * and ‘Back’ do. `moves.ts` chooses them.
+ * board's scene (a guided exercise on the class's shared document), or a plan (the lesson's list of items). A move is
+ * what ‘Next’ or ‘Back’ does: `moves.ts` chooses and describes moves, and this class carries them out.
  */
 export class Leads {
   readonly activity: ActivityLead;
@@ -27,7 +27,7 @@ export class Leads {
   readonly #room: TaughtRoom;
   readonly #onChange: () => void;
   /** Moves are made one after the other, because each depends on where the last has led. */
-  readonly #queue = new TaskQueue();
+  readonly #moveQueue = new TaskQueue();
   #movesInProgress = 0;
 
   constructor(room: TaughtRoom, onChange: () => void) {
@@ -44,7 +44,7 @@ export class Leads {
     this.plan.start();
     // The page was reloaded while it was opening an item of the plan.
     if (this.plan.taughtPlan?.enteringIndex !== undefined)
-      this.#enqueue(() => this.plan.finishEntering()).catch(reportError);
+      this.#enqueue(() => this.plan.finishOpeningItem()).catch(reportError);
   }
 
   stop(): void {
@@ -86,7 +86,7 @@ export class Leads {
   }
 
   goToItem(index: number): Promise<void> {
-    return this.#enqueue(() => this.plan.enter(index));
+    return this.#enqueue(() => this.plan.openItem(index));
   }
 
   #position(): ClassPosition {
@@ -111,7 +111,7 @@ export class Leads {
       case 'choose for them':
         return activity.chooseForThem();
       case 'unfold':
-        return activity.unfold(command.stepCount);
+        return activity.unfold(command.stepOffset);
       case 'open lab':
         return activity.open(command.name);
       case 'close lab':
@@ -127,14 +127,14 @@ export class Leads {
       case 'merge example':
         return plan.mergeExample();
       case 'enter item':
-        return plan.enter(command.index);
+        return plan.openItem(command.index);
     }
   }
 
   #enqueue(move: () => Promise<void>): Promise<void> {
     this.#movesInProgress += 1;
     this.#onChange();
-    return this.#queue.add(move).finally(() => {
+    return this.#moveQueue.add(move).finally(() => {
       this.#movesInProgress -= 1;
       this.#onChange();
     });

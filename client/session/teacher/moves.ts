@@ -11,9 +11,9 @@ import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts'
 import { currentItemOf, type TaughtPlan } from './plan/taught-plans.ts';
 
 /**
- * Decides what the teacher's ‘Next’ and ‘Back’ do now: their moves. The buttons, a presentation clicker and the console
- * all use this file's answer, and `leads.ts` carries it out. Buttons with names of their own, such as ‘Play it again’,
- * don't come through here. Nor does the guide for people who learn alone, when it leaves an item of a plan.
+ * Decides what the teacher's ‘Next’ and ‘Back’ do now: their moves. The buttons, a presentation clicker and
+ * `netsplit.teacher.next()` all use this file's answer, and `leads.ts` carries it out. Buttons with names of their own,
+ * such as ‘Play it again’, don't come through here. Nor does the page /learn, when a learner skips an item of a plan.
  *
  * A class is in an activity (a lab or a question, `choices.lesson`), in the board's scene (a guided exercise on the
  * shared board), or in neither. A plan is the teacher's list of items for the lesson.
@@ -23,16 +23,20 @@ import { currentItemOf, type TaughtPlan } from './plan/taught-plans.ts';
 export interface ClassPosition {
   readonly roomState: { readonly choices: ProtocolOptions };
   readonly plan: Pick<TaughtPlan, 'plan' | 'itemIndex'> | null;
-  /** Null if no lab is open, or if it's still loading. */
+  /**
+   * Null if no lab is open, or if it's still loading. `canEnd` is false if the lab has lost nodes that it needs,
+   * `awaitedNames` are the students who still have to decide something, and `unfolding` has the steps of the result.
+   */
   readonly activity: Pick<TeacherActivityView, 'canEnd' | 'awaitedNames' | 'unfolding'> | null;
 }
 
 export type MoveCommand =
   /** With `choose for them`, nodes choose for the students that the class is waiting for. */
   | { readonly do: 'next phase' | 'previous phase' | 'choose for them' | 'close lab' }
+  /** `show free board` leaves the scene, so that the class can edit the board as it likes. */
   | { readonly do: 'open scene' | 'next in scene' | 'previous in scene' | 'show free board' | 'merge example' }
   /** Goes on or back in a lab's result, which is explained step by step. */
-  | { readonly do: 'unfold'; readonly stepCount: number }
+  | { readonly do: 'unfold'; readonly stepOffset: number }
   | { readonly do: 'open lab'; readonly name: string }
   | { readonly do: 'enter item'; readonly index: number };
 
@@ -65,6 +69,7 @@ export type MoveDirection = 'next' | 'back';
  * course's next lab.
  */
 export function moves({ roomState: { choices }, plan, activity: view }: ClassPosition): Moves {
+  // A teacher's own question also has a name in `lab`.
   const activity = choices.lesson?.lab ? choices.lesson : null;
   const scene = shownScene(choices);
   const isInPlan = currentItemOf(plan) !== null;
@@ -82,6 +87,7 @@ export function moves({ roomState: { choices }, plan, activity: view }: ClassPos
     return {
       next: nextInScene(scene) ?? (isInPlan ? nextItem : WRITE_FREELY_MOVE),
       back: scene.step > 0 ? plainMove({ do: 'previous in scene' }) : isInPlan ? previousItem : null,
+      // After each heal, the teacher's page needs a moment to work out what the merges have kept.
       awaitsResult: actToJudge(scene) !== null,
     };
   // An example shows conflicting edits first, and ‘Next’ merges them before the plan goes on.
@@ -89,10 +95,7 @@ export function moves({ roomState: { choices }, plan, activity: view }: ClassPos
   return { next: isUnmerged ? MERGE_MOVE : nextItem, back: previousItem, awaitsResult: false };
 }
 
-/**
- * Like ‘Next’, but it also opens the scene while the class edits the board freely. The page has a button of its own for
- * that, and the console doesn't.
- */
+/** Like ‘Next’, but during free editing of the board it opens the scene, for which the console has no button. */
 export function nextForConsole(position: ClassPosition): Move | null {
   const isOnBoard = position.roomState.choices.watching === 'board';
   return moves(position).next ?? (isOnBoard ? { command: { do: 'open scene' } } : null);
@@ -118,6 +121,7 @@ function nextInLab({ phase, solution }: Activity, view: ClassPosition['activity'
     case 'ask':
       return { kind: 'answers', label: 'Show the answers', command };
     case 'answers':
+      // Only a question that the teacher has written has a `solution`, and it has nothing to play.
       return { kind: 'play', label: solution === null ? 'Play' : 'Show the solution', command };
     case 'play':
       if (view?.canEnd === false) return { kind: 'start over', label: 'Start over', command };
@@ -126,14 +130,14 @@ function nextInLab({ phase, solution }: Activity, view: ClassPosition['activity'
       return { kind: 'end early', label: 'End it now', command };
     case 'result': {
       const step = view?.unfolding?.steps[view.unfolding.index + 1];
-      return step ? { kind: 'unfold', label: nextLabelOf(step), command: { do: 'unfold', stepCount: 1 } } : null;
+      return step ? { kind: 'unfold', label: nextLabelOf(step), command: { do: 'unfold', stepOffset: 1 } } : null;
     }
   }
 }
 
-/** Null at the question. */
+/** Null at the lab's first phase, its question. */
 function backInLab({ phase }: Activity, view: ClassPosition['activity']): Move | null {
-  if (view?.unfolding && view.unfolding.index > 0) return plainMove({ do: 'unfold', stepCount: -1 });
+  if (view?.unfolding && view.unfolding.index > 0) return plainMove({ do: 'unfold', stepOffset: -1 });
   return phase === 'ask' ? null : plainMove({ do: 'previous phase' });
 }
 

@@ -19,7 +19,7 @@ export class PerRoomStorage<Value> {
     this.#format = format;
   }
 
-  /** Null if there's none, or if it has another format. */
+  /** Returns null if the room has no value, or one of another format. */
   load(room: RoomCode): Value | null {
     return this.#entries().find(([code, , format]) => code === room && format === this.#format)?.[1] ?? null;
   }
@@ -28,7 +28,7 @@ export class PerRoomStorage<Value> {
     return this.#entries().some(([code, , format]) => code === room && format !== this.#format);
   }
 
-  /** @returns false if the browser's storage is full or blocked */
+  /** A null value removes the room's entry. Returns false if the browser's storage is full or blocked. */
   save(room: RoomCode, value: Value | null): boolean {
     const others = this.#entries().filter(([code]) => code !== room);
     const all = value === null ? others : [...others, [room, value, this.#format]];

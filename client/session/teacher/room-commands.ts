@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
 import { someOptionsSchema, type ProtocolOptions } from '#src/room/protocol-options.ts';
-import type { Hiding } from '#src/room/hiding.ts';
+import type { HiddenChange } from '#src/room/hiding.ts';
 import type { Activity } from '#src/room/activity/activity.ts';
 import { type RoomChange, type RoomState, roomStateFor, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { TaskQueue } from '#src/node/runtime/task-queue.ts';
@@ -70,6 +70,7 @@ export class RoomCommands {
 
   async changeSettings(settings: SettingsUpdate): Promise<string | null> {
     const answer = await this.#connection.signaling.settings({ ...settings, listed: this.#listedNodes() });
+    // The method `room` applies the new settings, as if the server had announced them.
     if (answer.ok) this.#connection.room(answer.room);
     return answer.ok ? null : answer.refusal.message;
   }
@@ -116,7 +117,7 @@ export class RoomCommands {
    * Changes which of the students' names and texts are hidden from the class. Each change replaces the whole list, so
    * it waits for the one before. It also works while the server is down.
    */
-  hide(hiding: Hiding): Promise<Refusal | null> {
+  changeHidden(hiding: HiddenChange): Promise<Refusal | null> {
     return this.#hideQueue.add(() => {
       const choices = { hidden: hiding(this.#connection.roomState.choices.hidden) };
       const { issues } = v.safeParse(someOptionsSchema, choices);
@@ -144,22 +145,20 @@ export class RoomCommands {
   }
 
   /**
-   * Enters the room again, unless a newer state arrives soon. That fetches the server's state, and `catchUp` sends this
-   * page's if it's the newer one.
+   * Joins the room again, unless a newer state arrives soon. That fetches the server's state, and
+   * `updateServerAfterOutage` then sends this page's if it's the newer one.
    */
   #resyncUnlessReplaced(roomState: RoomState): void {
     const isScheduled = this.#stateAtRefusal !== null;
     this.#stateAtRefusal = roomState;
     if (isScheduled) return;
     this.#connection.timers.after(RESYNC_AFTER_MS, () => {
-      if (this.#connection.roomState === this.#stateAtRefusal) void this.#connection.enter();
+      if (this.#connection.roomState === this.#stateAtRefusal) void this.#connection.join();
       this.#stateAtRefusal = null;
     });
   }
 
-  /**
-   * Sends a node its part of the room's state. It does nothing while the server is up, which sends the state itself.
-   */
+  /** Sends a node its part of the room's state, unless the server is up and does so itself. */
   sendStateDirectly(id: NodeId): void {
     if (this.#connection.signaling.connected) return;
     this.#sendDirectly(id, { roomState: roomStateFor(id, this.#connection.roomState) });
@@ -173,7 +172,7 @@ export class RoomCommands {
    * After an outage, brings the server up to date if the class has advanced without it. The page and the server may
    * have reached the same version with different states, so the activity and the hidden texts are compared instead.
    */
-  async catchUp(): Promise<void> {
+  async updateServerAfterOutage(): Promise<void> {
     const roomConnection = this.#connection;
     const roomState = roomConnection.roomState;
     const { lesson: localActivity, hidden } = roomState.choices;
@@ -187,6 +186,7 @@ export class RoomCommands {
         }),
       ...(serverOptions && differ(hidden, serverOptions.hidden) && { hidden }),
     };
+    // `since` tells the server the version that the tabs have reached without it.
     if (Object.keys(choices).length > 0) await this.#sendActivity({ do: 'choose', choices, since: roomState.version });
   }
 
@@ -202,19 +202,19 @@ export class RoomCommands {
   }
 
   /** Tells a node to do something once, such as to crash, on the teacher's behalf. */
-  async sendTeacherOrder(act: NodeOrder): Promise<Refusal | null> {
-    const refusal = await this.sendLabOrder(act);
+  async sendTeacherOrder(order: NodeOrder): Promise<Refusal | null> {
+    const refusal = await this.sendLabOrder(order);
     if (refusal === null) this.onTeacherChange();
     return refusal;
   }
 
-  /** Sends an order that's part of a lab or the board's scene, so it doesn't count as the teacher's own change. */
-  async sendLabOrder(act: NodeOrder): Promise<Refusal | null> {
+  /** Sends an order that's part of a lab or a guided exercise, so it doesn't count as the teacher's own change. */
+  async sendLabOrder(order: NodeOrder): Promise<Refusal | null> {
     if (!this.#connection.signaling.connected) {
-      this.#sendDirectly(act.id, { act });
+      this.#sendDirectly(order.id, { act: order });
       return SENT_WITHOUT_SERVER;
     }
-    const answer = await this.#connection.signaling.act(act);
+    const answer = await this.#connection.signaling.act(order);
     return answer.ok ? null : answer.refusal;
   }
 }

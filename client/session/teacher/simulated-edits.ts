@@ -34,9 +34,8 @@ interface TeamWriter {
 }
 
 /**
- * Two simulated students of one team, or one if it has no other. `index` picks the first, in rotation, and the second
- * has the mirrored position in the team. Teams are computed from the room's nodes alone, ignoring who has written
- * where.
+ * Two simulated students of one team, or one if the team has no other. `index` picks the first, in rotation, and the
+ * second has the mirrored position in the team. Teams follow from `allNodes` alone, whoever has written where.
  */
 export function simulatedPair(
   simulatedStudents: readonly Student[],

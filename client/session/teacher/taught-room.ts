@@ -16,7 +16,7 @@ export interface TaughtRoomOptions {
   /** The room's secret key, which makes this page a teacher's. */
   readonly key: string;
   /** False for a class that only lasts as long as this page. Then nothing about it is stored. */
-  readonly keepsRecords: boolean;
+  readonly usesBrowserStorage: boolean;
   /** False if no class watches this page. Then a lab's result is shown all at once, instead of step by step. */
   readonly hasProjector: boolean;
   readonly onChange: () => void;
@@ -25,24 +25,24 @@ export interface TaughtRoomOptions {
 /** A room as its teacher has it: an observer that watches, commands that change it, and simulated students. */
 export class TaughtRoom {
   readonly code: RoomCode;
-  readonly keepsRecords: boolean;
+  readonly usesBrowserStorage: boolean;
   readonly hasProjector: boolean;
   readonly observer: Observer;
   readonly commands: RoomCommands;
   readonly simulatedStudents: SimulatedStudents;
   readonly unlinked: UnlinkedNodes;
-  /** The ids of the sleeping nodes that were last reported to the server, joined into one string. */
+  /** The ids of the sleeping nodes that were last reported to the server, joined by commas. */
   #reportedSleepers = '';
 
-  constructor({ code, key, keepsRecords, hasProjector, onChange }: TaughtRoomOptions) {
+  constructor({ code, key, usesBrowserStorage, hasProjector, onChange }: TaughtRoomOptions) {
     this.code = code;
-    this.keepsRecords = keepsRecords;
+    this.usesBrowserStorage = usesBrowserStorage;
     this.hasProjector = hasProjector;
     this.observer = new Observer({
       room: code,
       key,
       name: 'Teacher',
-      keepsRecords,
+      usesBrowserStorage,
       onChange,
       simulatedStudentOf: (id) => this.simulatedStudents.viewOf(id),
       onReady: () => {
@@ -52,9 +52,10 @@ export class TaughtRoom {
       },
       onAdmitted: () => {
         this.#reportPresence();
-        void this.commands.catchUp();
+        void this.commands.updateServerAfterOutage();
       },
       onRoomState: (roomState) => this.commands.onRoomState(roomState),
+      // While the server is down, a newly linked node gets the room's state from this page.
       onLinked: (id) => this.commands.sendStateDirectly(id),
     });
     const { timers, mesh } = this.observer.roomConnection;
@@ -101,8 +102,8 @@ export class TaughtRoom {
   }
 
   /**
-   * Tells the server which nodes have no links and which are asleep. When the room is full, the former are removed to
-   * let others in, and the latter keep their places.
+   * Tells the server which nodes have no links and which are asleep. A full room removes nodes without links to let
+   * others in, and sleeping nodes keep their places for longer.
    */
   #reportPresence(): void {
     const { roomConnection, sleepers } = this.observer;

@@ -1,5 +1,5 @@
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
-import type { Hiding } from '#src/room/hiding.ts';
+import type { HiddenChange } from '#src/room/hiding.ts';
 import type { RoomChange, RoomState } from '#src/room/room-state.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { RoomInfo, SettingsUpdate } from '#src/node/wire/signaling-messages.ts';
@@ -17,6 +17,7 @@ import type { RecordingView } from '../observer/recording.ts';
 /** What the teacher's page draws at one moment, and what it can ask of the room. `TeacherSession` provides both. */
 
 export interface TeacherSnapshot {
+  /** How far this page has got in joining the room. */
   readonly phase: JoinPhase;
   readonly server: ServerStatus;
   readonly room: RoomInfo | null;
@@ -27,6 +28,7 @@ export interface TeacherSnapshot {
   readonly simulatedSettings: SimulatedSettings;
   /** The open lab or question, if there is one. */
   readonly activity: TeacherActivityView | null;
+  /** The teacher's list of labs and questions for this lesson, and how far it has got. */
   readonly plan: PlanView | null;
   /** The results of the labs that the class has played, oldest first. */
   readonly rounds: readonly PlayedRound[];
@@ -35,6 +37,7 @@ export interface TeacherSnapshot {
   /** Sorted by name. */
   readonly nodes: readonly ObservedNode[];
   readonly links: readonly ObservedLink[];
+  /** The faults and the protocols' options that the teacher has set. */
   readonly roomState: RoomState;
   /** Nodes that have had no link for a minute or more, the longest first. */
   readonly unlinked: readonly NodeId[];
@@ -51,10 +54,7 @@ export interface TeacherSnapshot {
 
 export type PartitionStyle = Extract<RoomChange, { do: 'partition' }>['style'];
 
-/**
- * The controls of the board's scene, a guided exercise on the shared board. Each returns null, or a sentence that says
- * why it failed.
- */
+/** The controls of the scene, a guided exercise on the shared board. Their results are as in `TeacherActions`. */
 export interface SceneActions {
   /** Shows the scene on the students' phones, at the step where it was left. */
   open(): Promise<string | null>;
@@ -73,23 +73,21 @@ export interface TeacherActions {
   readonly plan: PlanActions;
   /** Does what ‘Next’ or ‘Back’ offered on the page, unless another move is due by now. */
   move(direction: MoveDirection, offered: Move): Promise<string | null>;
-  setRoom(settings: SettingsUpdate): Promise<string | null>;
+  changeSettings(settings: SettingsUpdate): Promise<string | null>;
   setSimulated(changes: Partial<SimulatedSettings>): Promise<string | null>;
-  /** Removes these nodes from the room. */
-  remove(ids: readonly NodeId[]): Promise<string | null>;
+  removeNodes(ids: readonly NodeId[]): Promise<string | null>;
   change(change: RoomChange): Promise<string | null>;
   /** Changes which of the students' words are hidden. */
-  hide(hiding: Hiding): Promise<string | null>;
+  changeHidden(change: HiddenChange): Promise<string | null>;
   /** Tells a node to do something once, such as to crash. */
-  act(act: NodeOrder): Promise<string | null>;
+  act(order: NodeOrder): Promise<string | null>;
   undo(): Promise<string | null>;
-  /** Ends the room for everybody. */
-  end(): Promise<string | null>;
+  endRoom(): Promise<string | null>;
   /** The address that makes any tab a teacher's page of this room. */
   teachUrl(): string;
   exportRecording(): Promise<string | null>;
   /** A text about the class's devices and what went wrong on them, without names or addresses. */
   fieldReport(): string;
-  /** Tries to enter the room again. */
+  /** Tries to join the room again. */
   retry(): void;
 }

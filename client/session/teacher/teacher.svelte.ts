@@ -1,9 +1,10 @@
 // What the teacher's page reads and calls. It turns a `TaughtRoom` into reactive snapshots, and passes the teacher's
-// actions on to that room or to its `Leads`. `teacher-snapshot.ts` describes each field and action.
+// actions on to that room or to its `Leads`, which run the activity (a lab or a question), the scene (a guided exercise
+// on the class's shared document) and the lesson's plan. `teacher-snapshot.ts` describes each field and action.
 
 import { site } from '../../route.ts';
 import { roundWithShownNames } from '#src/room/hidden-text.ts';
-import type { Hiding } from '#src/room/hiding.ts';
+import type { HiddenChange } from '#src/room/hiding.ts';
 import type { RoomChange } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
@@ -30,13 +31,15 @@ const NO_RECORDING: RecordingView = { events: 0, bytes: 0, since: null, dropped:
 
 export class TeacherSession implements TeacherActions {
   snapshot: TeacherSnapshot;
+  /** The nodes, links and trace events, for the views that draw the class. */
   classSnapshot: ClassSnapshot;
 
   readonly activity: ActivityActions = {
     open: (name, settings) => this.#withLeads(({ activity }) => activity.open(name, settings)),
     endRound: () => this.#withLeads(({ activity }) => activity.endRound()),
     back: () => this.#withLeads(({ activity }) => activity.back()),
-    unfold: (stepCount) => this.#withLeads(({ activity }) => activity.unfold(stepCount)),
+    // Goes on or back among the steps in which a result is explained.
+    unfold: (stepOffset) => this.#withLeads(({ activity }) => activity.unfold(stepOffset)),
     playCodeOf: (id) => this.#withLeads(({ activity }) => activity.playCodeOf(id)),
     close: () => this.#withLeads(({ activity }) => activity.close()),
   };
@@ -54,24 +57,25 @@ export class TeacherSession implements TeacherActions {
     goTo: (index) => this.#withLeads((leads) => leads.goToItem(index)),
   };
 
-  /** The objects that run labs and plans. They're loaded separately, because they bring all labs with them. */
+  /** The leads are downloaded separately, because they bring all labs with them. */
   #leads: Leads | null = null;
   #code: RoomCode;
   #teacherKey: string;
   #room: TaughtRoom;
   #observer: Observer;
+  /** Throttles redraws, and takes new snapshots for each one. */
   #publisher = new Publisher(() => {
     this.snapshot = this.#takeSnapshot();
     this.classSnapshot = classSnapshotOf(this.#observer, this.snapshot);
   });
 
-  constructor(code: RoomCode, key: string, { keepsRecords = true, hasProjector = true } = {}) {
+  constructor(code: RoomCode, key: string, { usesBrowserStorage = true, hasProjector = true } = {}) {
     this.#code = code;
     this.#teacherKey = key;
     this.#room = new TaughtRoom({
       code,
       key,
-      keepsRecords,
+      usesBrowserStorage,
       hasProjector,
       onChange: () => this.#publisher.publishSoon(),
     });
@@ -94,7 +98,8 @@ export class TeacherSession implements TeacherActions {
   }
 
   /**
-   * Publishes a new snapshot before it resolves. Otherwise the next press would ask for the old move, and be dropped.
+   * Carries out a press of ‘Next’ or ‘Back’. It publishes a new snapshot before it resolves, or the button would still
+   * stand for the old move, and the next press would be ignored.
    */
   async move(direction: MoveDirection, offered: Move): Promise<string | null> {
     const problem = await this.#withLeads((leads) => leads.move(direction, offered));
@@ -102,19 +107,20 @@ export class TeacherSession implements TeacherActions {
     return problem;
   }
 
-  readonly setRoom = (settings: SettingsUpdate) => this.#redrawAfter(this.#room.commands.changeSettings(settings));
+  readonly changeSettings = (settings: SettingsUpdate) =>
+    this.#redrawAfter(this.#room.commands.changeSettings(settings));
   readonly setSimulated = (changes: Partial<SimulatedSettings>) =>
     this.#redrawAfter(this.#room.simulatedStudents.set(changes).then(() => null, messageOf));
   readonly change = (change: RoomChange) => this.#refusalText(this.#room.commands.changeRoom(change));
-  readonly hide = (hiding: Hiding) => this.#refusalText(this.#room.commands.hide(hiding));
-  readonly act = (act: NodeOrder) => this.#refusalText(this.#room.commands.sendTeacherOrder(act));
+  readonly changeHidden = (hiding: HiddenChange) => this.#refusalText(this.#room.commands.changeHidden(hiding));
+  readonly act = (order: NodeOrder) => this.#refusalText(this.#room.commands.sendTeacherOrder(order));
   readonly undo = () => this.#refusalText(this.#room.commands.undo());
-  readonly remove = (ids: readonly NodeId[]) => this.#room.commands.removeNodes(ids);
-  readonly end = () => this.#room.commands.endRoom();
+  readonly removeNodes = (ids: readonly NodeId[]) => this.#room.commands.removeNodes(ids);
+  readonly endRoom = () => this.#room.commands.endRoom();
   readonly teachUrl = () => new URL(site.teacher(this.#code, this.#teacherKey), this.snapshot.joinUrls[0]).href;
   readonly exportRecording = () => this.#observer.exportRecording();
   readonly fieldReport = () => fieldReport(this.#room.fieldData());
-  readonly retry = () => void this.#observer.roomConnection.enter();
+  readonly retry = () => void this.#observer.roomConnection.join();
 
   /**
    * Retries the download until it works. If the server goes down just after this page has loaded, the page must still
@@ -159,7 +165,7 @@ export class TeacherSession implements TeacherActions {
 
   #takeSnapshot(): TeacherSnapshot {
     const { roomConnection } = this.#observer;
-    const ice = roomConnection.admission?.ice;
+    const iceSettings = roomConnection.admission?.ice;
     const observed = this.#observer.observed();
     const { hidden } = roomConnection.roomState.choices;
     const activity = this.#leads?.activity.view() ?? null;
@@ -180,8 +186,8 @@ export class TeacherSession implements TeacherActions {
       unlinked: this.#room.unlinked.ids,
       beliefs: this.#observer.beliefs(observed.nodes),
       canUndo: this.#room.commands.canUndo,
-      withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
-      relayPlace: relayPlaceOf(ice),
+      withoutStun: iceSettings !== undefined && iceSettings.stunPort === null && iceSettings.servers.length === 0,
+      relayPlace: relayPlaceOf(iceSettings),
       recording: this.#observer.recording?.view() ?? NO_RECORDING,
     };
   }

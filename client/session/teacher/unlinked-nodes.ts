@@ -1,9 +1,7 @@
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 
-/**
- * A node only counts after this long without a link. In a large class, a slow laptop needs half a minute for its first.
- */
+/** In a large class, a slow laptop needs half a minute for its first link. */
 const MIN_UNLINKED_MS: Milliseconds = 60_000;
 
 /** Nodes often come or go together, so polling lets the server hear about all of them in one message. */

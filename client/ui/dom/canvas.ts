@@ -13,10 +13,7 @@ export function clearCanvas(canvas: HTMLCanvasElement): CanvasRenderingContext2D
   return context;
 }
 
-/**
- * Resolves CSS colours for a canvas, which doesn't understand custom properties. Results are cached until the theme
- * changes.
- */
+/** Resolves CSS colours for a canvas, which doesn't understand custom properties. */
 export class CanvasColors {
   private readonly probe: HTMLElement;
   private readonly cache = new Map<string, string>();
@@ -26,7 +23,7 @@ export class CanvasColors {
     this.probe = probe;
   }
 
-  /** @param color as in a stylesheet, for example `var(--ink)` */
+  /** @param color as in a stylesheet, for example `var(--text)` */
   get(color: string): string {
     let resolved = this.cache.get(color);
     if (resolved === undefined) {

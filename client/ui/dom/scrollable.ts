@@ -1,4 +1,4 @@
-/** An attachment that makes an element focusable while it overflows, so that it can be scrolled with the keyboard. */
+/** A Svelte attachment that makes an element focusable while it overflows, so that the keyboard can scroll it. */
 export function scrollable(element: HTMLElement): () => void {
   const update = (): void => {
     const { scrollWidth, clientWidth, scrollHeight, clientHeight } = element;

@@ -1,6 +1,4 @@
-/**
- * The CSS zoom of the whole page. tokens.css raises it in large windows, for pages that a class sees on a projector.
- */
+/** The CSS zoom of the whole page. tokens.css raises it in large windows, for pages shown on a projector. */
 export function pageZoom(): number {
   return Number(getComputedStyle(document.documentElement).zoom) || 1;
 }

@@ -23,9 +23,11 @@
 
   /**
    * The class's shared board on the projector, live or in a recording. During a partition it shows each side's board.
-   * Afterwards it shows what was written while cut off, and compares what the merge engines have made of that.
+   * Afterwards it shows what was written while cut off, and compares what the merge engines (last write wins and
+   * several CRDTs) have made of that. An absence is what one side, or one unplugged student, wrote while cut off.
    */
   interface Props {
+    /** The class's nodes at the time shown (`classMoment`), and the events that they have reported (`traceIndex`). */
     classSnapshot: ClassSnapshot;
     /**
      * Which board to show: each reset of the board starts a new edition. If null, it's the edition that most nodes
@@ -34,7 +36,6 @@
     edition: number | null;
     /** The CRDT that phones write in. The default, 'crdt', is our own implementation, and the others are libraries. */
     crdt?: BoardCrdt;
-    /** What to say while the board is empty. */
     emptyHint?: string;
     /** True below a lab's result. Then only the comparison is shown, without a headline or the sides' boards. */
     isLabResult?: boolean;
@@ -61,45 +62,46 @@
   const board = $derived(boards.edition(props.edition ?? boards.editionAt(classMoment.at) ?? 0));
   /**
    * Leaves out the fields of the board's scene, a guided exercise that has its own view. A recording can't show that
-   * view, so there the items of the scene's lists are shown here.
+   * view, so in a recording the items that were added to the scene's lists stay in.
    */
   const isShown = ({ action }: Edit) => !isSceneKey(action.key) || (props.edition === null && action.do === 'insert');
 
-  /** A new `classMoment` arrives four times a second, but the boards are only drawn again if `fingerprint` changes. */
+  /** A new `classMoment` arrives four times a second, but the boards are only drawn again if `redrawKey` changes. */
   const latestState = $derived.by(() => {
     const sides = currentSides(board, classMoment);
     const edits = board.edits(classMoment.at);
     const editsSoFar = edits.filter((edit) => board.madeAt(edit) <= classMoment.at && isShown(edit));
     const absences = absencesOf(board, editsSoFar, traceIndex, classMoment.nodes.length);
-    const fingerprint = JSON.stringify(
+    const redrawKey = JSON.stringify(
       [sides, edits.length, absences.map((absence) => absence.edits.length)],
       (_, value: unknown) => (value instanceof Map ? [...value] : value),
     );
-    return { sides, absences, edits, fingerprint };
+    return { sides, absences, edits, redrawKey };
   });
-  const fingerprint = $derived(latestState.fingerprint);
+  const redrawKey = $derived(latestState.redrawKey);
   const edits = $derived(latestState.edits);
-  /** The sides and the absences (what was written while cut off), as of the last change of the fingerprint. */
+  /** The sides and the absences, as of the last change of `redrawKey`. */
   const boardState = $derived.by(() => {
-    void fingerprint;
+    void redrawKey;
     const { sides, absences, edits: allEdits } = untrack(() => latestState);
-    const isApart = sides.length > 1;
-    const mergedAbsences = isApart ? [] : absences.filter((absence) => hasReachedAll(absence, sides));
+    const isPartitioned = sides.length > 1;
+    const mergedAbsences = isPartitioned ? [] : absences.filter((absence) => hasReachedAll(absence, sides));
     return {
       sides,
       absences,
-      isApart,
+      isPartitioned,
       mergedAbsences,
-      seen: sides[0]!.seen,
+      // The version vector of the first side, which is the whole class unless it's split.
+      seenVector: sides[0]!.seen,
       fieldIds: new Set(allEdits.filter(isShown).map(({ action }) => fieldIdOf(action))),
     };
   });
 
-  /** It's a string, so that `authorOf` only changes when a name does. */
+  /** The names are kept as a string, so that `authorOf` only changes when a name does. */
   const namesJson = $derived(JSON.stringify(classMoment.nodes.map(({ id, name }) => [id, name])));
   /** The nodes on each side of the current partition. Without one, the authors on each side of earlier partitions. */
-  const wallSides = $derived(
-    boardState.isApart
+  const nodesBySide = $derived(
+    boardState.isPartitioned
       ? boardState.sides.map(({ nodes }) => nodes)
       : boardState.absences
           .flatMap(({ isUnplugged, authors }) => (isUnplugged ? [] : [authors]))
@@ -109,7 +111,7 @@
     untrack(() => classMoment.nodes.findIndex(({ id }) => side.includes(id)));
   const authorOf = $derived.by(() => {
     const namesById = new Map(JSON.parse(namesJson) as [NodeId, string][]);
-    return colouredBySide(classAuthors(namesById, formerNameOf), wallSides, namesById.size);
+    return colouredBySide(classAuthors(namesById, formerNameOf), nodesBySide, namesById.size);
   });
   const missingEditCount = $derived(
     board.unreportedEditCount(
@@ -118,7 +120,7 @@
     ),
   );
 
-  /** The replays of these engines, and of our own CRDT, which `compare` needs as its reference. Null while behind. */
+  /** The replays of these engines, and of our own CRDT, by which `compare` places lost letters. Null until done. */
   function catchUpReplays(engineNames: readonly EngineName[]) {
     void replayedSlices;
     return replays.catchUp(engines.factoriesOf(['crdt', ...engineNames]), edits, (edit) => edit);
@@ -126,8 +128,9 @@
 
   /** Tells `compare` which edits all sides had before the split. Empty if there has been no split. */
   const splitOptions = $derived.by((): { readonly precedesSplit?: (edit: Edit) => boolean } => {
-    const { isApart, sides, mergedAbsences } = boardState;
-    if (isApart) return { precedesSplit: (edit) => sides.every(({ seen }) => hasSeenEdit(seen, edit)) };
+    const { isPartitioned, sides, mergedAbsences } = boardState;
+    if (isPartitioned) return { precedesSplit: (edit) => sides.every(({ seen }) => hasSeenEdit(seen, edit)) };
+    // After the merge, an edit precedes the split if the first edit of every absence had seen it.
     const firstEdits = mergedAbsences.map((absence) => absence.edits[0]!);
     return mergedAbsences.length > 0
       ? { precedesSplit: (edit) => firstEdits.every((first) => first !== edit && hasSeenEdit(first.seen, edit)) }
@@ -143,7 +146,7 @@
         replaysByEngine.get(name)!.read(seen, `side ${nth}`),
       );
       return {
-        nodes: boardState.isApart ? nodes : [],
+        nodes: boardState.isPartitioned ? nodes : [],
         board: compare([merged!], reference!.engine, { ...splitOptions, fieldIds: boardState.fieldIds }),
       };
     });
@@ -154,13 +157,13 @@
   function merge(engineNames: readonly EngineName[]) {
     const replaysByEngine = catchUpReplays(engineNames);
     if (replaysByEngine === null) return null;
-    const referenceEngine = replaysByEngine.get('crdt')!.read(boardState.seen).engine;
-    const merged = engineNames.map((name) => replaysByEngine.get(name)!.read(boardState.seen));
+    const referenceEngine = replaysByEngine.get('crdt')!.read(boardState.seenVector).engine;
+    const merged = engineNames.map((name) => replaysByEngine.get(name)!.read(boardState.seenVector));
     return replays.areLedgersReady(merged) ? { merged, referenceEngine } : null;
   }
 
   const comparer: Comparer | null = $derived.by(() => {
-    if (boardState.isApart) return null;
+    if (boardState.isPartitioned) return null;
     const { fieldIds } = boardState;
     return (engineNames, options) => {
       const results = merge(engineNames);
@@ -172,19 +175,20 @@
     const results = boardState.mergedAbsences.length > 0 && merge(['lww', activeCrdt]);
     if (!results) return null;
     // An engine's ledger says what became of each edit in that engine.
-    const [lww, crdt] = results.merged.map(({ engine, keeper }) => {
-      const { entries } = keeper.ledger(engine.fields());
+    const [lostByLww, lostByCrdt] = results.merged.map(({ engine, ledgerKeeper }) => {
+      const { entries } = ledgerKeeper.ledger(engine.fields());
       return new Set(entries.flatMap(({ edit, fate }) => (fate === 'lost' ? editIdOf(edit) : [])));
     });
-    return { lww: lww!, crdt: crdt! };
+    return { lww: lostByLww!, crdt: lostByCrdt! };
   });
   /** During a partition, only unplugged students get a row, because each side's whole board is shown. */
   const absenceRows = $derived(
     boardState.absences
-      .filter(({ isUnplugged }) => isUnplugged || !boardState.isApart)
+      .filter(({ isUnplugged }) => isUnplugged || !boardState.isPartitioned)
       .map((absence) =>
         absenceRow(absence, boardState.mergedAbsences.includes(absence) ? lostEdits : null, {
-          side: (['blue', 'pink'] as const)[wallSides.indexOf(absence.authors)] ?? null,
+          // The first two sides have these colours. Other sides, and unplugged students, have none.
+          side: (['blue', 'pink'] as const)[nodesBySide.indexOf(absence.authors)] ?? null,
           hidden: hidden(),
           nameOf: (id) => authorOf(id)!.name,
         }),
@@ -195,22 +199,22 @@
   const codeByAuthor = $derived(boards.offers.codeByNode(classMoment.nodes.map(({ id }) => id)));
   const loadOfferedCrdts = () => import('./offered-crdts/OfferedCrdts.svelte');
   /** Makes the comparison's rows for the student's CRDT that the teacher has chosen. Null if none is chosen. */
-  let crdtRows = $state.raw<((shouldFold: boolean) => MoreRows) | null>(null);
+  let studentCrdtRows = $state.raw<((shouldFold: boolean) => MoreRows) | null>(null);
   const comparedEdits = $derived(
-    boardState.isApart ? [] : edits.filter((edit) => hasSeenEdit(boardState.seen, edit) && isShown(edit)),
+    boardState.isPartitioned ? [] : edits.filter((edit) => hasSeenEdit(boardState.seenVector, edit) && isShown(edit)),
   );
   /**
-   * Edits also conflict without a split, if two type at once or a clock is wrong. Then the teacher has to ask to
-   * compare.
+   * Edits can also conflict without a split, if two students type at once or a clock is wrong. The comparison then
+   * only appears if the teacher asks for it.
    */
   let isComparisonRequested = $state(false);
   const showsComparison = $derived(
-    !boardState.isApart &&
+    !boardState.isPartitioned &&
       !isEmpty &&
       (props.isLabResult === true ||
         isComparisonRequested ||
         boardState.mergedAbsences.length > 0 ||
-        crdtRows !== null),
+        studentCrdtRows !== null),
   );
 
   const HEADLINES = {
@@ -222,7 +226,7 @@
     same: 'Everybody has the same board.',
   };
   const situation = $derived.by((): keyof typeof HEADLINES => {
-    if (boardState.isApart) return 'split';
+    if (boardState.isPartitioned) return 'split';
     if (boardState.mergedAbsences.length > 0) return 'merged';
     if (isEmpty) return 'empty';
     if (classMoment.nodes.some(({ plugged }) => !plugged)) return 'same-plugged-in';
@@ -230,11 +234,11 @@
   });
 </script>
 
-<section class="board" class:walled={wallSides.length > 0} aria-label="The class’s board">
+<section class="board" class:walled={nodesBySide.length > 0} aria-label="The class’s board">
   {#if !(props.isLabResult && showsComparison)}
-    <div class="beside wrap">
+    <div class="flex-row wrap">
       <h2 data-testid="board-{situation}" aria-live="polite">{HEADLINES[situation]}</h2>
-      {#if !boardState.isApart && !isEmpty && boardState.mergedAbsences.length === 0}
+      {#if !boardState.isPartitioned && !isEmpty && boardState.mergedAbsences.length === 0}
         <Button aria-pressed={isComparisonRequested} onclick={() => (isComparisonRequested = !isComparisonRequested)}
           >Compare the ways of merging</Button
         >
@@ -243,20 +247,20 @@
     {#if absenceRows.length > 0}<div class="rows">
         <AwayRows title="Written while cut off" rows={absenceRows} />
       </div>{/if}
-    {#if !boardState.isApart && isEmpty}
-      <p class="hint dim">{props.emptyHint}</p>
+    {#if !boardState.isPartitioned && isEmpty}
+      <p class="hint muted">{props.emptyHint}</p>
     {:else if sides === null}
-      <p class="hint dim">Reading the edits…</p>
+      <p class="hint muted">Reading the edits…</p>
     {:else if !showsComparison}
       <Sides {sides} {authorOf} />
     {/if}
     {#if boardState.sides.length > MAX_SIDES}
-      <p class="dim">{boardState.sides.length - MAX_SIDES} more sides don’t fit here.</p>
+      <p class="muted">{boardState.sides.length - MAX_SIDES} more sides don’t fit here.</p>
     {/if}
   {/if}
   {#if codeByAuthor.size > 0}
-    <!-- While the class is split, this is only hidden, so that the teacher's choice of CRDT outlasts the split. -->
-    <div class="offers beside wrap" hidden={!comparer || isEmpty}>
+    <!-- During a split, the offers are only hidden, so that the teacher's choice of CRDT outlasts the split. -->
+    <div class="offers flex-row wrap" hidden={!comparer || isEmpty}>
       {#await loadOfferedCrdts() then { default: OfferedCrdts }}
         <Boundary what="students’ CRDTs">
           <OfferedCrdts
@@ -264,7 +268,7 @@
             edits={comparedEdits}
             precedesSplit={splitOptions.precedesSplit}
             {authorOf}
-            onrows={(rows) => (crdtRows = rows)}
+            onrows={(rows) => (studentCrdtRows = rows)}
           />
         </Boundary>
       {:catch}
@@ -279,7 +283,7 @@
       {engines}
       {authorOf}
       crdt={chosenCrdt}
-      moreRows={crdtRows}
+      moreRows={studentCrdtRows}
     />{/if}
   {#if missingEditCount > 0}
     <p class="alarm">
@@ -298,18 +302,18 @@
   }
 
   h2 {
-    color: var(--ink);
+    color: var(--text);
     font-size: clamp(1.4rem, 2.6 * var(--vw), 2.4rem);
     font-weight: 700;
   }
 
-  .beside:has(> h2) {
+  .flex-row:has(> h2) {
     justify-content: space-between;
   }
 
   /* Content from before the split belongs to no side, so it has no side's colour. */
   .walled :global(.part.shared) {
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .rows {

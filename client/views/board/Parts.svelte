@@ -9,7 +9,7 @@
   /**
    * Draws one version of a merged field of the shared board. A part is consecutive letters by one author, an item or an
    * increment, and has its author's colour. Its `mark` says if the merge has kept, lost, doubled or resurrected it. A
-   * `Fold` counts the letters or items that are left out.
+   * `Fold` counts the letters or items that are left out. A part `isBeforeSplit` if it predates the network partition.
    */
   interface Props {
     kind: FieldKind;
@@ -21,8 +21,9 @@
   const { kind, parts, authorOf, marksCopies = true }: Props = $props();
   /** Returns the words and names that the teacher has hidden. */
   const hidden = getHidden();
-  /** In a real class, unlike in an example, the teacher can click words to hide them. */
+  /** In a real class, unlike in a made-up example, the teacher can click words (`clickablesOf`) to hide them. */
   const isRealClass = isInClass();
+  /** The parts with hidden words masked, cut down to as much as a page can draw. */
   const visibleParts = $derived(drawnParts(kind, shownParts(hidden(), kind, parts)));
 
   /** The small label after a doubled or resurrected part. It's 'copy' if the item is there more than twice. */
@@ -32,7 +33,6 @@
     return copies.length > 2 ? 'copy' : 'twice';
   }
 
-  /** Whether this part is the value that a counter had before the split. */
   const isInitialCount = ({ isBeforeSplit }: ComparedPart) => kind === 'counter' && isBeforeSplit;
 
   function displayText(part: ComparedPart): string {
@@ -72,7 +72,7 @@
             style:color={mark === 'lost' ? author?.colour : null}
             >{mark === 'lost' ? author?.name : tagText(part)}</small
           >{/if}{trailingSpace(part)}</span
-      >{/if}{:else}<span class="dim">empty</span>{/each}</span
+      >{/if}{:else}<span class="muted">empty</span>{/each}</span
 >
 
 <style>
@@ -94,7 +94,7 @@
   }
 
   .part :global([data-hidden]) {
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .shared,
@@ -125,7 +125,7 @@
 
   .fold {
     margin-inline: 0.4em;
-    color: var(--ink-2);
+    color: var(--text-muted);
     font-size: max(var(--size-tiny), 0.55em);
     white-space: nowrap;
   }

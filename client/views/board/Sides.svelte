@@ -8,8 +8,9 @@
 
   /** The shared board as each side of a network partition has it, side by side. Without a partition, there's one. */
   interface Props {
-    /** Each `board` is a comparison with only one engine, so each field has one result. */
+    /** Each `board` compares only one merge engine, so a field's content is `results[0].versions[0]`. */
     sides: readonly { readonly nodes: readonly NodeId[]; readonly board: Comparison }[];
+    /** Gives a node's name and colour. */
     authorOf: AuthorOf;
   }
   const { sides, authorOf }: Props = $props();
@@ -43,16 +44,16 @@
             >{author?.name}</span
           >
         {/each}
-        {#if nodes.length > MAX_NAMES}<span class="dim">and {nodes.length - MAX_NAMES} more</span>{/if}
+        {#if nodes.length > MAX_NAMES}<span class="muted">and {nodes.length - MAX_NAMES} more</span>{/if}
       </h3>
       <div class="fields">
         {#each board.fields as { kind, key, firstAuthor, results } (`${kind} ${key}`)}
           {@const { total, versions } = results[0]!}
           <p>
-            {#if board.fields.length > 1 || kind !== 'text'}<span class="key dim"
+            {#if board.fields.length > 1 || kind !== 'text'}<span class="key muted"
                 ><FieldName field={{ key, firstAuthor }} /></span
               >{/if}
-            {#if total !== null}<b>{total}</b> <span class="dim">=</span>{/if}
+            {#if total !== null}<b>{total}</b> <span class="muted">=</span>{/if}
             <Parts {kind} parts={versions[0]!} {authorOf} marksCopies={false} />
           </p>
         {:else}
@@ -60,7 +61,7 @@
           {#if failure}
             <p class="alarm" role="alert">{failureSentence(failure.engine, failure.reason)}</p>
           {:else}
-            <p class="dim">Nothing yet.</p>
+            <p class="muted">Nothing yet.</p>
           {/if}
         {/each}
       </div>
@@ -85,7 +86,7 @@
 
   section + section {
     padding-inline-start: var(--gap-5);
-    border-inline-start: 3px dashed var(--wall);
+    border-inline-start: 3px dashed var(--partition-color);
   }
 
   h3:not([hidden]) {

@@ -13,6 +13,7 @@
    * projector. It works live and in a recording. A small class is one team.
    */
   interface Props {
+    /** The class's nodes at the time shown (`classMoment`), and the events that they have reported (`traceIndex`). */
     classSnapshot: ClassSnapshot;
     team: readonly NodeId[];
     /** How the lab wants its result to be shown. Null for the whole board. */
@@ -20,20 +21,22 @@
   }
   const props: Props = $props();
   const { classMoment, formerNameOf } = $derived(props.classSnapshot);
+  /** The board in each of its editions, rebuilt from the trace. Each reset of the board starts a new edition. */
   const boards = boardsOf(untrack(() => props.classSnapshot.traceIndex));
 
-  /** It's a string, so that `authorOf` only changes when a name does. */
+  /** `authorOf` gives a node's name and colour. It's derived from a string, so it only changes when a name does. */
   const namesJson = $derived(JSON.stringify(classMoment.nodes.map(({ id, name }) => [id, name])));
   const authorOf = $derived(classAuthors(new Map(JSON.parse(namesJson) as [NodeId, string][]), formerNameOf));
 
-  /** A new `classMoment` arrives four times a second, but the round is only replayed again if `fingerprint` changes. */
+  /** A new `classMoment` arrives four times a second, but the round is only replayed again if `replayKey` changes. */
   const latestEdits = $derived(editsOfTeam(boards, props.team, classMoment.at));
-  const fingerprint = $derived(JSON.stringify([props.team, props.focus, latestEdits.length]));
+  const replayKey = $derived(JSON.stringify([props.team, props.focus, latestEdits.length]));
   const round = $derived.by(() => {
-    void fingerprint;
+    void replayKey;
+    // The `opener` is the node that has written the round's initial content.
     return untrack(() => ({ edits: latestEdits, opener: props.team[0], focus: props.focus }));
   });
-  /** Edits of the board's current edition (each reset starts a new one) that the team has, but this page never got. */
+  /** How many of the team's edits have never reached this page. */
   const missingEditCount = $derived(
     boards.edition(boards.editionAt(classMoment.at) ?? 0).unreportedEditCount(props.team, classMoment.at),
   );

@@ -5,14 +5,14 @@ import { shortened } from '#src/node/trace/shortened.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { shortNameList } from '../words/sentences.ts';
 import type { Absence } from './class-board.ts';
-import { legible } from './drawn-text.ts';
+import { safeToDraw } from './drawn-text.ts';
 
 /**
  * Makes the rows of the table ‘Written while cut off’ on the projector. An absence is what one side of a partition, or
  * one unplugged student, wrote on the shared board while cut off from the others.
  */
 
-/** A row quotes this many authors, each with this many letters. The comparison below the table has the full text. */
+/** A row quotes at most this many authors, each with at most this many letters. */
 const MAX_QUOTED = { authors: 2, letters: 30 };
 
 const SURVIVAL_WORDS = { kept: 'kept it', lost: 'lost it', 'partly-lost': 'lost some of it' };
@@ -21,8 +21,8 @@ const SURVIVAL_WORDS = { kept: 'kept it', lost: 'lost it', 'partly-lost': 'lost 
 export type LostEdits = { readonly lww: ReadonlySet<EditId>; readonly crdt: ReadonlySet<EditId> } | null;
 
 /**
- * The row for one absence: a short quote (a `Chip`) for each author, and how much of the edits each engine kept.
- * `display.side` is the quotes' colour, and `display.hidden` has the words that the teacher has hidden.
+ * Makes a short quote (a `Chip`) for each author, in the colour of `display.side`, and says how much of the edits each
+ * engine kept: in `outcome` as a code for tests, and in `fate` as words.
  */
 export function absenceRow(
   { isUnplugged, authors, edits }: Absence,
@@ -30,8 +30,9 @@ export function absenceRow(
   display: { readonly side: Chip['side']; readonly hidden: Hidden; nameOf(id: NodeId): string },
 ): AwayRow {
   const chips = authors.slice(0, MAX_QUOTED.authors).map((authorId): Chip => {
-    const text = firstWordsOf(edits.flatMap(({ author, action }) => (author.node === authorId ? action : [])));
-    const displayText = legible(shortened(shownWords(display.hidden, authorId, text).trim(), MAX_QUOTED.letters));
+    const text = wordsToQuote(edits.flatMap(({ author, action }) => (author.node === authorId ? action : [])));
+    const displayText = safeToDraw(shortened(shownWords(display.hidden, authorId, text).trim(), MAX_QUOTED.letters));
+    // The row already names its authors, so the quote has no `author` label. Nor is it struck through as gone.
     return { by: authorId, text, displayText, author: '', side: display.side, isGone: false };
   });
   const survivalIn = (lostIds: ReadonlySet<EditId>) =>
@@ -48,8 +49,8 @@ export function absenceRow(
   };
 }
 
-/** The words to quote from these actions: all typed text, or, if there is none, the first item or value. */
-function firstWordsOf(actions: readonly BoardAction[]): string {
+/** All typed text, or, if there is none, the first item or value. */
+function wordsToQuote(actions: readonly BoardAction[]): string {
   const typedText = actions.flatMap((action) => (action.do === 'type' ? action.text : [])).join('');
   const [first = ''] = actions.flatMap((action) => {
     if (action.do === 'set') return String(action.value);

@@ -7,7 +7,6 @@ const COLOURS = ['blue', 'pink', 'green', 'olive', 'amber'].map((hue) => `var(--
 /** Underlines help if colours are hard to tell apart. With the colours, they make twenty different looks. */
 const UNDERLINES = ['solid', 'dotted', 'dashed', 'double'];
 
-/** An author's name, and how their words are drawn. */
 export interface Author {
   readonly name: string;
   readonly colour: string;
@@ -18,7 +17,7 @@ export interface Author {
 /** Looks up a node's `Author`. Null for the board's initial content, which is drawn without a colour. */
 export type AuthorOf = (node: NodeId) => Author | null;
 
-/** A class has more authors than colours, so verdicts give people's names and don't rely on colour. */
+/** The look of the author with this index. Looks repeat in a large class, so they can't replace names. */
 export function nthAuthor(nth: number, name: string): Author {
   return { name, colour: COLOURS[nth % COLOURS.length]!, underline: UNDERLINES[nth % UNDERLINES.length]! };
 }
@@ -36,7 +35,7 @@ export function classAuthors(
   const byName = [...names].sort(([, a], [, b]) => (a < b ? -1 : 1));
   const authors = new Map(byName.map(([id, name], nth) => [id, nthAuthor(nth, name)]));
   return (node) =>
-    authors.get(node) ?? { name: formerNameOf?.(node) ?? 'somebody', colour: 'var(--ink-2)', underline: 'solid' };
+    authors.get(node) ?? { name: formerNameOf?.(node) ?? 'somebody', colour: 'var(--text-muted)', underline: 'solid' };
 }
 
 /**
@@ -47,7 +46,7 @@ export function colouredBySide(authorOf: AuthorOf, sides: readonly (readonly Nod
   if (sides.length === 0 && classSize <= COLOURS.length) return authorOf;
   return (node) => {
     const author = authorOf(node);
-    const colour = COLOURS[sides.findIndex((side) => side.includes(node))] ?? 'var(--ink)';
+    const colour = COLOURS[sides.findIndex((side) => side.includes(node))] ?? 'var(--text)';
     return author && { ...author, colour, underline: 'solid' };
   };
 }

@@ -14,7 +14,7 @@ import type { ClassMoment, MomentLink } from '#src/lesson/observer/class-moment.
  * unplugged node. A `WatchedBoard` is the board as the teacher's page rebuilds it from the nodes' traces.
  */
 
-/** Nodes that can reach each other, and the edits that they have. */
+/** Nodes that can reach each other. `seen` covers every edit that any of them has. */
 export interface BoardSide {
   readonly nodes: readonly NodeId[];
   readonly seen: VersionVector;
@@ -35,12 +35,12 @@ export const MAX_SIDES = 4;
 const MIN_CUT_OFF_SHARE = 1 / 3;
 
 /**
- * The sides of the class at this moment: only one, unless a wall is up. Unplugged and sleeping nodes are on no side.
- * Sides follow the order of `nodes`, so each keeps its position on the page. If they don't all fit, the largest come
- * first.
+ * The class's sides now: only one, unless a wall is up. Unplugged and sleeping nodes are on no side. Sides follow the
+ * order of `nodes`, so each keeps its position on the page. If they don't all fit, the largest come first.
  */
 export function currentSides(board: WatchedBoard, { nodes, links, at }: ClassMoment): BoardSide[] {
   const connectedNodes = nodes.filter((node) => isRunning(node) && node.plugged && node.state !== 'joining');
+  // Each cut link, as its nodes' ids joined in both orders.
   const cutPairs = new Set(links.filter(isCut).flatMap(({ a, b }) => [a + b, b + a]));
   const sides = sidesOf(
     connectedNodes.map(({ id }) => id),
@@ -59,9 +59,9 @@ export function absencesOf(
 ): Absence[] {
   const absencesByKey = new Map<string, { readonly isUnplugged: boolean; readonly edits: Edit[] }>();
   for (const edit of edits) {
-    const faults = traceIndex.faultsAt(edit.author.node, board.madeAt(edit));
-    const isUnplugged = faults.node['unplugged'] === true;
-    const unreachable = unreachableNodes(faults);
+    const authorFaults = traceIndex.faultsAt(edit.author.node, board.madeAt(edit));
+    const isUnplugged = authorFaults.node['unplugged'] === true;
+    const unreachable = unreachableNodes(authorFaults);
     if (!isUnplugged && unreachable.count < Math.max(1, MIN_CUT_OFF_SHARE * classSize)) continue;
     const key = isUnplugged ? `plug ${edit.author.node}` : unreachable.key;
     if (!absencesByKey.has(key)) absencesByKey.set(key, { isUnplugged, edits: [] });
@@ -83,7 +83,7 @@ const unreachableNodes = memoized(({ links }: ActiveFaults) => {
   return { count: ids.size, key: [...ids].sort().join() };
 });
 
-/** Whether one end reports the link as cut, or a rule blocks one of its directions. */
+/** Whether an end reports the link as cut (`fromA`, `fromB`), or a fault blocks one direction (`aToB`, `bToA`). */
 function isCut({ fromA, fromB, aToB, bToA }: MomentLink): boolean {
   return fromA === 'cut' || fromB === 'cut' || [aToB, bToA].some(({ cut, blackhole }) => cut || blackhole);
 }

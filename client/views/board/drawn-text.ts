@@ -1,6 +1,6 @@
 import type { ComparedPart, Fold } from '#src/protocols/merge/comparison/comparison.ts';
 import type { FieldKind } from '#src/protocols/merge/edit.ts';
-import { withFewMarks } from '#src/node/trace/combining-marks.ts';
+import { withoutExcessMarks } from '#src/node/trace/combining-marks.ts';
 
 /**
  * Limits how much a page draws of the strings that students write on the shared board, so that no string can freeze the
@@ -10,12 +10,10 @@ import { withFewMarks } from '#src/node/trace/combining-marks.ts';
 /** How much of one text is drawn, in UTF-16 units: about ten pages. */
 export const MAX_LETTERS_SHOWN = 30_000;
 
-/** How much of an item or a value is drawn: a few lines on a phone. */
+/** How much of a list's item, or of a single value, is drawn: a few lines on a phone. */
 export const MAX_ITEM_LETTERS_SHOWN = 200;
 
-/**
- * How many parts of a result are drawn: items, or stretches of one author's letters. Each takes several DOM elements.
- */
+/** How many parts of a field (items, or runs of one author's letters) are drawn. Each takes several DOM elements. */
 export const MAX_PARTS_SHOWN = 1_000;
 
 /** A browser's time to break a word into lines grows with the square of its length: seconds for 20,000 letters. */
@@ -30,12 +28,12 @@ const WORD_CHUNK = new RegExp(`([^]{${MAX_WORD_LENGTH}})([^])`, 'gu');
 
 /**
  * Turns excess combining marks into dots, and some letters of an endless word into spaces. The length stays the same,
- * so a position in an input is still that position on the board.
+ * so the caret's position in the drawn text is also its position in the real one.
  */
-export function legible(text: string): string {
+export function safeToDraw(text: string): string {
   const withGaps = (word: string) =>
     word.replace(WORD_CHUNK, (_, chunk, nextLetter) => chunk + ' '.repeat(nextLetter.length));
-  const withDots = withFewMarks(text, '·');
+  const withDots = withoutExcessMarks(text, '·');
   if (!TOO_LONG_WORD.test(withDots)) return withDots;
   return withDots.replace(WORD, (word) => (word.length > MAX_WORD_LENGTH ? withGaps(word) : word));
 }
@@ -46,11 +44,11 @@ function beginningOf(text: string, length: number): string {
 }
 
 export function drawnText(text: string): string {
-  return legible(beginningOf(text, MAX_LETTERS_SHOWN));
+  return safeToDraw(beginningOf(text, MAX_LETTERS_SHOWN));
 }
 
 export function drawnItem(item: string): string {
-  return legible(item.length > MAX_ITEM_LETTERS_SHOWN ? `${beginningOf(item, MAX_ITEM_LETTERS_SHOWN)}…` : item);
+  return safeToDraw(item.length > MAX_ITEM_LETTERS_SHOWN ? `${beginningOf(item, MAX_ITEM_LETTERS_SHOWN)}…` : item);
 }
 
 /** A piece of a merged field, or a fold: a placeholder that counts the letters or items that are left out. */
@@ -69,7 +67,7 @@ export function drawnParts(kind: FieldKind, parts: readonly PartOrFold[]): PartO
   return count > 0 ? [...drawn, { count }] : drawn;
 }
 
-/** Combining marks and words can reach across parts, so all parts are made legible as one text. */
+/** Combining marks and words can reach across parts, so all parts are made safe as one text. */
 function drawnLetters(parts: readonly PartOrFold[]): PartOrFold[] {
   const wholeText = drawnText(parts.map((part) => ('text' in part ? part.text : '')).join(''));
   let end = 0;

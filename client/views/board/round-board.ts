@@ -16,18 +16,16 @@ import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { AuthorOf } from './authors.ts';
 
 /**
- * Prepares the comparison of merge engines at the end of a lab's round: for the projector, a phone and the saved
- * lesson. A round begins with opening edits, which give all of a team's boards the same initial content.
+ * Prepares the comparison of merge engines (last write wins and several CRDTs) after a lab's round on the shared board,
+ * a replicated document with named fields. A round begins with setup edits, which give a team its initial content.
  */
 
-export interface RoundBoard {
-  /** Everything that one team has, in causal order. */
+export interface RoundToCompare {
+  /** All edits that one team's nodes have received, in causal order. */
   readonly edits: readonly Edit[];
-  /** The team's first node, which makes the opening edits. */
+  /** The team's first node, which makes the setup edits. */
   readonly opener: NodeId;
-  /**
-   * How the lab wants its result to be shown. If null, the whole board is compared, and not only the round's fields.
-   */
+  /** How the lab wants its result shown. If null, the whole board is compared, and not only the round's fields. */
   readonly focus: BoardFocus | null;
 }
 
@@ -43,18 +41,18 @@ export function editsOfTeam(boards: WatchedBoards, team: readonly NodeId[], time
   return board.edits(now).filter((edit) => hasSeenEdit(teamVersion, edit));
 }
 
-/** Wraps `authorOf`, so that the round's opening edits are drawn without an author. */
-export const withPlainOpening =
+/** Wraps `authorOf`, so that the initial content, which `compareRound` gives to `INITIAL_AUTHOR`, has no author. */
+export const withoutInitialAuthor =
   (authorOf: AuthorOf): AuthorOf =>
   (node) =>
     node === INITIAL_AUTHOR ? null : authorOf(node);
 
 /**
  * Like `compare`, but only for this round's fields. Their keys end in a tag that is unique to the team and the round,
- * as in 'goals #k3x9'. The result's keys lack the tag.
+ * as in 'goals #k3x9'. The result's keys lack the tag. `referenceEngine` decides where lost letters are drawn.
  */
 export function compareRound(
-  { edits, opener, focus }: RoundBoard,
+  { edits, opener, focus }: RoundToCompare,
   mergeResults: readonly MergeResult[],
   referenceEngine: MergeEngine,
   options: CompareOptions,
@@ -63,23 +61,25 @@ export function compareRound(
   const tagOf = ({ action }: Edit) => splitKey(action.key).tag;
   const latestTaggedEdit = edits.findLast((edit) => edit.author.node === opener && tagOf(edit) !== '');
   const roundTag = latestTaggedEdit && tagOf(latestTaggedEdit);
-  const openingEditIds = new Set(
+  const setupEditIds = new Set(
     edits
       .filter((edit) => tagOf(edit) === roundTag)
-      .slice(0, focus.openingEdits)
+      .slice(0, focus.setupEditCount)
       .map(editIdOf),
   );
+  // `compare` mustn't fold (collapse) anything. The parts from the setup edits get `isBeforeSplit`.
   const comparison = compare(mergeResults, referenceEngine, {
     ...options,
     shouldFold: false,
-    precedesSplit: (edit) => openingEditIds.has(editIdOf(edit)),
+    precedesSplit: (edit) => setupEditIds.has(editIdOf(edit)),
   });
+  // Below a lab's diagram there's only room for the beginning of a text, unless the viewer has asked for everything.
   const isExcerpt = focus.isBelowDiagram && options.shouldFold !== false;
   const fields = comparison.fields
     .filter(({ key }) => splitKey(key).tag === roundTag)
     .map(({ kind, key, results }) => {
       const partsToShow = (parts: readonly (ComparedPart | Fold)[]) => {
-        // Content from the opening edits loses its author, and a counter's initial 0 is left out.
+        // Content from the setup edits loses its author, and a counter's initial 0 is left out.
         const plainParts = (parts as readonly ComparedPart[])
           .map((part) => (part.isBeforeSplit ? { ...part, author: INITIAL_AUTHOR } : part))
           .filter(({ isBeforeSplit, text }) => !(isBeforeSplit && kind === 'counter' && text === '0'));
@@ -99,7 +99,10 @@ export function compareRound(
 /** About two lines on the projector. */
 const EXCERPT_LETTERS = 90;
 
-/** The beginning of a text, as one line. Lost letters count, too, so all engines show the same stretch. */
+/**
+ * The beginning of a text as one line, followed by a `Fold`, which counts the letters that are left out. Letters that
+ * the merge has lost are among the parts, so all engines' excerpts end at the same place.
+ */
 function excerptOf(parts: readonly ComparedPart[]): (ComparedPart | Fold)[] {
   const wholeText = parts.map(({ text }) => text).join('');
   if (wholeText.length <= EXCERPT_LETTERS) return parts.map(inOneLine);

@@ -13,7 +13,7 @@
   interface Props {
     /** The lab's name. */
     lab: string;
-    /** The selected node's name, and its latest report. */
+    /** The node that is selected elsewhere on the page, with the fields of its latest `report` call. */
     selected: { readonly name: string; readonly latestReport: LatestReport | null } | null;
   }
   const { lab, selected }: Props = $props();
@@ -29,7 +29,7 @@
   );
 
   /** Scrolls to the highlighted line, and moves the page itself as little as possible. */
-  const scrollToIf = (isHighlighted: boolean) => (line: HTMLElement) => {
+  const scrollToLineIf = (isHighlighted: boolean) => (line: HTMLElement) => {
     if (!isHighlighted) return;
     const code = line.parentElement!;
     code.scrollTop = line.offsetTop - code.offsetTop - code.clientHeight / 2;
@@ -41,7 +41,7 @@
   <summary>The code that ran</summary>
   {#if isOpen}
     {#await loadProtocolCode(lab)}
-      <p class="dim">Fetching it…</p>
+      <p class="muted">Fetching it…</p>
     {:then lines}
       <Boundary what="the code">
         {@const highlighted = latestReport ? linesReporting(lines, Object.keys(latestReport)) : new Set<number>()}
@@ -58,7 +58,7 @@
               class="line"
               class:reports={reportedFields !== null}
               class:lit={highlighted.has(i)}
-              {@attach scrollToIf(highlighted.has(i))}>{text}</code
+              {@attach scrollToLineIf(highlighted.has(i))}>{text}</code
             >{/each}</pre>
       </Boundary>
     {:catch}
@@ -79,9 +79,9 @@
     margin-top: var(--gap-2);
     overflow: auto;
     padding: var(--gap-3);
-    border: 1px solid var(--line);
+    border: 1px solid var(--border-subtle);
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
     font: 400 var(--size-tiny) / 1.5 var(--font-mono);
     overflow-wrap: normal;
   }
@@ -95,12 +95,12 @@
   }
 
   .reports {
-    box-shadow: inset 3px 0 var(--line);
+    box-shadow: inset 3px 0 var(--border-subtle);
   }
 
   .lit {
     font-weight: 700;
-    background: color-mix(in srgb, var(--hue-amber) 22%, var(--raised));
+    background: color-mix(in srgb, var(--hue-amber) 22%, var(--surface-raised));
     box-shadow: inset 3px 0 var(--hue-amber);
   }
 </style>

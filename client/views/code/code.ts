@@ -1,4 +1,4 @@
-import { DESCRIPTION_FILES, sourcesOf } from '../../sandbox/sources.ts';
+import { NON_PROTOCOL_FILES, sourcesOf } from '../../sandbox/sources.ts';
 
 /**
  * Loads the source code of a lab's protocol for display, and finds the lines in it that call `report({…})`, by which a
@@ -11,13 +11,9 @@ export interface CodeLine {
   readonly reportedFields: readonly string[] | null;
 }
 
-/**
- * The lines of all files of a lab's protocol, one file after the other.
- *
- * @param lab the name of the lab's folder
- */
-export async function loadProtocolCode(lab: string): Promise<readonly CodeLine[]> {
-  const files = [...(await sourcesOf(lab))].filter(([file]) => !DESCRIPTION_FILES.includes(file));
+/** The lines of all files of a lab's protocol, one file after the other. */
+export async function loadProtocolCode(labFolder: string): Promise<readonly CodeLine[]> {
+  const files = [...(await sourcesOf(labFolder))].filter(([file]) => !NON_PROTOCOL_FILES.includes(file));
   const lines = files.flatMap(([file, text]) => [
     ...(files.length > 1 ? [`// ${file}`] : []),
     ...text.trimEnd().split('\n'),
@@ -27,7 +23,7 @@ export async function loadProtocolCode(lab: string): Promise<readonly CodeLine[]
 
 /**
  * The indexes of the lines that report exactly these fields. If there are none, it returns all lines that report any of
- * the fields, because a restarted node repeats several reports as one.
+ * the fields, because a restarted node sends the fields of its earlier reports again, merged into one.
  */
 export function linesReporting(code: readonly CodeLine[], fields: readonly string[]): ReadonlySet<number> {
   const wantedList = [...fields].sort().join();

@@ -1,6 +1,7 @@
 <script lang="ts">
   /**
-   * Offers the server's other addresses. A computer with Wi-Fi and a cable has two, and students may only reach one.
+   * Lets the teacher show another of the server's addresses. A computer with both Wi-Fi and a cable has two, and
+   * students may only be able to reach one.
    */
   interface Props {
     /** The room's URL at each of the server's addresses. */
@@ -14,7 +15,7 @@
 </script>
 
 {#if others.length > 0}
-  <p class="dim">
+  <p class="muted">
     Does it not open? Show
     {#each others as url, i (url)}
       {i > 0 ? ' or ' : ''}<button type="button" class="mono" onclick={() => onchoose(url)}>{new URL(url).host}</button>

@@ -40,10 +40,10 @@
   }
 
   .paper {
-    fill: var(--paper);
+    fill: var(--qr-light);
   }
 
   .print {
-    fill: var(--print);
+    fill: var(--qr-dark);
   }
 </style>

@@ -22,18 +22,17 @@
   let size = $state<Size>('seminar');
   /** Whether the simulated students also misbehave, as real ones do. */
   let hasHabits = $state(false);
+
+  // With `alive`, the simulated students act by themselves, such as by answering questions.
+  const start = () => onstart({ count: CLASS_SIZES[size], alive: true, habits: hasHabits });
 </script>
 
 <div class="alone">
   <Choice label="How many simulated students" {options} chosen={size} {disabled} onchoose={(value) => (size = value)} />
   <Switch on={hasHabits} label="Behave like a real class" {disabled} onchange={(on) => (hasHabits = on)} />
-  <p class="dim small">Some then come late, fall asleep, reload, never answer, write nonsense or erase everything.</p>
+  <p class="muted small">Some then come late, fall asleep, reload, never answer, write nonsense or erase everything.</p>
   <div>
-    <Button
-      look={isMain ? 'main' : 'normal'}
-      {disabled}
-      onclick={() => onstart({ count: CLASS_SIZES[size], alive: true, habits: hasHabits })}>{label}</Button
-    >
+    <Button look={isMain ? 'main' : 'normal'} {disabled} onclick={start}>{label}</Button>
   </div>
 </div>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * A badge is a small sign that a lab puts into a node's disc, such as a lock for its holder. It's drawn as a shape or
-   * a colour if its name is known here, and otherwise as text.
+   * A badge is a small sign that a lab puts into a node's disc, such as a padlock on the node that holds a lock. It's
+   * drawn as a shape or a colour if its name is known here, and otherwise as text.
    */
   interface Props {
     badge: string;
@@ -34,14 +34,14 @@
 <style>
   path {
     fill: none;
-    stroke: var(--ink);
+    stroke: var(--text);
     stroke-width: 2;
     stroke-linecap: round;
     stroke-linejoin: round;
   }
 
   text {
-    fill: var(--ink);
+    fill: var(--text);
     font-size: 13px;
     font-weight: 600;
   }

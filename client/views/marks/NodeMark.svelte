@@ -3,7 +3,8 @@
 
   /**
    * Draws a node as a disc around the origin of its SVG group. The outline and a glyph show the node's state (`look`),
-   * so nothing depends on colour alone. Sizes are in pixels, and the glyphs are designed for a radius of 24.
+   * so nothing depends on colour alone. Sizes are in pixels, and the glyphs are designed for a radius of 24. An
+   * `unplugged` node was cut off on purpose, an `isolated` one has lost its links, and `asleep` is a sleeping phone.
    */
   interface Props {
     look: NodeLook;
@@ -12,12 +13,11 @@
   }
   const { look, radius: r, selected = false }: Props = $props();
 
-  /** A suspected node has a wavy outline. */
   const WAVE_CRESTS = 9;
   const isInactive = $derived(['unplugged', 'dead', 'unknown', 'crashed', 'asleep'].includes(look));
   const strokeWidth = $derived(r < 12 ? 1.8 : r > 28 ? 2.5 : 2);
   /** Most nodes have no glyph, and a page may draw hundreds, so the empty group is left out. */
-  const isPlain = $derived(look === 'joined' || look === 'suspected' || look === 'dead');
+  const lacksGlyph = $derived(look === 'joined' || look === 'suspected' || look === 'dead');
 </script>
 
 {#if selected}<circle class="halo" r={r + 5} />{/if}
@@ -36,7 +36,7 @@
         : null}
   />
 {/if}
-{#if !isPlain}
+{#if !lacksGlyph}
   <g class="glyph" transform="scale({r / 24})">
     {#if look === 'paused'}
       <path class="solid" d="M-7-9h5v18h-5zM2-9h5v18h-5z" />
@@ -60,29 +60,29 @@
 <style>
   .ring {
     fill: var(--surface);
-    stroke: var(--node);
+    stroke: var(--node-color);
   }
 
   .quiet {
-    stroke: var(--mark);
+    stroke: var(--border-strong);
   }
 
   .halo {
     fill: none;
-    stroke: var(--ink);
+    stroke: var(--text);
     stroke-width: 2;
   }
 
   .glyph {
     fill: none;
-    stroke: var(--ink-2);
+    stroke: var(--text-muted);
     stroke-width: 2.2;
     stroke-linecap: round;
     stroke-linejoin: round;
   }
 
   .solid {
-    fill: var(--ink-2);
+    fill: var(--text-muted);
     stroke: none;
   }
 </style>

@@ -8,7 +8,7 @@
   interface Props {
     look: RoleLook;
     radius: number;
-    /** Writes the Raft term into the disc, if there's room. Only set this if nothing else is drawn there. */
+    /** Writes the Raft term into a disc that is large enough. Only set this if the disc has no glyph. */
     withTerm?: boolean;
   }
   const { look, radius: r, withTerm = false }: Props = $props();
@@ -53,21 +53,21 @@
 
   .ring {
     fill: none;
-    stroke: var(--node);
+    stroke: var(--node-color);
   }
 
   .crown {
-    fill: var(--node);
+    fill: var(--node-color);
     stroke: var(--surface);
     stroke-width: 1;
   }
 
   .left {
     fill: none;
-    stroke: var(--ink-2);
+    stroke: var(--text-muted);
     stroke-dasharray: 1 1;
     stroke-dashoffset: calc(-1 * var(--spent));
-    /* The time between two updates of the page. */
+    /* The transition lasts from one update of the page to the next. */
     transition: stroke-dashoffset 250ms linear;
   }
 
@@ -78,7 +78,7 @@
   }
 
   text {
-    fill: var(--ink);
+    fill: var(--text);
     font-family: var(--font-mono);
     font-weight: 600;
   }

@@ -4,10 +4,10 @@ import { distance, type Point } from '../mesh/layout/geometry.ts';
 export function arrowPaths(from: Point, to: Point, headPx: number): { line: string; head: string } {
   const length = distance(from, to) || 1;
   const [dx, dy] = [((to.x - from.x) * headPx) / length, ((to.y - from.y) * headPx) / length];
-  const [x, y] = [to.x - dx, to.y - dy];
-  // The head's base is at (x, y), and reaches 0.42 of the head's length to each side.
+  const [baseX, baseY] = [to.x - dx, to.y - dy];
+  // The head's base reaches 0.42 of the head's length to each side.
   return {
-    line: `M${from.x} ${from.y}L${x} ${y}`,
-    head: `M${to.x} ${to.y}L${x - 0.42 * dy} ${y + 0.42 * dx}L${x + 0.42 * dy} ${y - 0.42 * dx}z`,
+    line: `M${from.x} ${from.y}L${baseX} ${baseY}`,
+    head: `M${to.x} ${to.y}L${baseX - 0.42 * dy} ${baseY + 0.42 * dx}L${baseX + 0.42 * dy} ${baseY - 0.42 * dx}z`,
   };
 }

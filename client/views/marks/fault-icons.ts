@@ -1,6 +1,6 @@
 import type { NodeFaults } from '../words/rule-words.ts';
 
-/** The injected faults of a node that get a small icon next to its disc. `FAULT_ICON_WORDS` explains each. */
+/** The injected faults of a node that get a small icon next to its disc. */
 export const FAULT_ICONS = ['clock', 'slow', 'mute', 'deaf'] as const;
 export type FaultIcon = (typeof FAULT_ICONS)[number];
 
@@ -11,10 +11,9 @@ export const FAULT_ICON_WORDS: { readonly [Icon in FaultIcon]: string } = {
   deaf: 'some of what reaches it is lost',
 };
 
-/** The icons for a node's `condition`: the faults that are injected into it now. */
-export function faultIconsOf(condition: NodeFaults): readonly FaultIcon[] {
-  const { wallOffsetMs = 0, driftPpm = 0, slowMs = 0 } = condition;
-  const { sendOmission = 0, receiveOmission = 0 } = condition;
+export function faultIconsOf(faults: NodeFaults): readonly FaultIcon[] {
+  const { wallOffsetMs = 0, driftPpm = 0, slowMs = 0 } = faults;
+  const { sendOmission = 0, receiveOmission = 0 } = faults;
   const hasFault: { readonly [Icon in FaultIcon]: boolean } = {
     clock: wallOffsetMs !== 0 || driftPpm !== 0,
     slow: slowMs > 0,

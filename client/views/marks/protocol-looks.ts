@@ -5,24 +5,26 @@ export interface ProtocolLook {
   readonly color: string;
 }
 
-/** Protocols in the order of the legend. Add a line here for a new one. */
+/** By the protocol's id, in the order of the legend. The names say what it sends. Add a line for a new protocol. */
 const LOOKS: ReadonlyMap<string, ProtocolLook> = new Map([
   ['gossip', { name: 'broadcasts', color: 'var(--hue-blue)' }],
-  ['epidemic', { name: 'rumours', color: 'var(--ink)' }],
+  ['epidemic', { name: 'rumours', color: 'var(--text)' }],
   ['election', { name: 'elections', color: 'var(--hue-amber)' }],
-  ['channels', { name: 'apps', color: 'var(--ink-2)' }],
+  // Carries the bytes of other programs, such as Yjs.
+  ['channels', { name: 'apps', color: 'var(--text-muted)' }],
   ['membership', { name: 'heartbeats', color: 'var(--hue-green)' }],
+  // Keeps each node's partial view: its few neighbours in a large class.
   ['overlay', { name: 'views', color: 'var(--hue-olive)' }],
   ['timesync', { name: 'clock sync', color: 'var(--hue-pink)' }],
   // Simple flooding, which only occurs in simulated traces.
   ['flood', { name: 'messages', color: 'var(--hue-blue)' }],
 ]);
 
-/** These protocols run during every lesson and send most of the messages, so views play them down. */
+/** These protocols run during every lesson and send most of the messages, so they're drawn less prominently. */
 const BACKGROUND_PROTOCOLS: ReadonlySet<string> = new Set(['membership', 'overlay', 'timesync']);
 
-/** The colour of unlisted protocols. They belong to labs, and need no colour, as a lab's messages are shown alone. */
-const DEFAULT_COLOR = 'var(--ink)';
+/** Unlisted protocols belong to labs. They can share a colour, because a lab's picture shows no other messages. */
+const DEFAULT_COLOR = 'var(--text)';
 
 export function lookOfProtocol(protocol: string): ProtocolLook {
   return LOOKS.get(protocol) ?? { name: protocol.replaceAll('-', ' '), color: DEFAULT_COLOR };

@@ -6,6 +6,8 @@
 
   /** Draws arrows between nodes in the picture of the class. `places` has each node's position and radius. */
   const { arrows, places }: { arrows: readonly MeshArrow[]; places: NodePlaces } = $props();
+
+  const GAP_TO_NODE_PX = 3;
 </script>
 
 <g aria-hidden="true">
@@ -13,7 +15,8 @@
     {@const [a, b] = [places.get(from), places.get(to)]}
     {#if a && b}
       {@const strokeWidth = Math.max(1.2, Math.min(3.5, b.radius / 6))}
-      {@const { line, head } = arrowPaths(...lineBetween(a, b, 3), 4.5 * strokeWidth)}
+      {@const headLengthPx = 4.5 * strokeWidth}
+      {@const { line, head } = arrowPaths(...lineBetween(a, b, GAP_TO_NODE_PX), headLengthPx)}
       <path d={line} style:stroke={color} stroke-width={strokeWidth} stroke-dasharray={isDashed ? '7 6' : null} />
       <path d={head} style:fill={color} />
     {/if}

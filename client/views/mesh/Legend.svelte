@@ -5,9 +5,7 @@
   import { COMBINED_WORDS, combinedLookOf, linkSample, type LinkShape } from './link-paths.ts';
   import LinkPaths from './LinkPaths.svelte';
 
-  /**
-   * The legend for a picture of the mesh. It has an entry for each look (drawn state) that these nodes and links have.
-   */
+  /** The legend for a picture of the mesh, with an entry for each look (drawn state) of its nodes and links. */
   interface Props {
     nodes: readonly { readonly look: NodeLook }[];
     links: readonly LinkShape[];
@@ -17,11 +15,11 @@
   const { nodes, links, children }: Props = $props();
 
   const nodeLooks = $derived([...new Set(nodes.map(({ look }) => look))].sort());
-  /** One link for each look. */
+  /** One link for each look, which combines a link's state with the faults in its two directions. */
   const sampleLinks = $derived([...new Map(links.map((link) => [combinedLookOf(link), link]))]);
 </script>
 
-<ul class="tiny dim marks" aria-label="What the marks mean">
+<ul class="tiny muted legend-items" aria-label="What the marks mean">
   {#each nodeLooks as look (look)}
     <li><NodeDisc {look} size={24} />{LOOK_WORDS[look]}</li>
   {/each}

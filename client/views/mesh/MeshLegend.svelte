@@ -32,7 +32,7 @@
   const faultIcons = $derived(FAULT_ICONS.filter((icon) => mesh.nodes.some((node) => node.faultIcons.includes(icon))));
 </script>
 
-<!-- Healthy nodes and links need no entry. Nor do links across a wall, because the wall has its own. -->
+<!-- Healthy nodes (`joined`) and links (`clear`) need no entry. The wall's entry covers the links across it. -->
 <Legend
   nodes={mesh.nodes.filter(({ look }) => look !== 'joined')}
   links={mesh.links.filter(({ look, isAcrossWall }) => look !== 'clear' && !isAcrossWall)}
@@ -95,6 +95,7 @@
       </svg>
       lost
     </li>
+    <!-- The class `tool` hides an entry while the teacher's tools are put away. -->
     <li class="tool" title="They are drawn for {MIN_FLIGHT_MS} ms, so that their way can be seen.">
       quick messages are drawn slower
     </li>
@@ -106,20 +107,20 @@
 
 <style>
   .wall {
-    stroke: var(--ink);
+    stroke: var(--text);
     stroke-width: 2;
     stroke-dasharray: 6 5;
   }
 
   .node {
     fill: var(--surface);
-    stroke: var(--node);
+    stroke: var(--node-color);
     stroke-width: 1.8;
   }
 
   .reply {
     fill: var(--surface);
-    stroke: var(--ink-2);
+    stroke: var(--text-muted);
     stroke-width: 1.8;
   }
 

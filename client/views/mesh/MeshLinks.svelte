@@ -13,8 +13,8 @@
   }
   const { links, places, emphasis }: Props = $props();
 
-  /** With more than 66 links, a full mesh of twelve nodes, open links get thinner, so that the others stand out. */
-  const openWidth = $derived(Math.max(0.3, 1.4 * Math.min(1, Math.sqrt(66 / links.length))));
+  /** The stroke gets thinner above 66 links (twelve nodes), so that faulty ones stand out. */
+  const healthyWidth = $derived(Math.max(0.3, 1.4 * Math.min(1, Math.sqrt(66 / links.length))));
   const paths = $derived.by(() => {
     const pathsByKind: LinkPaths = {};
     for (const link of links) {
@@ -25,7 +25,7 @@
   });
 </script>
 
-<g class={emphasis} style:--open-width={openWidth} aria-hidden="true"><Paths {paths} /></g>
+<g class={emphasis} style:--open-width={healthyWidth} aria-hidden="true"><Paths {paths} /></g>
 
 <style>
   .faint {
@@ -33,16 +33,16 @@
   }
 
   .strong > :global(:is(.link-open, .link-relay, .link-dead)) {
-    stroke: var(--ink);
+    stroke: var(--text);
     stroke-width: 2;
   }
 
   .strong > :global(:is(.link-slow, .link-connecting, .link-stub)) {
-    stroke: var(--ink);
+    stroke: var(--text);
   }
 
   .strong > :global(.link-arrow) {
-    fill: var(--ink);
+    fill: var(--text);
   }
 
   .strong > :global(:is(.link-lossy, .link-garbled)) {

@@ -7,7 +7,10 @@
   import type { MeshLayout } from './mesh-layout.svelte.ts';
   import NodeName from './NodeName.svelte';
 
-  /** Draws the nodes in the picture of the class, each as a button with its state, role, badge, faults and name. */
+  /**
+   * Draws the nodes in the picture of the class. Each is a button that shows its name, its state (`look`), its role in
+   * Raft, its injected faults, and any symbol that a lab has given it (`badge`).
+   */
   interface Props {
     nodes: readonly MeshNode[];
     layout: MeshLayout;
@@ -16,12 +19,12 @@
     sides: ReadonlyMap<string, 'one' | 'other'> | null;
     /** Handles a key press on a node. Returns true if the key did something. */
     onkey: (event: KeyboardEvent, id: string) => boolean;
-    /** A click without a pointer, from a screen reader. */
+    /** Handles a click without a pointer, as from a screen reader. */
     onpress: (id: string) => void;
   }
   const { nodes, layout, selectedIds, sides, onkey, onpress }: Props = $props();
 
-  /** A large class appears over a few animation frames. Drawing it in one would freeze the page. */
+  /** A large class appears over a few animation frames. Drawing all nodes at once would freeze the page. */
   let drawnCount = $state(NEW_NODES_PER_FRAME);
   $effect(() => {
     if (drawnCount >= nodes.length) return;
@@ -32,7 +35,7 @@
   const SIDE_WORDS = { one: 'on the first side', other: 'on the second side' } as const;
   const FIRST_ICON_RADIANS = -0.9;
   const ICON_SPACING_PX = 17;
-  /** The SVG transform of a node's `i`th fault icon. They follow its ring clockwise, from the upper right. */
+  /** The SVG transform of a node's `i`th fault icon. The icons go round clockwise, from the upper right. */
   function iconTransform(i: number, radius: number): string {
     const distancePx = radius + 5;
     const angle = FIRST_ICON_RADIANS + (i * ICON_SPACING_PX) / distancePx;
@@ -48,12 +51,12 @@
 </script>
 
 {#each nodes.slice(0, drawnCount) as node (node.id)}
-  {@const place = layout.places.get(node.id)}
+  {@const disc = layout.places.get(node.id)}
   {@const placedName = layout.names.get(node.id)}
-  {#if place}
-    {@const { x, y, radius } = place}
+  {#if disc}
+    {@const { x, y, radius } = disc}
     <g
-      style:--node={node.color}
+      style:--node-color={node.color}
       class="node {sides?.get(node.id) ?? ''}"
       transform="translate({x.toFixed(1)} {y.toFixed(1)})"
     >
@@ -96,7 +99,7 @@
   }
 
   .filled {
-    fill: var(--node);
+    fill: var(--node-color);
   }
 
   .button {

@@ -33,15 +33,15 @@
     ),
   );
 
-  /** From the middle of a disc to beyond its name. */
-  const REACH_PX = 34;
+  /** From the middle of a node's disc to beyond its name. */
+  const WEDGE_REACH_PX = 34;
 
   /** A wedge from the centre over the link, the disc and its name, so that a finger needn't hit a hairline. */
   function wedgeTo(place: NodePlace): string {
     const centre = places.get(centreId)!;
     const length = distance(centre, place) || 1;
     const [dx, dy] = [(place.x - centre.x) / length, (place.y - centre.y) / length];
-    const halfWidth = Math.min(place.spacing / 2, REACH_PX);
+    const halfWidth = Math.min(place.spacing / 2, WEDGE_REACH_PX);
     // Corners are measured from the node's disc: `along` the link, away from the centre, and `sideways` from it.
     const corner = (along: number, sideways: number) =>
       `${(place.x + dx * along - dy * sideways).toFixed(1)},${(place.y + dy * along + dx * sideways).toFixed(1)}`;
@@ -50,8 +50,8 @@
     return [
       corner(innerEnd, innerHalfWidth),
       corner(0, halfWidth),
-      corner(REACH_PX, halfWidth),
-      corner(REACH_PX, -halfWidth),
+      corner(WEDGE_REACH_PX, halfWidth),
+      corner(WEDGE_REACH_PX, -halfWidth),
       corner(0, -halfWidth),
       corner(innerEnd, -innerHalfWidth),
     ].join(' ');
@@ -111,7 +111,7 @@
   }
 
   polygon {
-    fill: var(--ink);
+    fill: var(--text);
     fill-opacity: 0;
     outline: none;
     cursor: pointer;

@@ -31,7 +31,7 @@
     selectedLinks: ReadonlySet<string>;
     /** The side that each node would be on, while the teacher prepares a partition. Otherwise null. */
     sides: ReadonlyMap<string, 'one' | 'other'> | null;
-    /** The line that is being drawn. */
+    /** The line that the teacher is drawing to split the class. */
     stroke: readonly Point[];
     /** Is called with the counts of the messages in flight, for the legend. */
     oncount: (counts: FlightCounts) => void;
@@ -45,7 +45,7 @@
   let width = $state(0);
   let height = $state(0);
   let hoveredLinkKey = $state<string | null>(null);
-  const box = $derived<Box>({
+  const nodeArea = $derived<Box>({
     left: 4,
     top: insets.top,
     right: width - 4,
@@ -57,9 +57,7 @@
   );
   const isHighlighted = ({ key, a, b }: MeshLink): boolean =>
     highlighted.has(key) || highlighted.has(a) || highlighted.has(b);
-  /**
-   * A link across a wall is drawn as a short stub at each end. With more links than this, stubs only blur the picture.
-   */
+  /** A link across a wall is drawn as a stub at each end. With more links than this, stubs only blur the picture. */
   const MAX_LINKS_WITH_STUBS = 500;
   const unhighlightedLinks = $derived(
     mesh.links.filter(
@@ -69,18 +67,18 @@
 
   const OUTLINE_MARGIN_PX = 4;
   const outline = $derived.by(() => {
-    const places = outlinedNodes.flatMap(({ id }) => layout.places.get(id) ?? []);
-    if (places.length === 0) return null;
-    const [xs, ys] = [places.map(({ x }) => x), places.map(({ y }) => y)];
-    const margin = places[0]!.radius + OUTLINE_MARGIN_PX;
+    const circles = outlinedNodes.flatMap(({ id }) => layout.places.get(id) ?? []);
+    if (circles.length === 0) return null;
+    const [xs, ys] = [circles.map(({ x }) => x), circles.map(({ y }) => y)];
+    const margin = circles[0]!.radius + OUTLINE_MARGIN_PX;
     const [x, y] = [Math.min(...xs) - margin, Math.min(...ys) - margin];
     return { x, y, width: Math.max(...xs) + margin - x, height: Math.max(...ys) + margin - y, rx: margin };
   });
 
   // An effect, not a derived value, because the layout depends on where the nodes were before.
   $effect(() => {
-    if (width === 0 || box.bottom <= box.top) return;
-    const inputs = [mesh, box] as const;
+    if (width === 0 || nodeArea.bottom <= nodeArea.top) return;
+    const inputs = [mesh, nodeArea] as const;
     untrack(() => layout.arrange(...inputs));
   });
 </script>
@@ -154,7 +152,7 @@
 
   .stroke {
     fill: none;
-    stroke: var(--ink);
+    stroke: var(--text);
     stroke-width: 3;
     stroke-linecap: round;
     stroke-linejoin: round;

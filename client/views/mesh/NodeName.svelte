@@ -2,10 +2,9 @@
   import type { DrawnNode } from './drawn-parts.ts';
   import { LINE_PX, type PlacedName } from './layout/name-position.ts';
 
-  /** A node's name and caption. The origin of the enclosing SVG group is the centre of the node's disc. */
+  /** A node's name, and a caption below it. The origin of the enclosing SVG group is the centre of the node's disc. */
   interface Props {
     node: DrawnNode;
-    /** The name's text and position. */
     name: PlacedName;
     /** Whether links run behind the name, so that it has to stand out against them. */
     overLinks?: boolean;
@@ -13,6 +12,7 @@
   const { node, name, overLinks = false }: Props = $props();
 </script>
 
+<!-- With `data-by`, the teacher can click on the name to hide it. -->
 <g transform="translate({name.x.toFixed(1)} {name.y.toFixed(1)})">
   <text
     class:overLinks
@@ -33,7 +33,7 @@
 <style>
   text {
     font-weight: 600;
-    fill: var(--ink);
+    fill: var(--text);
     stroke: var(--surface);
     stroke-width: 4px;
     stroke-linejoin: round;
@@ -44,7 +44,7 @@
 
   .more {
     font-weight: 400;
-    fill: var(--ink-2);
+    fill: var(--text-muted);
   }
 
   .overLinks {

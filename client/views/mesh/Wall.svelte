@@ -15,6 +15,7 @@
   const GAP_PX = 24;
   const isOutsideArea = (place: NodePlace): boolean =>
     place.area !== null && distance(place, nearestIn(place.area, place)) > 0;
+  /** The bridges and the nodes outside their areas, by where they'll be once they've stopped moving. */
   const encircledNodes = $derived(
     [...layout.targetPlaces].filter(([, place]) => place.area === null || isOutsideArea(place)),
   );
@@ -23,12 +24,13 @@
 <path class="wall" d={wallPath(layout.targetPlaces, layout.box)} />
 {#each encircledNodes as [id, place] (id)}
   {@const { x, y, radius } = layout.places.get(id) ?? place}
+  <!-- The circle's fill hides the wall behind it, and so makes the gap. -->
   <circle class:wall={isOutsideArea(place)} cx={x} cy={y} r={radius + GAP_PX} />
 {/each}
 
 <style>
   .wall {
-    stroke: var(--ink);
+    stroke: var(--text);
     stroke-width: 2;
     stroke-dasharray: 7 7;
   }

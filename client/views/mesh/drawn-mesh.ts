@@ -23,7 +23,7 @@ export interface DrawnMesh {
   /** Nodes that can reach each other or, in a lab, play together. A node in two groups is a bridge. */
   readonly groups: readonly (readonly string[])[];
   readonly isPartitioned: boolean;
-  /** Drawn over the links. At most one leads to each node. */
+  /** Drawn over the links, such as the way that a rumour has spread. At most one leads to each node. */
   readonly arrows?: readonly MeshArrow[];
 }
 
@@ -36,14 +36,14 @@ export interface MeshArrow {
 
 export interface MeshNode extends DrawnNode {
   readonly id: NodeId;
-  /** The CSS colour of its group. Null if there is only one group. */
+  /** The CSS colour of the node's group. Null if there is only one group. */
   readonly color: string | null;
   /** Its role in Raft. Null if it runs no election. */
   readonly role: RoleLook | null;
   readonly faultIcons: readonly FaultIcon[];
   /** A small sign that a lab puts into the disc, such as a lock for its holder. */
   readonly badge?: string | null;
-  /** Whether its whole disc has its colour. */
+  /** Whether its disc is filled with `color`. Otherwise only the outline has it. */
   readonly isFilled?: boolean;
   /** The name of the classmate who has unplugged this node, cutting it off from all others. */
   readonly unpluggedBy?: string | null;
@@ -68,10 +68,11 @@ function describeRole(
 /** From the fifth group on, the colours repeat. The wall separates the groups anyway. */
 const GROUP_COLORS = ['var(--hue-blue)', 'var(--hue-amber)', 'var(--hue-green)', 'var(--hue-pink)'];
 
+/** A node's colour, from the indices of the groups that it's in. A bridge has the plain text colour. */
 function colorOf([groupIndex, otherGroupIndex]: readonly number[], groupCount: number): string | null {
   if (groupCount < 2) return null;
   return groupIndex === undefined || otherGroupIndex !== undefined
-    ? 'var(--ink)'
+    ? 'var(--text)'
     : GROUP_COLORS[groupIndex % GROUP_COLORS.length]!;
 }
 
@@ -85,8 +86,8 @@ export function drawnMesh(
   activeLinkKeys: ReadonlySet<string> = new Set(),
 ): DrawnMesh {
   if (lab === null || lab.groups.length === 0) return meshWithoutLab(classMoment);
-  // While a round is played, sleeping nodes without a role are left out: they would take the players' room, and be
-  // drawn on a wall between them. The page's header still counts them.
+  // While a round is played, sleeping nodes without a role are left out: they would take up the players' space,
+  // and be drawn as bridges if the lab splits its players.
   const playerIds = new Set(lab.groups.flat().map(({ id }) => id));
   const nodes = classMoment.nodes.filter(
     ({ id, state }) => lab.phase !== 'play' || state !== 'asleep' || playerIds.has(id),
@@ -94,6 +95,10 @@ export function drawnMesh(
   return withLabGroups(meshWithoutLab({ ...classMoment, nodes }), lab, activeLinkKeys);
 }
 
+/**
+ * The open lab's teams. If it injects faults into certain links (`affectedLinks`), only those are drawn. A player's
+ * `revealedSecret` is what the lab discloses about them after the round.
+ */
 type LabGroups = Pick<TeacherActivityView, 'groups' | 'affectedLinks' | 'phase'>;
 
 /** In larger groups, only links that carry the lab's messages are drawn: nobody could follow them all. */
@@ -146,13 +151,13 @@ function withLabGroups(
 
 function meshWithoutLab(classMoment: Pick<ClassMoment, 'nodes' | 'links' | 'isPartialMesh'>): DrawnMesh {
   const namesById = new Map<string, string>(classMoment.nodes.map(({ id, name }) => [id, name]));
-  const rules: DirectionRule[] = [];
+  const cutRules: DirectionRule[] = [];
   for (const { a, b, aToB, bToA } of classMoment.links) {
-    if (aToB.cut || aToB.blackhole) rules.push({ from: a, to: b, cut: true });
-    if (bToA.cut || bToA.blackhole) rules.push({ from: b, to: a, cut: true });
+    if (aToB.cut || aToB.blackhole) cutRules.push({ from: a, to: b, cut: true });
+    if (bToA.cut || bToA.blackhole) cutRules.push({ from: b, to: a, cut: true });
   }
   const ids = classMoment.nodes.map(({ id }) => id);
-  const groups = groupsOf(ids, rules).toSorted((a, b) => b.length - a.length);
+  const groups = groupsOf(ids, cutRules).toSorted((a, b) => b.length - a.length);
   const groupIndices = groupIndicesByNode(groups);
   const isSeparated = (a: string, b: string): boolean =>
     !groupIndices.get(a)!.some((groupIndex) => groupIndices.get(b)!.includes(groupIndex));
@@ -171,6 +176,7 @@ function meshWithoutLab(classMoment: Pick<ClassMoment, 'nodes' | 'links' | 'isPa
 
 function drawnMomentNode(node: MomentNode, color: string | null, namesById: ReadonlyMap<string, string>): MeshNode {
   const look = lookOfObserved(node);
+  // A node's `condition` has the faults that are injected into it.
   const faultWords = conditionWords(node.condition);
   const { electionState } = node;
   const roleWords = electionState === null ? '' : describeRole(electionState, (id) => namesById.get(id) ?? id);
@@ -192,8 +198,8 @@ function drawnMomentNode(node: MomentNode, color: string | null, namesById: Read
 }
 
 /**
- * The name of the classmate who has pulled this node's plug. In a recording, it comes from that node, which may report
- * anything.
+ * The name of the classmate who has unplugged this node. In a recording, the node itself has reported it, so its type
+ * and length are checked.
  */
 export function unpluggerOf({ condition: { unpluggedBy } }: MomentNode): string | null {
   return typeof unpluggedBy === 'string' ? unpluggedBy.slice(0, MAX_NAME_LENGTH) : null;
@@ -205,6 +211,7 @@ function drawnMomentLink(link: MomentLink, isAcrossWall: boolean): MeshLink {
   return { key: linkKey(a, b), a, b, ends, aToB, bToA, isAcrossWall, look: combinedLookOf({ ends, aToB, bToA }) };
 }
 
+/** `fromA` and `fromB` are the link's state as each end reports it. If one is missing, the other counts for both. */
 function endsOf(link: Pick<ObservedLink, 'fromA' | 'fromB' | 'path'>): LinkEnds {
   const fallback = link.fromA ?? link.fromB ?? 'closed';
   return { a: link.fromA ?? fallback, b: link.fromB ?? fallback, path: link.path };
@@ -237,17 +244,16 @@ export function nodesForDiagram(
   if (nodes.length <= MAX_DIAGRAM_NODES) return null;
   const focusId = selected[0] ?? lab?.groups[0]?.[0]?.id ?? nodes[0]!.id;
   const team = lab?.groups.find((group) => group.some(({ id }) => id === focusId))?.map(({ id }) => id);
-  const neighbours =
+  const teamOrNeighbours =
     team ??
     links.flatMap(({ a, b, isAcrossWall }) => (!isAcrossWall && (a === focusId || b === focusId) ? [a, b] : []));
   const shownIds = new Set(
-    [...new Set([focusId, ...required, ...selected, ...neighbours])].slice(0, MAX_DIAGRAM_NODES),
+    [...new Set([focusId, ...required, ...selected, ...teamOrNeighbours])].slice(0, MAX_DIAGRAM_NODES),
   );
   const { name } = nodes.find(({ id }) => id === focusId) ?? nodes[0]!;
   return { title: `${name}’s ${team ? 'team' : 'neighbours'}`, nodes: nodes.filter(({ id }) => shownIds.has(id)) };
 }
 
-/** For each node, the indices of the groups that it's in. */
 export function groupIndicesByNode<Node>(groups: readonly (readonly Node[])[]): ReadonlyMap<Node, readonly number[]> {
   const groupIndices = new Map<Node, number[]>();
   for (const [i, group] of groups.entries())
@@ -255,7 +261,7 @@ export function groupIndicesByNode<Node>(groups: readonly (readonly Node[])[]): 
   return groupIndices;
 }
 
-/** If at least this share of the nodes were bridges, only a few links are missing, and there's no wall. */
+/** If this share of the nodes or more would be bridges, the faults count as a few broken links, and not as a wall. */
 const MAX_BRIDGE_SHARE = 0.5;
 
 type DirectionRule = Pick<LinkRule, 'from' | 'to' | 'cut' | 'blackhole'>;

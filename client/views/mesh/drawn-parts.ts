@@ -11,7 +11,7 @@ export interface DrawnNode {
   readonly description: string;
 }
 
-/** A link between the nodes with the ids `a` and `b`. */
+/** `a` and `b` are the ids of the link's nodes. */
 export interface DrawnLink extends LinkShape {
   readonly key: string;
   readonly a: string;
@@ -36,6 +36,7 @@ export function studentMesh(snapshot: Pick<StudentSnapshot, 'self' | 'peers' | '
       }),
     ],
     links: linkedPeers.map(({ id, link, path }) => ({
+      // `link` is the state at this node's end, and stands for both ends. `path` is direct or relayed.
       ...faultlessLink({ a: link, b: link, path }),
       key: linkKey(self.id, id),
       a: self.id,

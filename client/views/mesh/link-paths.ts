@@ -17,7 +17,8 @@ import { type Disc, distance, lineBetween, type Point } from './layout/geometry.
 
 /**
  * Links that look alike share one SVG path, because a mesh of sixty nodes has 1,770 links. Each kind is a CSS class in
- * `links.css`. Filled shapes have kinds of their own: a black hole is a `dead` line with a `hole` on it.
+ * `links.css`. Filled shapes have kinds of their own: a black hole, an open link that drops everything, is a `dead`
+ * line with a `hole` on it. `garbled` duplicates, reorders or corrupts messages, and `split` is open at only one end.
  */
 export const PATH_KINDS = [
   'open',
@@ -34,7 +35,6 @@ export const PATH_KINDS = [
   'hole',
 ] as const;
 export type PathKind = (typeof PATH_KINDS)[number];
-/** The SVG path data for each kind. */
 export type LinkPaths = { [Kind in PathKind]?: string };
 
 /** What decides how a link is drawn: the state that each end reports, and the faults injected in each direction. */
@@ -46,7 +46,10 @@ export interface LinkShape {
   readonly isAcrossWall: boolean;
 }
 
-/** How a link is drawn, given its state and both directions' faults. It's `uneven` if both work, but differently. */
+/**
+ * How a link is drawn, given its state and both directions' faults. It's `clear` if it's open and has no faults, and
+ * `uneven` if both directions work, but have different faults.
+ */
 export type CombinedLook = Exclude<LinkLook, 'open'> | Exclude<DirectionLook, 'cut'> | 'one-way' | 'uneven';
 
 export const COMBINED_WORDS: { readonly [Look in CombinedLook]: string } = {
@@ -57,12 +60,13 @@ export const COMBINED_WORDS: { readonly [Look in CombinedLook]: string } = {
   uneven: 'its two ways differ',
 };
 
-/** Between a disc and its links. */
-const GAP_PX = 3;
+const DISC_GAP_PX = 3;
 const STUB_PX = 18;
 /** If a link's directions differ, each is drawn this far from the middle. */
 const DIRECTION_OFFSET_PX = 3.2;
 const ARROW_PX = 11;
+/** The two arrowheads of an `uneven` link are smaller, so that they fit side by side. */
+const UNEVEN_ARROW_SCALE = 0.8;
 
 export function combinedLookOf({ ends, aToB, bToA }: Omit<LinkShape, 'isAcrossWall'>): CombinedLook {
   const [forward, back] = [lookOfDirection(aToB), lookOfDirection(bToA)];
@@ -71,23 +75,23 @@ export function combinedLookOf({ ends, aToB, bToA }: Omit<LinkShape, 'isAcrossWa
   const isOneWayCut = forward === 'cut' || back === 'cut';
   const reportedLook = lookOfLink(ends);
   const isRelayed = reportedLook === 'relayed';
-  if (reportedLook !== 'open' && !isRelayed && !(isOneWayCut && isHalfOpen(ends))) return reportedLook;
-  if (isClosed(forward) && isClosed(back)) return 'blackhole';
+  if (reportedLook !== 'open' && !isRelayed && !(isOneWayCut && hasOpenEnd(ends))) return reportedLook;
+  if (dropsEverything(forward) && dropsEverything(back)) return 'blackhole';
   if (forward === back) return isRelayed && forward === 'clear' ? reportedLook : forward;
-  return isClosed(forward) || isClosed(back) ? 'one-way' : 'uneven';
+  return dropsEverything(forward) || dropsEverything(back) ? 'one-way' : 'uneven';
 }
 
-function isClosed(look: DirectionLook): boolean {
+function dropsEverything(look: DirectionLook): boolean {
   return look === 'cut' || look === 'blackhole';
 }
 
-function isHalfOpen({ a, b }: LinkShape['ends']): boolean {
+function hasOpenEnd({ a, b }: LinkShape['ends']): boolean {
   return a === 'open' || b === 'open';
 }
 
 /** Appends the marks of the link between the discs `a` and `b` to `paths`. */
 export function addLink(paths: LinkPaths, shape: LinkShape, a: Disc, b: Disc): void {
-  const line = new LinkLine(lineBetween(a, b, GAP_PX));
+  const line = new LinkLine(lineBetween(a, b, DISC_GAP_PX));
   const add = (kind: PathKind, data: string): void => {
     paths[kind] = (paths[kind] ?? '') + data;
   };
@@ -119,19 +123,23 @@ export function addLink(paths: LinkPaths, shape: LinkShape, a: Disc, b: Disc): v
       return add('scissors', line.scissors());
     case 'split': {
       const fromA = shape.ends.a === 'open';
-      add('split', line.half(fromA) + line.bar());
+      add('split', line.half(fromA) + line.crossbar());
       return add('stub', line.stub(!fromA));
     }
     case 'one-way': {
-      const toB = !isClosed(lookOfDirection(shape.aToB));
+      const toB = !dropsEverything(lookOfDirection(shape.aToB));
       const workingFaults = toB ? shape.aToB : shape.bToA;
       add(pathKindOf(lookOfDirection(workingFaults)), line.whole(0, ARROW_PX - 2, toB));
       return add('arrow', line.arrow(toB));
     }
     case 'uneven':
-      add(pathKindOf(lookOfDirection(shape.aToB)), line.whole(DIRECTION_OFFSET_PX, ARROW_PX - 3, true));
-      add(pathKindOf(lookOfDirection(shape.bToA)), line.whole(-DIRECTION_OFFSET_PX, ARROW_PX - 3, false));
-      return add('arrow', line.arrow(true, DIRECTION_OFFSET_PX, 0.8) + line.arrow(false, -DIRECTION_OFFSET_PX, 0.8));
+      for (const { faults, toB, offset } of [
+        { faults: shape.aToB, toB: true, offset: DIRECTION_OFFSET_PX },
+        { faults: shape.bToA, toB: false, offset: -DIRECTION_OFFSET_PX },
+      ]) {
+        add(pathKindOf(lookOfDirection(faults)), line.whole(offset, ARROW_PX - 3, toB));
+        add('arrow', line.arrow(toB, offset, UNEVEN_ARROW_SCALE));
+      }
   }
 }
 
@@ -193,8 +201,7 @@ class LinkLine {
     return path;
   }
 
-  /** A short bar across the middle. */
-  bar(): string {
+  crossbar(): string {
     return `M${this.#pointAt(this.#length / 2, -6)}L${this.#pointAt(this.#length / 2, 6)}`;
   }
 

@@ -3,18 +3,17 @@ import { distance, type Box, type Point } from './layout/geometry.ts';
 import type { MeshLayout } from './mesh-layout.svelte.ts';
 
 /** A press that moves less than this is a click. */
-const CLICK_PX = 5;
+const MIN_DRAG_PX = 5;
 /** Points closer to each other than this add nothing to a line. */
 const MIN_STEP_PX = 3;
 
-/** What the owner of the picture does with its input. */
+/** How a page responds to input in its picture of the class's nodes and links. */
 export interface MeshInputActions {
-  /** Whether the pointer draws a line (a stroke) instead of selecting and dragging. */
+  /** Whether the pointer draws a line (a stroke) to split the class, instead of selecting and dragging. */
   readonly isDrawing: boolean;
-  /** A node was clicked. With `extendsSelection`, it's to be added to the selection. */
+  /** `onnode`, `onlink` and `onbackground` report clicks. */
   readonly onnode: (id: string, extendsSelection: boolean) => void;
   readonly onlink: (key: string) => void;
-  /** A click has hit neither a node nor a link. */
   readonly onbackground: () => void;
   /** Called while a line is drawn, and once more when it's done or cancelled. */
   readonly onstroke: (
@@ -23,7 +22,7 @@ export interface MeshInputActions {
     box: Box,
     isFinished: boolean,
   ) => void;
-  /** Gets keys before the picture does. True if the key did something. */
+  /** A key was pressed on a focused node. If this returns true, the key's usual effect is skipped. */
   readonly onnodekey: (key: string, id: string) => boolean;
 }
 
@@ -74,9 +73,9 @@ export class MeshInput {
     } else if (press.kind === 'stroke') {
       if (distance(point, press.points.at(-1)!) < MIN_STEP_PX) return;
       press.points = [...press.points, point];
-      this.#emitStroke(press.points, false);
+      this.#emitStroke(press.points, { isFinished: false });
     } else if (press.kind === 'node') {
-      if (!press.hasMoved && distance(point, press.start) < CLICK_PX) return;
+      if (!press.hasMoved && distance(point, press.start) < MIN_DRAG_PX) return;
       press.hasMoved = true;
       this.#layout.drag(press.id, point);
     }
@@ -87,7 +86,7 @@ export class MeshInput {
     this.#press = null;
     if (press === null) return;
     const actions = this.#actions();
-    if (press.kind === 'stroke') this.#emitStroke([...press.points, pointOf(event)], true);
+    if (press.kind === 'stroke') this.#emitStroke([...press.points, pointOf(event)], { isFinished: true });
     else if (press.kind === 'node') {
       if (!press.hasMoved) actions.onnode(press.id, event.shiftKey);
     } else {
@@ -98,23 +97,23 @@ export class MeshInput {
   }
 
   onPointerCancel(): void {
-    if (this.#press?.kind === 'stroke') this.#emitStroke([], true);
+    if (this.#press?.kind === 'stroke') this.#emitStroke([], { isFinished: true });
     this.#press = null;
   }
 
-  /** Returns a dragged node to its place in the layout. */
+  /** Releases a dragged node, which goes back to where the layout puts it. */
   onDoubleClick(event: MouseEvent): void {
     const id = this.#layout.nodeAt(pointOf(event));
     if (id !== null) this.#layout.release(id);
   }
 
-  /** A node was activated without a pointer, by a screen reader for example. */
+  /** A node was activated without a pointer, by a screen reader for example. That counts as the space key. */
   activate(id: string): void {
     const { onnodekey, onnode } = this.#actions();
     if (!onnodekey(' ', id)) onnode(id, false);
   }
 
-  /** Handles a key press on the focused node. Returns whether the key did something. */
+  /** `id` is the focused node. Returns whether the key did something. */
   onKeyDown(event: KeyboardEvent, id: string): boolean {
     if (event.ctrlKey || event.metaKey || event.altKey) return false;
     const { onnodekey, onnode } = this.#actions();
@@ -132,7 +131,7 @@ export class MeshInput {
     return true;
   }
 
-  #emitStroke(points: readonly Point[], isFinished: boolean): void {
+  #emitStroke(points: readonly Point[], { isFinished }: { isFinished: boolean }): void {
     this.#actions().onstroke(points, this.#layout.places, this.#layout.box, isFinished);
   }
 }

@@ -23,6 +23,7 @@ export class MeshLayout {
   #layoutKey = '';
   /** Where the layout puts each node, before any dragging. */
   #layoutPlaces: NodePlaces = new Map();
+  /** Where nodes were dragged to, as shares of the box's width and height, so that they follow a resize. */
   #draggedShares = new Map<string, Point>();
 
   /** Where the nodes are in this animation frame. */
@@ -35,11 +36,12 @@ export class MeshLayout {
     return this.#tween.target;
   }
 
+  /** Lays the nodes out in `box`, and moves them there. After a resize they jump, unless they're already moving. */
   arrange(mesh: DrawnMesh, box: Box): void {
     this.#mesh = mesh;
-    const key = JSON.stringify([mesh.groups, mesh.isPartitioned, box]);
-    if (key === this.#layoutKey) return;
-    this.#layoutKey = key;
+    const layoutKey = JSON.stringify([mesh.groups, mesh.isPartitioned, box]);
+    if (layoutKey === this.#layoutKey) return;
+    this.#layoutKey = layoutKey;
     const isResized = widthOf(box) !== widthOf(this.box) || heightOf(box) !== heightOf(this.box);
     const isAtRest = this.places === this.targetPlaces;
     this.box = box;
@@ -51,7 +53,6 @@ export class MeshLayout {
   /** Pins a node at this point, until `release`. */
   drag(id: string, to: Point): void {
     const { left, top } = this.box;
-    // The point is stored as shares of the picture, so that it follows a resize.
     this.#draggedShares.set(id, { x: (to.x - left) / widthOf(this.box), y: (to.y - top) / heightOf(this.box) });
     this.#move(0);
   }
@@ -95,9 +96,8 @@ export class MeshLayout {
   }
 }
 
-/** Takes pairs of an id and a distance, and returns the nearest id. Null if none is nearer than `maxDistance`. */
-function nearest(candidates: readonly (readonly [string, number])[], maxDistance: number): string | null {
-  const [best] = candidates.filter(([, distancePx]) => distancePx < maxDistance).sort(([, a], [, b]) => a - b);
+function nearest(candidates: readonly (readonly [id: string, distancePx: number])[], maxPx: number): string | null {
+  const [best] = candidates.filter(([, distancePx]) => distancePx < maxPx).sort(([, a], [, b]) => a - b);
   return best?.[0] ?? null;
 }
 

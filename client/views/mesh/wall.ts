@@ -10,8 +10,8 @@ import type { NodePlaces } from './layout/ring.ts';
 const FAR_PX = 5_000;
 
 /**
- * An SVG path along the borders between the groups' areas. It has each area's left and top edges, and those that lie on
- * the picture's edge are moved out of sight.
+ * An SVG path along the borders between the rectangles (`area`) in which the partition's sides are drawn. It has each
+ * area's left and top edges, and those that lie on the edge of the whole picture (`box`) are moved out of sight.
  */
 export function wallPath(places: NodePlaces, box: Box): string {
   const areas = new Set([...places.values()].flatMap(({ area }) => area ?? []));
@@ -76,12 +76,12 @@ function oneSideOf(stroke: readonly Point[], box: Box): Point[] {
   const extensionPx = 4 * Math.hypot(box.right - box.left, box.bottom - box.top);
   const start = pointBeyondEnd(stroke.toReversed(), extensionPx);
   const end = pointBeyondEnd(stroke, extensionPx);
-  const startAngle = Math.atan2(end.y - middle.y, end.x - middle.x);
-  let sweepAngle = Math.atan2(start.y - middle.y, start.x - middle.x) - startAngle;
+  const arcStartAngle = Math.atan2(end.y - middle.y, end.x - middle.x);
+  let sweepAngle = Math.atan2(start.y - middle.y, start.x - middle.x) - arcStartAngle;
   if (sweepAngle < 0) sweepAngle += 2 * Math.PI;
   const steps = 16;
   const arc = Array.from({ length: steps + 1 }, (_, i) => {
-    const angle = startAngle + (sweepAngle * i) / steps;
+    const angle = arcStartAngle + (sweepAngle * i) / steps;
     return { x: middle.x + 2 * extensionPx * Math.cos(angle), y: middle.y + 2 * extensionPx * Math.sin(angle) };
   });
   return [start, ...stroke, end, ...arc];
@@ -108,7 +108,7 @@ function lengthOf(stroke: readonly Point[]): number {
   return pathLength;
 }
 
-/** Walls add up: a new one splits every group that it runs through. */
+/** Walls add up: a new one splits every group of nodes that it runs through. */
 export function splitGroups(
   groups: readonly (readonly string[])[],
   { one, other }: Pick<StrokeSplit, 'one' | 'other'>,

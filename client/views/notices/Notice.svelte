@@ -25,8 +25,8 @@
     align-items: start;
     gap: var(--gap-3);
     padding: var(--gap-3) var(--gap-5);
-    border-bottom: 1px solid var(--line);
-    background: var(--sunk);
+    border-bottom: 1px solid var(--border-subtle);
+    background: var(--surface-sunken);
   }
 
   p {

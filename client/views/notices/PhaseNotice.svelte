@@ -9,11 +9,12 @@
   import { isPermanent, refusalTitle } from './refusal-titles.ts';
 
   /**
-   * Fills the page while the tab isn't in a room, and says why: it's still joining, it has no WebRTC, or the server has
-   * refused it or put it out.
+   * Fills the page while the tab isn't in a room, and says why: it has no WebRTC, it's waiting for the signalling
+   * server to admit it ('entering'), or the server has refused or removed it. `phase.code` then names the reason.
    */
   interface Props {
     phase: Exclude<JoinPhase, { status: 'inside' }>;
+    /** The state of the connection to the signalling server. */
     server: ServerStatus;
     /** The room's code. Empty if it isn't known yet. */
     code: string;
@@ -22,7 +23,7 @@
     actions?: Snippet | undefined;
   }
   const { phase, server, code, onretry, actions }: Props = $props();
-  const room = $derived(code === '' ? 'the room' : `room ${code}`);
+  const roomText = $derived(code === '' ? 'the room' : `room ${code}`);
 </script>
 
 {#if phase.status === 'no-webrtc'}
@@ -39,7 +40,7 @@
     <Button look="main" onclick={onretry}>Try again now</Button>
   </FullPageNotice>
 {:else if phase.status === 'entering'}
-  <FullPageNotice title="Entering {room}" explanation="The server is being asked who else is there.">
+  <FullPageNotice title="Entering {roomText}" explanation="The server is being asked who else is there.">
     {#snippet mark()}<NodeDisc look="joining" size={64} />{/snippet}
   </FullPageNotice>
 {:else}
@@ -49,6 +50,7 @@
     {:else if phase.status === 'refused' && !isPermanent(phase.code)}
       <Button look="main" onclick={onretry}>Try again</Button>
     {:else}
+      <!-- The demo has no server, so there are no other rooms to enter. -->
       <a href={site.home}>{site.hasServer ? 'Enter another code' : 'Start a class of your own'}</a>
     {/if}
   </FullPageNotice>

@@ -6,11 +6,9 @@
   import Notice from './Notice.svelte';
   import { relaySentence } from '../words/relay-words.ts';
 
-  /**
-   * Warns a tab in a room about what lies beneath the mesh: the signalling server is gone, links go through a TURN
-   * relay, or there is no STUN server.
-   */
+  /** Warns a tab about its real network: the signalling server is gone, links use a TURN relay, or STUN is missing. */
   interface Props {
+    /** `relayPlace` is 'site' if the relay is a TURN server of its own, which outlives the signalling server. */
     snapshot: { readonly server: ServerStatus; readonly withoutStun: boolean; readonly relayPlace: RelayPlace };
     /** How each link is routed. `path` is null until that is known. */
     links: readonly { readonly path: LinkPath | null }[];
@@ -37,7 +35,7 @@
   let isRelayNoticeHidden = $state(false);
 
   /** From this share of relayed links on, the notice speaks of the whole class, and not of some devices. */
-  const NEARLY_ALL = 0.9;
+  const WHOLE_CLASS_SHARE = 0.9;
 </script>
 
 {#snippet hideButton()}<Button look="plain" onclick={() => (isRelayNoticeHidden = true)}>Hide</Button>{/snippet}
@@ -55,7 +53,7 @@
 {:else if server === 'gone'}
   <Notice data-testid="server-gone">The server is gone. The mesh goes on without it; nobody new can join.</Notice>
 {:else if isTeacher && relayedShare > 0 && !isRelayNoticeHidden}
-  <Notice action={hideButton}>{relaySentence(relayPlace, relayedShare < NEARLY_ALL)}</Notice>
+  <Notice action={hideButton}>{relaySentence(relayPlace, relayedShare < WHOLE_CLASS_SHARE)}</Notice>
 {/if}
 {#if withoutStun && linksMissing}
   <Notice>

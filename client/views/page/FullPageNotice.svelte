@@ -24,7 +24,7 @@
     {#if mark}<div class="mark">{@render mark()}</div>{/if}
     <h1 data-testid={testId}>{title}</h1>
     <p role="status">{explanation}</p>
-    {#if children}<div class="do beside wrap">{@render children()}</div>{/if}
+    {#if children}<div class="do flex-row wrap">{@render children()}</div>{/if}
   </div>
 </main>
 
@@ -37,13 +37,13 @@
 
   header {
     padding: var(--gap-2) var(--gap-5);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   header a {
     display: inline-flex;
     align-items: center;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
     color: inherit;
     text-decoration: none;
   }
@@ -66,7 +66,7 @@
   p {
     margin-top: var(--gap-3);
     font-size: var(--size-large);
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .do {
@@ -77,6 +77,6 @@
   .do :global(a) {
     display: inline-flex;
     align-items: center;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
   }
 </style>

@@ -6,6 +6,7 @@
   /** The help dialog of a page: its keyboard shortcuts, and a legend of the ways in which a node can be drawn. */
   interface Props {
     keys: readonly { readonly key: string; readonly action: string }[];
+    /** The states of nodes that this page can show, such as joined or crashed. */
     looks: readonly NodeLook[];
     intro: string;
     onclose: () => void;
@@ -15,17 +16,17 @@
 
 <Dialog title="Help" {onclose}>
   <p>{intro}</p>
-  <h3 class="small dim">Keys</h3>
+  <h3 class="small muted">Keys</h3>
   <dl>
     {#each keys as { key, action } (key)}
       <dt><kbd>{key}</kbd></dt>
       <dd>{action}</dd>
     {/each}
   </dl>
-  <h3 class="small dim">Nodes</h3>
+  <h3 class="small muted">Nodes</h3>
   <ul>
     {#each looks as look (look)}
-      <li class="beside"><NodeDisc {look} size={26} />{LOOK_WORDS[look]}</li>
+      <li class="flex-row"><NodeDisc {look} size={26} />{LOOK_WORDS[look]}</li>
     {/each}
   </ul>
 </Dialog>

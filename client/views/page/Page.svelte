@@ -9,6 +9,7 @@
 </script>
 
 <Boundary what="this page"><Content {...props} /></Boundary>
+<!-- A source publishes state to the page on animation frames. It has stalled if its last update threw. -->
 {#if stalledSources().length > 0}
   <div>
     <Failure onretry={() => stalledSources().forEach((source) => source.publishNextFrame())}>
@@ -23,8 +24,8 @@
     position: fixed;
     inset: 0 auto auto 0;
     z-index: 10;
-    border: solid var(--line);
+    border: solid var(--border-subtle);
     border-width: 0 1px 1px 0;
-    background: var(--raised);
+    background: var(--surface-raised);
   }
 </style>

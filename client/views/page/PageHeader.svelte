@@ -3,15 +3,15 @@
   import ThemeMenu from '../../ui/ThemeMenu.svelte';
   import Wordmark from './Wordmark.svelte';
 
-  /**
-   * The bar at the top of a page: the logo, the room's code, a subtitle, and the buttons for the theme and for help.
-   */
+  /** The bar at the top of a page: the logo, the room's code, a subtitle, and buttons for the theme and for help. */
   interface Props {
     /** The room's code. Empty on pages outside a room. */
     code: string;
     subtitle: string;
     onhelp?: () => void;
+    /** The page's own controls, after the room's code. */
     children?: Snippet;
+    /** Switches between the page's views, after the subtitle. */
     navigation?: Snippet;
   }
   const { code, subtitle, onhelp, children, navigation }: Props = $props();
@@ -20,10 +20,10 @@
 <header class:full={children !== undefined}>
   <Wordmark />
   {#if code !== ''}
-    <h1 class="code"><span class="unseen">Room</span> {code}</h1>
+    <h1 class="room-code"><span class="visually-hidden">Room</span> {code}</h1>
   {/if}
   {@render children?.()}
-  <svelte:element this={code === '' && subtitle !== '' ? 'h1' : 'span'} class="about clip dim" title={subtitle}>
+  <svelte:element this={code === '' && subtitle !== '' ? 'h1' : 'span'} class="about truncate muted" title={subtitle}>
     {subtitle}
   </svelte:element>
   {#if navigation}<span class="places">{@render navigation()}</span>{/if}
@@ -42,10 +42,10 @@
     gap: var(--gap-2) clamp(14px, 1.6 * var(--vw), 22px);
     min-height: 56px;
     padding: 4px var(--gap-2) 4px var(--gap-5);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
-  .code {
+  .room-code {
     font-size: var(--size-large);
   }
 
@@ -89,9 +89,9 @@
   }
 
   button {
-    width: var(--touch);
-    height: var(--touch);
-    color: var(--ink-2);
+    width: var(--touch-target-size);
+    height: var(--touch-target-size);
+    color: var(--text-muted);
     font-weight: 600;
     font-size: var(--size-large);
   }

@@ -17,6 +17,6 @@
     height: 1.15em;
     margin-inline: 2px;
     vertical-align: -0.22em;
-    border-left: 2px dashed var(--wall);
+    border-left: 2px dashed var(--partition-color);
   }
 </style>

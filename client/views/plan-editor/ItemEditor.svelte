@@ -12,8 +12,8 @@
   import QuestionEditor from './QuestionEditor.svelte';
 
   /**
-   * Edits one item of a lesson plan, with its speaker's notes. An item is a lab, a question, free play with one of the
-   * class's services (`watch`), an example of merging, or a puzzle.
+   * Edits one item of a lesson plan, with its speaker's notes. An item is a lab, a question, an example of merging, a
+   * puzzle, or free play (`watch`) with a service that all tabs run, such as gossip or a shared document (the board).
    */
   const { item, onchange }: { item: Item; onchange: (item: Item) => void } = $props();
 
@@ -43,10 +43,10 @@
     >
       {#each SERVICES as name (name)}<option value={name}>{SERVICE_TITLES[name]}</option>{/each}
     </select>
-    <p class="dim">{SERVICE_DESCRIPTIONS[item.watch]}</p>
+    <p class="muted">{SERVICE_DESCRIPTIONS[item.watch]}</p>
     {#if item.watch === 'board'}
       <label
-        ><span class="small dim">The task, if you want another one</span><input
+        ><span class="small muted">The task, if you want another one</span><input
           maxlength={MAX_LENGTHS.task}
           placeholder={DEFAULT_TASK}
           value={item.task ?? ''}
@@ -66,7 +66,7 @@
         </optgroup>
       {/each}
     </select>
-    <p class="dim">
+    <p class="muted">
       {EXAMPLES.find(({ name }) => name === item.example)?.description}
       <a href="{site.playground}#{item.example}" target="_blank">Try it yourself</a>
     </p>
@@ -76,23 +76,23 @@
       value={item.puzzle}
       onchange={({ currentTarget }) => replaceContent({ puzzle: currentTarget.value })}
     >
-      {#each PUZZLES as [name, { title, lab, moves }] (name)}
-        <option value={name}>{title} (‘{labTitle(lab)}’, {moves === 1 ? '1 move' : `${moves} moves`})</option>
+      {#each PUZZLES as [name, { title, lab, moves: moveCount }] (name)}
+        <option value={name}>{title} (‘{labTitle(lab)}’, {moveCount === 1 ? '1 move' : `${moveCount} moves`})</option>
       {/each}
     </select>
     {#await PUZZLES.get(item.puzzle)
       ?.load()
-      .catch(() => undefined) then loaded}
+      .catch(() => undefined) then puzzleModule}
       <Boundary what="this puzzle">
-        <p class="dim">
-          Students lose, delay or repeat messages on their own phones. {loaded?.default.setup}
-          <b>{loaded?.default.goal}</b> <a href="{site.puzzles}#{item.puzzle}" target="_blank">Try it yourself</a>
+        <p class="muted">
+          Students lose, delay or repeat messages on their own phones. {puzzleModule?.default.setup}
+          <b>{puzzleModule?.default.goal}</b> <a href="{site.puzzles}#{item.puzzle}" target="_blank">Try it yourself</a>
         </p>
       </Boundary>
     {/await}
   {/if}
   <label
-    ><span class="small dim"
+    ><span class="small muted"
       >Your notes. Students never get them, and on the projector they stay closed until you open them</span
     ><textarea
       rows="1"

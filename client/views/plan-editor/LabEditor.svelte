@@ -1,6 +1,6 @@
 <script lang="ts">
   import { labNamed, LABS } from '#src/course/contents.ts';
-  import { type AnyLab, type Setting, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+  import { type AnyLab, type Setting, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
   import { TOPIC_OF } from '#src/course/bundled-plans.ts';
   import type { LabItem } from '#src/lesson/plan/plan.ts';
   import type { Json } from '#src/node/vocabulary.ts';
@@ -8,8 +8,8 @@
   import Boundary from '../../ui/Boundary.svelte';
 
   /**
-   * Edits a lab in a lesson plan: which lab, and its settings, one by one or as a variant, which is a named set of
-   * them. It previews the question that the class will be asked.
+   * Edits a lab in a lesson plan: which lab it is, and its settings. The teacher changes them one by one, or picks a
+   * variant, which is a named preset. The editor previews the question that the class will be asked.
    */
   const { item, onchange }: { item: LabItem; onchange: (item: LabItem) => void } = $props();
   const name = $derived(item.lab);
@@ -21,7 +21,7 @@
 
   /** The plan only keeps the settings that differ from the lab's defaults, so that its file stays short. */
   function changeSettings(lab: AnyLab, newSettings: { readonly [setting: string]: Json | undefined }): void {
-    const defaults = startingSettings(lab);
+    const defaults = defaultSettings(lab);
     const changed = Object.entries(newSettings).filter(([setting, value]) => value !== defaults[setting]);
     onchange({ lab: name, ...(changed.length > 0 && { settings: Object.fromEntries(changed) as typeof defaults }) });
   }
@@ -39,7 +39,7 @@
 {#await labPromise then lab}
   <Boundary what="this lab’s settings">
     {#if lab}
-      {@const settings = { ...startingSettings(lab), ...item.settings }}
+      {@const settings = { ...defaultSettings(lab), ...item.settings }}
       {@const { setup, question } = lab.question(settings, SAMPLE_CLASS_SIZE)}
       {@const variant = variantOf(lab, settings) ?? DEFAULT_VARIANT}
       {@const allSettings = Object.entries(lab.settings) as [string, Setting<Json>][]}
@@ -54,14 +54,14 @@
           {/each}
         </select>
       {/if}
-      <p class="dim">A class of {SAMPLE_CLASS_SIZE} would be asked: {setup} <b>{question}</b></p>
+      <p class="muted">A class of {SAMPLE_CLASS_SIZE} would be asked: {setup} <b>{question}</b></p>
       {#if allSettings.length > 0}
         <details>
           <summary class="small">All settings</summary>
           <div class="settings">
-            {#each allSettings as [setting, { label, of: values }] (setting)}
+            {#each allSettings as [setting, { label, values }] (setting)}
               <label>
-                <span class="small dim">{label}</span>
+                <span class="small muted">{label}</span>
                 <select
                   value={values.indexOf(settings[setting]!)}
                   onchange={({ currentTarget }) =>

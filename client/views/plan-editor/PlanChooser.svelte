@@ -6,7 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import ConfirmButton from '../../ui/ConfirmButton.svelte';
   import { PlanDraft, EMPTY_PLAN } from './draft.svelte.ts';
-  import { deletePlan, idFor, newId, savedPlans, savePlan } from './saved-plans.ts';
+  import { deletePlan, existingOrNewIdFor, newId, savedPlans, savePlan } from './saved-plans.ts';
 
   /**
    * Lists the teacher's own lesson plans and those that come with Netsplit, to teach or to edit. It never shows
@@ -19,7 +19,6 @@
   const { onteach, onedit }: Props = $props();
 
   let ownPlans = $state.raw(savedPlans());
-  /** What came of opening a plan's file. */
   let fileMessage = $state.raw<{ readonly text: string; readonly isProblem: boolean } | null>(null);
   let fileInput: HTMLInputElement;
 
@@ -28,14 +27,14 @@
     // Without this reset, choosing the same file again after mending it would fire no change event.
     fileInput.value = '';
     if (!file) return;
-    // A character takes four bytes at most, so this is enough to refuse a larger file without reading all of it.
+    // The limit counts characters, of up to four bytes each. Reading one byte more shows that a file is too long.
     const parsed = await planInFile(await file.slice(0, 4 * MAX_FILE_LENGTH + 1).text(), CATALOGUE);
     if ('problem' in parsed) {
       fileMessage = { text: `${file.name} wasn’t opened. ${parsed.problem}`, isProblem: true };
       return;
     }
     // If the browser can't store the plan, it can't be listed, so it opens in the editor.
-    if (!savePlan(idFor(parsed.plan), parsed.plan)) return onedit(new PlanDraft(parsed.plan));
+    if (!savePlan(existingOrNewIdFor(parsed.plan), parsed.plan)) return onedit(new PlanDraft(parsed.plan));
     ownPlans = savedPlans();
     fileMessage = { text: `‘${parsed.plan.title}’ is now among your plans.`, isProblem: false };
   }
@@ -59,13 +58,14 @@
 
 <svelte:window onstorage={() => (ownPlans = savedPlans())} />
 
+<!-- Only the teacher's own plans have an `id`, under which the browser stores them. -->
 {#snippet row(plan: Plan, id?: string)}
   <li aria-label={plan.title}>
     <div>
       <b>{plan.title}</b>
-      <p class="small dim">{minutesOf(plan)} minutes: {summaryOf(plan)}</p>
+      <p class="small muted">{minutesOf(plan)} minutes: {summaryOf(plan)}</p>
     </div>
-    <div class="beside wrap">
+    <div class="flex-row wrap">
       <Button onclick={() => void teach(plan, id)}>Teach</Button>
       <Button look="plain" onclick={() => onedit(new PlanDraft(plan, id))}>{id ? 'Edit' : 'Read or adapt'}</Button>
       {#if id}
@@ -82,11 +82,11 @@
 {/snippet}
 
 <div class="stack">
-  <p class="dim">
+  <p class="muted">
     A plan puts labs, free play and your own questions in order. In class, you only press ‘Next’. If you rehearse it
     alone, simulated students join.
   </p>
-  <p class="beside wrap">
+  <p class="flex-row wrap">
     <Button look="main" onclick={() => onedit(new PlanDraft(EMPTY_PLAN, newId()))}>Make a plan</Button>
     <Button onclick={() => fileInput.click()}>Open a file…</Button>
     <input type="file" hidden accept=".yaml,.yml,.json,.txt" bind:this={fileInput} onchange={() => void openFile()} />
@@ -112,9 +112,9 @@
 
 <style>
   h2 {
-    color: var(--ink);
+    color: var(--text);
     padding-block: var(--gap-4) var(--gap-1);
-    border-bottom: 1.5px solid var(--ink);
+    border-bottom: 1.5px solid var(--text);
     font-size: var(--size-text);
   }
 
@@ -124,7 +124,7 @@
     align-items: center;
     gap: var(--gap-1) var(--gap-4);
     padding-block: var(--gap-2);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   li > :first-child {

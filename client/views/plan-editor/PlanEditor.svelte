@@ -21,12 +21,10 @@
   import { fragmentOf } from './plan-address.ts';
   import ItemEditor from './ItemEditor.svelte';
 
-  /**
-   * Edits a lesson plan, which is a list of items (the page calls them steps), and saves or shares it. It's used on a
-   * page of its own, and on the teacher's page during a class.
-   */
+  /** Edits a lesson plan, which is a list of items (the page calls them steps), and saves or shares it. */
   interface Props {
     draft: PlanDraft;
+    /** The label of the button that calls `onteach`. */
     teachLabel: string;
     onteach: (plan: Plan) => unknown;
   }
@@ -41,7 +39,7 @@
     ['puzzle', 'Add a puzzle', 'Each student breaks a small class in a few moves.'],
   ];
 
-  let list: HTMLElement;
+  let stepList: HTMLElement;
 
   async function add(kind: ItemKind): Promise<void> {
     draft.add(kind);
@@ -57,7 +55,7 @@
 
   /** Scrolls to an item, and focuses the first of its elements that matches the selector. */
   function focusOn(index: number, selector = ':scope > .stack :is(select, textarea)'): void {
-    const row = list.querySelectorAll('.step')[index];
+    const row = stepList.querySelectorAll('.step')[index];
     row?.scrollIntoView({ block: 'center' });
     row?.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
   }
@@ -75,8 +73,8 @@
     if (plan) await onteach(plan);
   }
 
-  /** The file that was saved last. Its name is shown for as long as `source` is still the draft's plan. */
-  let savedFile = $state.raw<{ readonly source: Plan; readonly name: string } | null>(null);
+  /** The file that was saved last, and the draft as it was then. The name is shown until the draft changes. */
+  let savedFile = $state.raw<{ readonly draftPlan: Plan; readonly name: string } | null>(null);
   async function download(): Promise<void> {
     const plan = await validateOrFocus();
     if (!plan) return;
@@ -86,14 +84,14 @@
         .match(/[\p{L}\p{N}]+/gu)
         ?.join('-') ?? 'plan';
     saveFile(new Blob([yamlOf(plan)], { type: 'application/yaml' }), `${name}.yaml`);
-    savedFile = { source: draft.plan, name: `${name}.yaml` };
+    savedFile = { draftPlan: draft.plan, name: `${name}.yaml` };
   }
 
-  /** The validated plan that the links carry. They're offered for as long as `source` is still the draft's plan. */
-  let linked = $state.raw<{ readonly source: Plan; readonly plan: Plan } | null>(null);
-  async function offerLinks(): Promise<void> {
+  /** The validated plan that the links carry, and the draft as it was then. The links show until it changes. */
+  let planForLinks = $state.raw<{ readonly draftPlan: Plan; readonly plan: Plan } | null>(null);
+  async function showLinks(): Promise<void> {
     const plan = await validateOrFocus();
-    linked = plan && { source: draft.plan, plan };
+    planForLinks = plan && { draftPlan: draft.plan, plan };
   }
   const linkTo = (page: string, plan: Plan) => new URL(`${page}#${fragmentOf(plan)}`, location.href).href;
   const COPY_FAILED_TEXT = 'Your browser didn’t copy it. Save a file instead.';
@@ -101,7 +99,7 @@
 
 <div class="editor">
   <label class="title">
-    <span class="small dim">Title</span>
+    <span class="small muted">Title</span>
     <input
       maxlength={MAX_LENGTHS.title}
       value={draft.title}
@@ -110,22 +108,22 @@
   </label>
 
   {#if rows.length > 1}
-    <nav class="beside wrap small outline" aria-label="Outline">
+    <nav class="flex-row wrap small outline" aria-label="Outline">
       {#each rows as { key, item }, index (key)}
-        <button type="button" class="clip" onclick={() => focusOn(index)}
+        <button type="button" class="truncate" onclick={() => focusOn(index)}
           ><b>{index + 1}</b> {titleOf(item, CATALOGUE) || 'Question'}</button
         >
       {/each}
     </nav>
   {/if}
 
-  <ol bind:this={list}>
+  <ol bind:this={stepList}>
     {#each rows as { key, item }, index (key)}
       {#if lastRemoved?.index === index}{@render undo()}{/if}
       <li class="step" aria-label="Step {index + 1}">
-        <div class="beside head">
-          <h2><span class="numbered">{index + 1}</span>{KIND_TITLES[kindOf(item)]}</h2>
-          <label class="beside dim position"
+        <div class="flex-row head">
+          <h2><span class="number-badge">{index + 1}</span>{KIND_TITLES[kindOf(item)]}</h2>
+          <label class="flex-row muted position"
             >Position
             <select value={index} onchange={({ currentTarget }) => void move(index, currentTarget.selectedIndex)}>
               {#each rows as _row, position (position)}<option value={position}>{position + 1}</option>{/each}
@@ -134,7 +132,7 @@
           <Button look="plain" onclick={() => draft.remove(index)}>Remove</Button>
         </div>
         <Boundary what="this step">
-          <ItemEditor {item} onchange={(changed) => draft.change(key, changed)} />
+          <ItemEditor {item} onchange={(changed) => draft.replaceItem(key, changed)} />
         </Boundary>
         {#if problem?.itemIndex === index}<p class="alarm">{problem.message}</p>{/if}
       </li>
@@ -147,17 +145,17 @@
       {#each ADD_BUTTONS as [kind, label, description] (kind)}
         <div>
           <Button title={description} disabled={draft.isFull} onclick={() => void add(kind)}>{label}</Button>
-          {#if rows.length === 0}<p class="small dim">{description}</p>{/if}
+          {#if rows.length === 0}<p class="small muted">{description}</p>{/if}
         </div>
       {/each}
     </div>
     {#if problem}<p class="alarm" role="alert">{problem.sentence}</p>{/if}
-    {#if savedFile?.source === draft.plan}<p role="status">
+    {#if savedFile?.draftPlan === draft.plan}<p role="status">
         {savedFile.name} has the whole plan, with your notes. On another computer, press ‘Open a file…’ under ‘Plans’ or ‘Prepare
         a lesson’.
       </p>{/if}
-    {#if linked?.source === draft.plan}
-      {@const { plan } = linked}
+    {#if planForLinks?.draftPlan === draft.plan}
+      {@const { plan } = planForLinks}
       <CopyButton
         text={() => linkTo(site.plan, plan)}
         copied="Copied. It opens the whole plan, with your notes."
@@ -169,14 +167,14 @@
         refused={COPY_FAILED_TEXT}>Copy a link for students</CopyButton
       >
     {/if}
-    <div class="beside wrap">
+    <div class="flex-row wrap">
       <Button look="main" onclick={() => void teach()}>{teachLabel}</Button>
       <Button onclick={() => void download()}>Save as a file</Button>
-      <Button onclick={() => void offerLinks()}>Get a link</Button>
+      <Button onclick={() => void showLinks()}>Get a link</Button>
 
       <p
         class="small sum"
-        class:dim={draft.saveStatus !== 'failed'}
+        class:muted={draft.saveStatus !== 'failed'}
         class:alarm={draft.saveStatus === 'failed'}
         role="status"
       >
@@ -189,9 +187,9 @@
 </div>
 
 {#snippet undo()}
-  <li class="beside gone">
-    <span class="dim">You removed a step.</span>
-    <Button onclick={() => draft.putBack()}>Put it back</Button>
+  <li class="flex-row gone">
+    <span class="muted">You removed a step.</span>
+    <Button onclick={() => draft.undoRemove()}>Put it back</Button>
   </li>
 {/snippet}
 
@@ -208,11 +206,11 @@
   /* All fields of the editor look alike, whichever item they belong to. */
   .editor :global(:is(input:not([type]), textarea, select)) {
     width: 100%;
-    min-height: max(38px, var(--finger));
+    min-height: max(38px, var(--min-control-size));
     padding: 6px var(--gap-2);
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
     color: inherit;
     font: inherit;
   }
@@ -230,7 +228,7 @@
 
   li {
     padding-block: var(--gap-2) var(--gap-4);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   .head {
@@ -242,7 +240,7 @@
   }
 
   h2 {
-    color: var(--ink);
+    color: var(--text);
     flex: 1;
     font-size: var(--size-text);
   }
@@ -253,13 +251,13 @@
 
   .outline button {
     max-width: 16rem;
-    min-height: max(28px, var(--finger));
+    min-height: max(28px, var(--min-control-size));
     color: var(--accent);
   }
 
   .editor .position select {
     width: auto;
-    min-height: max(30px, var(--finger));
+    min-height: max(30px, var(--min-control-size));
     padding-block: 0;
   }
 
@@ -282,7 +280,7 @@
 
   footer {
     padding-block: var(--gap-3);
-    border-top: 1.5px solid var(--ink);
+    border-top: 1.5px solid var(--text);
     background: var(--surface);
   }
 

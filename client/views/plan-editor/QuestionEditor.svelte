@@ -7,16 +7,12 @@
   /** Edits a teacher's own multiple-choice question in a lesson plan: its answers, which are right, and why. */
   const { item, onchange }: { item: QuestionItem; onchange: (item: QuestionItem) => void } = $props();
 
-  /** A new question has room for this many answers. Fields that stay empty are left out. */
-  const INITIAL_FIELD_COUNT = 3;
+  const INITIAL_ANSWER_COUNT = 3;
 
-  /**
-   * The input fields for the answers. `item.right` lists answers by their text, so each field keeps its own checkbox,
-   * which then stays ticked while the text is typed.
-   */
+  /** Each answer's field keeps its own tick, since `item.right` lists answers by their text, which typing changes. */
   const fields = $state(
     untrack(() => {
-      const texts = item.answers.length > 0 ? item.answers : Array<string>(INITIAL_FIELD_COUNT).fill('');
+      const texts = item.answers.length > 0 ? item.answers : Array<string>(INITIAL_ANSWER_COUNT).fill('');
       return texts.map((text) => ({ text, isRight: item.right?.includes(text) ?? false }));
     }),
   );
@@ -38,7 +34,7 @@
   oninput={({ currentTarget }) => onchange({ ...item, question: currentTarget.value })}></textarea>
 {#each fields as { text, isRight }, index (index)}
   {@const letter = 'ABCDEFGH'[index]}
-  <div class="beside">
+  <div class="flex-row">
     <input
       aria-label="Answer {letter}"
       placeholder="Answer {letter}"
@@ -46,7 +42,7 @@
       value={text}
       oninput={({ currentTarget }) => changeField(index, { text: currentTarget.value })}
     />
-    <label class="beside">
+    <label class="flex-row">
       <input
         type="checkbox"
         aria-label="{letter} is right"
@@ -57,14 +53,14 @@
     </label>
   </div>
 {/each}
-<div class="beside wrap">
+<div class="flex-row wrap">
   <Button look="plain" disabled={fields.length >= MAX_ANSWERS} onclick={() => fields.push({ text: '', isRight: false })}
     >Add an answer</Button
   >
-  <p class="small dim">Empty answers are left out. If none is right, it’s a poll.</p>
+  <p class="small muted">Empty answers are left out. If none is right, it’s a poll.</p>
 </div>
 <label
-  ><span class="small dim">Explanation, which everybody reads with the solution</span><textarea
+  ><span class="small muted">Explanation, which everybody reads with the solution</span><textarea
     rows="1"
     maxlength={MAX_LENGTHS.why}
     value={item.why ?? ''}
@@ -72,9 +68,9 @@
 >
 
 <style>
-  label.beside {
+  label.flex-row {
     flex: none;
-    min-height: var(--finger);
+    min-height: var(--min-control-size);
     cursor: pointer;
   }
 

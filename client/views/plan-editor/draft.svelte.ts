@@ -4,7 +4,7 @@ import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
 import { checkedPlan, MAX_ITEMS, PlanProblem } from '#src/lesson/plan/check.ts';
 import type { Plan, Item, ItemKind } from '#src/lesson/plan/plan.ts';
-import { idFor, savedPlans, savePlan } from './saved-plans.ts';
+import { existingOrNewIdFor, savedPlans, savePlan } from './saved-plans.ts';
 
 interface DraftRow {
   /** Identifies the row in a keyed list. It stays with its item when the order changes. */
@@ -21,20 +21,18 @@ export const EMPTY_PLAN: Plan = { title: 'My lesson', steps: [] };
 export class PlanDraft {
   title = $state('');
   rows = $state.raw<readonly DraftRow[]>([]);
-  /** The row that was removed last, which `putBack` restores. Null again once an item is added or moved. */
+  /** The row that was removed last, which `undoRemove` restores. Null again once an item is added or moved. */
   lastRemoved = $state.raw<{ readonly row: DraftRow; readonly index: number } | null>(null);
   /** Why the plan can't be used yet. Only `validate` sets this, and any change clears it. */
   problem = $state.raw<PlanProblem | null>(null);
   saveStatus = $state<'unchanged' | 'saved' | 'failed'>('unchanged');
   readonly plan: Plan = $derived({ title: this.title, steps: this.rows.map(({ item }) => item) });
   readonly isFull = $derived(this.rows.length >= MAX_ITEMS);
-  /**
-   * The id under which the plan is saved. One that comes with Netsplit is only saved at its first change, as a copy.
-   */
+  /** The id under which the browser stores the plan. A built-in plan gets stored, as a copy, once it's changed. */
   readonly id: string;
   #nextKey = 0;
 
-  constructor(plan: Plan, id = idFor(plan)) {
+  constructor(plan: Plan, id = existingOrNewIdFor(plan)) {
     this.id = id;
     this.title = plan.title;
     this.rows = plan.steps.map((item) => this.#newRow(item));
@@ -49,7 +47,7 @@ export class PlanDraft {
     this.#setRows([...this.rows, this.#newRow(this.#newItem(kind))]);
   }
 
-  change(key: number, item: Item): void {
+  replaceItem(key: number, item: Item): void {
     this.rows = this.rows.map((row) => (row.key === key ? { key, item } : row));
     this.#save();
   }
@@ -64,7 +62,7 @@ export class PlanDraft {
     this.lastRemoved = { row, index };
   }
 
-  putBack(): void {
+  undoRemove(): void {
     if (this.lastRemoved) this.#setRows(this.rows.toSpliced(this.lastRemoved.index, 0, this.lastRemoved.row));
   }
 
@@ -72,12 +70,12 @@ export class PlanDraft {
   async validate(): Promise<Plan | null> {
     try {
       const plan = await checkedPlan(this.plan, CATALOGUE);
-      // Files and rooms get the validated form. It's saved too, so that `idFor` recognises the plan when it's opened
-      // from one of them.
+      // Validating normalises the plan, and that form is what gets exported or taught. It's stored too, so that opening
+      // an exported plan finds an equal stored one, and makes no second copy.
       if (savedPlans().some(({ id }) => id === this.id)) savePlan(this.id, plan);
       return plan;
     } catch (error) {
-      this.problem = error instanceof PlanProblem ? error : new PlanProblem([], LABS_MISSING_TEXT);
+      this.problem = error instanceof PlanProblem ? error : new PlanProblem(/* path */ [], LABS_NOT_LOADED_TEXT);
       return null;
     }
   }
@@ -87,8 +85,8 @@ export class PlanDraft {
   }
 
   /**
-   * What a new item begins as. A new lab is the one that follows the plan's last lab in the course, and a new puzzle
-   * belongs to that last lab.
+   * What a new item begins as. A new lab is the course's next after the plan's last lab, and a new puzzle is about that
+   * last lab, if the lab has a puzzle.
    */
   #newItem(kind: ItemKind): Item {
     const lastLab = this.plan.steps.findLast((item) => 'lab' in item)?.lab;
@@ -99,6 +97,7 @@ export class PlanDraft {
       case 'puzzle':
         return { puzzle: (puzzles.find(([, { lab }]) => lab === lastLab) ?? puzzles[0]!)[0] };
       case 'watch':
+        // Free play, at first with the class's shared document.
         return { watch: 'board' };
       case 'example':
         return { example: EXAMPLES[0]!.name };
@@ -119,4 +118,4 @@ export class PlanDraft {
   }
 }
 
-const LABS_MISSING_TEXT = 'The labs couldn’t be loaded to check their settings. Try again when the server is back.';
+const LABS_NOT_LOADED_TEXT = 'The labs couldn’t be loaded to check their settings. Try again when the server is back.';

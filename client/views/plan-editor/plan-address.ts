@@ -11,7 +11,7 @@ import type { OpenedPlan } from '#src/lesson/plan/plan-file.ts';
 
 const JSON_PREFIX = 'plan=';
 
-/** The largest plan takes about half of this. Unlike YAML, JSON parses in linear time, so one limit is enough. */
+/** The most characters of JSON in a link, so that parsing it stays quick. The largest valid plan takes about half. */
 export const MAX_JSON_LENGTH = 1_000_000;
 
 /** The fragment of a link to this plan, without the `#`. */

@@ -1,9 +1,7 @@
 import type { Plan } from '#src/lesson/plan/plan.ts';
 import { randomHex } from '../../platform/random.ts';
 
-/**
- * The teacher's own lesson plans, in `localStorage`. They aren't validated here, because unfinished ones are saved too.
- */
+/** The teacher's own lesson plans, in `localStorage`. They aren't validated, as unfinished ones are saved too. */
 
 const KEY_PREFIX = 'netsplit.plan.';
 
@@ -28,7 +26,7 @@ export function savedPlans(): readonly SavedPlan[] {
 }
 
 /** The id of an equal saved plan, or else a new id. So opening the same file or link twice makes no second copy. */
-export function idFor(plan: Plan): string {
+export function existingOrNewIdFor(plan: Plan): string {
   return savedPlans().find((saved) => JSON.stringify(saved.plan) === JSON.stringify(plan))?.id ?? newId();
 }
 

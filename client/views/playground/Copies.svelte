@@ -4,7 +4,7 @@
   import { fieldId, type BoardAction } from '#src/protocols/merge/edit.ts';
   import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
   import Comparison from '../board/comparison/Comparison.svelte';
-  import { legible } from '../board/drawn-text.ts';
+  import { safeToDraw } from '../board/drawn-text.ts';
   import Button from '../../ui/Button.svelte';
   import { contentsOf } from './copy.ts';
   import FieldEditor from './FieldEditor.svelte';
@@ -12,9 +12,8 @@
   import { setHidden } from '../hidden-words.ts';
 
   /**
-   * The playground's main view. It shows a shared board before a network split, and each writer's copy during the
-   * split, all editable. The reader predicts what merging will give, and then compares the results of several merge
-   * engines.
+   * The playground's main view: a document before a network split (`mergeCase.before`), and each writer's copy during
+   * it (`mergeCase.apart`). The reader edits them, predicts the merge, and compares the engines (merge algorithms).
    */
   interface Props {
     playground: Playground;
@@ -24,18 +23,19 @@
     children?: Snippet;
   }
   const { playground, onnext, children }: Props = $props();
-  // No student wrote these words, so the teacher can't hide them.
+  // Elsewhere, the teacher can hide words that a student wrote. This switches that off: no student wrote these.
   setHidden(null);
-  const { mergeCase, example, fields, writers, nextWriter, hasEdits, predictionOptions, prediction, rightAnswer } =
+  const { mergeCase, example, fields, writers, nextWriterName, hasEdits, predictionOptions, prediction, rightAnswer } =
     $derived(playground);
   const { name: engineLabel } = $derived(ENGINE_WORDS[playground.predictedEngine]);
   const nextExample = $derived(example && EXAMPLES[EXAMPLES.indexOf(example) + 1]);
+  /** While the engine isn't loaded: the progress of its download, or why that has `failed`. */
   const whyMissing = $derived(playground.engines.whyMissing(playground.predictedEngine));
 </script>
 
 {#snippet editors(writer: string | null, edits: readonly BoardAction[])}
   {#each fields as field (fieldId(field))}
-    {#if fields.length > 1}<p class="small dim">{legible(field.key)}</p>{/if}
+    {#if fields.length > 1}<p class="small muted">{safeToDraw(field.key)}</p>{/if}
     <FieldEditor
       {field}
       contents={contentsOf(field, edits)}
@@ -48,7 +48,7 @@
 <div class="scene">
   <div class="stack">
     <h2 class="title">{example?.title ?? 'Your own edits'}</h2>
-    <p class="story dim">
+    <p class="story muted">
       {example?.description ??
         'The copies can’t reach each other. Edit them, predict, and merge. By the clocks, the last copy’s edits are the latest.'}
       {#if !example && mergeCase.slow !== undefined}But {mergeCase.slow}’s clock is slow.{/if}
@@ -57,16 +57,16 @@
 
   {#if hasEdits}
     <p data-testid="before-split" class="before">
-      <span class="dim">Before the split</span>
+      <span class="muted">Before the split</span>
       {#each fields as field (fieldId(field))}
         <span class="was"
-          >{legible(contentsOf(field, mergeCase.before).join(field.kind === 'text' ? '' : ', ')) || 'empty'}</span
+          >{safeToDraw(contentsOf(field, mergeCase.before).join(field.kind === 'text' ? '' : ', ')) || 'empty'}</span
         >
       {/each}
     </p>
   {:else}
     <section class="stack" aria-label="Before the split">
-      <h3 class="dim">Before the split</h3>
+      <h3 class="muted">Before the split</h3>
       {@render editors(null, mergeCase.before)}
     </section>
   {/if}
@@ -91,37 +91,37 @@
     <p class="lesson" role="status">
       {#if prediction !== null}
         <b data-testid="prediction-{prediction === rightAnswer ? 'right' : 'wrong'}"
-          >{prediction === rightAnswer ? 'You were right.' : `You expected ‘${legible(prediction)}’.`}</b
+          >{prediction === rightAnswer ? 'You were right.' : `You expected ‘${safeToDraw(prediction)}’.`}</b
         >
       {/if}
       {#if example}The term for it is <b data-testid="example-term">{example.term}</b>.
-        <span class="dim">Read {example.source}.</span>{/if}
+        <span class="muted">Read {example.source}.</span>{/if}
     </p>
   {:else if hasEdits && rightAnswer === null && 'failed' in whyMissing}
     <p role="alert">{engineLabel} couldn’t be loaded: {whyMissing.failed}. You can merge without it.</p>
   {:else if hasEdits && !playground.engines.get(playground.predictedEngine)}
-    <p class="dim" role="status">Loading {engineLabel}…</p>
+    <p class="muted" role="status">Loading {engineLabel}…</p>
   {:else if hasEdits && predictionOptions.length > 1}
     <fieldset class="stack">
       <legend>What will ‘{engineLabel}’ make of these copies?</legend>
       {#each predictionOptions as option (option)}
-        <label class="beside">
+        <label class="flex-row">
           <input type="radio" name="prediction" value={option} bind:group={playground.prediction} />
-          <span>{legible(option) || 'nothing'}</span>
+          <span>{safeToDraw(option) || 'nothing'}</span>
         </label>
       {/each}
     </fieldset>
   {/if}
 
-  <div class="beside wrap tool gives-way">
+  <div class="flex-row wrap tool gives-way">
     {#if !playground.isMerged}
       <Button look="main" disabled={!hasEdits} onclick={() => (playground.isMerged = true)}>Merge</Button>
     {:else if nextExample && onnext}
       <Button look="main" onclick={() => onnext(nextExample.name)}>Next: {nextExample.title}</Button>
     {/if}
     <Button look="plain" disabled={!hasEdits} onclick={() => playground.clearEdits()}>Clear the edits</Button>
-    {#if nextWriter !== undefined}
-      <Button look="plain" onclick={() => playground.addWriter(nextWriter)}>Add a copy</Button>
+    {#if nextWriterName !== undefined}
+      <Button look="plain" onclick={() => playground.addWriter(nextWriterName)}>Add a copy</Button>
     {/if}
     {@render children?.()}
   </div>
@@ -137,7 +137,7 @@
   .title {
     font-size: var(--size-title);
     font-weight: 700;
-    color: var(--ink);
+    color: var(--text);
   }
 
   .story,
@@ -147,7 +147,7 @@
     font-size: var(--size-large);
   }
 
-  h3.dim {
+  h3.muted {
     font-weight: 400;
   }
 
@@ -186,7 +186,7 @@
   }
 
   label {
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
     gap: var(--gap-3);
     cursor: pointer;
   }

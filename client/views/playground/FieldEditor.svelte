@@ -2,12 +2,12 @@
   import { tick } from 'svelte';
   import { MAX_POSITION, type BoardAction } from '#src/protocols/merge/edit.ts';
   import Button from '../../ui/Button.svelte';
-  import { drawnItem, legible } from '../board/drawn-text.ts';
+  import { drawnItem, safeToDraw } from '../board/drawn-text.ts';
   import { editsFromTyping, type FieldName } from './copy.ts';
 
   /**
-   * Edits one field (a text, value, counter, list or set) in one writer's copy of the board. It's a controlled
-   * component: it shows `contents`, and passes edits to `onedit`, which may refuse them.
+   * Edits one field (a text, value, counter, list or set) in one writer's copy of a shared document, the board. It's a
+   * controlled component: it shows `contents`, and passes edits to `onedit`, which may refuse them.
    */
   interface Props {
     field: FieldName;
@@ -19,10 +19,10 @@
   }
   const { field, contents, label, onedit }: Props = $props();
   const { kind, key } = $derived(field);
-  const text = $derived(legible(contents.join('')));
+  const text = $derived(safeToDraw(contents.join('')));
   let newItem = $state('');
 
-  /** Passes on what was typed. If the edits were refused, `text` hasn't changed, and the input is set back to it. */
+  /** If `onedit` refuses the edits, `text` doesn't change, and the input is set back to `text`. */
   async function submitTyping(
     input: HTMLInputElement | HTMLTextAreaElement,
     edits: readonly BoardAction[],
@@ -32,10 +32,11 @@
     if (input.value !== text) input.value = text;
   }
 
-  function add(event: SubmitEvent): void {
+  function addItem(event: SubmitEvent): void {
     event.preventDefault();
     const item = newItem;
     if (item === '') return;
+    // Inserting at `MAX_POSITION` appends to the list.
     onedit([kind === 'list' ? { do: 'insert', key, position: MAX_POSITION, item } : { do: 'add', key, item }]);
     newItem = '';
   }
@@ -59,7 +60,7 @@
     oninput={({ currentTarget }) => void submitTyping(currentTarget, [{ do: 'set', key, value: currentTarget.value }])}
   />
 {:else if kind === 'counter'}
-  <div class="box beside" role="group" aria-label={label}>
+  <div class="box flex-row" role="group" aria-label={label}>
     <output>{text}</output>
     <Button onclick={() => onedit([{ do: 'increment', key, by: -1 }])}>−1</Button>
     <Button onclick={() => onedit([{ do: 'increment', key, by: 1 }])}>+1</Button>
@@ -86,7 +87,7 @@
         >
       </span>
     {/each}
-    <form onsubmit={add}>
+    <form onsubmit={addItem}>
       <input
         aria-label="Add to {label}"
         placeholder="Add…"
@@ -102,9 +103,9 @@
   .box {
     width: 100%;
     padding: var(--gap-2) var(--gap-3);
-    border: 1.5px solid var(--colour, var(--mark));
+    border: 1.5px solid var(--colour, var(--border-strong));
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
     color: inherit;
     font: inherit;
     font-size: clamp(var(--size-large), 1.7 * var(--vw), 1.5rem);
@@ -132,8 +133,8 @@
   .item {
     display: flex;
     align-items: center;
-    border: 1px solid var(--line);
-    background: var(--sunk);
+    border: 1px solid var(--border-subtle);
+    background: var(--surface-sunken);
     border-radius: var(--radius);
   }
 
@@ -142,9 +143,9 @@
   }
 
   .item button {
-    min-width: max(26px, var(--finger));
-    min-height: max(30px, var(--finger));
-    color: var(--ink-2);
+    min-width: max(26px, var(--min-control-size));
+    min-height: max(30px, var(--min-control-size));
+    color: var(--text-muted);
   }
 
   form {
@@ -154,7 +155,7 @@
 
   form input {
     width: 100%;
-    min-height: max(30px, var(--finger));
+    min-height: max(30px, var(--min-control-size));
     border: 0;
     background: none;
   }

@@ -6,13 +6,13 @@
   import { Playground } from './playground.svelte.ts';
 
   /**
-   * Shows one of the playground's examples of merging during a lesson. It has its own copies of a board, and doesn't
-   * touch the board that the class shares.
+   * Shows a ready-made example of merging conflicting edits during a lesson. It reuses the playground, the page where
+   * one person edits copies of a document and merges them, so it doesn't touch the document that the class shares.
    */
   interface Props {
     /** The example's name. */
     name: string;
-    /** Merges the copies when it becomes true. People can also do that themselves. */
+    /** The copies are merged when this becomes true, as if somebody had pressed ‘Merge’. */
     isMerged?: boolean;
     /** Opens the example with this name. Without it, the next example isn't offered. */
     onnext?: (name: string) => void;
@@ -29,5 +29,5 @@
 </script>
 
 <Copies {playground} onnext={props.onnext}>
-  <a class="dim" href={site.playground + fragmentOf(playground.openCase)} target="_blank">Open in the playground</a>
+  <a class="muted" href={site.playground + fragmentOf(playground.openCase)} target="_blank">Open in the playground</a>
 </Copies>

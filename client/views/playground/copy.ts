@@ -12,8 +12,8 @@ import { applyToPieces, type Pieces } from '#src/protocols/merge/whole-values.ts
 import { diffToActions } from '../board/text-edits.ts';
 
 /**
- * One writer's copy of the shared board in the playground. A copy is just a list of edits, from which these functions
- * work out what its fields contain.
+ * In the playground, one person edits several writers' copies of a document (the board), and merges them. A copy is
+ * just a list of edits, from which these functions work out what the board's fields contain.
  */
 
 export interface FieldName {
@@ -29,16 +29,17 @@ export function fieldsOf({ before, apart }: MergeCase): FieldName[] {
 
 /** A field after these edits of one person: its letters, its items, or its one value or total. */
 export function contentsOf(field: FieldName, edits: readonly BoardAction[]): string[] {
+  // A piece is a letter, an item, a value or an increment, together with the id of the edit that made it.
   const pieces = edits
     .filter((edit) => fieldIdOf(edit) === fieldId(field))
-    // The id is empty because authors don't matter here.
+    // The id is empty, because the playground never asks who made a piece.
     .reduce((before: Pieces, edit) => applyToPieces(edit, '' as EditId, before), []);
   if (field.kind === 'counter') return [String(pieces.reduce((sum, { content }) => sum + Number(content), 0))];
   const contents = pieces.map(({ content }) => String(content));
   return field.kind === 'set' ? [...new Set(contents)].sort() : contents;
 }
 
-/** The edits that turn `before` into the textarea's text. The caret shows which of two equal letters was typed. */
+/** Turns a change of the textarea into edits. The caret tells which ‘l’ is new if ‘helo’ becomes ‘hello’. */
 export function editsFromTyping(
   key: string,
   before: string,

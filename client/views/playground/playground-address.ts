@@ -3,8 +3,9 @@ import { EditRefused, type BoardAction, type FieldKind } from '#src/protocols/me
 import { checkedCase, type MergeCase } from '#src/protocols/merge/comparison/merge-case.ts';
 
 /**
- * The playground's URL holds the merge case that it shows: a board, and each writer's edits during a network split. The
- * URL names an example, or carries the edits as JSON. Both are in the fragment, so no server sees people's edits.
+ * The playground is a page for trying out merges. Its URL holds the merge case that it shows: the edits of a document
+ * (the board) `before` a network split, and each writer's edits while they're `apart`. The URL names an example, or
+ * carries the edits as JSON. Both are in the fragment, so no server sees people's edits.
  */
 
 export interface OpenCase {
@@ -13,7 +14,7 @@ export interface OpenCase {
   readonly example: MergeExample | null;
 }
 
-/** The board before the split, for each kind of field, at addresses such as `#new-text`. */
+/** A fragment such as `#new-text` starts a new case, whose board has one field of that kind, made by these edits. */
 export const INITIAL_EDITS: { readonly [Kind in FieldKind]: readonly BoardAction[] } = {
   text: [{ do: 'type', key: 'note', position: 0, text: 'The exam is on Monday.' }],
   list: ['wake up', 'eat', 'study'].map((item, position) => ({ do: 'insert', key: 'plan', position, item })),
@@ -36,6 +37,7 @@ export function caseInFragment(fragment: string): OpenCase {
   const example = text === '' ? EXAMPLES[0] : EXAMPLES.find(({ name }) => name === text);
   if (example) return { mergeCase: example.mergeCase, example };
   const [, before] = Object.entries(INITIAL_EDITS).find(([kind]) => text === `new-${kind}`) ?? [];
+  // Dove and Swift are the names of the two writers.
   if (before) return { mergeCase: { before, apart: { Dove: [], Swift: [] } }, example: null };
   if (!text.startsWith(JSON_PREFIX)) throw new EditRefused('There’s no example with that name.');
   return { mergeCase: checkedCase(parseJson(text.slice(JSON_PREFIX.length))), example: null };

@@ -13,22 +13,24 @@ import { PageEngines } from '../board/comparison/engines.svelte.ts';
 import { contentsOf, fieldsOf, appendEdits } from './copy.ts';
 import { caseInFragment, type OpenCase } from './playground-address.ts';
 
-/** The names of the copies' writers. Three copies still fit side by side. */
-const WRITERS = ['Dove', 'Swift', 'Vole'];
+/** Three writers' copies still fit side by side. */
+const WRITER_NAMES = ['Dove', 'Swift', 'Vole'];
 
-/** For each engine, the merged board and the worst verdict on any of its fields, or the error that the engine threw. */
+/** For each engine, the error that it threw, or the merged board with the verdict on its worst-merged field. */
 export type PlayResult = {
   [engine: string]:
     { readonly board: { [key: string]: Json }; readonly verdict: MergeVerdict } | { readonly error: string };
 };
 
 /**
- * The state of the playground, where one person plays through a network split: they edit each writer's copy of a board,
- * predict what merging will give, and merge. An engine is one way of merging, such as last writer wins, or a CRDT.
- * `mergeCase.before` has the edits before the split, and `mergeCase.apart` each writer's edits during it.
+ * The playground, where one person plays through a network split: they edit each writer's copy of a document (the
+ * board), predict the merge, and merge. An engine is one way of merging, such as last writer wins, or a CRDT.
+ * `mergeCase.before` has the edits before the split, and `mergeCase.apart` each writer's edits during the split.
  */
 export class Playground {
+  /** Downloads engines on demand, and holds those that have loaded. */
   readonly engines = new PageEngines();
+  /** The case that is shown: at first, the first example. */
   openCase: OpenCase = $state.raw(caseInFragment(''));
   isMerged = $state(false);
   prediction: string | null = $state(null);
@@ -43,9 +45,9 @@ export class Playground {
   );
   readonly hasEdits = $derived(Object.values(this.mergeCase.apart).some(({ length }) => length > 0));
   /** The name for one more writer. Undefined if there are as many as fit. */
-  readonly nextWriter = $derived(
-    this.writers.length < WRITERS.length
-      ? WRITERS.find((name) => !Object.hasOwn(this.mergeCase.apart, name))
+  readonly nextWriterName = $derived(
+    this.writers.length < WRITER_NAMES.length
+      ? WRITER_NAMES.find((name) => !Object.hasOwn(this.mergeCase.apart, name))
       : undefined,
   );
   /** The engine whose result people predict. */
@@ -78,6 +80,7 @@ export class Playground {
     const copies = Object.values(this.mergeCase.apart).map((edits) =>
       contentsOf(field, [...this.mergeCase.before, ...edits]).join(field.kind === 'text' ? '' : ', '),
     );
+    // These engines need no download.
     const { lww, crdt, yjs } = LIGHT_ENGINES;
     return [...new Set([this.rightAnswer, ...this.#mergedTexts([lww, crdt, yjs]), ...copies])].sort();
   });
@@ -138,7 +141,7 @@ export class Playground {
   }
 
   #change(change: Partial<MergeCase>): void {
-    this.#catchRefusal('', () => {
+    this.#catchRefusal(/* preface */ '', () => {
       this.openCase = { mergeCase: checkedCase({ ...this.mergeCase, ...change }), example: null };
       this.prediction = null;
     });

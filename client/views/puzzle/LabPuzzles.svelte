@@ -6,7 +6,10 @@
   import Puzzle from './Puzzle.svelte';
   import Tick from './Tick.svelte';
 
-  /** One of a lab's puzzles, at first the easiest that isn't solved yet, and a button for each of the others. */
+  /**
+   * Shows one of a lab's puzzles, at first the easiest unsolved one, and a button for each of the others. A puzzle asks
+   * the student to make a protocol fail with a few moves, such as losing a message.
+   */
   const { lab }: { lab: string } = $props();
 
   const names = $derived(puzzlesOf(lab));
@@ -22,16 +25,16 @@
 </script>
 
 <div bind:this={topAnchor}></div>
-<!-- Once it's solved, a puzzle is no longer the default. Picking it keeps it on the page. -->
+<!-- Solving a puzzle makes the next one the default, so `onsolved` pins the solved one to the page. -->
 <Puzzle name={openName} onsolved={() => (pickedName = openName)} />
 {#if names.length > 1}
   <div class="stack" role="group" aria-label="More puzzles about this lab">
     <h2>More puzzles about this lab</h2>
     {#each names.filter((name) => name !== openName) as name (name)}
-      {@const { title, moves } = PUZZLES.get(name)!}
+      {@const { title, moves: moveCount } = PUZZLES.get(name)!}
       <p>
         <Button onclick={() => pick(name)}>
-          {title} <span class="dim">· {moveCountText(moves)}</span>
+          {title} <span class="muted">· {moveCountText(moveCount)}</span>
           {#if isDone(`puzzle:${name}`)}<Tick />{/if}
         </Button>
       </p>

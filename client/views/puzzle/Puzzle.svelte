@@ -10,7 +10,7 @@
    */
   const { name, onsolved }: { name: string; onsolved?: () => void } = $props();
 
-  // A parent may pass the same name with every snapshot, and that mustn't load the puzzle again.
+  // This only changes when the name does, so a parent that passes the same name again doesn't reload the puzzle.
   const entry = $derived(PUZZLES.get(name));
 
   function markSolved(): void {
@@ -22,7 +22,7 @@
 {#key entry}
   {#if entry}
     {#await entry.load()}
-      <p class="dim" aria-busy="true">Fetching the puzzle…</p>
+      <p class="muted" aria-busy="true">Fetching the puzzle…</p>
     {:then { default: puzzle }}
       <Boundary what="this puzzle">
         <PuzzleRound {name} {puzzle} onsolved={markSolved} />

@@ -8,8 +8,9 @@
   import { foldedLinesOf } from './puzzle-layout.ts';
 
   /**
-   * Lists the messages of a puzzle's round, each large enough for a finger. The selected one offers its moves: the
-   * faults that the player can apply to it, such as losing it. Runs of repeated messages are folded into one line.
+   * Lists the messages of a puzzle's simulated round, numbered in the order of sending, and labelled with `says`. The
+   * selected one has a button for each possible move: a fault that the player aims at it, such as losing it. While
+   * `isStepping`, the messages after the selected one are hidden. Consecutive repeats are folded into one line.
    */
   const { attempt }: { attempt: Attempt } = $props();
 
@@ -25,10 +26,10 @@
     ),
   );
 
-  /** A message's possibleMoves moves, grouped by what they hit: the message itself, its sender, or its receiver. */
+  /** A message's possible moves, grouped by what they hit: the message itself, its sender, or its receiver. */
   function moveGroupsOf({ from, to, moves: possibleMoves }: PuzzleMessage) {
-    const movesAt = (node: string | null) =>
-      possibleMoves.filter((move) => ('node' in move ? move.node : null) === node);
+    const movesAt = (linkEnd: string | null) =>
+      possibleMoves.filter((move) => ('node' in move ? move.node : null) === linkEnd);
     return [
       { title: 'On its way', possibleMoves: movesAt(null) },
       { title: `Once ${from} has sent it`, possibleMoves: movesAt('sender') },
@@ -38,7 +39,7 @@
 
   let list: HTMLElement;
 
-  /** Makes a move. Its button then disappears, so the focus moves to the message first. */
+  /** The move's button will disappear, so the focus moves to the message first. */
   async function makeMove(move: MessageAction): Promise<void> {
     list.querySelector<HTMLElement>('[aria-expanded="true"]')?.focus({ preventScroll: true });
     await attempt.makeMove(move);
@@ -57,7 +58,7 @@
       {#if line.length > 1}
         <button
           type="button"
-          class="line dim"
+          class="line muted"
           onclick={() => line.forEach((folded) => unfoldedNumbers.add(folded.number))}
         >
           <span class="time">…</span>
@@ -70,18 +71,20 @@
           aria-expanded={number === selectedNumber}
           onclick={() => (attempt.selectedNumber = number === selectedNumber && !isStepping ? null : number)}
         >
-          <span class="time dim">{(sentAt / 1_000).toFixed(1)} s</span>
+          <span class="time muted">{(sentAt / 1_000).toFixed(1)} s</span>
           <span class="what"><span class="way">{from} → {to}</span> <b>{says}</b></span>
           {#if isLost}<span class="alarm small">lost</span>{/if}
-          {#if moveIndex >= 0}<b class="numbered"><span class="unseen">move</span> {moveIndex + 1}</b>{/if}
+          {#if moveIndex >= 0}<b class="number-badge"><span class="visually-hidden">move</span> {moveIndex + 1}</b>{/if}
         </button>
       {/if}
       {#if number === selectedNumber}
         <div class="choices" {@attach scrollToMessage}>
           {#if isStepping}
-            <p class="beside wrap" {@attach focusFirstButton}>
-              <Button look="main" onclick={() => attempt.step(1)}>Leave it as it is</Button>
-              <Button look="plain" disabled={message === messages[0]} onclick={() => attempt.step(-1)}>Back</Button>
+            <p class="flex-row wrap" {@attach focusFirstButton}>
+              <Button look="main" onclick={() => attempt.stepToMessage(1)}>Leave it as it is</Button>
+              <Button look="plain" disabled={message === messages[0]} onclick={() => attempt.stepToMessage(-1)}
+                >Back</Button
+              >
             </p>
           {/if}
           {#if moveIndex >= 0}
@@ -89,15 +92,15 @@
           {:else}
             {#each moveGroupsOf(message) as { title, possibleMoves } (title)}
               <div role="group" aria-label={title}>
-                <p class="dim small" aria-hidden="true">{title}</p>
-                <p class="beside wrap">
+                <p class="muted small" aria-hidden="true">{title}</p>
+                <p class="flex-row wrap">
                   {#each possibleMoves as move (move.do)}
                     <Button onclick={() => void makeMove(move)}>{moveButtonLabel(move, message)}</Button>
                   {/each}
                 </p>
               </div>
             {:else}
-              <p class="dim">In this puzzle, you can’t change this message.</p>
+              <p class="muted">In this puzzle, you can’t change this message.</p>
             {/each}
           {/if}
         </div>
@@ -108,8 +111,8 @@
 
 <style>
   li {
-    border-top: 1px solid var(--line);
-    /* The sticky list of moves covers the bottom of the window. */
+    border-top: 1px solid var(--border-subtle);
+    /* `--covered` is the height of the parent's sticky list of moves, at the bottom of the window. */
     scroll-margin-bottom: var(--covered, 0);
   }
 
@@ -122,7 +125,7 @@
     align-items: center;
     gap: var(--gap-2);
     width: 100%;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
     padding: var(--gap-1) var(--gap-2);
     outline-offset: -2px;
     text-align: start;
@@ -130,7 +133,7 @@
 
   @media (hover: hover) {
     li:not(.chosen) .line:hover {
-      background: var(--sunk);
+      background: var(--surface-sunken);
     }
   }
 
@@ -157,7 +160,7 @@
     text-underline-offset: 0.2em;
   }
 
-  .numbered {
+  .number-badge {
     flex: none;
     margin: 0;
   }

@@ -13,18 +13,19 @@
 
   /**
    * Plays a puzzle: a simulated round of a protocol, which the player makes fail with a few moves, such as losing or
-   * delaying a message. It shows the round as a timeline and as a list of messages, with the moves so far and their
-   * result.
+   * delaying a message. It shows the round as a space-time diagram (`round.story`) and as a list of messages, with the
+   * moves so far and their result. While `isStepping`, the player sees nothing after the selected message.
    */
   const { name, puzzle, onsolved }: { name: string; puzzle: AnyPuzzle; onsolved: () => void } = $props();
 
   const movesNeeded = untrack(() => puzzle.solution.length);
   const attempt = new Attempt((moves) => playPuzzle(name, moves), movesNeeded);
-  void untrack(() => attempt.begin());
+  void untrack(() => attempt.startOver());
   const { round, selectedNumber, isStepping } = $derived(attempt);
   const isSolved = $derived(round?.isSolved === true);
   /** Negative if the player has made more moves than the shortest solution has. */
   const movesLeft = $derived(movesNeeded - (round?.moves.length ?? 0));
+  /** Only browser tests read this, in a `data-testid`. */
   const progress = $derived.by(() => {
     if (isSolved) return 'solved';
     if (movesLeft <= 0) return 'failed';
@@ -55,7 +56,7 @@
     {#if attempt.hasSimulatorFailed}
       <SimulatorFailed />
     {:else if round === null}
-      <p class="dim">Playing the round…</p>
+      <p class="muted">Playing the round…</p>
     {/if}
   </div>
   {#if round}
@@ -88,7 +89,7 @@
         <ol aria-label="Your moves">
           {#each round.moves as move, i (move.message)}
             <li>
-              <b class="numbered">{i + 1}</b>
+              <b class="number-badge">{i + 1}</b>
               <span
                 >{moveSentence(
                   move,
@@ -99,15 +100,15 @@
             </li>
           {/each}
           {#if movesLeft > 0 && round.moves.length > 0}
-            <li class="dim open">
-              <b class="numbered">{round.moves.length + 1}</b>
+            <li class="muted open">
+              <b class="number-badge">{round.moves.length + 1}</b>
               <span data-testid="next-move">Select a message for your next move.</span>
             </li>
           {/if}
         </ol>
         <div role="status" class="stack">
           {#if attempt.droppedMoveCount > 0}
-            <p class="dim">
+            <p class="muted">
               That took back {moveCountText(attempt.droppedMoveCount)} on messages that are different now.
             </p>
           {/if}
@@ -135,7 +136,7 @@
           {/if}
         </div>
         {#if isSolved || (movesLeft <= 0 && round.moves.length > 1)}
-          <p><Button onclick={() => void attempt.begin()}>Start again</Button></p>
+          <p><Button onclick={() => void attempt.startOver()}>Start again</Button></p>
         {/if}
       </div>
     </div>
@@ -149,7 +150,7 @@
   }
 
   h2 {
-    color: var(--ink);
+    color: var(--text);
     font-size: 1.35rem;
     font-weight: 700;
   }
@@ -160,6 +161,7 @@
   }
 
   .round {
+    /* `PuzzleMessages` scrolls its rows clear of this height, which the sticky list of moves covers. */
     --covered: var(--moves);
   }
 
@@ -179,7 +181,7 @@
   }
 
   .mode {
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   .mode > :global(button) {
@@ -195,7 +197,7 @@
     max-height: calc(45 * var(--vh));
     padding-block: var(--gap-1) var(--gap-3);
     overflow-y: auto;
-    border-top: 1px solid var(--mark);
+    border-top: 1px solid var(--border-strong);
     background: var(--surface);
   }
 
@@ -217,12 +219,12 @@
     flex: 1;
   }
 
-  .numbered {
+  .number-badge {
     flex: none;
   }
 
-  .open .numbered {
-    border: 1px dashed var(--mark);
+  .open .number-badge {
+    border: 1px dashed var(--border-strong);
     background: none;
     color: inherit;
   }
@@ -281,7 +283,7 @@
       align-content: start;
       max-height: none;
       overflow: visible;
-      border-top-color: var(--line);
+      border-top-color: var(--border-subtle);
     }
 
     .solved .moves {

@@ -5,7 +5,7 @@ import type { PlayedPuzzle, PuzzleMessage } from '#src/simulator/what-if/puzzle.
 type PlayPuzzle = (moves: readonly MessageAction[]) => Promise<PlayedPuzzle | null>;
 
 interface AttemptRound extends PlayedPuzzle {
-  /** In the order of their messages. A message has at most one. */
+  /** The moves made so far, at most one for each message, ordered by `message`, which is that message's number. */
   readonly moves: readonly MessageAction[];
 }
 
@@ -27,9 +27,10 @@ export class Attempt {
   isStepping = $state(false);
   /** How many moves the last change has removed, because their messages are no longer sent. */
   droppedMoveCount = $state(0);
-  /** Counts failed attempts: all moves were used without a solution, or a move was taken back before that. */
+  /** How often the player has made `movesNeeded` moves without solving the puzzle, or has taken moves back sooner. */
   private failureCount = $state(0);
   private readonly playPuzzle: PlayPuzzle;
+  /** The length of the shortest solution. */
   private readonly movesNeeded: number;
 
   constructor(playPuzzle: PlayPuzzle, movesNeeded: number) {
@@ -42,7 +43,7 @@ export class Attempt {
   }
 
   /** Plays the round without any moves, which takes back those made so far. */
-  async begin(): Promise<void> {
+  async startOver(): Promise<void> {
     if (this.isBusy) return;
     this.countGivingUp();
     [this.isStepping, this.selectedNumber] = [false, null];
@@ -51,13 +52,13 @@ export class Attempt {
 
   /** Takes back all moves, and starts stepping at the first message. */
   async beginStepping(): Promise<void> {
-    await this.begin();
+    await this.startOver();
     this.selectedNumber = this.round?.messages[0]?.number ?? null;
     this.isStepping = this.selectedNumber !== null;
   }
 
   /** Selects the next message, or the one before. After the last one, the whole round is shown again. */
-  step(direction: 1 | -1): void {
+  stepToMessage(direction: 1 | -1): void {
     const numbers = this.round?.messages.map(({ number }) => number) ?? [];
     this.selectedNumber = numbers[numbers.indexOf(this.selectedNumber!) + direction] ?? null;
     this.isStepping = this.selectedNumber !== null;
@@ -68,7 +69,7 @@ export class Attempt {
     await this.replaceMove(move.message, [move]);
     const { isSolved, moves } = this.round!;
     if (!isSolved && moves.length >= this.movesNeeded) this.failureCount += 1;
-    if (this.isStepping && !isSolved) this.step(1);
+    if (this.isStepping && !isSolved) this.stepToMessage(1);
     else [this.isStepping, this.selectedNumber] = [false, null];
   }
 
@@ -79,7 +80,7 @@ export class Attempt {
     this.selectedNumber = this.isStepping ? message : null;
   }
 
-  /** Counts taking moves back as a failure, unless all moves were used: that has been counted already. */
+  /** Counts taking moves back as a failure. After `movesNeeded` moves, `makeMove` has already counted one. */
   private countGivingUp(): void {
     const moveCount = this.round?.moves.length ?? 0;
     if (moveCount > 0 && moveCount < this.movesNeeded) this.failureCount += 1;
@@ -113,7 +114,7 @@ export class Attempt {
         .filter(({ number }) => number > (moves.at(-1)?.message ?? -1))
         .flatMap(({ number, moves: possibleMoves }) => {
           const { move } = laterMoves.find(({ identity }) => identity === identityOf(number, messages)) ?? {};
-          return possibleMoves.filter((each) => move && isSameKind(each, move));
+          return possibleMoves.filter((possible) => move && isSameKind(possible, move));
         });
       if (next === undefined) break;
       moves = [...moves, next];
@@ -136,8 +137,9 @@ export class Attempt {
   }
 }
 
-const nodeOf = (move: MessageAction) => ('node' in move ? move.node : null);
-const isSameKind = (a: MessageAction, b: MessageAction) => a.do === b.do && nodeOf(a) === nodeOf(b);
+/** 'sender' or 'receiver' for a move that pauses or restarts a node, and null for one that hits the message itself. */
+const targetOf = (move: MessageAction) => ('node' in move ? move.node : null);
+const isSameKind = (a: MessageAction, b: MessageAction) => a.do === b.do && targetOf(a) === targetOf(b);
 
 /** Identifies a message even if its number changes: as Ada's second ‘buy’ to Ben, for example. `says` is its label. */
 function identityOf(number: number, messages: readonly PuzzleMessage[]): string {

@@ -3,7 +3,8 @@ import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
 
 /**
  * The texts for a puzzle's moves. A move is a fault that the player aims at one message: at the message itself, or, if
- * the move has a `node`, at its sender or receiver.
+ * the move has a `node`, at its sender or receiver. `deliver` rescues a message that was lost, `repeat` duplicates one,
+ * and `says` is a message's label.
  */
 
 /** 'one move', 'three moves', '4 moves'. */

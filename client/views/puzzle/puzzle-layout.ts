@@ -4,24 +4,20 @@ import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /**
- * Lays out the list of messages and the time axis of a puzzle's round, so that long waits and retries take little
- * space. A repeat is a message like an earlier one.
+ * Lays out the list of messages and the time axis of a puzzle's simulated round, so that long waits and retries take
+ * little space. A repeat has the same sender, receiver, label (`says`) and fate (lost or not) as an earlier message.
  */
 
 /** It isn't worth hiding fewer messages than this behind a button. */
 const MIN_FOLDED_MESSAGES = 4;
 
-/** In a round of more than `FEW_MESSAGES`, an interval that ends at a repeat gets only this share of its width. */
+/** With more than `FEW_MESSAGES`, the stretch of the axis that leads up to a repeat shrinks to this share. */
 const REPEAT_SHARE = 0.15;
 const FEW_MESSAGES = 12;
-/**
- * The last interval gets this share of the total width extra, to leave room for the labels of the nodes' final states.
- */
+/** This share of the total width is added to the last interval, for the labels of the nodes' final states. */
 const END_SHARE = 0.1;
 
-/**
- * The numbers of the repeats: messages with the sender, receiver and label of an earlier one, and likewise lost or not.
- */
+/** The numbers of the messages that are repeats. */
 function repeatsIn(messages: readonly PuzzleMessage[]): ReadonlySet<number> {
   const keys = messages.map(({ from, to, says, isLost }) => JSON.stringify([from, to, says, isLost]));
   return new Set(messages.flatMap(({ number }, i) => (keys.indexOf(keys[i]!) < i ? number : [])));
@@ -55,19 +51,19 @@ export function foldedLinesOf(
  * the square root of its length.
  */
 export function timeScaleOf(
-  { rows, arrows, lastsMs }: Timeline,
+  { rows, arrows, durationMs }: Timeline,
   messages: readonly PuzzleMessage[],
 ): (at: Milliseconds) => number {
   const repeats = messages.length > FEW_MESSAGES ? repeatsIn(messages) : new Set();
   const timesOf = (someArrows: typeof arrows) =>
     someArrows.flatMap(({ sentAt, arrivesAt }) => [sentAt, arrivesAt ?? sentAt]);
   const finalStateTimes = rows.flatMap(({ states }) => states.at(-1)?.from ?? []);
-  /** The times at which something other than a repeat happens. */
-  const keyTimes = new Set([...finalStateTimes, ...timesOf(arrows.filter(({ number }) => !repeats.has(number!)))]);
-  const times = [...new Set([0, lastsMs, ...finalStateTimes, ...timesOf(arrows)])].sort((a, b) => a - b);
+  const nonRepeatArrows = arrows.filter(({ number }) => !repeats.has(number!));
+  const nonRepeatTimes = new Set([...finalStateTimes, ...timesOf(nonRepeatArrows)]);
+  const times = [...new Set([0, durationMs, ...finalStateTimes, ...timesOf(arrows)])].sort((a, b) => a - b);
   const intervals = times.slice(1).map((to, i) => {
     const from = times[i]!;
-    return { from, to, width: Math.sqrt(to - from) * (keyTimes.has(to) ? 1 : REPEAT_SHARE) };
+    return { from, to, width: Math.sqrt(to - from) * (nonRepeatTimes.has(to) ? 1 : REPEAT_SHARE) };
   });
   intervals.at(-1)!.width += END_SHARE * sumOf(intervals.map(({ width }) => width));
   const widthUntil = (at: Milliseconds) =>
@@ -75,6 +71,6 @@ export function timeScaleOf(
       (sum, { from, to, width }) => sum + width * Math.min(1, Math.max(0, (at - from) / (to - from))),
       0,
     );
-  const totalWidth = widthUntil(lastsMs);
+  const totalWidth = widthUntil(durationMs);
   return (at) => widthUntil(at) / totalWidth;
 }

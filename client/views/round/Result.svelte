@@ -17,29 +17,29 @@
   import TimelinePicture from '../timeline/TimelinePicture.svelte';
 
   /**
-   * The whole result of a lab's round, for a handout, a recording or a closer look: a headline, the story (a picture of
-   * why it ended that way), and the concept that it shows. If the class played in teams, each team has its own ending,
-   * and one of them is shown. `UnfoldingResult.svelte` shows the same step by step.
+   * The whole result of a lab's round: a headline (`result`), a picture of why it ended that way (`story`), and the
+   * concept that it shows. `outcome` is the answer that the round has given to the question that the class was asked.
+   * If the class played in teams, `endings` has each team's result, and one of them is shown.
    */
   interface Props {
     activity: RoundResult;
-    /** False in a saved lesson, where nothing can be pressed or looked up. */
+    /** False in a lesson that is saved as a static page, where no button works and no simulator runs. */
     isLive?: boolean;
     /** Returns what the simulator needs to replay a team's round. Without it, ‘What if …?’ isn't offered. */
     roundOf?: (team: number | undefined) => ClassRound;
     /** A picture that is special to this lab, for the team that is shown. It takes the place of the timeline. */
     picture?: Snippet<[team: number]> | undefined;
     /** Whether ‘What if …?’ is open, which replays the round with changed messages, in place of the story. */
-    asksWhatIf?: boolean;
+    isWhatIfOpen?: boolean;
     children?: Snippet;
   }
-  let { activity, isLive = true, roundOf, picture, asksWhatIf = $bindable(false), children }: Props = $props();
+  let { activity, isLive = true, roundOf, picture, isWhatIfOpen = $bindable(false), children }: Props = $props();
   const { concept, endings } = $derived(activity);
 
   /** The team that the teacher has chosen. Null at first, and then a typical team's story is shown. */
   let chosenTeam = $state<number | null>(null);
   const shownEnding = $derived(endings.find(({ team }) => team === chosenTeam) ?? endings[0]);
-  /** `broken` names the violated properties. `story` is a sentence if there is no picture. */
+  /** `broken` names the violated properties. `story` is a space-time diagram, or else a sentence. */
   const { result, story, broken } = $derived(shownEnding ?? activity);
   const teamsByOutcome = $derived(
     [...new Set(endings.map((each) => each.outcome))]
@@ -55,15 +55,15 @@
   /** Increasing this restarts the timeline's animation. */
   let replayCount = $state(0);
   const timeline = $derived(typeof story === 'string' ? null : story);
-  /** If the lab has a better picture, its timeline is only shown on request. */
-  const hasPicture = $derived(picture !== undefined || timeline?.diagram !== undefined);
+  /** Whether the lab has a picture of its own, or a `diagram` such as a hash ring. Then the timeline is optional. */
+  const hasOtherPicture = $derived(picture !== undefined || timeline?.diagram !== undefined);
   let wantsTimeline = $state(false);
   const noWhatIfReason = $derived(whyNoWhatIf(activity.name));
   const canAskWhatIf = $derived(roundOf !== undefined && noWhatIfReason === undefined);
   /** The timeline is drawn a moment after the headline, so that a page with a large class stays responsive. */
-  let isTimelineDue = $state(untrack(() => !isLive));
+  let mayDrawTimeline = $state(untrack(() => !isLive));
   onMount(() => {
-    const timer = setTimeout(() => (isTimelineDue = true));
+    const timer = setTimeout(() => (mayDrawTimeline = true));
     return () => clearTimeout(timer);
   });
 
@@ -71,17 +71,16 @@
   const expectedAnswer = $derived(missedAnswerOf(activity));
   /** A sentence on how often simulated classes show the expected answer. It's only looked up after an unusual round. */
   let frequencyText = $state<string | null>(null);
-  /** The round's number, if it didn't show the expected answer. */
-  const unusualRound = $derived(isLive && expectedAnswer !== null ? activity.round : null);
+  const unusualRoundNumber = $derived(isLive && expectedAnswer !== null ? activity.round : null);
   $effect(() => {
     frequencyText = null;
-    if (unusualRound !== null) untrack(lookUpFrequency).catch(reportError);
+    if (unusualRoundNumber !== null) untrack(lookUpFrequency).catch(reportError);
   });
 
   async function lookUpFrequency(): Promise<void> {
-    const { name, settings, size, round } = activity;
-    const statistics = await usualOutcomes(name, settings, size);
-    if (statistics === null || expectedAnswer === null || round !== unusualRound) return;
+    const { name, settings, size: nodeCount, round } = activity;
+    const statistics = await usualOutcomes(name, settings, nodeCount);
+    if (statistics === null || expectedAnswer === null || round !== unusualRoundNumber) return;
     frequencyText = `Of ${statistics.roundCount} simulated classes, ${statistics.outcomes[expectedAnswer] ?? 0} ended as expected.`;
   }
 </script>
@@ -96,7 +95,7 @@
           {alikeTeamsSentence(endings, shownEnding)}
           This is the story of {shortNameList(shownEnding.names)}.
         </p>
-        <p class="dim">{activity.ask}</p>
+        <p class="muted">{activity.question}</p>
         <ul class="teams">
           {#each teamsByOutcome as { outcome, teams } (outcome)}
             <li>
@@ -128,9 +127,9 @@
     {#if isLive}
       <div class="wrap">
         {#if canAskWhatIf}
-          <Button aria-pressed={asksWhatIf} onclick={() => (asksWhatIf = !asksWhatIf)}>What if …?</Button>
+          <Button aria-pressed={isWhatIfOpen} onclick={() => (isWhatIfOpen = !isWhatIfOpen)}>What if …?</Button>
         {/if}
-        {#if timeline && hasPicture}
+        {#if timeline && hasOtherPicture}
           <Button look="plain" aria-pressed={wantsTimeline} onclick={() => (wantsTimeline = !wantsTimeline)}
             >Timeline</Button
           >
@@ -141,12 +140,12 @@
     {/if}
   </header>
   <Boundary what="the story">
-    {#if canAskWhatIf && roundOf && asksWhatIf}
+    {#if canAskWhatIf && roundOf && isWhatIfOpen}
       {#key `${activity.round} ${shownEnding?.team}`}
         <RoundAgain lab={activity.name} classRound={roundOf(shownEnding?.team)} headline={result} />
       {/key}
-    {:else if timeline && (wantsTimeline || !hasPicture)}
-      {#if isTimelineDue}{#key `${replayCount} ${chosenTeam}`}<TimelinePicture {timeline} />{/key}{/if}
+    {:else if timeline && (wantsTimeline || !hasOtherPicture)}
+      {#if mayDrawTimeline}{#key `${replayCount} ${chosenTeam}`}<TimelinePicture {timeline} />{/key}{/if}
     {:else if picture}
       <div class="own-picture">
         {#if timeline?.diagram}
@@ -162,20 +161,20 @@
       <p class="none">{story}</p>
     {/if}
   </Boundary>
-  <footer hidden={canAskWhatIf && asksWhatIf}>
+  <footer hidden={canAskWhatIf && isWhatIfOpen}>
     {#if concept}
       <p class="called">
-        This is called <b>{concept.name}</b>{concept.more ? `; ${concept.more}` : ''}.
+        This is called <b>{concept.name}</b>{concept.definition ? `; ${concept.definition}` : ''}.
       </p>
     {/if}
     <p>{activity.why}</p>
     {#if concept}
-      <p class="small dim">
-        Read on: <a href={concept.href} target="_blank" rel="noopener">{concept.read} ({hostOf(concept.href)})</a
-        >{concept.source ? `. See also ${concept.source}.` : ''}
+      <p class="small muted">
+        Read on: <a href={concept.href} target="_blank" rel="noopener">{concept.linkTitle} ({hostOf(concept.href)})</a
+        >{concept.citation ? `. See also ${concept.citation}.` : ''}
       </p>
     {/if}
-    {#if isLive && noWhatIfReason}<p class="small dim">{noWhatIfReason}</p>{/if}
+    {#if isLive && noWhatIfReason}<p class="small muted">{noWhatIfReason}</p>{/if}
   </footer>
   {@render children?.()}
 </article>
@@ -203,7 +202,7 @@
   }
 
   h2 {
-    color: var(--ink);
+    color: var(--text);
     font-size: clamp(1.5rem, 2.6 * var(--vw), 2.3rem);
     font-weight: 700;
     line-height: 1.12;
@@ -269,7 +268,7 @@
     display: grid;
     gap: var(--gap-1);
     padding-top: var(--gap-3);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   .called {

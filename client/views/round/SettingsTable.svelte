@@ -3,35 +3,34 @@
   import { wholePercent } from './format-measurement.ts';
 
   /**
-   * A cell for each combination of three settings of a lab. The values of one setting are the rows, those of `inner`
-   * the columns, and each value of `outer` has a table. A cell shows what this class has measured, and a click on it
-   * opens a round with its settings.
+   * Shows a cell for each combination of three settings of a lab: by row, by column and by table. A cell has up to two
+   * percentages that this class has measured, and a click on it starts a round with its settings.
    */
   interface Props {
     table: SettingsTable;
-    /** Null if no round can be opened. */
+    /** Null disables the cells. */
     onopen: ((settings: TableCell['settings']) => void) | null;
   }
   const { table, onopen }: Props = $props();
-  const [outer, inner] = $derived(table.columns);
+  const [tableSetting, columnSetting] = $derived(table.columns);
 </script>
 
 <section class="stack" aria-label="What this class has found">
-  {#each outer.values as outerValue, tableIndex (outerValue)}
+  {#each tableSetting.values as tableValue, tableIndex (tableValue)}
     <table class:first={tableIndex === 0}>
-      <caption>{outer.label} <b>{outerValue}</b></caption>
+      <caption>{tableSetting.label} <b>{tableValue}</b></caption>
       <thead>
         <tr>
-          <th scope="row">{inner.label}</th>
-          {#each inner.values as column (column)}<th scope="col">{column}</th>{/each}
+          <th scope="row">{columnSetting.label}</th>
+          {#each columnSetting.values as column (column)}<th scope="col">{column}</th>{/each}
         </tr>
       </thead>
       <tbody>
         {#each table.rows as { label: rowLabel, cells } (rowLabel)}
           <tr>
             <th scope="row">{rowLabel}</th>
-            {#each inner.values as column, i (column)}
-              {@const cell = cells[tableIndex * inner.values.length + i]!}
+            {#each columnSetting.values as column, columnIndex (column)}
+              {@const cell = cells[tableIndex * columnSetting.values.length + columnIndex]!}
               <td>
                 <button
                   type="button"
@@ -39,14 +38,14 @@
                   disabled={onopen === null}
                   onclick={() => onopen?.(cell.settings)}
                 >
-                  <span class="unseen">{Object.values(cell.settings).join(', ')}.</span>
+                  <span class="visually-hidden">{Object.values(cell.settings).join(', ')}.</span>
                   {#each cell.measures ?? [] as { name, label, value } (name)}
                     <span class:whole={value === 1} title={label}>
-                      <span class="unseen">{label}:</span>
+                      <span class="visually-hidden">{label}:</span>
                       {wholePercent(value)}
                     </span>
                   {:else}
-                    <span class="open">? <span class="unseen">Not played yet</span></span>
+                    <span class="open">? <span class="visually-hidden">Not played yet</span></span>
                   {/each}
                 </button>
               </td>
@@ -56,7 +55,7 @@
       </tbody>
     </table>
   {/each}
-  <p class="dim">
+  <p class="muted">
     Of 100 runs,
     {table.measureLabels.map((each, i) => `${i === 0 ? 'above' : 'below'}: ${each.toLowerCase()}`).join('; ')}.
     {#if onopen}Choose a cell, and ask the class.{/if}
@@ -77,11 +76,11 @@
 
   caption {
     padding-bottom: var(--gap-2);
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   b {
-    color: var(--ink);
+    color: var(--text);
   }
 
   th {
@@ -97,12 +96,12 @@
   thead th {
     height: 4.6rem;
     vertical-align: bottom;
-    color: var(--ink-2);
+    color: var(--text-muted);
     font-size: var(--size-small);
   }
 
   tbody tr {
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   td {
@@ -116,7 +115,7 @@
     }
 
     table:not(.first) {
-      border-inline-start: 1px solid var(--mark);
+      border-inline-start: 1px solid var(--border-strong);
     }
 
     table:not(.first) th[scope='row'] {
@@ -144,11 +143,11 @@
   }
 
   button:hover:enabled {
-    background: var(--raised);
+    background: var(--surface-raised);
   }
 
   button[aria-current='true'] {
-    border-color: var(--ink);
+    border-color: var(--text);
   }
 
   .whole {
@@ -156,7 +155,7 @@
   }
 
   .open {
-    color: var(--ink-2);
+    color: var(--text-muted);
     font-weight: 400;
   }
 </style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The steps of a lab's script as a checklist, with a progress bar at the current step. */
+  /** The steps that a lab's round goes through, as a checklist, with a progress bar at the current one. */
   interface Props {
     steps: readonly string[];
     currentIndex: number;
@@ -9,7 +9,7 @@
   const { steps, currentIndex, progress = null }: Props = $props();
 </script>
 
-<ol class="dim">
+<ol class="muted">
   {#each steps as step, index (step)}
     <li
       class:now={index === currentIndex}
@@ -39,7 +39,7 @@
   }
 
   .now {
-    color: var(--ink);
+    color: var(--text);
     font-weight: 600;
   }
 

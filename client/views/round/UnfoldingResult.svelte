@@ -1,6 +1,6 @@
 <script lang="ts">
   import { missedAnswerOf, verdictsOf } from '#src/lesson/lead/unfolding.ts';
-  import { WITH_VERDICT } from '#src/room/activity/diagram.ts';
+  import { VERDICT_MOMENT } from '#src/room/activity/diagram.ts';
   import type { TeacherActivityView, Unfolding } from '#src/lesson/observer/activity-view.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Fitted from '../../ui/Fitted.svelte';
@@ -12,14 +12,15 @@
   import { rightAnswerCount } from './format-measurement.ts';
 
   /**
-   * The result of a lab's round on the projector, one slide for each click: the headline, each decisive moment of the
-   * story (the picture of why it ended that way), the verdict that names the cause, the concept's name (`idea`), and
-   * then everything together (`whole`). `Result.svelte` shows all of it at once.
+   * A lab's result on the projector, one slide for each click: the headline, each decisive moment, the verdict on the
+   * cause, the concept's name (`idea`), and everything together (`whole`). If the class's round was an exception, the
+   * slides after the headline explain `another round`: another team's, or a simulated one.
    */
   const { activity, unfolding }: { activity: TeacherActivityView; unfolding: Unfolding } = $props();
   const { round } = $derived(unfolding);
   const { concept } = $derived(activity);
   const step = $derived(unfolding.steps[unfolding.index]!);
+  /** The round as a space-time diagram, perhaps with a `diagram` that replaces it. Null if there's only a sentence. */
   const story = $derived(typeof round.story === 'string' ? null : round.story);
 
   /** The answer to the lab's question that theory expects. Null unless this round has shown another answer. */
@@ -38,9 +39,9 @@
     if (step.kind === 'moment') return story?.moments[step.index]?.says;
     return step.kind === 'verdict' && story?.diagram ? verdictsOf(story.diagram)[step.index] : round.result;
   });
-  /** The index of the moment up to which the picture is drawn. Verdicts follow the moments. Undefined for all of it. */
+  /** The last moment that is drawn, or undefined for all. Verdicts count as moments from `VERDICT_MOMENT` on. */
   const currentMoment = $derived(
-    step.kind === 'moment' ? step.index : step.kind === 'verdict' ? WITH_VERDICT + step.index : undefined,
+    step.kind === 'moment' ? step.index : step.kind === 'verdict' ? VERDICT_MOMENT + step.index : undefined,
   );
 
   let width = $state(0);
@@ -59,24 +60,27 @@
 {/snippet}
 
 <article class={['slide', step.kind]} aria-label="The result">
-  <p data-testid="result-step" class="unseen" role="status">Step {unfolding.index + 1} of {unfolding.steps.length}</p>
+  <p data-testid="result-step" class="visually-hidden" role="status">
+    Step {unfolding.index + 1} of {unfolding.steps.length}
+  </p>
   {#if step.kind === 'headline'}
-    <Fitted maxPx={28}>
+    <Fitted maxFontPx={28}>
       <div role="status">
         <h2>{missedAnswer === null ? '' : 'This time was an exception. '}{activity.result}</h2>
       </div>
+      <!-- `endings` has each team's result. -->
       {#if activity.endings[0]}
-        <p class="dim">
+        <p class="muted">
           That was team {activity.endings[0].team + 1}. {alikeTeamsSentence(activity.endings, activity.endings[0])}
         </p>
       {/if}
       {#if typeof activity.story === 'string' && missedAnswer === null}<p>{activity.story}</p>{/if}
       <div class="prediction">
-        <p class="dim">You were asked: {activity.ask}</p>
+        <p class="muted">You were asked: {activity.question}</p>
         <p>
           <b class="good">{missedAnswer === null ? '✓' : 'Usually:'} {rightAnswers.join(', or ')}</b>
           {#if activity.answeredCount > 0}
-            <span class="dim"
+            <span class="muted"
               >· {rightAnswerCount(activity.answers)} of {activity.answeredCount} of you expected that.</span
             >
           {/if}
@@ -84,27 +88,27 @@
       </div>
     </Fitted>
   {:else if step.kind === 'another round'}
-    <Fitted maxPx={28}>
+    <Fitted maxFontPx={28}>
       <p class="whose">{sourceLabel}</p>
       <h2 aria-live="polite">{round.result}</h2>
     </Fitted>
   {:else if step.kind === 'idea'}
-    <Fitted maxPx={32}>
+    <Fitted maxFontPx={32}>
       <h2 aria-live="polite">{@render conceptSentence()}</h2>
-      {#if concept?.more}<p>{concept.more[0]!.toUpperCase()}{concept.more.slice(1)}.</p>{/if}
+      {#if concept?.definition}<p>{concept.definition[0]!.toUpperCase()}{concept.definition.slice(1)}.</p>{/if}
     </Fitted>
   {:else}
     <div class="sentence">
-      <Fitted maxPx={step.kind === 'whole' ? 30 : 38} align="start">
+      <Fitted maxFontPx={step.kind === 'whole' ? 30 : 38} align="start">
         <h2 aria-live="polite">
-          {#if step.kind === 'moment'}<b class="numbered">{step.index + 1}</b>{/if}<span>{sentence}</span>
+          {#if step.kind === 'moment'}<b class="number-badge">{step.index + 1}</b>{/if}<span>{sentence}</span>
         </h2>
       </Fitted>
     </div>
     <Boundary what="the story">
       {#if story?.diagram}
         {@const { diagram } = story}
-        <Fitted maxPx={step.kind === 'whole' ? 24 : 30}
+        <Fitted maxFontPx={step.kind === 'whole' ? 24 : 30}
           ><Diagram {diagram} timeline={story} {currentMoment} isFitted /></Fitted
         >
       {:else if story}
@@ -113,17 +117,17 @@
           <div class="rows" style:zoom>
             <TimelinePicture timeline={story} hasCaptions={false} currentMoment={currentMoment ?? Infinity} />
           </div>
-          {#if currentMoment === undefined}<p class="left-out dim">{leftOutCaptionOf(story)}</p>{/if}
+          {#if currentMoment === undefined}<p class="left-out muted">{leftOutCaptionOf(story)}</p>{/if}
         </div>
       {:else}
-        <Fitted maxPx={28}><p>{round.story}</p></Fitted>
+        <Fitted maxFontPx={28}><p>{round.story}</p></Fitted>
       {/if}
     </Boundary>
     <footer>
       <p class="called">
         {#if step.kind === 'whole'}{@render conceptSentence()}{/if}
       </p>
-      {#if sourceLabel}<p class={round.source === 'simulator' ? 'whose' : 'dim'}>{sourceLabel}</p>{/if}
+      {#if sourceLabel}<p class={round.source === 'simulator' ? 'whose' : 'muted'}>{sourceLabel}</p>{/if}
     </footer>
   {/if}
 </article>
@@ -148,7 +152,7 @@
 
   h2 {
     margin-bottom: 0.35em;
-    color: var(--ink);
+    color: var(--text);
     font-size: 1.85em;
     font-weight: 700;
     line-height: 1.12;
@@ -161,7 +165,7 @@
     font-size: 1em;
   }
 
-  .numbered {
+  .number-badge {
     flex: none;
     width: 1.5em;
     height: 1.5em;
@@ -173,7 +177,7 @@
   .prediction {
     margin-top: 1.4em;
     padding-top: 0.7em;
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   .good {

@@ -1,9 +1,8 @@
 import type { TeamEnding } from '#src/room/activity/activity.ts';
 
 /**
- * A sentence that says how many teams' rounds had the same outcome as this team's. An outcome is the answer to the
- * lab's question that a round has shown. The sentence is empty if this round showed none, because such rounds needn't
- * be alike.
+ * When a class plays a lab in teams, this says how many had the same outcome as one team. An outcome is the answer to
+ * the lab's question that a team's round has shown. If this team's has shown none, the sentence is empty.
  */
 export function alikeTeamsSentence(endings: readonly TeamEnding[], { outcome }: TeamEnding): string {
   if (outcome === null) return '';

@@ -4,7 +4,7 @@ import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 
 /** Formats what a lab's rounds have measured, for pages and for the CSV download. */
 
-/** '42%' for a share, '3.5' for any other number, and a dash if nothing was measured. */
+/** '42%' for a share (a fraction from 0 to 1), '3.5' for any other number, and a dash if nothing was measured. */
 export function formatMeasurement(value: number | null, { isShare }: Pick<Measurement, 'isShare'>): string {
   if (value === null) return '–';
   return isShare ? `${wholePercent(value)}%` : String(Number(value.toFixed(1)));
@@ -14,7 +14,7 @@ export function formatMeasurement(value: number | null, { isShare }: Pick<Measur
 export const wholePercent = (share: number): number =>
   share === 0 || share === 1 ? 100 * share : Math.min(99, Math.max(1, Math.round(100 * share)));
 
-/** How many students gave a right answer. */
+/** How many students predicted the round's result correctly. */
 export const rightAnswerCount = (answers: PlayedRound['answers']): number =>
   answers.reduce((sum, { isRight, count }) => sum + (isRight ? count : 0), 0);
 
@@ -27,7 +27,7 @@ export function measurementRows(rounds: readonly PlayedRound[]): CsvRows {
       measures.map(({ label, value, theory }) => [
         new Date(at).toISOString(),
         title,
-        settingTexts.map((each) => each.join(': ')).join('; '),
+        settingTexts.map((labelAndValue) => labelAndValue.join(': ')).join('; '),
         label,
         value,
         theory ?? '',

@@ -19,13 +19,14 @@
     announcement: string;
   }
   const { view, nodes, now, selected, selectedNode, announcement, onselectnode }: Props = $props();
-  const hidden = getHidden();
+  const wordsHiddenByTeacher = getHidden();
 
   let pictureElement = $state<HTMLElement>();
   let isOverEvent = $state(false);
-  const bottom = $derived(view.y(nodes.length - 0.5));
-  /** `orders` are the teacher's actions, such as a partition, which are labelled below the rows. */
-  const { strokes, orders } = $derived(view.picture);
+  /** `view.y(row)` is a row's centre line, so half a row further is its lower edge. */
+  const rowsBottomPx = $derived(view.y(nodes.length - 0.5));
+  /** The teacher's actions, such as a partition, are labelled below the rows. */
+  const { strokes, teacherActions } = $derived(view.picture);
 
   /** Paints the canvas, and paints it again whenever the strokes or the theme's colours change. */
   function draw(canvas: HTMLCanvasElement): () => void {
@@ -41,9 +42,9 @@
   function onWheel(event: WheelEvent & { readonly currentTarget: HTMLElement }): void {
     const { scrollHeight, clientHeight } = event.currentTarget;
     const scrollsRows = scrollHeight > clientHeight && !event.shiftKey;
-    if (event.ctrlKey) view.zoom(Math.exp(event.deltaY / WHEEL_ZOOM_PX), pointOf(event).x);
-    else if (event.deltaX !== 0) view.scrollBy(-event.deltaX);
-    else if (!scrollsRows) view.scrollBy(-event.deltaY);
+    if (event.ctrlKey) view.zoomOutByFactor(Math.exp(event.deltaY / WHEEL_ZOOM_PX), pointOf(event).x);
+    else if (event.deltaX !== 0) view.scrollBackByPx(-event.deltaX);
+    else if (!scrollsRows) view.scrollBackByPx(-event.deltaY);
     else return;
     event.preventDefault();
   }
@@ -77,15 +78,16 @@
     movedPx += Math.abs(x - previousX);
     if (movedPx <= MAX_CLICK_PX) return;
     const otherFingerX = [...pressedXs].find(([id]) => id !== event.pointerId)?.[1];
-    if (otherFingerX === undefined) return view.scrollBy(x - previousX);
+    if (otherFingerX === undefined) return view.scrollBackByPx(x - previousX);
     const [gapBefore, gapAfter] = [previousX, x].map((each) => Math.max(MIN_PINCH_PX, Math.abs(each - otherFingerX)));
-    view.zoom(gapBefore! / gapAfter!, otherFingerX);
+    view.zoomOutByFactor(gapBefore! / gapAfter!, otherFingerX);
   }
 
   function onPointerUp(event: PointerEvent): void {
     if (!pressedXs.delete(event.pointerId) || movedPx > MAX_CLICK_PX) return;
     const point = pointOf(event);
     const node = nodes[view.rowAt(point.y)];
+    // The nodes' names are to the left of the canvas.
     if (point.x < 0 && node) onselectnode?.(node.id);
     else view.select(view.eventAt(point));
   }
@@ -102,7 +104,7 @@
   tabindex="0"
   role="application"
   aria-label="Space-time diagram. Arrow keys go from event to event. The button Events lists them."
-  style:--pitch="{view.pitchPx}px"
+  style:--pitch="{view.rowHeightPx}px"
   bind:clientHeight={view.height}
   onkeydown={onKeydown}
   onwheel={onWheel}
@@ -114,31 +116,34 @@
 >
   <div class="names" style:padding-block="{view.y(-0.5)}px">
     {#each nodes as { id, name } (id)}
-      <span class="clip" data-by={id} title={name} class:chosen={id === selectedNode}>{name}</span>
+      <span class="truncate" data-by={id} title={name} class:chosen={id === selectedNode}>{name}</span>
     {/each}
   </div>
   <div
     class="picture"
     style:cursor={isOverEvent ? 'pointer' : 'grab'}
-    style:--bottom="{bottom}px"
+    style:--bottom="{rowsBottomPx}px"
     aria-hidden="true"
     bind:this={pictureElement}
     bind:clientWidth={view.width}
   >
     {#each ticksOf(view, view.recordedPeriod.from) as { x, label } (label)}
-      <span class="clip" title={label} style:left="{x}px">{label}</span>
+      <span class="truncate" title={label} style:left="{x}px">{label}</span>
     {/each}
-    {#each orders as order, i (i)}
-      {@const x = view.x(order.at)}
-      {@const title = withShownNames(hidden(), order.title)}
-      <span class="order clip" {title} style:left="{x}px" style:width="{view.x(orders[i + 1]?.at ?? view.to) - x}px"
-        >{title}</span
+    {#each teacherActions as action, i (i)}
+      {@const x = view.x(action.at)}
+      {@const title = withShownNames(wordsHiddenByTeacher(), action.title)}
+      <span
+        class="order truncate"
+        {title}
+        style:left="{x}px"
+        style:width="{view.x(teacherActions[i + 1]?.at ?? view.to) - x}px">{title}</span
       >
     {/each}
     {#if now < view.to}<span class="now" style:left="{view.x(now)}px"></span>{/if}
     <canvas {@attach draw}></canvas>
   </div>
-  <span class="unseen" aria-live="polite">{announcement}</span>
+  <span class="visually-hidden" aria-live="polite">{announcement}</span>
 </div>
 
 <style>
@@ -170,8 +175,8 @@
 
   /* The selected node's row is a band across the picture. */
   .chosen {
-    background: var(--sunk);
-    box-shadow: 0 0 0 100vmax var(--sunk);
+    background: var(--surface-sunken);
+    box-shadow: 0 0 0 100vmax var(--surface-sunken);
     clip-path: inset(0 -100vmax);
   }
 
@@ -193,8 +198,8 @@
     inset: 0 -12px auto auto;
     height: var(--bottom);
     padding-inline-start: 5px;
-    border-inline-start: 1px solid var(--line);
-    color: var(--ink-2);
+    border-inline-start: 1px solid var(--border-subtle);
+    color: var(--text-muted);
   }
 
   .picture .order {

@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import { timeOfDay } from '../words/time-words.ts';
   import { formatElapsed } from './time-axis.ts';
-  import { eventLabel } from './picture.ts';
+  import { eventName } from './picture.ts';
   import { getHidden } from '../hidden-words.ts';
   import { eventText } from './event-text.ts';
 
@@ -17,7 +17,7 @@
     onclose: () => void;
   }
   const { event, start, nameOf, onclose }: Props = $props();
-  const hidden = getHidden();
+  const wordsHiddenByTeacher = getHidden();
   let showsClocks = $state(false);
 
   const clocks = $derived([
@@ -30,11 +30,11 @@
 </script>
 
 <section aria-label="The selected event">
-  <div class="beside">
+  <div class="flex-row">
     <p>
-      <b>{eventLabel(event, nameOf)}</b>
-      {eventText(hidden(), event, nameOf)}
-      <span class="dim">at {formatElapsed(event.at - start, 1)}</span>
+      <b>{eventName(event, nameOf)}</b>
+      {eventText(wordsHiddenByTeacher(), event, nameOf)}
+      <span class="muted">at {formatElapsed(event.at - start, 1)}</span>
     </p>
     <Button look="plain" aria-expanded={showsClocks} onclick={() => (showsClocks = !showsClocks)}>Clocks</Button>
     <Button look="plain" onclick={onclose}>Clear</Button>
@@ -43,7 +43,7 @@
     <dl>
       {#each clocks as [name, value] (name)}
         <div>
-          <dt class="dim">{name}</dt>
+          <dt class="muted">{name}</dt>
           <dd class="mono">{value}</dd>
         </div>
       {/each}
@@ -57,7 +57,7 @@
     max-height: 45%;
     overflow: auto;
     padding-inline: var(--gap-4);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   p {

@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import Grid from '../../ui/Grid.svelte';
   import { formatElapsed } from './time-axis.ts';
-  import { eventLabel } from './picture.ts';
+  import { eventName } from './picture.ts';
   import { getHidden } from '../hidden-words.ts';
   import { eventText } from './event-text.ts';
 
@@ -18,7 +18,7 @@
     onselect: (event: TraceEvent) => void;
   }
   const { events, start, selected, nameOf, onselect }: Props = $props();
-  const hidden = getHidden();
+  const wordsHiddenByTeacher = getHidden();
 
   const PAGE_SIZE = 50;
   let requestedPage = $state(0);
@@ -28,7 +28,7 @@
 </script>
 
 <section aria-label="The picture as a table">
-  <div class="scroll">
+  <div class="scroll-x">
     <Grid
       label="Events in the picture, by time"
       columns={['Event', 'What happened', 'Lamport'].map((name) => ({ id: name, name }))}
@@ -36,20 +36,21 @@
         id: String(i),
         name: formatElapsed(event.at - start, 1),
         cells: [
-          { label: eventLabel(event, nameOf) },
-          { label: eventText(hidden(), event, nameOf) },
+          { label: eventName(event, nameOf) },
+          { label: eventText(wordsHiddenByTeacher(), event, nameOf) },
           { label: String(event.lamport) },
         ],
       }))}
       selected={selected ? [String(pageEvents.indexOf(selected))] : []}
       onchoose={(row) => row !== null && onselect(pageEvents[Number(row)]!)}
     >
+      <!-- `Grid` draws each cell with this snippet. -->
       {#snippet mark({ label })}{label}{/snippet}
     </Grid>
   </div>
-  <nav class="beside" aria-label="Pages of the table">
+  <nav class="flex-row" aria-label="Pages of the table">
     <Button look="plain" disabled={currentPage === 0} onclick={() => (requestedPage = currentPage - 1)}>Earlier</Button>
-    <span class="dim">
+    <span class="muted">
       {events.length === 0
         ? 'Nothing happened in this window.'
         : `${currentPage * PAGE_SIZE + 1} to ${currentPage * PAGE_SIZE + pageEvents.length} of ${events.length}`}
@@ -68,8 +69,9 @@
     flex-direction: column;
   }
 
-  .scroll {
+  .scroll-x {
     flex: 1;
+    /* `Grid` reads `--side` to keep its sticky column at the very edge. */
     --side: var(--gap-4);
     overflow: auto;
     padding-inline: var(--side);

@@ -9,15 +9,12 @@
   import Diagram from './Diagram.svelte';
   import EventDetails from './EventDetails.svelte';
   import EventTable from './EventTable.svelte';
-  import { eventLabel } from './picture.ts';
+  import { eventName } from './picture.ts';
   import { type SpaceTimeProps, SpaceTimeView } from './space-time.svelte.ts';
   import { getHidden } from '../hidden-words.ts';
   import { eventText } from './event-text.ts';
 
-  /**
-   * The panel that shows a class's recorded events (its trace), in three tabs: as a space-time (Lamport) diagram, as a
-   * table, and as charts of the traffic.
-   */
+  /** Shows a class's trace in three tabs: as a space-time (Lamport) diagram, as a table, and as traffic charts. */
   interface Props extends SpaceTimeProps {
     /** What waits to be sent on each link. Null in a replay, because queues aren't recorded. */
     queues: readonly LinkQueue[] | null;
@@ -25,9 +22,10 @@
     subset?: { readonly title: string; readonly nodes: SpaceTimeProps['nodes'] } | null;
   }
   const { subset = null, queues, nodes, ...rest }: Props = $props();
-  const hidden = getHidden();
+  const wordsHiddenByTeacher = getHidden();
   let showsAll = $state(false);
   const diagramProps = $derived({ ...rest, nodes: subset === null || showsAll ? nodes : subset.nodes });
+  /** `traceVersion` is 0 while the trace is empty. `secondSelected` is an event to compare with the selected one. */
   const { traceIndex, traceVersion, now, selected, secondSelected = null } = $derived(rest);
   const view = new SpaceTimeView(() => diagramProps);
 
@@ -39,18 +37,18 @@
   let tab = $state<(typeof TABS)[number]['value']>('time');
   function showTab(newTab: typeof tab): void {
     tab = newTab;
-    // Nobody can read rows that keep moving.
-    if (newTab === 'events') view.follow(false);
+    // The table stops following new events, because nobody can read rows that keep moving.
+    if (newTab === 'events') view.followPresent(false);
   }
 
   const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? id;
 
-  const isMeasured = $derived(view.width > 0);
+  const hasWidth = $derived(view.width > 0);
   let panel = $state<HTMLElement>();
-  // Brings events that were selected elsewhere into the picture.
+  // Scrolls the diagram to events that were selected elsewhere on the page.
   $effect(() => {
     const events = [selected, secondSelected].filter((event) => event !== null);
-    if (isMeasured && events.length > 0) untrack(() => view.bringIntoView(events));
+    if (hasWidth && events.length > 0) untrack(() => view.bringIntoView(events));
     if (secondSelected === null) return;
     tab = 'time';
     // On a phone, the diagram is further down.
@@ -66,7 +64,7 @@
     }
     if (secondSelected === null) return 'Bold: what could have caused it. Faint: what it knew nothing of.';
     const order = traceIndex.causality.order(selected, secondSelected);
-    const [a, b] = [selected, secondSelected].map((event) => eventLabel(event, nameOf));
+    const [a, b] = [selected, secondSelected].map((event) => eventName(event, nameOf));
     // A vector clock of the maximum size may have dropped entries, so it can't prove that events are concurrent.
     if (order === 'concurrent' && Object.keys(secondSelected.vector).length >= MAX_CLOCK_ENTRIES)
       return `${a} and ${b} seem concurrent. In a class this large, the page may have missed a message between them.`;
@@ -75,35 +73,35 @@
   });
 </script>
 
-{#snippet tool(label: string, key: string, symbol: string, act: () => void)}
-  <Button look="plain" aria-label={label} title="{label} ({key})" onclick={act}>{symbol}</Button>
+{#snippet tool(label: string, shortcutKey: string, symbol: string, act: () => void)}
+  <Button look="plain" aria-label={label} title="{label} ({shortcutKey})" onclick={act}>{symbol}</Button>
 {/snippet}
 
 <section class="spacetime" aria-label="Space and time" bind:this={panel}>
-  <header class="beside wrap">
+  <header class="flex-row wrap">
     <Choice label="What has happened" options={TABS} chosen={tab} onchoose={showTab} />
     {#if tab !== 'traffic' && traceVersion > 0}
-      <div class="beside" role="toolbar" aria-label="The space-time diagram">
-        {@render tool('Previous event', ',', '‹', () => view.step(-1))}
-        {@render tool('Next event', '.', '›', () => view.step(1))}
-        {@render tool('Less detail', '−', '−', () => view.zoomBy(-1))}
-        {@render tool('More detail', '+', '+', () => view.zoomBy(1))}
+      <div class="flex-row" role="toolbar" aria-label="The space-time diagram">
+        {@render tool('Previous event', ',', '‹', () => view.stepToEvent(-1))}
+        {@render tool('Next event', '.', '›', () => view.stepToEvent(1))}
+        {@render tool('Less detail', '−', '−', () => view.zoomInBySteps(-1))}
+        {@render tool('More detail', '+', '+', () => view.zoomInBySteps(1))}
       </div>
-      {#if tab === 'time' && caption !== ''}<p class="dim">{caption}</p>{/if}
+      {#if tab === 'time' && caption !== ''}<p class="muted">{caption}</p>{/if}
       {#if subset !== null}
         <Button look="plain" onclick={() => (showsAll = !showsAll)}>
           {showsAll ? `Only ${subset.title}` : `Show all ${nodes.length}`}
         </Button>
       {/if}
-      {#if !view.isFollowing}
-        <Button look="plain" onclick={() => view.follow(true)}>Back to now</Button>
+      {#if !view.isFollowingPresent}
+        <Button look="plain" onclick={() => view.followPresent(true)}>Back to now</Button>
       {/if}
     {/if}
   </header>
   <!-- The traffic tab is hidden rather than removed, so that it keeps the queue sizes that it has seen. -->
   <div class="rest" hidden={tab !== 'traffic'}><Traffic {traceIndex} {now} {queues} {nameOf} /></div>
   {#if traceVersion === 0 && tab !== 'traffic'}
-    <p class="nothing dim">
+    <p class="nothing muted">
       Nothing has happened yet. Each node will be a line here, and each message an arrow from one line to another.
     </p>
   {:else if tab === 'events'}
@@ -118,7 +116,9 @@
     <Diagram
       {...diagramProps}
       {view}
-      announcement={selected ? `${eventLabel(selected, nameOf)} ${eventText(hidden(), selected, nameOf)}` : ''}
+      announcement={selected
+        ? `${eventName(selected, nameOf)} ${eventText(wordsHiddenByTeacher(), selected, nameOf)}`
+        : ''}
     />
   {/if}
   {#if selected !== null && tab !== 'traffic'}
@@ -138,7 +138,7 @@
     flex: none;
     gap: 0 var(--gap-4);
     padding-inline: var(--gap-2);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   header p {

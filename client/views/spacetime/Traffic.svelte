@@ -7,7 +7,7 @@
   import { scrollable } from '../../ui/dom/scrollable.ts';
   import { formatBytes } from '../words/rule-words.ts';
   import {
-    minuteBefore,
+    trafficInMinuteBefore,
     chartPathOf,
     roundUpForAxis,
     type TrafficSecond,
@@ -16,10 +16,7 @@
   } from './traffic.ts';
   import { roundedDuration } from '../words/time-words.ts';
 
-  /**
-   * Two line charts of the last minute: the messages that the class sent each second, and the bytes that waited in its
-   * links' queues.
-   */
+  /** Two line charts of the last minute: the messages sent each second, and the bytes that waited in links' queues. */
   interface Props {
     traceIndex: TraceIndex;
     now: Milliseconds;
@@ -30,8 +27,8 @@
   const { traceIndex, now, queues, nameOf }: Props = $props();
 
   let isVisible = $state(false);
-  // The charts end before this second since 1970. They lag by one, because reports about the last whole second may
-  // still be on their way. Null while nobody sees them, so nothing is computed.
+  // Where the charts end, in seconds since 1970. That's one second early, because nodes may not have reported their
+  // latest events yet. Null while the charts are out of sight, so that nothing is computed.
   const endSecond = $derived(isVisible ? Math.floor(now / 1_000) - 1 : null);
   let lastMinute = $state.raw<readonly TrafficSecond[]>([]);
   let slowestLink = $state.raw<DirectionLatency | null>(null);
@@ -44,10 +41,10 @@
     longestQueue = longestFirst[0] ?? null;
     slowestLink = slowestDirection(endSecond, traceIndex);
     const queuedBytes = queues && longestFirst.reduce((sum, { bytes }) => sum + bytes, 0);
-    lastMinute = minuteBefore(endSecond, traceIndex, lastMinute, queuedBytes);
+    lastMinute = trafficInMinuteBefore(endSecond, traceIndex, lastMinute, queuedBytes);
   }
   const directionText = ({ from, to }: DirectionLatency | LinkQueue) => `${nameOf(from)} to ${nameOf(to)}`;
-  const sizeText = (count: number): string => formatBytes(Number(count.toPrecision(2)));
+  const sizeText = (bytes: number): string => formatBytes(Number(bytes.toPrecision(2)));
 </script>
 
 {#snippet chart(
@@ -61,10 +58,10 @@
   <section>
     <h3>{title}</h3>
     <b>{format(values.at(-1) ?? 0)}</b>
-    <p class="dim">{sentence}</p>
+    <p class="muted">{sentence}</p>
   </section>
   <div class="line">
-    <span class="dim">{format(axisMax)}</span>
+    <span class="muted">{format(axisMax)}</span>
     <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
       <path d={chartPathOf(values, axisMax)} />
     </svg>
@@ -78,8 +75,8 @@
       ? `Slowest link: ${directionText(slowestLink)}, ${roundedDuration(Math.max(0, slowestLink.meanMs))}`
       : 'No message has arrived lately.',
     lastMinute.map(({ messages }) => messages),
-    String,
-    10,
+    /* format */ String,
+    /* minAxisMax */ 10,
   )}
   {#if queues !== null}
     {@render chart(
@@ -89,12 +86,12 @@
         : 'Every link keeps up.',
       lastMinute.map(({ queuedBytes }) => queuedBytes),
       sizeText,
-      1_000,
+      /* minAxisMax */ 1_000,
     )}
   {/if}
-  <p class="times dim"><span>1 minute ago</span><span>30 seconds ago</span><span>now</span></p>
+  <p class="times muted"><span>1 minute ago</span><span>30 seconds ago</span><span>now</span></p>
   {#if queues === null}
-    <p class="dim">A recording doesn’t say what waited in queues. You can see that only live.</p>
+    <p class="muted">A recording doesn’t say what waited in queues. You can see that only live.</p>
   {/if}
 </div>
 
@@ -117,7 +114,7 @@
   .line {
     position: relative;
     min-height: 3rem;
-    border-block: 1px solid var(--line);
+    border-block: 1px solid var(--border-subtle);
   }
 
   .line > * {

@@ -1,9 +1,6 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
-/**
- * The geometry of messages' arrows, for the live space-time diagram and for a lab's timeline. Time goes to the right,
- * and each node has a row.
- */
+/** The geometry of messages' arrows in space-time diagrams. Time goes to the right, and each node has a row. */
 
 export interface DiagramPoint {
   readonly x: number;
@@ -19,11 +16,11 @@ export interface DiagramLayout {
   y(row: number): number;
   /** How far a box or a mark reaches from a row's centre line, in pixels. Arrows begin and end at that edge. */
   edgePx?(row: number, at: Milliseconds): number;
-  /** The y at which a lost message was stopped, if that's known. */
+  /** The y at which a lost message's arrow ends, if a partition that is drawn there has stopped it. */
   stopY?(message: DiagramMessage): number | undefined;
 }
 
-/** How strongly a stroke is drawn. They're in drawing order: later ones cover earlier ones. */
+/** How strongly a stroke is drawn. Strokes of a later weight cover those of an earlier one. */
 export const WEIGHTS = ['faint', 'quiet', 'plain', 'bold'] as const;
 export type StrokeWeight = (typeof WEIGHTS)[number];
 
@@ -33,7 +30,6 @@ export interface Stroke {
   /** An arrowhead or a mark, which is filled. */
   readonly tip?: string;
   readonly weight: StrokeWeight;
-  /** A CSS colour, such as `var(--ink)`. */
   readonly color: string;
   readonly isDotted?: boolean;
 }
@@ -54,7 +50,7 @@ export interface Arrow extends Stroke {
   readonly isLost: boolean;
 }
 
-/** Where a lost message's arrow ends, as a share of its path. */
+/** Where a lost message's arrow ends, as a share of the way to its receiver, unless `stopY` says otherwise. */
 const LOST_ARROW_SHARE = 0.55;
 
 /** Half of the angle of an arrowhead, in radians. */
@@ -74,15 +70,15 @@ export function arrowsOf<Message extends DiagramMessage>(
     .flatMap(({ sentAt, arrivesAt }) => (arrivesAt === null ? [] : arrivesAt - sentAt))
     .sort((a, b) => a - b);
   const medianLatencyMs = latenciesMs[Math.floor(latenciesMs.length / 2)] ?? 0;
-  const point = (row: number, at: Milliseconds, direction: number): DiagramPoint => {
+  const edgePoint = (row: number, at: Milliseconds, direction: number): DiagramPoint => {
     return { x: layout.x(at), y: layout.y(row) + direction * (layout.edgePx?.(row, at) ?? 0) };
   };
   return messages.map((message) => {
     const { from, to, sentAt, arrivesAt, isOnItsWay } = message;
     const isLost = arrivesAt === null && !isOnItsWay;
     const direction = Math.sign(to - from);
-    const begin = point(from, sentAt, direction);
-    let end = point(to, arrivesAt ?? sentAt + medianLatencyMs, -direction);
+    const begin = edgePoint(from, sentAt, direction);
+    let end = edgePoint(to, arrivesAt ?? sentAt + medianLatencyMs, -direction);
     if (arrivesAt === null) {
       const y = layout.stopY?.(message) ?? begin.y + LOST_ARROW_SHARE * (end.y - begin.y);
       const share = (y - begin.y) / (end.y - begin.y);
@@ -112,7 +108,7 @@ export function crossPath(px: number): string {
 
 function arrowheadPath(begin: DiagramPoint, end: DiagramPoint, px: number): string {
   const angle = Math.atan2(end.y - begin.y, end.x - begin.x);
-  const side = (angleOffset: number) =>
+  const corner = (angleOffset: number) =>
     coordinates({ x: end.x - px * Math.cos(angle + angleOffset), y: end.y - px * Math.sin(angle + angleOffset) });
-  return `M${coordinates(end)}L${side(HEAD_ANGLE)}L${side(-HEAD_ANGLE)}z`;
+  return `M${coordinates(end)}L${corner(HEAD_ANGLE)}L${corner(-HEAD_ANGLE)}z`;
 }

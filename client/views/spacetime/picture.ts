@@ -14,14 +14,14 @@ import { type Arrow, arrowsOf, crossPath, type DiagramLayout, type Stroke, type 
 export interface SpaceTimeNode {
   readonly id: NodeId;
   readonly name: string;
-  /** A CSS colour, such as `var(--ink)`. */
+  /** A CSS colour, such as `var(--text)`. */
   readonly color?: string | null;
 }
 
 export interface DiagramInput {
   readonly traceIndex: TraceIndex;
   readonly nodes: readonly SpaceTimeNode[];
-  /** The true time or, in a replay, the moment that's shown. */
+  /** The current time or, in a replay, the moment that's shown. */
   readonly now: Milliseconds;
   readonly selected: TraceEvent | null;
   /** A second selected event, to see whether one of the two could have caused the other. */
@@ -35,11 +35,10 @@ export interface DiagramPicture {
   /** How many messages are in the visible period, drawn or not. */
   readonly messageCount: number;
   /** The teacher's actions, such as a partition or a crash, except those aimed at a node that isn't shown. */
-  readonly orders: readonly TraceOrder[];
+  readonly teacherActions: readonly TraceOrder[];
 }
 
-/** The size of an arrowhead. */
-const TIP_PX = 8;
+const ARROWHEAD_PX = 8;
 const MIN_LOST_ARROW_PX = 16;
 
 export function pictureOf(
@@ -66,7 +65,7 @@ export function pictureOf(
     traceIndex.runStatesDuring(id, from, end).flatMap((period): Stroke[] => {
       if (period.state !== 'up' && period.state !== 'paused') return [];
       const line = `M${layout.x(period.from)} ${layout.y(row)}H${layout.x(period.to)}`;
-      return [{ line, weight: 'quiet', color: color ?? 'var(--node)', isDotted: period.state === 'paused' }];
+      return [{ line, weight: 'quiet', color: color ?? 'var(--node-color)', isDotted: period.state === 'paused' }];
     }),
   );
 
@@ -74,8 +73,8 @@ export function pictureOf(
   const flights = traceIndex
     .flightsDuring(from, to)
     .filter((flight) => rowByNode.has(flight.from) && rowByNode.has(flight.to) && !isBackground(flight.protocol));
-  const messages = sampled(flights).flatMap(({ send, receipts, givenUpAt }) => {
-    const isOnItsWay = receipts.length === 0 && givenUpAt > now;
+  const messages = sampled(flights).flatMap(({ send, receipts, givenUpAt: countsAsLostAt }) => {
+    const isOnItsWay = receipts.length === 0 && countsAsLostAt > now;
     const route = { from: rowByNode.get(send.node)!, to: rowByNode.get(send.to)!, sentAt: send.at, isOnItsWay };
     return (receipts.length > 0 ? receipts : [null]).map((receive) => ({
       ...route,
@@ -84,41 +83,44 @@ export function pictureOf(
       color: lookOfProtocol(send.protocol).color,
     }));
   });
-  const arrows = arrowsOf(messages, layout, TIP_PX, MIN_LOST_ARROW_PX);
+  const arrows = arrowsOf(messages, layout, ARROWHEAD_PX, MIN_LOST_ARROW_PX);
 
   const marks = traceIndex.between(from, to).flatMap((event): Stroke[] => {
     const row = rowByNode.get(event.node);
     if (row === undefined || event.type === 'send' || event.type === 'receive' || !isEventShown(event)) return [];
-    const [shape, color = 'var(--ink-2)'] = markOf(event);
+    const [shape, color = 'var(--text-muted)'] = markOf(event);
     const tip = `M${Math.round(layout.x(event.at))} ${layout.y(row)}${shape}`;
     return [{ tip, weight: weightOf(event), color }];
   });
-  /** A circle around each selected event. */
-  const rings = [selected, secondSelected].flatMap((event): Stroke[] => {
+  const selectionRings = [selected, secondSelected].flatMap((event): Stroke[] => {
     if (!event || !rowByNode.has(event.node)) return [];
+    // Two half circles with a radius of 8 px.
     const line = `M${layout.x(event.at) - 8} ${layout.y(rowByNode.get(event.node)!)}a8 8 0 1 0 16 0a8 8 0 1 0-16 0`;
-    return [{ line, weight: 'bold', color: INK }];
+    return [{ line, weight: 'bold', color: TEXT_COLOR }];
   });
-  const orders = traceIndex
+  const teacherActions = traceIndex
     .orders()
-    // An action with a `version` has changed the room's state, so it concerns every node.
+    // Only an action that concerns the whole class, such as a partition, has a `version`.
     .filter(({ at, version, node }) => at >= from && at <= to && (version !== null || rowByNode.has(node)));
-  return { strokes: [...lifelines, ...arrows, ...marks, ...rings], arrows, messageCount: flights.length, orders };
+  return {
+    strokes: [...lifelines, ...arrows, ...marks, ...selectionRings],
+    arrows,
+    messageCount: flights.length,
+    teacherActions,
+  };
 }
 
 /**
- * Whether the diagram shows an event. Of background protocols, such as the failure detector, it only shows verdicts on
- * nodes: a hundred heartbeats a second would hide the one message that matters.
+ * Whether the diagram shows an event. Of background protocols, such as the failure detector, it only shows verdicts
+ * (that a node is alive, suspect or dead): a hundred heartbeats a second would hide the one message that matters.
  */
 export function isEventShown(event: TraceEvent): boolean {
   if (!('protocol' in event) || !isBackground(event.protocol)) return true;
   return event.type === 'annotation' && event.kind === 'verdict';
 }
 
-/**
- * An event's name. 'Heron 31' is the 31st event of the node Heron; 'Heron 2.31' is the 31st of its second incarnation.
- */
-export function eventLabel({ node, incarnation, sequence }: TraceEvent, nameOf: (node: NodeId) => string): string {
+/** 'Heron 31' is the 31st event of the node Heron, and 'Heron 2.31' is the 31st of its second incarnation. */
+export function eventName({ node, incarnation, sequence }: TraceEvent, nameOf: (node: NodeId) => string): string {
   return `${nameOf(node)} ${incarnation === 1 ? '' : `${incarnation}.`}${sequence}`;
 }
 
@@ -136,28 +138,35 @@ function sampled(flights: readonly Flight[]): readonly Flight[] {
   return sample;
 }
 
-const INK = 'var(--ink)';
+const TEXT_COLOR = 'var(--text)';
 
 /** An event's symbol: SVG path data that is relative to the event's point on its lifeline, and its colour. */
 type EventMark = readonly [shape: string, color?: string];
 
 const BAR: EventMark = ['m-1-6h2v12h-2z'];
+const TWO_BARS: EventMark = ['m-3-5h2v10h-2zm4 0h2v10h-2z'];
+const DIAMOND: EventMark = ['m0-5l5 5-5 5-5-5z', TEXT_COLOR];
 const WARNING: EventMark = ['m-3 6l3-6 3 6z', 'var(--alarm)'];
+const TICK_BELOW = 'm-.6 2h1.2v4h-1.2z';
+const TICK_ABOVE = 'm-.6-7h1.2v5h-1.2z';
+const TRIANGLE_ABOVE = 'm0-1l4-7h-8z';
 
 const MARKS: { readonly [Type in TraceEvent['type']]?: EventMark } = {
   start: BAR,
   stop: BAR,
   resume: BAR,
-  pause: ['m-3-5h2v10h-2zm4 0h2v10h-2z'],
-  crash: [crossPath(10), INK],
-  order: ['m0-5l5 5-5 5-5-5z', INK],
+  pause: TWO_BARS,
+  crash: [crossPath(10), TEXT_COLOR],
+  // The teacher's command to a node.
+  order: DIAMOND,
   drop: WARNING,
+  // The node ignores a peer that keeps sending invalid messages.
   quarantine: WARNING,
 };
 
-/** Events without a mark of their own are a tick below the line. A protocol's annotations are drawn above it. */
+/** An annotation is an event that a protocol records itself, such as an edit of the class's shared board. */
 function markOf(event: TraceEvent): EventMark {
-  if (event.type !== 'annotation') return MARKS[event.type] ?? ['m-.6 2h1.2v4h-1.2z'];
+  if (event.type !== 'annotation') return MARKS[event.type] ?? [TICK_BELOW];
   const isEdit = event.protocol === 'board' && event.kind === 'edit';
-  return [isEdit ? 'm0-1l4-7h-8z' : 'm-.6-7h1.2v5h-1.2z', lookOfProtocol(event.protocol).color];
+  return [isEdit ? TRIANGLE_ABOVE : TICK_ABOVE, lookOfProtocol(event.protocol).color];
 }

@@ -17,11 +17,9 @@ export interface SpaceTimeProps extends DiagramInput {
 /** The margin for the time labels above the rows, and for the teacher's actions below them. */
 const VERTICAL_MARGIN_PX = 24;
 
-/** The smallest distance between two rows, so that their names don't touch. */
-const MIN_PITCH_PX = 18;
-
-/** In a tall window, two rows still look like neighbours. */
-const MAX_PITCH_PX = 64;
+/** The rows' names mustn't touch, and the rows mustn't drift apart in a tall window. */
+const MIN_ROW_HEIGHT_PX = 18;
+const MAX_ROW_HEIGHT_PX = 64;
 
 /** The margin before the first event, and after the last one. */
 const SIDE_MARGIN_PX = 10;
@@ -29,7 +27,7 @@ const SIDE_MARGIN_PX = 10;
 /** The initial zoom: about seven seconds fit a laptop, and messages over slow links are visibly slanted. */
 const INITIAL_MS_PER_PX = 6;
 
-/** At this zoom, a message over a LAN is as wide as the screen, and no message is faster. */
+/** At the closest zoom, the arrow of a message over a LAN is about as wide as the screen. */
 const MIN_MS_PER_PX = 0.01;
 
 /** At this zoom, a lesson of 90 minutes fits the screen. */
@@ -41,11 +39,11 @@ const ZOOM_FACTOR = 1.5;
 /** How close to an event a tap must be: about the precision of a finger. */
 const REACH_PX = 14;
 
-const EMPTY_PICTURE: DiagramPicture = { strokes: [], arrows: [], messageCount: 0, orders: [] };
+const EMPTY_PICTURE: DiagramPicture = { strokes: [], arrows: [], messageCount: 0, teacherActions: [] };
 
 /**
  * The visible period of the space-time diagram, which has a row for each node and time along x. It scrolls, zooms, and
- * steps from event to event. The page owns the selection.
+ * steps from event to event. The selected event is a prop, so this only asks the parent to change it.
  */
 export class SpaceTimeView implements DiagramLayout {
   /** The width of the picture, without the column of names. */
@@ -62,7 +60,7 @@ export class SpaceTimeView implements DiagramLayout {
     this.#props = props;
   }
 
-  readonly isFollowing = $derived(this.#rightEdge === null);
+  readonly isFollowingPresent = $derived(this.#rightEdge === null);
 
   /** The period that the trace covers, up to now. */
   readonly recordedPeriod = $derived.by(() => {
@@ -71,10 +69,10 @@ export class SpaceTimeView implements DiagramLayout {
     return { from: timeRange?.from ?? now, to: Math.max(now, timeRange?.to ?? now) };
   });
 
-  /** The distance between rows, in pixels. If they don't fit, the picture is higher than its frame, which scrolls. */
-  readonly pitchPx = $derived.by(() => {
-    const pitchPx = (this.height - 2 * VERTICAL_MARGIN_PX) / Math.max(1, this.#props().nodes.length);
-    return Math.min(MAX_PITCH_PX, Math.max(MIN_PITCH_PX, pitchPx));
+  /** If the rows don't fit, the picture is higher than its frame, which scrolls. */
+  readonly rowHeightPx = $derived.by(() => {
+    const rowHeightPx = (this.height - 2 * VERTICAL_MARGIN_PX) / Math.max(1, this.#props().nodes.length);
+    return Math.min(MAX_ROW_HEIGHT_PX, Math.max(MIN_ROW_HEIGHT_PX, rowHeightPx));
   });
 
   readonly msPerPx = $derived.by(() => {
@@ -100,11 +98,11 @@ export class SpaceTimeView implements DiagramLayout {
   }
 
   y(row: number): number {
-    return VERTICAL_MARGIN_PX + this.pitchPx * (row + 0.5);
+    return VERTICAL_MARGIN_PX + this.rowHeightPx * (row + 0.5);
   }
 
   rowAt(y: number): number {
-    return Math.floor((y - VERTICAL_MARGIN_PX) / this.pitchPx);
+    return Math.floor((y - VERTICAL_MARGIN_PX) / this.rowHeightPx);
   }
 
   readonly picture = $derived.by(() => {
@@ -120,33 +118,32 @@ export class SpaceTimeView implements DiagramLayout {
   });
 
   /** Lets the right edge follow the present, or freezes it where it is. */
-  follow(shouldFollow: boolean): void {
+  followPresent(shouldFollow: boolean): void {
     this.#rightEdge = shouldFollow ? null : this.to;
   }
 
-  /** Positive values scroll back in time. */
-  scrollBy(px: number): void {
+  scrollBackByPx(px: number): void {
     this.#setRightEdge(this.to - px * this.msPerPx);
   }
 
-  /** Zooms out by this factor. The moment at `x` stays in place or, while following the present, the right edge. */
-  zoom(factor: number, x = this.width / 2): void {
+  /** The time at `x` stays in place. While the picture follows the present, the right edge does instead. */
+  zoomOutByFactor(factor: number, x = this.width / 2): void {
     const at = this.timeAt(x);
     const msPerPx = Math.min(MAX_MS_PER_PX, Math.max(MIN_MS_PER_PX, this.msPerPx * factor));
-    if (!this.isFollowing) this.#setRightEdge(at + (this.width - x) * msPerPx);
+    if (!this.isFollowingPresent) this.#setRightEdge(at + (this.width - x) * msPerPx);
     this.#msPerPx = msPerPx;
   }
 
   /** 1 zooms in, and -1 out. */
-  zoomBy(steps: 1 | -1): void {
-    this.zoom(ZOOM_FACTOR ** -steps);
+  zoomInBySteps(steps: 1 | -1): void {
+    this.zoomOutByFactor(ZOOM_FACTOR ** -steps);
   }
 
   /** Scrolls, and zooms out if necessary, until all these events are in the picture. It stops following the present. */
   bringIntoView(events: readonly TraceEvent[]): void {
     const times = events.map(({ at }) => at);
     const [first, last] = [Math.min(...times), Math.max(...times)];
-    if (first >= this.from && last <= this.to) return this.follow(false);
+    if (first >= this.from && last <= this.to) return this.followPresent(false);
     const msPerPx = Math.max(this.msPerPx, (last - first) / (this.width - 2 * SIDE_MARGIN_PX));
     this.#setRightEdge((first + last + this.width * msPerPx) / 2);
     this.#msPerPx = msPerPx;
@@ -156,7 +153,7 @@ export class SpaceTimeView implements DiagramLayout {
    * Selects the next or previous event. With no event selected, it starts from the edge of the picture. Events of the
    * same moment come row by row, so that none is skipped.
    */
-  step(direction: 1 | -1, nodes = this.#props().nodes.map(({ id }) => id)): void {
+  stepToEvent(direction: 1 | -1, nodes = this.#props().nodes.map(({ id }) => id)): void {
     const events = nodes.flatMap((node) => this.#eventsOf(node)).sort((a, b) => a.at - b.at);
     const selectedIndex = events.indexOf(this.#props().selected!);
     const edgeIndex =
@@ -165,7 +162,7 @@ export class SpaceTimeView implements DiagramLayout {
   }
 
   /** Selects the event that is nearest in time on the row above or below. Empty rows are skipped. */
-  stepAcross(direction: 1 | -1): void {
+  stepToRow(direction: 1 | -1): void {
     const { nodes, selected } = this.#props();
     if (selected === null) return;
     const selectedIndex = nodes.findIndex(({ id }) => id === selected.node);
@@ -173,7 +170,7 @@ export class SpaceTimeView implements DiagramLayout {
     this.select(others.map(({ id }) => this.#nearest(id, selected.at)).find((event) => event !== undefined));
   }
 
-  /** The event on that row that is nearest in time, if it's within reach of the pointer. */
+  /** The event on the pointer's row that is nearest in time, if it's within reach of the pointer. */
   eventAt({ x, y }: { readonly x: number; readonly y: number }): TraceEvent | null {
     const node = this.#props().nodes[this.rowAt(y)];
     const nearest = node && this.#nearest(node.id, this.timeAt(x));

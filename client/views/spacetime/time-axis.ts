@@ -3,7 +3,7 @@ import type { DiagramLayout } from './arrows.ts';
 
 /** The ticks and labels of a time axis. */
 
-/** The round intervals that ticks can be apart. Beyond the last, they're a whole number of hours apart. */
+/** The intervals that ticks can be apart. Beyond the last, they're a whole number of hours apart. */
 const TICK_STEPS_MS: readonly Milliseconds[] = [
   0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 60_000, 120_000,
   300_000, 600_000, 900_000, 1_800_000, 3_600_000,
@@ -19,7 +19,7 @@ export function ticksOf(layout: DiagramLayout, start: Milliseconds) {
   const { from, to } = layout;
   const pxPerMs = (layout.x(to) - layout.x(from)) / (to - from);
   const wholeHoursMs = () => HOUR_MS * Math.ceil(MIN_TICK_GAP_PX / (HOUR_MS * pxPerMs));
-  const stepMs = TICK_STEPS_MS.find((each) => each * pxPerMs >= MIN_TICK_GAP_PX) ?? wholeHoursMs();
+  const stepMs = TICK_STEPS_MS.find((ms) => ms * pxPerMs >= MIN_TICK_GAP_PX) ?? wholeHoursMs();
   const firstTick = Math.ceil(Math.max(0, from - start) / stepMs);
   const isLabelledInMs = stepMs < 100 && to - start <= 1_000;
   const ticks = Array.from({ length: Math.max(0, Math.floor((to - start) / stepMs) - firstTick + 1) }, (_, i) => {

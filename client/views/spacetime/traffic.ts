@@ -3,10 +3,10 @@ import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 /** Computes the traffic charts from a class's trace. A `second` or `endSecond` counts whole seconds since 1970. */
 
-/** The length of the chart: about as far back as a class remembers. */
+/** The period that the charts show. */
 const CHART_SECONDS = 60;
 
-/** Nodes may report events this late. It's also long enough for a fair mean latency. */
+/** Nodes may report events this late, so this many seconds are recounted. Mean latencies cover the same period. */
 const RECENT_SECONDS = 10;
 
 export interface TrafficSecond {
@@ -22,7 +22,7 @@ export interface TrafficSecond {
  * others are taken from `previous`, because a large class has 100,000 events a minute. `queuedBytes` is the current
  * size of all queues, which counts for the newest second.
  */
-export function minuteBefore(
+export function trafficInMinuteBefore(
   endSecond: number,
   traceIndex: TraceIndex,
   previous: readonly TrafficSecond[],
@@ -40,7 +40,7 @@ export function minuteBefore(
   });
 }
 
-/** An estimate: nodes only record a sample of their messages, so each counts as many as it stands for. */
+/** An estimate: nodes only record a sample of their messages, so each send counts times its sampling factor. */
 function messagesIn(second: number, traceIndex: TraceIndex): number | null {
   const endMs = (second + 1) * 1_000;
   if (endMs <= (traceIndex.timeRange?.from ?? Infinity)) return null;
@@ -58,8 +58,8 @@ export interface DirectionLatency {
 /** The direction of a link that had the highest mean latency in the last `RECENT_SECONDS`. */
 export function slowestDirection(endSecond: number, traceIndex: TraceIndex): DirectionLatency | null {
   const directions = new Map<string, DirectionLatency & { count: number; meanMs: Milliseconds }>();
-  const flights = traceIndex.flightsDuring((endSecond - RECENT_SECONDS) * 1_000, endSecond * 1_000);
-  for (const { from, to, sentAt, arrivesAt } of flights) {
+  const messageFlights = traceIndex.flightsDuring((endSecond - RECENT_SECONDS) * 1_000, endSecond * 1_000);
+  for (const { from, to, sentAt, arrivesAt } of messageFlights) {
     if (arrivesAt === null || arrivesAt > endSecond * 1_000) continue;
     const direction = directions.get(`${from} ${to}`) ?? { from, to, count: 0, meanMs: 0 };
     directions.set(`${from} ${to}`, direction);

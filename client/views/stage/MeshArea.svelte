@@ -10,8 +10,8 @@
   import type { StageState } from './stage-state.svelte.ts';
 
   /**
-   * The picture of the class's nodes and links, with its legend. It passes clicks and strokes on to the selection and
-   * to the teacher's tools. It fills its parent, which must be positioned.
+   * The picture of the class's nodes and links, with its legend. It passes clicks on to the selection or to the
+   * teacher's tools, which also get the strokes that are drawn to split the class. The parent must be positioned.
    */
   interface Props {
     /** For screen readers. */
@@ -19,6 +19,7 @@
     mesh: DrawnMesh;
     /** The messages to animate along the links. Null for none. */
     flightSource: FlightSource | null;
+    /** The nodes and links that the viewer has selected or is pointing at. */
     pageState: StageState;
     /** The teacher's tools for injecting faults. Null if the viewer can't change the network. */
     tools: StageTools | null;
@@ -39,8 +40,8 @@
   let flightCounts = $state.raw<FlightCounts | null>(null);
   let legendHeightPx = $state(0);
   /**
-   * The height reserved for the notices of who has unplugged whom. It never shrinks, or the nodes would move whenever a
-   * notice comes or goes.
+   * The height reserved for `PulledPlugs`, which says who has cut whose node off. It never shrinks, or the nodes would
+   * move whenever a notice comes or goes.
    */
   let unplugNoticesPx = $state(0);
   /** On a phone, there's no room for the legend next to the picture. */
@@ -61,7 +62,7 @@
 
   function onnodekey(key: string, id: string): boolean {
     const node = parseNodeId(id);
-    return node !== undefined && tools?.nodeKey(key, node) === true;
+    return node !== undefined && tools?.pressKeyOnNode(key, node) === true;
   }
 </script>
 
@@ -119,7 +120,7 @@
     pointer-events: none;
   }
 
-  /* Walls run from edge to edge, so text needs a background. */
+  /* The walls of a partition run from edge to edge, so text needs a background. */
   .legend :global(li) {
     background: var(--surface);
   }

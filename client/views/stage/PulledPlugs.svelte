@@ -29,7 +29,7 @@
     align-items: center;
     gap: var(--gap-2);
     background: var(--surface);
-    color: var(--ink);
+    color: var(--text);
     font-size: clamp(1rem, 1.6 * var(--vw), 1.5rem);
     line-height: 1.3;
   }

@@ -27,20 +27,20 @@
     classSnapshot: ClassSnapshot;
     /** Returns the time for which messages in flight are drawn. Null if they aren't animated. */
     animationTime: (() => Milliseconds) | null;
-    /** The lab or question that is open. Null if none is. */
+    /** The lab or question that is open. */
     activity: TeacherActivityView | null;
+    /** The nodes, links and events that the viewer has selected. */
     pageState: StageState;
     /** The teacher's tools for injecting faults. Null if the viewer can't change the network. */
     tools?: StageTools | null;
-    /** Covers the top of the picture. */
+    /** Lies over the top of the picture. */
     toolbar?: Snippet;
     /** Replaces the picture: a table, or a lab's own view. */
     view?: Snippet | null;
-    /** Replaces everything: a question, or how to join. */
+    /** Replaces the picture and the diagram, such as with a lab's question or the instructions for joining. */
     cover?: Snippet | null;
     /** A recording's playback controls, between the picture and the diagram. */
     playback?: Snippet;
-    /** False leaves out the space-time diagram. */
     hasDiagram?: boolean;
   }
   const props: Props = $props();
@@ -58,7 +58,7 @@
   onDestroy(() => electionWatch.stop());
 
   /** A link counts as in use for this long after a message, so one with a heartbeat every second stays visible. */
-  const ACTIVE_MS = 1_500;
+  const LINK_ACTIVE_MS = 1_500;
 
   /** The name of the lab that is being played, which is also the name of its protocol. Null if none is. */
   const runningLab = $derived(activity !== null && activity.groups.length > 0 ? activity.name : null);
@@ -67,19 +67,21 @@
     // `traceIndex` isn't reactive, but `version` increases when it changes.
     void version;
     if (runningLab === null) return new Set<string>();
-    const flights = traceIndex.flightsDuring(classMoment.at - ACTIVE_MS, classMoment.at);
+    const flights = traceIndex.flightsDuring(classMoment.at - LINK_ACTIVE_MS, classMoment.at);
     return new Set(flights.flatMap(({ protocol, from, to }) => (protocol === runningLab ? linkKey(from, to) : [])));
   });
   const mesh = $derived(drawnMesh(classMoment, activity, activeLinkKeys));
   /** A large class is drawn over several frames: first the page, then the picture, its nodes, and last the diagram. */
   const framesToFill = $derived(Math.floor(mesh.nodes.length / NEW_NODES_PER_FRAME));
+  /** The messages to animate along the links: only the lab's, if one is being played. */
   const flightSource = $derived(props.animationTime && flightsIn(traceIndex, props.animationTime, runningLab));
   const { selection } = $derived(pageState);
   const selectedEventNodes = $derived(
     [pageState.selectedEvent, pageState.conflictingEvent].flatMap((event) => event?.node ?? []),
   );
+  /** The nodes that the diagram shows if the class is too large for it. Null if all fit. */
   const diagramSubset = $derived(nodesForDiagram(mesh, activity, selection.nodes, selectedEventNodes));
-  /** The height in pixels of the toolbar and the election problems, which cover the top of the picture. */
+  /** The height of the toolbar and the election problems, which cover the top of the picture. */
   let topInsetPx = $state(0);
 </script>
 
@@ -104,7 +106,7 @@
         </Boundary>
       </div>
       {#if view}
-        <div class="view scroll">{@render view()}</div>
+        <div class="view scroll-x">{@render view()}</div>
       {:else}
         <AfterFrames frames={Math.min(1, framesToFill)}>
           {@const outlinedNodes = diagramSubset !== null && runningLab !== null ? diagramSubset.nodes : []}
@@ -178,7 +180,7 @@
   .time {
     grid-row: -2 / -1;
     min-height: 0;
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   /* On a student's page, sections have padding. Here, they fill their area. */

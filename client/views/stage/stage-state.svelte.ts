@@ -17,7 +17,7 @@ export class StageState {
   /** The key of the link that is hovered or focused in a list. */
   hoveredLinkKey = $state<string | null>(null);
   selectedEvent = $state.raw<TraceEvent | null>(null);
-  /** A second event to show, because it contradicts the selected one. */
+  /** A second event to show, because it contradicts the selected one, as two leaders of one term do. */
   conflictingEvent = $state.raw<TraceEvent | null>(null);
 
   selectEvent(event: TraceEvent | null): void {
@@ -36,14 +36,13 @@ export class StageState {
   }
 }
 
-/**
- * Up to this many players, the class can follow their messages in the mesh. With more, each team gets a summary card.
- */
+/** Up to this many players, the class can follow their messages in the mesh. With more, each team gets a card. */
 const MAX_PLAYERS_IN_MESH = 12;
 
 /**
  * Decides what covers the picture of the class on the projector: a lab's question, teams or result, or the first or
- * last slide of a lesson plan. The teacher can hide the cover, and each new phase shows it again.
+ * last slide of the teacher's lesson plan. The teacher can hide the cover. A lab's round has phases (the question, its
+ * answers, 'play' and 'result'), and each new phase shows the cover again.
  */
 export class Cover {
   #hiddenInPhase = $state<string | null>(null);
@@ -55,12 +54,13 @@ export class Cover {
     const activity = this.#activity();
     return activity ? `${activity.round} ${activity.phase}` : this.#planSlide();
   });
-  /** Also changes with each step in which a result is explained (its `unfolding`). */
+  /** A result is explained in steps, which `unfolding.index` counts. This key changes with each step, too. */
   readonly #stepKey = $derived.by(() => `${this.#phaseKey} ${this.#activity()?.unfolding?.index}`);
   readonly content = $derived.by(() => {
     const activity = this.#activity();
     if (activity === null) return this.#phaseKey === null ? null : 'plan';
     if (activity.phase !== 'play') return activity.phase === 'result' ? 'result' : 'question';
+    // `players` has a list of nodes for each team.
     return activity.players.length > 1 && activity.players.flat().length > MAX_PLAYERS_IN_MESH ? 'teams' : null;
   });
   /** Whether the teacher has hidden the cover in this phase, to see the class and its space-time diagram. */
@@ -69,20 +69,20 @@ export class Cover {
   /** The view that the teacher has opened instead of the result's current step. The next step closes it. */
   readonly detour = $derived(this.#detour?.stepKey === this.#stepKey ? this.#detour.view : null);
 
-  /** @param planSlide names the slide of a plan that is about to begin, or is over; null if there is none */
+  /** @param planSlide returns a key for the lesson plan's opening or closing slide, or null if neither is due */
   constructor(activity: () => TeacherActivityView | null, planSlide: () => string | null = () => null) {
     this.#activity = activity;
     this.#planSlide = planSlide;
   }
 
-  show(isShown: boolean): void {
+  setShown(isShown: boolean): void {
     this.#hiddenInPhase = isShown ? null : this.#phaseKey;
   }
 
-  /** With null, it goes back to the result's step. */
+  /** Null goes back to the result's current step. */
   openDetour(view: Detour | null): void {
     this.#detour = view && { stepKey: this.#stepKey, view };
-    this.show(true);
+    this.setShown(true);
   }
 }
 
@@ -95,12 +95,11 @@ export type SelectionTarget =
   | { readonly kind: 'nodes'; readonly ids: readonly NodeId[] }
   /** A link, and the direction that's being edited. */
   | { readonly kind: 'link'; readonly direction: LinkDirection }
-  /** A row or a column of the table of links. */
+  /** Several directions of links: a row or a column of the table that has a cell for each sender and receiver. */
   | { readonly kind: 'directions'; readonly title: string; readonly directions: readonly LinkDirection[] };
 
 const NOTHING: SelectionTarget = { kind: 'nothing' };
 
-/** The nodes or links that are selected. */
 export class Selection {
   current = $state.raw<SelectionTarget>(NOTHING);
 
@@ -121,7 +120,7 @@ export class Selection {
     this.current = NOTHING;
   }
 
-  /** With `extend`, adds the node to the selection or removes it. */
+  /** Selects only this node, or none if it was the only one. With `extend`, adds it to the selection or removes it. */
   selectNode(id: NodeId, extend = false): void {
     const selectedIds = this.nodes;
     const otherIds = selectedIds.filter((other) => other !== id);

@@ -10,12 +10,12 @@ export interface StageTools {
   readonly isDrawing: boolean;
   /** The line that is being drawn between nodes, to split the class. */
   readonly stroke: readonly Point[];
-  /** The side that each node would be on, while the teacher prepares a split. */
+  /** Which of the two sides each node would be on, while the teacher prepares a split. Otherwise null. */
   readonly sides: ReadonlyMap<NodeId, 'one' | 'other'> | null;
   /** Is called whenever the stroke grows, and once more when it's finished. `box` is the picture's area. */
   draw(stroke: readonly Point[], nodePositions: ReadonlyMap<string, Point>, box: Box, isFinished: boolean): void;
   clickNode(id: NodeId, extendsSelection: boolean): void;
   clickLink(a: NodeId, b: NodeId): void;
   /** Handles a key press on a focused node. Returns whether the key did something. */
-  nodeKey(key: string, id: NodeId): boolean;
+  pressKeyOnNode(key: string, id: NodeId): boolean;
 }

@@ -6,7 +6,7 @@
 </script>
 
 <ol>
-  {#each moments as { says }, nth (nth)}<li><b class="numbered">{nth + 1}</b>{says}</li>{/each}
+  {#each moments as { says }, index (index)}<li><b class="number-badge">{index + 1}</b>{says}</li>{/each}
 </ol>
 
 <style>

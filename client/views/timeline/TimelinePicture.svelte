@@ -4,12 +4,12 @@
   import Diamond from '../what-if/Diamond.svelte';
   import type { EndingMark } from '../what-if/marks.svelte.ts';
   import { leftOutCaptionOf } from './left-out.ts';
-  import { timelineLayoutOf, MARK_PX, NEAR_MS } from './timeline-layout.ts';
+  import { timelineLayoutOf, MOMENT_RADIUS_PX, SAME_TIME_TOLERANCE_MS } from './timeline-layout.ts';
 
   /**
-   * A timeline, which explains how a lab's round ended. Each node has a row with its states, and with the times when it
-   * was paused or down (`rests`). Messages are arrows, and up to three decisive moments are numbered, with captions. In
-   * a `Timeline`, `says` is a text to show, and `is` what was the case during an interval.
+   * Draws a timeline: a space-time diagram that explains how a lab's round ended. Each node has a row with its states,
+   * and with the times when it was paused or down. Messages are arrows, `splits` are network partitions, and `cut` is
+   * the line of a global snapshot. Up to three decisive moments are numbered, each with a caption.
    */
   interface Props {
     timeline: Timeline;
@@ -22,14 +22,12 @@
      * container, without an animation.
      */
     currentMoment?: number;
-    /** Called with the index of a moment when somebody selects it. */
-    onselectmoment?: (moment: number) => void;
-    /** The number of the message that is selected. */
+    onselectmoment?: (momentIndex: number) => void;
+    /** The selected message's number. */
     selectedNumber?: number | null;
-    /** The messages at which a change would give the round another ending, by their numbers. */
+    /** Diamonds on the messages at which a fault would give the round another ending, by the messages' numbers. */
     marks?: ReadonlyMap<number, EndingMark> | undefined;
-    /** Called with a message's number when somebody selects its arrow. */
-    onselectmessage?: (message: number) => void;
+    onselectmessage?: (messageNumber: number) => void;
   }
   const {
     timeline,
@@ -51,20 +49,20 @@
 
   const leftOutCaption = $derived(leftOutCaptionOf(timeline));
 
-  /** Only what has begun by `revealedUntil` is drawn. Such an interval goes on until `horizon`, the next moment. */
+  /** With `currentMoment`, only what has begun by that moment is drawn, and it's cut off at the next moment. */
   const revealedUntil = $derived(
     currentMoment !== undefined && timeline.moments[currentMoment + 1] ? timeline.moments[currentMoment]!.at : Infinity,
   );
-  const horizon = $derived(
+  const nextMomentAt = $derived(
     currentMoment === undefined ? Infinity : (timeline.moments[currentMoment + 1]?.at ?? Infinity),
   );
-  const hasBegun = (at: number) => at <= revealedUntil + NEAR_MS;
-  const revealedParts = <Value,>(intervals: readonly { is: Value; from: number; to: number }[]) =>
-    intervals.filter(({ from }) => hasBegun(from)).map((each) => ({ ...each, to: Math.min(each.to, horizon) }));
+  const hasBegun = (at: number) => at <= revealedUntil + SAME_TIME_TOLERANCE_MS;
+  const revealedParts = <Value,>(intervals: readonly { value: Value; from: number; to: number }[]) =>
+    intervals.filter(({ from }) => hasBegun(from)).map((each) => ({ ...each, to: Math.min(each.to, nextMomentAt) }));
 
-  /** How far along its arrow a mark is: before the label, and before the next row. */
+  /** How far along its arrow a diamond is: near the start, clear of the label and of the next row. */
   const MARK_OFFSET_PX = 18;
-  /** Arrows that begin together have their marks in one place, so marks for the message itself are drawn on top. */
+  /** Diamonds may overlap, so the more telling kind (a fault of the message, rather than of a node) is drawn last. */
   const diamonds = $derived(
     layout.arrows
       .flatMap(({ number, begin, end }) => {
@@ -77,29 +75,27 @@
   );
 
   /**
-   * A state's colour follows from its text. In every picture, orange is for what went wrong, and grey for what a node
-   * hasn't got. Other colours only tell values apart.
+   * A state's colour follows from its text. In every picture, orange is for what went wrong (such as a negative
+   * number), and grey for what a node hasn't got. Other colours only tell values apart.
    */
   const WRONG_STATE = /\b(dead|lost|overwritten|red|stuck)$|−/;
   const MISSING_STATE = /^(didn’t|no|none|not) /;
   const HUES = ['blue', 'pink', 'green', 'amber', 'olive'];
-  /** States that end with the same word have the same colour, such as a leader and its followers. */
+  /** States that end with the same word, such as a node's name, have the same colour. */
   const lastWordOf = (state: string) => state.slice(state.lastIndexOf(' ') + 1);
-  const states = $derived(timeline.rows.flatMap((row) => row.states.map(({ is: state }) => state)));
+  const states = $derived(timeline.rows.flatMap((row) => row.states.map(({ value: state }) => state)));
   const lastWords = $derived([
     ...new Set(states.filter((state) => !MISSING_STATE.test(state) && !WRONG_STATE.test(state)).map(lastWordOf)),
   ]);
   const hueOf = (state: string) => {
     const word = lastWordOf(state);
-    if (MISSING_STATE.test(state)) return 'var(--ink-2)';
+    if (MISSING_STATE.test(state)) return 'var(--text-muted)';
     if (WRONG_STATE.test(state)) return 'var(--alarm)';
     return `var(--hue-${HUES.includes(word) ? word : HUES[lastWords.indexOf(word) % HUES.length]})`;
   };
-  /** When the animation reaches this x, as a share of its duration. It begins at the first moment. */
+  /** An animation uncovers the picture from the first moment rightwards. This is when it reaches `x`, from 0 to 1. */
   const animationShareAt = (x: number) => `${Math.max(0, (x - firstMomentX) / (width - firstMomentX)).toFixed(3)}`;
-  /**
-   * Pixels as a percentage of the width, because a saved lesson may be wider or narrower than the page that drew it.
-   */
+  /** Percentages still fit if the picture is saved as static HTML, and opened at another width. */
   const percentOfWidth = (pixels: number) => `${((100 * pixels) / width).toFixed(2)}%`;
 </script>
 
@@ -114,9 +110,9 @@
       >
         {#if onselectmoment}
           <button type="button" onclick={() => onselectmoment(number - 1)}
-            ><b class="numbered">{number}</b>{says}</button
+            ><b class="number-badge">{number}</b>{says}</button
           >
-        {:else}<b class="numbered">{number}</b>{says}{/if}
+        {:else}<b class="number-badge">{number}</b>{says}{/if}
       </li>
     {/each}
   </ol>
@@ -145,24 +141,24 @@
       class="drawn"
       aria-hidden="true"
       style:--size="{halfRowHeight * 1.1}px"
-      style:--shown={percentOfWidth(firstMomentX + MARK_PX)}
+      style:--shown={percentOfWidth(firstMomentX + MOMENT_RADIUS_PX)}
     >
-      {#each revealedParts(timeline.splits) as { is: rowAbove, from, to }, i (i)}
+      {#each revealedParts(timeline.splits) as { value: rowAbove, from, to }, i (i)}
         {@const y = layout.splitY(rowAbove)}
         <path class="split" d="M{layout.x(from)} {y}H{layout.x(to)}" />
         <text class="cut" text-anchor="end" x={Math.max(52, layout.x(from) - 14)} y={y + 5}>cut off</text>
       {/each}
-      {#if timeline.cut && layout.cutNamePoint && horizon === Infinity}
+      {#if timeline.cut && layout.cutNamePoint && nextMomentAt === Infinity}
         <polyline class="snapshot" points={layout.cutPoints.map(({ x, y }) => `${x},${y}`).join(' ')} />
-        <text class="snapshot-name" {...layout.cutNamePoint}>{timeline.cut.says}</text>
+        <text class="snapshot-name" {...layout.cutNamePoint}>{timeline.cut.label}</text>
       {/if}
-      {#each layout.arrows.filter( ({ sentAt }) => hasBegun(sentAt) ) as { line, tip, weight, color, number, role }, i (i)}
+      {#each layout.arrows.filter( ({ sentAt }) => hasBegun(sentAt) ) as { line, tip, weight, color, number, emphasis }, i (i)}
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (reason: buttons next to the picture do the same) -->
         <g
           class={[
             'arrow',
             weight,
-            role,
+            emphasis,
             { chosen: selectedNumber !== null && number === selectedNumber, select: onselectmessage },
           ]}
           style:color
@@ -176,12 +172,12 @@
           <path class="tip" d={tip} />
         </g>
       {/each}
-      {#each layout.arrowLabels.filter(({ sentAt }) => hasBegun(sentAt)) as { x, y, says, color }, i (i)}
-        <text class="says" style:color {x} y={y + 5}>{says}</text>
+      {#each layout.arrowLabels.filter(({ sentAt }) => hasBegun(sentAt)) as { x, y, text, color }, i (i)}
+        <text class="says" style:color {x} y={y + 5}>{text}</text>
       {/each}
-      {#each timeline.rows as { id, states, rests }, row (id)}
+      {#each timeline.rows as { id, states, outages }, row (id)}
         {@const y = layout.y(row)}
-        {#each revealedParts(states) as { is: text, from, to }, i (i)}
+        {#each revealedParts(states) as { value: text, from, to }, i (i)}
           {@const x = layout.x(from)}
           <rect
             style:color={hueOf(text)}
@@ -200,12 +196,12 @@
             y={y + (isInside ? halfRowHeight * 0.4 : halfRowHeight + 14)}>{text}</text
           >
         {/each}
-        {#each revealedParts(rests) as { is: runState, from, to }, i (i)}
+        {#each revealedParts(outages) as { value: runState, from, to }, i (i)}
           {@const [begin, end] = [layout.x(from), layout.x(to)]}
           {#if runState === 'down'}
             <path class="gone" d="M{begin} {y}H{end}" />
             <path class="rested" d="M{begin} {y}H{end}" />
-            {@const textX = layout.textX(row, begin, 'crashed')}
+            {@const textX = layout.textXClearOfMoments(row, begin, 'crashed')}
             <text class="cut" x={layout.startWithinPicture(textX, 'crashed')} y={y - 6}>crashed</text>
           {:else}
             <path class="rested" d="M{begin} {y + halfRowHeight + 6}H{end}" />
@@ -216,30 +212,31 @@
       {#each diamonds as { mark, at }, i (i)}<Diamond {mark} {at} />{/each}
       {#each captions.slice(0, (currentMoment ?? Infinity) + 1) as { number, at } (number)}
         <g class="late" class:pointed-at={number - 1 === currentMoment} style:--when={animationShareAt(at.x)}>
-          {#if number - 1 === currentMoment}<circle class="halo" cx={at.x} cy={at.y} r={1.7 * MARK_PX} />{/if}
-          <circle class="moment" cx={at.x} cy={at.y} r={MARK_PX} />
+          {#if number - 1 === currentMoment}<circle class="halo" cx={at.x} cy={at.y} r={1.7 * MOMENT_RADIUS_PX} />{/if}
+          <circle class="moment" cx={at.x} cy={at.y} r={MOMENT_RADIUS_PX} />
           <text class="number" x={at.x} y={at.y + 5}>{number}</text>
         </g>
       {/each}
     </svg>
     <svg {viewBox} aria-hidden="true">
-      {#each timeline.rows as { id, name, part }, row (id)}
+      {#each timeline.rows as { id, name, roleName }, row (id)}
         {@const y = layout.y(row)}
         {#if isNarrow}
-          <text class="name" data-by={id} x="0" y={y - halfRowHeight - 5}>{name}{part ? `, ${part}` : ''}</text>
+          <text class="name" data-by={id} x="0" y={y - halfRowHeight - 5}>{name}{roleName ? `, ${roleName}` : ''}</text>
         {:else}
-          <text class="name" data-by={id} x="0" y={y + (part ? -2 : 6)}>{name}</text>
-          {#if part}<text class="part" x="0" y={y + 16}>{part}</text>{/if}
+          <text class="name" data-by={id} x="0" y={y + (roleName ? -2 : 6)}>{name}</text>
+          {#if roleName}<text class="part" x="0" y={y + 16}>{roleName}</text>{/if}
         {/if}
       {/each}
     </svg>
   </div>
   {#if hasCaptions && isNarrow}{@render captionList()}{/if}
-  {#if currentMoment === undefined && leftOutCaption}<figcaption class="dim small">{leftOutCaption}</figcaption>{/if}
+  {#if currentMoment === undefined && leftOutCaption}<figcaption class="muted small">{leftOutCaption}</figcaption>{/if}
 </figure>
 
 <style>
   figure {
+    /* This is how long the animation takes. */
     --tells: 1.5s;
 
     display: grid;
@@ -399,7 +396,7 @@
   }
 
   .select:hover .touch {
-    stroke: var(--sunk);
+    stroke: var(--surface-sunken);
   }
 
   .chosen .touch,
@@ -409,7 +406,7 @@
   }
 
   .tick {
-    stroke: var(--line);
+    stroke: var(--border-subtle);
   }
 
   text {
@@ -419,7 +416,7 @@
 
   .time,
   .part {
-    fill: var(--ink-2);
+    fill: var(--text-muted);
   }
 
   .time,
@@ -450,7 +447,7 @@
   }
 
   .lifeline {
-    stroke: var(--mark);
+    stroke: var(--border-strong);
     stroke-width: 2;
   }
 
@@ -482,7 +479,7 @@
   }
 
   .split {
-    stroke: var(--wall);
+    stroke: var(--partition-color);
     stroke-width: 4;
     stroke-dasharray: 13 7;
   }
@@ -496,7 +493,7 @@
   }
 
   .moment {
-    fill: var(--ink);
+    fill: var(--text);
     stroke: var(--surface);
     stroke-width: 2.5;
   }

@@ -1,18 +1,17 @@
 import type { Arrow } from '../spacetime/arrows.ts';
 
-/** Places the labels of a timeline's arrows, greedily. All lengths are in pixels, and `says` is a label's text. */
+/** Places the labels of the messages' arrows in a space-time diagram, greedily. All lengths are in pixels. */
 
 /** The approximate size of a label's letters. */
 const LETTER_WIDTH = 8.8;
 const LINE_HEIGHT = 18;
-/** Between an arrow and its label. */
+/** The space between an arrow and its label, and between two labels. */
 const GAP = 10;
 
 /** In a picture this narrow, all arrows are close together. */
 const NARROW_WIDTH = 420;
 
-/** The picture in which labels are placed. */
-interface Frame {
+interface Picture {
   readonly left: number;
   readonly right: number;
   /** The y of each row's centre line, from top to bottom. */
@@ -25,10 +24,10 @@ interface Frame {
 }
 
 interface LabelledArrow extends Pick<Arrow, 'begin' | 'end' | 'color'> {
-  readonly says: string;
+  readonly label: string;
   readonly sentAt: number;
-  /** Set if the message has decided the round. */
-  readonly role?: string | undefined;
+  /** Set if the message has decided how a lab's round ended. */
+  readonly emphasis?: string | undefined;
 }
 
 export interface ArrowLabel {
@@ -36,7 +35,7 @@ export interface ArrowLabel {
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  readonly says: string;
+  readonly text: string;
   readonly color: string;
   /** When the arrow's message was sent. */
   readonly sentAt: number;
@@ -44,39 +43,39 @@ export interface ArrowLabel {
 
 /**
  * Puts each arrow's label beside it, in the space between two rows, where it crosses the fewest arrows. Labels stay in
- * the frame and never cover each other. If there isn't room for all, the arrows that decided the round come first.
+ * the picture and never cover each other. If there isn't room for all, the arrows with `emphasis` come first.
  */
-export function arrowLabelsOf(arrows: readonly LabelledArrow[], frame: Frame): readonly ArrowLabel[] {
+export function arrowLabelsOf(arrows: readonly LabelledArrow[], picture: Picture): readonly ArrowLabel[] {
   const labels: ArrowLabel[] = [];
   const labelledArrows: LabelledArrow[] = [];
   const isFree = ({ x, y, width }: ArrowLabel) =>
-    x >= frame.left &&
-    x + width <= frame.right &&
-    frame.texts.every((other) => isApart({ x, y, width }, other, LINE_HEIGHT)) &&
+    x >= picture.left &&
+    x + width <= picture.right &&
+    picture.texts.every((other) => isApart({ x, y, width }, other, LINE_HEIGHT)) &&
     // Two labels right above each other would be read as one sentence.
     labels.every((other) => isApart({ x, y, width }, other, 2 * LINE_HEIGHT));
   const crossingCount = ({ x, y, width }: ArrowLabel) =>
     arrows.filter((arrow) => isAlongside(arrow, y) && xAt(arrow, y) > x && xAt(arrow, y) < x + width).length;
 
-  const isNarrow = frame.right - frame.left < NARROW_WIDTH;
+  const isNarrow = picture.right - picture.left < NARROW_WIDTH;
   /** People read from the left, so a label that begins right at another arrow seems to belong to that arrow. */
-  const isMisleading = ({ x, y, says }: ArrowLabel, ownArrow: LabelledArrow) =>
+  const isMisleading = ({ x, y, text }: ArrowLabel, ownArrow: LabelledArrow) =>
     x < xAt(ownArrow, y) &&
     arrows.some(
       (other) =>
-        (isNarrow || other.role !== undefined) &&
-        other.says !== says &&
+        (isNarrow || other.emphasis !== undefined) &&
+        other.label !== text &&
         isAlongside(other, y) &&
         Math.abs(xAt(other, y) - x) < 2 * GAP,
     );
 
-  for (const arrow of arrows.toSorted((a, b) => Number(b.role !== undefined) - Number(a.role !== undefined))) {
+  for (const arrow of arrows.toSorted((a, b) => Number(b.emphasis !== undefined) - Number(a.emphasis !== undefined))) {
     // One label is enough for neighbouring arrows with the same text.
     const hasLabelNearby = labelledArrows.some(
-      ({ says, begin }) => says === arrow.says && Math.abs(begin.x - arrow.begin.x) < LETTER_WIDTH * says.length,
+      ({ label, begin }) => label === arrow.label && Math.abs(begin.x - arrow.begin.x) < LETTER_WIDTH * label.length,
     );
-    if (hasLabelNearby || arrow.says === '') continue;
-    const [best] = candidatesFor(arrow, frame)
+    if (hasLabelNearby || arrow.label === '') continue;
+    const [best] = candidatesFor(arrow, picture)
       .filter((label) => isFree(label) && !isMisleading(label, arrow))
       .sort((a, b) => crossingCount(a) - crossingCount(b));
     if (best === undefined) continue;
@@ -86,7 +85,7 @@ export function arrowLabelsOf(arrows: readonly LabelledArrow[], frame: Frame): r
   return labels;
 }
 
-type Box = Frame['texts'][number];
+type Box = Picture['texts'][number];
 
 const isApart = (box: Box, other: Box, minYDistance: number) =>
   Math.abs(other.y - box.y) >= minYDistance || other.x > box.x + box.width + GAP || box.x > other.x + other.width + GAP;
@@ -101,17 +100,15 @@ function xAt({ begin, end }: LabelledArrow, y: number): number {
   return begin.x + share * (end.x - begin.x);
 }
 
-/**
- * The possible places of a label: to the right and to the left of its arrow, in each gap between rows that it passes.
- */
-function candidatesFor(arrow: LabelledArrow, { rowYs, halfRowHeight, splitYs }: Frame): ArrowLabel[] {
-  const { says, color, sentAt } = arrow;
-  const width = LETTER_WIDTH * says.length;
+/** A label may go to the right or to the left of its arrow, in each gap between rows that the arrow passes. */
+function candidatesFor(arrow: LabelledArrow, { rowYs, halfRowHeight, splitYs }: Picture): ArrowLabel[] {
+  const { label, color, sentAt } = arrow;
+  const width = LETTER_WIDTH * label.length;
   const ys = rowYs.slice(1).flatMap((nextRowY, row) => {
     const middle = (rowYs[row]! + nextRowY) / 2;
-    const hasThreeLines = nextRowY - rowYs[row]! - 2 * halfRowHeight >= 3 * LINE_HEIGHT + GAP;
+    const fitsThreeLines = nextRowY - rowYs[row]! - 2 * halfRowHeight >= 3 * LINE_HEIGHT + GAP;
     if (splitYs.includes(middle)) return [middle + LINE_HEIGHT, middle - LINE_HEIGHT];
-    return hasThreeLines ? [middle, middle - LINE_HEIGHT, middle + LINE_HEIGHT] : [middle];
+    return fitsThreeLines ? [middle, middle - LINE_HEIGHT, middle + LINE_HEIGHT] : [middle];
   });
   return ys
     .filter((y) => isAlongside(arrow, y))
@@ -121,7 +118,7 @@ function candidatesFor(arrow: LabelledArrow, { rowYs, halfRowHeight, splitYs }: 
         x,
         y,
         width,
-        says,
+        text: label,
         color,
         sentAt,
       }));

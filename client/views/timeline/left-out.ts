@@ -1,9 +1,9 @@
 import type { Timeline } from '#src/room/activity/timeline.ts';
 
 /**
- * The caption that says what a timeline leaves out of its round: the lab's own sentence, or else how many other nodes
- * played. Null if it shows everybody.
+ * A timeline is a space-time diagram of a lab's round, with rows for only a few nodes. This caption says what it leaves
+ * out: the lab's own footnote, or else how many other nodes played. Null if there's nothing to say.
  */
-export function leftOutCaptionOf({ leavesOut, others }: Timeline): string | null {
-  return leavesOut ?? (others > 0 ? `${others} more of you played; they aren’t shown.` : null);
+export function leftOutCaptionOf({ footnote, omittedNodeCount }: Timeline): string | null {
+  return footnote ?? (omittedNodeCount > 0 ? `${omittedNodeCount} more of you played; they aren’t shown.` : null);
 }

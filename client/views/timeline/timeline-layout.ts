@@ -4,10 +4,9 @@ import { arrowsOf, type DiagramLayout } from '../spacetime/arrows.ts';
 import { arrowLabelsOf } from './arrow-labels.ts';
 
 /**
- * Lays out a timeline, which explains how a lab's round ended. Each node has a row with boxes for its states, messages
- * are arrows, and up to three decisive moments have a numbered mark and a caption. A split is a network partition, and
- * a cut is the line of a global snapshot. In a `Timeline`, `says` is a text to show, and `is` an interval's value: a
- * state's text, or the row above a split.
+ * Lays out a timeline: a space-time diagram that explains how a lab's round ended. Each node has a row with boxes for
+ * its states, messages are arrows, and up to three decisive moments have a numbered mark and a caption. A split is a
+ * network partition, whose `value` is the row above it. A cut is the line of a global snapshot.
  */
 
 /** A narrow page has the names above the rows, and the captions below the picture. */
@@ -35,37 +34,35 @@ const CAPTION_EXTRA_PX = 50;
 const ROW_LETTER_SHARE = 0.6;
 /** The width of a letter below a row. */
 const SMALL_LETTER_PX = 7.6;
-/** The width of a letter in the name of a cut. */
-const CUT_LETTER_PX = 9;
+const CUT_NAME_LETTER_PX = 9;
 
 /** A narrower box looks like a line, so words below it would seem to belong to its neighbour. */
 const MIN_LABELLED_BOX_PX = 8;
 
 /** The radius of a moment's mark, and the length of an arrowhead. */
-export const MARK_PX = 13;
+export const MOMENT_RADIUS_PX = 13;
 /** A message belongs to a moment if it was sent or arrived this close to it. */
-export const NEAR_MS: Milliseconds = 5;
+export const SAME_TIME_TOLERANCE_MS: Milliseconds = 5;
 
-const FEW_ARROWS = 6;
+const MAX_ARROWS_FOR_ALL_BOLD = 6;
 
 /**
  * Where everything of a timeline is drawn, in pixels.
  *
- * @param selectedNumber the number of the message that is selected
  * @param scale how far along the time axis a time is, from 0 to 1
  */
 export function timelineLayoutOf(
   timeline: Timeline,
   width: number,
   height: number,
-  selectedNumber: number | null = null,
-  scale = (at: Milliseconds) => at / timeline.lastsMs,
+  selectedMessageNumber: number | null = null,
+  scale = (at: Milliseconds) => at / timeline.durationMs,
 ) {
-  const { rows, moments, splits, lastsMs } = timeline;
+  const { rows, moments, splits, durationMs } = timeline;
   const isNarrow = width < NARROW_WIDTH_PX;
   const namesWidth = isNarrow ? 0 : NAMES_COLUMN_PX;
 
-  const splitRows = [...new Set(splits.map(({ is: rowAbove }) => rowAbove))];
+  const splitRows = [...new Set(splits.map(({ value: rowAbove }) => rowAbove))];
   const stepsTo = (row: number) => row + SPLIT_GAP_SHARE * splitRows.filter((split) => split < row).length;
   const stepCount = stepsTo(rows.length - 1);
   const rowStepPx = Math.min(
@@ -73,7 +70,6 @@ export function timelineLayoutOf(
     (height - TOP_MARGIN_PX - AXIS_HEIGHT_PX - ROW_OVERHANG_PX) / Math.max(1, stepCount),
   );
   const top = (height + TOP_MARGIN_PX - AXIS_HEIGHT_PX - rowStepPx * stepCount) / 2;
-  /** Rows are thicker if there is more space between them. */
   const halfRowHeight = rowStepPx > 90 && !isNarrow ? 19 : rowStepPx > 50 ? 15 : 12;
 
   const x = (at: Milliseconds) => namesWidth + (width - namesWidth - RIGHT_MARGIN_PX) * scale(at);
@@ -81,73 +77,76 @@ export function timelineLayoutOf(
   /** The y of a split that's drawn below this row. */
   const splitY = (row: number) => (y(row) + y(row + 1)) / 2;
 
-  /**
-   * The x of each moment's mark. Two marks in one row stand side by side, even if both moments are at the same time.
-   */
+  /** Two moments' marks in one row stand side by side, even if both moments are at the same time. */
   const markXs: number[] = [];
   for (const [i, { row, at }] of moments.entries()) {
-    const other = markXs.find((mark, j) => moments[j]!.row === row && Math.abs(mark - x(at)) < 2 * MARK_PX);
-    markXs[i] = other === undefined ? x(at) : other + 2 * MARK_PX;
+    const takenX = markXs.find((mark, j) => moments[j]!.row === row && Math.abs(mark - x(at)) < 2 * MOMENT_RADIUS_PX);
+    markXs[i] = takenX === undefined ? x(at) : takenX + 2 * MOMENT_RADIUS_PX;
   }
 
-  const isMoment = (row: number, at: Milliseconds | null) =>
-    at !== null && moments.some((moment) => moment.row === row && Math.abs(moment.at - at) <= NEAR_MS);
+  const isAtMoment = (row: number, at: Milliseconds | null) =>
+    at !== null && moments.some((moment) => moment.row === row && Math.abs(moment.at - at) <= SAME_TIME_TOLERANCE_MS);
 
   const layout: DiagramLayout = {
     from: 0,
-    to: lastsMs,
+    to: durationMs,
     x,
     y,
     edgePx(row, at) {
-      const isInState = rows[row]!.states.some(({ from, to }) => from <= at + NEAR_MS && to >= at - NEAR_MS);
+      const isInState = rows[row]!.states.some(
+        ({ from, to }) => from <= at + SAME_TIME_TOLERANCE_MS && to >= at - SAME_TIME_TOLERANCE_MS,
+      );
       if (isInState) return halfRowHeight + 2;
-      return moments.some((moment) => moment.row === row && Math.abs(x(moment.at) - x(at)) < MARK_PX) ? MARK_PX + 2 : 2;
+      return moments.some((moment) => moment.row === row && Math.abs(x(moment.at) - x(at)) < MOMENT_RADIUS_PX)
+        ? MOMENT_RADIUS_PX + 2
+        : 2;
     },
     // A message that was lost to a split ends at the split's line.
     stopY({ from, to, sentAt }) {
       const [upper, lower] = [Math.min(from, to), Math.max(from, to)];
       const split = splits.find(
-        (each) => each.is >= upper && each.is < lower && each.from <= sentAt + 1 && each.to >= sentAt,
+        (each) => each.value >= upper && each.value < lower && each.from <= sentAt + 1 && each.to >= sentAt,
       );
-      return split && splitY(split.is);
+      return split && splitY(split.value);
     },
   };
 
-  /** An arrow is bold if it decided the round, or belongs to a moment. If there are only a few arrows, all are bold. */
   const messages = timeline.arrows.map((arrow) => {
     const isBold =
-      arrow.role !== undefined ||
-      timeline.arrows.length <= FEW_ARROWS ||
-      (selectedNumber !== null && arrow.number === selectedNumber) ||
-      isMoment(arrow.from, arrow.sentAt) ||
-      isMoment(arrow.to, arrow.arrivesAt);
-    const color = arrow.role === 'wrong' ? 'var(--alarm)' : 'var(--ink)';
+      arrow.emphasis !== undefined ||
+      timeline.arrows.length <= MAX_ARROWS_FOR_ALL_BOLD ||
+      (selectedMessageNumber !== null && arrow.number === selectedMessageNumber) ||
+      isAtMoment(arrow.from, arrow.sentAt) ||
+      isAtMoment(arrow.to, arrow.arrivesAt);
+    const color = arrow.emphasis === 'wrong' ? 'var(--alarm)' : 'var(--text)';
     return { ...arrow, weight: isBold ? ('bold' as const) : ('quiet' as const), color };
   });
-  const arrows = arrowsOf(messages, layout, MARK_PX);
+  const arrows = arrowsOf(messages, layout, MOMENT_RADIUS_PX);
 
   /** The points of the line that shows a cut, from above the first row that it passes to below the last. */
   const cutPoints = (timeline.cut?.at ?? []).flatMap((at, row) =>
     at === null ? [] : [-1, 1].map((side) => ({ x: x(at), y: y(row) + side * (halfRowHeight + 8) })),
   );
 
-  /** On a narrow page, the space above the first row is taken by its name. */
+  /** The cut's name is at its top end, except on a narrow page, where the first node's name is in the way. */
   const cutEnd = cutPoints.at(isNarrow ? -1 : 0);
   const cutNamePoint = cutEnd && {
-    x: Math.min(cutEnd.x + 8, width - CUT_LETTER_PX * (timeline.cut?.says.length ?? 0)),
+    x: Math.min(cutEnd.x + 8, width - CUT_NAME_LETTER_PX * (timeline.cut?.label.length ?? 0)),
     y: cutEnd.y + (isNarrow ? 10 : 0),
   };
 
-  const widthOf = (text: string) => ROW_LETTER_SHARE * halfRowHeight * text.length;
+  const widthInBox = (text: string) => ROW_LETTER_SHARE * halfRowHeight * text.length;
 
   /** The first x after `from` at which a text in this row can begin without covering a moment's mark. */
-  const textX = (row: number, from: number, text: string) =>
+  const textXClearOfMoments = (row: number, from: number, text: string) =>
     markXs
       .filter((_, i) => moments[i]!.row === row)
       .sort((a, b) => a - b)
       .reduce(
         (start, mark) =>
-          mark > start - MARK_PX - 4 && mark < start + widthOf(text) + MARK_PX ? mark + MARK_PX + 7 : start,
+          mark > start - MOMENT_RADIUS_PX - 4 && mark < start + widthInBox(text) + MOMENT_RADIUS_PX
+            ? mark + MOMENT_RADIUS_PX + 7
+            : start,
         from + 9,
       );
 
@@ -160,17 +159,19 @@ export function timelineLayoutOf(
    */
   const stateLabelsOf = (row: number) => {
     const labelsBelow: { readonly x: number; readonly end: number }[] = [];
-    return rows[row]!.states.toSorted((a, b) => b.to - b.from - (a.to - a.from)).flatMap(({ is: text, from, to }) => {
-      const [begin, end] = [x(from), x(to)];
-      if (end - begin < MIN_LABELLED_BOX_PX) return [];
-      const insideX = textX(row, begin, text);
-      if (insideX + widthOf(text) < end) return { x: insideX, text, from, isInside: true };
-      const textWidth = SMALL_LETTER_PX * text.length;
-      const start = startWithinPicture(begin, text);
-      if (labelsBelow.some((other) => start < other.end && other.x < start + textWidth)) return [];
-      labelsBelow.push({ x: start, end: start + textWidth });
-      return { x: start, text, from, isInside: false };
-    });
+    return rows[row]!.states.toSorted((a, b) => b.to - b.from - (a.to - a.from)).flatMap(
+      ({ value: text, from, to }) => {
+        const [begin, end] = [x(from), x(to)];
+        if (end - begin < MIN_LABELLED_BOX_PX) return [];
+        const insideX = textXClearOfMoments(row, begin, text);
+        if (insideX + widthInBox(text) < end) return { x: insideX, text, from, isInside: true };
+        const textWidth = SMALL_LETTER_PX * text.length;
+        const start = startWithinPicture(begin, text);
+        if (labelsBelow.some((other) => start < other.end && other.x < start + textWidth)) return [];
+        labelsBelow.push({ x: start, end: start + textWidth });
+        return { x: start, text, from, isInside: false };
+      },
+    );
   };
 
   const textsBelowRows = rows.flatMap((_row, row) =>
@@ -190,7 +191,10 @@ export function timelineLayoutOf(
     },
   );
 
-  /** Each caption is above its moment, as far as its neighbours leave room: a pass from the left, then one back. */
+  /**
+   * Each caption is centred on its moment. One pass pushes overlapping ones to the right, and a second pushes them back
+   * from the right edge.
+   */
   const maxCaptionPx = Math.min(MAX_CAPTION_PX, (width - CAPTION_GAP_PX * (moments.length - 1)) / moments.length);
   const widths = moments.map(({ says }) =>
     Math.min(maxCaptionPx, Math.max(MIN_CAPTION_PX, CAPTION_LETTER_PX * says.length + CAPTION_EXTRA_PX)),
@@ -219,7 +223,7 @@ export function timelineLayoutOf(
     arrowLabels,
     cutPoints,
     cutNamePoint,
-    textX,
+    textXClearOfMoments,
     startWithinPicture,
     stateLabelsOf,
     captions,

@@ -2,7 +2,8 @@
   import type { EndingMark } from './marks.svelte.ts';
 
   /**
-   * The diamond that marks a message at which a change gives a round another ending. With `at`, it's drawn at that
+   * A diamond that marks a message at which one fault would give a simulated round another ending. It's filled for a
+   * fault of the `message` itself, and hollow for one of its sending or receiving `node`. With `at`, it's drawn at that
    * point of the parent's SVG, and otherwise in a line of text.
    */
   const { mark = 'message', at }: { mark?: EndingMark; at?: { readonly x: number; readonly y: number } } = $props();

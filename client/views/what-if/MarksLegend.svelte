@@ -4,8 +4,8 @@
   import type { MarkSearch } from './marks.svelte.ts';
 
   /**
-   * In ‘What if …?’, diamonds mark the messages at which one change gives the round another ending. This legend
-   * explains them, jumps between them, and shows how far the search for them has got.
+   * Explains the diamonds in the panel ‘What if …?’, and jumps between them. They mark the messages of a simulated
+   * round at which one change, such as a loss, gives another ending.
    */
   interface Props {
     search: MarkSearch;
@@ -15,7 +15,7 @@
   }
   const { search, selectedNumber, onchoose }: Props = $props();
 
-  const markKinds = $derived([...search.byMessage.values()]);
+  const markKinds = $derived([...search.marksByMessage.values()]);
   const jump = (direction: 1 | -1) => onchoose(search.nextMarked(selectedNumber, direction)!);
 </script>
 
@@ -29,7 +29,7 @@
     {/if}
     <span role="status">
       {#if search.isSearching}
-        <span class="dim">Looking for messages that change the ending …</span>
+        <span class="muted">Looking for messages that change the ending …</span>
       {:else if search.triedCount < search.trialCount}
         The search stopped after {search.triedCount} of {search.trialCount} changes, so a message without a mark may matter,
         too.
@@ -38,13 +38,13 @@
       {/if}
     </span>
   </p>
-  {#if search.strongestMark}
+  {#if search.markKindToJumpTo}
     <div class="jumps">
       <Button look="plain" aria-label="The marked message before" onclick={() => jump(-1)}
-        >← <Diamond mark={search.strongestMark} /></Button
+        >← <Diamond mark={search.markKindToJumpTo} /></Button
       >
       <Button look="plain" aria-label="The next marked message" onclick={() => jump(1)}
-        ><Diamond mark={search.strongestMark} /> →</Button
+        ><Diamond mark={search.markKindToJumpTo} /> →</Button
       >
     </div>
   {/if}

@@ -13,16 +13,17 @@
   interface Props {
     /** The lab's name. */
     lab: string;
+    /** The round that the class has played, with its recorded delays and timers once these have arrived. */
     classRound: ClassRound;
-    /** The result that the page already shows. */
+    /** The sentence with which the page already shows the round's result. */
     headline: string | null;
     /** Whether to mark the messages that change the ending. */
     hasMarks?: boolean;
   }
   const { lab, classRound, headline, hasMarks = true }: Props = $props();
 
-  // `classRound` is replaced many times a second, but only its recording can change, which arrives after the result. So
-  // the search for a round only depends on this flag.
+  // The parent passes a new `classRound` object many times a second, but all that ever changes is that its recording
+  // arrives. So the simulator is only asked again when `isRecorded` changes.
   const isRecorded = $derived(classRound.recorded !== null);
   const roundPromise = $derived.by(() => {
     void isRecorded;
@@ -33,7 +34,7 @@
 </script>
 
 {#await roundPromise}
-  <p class="dim" role="status">The simulator is playing the round …</p>
+  <p class="muted" role="status">The simulator is playing the round …</p>
 {:then found}
   <Boundary what="this round">
     {#if found === null}
@@ -41,9 +42,9 @@
         The simulator can’t repeat this round, and none of its own with these settings came to an end.
       </p>
     {:else}
-      {@const { round, isSimulated, hasOtherOutcome } = found}
+      {@const { round, isSimulated: isOnlySimilar, hasOtherOutcome } = found}
       <div class="stack">
-        {#if isSimulated}
+        {#if isOnlySimilar}
           <p data-testid="simulated-round" role="status">
             <b>This is a simulated round like yours</b>, because the simulator can’t repeat yours exactly. Its
             {round.nodes} nodes run the lab’s own protocol with the same settings.

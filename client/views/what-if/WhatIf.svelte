@@ -13,26 +13,27 @@
 
   /**
    * ‘What if …?’ lets somebody change what happened to one message of a simulated round, and shows both endings as
-   * timelines, one above the other.
+   * space-time diagrams (each is a simulation's `story`), one above the other. A change either hits the message itself,
+   * or reloads or pauses its sending or receiving node.
    */
   interface Props {
     /** Simulates the round with a list of changes. */
     play: PlayAgain;
     /**
      * Starts a worker that simulates the round, until the signal aborts. If it's given, all single changes are tried,
-     * and the messages at which one changes the ending are marked.
+     * and a message is marked if a change to it gives another ending.
      */
     startWorker?: ((signal: AbortSignal) => ResultWith) | null;
     /** The faults that the round begins with. */
     changes?: readonly MessageAction[] | undefined;
-    /** The result that the page already shows. */
+    /** The result that the page already shows, and which isn't repeated. */
     headline?: string | null;
   }
   const { play, startWorker = null, changes = [], headline = null }: Props = $props();
 
   const experiment = untrack(() => new Experiment(play));
-  void untrack(() => experiment.begin(changes));
-  const { round, changedRound, selectedNumber, selectedMessage, alternatives, nodeAlternatives, isBusy } =
+  void untrack(() => experiment.showRound(changes));
+  const { round, changedRound, selectedNumber, selectedMessage, messageAlternatives, nodeAlternatives, isBusy } =
     $derived(experiment);
   const hasMarks = $derived(startWorker !== null);
   const markSearch = $derived(round && hasMarks ? untrack(() => new MarkSearch(experiment)) : null);
@@ -52,7 +53,7 @@
   function keepInSight(choices: HTMLElement): void {
     if (selectedNumber !== null) choices.scrollIntoView({ block: 'nearest' });
   }
-  /** The other ending may lie below what the page shows. */
+  /** The changed round's ending may lie below what the page shows. */
   const scrollToEnding = (ending: HTMLElement) => ending.scrollIntoView({ block: 'center' });
 </script>
 
@@ -71,7 +72,8 @@
   <section class="stack" aria-label="What if?" {@attach (section) => section.scrollIntoView({ block: 'nearest' })}>
     {#if headline === null}<h2>What if …?</h2>{/if}
     {#if headline !== round.simulation.result}<p class="end">{endingText(round.simulation.result)}</p>{/if}
-    <p class="dim">
+    <!-- On a reliable stream, a message can be late, but not lost. -->
+    <p class="muted">
       Select an arrow in this picture. What if that message {round.simulation.isStream
         ? 'had come later'
         : 'had been lost, or had arrived'}?
@@ -80,7 +82,7 @@
       <TimelinePicture
         timeline={timelines[0]}
         {selectedNumber}
-        marks={markSearch?.byMessage}
+        marks={markSearch?.marksByMessage}
         onselectmessage={(number) => experiment.select(number)}
       />
     </div>
@@ -90,19 +92,19 @@
         onchoose={(number) => experiment.select(number)}
       />{/if}
     <div class="ways">
-      <Button look="plain" aria-label="The message before" onclick={() => experiment.step(-1)}>←</Button>
-      <Button look="plain" aria-label="The next message" onclick={() => experiment.step(1)}>→</Button>
+      <Button look="plain" aria-label="The message before" onclick={() => experiment.stepToMessage(-1)}>←</Button>
+      <Button look="plain" aria-label="The next message" onclick={() => experiment.stepToMessage(1)}>→</Button>
       {#if selectedMessage}
         <p role="status">What if ‘{selectedMessage.type}’ from {selectedMessage.from} to {selectedMessage.to}</p>
-        {#each alternatives as alternative (alternative.label)}{@render alternativeButton(
+        {#each messageAlternatives as alternative (alternative.label)}{@render alternativeButton(
             alternative,
             'message',
           )}{/each}
       {:else}
-        <p class="dim">Or step through the messages.</p>
+        <p class="muted">Or step through the messages.</p>
       {/if}
       {#if round.changes.length > 0}
-        <Button look="plain" disabled={isBusy} onclick={() => void experiment.begin()}>Start again</Button>
+        <Button look="plain" disabled={isBusy} onclick={() => void experiment.showRound()}>Start again</Button>
       {/if}
     </div>
     {#if selectedMessage}
@@ -126,7 +128,7 @@
       {#if timelines[1]}<div class="picture"><TimelinePicture timeline={timelines[1]} {selectedNumber} /></div>{/if}
       <p>
         <Button disabled={isBusy} onclick={() => void experiment.keepChange()}>Go on from here</Button>
-        <span class="dim">Keep this change, and add another.</span>
+        <span class="muted">Keep this change, and add another.</span>
       </p>
     {/if}
   </section>
@@ -151,7 +153,7 @@
   }
 
   del {
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .picture {

@@ -2,8 +2,9 @@ import type { Timeline } from '#src/room/activity/timeline.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /**
- * Puts the timelines of two endings of one round on the same scale, so that a time has the same x in both pictures.
- * Each may begin at another time of the round, so one of them is shifted.
+ * Takes the timelines (space-time diagrams) of a simulated round with and without a change, and gives them one time
+ * axis. Each counts time from its own left edge, so one of them is shifted. An arrow's `number` identifies its message
+ * in both.
  */
 export function alignTimelines(first: Timeline, second: Timeline): readonly [Timeline, Timeline] {
   // The rounds are the same until the first change, so the first message that both show was sent at the same time.
@@ -13,10 +14,10 @@ export function alignTimelines(first: Timeline, second: Timeline): readonly [Tim
   });
   const { offsetMs } = offsets.sort((a, b) => a.number - b.number)[0] ?? { offsetMs: 0 };
   const shifted = [shiftedBy(first, Math.max(0, -offsetMs)), shiftedBy(second, Math.max(0, offsetMs))] as const;
-  const lastsMs = Math.max(...shifted.map((timeline) => timeline.lastsMs));
+  const durationMs = Math.max(...shifted.map((timeline) => timeline.durationMs));
   return [
-    { ...shifted[0], lastsMs },
-    { ...shifted[1], lastsMs },
+    { ...shifted[0], durationMs },
+    { ...shifted[1], durationMs },
   ];
 }
 
@@ -30,11 +31,11 @@ function shiftedBy(timeline: Timeline, ms: Milliseconds): Timeline {
   });
   return {
     ...timeline,
-    lastsMs: timeline.lastsMs + ms,
+    durationMs: timeline.durationMs + ms,
     rows: timeline.rows.map((row) => ({
       ...row,
       states: row.states.map((state) => shift(state)),
-      rests: row.rests.map((rest) => shift(rest)),
+      outages: row.outages.map((outage) => shift(outage)),
     })),
     arrows: timeline.arrows.map((arrow) => ({
       ...arrow,

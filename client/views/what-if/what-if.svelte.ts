@@ -5,7 +5,7 @@ import type { PlayAgain } from '../../session/loading/simulator.ts';
 
 interface ExperimentRound {
   readonly changes: readonly MessageAction[];
-  /** The simulator's result for the round with these changes. */
+  /** The simulator's result for the round with these changes. `story` is its space-time diagram. */
   readonly simulation: WhatIfResult & { readonly story: Timeline };
 }
 
@@ -56,7 +56,7 @@ export class Experiment {
     this.playAgain = playAgain;
   }
 
-  /** The numbers of the messages in the picture, in ascending order. */
+  /** The numbers of the messages that the diagram shows, in ascending order. */
   get drawnNumbers(): readonly number[] {
     const arrows = this.round?.simulation.story.arrows ?? [];
     return arrows.flatMap(({ number }) => number ?? []).sort((a, b) => a - b);
@@ -66,12 +66,11 @@ export class Experiment {
     return this.round?.simulation.messages.find(({ number }) => number === this.selectedNumber) ?? null;
   }
 
-  /** What else could have happened to the selected message. */
-  get alternatives(): readonly Alternative[] {
-    return this.selectedMessage ? this.alternativesOf(this.selectedMessage) : [];
+  get messageAlternatives(): readonly Alternative[] {
+    return this.selectedMessage ? this.messageAlternativesOf(this.selectedMessage) : [];
   }
 
-  alternativesOf(message: WhatIfResult['messages'][number]): readonly Alternative[] {
+  messageAlternativesOf(message: WhatIfResult['messages'][number]): readonly Alternative[] {
     const existingChange = this.round!.changes.find((fault) => fault.message === message.number);
     const undo = existingChange ? [{ label: UNDO_LABELS[existingChange.do], fault: null }] : [];
     const others = this.faultsOf(message).flatMap((fault) =>
@@ -97,8 +96,8 @@ export class Experiment {
   }
 
   /** Shows the round with these changes, and selects the message that was changed last. */
-  async begin(changes: readonly MessageAction[] = []): Promise<void> {
-    const round = await this.play(changes, null);
+  async showRound(changes: readonly MessageAction[] = []): Promise<void> {
+    const round = await this.play(changes, /* baselineChanges */ null);
     [this.round, this.changedRound, this.selectedNumber] = [round, null, changes.at(-1)?.message ?? null];
   }
 
@@ -106,8 +105,7 @@ export class Experiment {
     [this.selectedNumber, this.changedRound] = [number, null];
   }
 
-  /** Selects the next message, or the one before. */
-  step(direction: 1 | -1): void {
+  stepToMessage(direction: 1 | -1): void {
     const { drawnNumbers, selectedNumber } = this;
     const index = selectedNumber === null ? (direction === 1 ? -1 : 0) : drawnNumbers.indexOf(selectedNumber);
     const next = drawnNumbers[(index + direction + drawnNumbers.length) % drawnNumbers.length];
@@ -120,9 +118,7 @@ export class Experiment {
     return fault === null ? others : [...others, fault];
   }
 
-  /**
-   * Plays the round with this alternative for the selected message. The result is dropped if the selection has changed.
-   */
+  /** Plays the round with this alternative for the selected message. Drops the result if the selection has changed. */
   async tryAlternative(alternative: Alternative): Promise<void> {
     const { round, selectedNumber } = this;
     if (round === null || selectedNumber === null) return;
@@ -132,10 +128,10 @@ export class Experiment {
 
   /** Makes the changed round the one to start from, so that another change can be added. */
   async keepChange(): Promise<void> {
-    if (this.changedRound !== null) await this.begin(this.changedRound.changes);
+    if (this.changedRound !== null) await this.showRound(this.changedRound.changes);
   }
 
-  /** @param baselineChanges those of the round to compare with: the story explains what differs from it */
+  /** @param baselineChanges the changes of the round to compare with. The diagram explains what differs from it */
   private async play(
     changes: readonly MessageAction[],
     baselineChanges: readonly MessageAction[] | null,

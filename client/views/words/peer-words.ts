@@ -11,7 +11,7 @@ import { roundedDuration } from './time-words.ts';
  * speaks for itself, so ‘I’ is the node.
  */
 
-/** How a link is routed. `host`, `srflx` and `relay` are ICE's candidate types. */
+/** How a link is routed. `host`, `srflx` and `relay` are ICE's candidate types. Simulated students use `memory`. */
 export const PATH_WORDS: { readonly [Path in LinkPath]: { readonly word: string; readonly explanation: string } } = {
   host: {
     word: 'direct',
@@ -32,7 +32,7 @@ export const PATH_WORDS: { readonly [Path in LinkPath]: { readonly word: string;
   },
 };
 
-/** The steps of setting up a link. `waiting` comes before them, and isn't drawn. */
+/** The steps of setting up a WebRTC link, as a page draws its progress. The stage before them is `waiting`. */
 export const CONNECTION_STAGES_DRAWN = ['signaled', 'offered', 'candidates', 'channel', 'joined'] as const;
 
 export const CONNECTION_STAGE_WORDS: { readonly [Stage in ConnectionStage]: string } = {
@@ -45,8 +45,7 @@ export const CONNECTION_STAGE_WORDS: { readonly [Stage in ConnectionStage]: stri
 };
 
 /**
- * A peer's status in a few words. `verdict` is the failure detector's, and an unplugged peer has gone offline on
- * purpose.
+ * A peer's status in a few words. `verdict` is the failure detector's. An unplugged peer is offline on purpose.
  *
  * @param isPartialView whether the node only has links to a few neighbours, and learns about the others from them
  */
@@ -81,7 +80,7 @@ export function explainVerdict({ verdict, reason, suspectedBy, plugged }: PeerVi
   return [asSentence(reason), others].filter((words) => words !== '').join(' ');
 }
 
-/** A peer's clock offset: '12 ms ahead, ± 3 ms'. An offset within its error counts as none. */
+/** A peer's clock offset: '12 ms ahead, ± 3 ms'. One that is smaller than its error bound counts as none. */
 export function offsetWords({ offset }: OtherClockView): string {
   if (offset === null) return 'not measured yet';
   const { ms, errorMs } = offset;
@@ -90,7 +89,7 @@ export function offsetWords({ offset }: OtherClockView): string {
   return `${roundedDuration(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}, ${error}`;
 }
 
-/** A peer's clock drift: 'gains 0.3 s a day: 4.0 ± 1.2 ppm'. */
+/** A peer's clock drift: 'gains 0.3 s a day: 4.0 ± 1.2 ppm'. The bounds are the drift that clock sync assumes. */
 export function driftWords({ offset, drift, isDriftWithinBounds }: OtherClockView): string {
   if (offset === null) return '';
   if (drift === null) return 'drift not known yet';

@@ -1,10 +1,9 @@
 import type { LinkFaults } from '#src/node/network/link-rule.ts';
 import type { NodeCondition } from '#src/node/network/node-condition.ts';
 
-/** Short texts for the faults that a teacher has injected: a link's rule, and a node's condition. */
+/** Short texts for the faults that a teacher has injected into a link (its rule) or into a node (its condition). */
 
-/** What is added to a latency to name its distribution. */
-const SHAPE_SUFFIXES = { uniform: '', normal: ' (bell)', 'long-tailed': ' (long tail)' } as const;
+const DISTRIBUTION_SUFFIXES = { uniform: '', normal: ' (bell)', 'long-tailed': ' (long tail)' } as const;
 
 /** '200 ms ± 50 ms, 10% lost'. */
 export function ruleWords(rule: LinkFaults): string {
@@ -24,7 +23,7 @@ export function ruleWords(rule: LinkFaults): string {
 
 function latencyWords({ latencyMs = 0, jitterMs = 0, latencyShape = 'uniform' }: LinkFaults): string {
   if (latencyMs === 0) return '';
-  const spread = jitterMs === 0 ? '' : ` ± ${formatDuration(jitterMs)}${SHAPE_SUFFIXES[latencyShape]}`;
+  const spread = jitterMs === 0 ? '' : ` ± ${formatDuration(jitterMs)}${DISTRIBUTION_SUFFIXES[latencyShape]}`;
   return `${formatDuration(latencyMs)}${spread}`;
 }
 
@@ -60,7 +59,10 @@ function formatNumber(value: number): string {
 /** The faults of one node, such as a skewed clock or lost messages, without saying which node it is. */
 export type NodeFaults = Omit<NodeCondition, 'id'>;
 
-/** 'clock +5 s, slow by 200 ms'. Empty if the node has no faults. */
+/**
+ * 'clock +5 s, slow by 200 ms'. Empty if the node has no faults. `wallOffsetMs` is its wall clock's error, and the
+ * omissions are the shares of its outgoing and incoming messages that are lost.
+ */
 export function conditionWords(condition: NodeFaults): string {
   const { wallOffsetMs = 0, driftPpm = 0, sendOmission = 0, receiveOmission = 0 } = condition;
   const { slowMs = 0 } = condition;

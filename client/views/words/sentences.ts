@@ -10,12 +10,12 @@ export function shortNameList(names: readonly string[], maxNames = 3): string {
 }
 
 /** Adds a capital letter and a full stop, and keeps numbers and their units on one line. */
-export function asSentence(reason: string): string {
-  if (reason === '') return '';
-  const nonBreaking = reason.replace(/(\d) (?=m?s\b)/g, '$1\u00a0');
+export function asSentence(phrase: string): string {
+  if (phrase === '') return '';
+  const nonBreaking = phrase.replace(/(\d) (?=m?s\b)/g, '$1\u00a0');
   return `${nonBreaking.charAt(0).toUpperCase()}${nonBreaking.slice(1)}.`;
 }
 
-/** The payload of a broadcast or of a student's note, short enough to quote. */
+/** The payload of a broadcast or of a message that a student has typed, short enough to quote. */
 export const payloadText = (payload: Json): string =>
   shortened(typeof payload === 'string' ? payload : JSON.stringify(payload));

@@ -15,11 +15,11 @@ export function timeOfDay(wallClockMs: Milliseconds): string {
 }
 
 /** '10:42:07', for a running clock. */
-export function secondOfDay(wallClockMs: Milliseconds): string {
+export function timeToTheSecond(wallClockMs: Milliseconds): string {
   return timeOfDay(wallClockMs).slice(0, -4);
 }
 
 /** '10:42' */
-export function minuteOfDay(wallClockMs: Milliseconds): string {
-  return secondOfDay(wallClockMs).slice(0, -3);
+export function timeToTheMinute(wallClockMs: Milliseconds): string {
+  return timeToTheSecond(wallClockMs).slice(0, -3);
 }

@@ -3,9 +3,9 @@ import { protocolDefinitionOf, type LabNode } from '../../lesson/lab-kit/lab-nod
 import {
   type AnyLab,
   type AnyLabTypes,
-  type Group,
+  type PlayerGroup,
   type PlayerView,
-  startingSettings,
+  defaultSettings,
 } from '../../lesson/lab-kit/lab.ts';
 import { assignmentOf, RoundState } from '../../lesson/lab-kit/round.ts';
 import theDuel from '../labs/the-duel/lab.ts';
@@ -19,20 +19,22 @@ import { FAULTS_BEGIN_AT, MAX_WRITE_MS } from './world.ts';
 
 /**
  * The trials of the algorithms that labs implement: Paxos, two-phase commit and two elections. A trial starts an
- * algorithm in the simulator, and judges it. These do so by what the lab's nodes report.
+ * algorithm in the simulator, and judges it by safety and liveness. These trials judge the values that a lab's protocol
+ * reports for the class to see: each player has the latest ones in `reported`, and their times in `reportedAt`.
  */
 
 interface LabSpecification extends Pick<ModelTrial<LabNode>, 'nodeCount' | 'maxStopped' | 'deadlineMs'> {
   readonly settings: { readonly [name: string]: Json };
-  /** Makes the choice that starts the algorithm, at the first node. */
-  readonly choose?: (first: LabNode) => void;
+  /** Presses the button that starts the algorithm at the first node, as its student would. */
+  readonly pressStart?: (first: LabNode) => void;
   /** Whether the reports so far show that safety is violated. */
-  readonly isBroken: (all: Group<AnyLabTypes>) => boolean;
-  readonly isDone: (survivors: Group<AnyLabTypes>) => boolean;
+  readonly isUnsafe: (all: PlayerGroup<AnyLabTypes>) => boolean;
+  readonly isDone: (survivors: PlayerGroup<AnyLabTypes>) => boolean;
 }
 
-/** Lets the simulator play a lab's protocol under any system model, and judge it by safety and liveness. */
 function labTrial(lab: AnyLab, specification: LabSpecification): ModelTrial<LabNode> {
+  // `activity` is what a teacher's page would tell the nodes: round 1 of this lab is being played. `round` collects
+  // their reports.
   let activity: Activity = { ...NO_ACTIVITY, lab: lab.name, number: 1, phase: 'play' };
   let round = new RoundState(lab, activity);
   const trial: ModelTrial<LabNode> = {
@@ -42,13 +44,14 @@ function labTrial(lab: AnyLab, specification: LabSpecification): ModelTrial<LabN
       const { members, time } = run.cluster;
       if (time.now() < FAULTS_BEGIN_AT) return time.at(FAULTS_BEGIN_AT, () => trial.startNode(run, index));
       if (activity.groups.length === 0) {
-        const settings = { ...startingSettings(lab), ...specification.settings };
+        const settings = { ...defaultSettings(lab), ...specification.settings };
         activity = { ...activity, settings, groups: [members.map(({ id }) => id)] };
         round = new RoundState(lab, activity);
       }
       const { id, node, protocols, incarnation } = members[index]!;
+      // A node begins to play when it gets its assignment: the round, its group and the settings.
       node.dispatch(() => protocols.assign(assignmentOf(activity, id)));
-      if (index === 0 && incarnation === 1) node.dispatch(() => specification.choose?.(protocols));
+      if (index === 0 && incarnation === 1) node.dispatch(() => specification.pressStart?.(protocols));
     },
     activity: () => activity,
     onNodeGone: (run, index) => {
@@ -58,30 +61,28 @@ function labTrial(lab: AnyLab, specification: LabSpecification): ModelTrial<LabN
     },
     violatesSafety: (event) => {
       round.add(event);
-      return event.type === 'annotation' && round.groups().some(specification.isBroken);
+      return event.type === 'annotation' && round.groups().some(specification.isUnsafe);
     },
     isDone: (run) => {
       const [all] = round.groups();
-      return specification.isDone(all!.filter(({ place }) => run.survivors.includes(place)) as never);
+      return specification.isDone(all!.filter(({ indexInGroup }) => run.survivors.includes(indexInGroup)) as never);
     },
   };
   return trial;
 }
 
-/**
- * The values that Paxos chooses from are colours. Safety: no two are chosen. Liveness: in the end, every proposer knows
- * one.
- */
+/** Paxos chooses among colours. Safety: no two are chosen. Liveness: in the end, every proposer knows the colour. */
 export const paxosTrial = () =>
   labTrial(theDuel, {
     nodeCount: 5,
     maxStopped: 1,
     deadlineMs: 20_000,
+    // A proposer whose ballot has failed waits for a random time before it retries.
     settings: { retry: 'after a while' },
-    // The lab’s measure `two` says whether two colours were chosen.
-    isBroken: theDuel.measures.two.share,
+    // The lab has a statistic named `two`. Its function `share` returns whether a group has chosen two colours.
+    isUnsafe: theDuel.measures.two.share,
     isDone: (survivors) =>
-      survivors.every(({ place, reported }) => place >= PROPOSERS || reported.chosenColour !== undefined),
+      survivors.every(({ indexInGroup, reported }) => indexInGroup >= PROPOSERS || reported.chosenColour !== undefined),
   });
 
 /** Safety: all commit, or nobody does. Liveness: in the end, every voter knows which. */
@@ -91,20 +92,21 @@ export const commitTrial = () =>
     maxStopped: 2,
     deadlineMs: 60_000,
     settings: {},
-    choose: (coordinator) => coordinator.choose('begin', true),
-    isBroken: (all) => new Set(all.flatMap(({ reported }) => reported.didCommit ?? [])).size > 1,
+    pressStart: (coordinator) => coordinator.choose('begin', true),
+    isUnsafe: (all) => new Set(all.flatMap(({ reported }) => reported.didCommit ?? [])).size > 1,
     isDone: (survivors) =>
-      survivors.every(({ reported, at, downAt }) => {
-        const sinceVoteMs = (downAt ?? Infinity) - at['votedYes']!;
+      survivors.every(({ reported, reportedAt, downAt }) => {
+        // `downAt` is when the node last crashed, or null.
+        const voteToCrashMs = (downAt ?? Infinity) - reportedAt['votedYes']!;
         // A node that crashed just after it voted may have lost the vote, which wasn't on the disk yet.
-        const mayHaveLostVote = sinceVoteMs >= 0 && sinceVoteMs <= MAX_WRITE_MS;
+        const mayHaveLostVote = voteToCrashMs >= 0 && voteToCrashMs <= MAX_WRITE_MS;
         return reported.votedYes === undefined || reported.didCommit !== undefined || mayHaveLostVote;
       }),
   });
 
-/** The leader that a node follows, or itself if it leads. Null if it has reported none since it last restarted. */
-const leaderOf = ({ isUp, upAt, reported, at }: PlayerView<AnyLabTypes>) =>
-  isUp && at['leader']! > upAt! ? (reported as TwoKingsTypes['reported']).leader : null;
+/** The leader that a node follows, or itself. Null if it's down, or has reported none since its restart (`upAt`). */
+const leaderOf = ({ isUp, upAt, reported, reportedAt }: PlayerView<AnyLabTypes>) =>
+  isUp && reportedAt['leader']! > upAt! ? (reported as TwoKingsTypes['reported']).leader : null;
 
 /** Safety: at most one living node has followers. Liveness: in the end, all follow one leader. */
 export const electionTrial = (algorithm: TwoKingsTypes['settings']['by']) =>
@@ -113,9 +115,9 @@ export const electionTrial = (algorithm: TwoKingsTypes['settings']['by']) =>
     maxStopped: 2,
     deadlineMs: 15_000,
     settings: { by: algorithm },
-    isBroken: (all) => {
-      const followed = new Set(all.map(leaderOf));
-      return all.filter(({ id, isUp }) => isUp && followed.has(id)).length > 1;
+    isUnsafe: (all) => {
+      const followedIds = new Set(all.map(leaderOf));
+      return all.filter(({ id, isUp }) => isUp && followedIds.has(id)).length > 1;
     },
     isDone: (survivors) => {
       const [leader, ...others] = new Set(survivors.map(leaderOf));

@@ -8,13 +8,13 @@ import type { Random } from '../../node/runtime/random.ts';
 const TRUTH_SHARE = 0.3;
 
 /**
- * How the liar treats a field: it leaves it alone, alters it, or replays an earlier value. Each field keeps its
- * strategy, so that the lies are sometimes consistent.
+ * How the liar treats a field: it leaves it alone (`honest`, listed twice to be twice as likely), alters it
+ * (`changes`), or replays an earlier value (`repeats`). Each field keeps its strategy, so that the lies are sometimes
+ * consistent.
  */
 const STRATEGIES = ['honest', 'honest', 'changes', 'repeats'] as const;
 
-/** How many recent values are remembered for each field. */
-const MAX_RECENT_VALUES = 20;
+const MAX_VALUES_PER_FIELD = 20;
 
 /** Only texts of plain words are altered. Others, such as JSON in a string, have a format that a change would break. */
 const PLAIN_WORDS = /^[a-z][\w ]*$/i;
@@ -33,9 +33,7 @@ const ROUTING_FIELDS = ['type', 'what', 'to', 'number', 'run', 'round', 'id'];
 export class LieInjector {
   private readonly isLiar: (id: NodeId) => boolean;
   private readonly random: Random;
-  /**
-   * The recent values of each field, by its path: the protocol, the message types and the field names that lead to it.
-   */
+  /** A field's key is its path: the protocol, and the message types and field names that lead to it, with spaces. */
   private readonly recentValues = new Map<string, unknown[]>();
   private readonly strategies = new Map<string, (typeof STRATEGIES)[number]>();
 
@@ -62,7 +60,7 @@ export class LieInjector {
           try {
             receive(from, delivered);
           } catch {
-            // The protocol threw on a lie, which is ignored. An honest node may have forwarded that lie.
+            // A lie can make a protocol throw, even when an honest node has forwarded it, so all errors are ignored.
           }
         };
         return protocol;
@@ -73,11 +71,12 @@ export class LieInjector {
 
   private rememberValues(path: string, value: unknown): void {
     const recentValues = this.recentValues.get(path) ?? [];
-    this.recentValues.set(path, [...recentValues.slice(1 - MAX_RECENT_VALUES), value]);
+    this.recentValues.set(path, [...recentValues.slice(1 - MAX_VALUES_PER_FIELD), value]);
     for (const [field, child] of alterableFields(value))
       this.rememberValues(`${pathWithType(path, value)} ${field}`, child);
   }
 
+  /** The path seeds the draw, so renaming a field of a message changes the runs in which a node lies. */
   private strategyAt(path: string): (typeof STRATEGIES)[number] {
     const strategy = this.strategies.get(path) ?? STRATEGIES[this.random.fork(path).below(STRATEGIES.length)]!;
     this.strategies.set(path, strategy);

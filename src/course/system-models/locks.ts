@@ -25,38 +25,40 @@ const LEASE_MS: Milliseconds = 3_000;
 /** How long a node waits for the lock: longer than any run. */
 const ACQUIRE_WAIT_MS: Milliseconds = 60_000;
 
-/** The time between acquiring the lock and writing. */
+/** The time between acquiring the lock and writing, and between two tries of a write. */
 const WORK_MS: Milliseconds = 700;
 
 /** How long a node waits before it acquires the lock again, so that others get their turn. */
 const REST_MS: Milliseconds = 1_500;
 
 /**
- * Safety: no write is accepted once another node has had the lock. Liveness: every node gets the lock. The store always
- * checks tokens, so without `checksTokens`, a stale write counts as accepted even if it was rejected.
+ * Safety: no write is accepted once another node has had the lock. Liveness: every node gets the lock. The replicated
+ * store always checks fencing tokens. To model one that doesn't, `checksTokens` is false, and a stale write then counts
+ * as accepted even if it was rejected.
  */
-export function lockTrial(checksTokens: boolean): ModelTrial<LockNode> {
+export function lockTrial({ checksTokens }: { readonly checksTokens: boolean }): ModelTrial<LockNode> {
   const raft = raftTrial();
   let highestToken = 0;
-  /** The indexes of the nodes that have had the lock since faults ended. */
+  /** The indexes of the nodes that have had the lock since `STABLE_FROM`, after which no fault begins. */
   const servedNodes = new Set<number>();
-  /** The token of each node that works with the lock, by its index. */
+  /** The token of each node that is working with the lock, by node index. */
   const tokenByHolder = new Map<number, number>();
 
   /** One node's loop: it acquires the lock, works, writes if its lease isn’t over, and releases the lock. */
-  const work = (run: TrialRun<LockNode>, index: number): void => {
-    const rest = () => afterDelay(run, index, REST_MS, () => work(run, index));
+  const takeTurn = (run: TrialRun<LockNode>, index: number): void => {
+    const restAndRepeat = () => afterDelay(run, index, REST_MS, () => takeTurn(run, index));
     const { lock } = run.cluster.members[index]!.protocols;
     lock.acquire(LOCK_NAME, { leaseMs: LEASE_MS, waitMs: ACQUIRE_WAIT_MS }, (outcome) => {
-      if (!('ok' in outcome && outcome.ok)) return rest();
+      if (!('ok' in outcome && outcome.ok)) return restAndRepeat();
       const { token } = outcome;
       tokenByHolder.set(index, token);
       const release = () => {
         tokenByHolder.delete(index);
-        lock.release(LOCK_NAME, token, rest);
+        lock.release(LOCK_NAME, token, restAndRepeat);
       };
       afterDelay(run, index, WORK_MS, () => {
         if (run.cluster.time.now() >= STABLE_FROM) servedNodes.add(index);
+        // `held` is this node's token for as long as it believes that its lease lasts.
         if (lock.state(LOCK_NAME).held === token) write(run, index, token, release);
         else release();
       });
@@ -74,15 +76,17 @@ export function lockTrial(checksTokens: boolean): ModelTrial<LockNode> {
     },
     startNode: (run, index) => {
       raft.startNode(run as never, index);
-      // The program that works with the lock hasn’t noticed that the node has crashed and restarted.
+      // After a restart, the application hasn’t noticed that its node had crashed, and writes with its old token.
       const token = tokenByHolder.get(index);
       if (token !== undefined) afterDelay(run, index, WORK_MS, () => write(run, index, token, () => {}));
-      run.cluster.members[index]!.node.dispatch(() => work(run, index));
+      run.cluster.members[index]!.node.dispatch(() => takeTurn(run, index));
     },
     violatesSafety: (event) => {
       if (event.type !== 'annotation' || event.protocol !== 'lock') return false;
       const { kind, detail } = event;
       const token = Number(detail['token']);
+      // The lock records each write, with the `newest` token that it has granted, and whether it accepted the write
+      // (`taken`). It records each grant as `held`.
       if (kind === 'written') return token < Number(detail['newest']) && (detail['taken'] === true || !checksTokens);
       if (kind !== 'held') return false;
       // No two holders ever have the same token.
@@ -97,7 +101,9 @@ export function lockTrial(checksTokens: boolean): ModelTrial<LockNode> {
 /** Retries a write until it's answered, without checking the lease again. */
 function write(run: TrialRun<LockNode>, index: number, token: number, onAnswered: () => void): void {
   const { lock } = run.cluster.members[index]!.protocols;
-  lock.write(LOCK_NAME, token, index, (outcome) => {
+  const value = index;
+  lock.write(LOCK_NAME, token, value, (outcome) => {
+    // The outcome has a token if the store has accepted the write, or rejected it as stale.
     if ('token' in outcome) onAnswered();
     else afterDelay(run, index, WORK_MS, () => write(run, index, token, onAnswered));
   });
@@ -107,7 +113,7 @@ function write(run: TrialRun<LockNode>, index: number, token: number, onAnswered
 function afterDelay({ cluster }: TrialRun<LockNode>, index: number, delayMs: Milliseconds, act: () => void): void {
   const { incarnation } = cluster.members[index]!;
   cluster.time.after(delayMs, () => {
-    const { node, incarnation: currentIncarnation, responsive } = cluster.members[index]!;
-    if (currentIncarnation === incarnation && responsive) node.step(act);
+    const { node, incarnation: currentIncarnation, isRunning } = cluster.members[index]!;
+    if (currentIncarnation === incarnation && isRunning) node.step(act);
   });
 }

@@ -15,7 +15,7 @@ export const modelsSimulation = {
   run(
     _nodes: number,
     seed: number,
-    _only?: readonly number[],
+    _onlyFaults?: readonly number[],
     onEvent?: (event: TraceEvent) => void,
   ): SimulationResult {
     const random = new Random(seed);
@@ -25,14 +25,17 @@ export const modelsSimulation = {
       delays: pick(DELAYS),
       failures: pick(FAILURES),
     };
+    // A hash of all events shows whether a seed gives the same run each time.
     const hash = new TraceHash();
+    // When safety was violated, and when the goal was reached. Each is null if that never happened.
     const { unsafeAt, doneAt } = runOf(assumptions, seed, {
       event: (event) => {
-        hash.event(event);
+        hash.addEvent(event);
         onEvent?.(event);
       },
     });
     const text = Object.values(assumptions).join(', ');
+    // `isSafe` and `isLive` say what theory guarantees under these assumptions.
     const violations = [
       ...(unsafeAt !== null && isSafe(assumptions) ? [{ rule: 'what is safe stays safe', text }] : []),
       ...(doneAt === null && isLive(assumptions) ? [{ rule: 'what is live comes to an end', text }] : []),

@@ -7,7 +7,7 @@ import {
 } from '../../lesson/lab-kit/system-models.ts';
 import { PROPOSERS } from '../labs/the-duel/paxos.ts';
 import type { AnyLabTypes, Message, Report, Story } from '../../lesson/lab-kit/lab.ts';
-import { holdings, plain, row, shownAt, wrong } from '../../lesson/lab-kit/holdings.ts';
+import { tableDiagram, plainEntry, tableRow, shownFromMoment, wrongEntry } from '../../lesson/lab-kit/table-diagram.ts';
 import type { Diagram } from '../../room/activity/diagram.ts';
 import { drawTimeline } from '../../lesson/lab-kit/story.ts';
 import { MAX_MOMENTS, type Timeline } from '../../room/activity/timeline.ts';
@@ -20,17 +20,18 @@ import { runOf } from './run.ts';
 import { FAULTS_BEGIN_AT } from './world.ts';
 
 /**
- * Explains one simulated run under a system model with a timeline: what each node believed, and up to three moments
- * with a sentence each that say why the run broke safety, or never reached its goal.
+ * Explains one simulated run under a system model with a timeline, which is a space-time diagram with a row for each
+ * node. It shows what each node believed, and up to three moments with a sentence each that say why the run broke
+ * safety, or never reached its goal.
  */
 
 /** Something that a node believes or has, such as a leader or a lock, until its next belief. */
 interface Belief {
-  /** The state's label in the picture. Null if the node has nothing any more. */
+  /** The text on the node's row while it has this belief. Null for none. */
   readonly label: string | null;
   /** The rest of a sentence that begins with the node's name. */
   readonly phrase: string;
-  /** No other node may contradict this value. Null while the node still waits for it. */
+  /** What the nodes must agree on, such as the leader or the chosen value. Null if the node doesn't know it. */
   readonly claim: unknown;
 }
 
@@ -39,10 +40,7 @@ interface TimedBelief extends Belief {
   readonly at: Milliseconds;
 }
 
-/**
- * Turns an annotation, which is an event that a protocol has recorded in the trace, into a belief. Null if it doesn't
- * change what the node believes.
- */
+/** Turns an annotation (a protocol's own event in the trace) into a belief. Null if no belief changes. */
 type BeliefReader = (
   kind: string,
   reported: { readonly [field: string]: unknown },
@@ -74,6 +72,7 @@ const BELIEF_READERS: { readonly [algorithm in Algorithm]: BeliefReader } = {
   'Naive election': readLeaderBelief,
   'Bully election': readLeaderBelief,
   Raft: (kind, ...reported) => (kind === 'role' ? readLeaderBelief(kind, ...reported) : null),
+  // The values that Paxos chooses from are colours.
   Paxos: (_kind, { acceptedColour, chosenColour: colour }) => {
     if (colour !== undefined)
       return { label: `knows ${colour}`, phrase: `hears that ${colour} is chosen`, claim: colour };
@@ -90,9 +89,10 @@ const BELIEF_READERS: { readonly [algorithm in Algorithm]: BeliefReader } = {
   'Lock with tokens': readLockBelief,
 };
 
-const ROLES: { readonly [algorithm in Algorithm]?: (place: number) => string | undefined } = {
-  Paxos: (place) => (place < PROPOSERS ? 'a proposer' : 'an acceptor'),
-  'Two-phase commit': (place) => (place === 0 ? 'the coordinator' : undefined),
+/** The role that labels a node's row, by the node's index. */
+const ROLES: { readonly [algorithm in Algorithm]?: (index: number) => string | undefined } = {
+  Paxos: (index) => (index < PROPOSERS ? 'a proposer' : 'an acceptor'),
+  'Two-phase commit': (index) => (index === 0 ? 'the coordinator' : undefined),
 };
 
 /** A message that takes longer than this counts as late: its link was held up. */
@@ -100,13 +100,13 @@ const LATE_MS: Milliseconds = 500;
 
 const MAX_ROWS = 5;
 
-/** Enough failed elections to show that it goes on like this. */
+/** How many failed elections the table lists: enough to show that they keep failing. */
 const MAX_ELECTIONS = 3;
 
 const secondsText = (ms: Milliseconds) => `${(ms / 1_000).toFixed(1)} seconds`;
 
 /** Simulates one run under a system model, and draws a timeline of how it broke safety or never reached its goal. */
-export function timelineOfRun(assumptions: Assumptions, number: number): Timeline {
+export function timelineOfRun(assumptions: Assumptions, runSeed: number): Timeline {
   const trace = new TraceIndex();
   const ids: NodeId[] = [];
   const beliefs: TimedBelief[] = [];
@@ -114,7 +114,7 @@ export function timelineOfRun(assumptions: Assumptions, number: number): Timelin
   let violation = null as TraceEvent | null;
   let liar = null as NodeId | null;
   let endsAt: Milliseconds = 0;
-  runOf(assumptions, number, {
+  runOf(assumptions, runSeed, {
     event: (event) => {
       const { node, at } = event;
       if (!ids.includes(node)) ids.push(node);
@@ -128,7 +128,7 @@ export function timelineOfRun(assumptions: Assumptions, number: number): Timelin
     violation: (event) => (violation = event),
     liar: (id) => (liar = id),
   });
-  return new RunTimeline({ assumptions, trace, ids, beliefs, nameOf, violation, liar, endsAt }).view();
+  return new RunTimeline({ assumptions, trace, ids, beliefs, nameOf, violation, liar, endsAt }).draw();
 }
 
 /** All that was recorded about a run, up to its first violation of safety. */
@@ -158,21 +158,22 @@ class RunTimeline {
     this.flights = record.trace.flightsDuring(FAULTS_BEGIN_AT, record.endsAt);
   }
 
-  view(): Timeline {
+  draw(): Timeline {
     const { assumptions, trace, ids, beliefs, nameOf, liar } = this.record;
-    const { moments, late, diagram } = this.record.violation
+    const { moments, blamed, diagram } = this.record.violation
       ? this.explainViolation(this.record.violation)
       : this.explainNoProgress();
+    // The messages whose arrival changed a belief.
     const causes = beliefs.flatMap(
       (belief) => this.flights.find(({ to, arrivesAt }) => to === belief.node && arrivesAt === belief.at) ?? [],
     );
     const { violation } = this.record;
     const involved = new Set(violation ? moments.map(([id]) => id) : ids);
-    if (late) involved.add(late.from).add(late.to);
+    if (blamed) involved.add(blamed.from).add(blamed.to);
     for (const { from, to } of causes.toReversed())
       if (involved.has(to) && involved.size < MAX_ROWS) involved.add(from);
-    // Nothing is ever lost here: what hasn't arrived is still on its way.
-    const messages = [...new Set(late ? [late, ...causes] : causes)].map(
+    // These runs lose no message: one that hasn't arrived is still on its way.
+    const messages = [...new Set(blamed ? [blamed, ...causes] : causes)].map(
       ({ from, to, kind: type, sentAt, arrivesAt }): Message<AnyLabTypes> => ({
         from,
         to,
@@ -181,26 +182,28 @@ class RunTimeline {
         arrivesAt: arrivesAt ?? Infinity,
       }),
     );
+    // `drawTimeline` is made for a lab's round, so the beliefs pose as the reports of that round's nodes.
     const reports = beliefs.map(({ node: id, at, label }): Report<AnyLabTypes> => ({
       id,
       at,
       reported: { label },
     }));
     const story: Story<AnyLabTypes> = {
-      who: ids
+      shownNodes: ids
         .filter((id) => involved.has(id))
         .map((id) => {
-          const part = id === liar ? 'lies' : ROLES[assumptions.algorithm]?.(ids.indexOf(id));
-          return part === undefined ? id : [id, part];
+          const role = id === liar ? 'lies' : ROLES[assumptions.algorithm]?.(ids.indexOf(id));
+          return role === undefined ? id : [id, role];
         }),
       messages,
-      wrongMessages: late ? messages.slice(0, 1) : [],
+      wrongMessages: blamed ? messages.slice(0, 1) : [],
       moments,
       diagram,
-      shows: (_id, { label }) => (label as string | null) ?? null,
+      stateLabel: (_id, { label }) => (label as string | null) ?? null,
     };
+    // The run has no lab, no link rules and (the `[]` below) no players.
     const round = { lab: {}, trace, rules: [], nameOf };
-    return { ...drawTimeline(round, [], { messages, reports, nameOf }, story), others: 0 };
+    return { ...drawTimeline(round, [], { messages, reports, nameOf }, story), omittedNodeCount: 0 };
   }
 
   private explainViolation({ node, at }: TraceEvent): Explanation {
@@ -215,7 +218,7 @@ class RunTimeline {
     );
     // Other nodes may have held the contradicted belief earlier.
     const firstContradicted = contradicted && beliefs.find(({ claim }) => claim === contradicted.claim);
-    const { moment, late } = this.findCause(isSafe, firstContradicted?.at ?? FAULTS_BEGIN_AT, at, node);
+    const { moment, blamed } = this.findCause(isSafe, firstContradicted?.at ?? FAULTS_BEGIN_AT, at, node);
     // A node that writes with an old token got it from an earlier grant.
     const grant = beliefs.find((belief) => belief.node === node && belief.at < at && belief.claim === violating?.claim);
     const leadUp = [
@@ -225,44 +228,45 @@ class RunTimeline {
     const sentence = violating
       ? `${nameOf(node)} ${violating.phrase}: ${violationText}.`
       : `Here it went wrong: ${violationText}.`;
-    return { moments: [...leadUp.slice(0, MAX_MOMENTS - 1), [node, at, sentence]], late };
+    return { moments: [...leadUp.slice(0, MAX_MOMENTS - 1), [node, at, sentence]], blamed };
   }
 
   private explainNoProgress(): Explanation {
     const { assumptions, ids, beliefs, nameOf, liar, endsAt } = this.record;
-    const [, , neverText] = GUARANTEE_TEXTS[assumptions.algorithm];
+    const [, , stillStuckText] = GUARANTEE_TEXTS[assumptions.algorithm];
     const stops = this.crashStops();
     const survivors = ids.filter((id) => !stops.some(({ node }) => node === id));
-    const { moment, late } = this.findCause(isLive, FAULTS_BEGIN_AT, endsAt, null);
-    const elections = late && liar === null ? this.explainElections() : null;
+    const { moment, blamed } = this.findCause(isLive, FAULTS_BEGIN_AT, endsAt, null);
+    const isDueToDelays = blamed !== null && liar === null;
+    const elections = isDueToDelays ? this.explainElections() : null;
     if (elections) return elections;
     const waitingBeliefs = beliefs.filter(
       (belief) => belief.claim === null && belief.label !== null && survivors.includes(belief.node),
     );
-    const hasLed = ({ node, at }: TimedBelief) =>
-      beliefs.findLast((belief) => belief.node === node && belief.at < at)?.label?.startsWith('leads');
+    const didNotLeadJustBefore = ({ node, at }: TimedBelief) =>
+      !beliefs.findLast((belief) => belief.node === node && belief.at < at)?.label?.startsWith('leads');
     const waitsAfterCause = waitingBeliefs.filter(({ at }) => at > (moment?.[1] ?? 0));
-    const waiting = waitsAfterCause.find((belief) => !hasLed(belief)) ?? waitsAfterCause[0] ?? waitingBeliefs.at(-1);
-    const overdue = late && liar === null ? this.findOverdue(waitingBeliefs.filter((belief) => !hasLed(belief))) : null;
-    const whyText = late && liar === null ? 'Messages keep being late, so nodes keep starting over. ' : '';
+    const shownWait = waitsAfterCause.find(didNotLeadJustBefore) ?? waitsAfterCause[0] ?? waitingBeliefs.at(-1);
+    const overdue = isDueToDelays ? this.findOverdue(waitingBeliefs.filter(didNotLeadJustBefore)) : null;
+    const whyText = isDueToDelays ? 'Messages keep being late, so nodes keep starting over. ' : '';
     if (overdue) {
       const { flight, misled } = overdue;
       return {
         moments: [
           this.lateMoment(flight, endsAt),
           momentOf(misled, nameOf),
-          [misled.node, endsAt, `${whyText}In the end, ${neverText}.`],
+          [misled.node, endsAt, `${whyText}In the end, ${stillStuckText}.`],
         ],
-        late: flight,
+        blamed: flight,
       };
     }
     return {
       moments: [
         ...(moment ? [moment] : []),
-        ...(waiting ? [momentOf(waiting, nameOf)] : []),
-        [waiting?.node ?? survivors[0]!, endsAt, `${whyText}In the end, ${neverText}.`],
+        ...(shownWait ? [momentOf(shownWait, nameOf)] : []),
+        [shownWait?.node ?? survivors[0]!, endsAt, `${whyText}In the end, ${stillStuckText}.`],
       ],
-      late,
+      blamed,
     };
   }
 
@@ -300,15 +304,16 @@ class RunTimeline {
         ],
         [first.node, endsAt, 'Election after election fails. While messages are late, this can go on for ever.'],
       ],
-      late: null,
-      diagram: holdings({
+      blamed: null,
+      diagram: tableDiagram({
         title: '',
         columns: ['Started by', 'Winner'],
+        // The first election's cells appear with moments 0 and 1 above, and all others with moment 2.
         rows: failedElections.map(({ node }, nth) =>
-          row(
+          tableRow(
             `Election ${nth + 1}`,
-            shownAt(nth === 0 ? 0 : 2, plain(nameOf(node))),
-            shownAt(nth === 0 ? 1 : 2, wrong('nobody')),
+            shownFromMoment(nth === 0 ? 0 : 2, plainEntry(nameOf(node))),
+            shownFromMoment(nth === 0 ? 1 : 2, wrongEntry('nobody')),
           ),
         ),
         verdict: '',
@@ -346,7 +351,7 @@ class RunTimeline {
     ];
   }
 
-  /** Nodes that never came back. */
+  /** The crash events of the nodes that never restarted. */
   private crashStops(): readonly TraceEvent[] {
     const events = this.record.trace.between(-Infinity, Infinity);
     const crashes = events.filter(({ type }) => type === 'crash');
@@ -359,35 +364,35 @@ class RunTimeline {
    * Finds the moment to blame: a lie if there's a liar, a late message if bounded delays would have prevented the
    * problem, and otherwise a crash.
    *
-   * @param keepsPromise whether the algorithm keeps its promise under some assumptions
+   * @param isGuaranteed whether theory guarantees the broken property (safety or liveness) under some assumptions
    * @param misled the node that broke safety, or null
    */
   private findCause(
-    keepsPromise: (assumptions: Assumptions) => boolean,
+    isGuaranteed: (assumptions: Assumptions) => boolean,
     since: Milliseconds,
     until: Milliseconds,
     misled: NodeId | null,
-  ): { readonly moment: Moment | null; readonly late: Flight | null } {
+  ): { readonly moment: Moment | null; readonly blamed: Flight | null } {
     const { assumptions, trace, ids, liar, nameOf } = this.record;
     if (liar !== null) {
       const lie = this.flights.findLast(
         ({ from, to, arrivesAt }) => from === liar && (misled ?? to) === to && arrivesAt !== null && arrivesAt <= until,
       );
       const at = lie?.sentAt ?? since;
-      return { moment: [liar, at, `${nameOf(liar)} lies to the others.`], late: lie ?? null };
+      return { moment: [liar, at, `${nameOf(liar)} lies to the others.`], blamed: lie ?? null };
     }
-    if (keepsPromise({ ...assumptions, delays: 'bounded' })) {
+    if (isGuaranteed({ ...assumptions, delays: 'bounded' })) {
       const delayMs = ({ sentAt, arrivesAt }: Flight) => (arrivesAt ?? until) - sentAt;
       const [late] = this.flights
         .filter((flight) => flight.sentAt < until && delayMs(flight) > LATE_MS)
         .sort((a, b) => Number(b.to === misled) - Number(a.to === misled) || delayMs(b) - delayMs(a));
-      return late ? { moment: this.lateMoment(late, until), late } : { moment: null, late: null };
+      return late ? { moment: this.lateMoment(late, until), blamed: late } : { moment: null, blamed: null };
     }
     const crashes = trace.between(since, until).filter(({ type }) => type === 'crash');
     const stops = this.crashStops().toSorted((a, b) => ids.indexOf(a.node) - ids.indexOf(b.node));
     const crash =
       assumptions.failures === 'stop' ? stops[0] : (crashes.findLast(({ node }) => node === misled) ?? crashes.at(-1));
-    if (!crash) return { moment: null, late: null };
+    if (!crash) return { moment: null, blamed: null };
     const failureTexts = {
       stop: 'stops for good',
       'come back': 'crashes, and restarts',
@@ -396,7 +401,7 @@ class RunTimeline {
     };
     return {
       moment: [crash.node, crash.at, `${nameOf(crash.node)} ${failureTexts[assumptions.failures]}.`],
-      late: null,
+      blamed: null,
     };
   }
 }
@@ -410,7 +415,7 @@ const momentOf = ({ node, at, phrase }: TimedBelief, nameOf: (id: NodeId) => str
 interface Explanation {
   readonly moments: readonly Moment[];
   /** The message to blame: a late one, or a lie. */
-  readonly late: Flight | null;
+  readonly blamed: Flight | null;
   /** Without a diagram, pages show what each node believed at each moment. */
   readonly diagram?: Diagram;
 }

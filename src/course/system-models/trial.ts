@@ -5,12 +5,12 @@ import type { Milliseconds } from '../../node/vocabulary.ts';
 import { type Cluster } from '../../simulator/cluster.ts';
 
 /**
- * How to start one algorithm in a simulated cluster, and how to judge it by safety and liveness. A trial keeps state,
- * so each run needs a new one. Nodes are named by their index in the cluster.
+ * How to start one algorithm in a simulated cluster under a system model, and how to judge it by safety and liveness. A
+ * trial keeps state, so each run needs a new one. Nodes are named by their index in the cluster.
  */
 export interface ModelTrial<Protocols> {
   readonly nodeCount: number;
-  /** How many nodes may stop for good: fewer than half of those that decide. */
+  /** How many nodes may stop for good: fewer than half of those that vote, such as Paxos's acceptors. */
   readonly maxStopped: number;
   /** How long the run waits for the goal. If the algorithm reaches its goal at all, it does by then. */
   readonly deadlineMs: Milliseconds;
@@ -19,7 +19,8 @@ export interface ModelTrial<Protocols> {
   /** Starts the algorithm at one node. It’s called for each incarnation of each node, once the nodes are linked. */
   readonly startNode: (run: TrialRun<Protocols>, index: number) => void;
   /**
-   * If the algorithm is a lab's protocol: the state of that opened lab, so that a recording shows the run as that lab.
+   * If the algorithm is a lab's protocol: that lab's name, settings and groups, so that a recording of the run can be
+   * replayed as a round of the lab.
    */
   readonly activity?: () => Activity;
   /** Called when the others learn that this node has stopped for good. */

@@ -3,8 +3,9 @@ import { endingOf } from './run.ts';
 import { timelineOfRun } from './timeline.ts';
 
 /**
- * Gives a lab the functions that run algorithms under system models, if it uses the simulator as a service. They're
- * added here, so that the simulator needn't import the course, and phones needn't load them with the lab.
+ * In one kind of lab, each node simulates an algorithm under a system model. This gives such a lab the functions that
+ * run the simulation (`endingOf`) and draw it (`timelineOfRun`). They're added here, so that the simulator needn't
+ * import the course, and phones needn't load them with the lab.
  */
 export function withSystemModels(lab: AnyLab): AnyLab {
   const simulator = lab.uses?.simulator;

@@ -25,11 +25,10 @@ const DELAY_BOUND_MS: Milliseconds = 50;
 /** The longest that a write to a disk takes. */
 export const MAX_WRITE_MS: Milliseconds = 20;
 
-/** While delays are unbounded, each link is held up and quick in turns, for random times up to these. */
+/** While delays are unbounded, each link alternates between holding its messages up and delivering them quickly. */
 const MAX_HELD_UP_MS: Milliseconds = 15_000;
 const MAX_QUICK_MS: Milliseconds = 4_000;
 
-/** The delays, the faults and the liar of one run, as its system model allows them. */
 export interface ModelWorld {
   /** Makes the function that gives each message its delay. It needs the simulation’s clock. */
   readonly delayFor: (now: () => Milliseconds) => Delay;
@@ -44,10 +43,12 @@ export function drawWorld(
   random: Random,
 ): ModelWorld {
   const indexes = Array.from({ length: nodeCount }, (_, index) => index);
+  // `fork` makes an independent generator. Its label is only part of the seed.
   const faultOrder = shuffled(indexes, random.fork('who').next);
   const timeRandom = random.fork('when');
   const timeBetween = (from: Milliseconds, to: Milliseconds) => from + (to - from) * timeRandom.next();
-  // Nodes that restart crash one after another, each in a time slot of its own.
+  // Nodes that restart crash one after another, each in the first half of a time slot of its own. `forMs` is how long a
+  // node stays down, and a crash without it is for good.
   const slotMs = (STABLE_FROM - FAULTS_BEGIN_AT) / nodeCount;
   const restarts = faultOrder.map((node, slot): TimedFault => ({
     do: 'crash',

@@ -1,7 +1,7 @@
 import { type BoardAction, type Edit, hasSeenEdit, MAX_POSITION } from '../../protocols/merge/edit.ts';
-import { MAX_IN_SCENE } from '../../room/board-scene-schema.ts';
+import { MAX_SCENE_LIST_LENGTH } from '../../room/board-scene-schema.ts';
 import { type BoardScene, type Dispute, MAX_THING_LENGTH } from '../../room/board-scene.ts';
-import type { Phrase } from '../../room/hidden.ts';
+import type { AuthoredText } from '../../room/hidden.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { type SceneAct, isOpen, sideOf, stepOf } from './steps.ts';
 
@@ -19,9 +19,7 @@ export type GuessAct = 'split' | 'dispute';
 
 const KEY_PREFIX = 'scene: ';
 
-/**
- * Each act has a list of its own, so all merge engines begin it from the same state, whatever they have lost before.
- */
+/** Each act has its own list, so all merge engines begin it from the same state, whatever they have lost before. */
 export const listKey = (act: ListAct) => `${KEY_PREFIX}${act}`;
 const guessKey = (act: GuessAct) => `${KEY_PREFIX}${act}?`;
 /** The bag is a set with the first few things. The dispute needs it, because only a set's item can be ‘added again’. */
@@ -31,16 +29,14 @@ export const CAPTAIN_KEY = `${KEY_PREFIX}captain`;
 /** Outside the scene, pages leave these fields out of the board. */
 export const isSceneKey = (key: string): boolean => key.startsWith(KEY_PREFIX);
 
-/**
- * The disputed thing comes from the bag. With this many, the teacher is unlikely to have hidden them all as offensive.
- */
+/** The disputed thing comes from the bag. With this many, one is likely to be left that the teacher hasn't hidden. */
 const BAG_SIZE = 5;
 
 /** In a class up to this size, each student may add several things, or the list would look empty. */
 const MAX_SMALL_CLASS_SIZE = 8;
 const THINGS_IN_SMALL_CLASS = 3;
 
-/** The most that a page lets one student do in one field. Further edits come from a console, and don't count. */
+/** The most edits that a page lets one student make in one field. Further ones came from a console, and don't count. */
 export const MAX_EDITS_PER_AUTHOR = THINGS_IN_SMALL_CLASS + 1;
 
 /** The answers that students can choose from, when they predict how an act ends. */
@@ -64,13 +60,13 @@ export function thingEdits(edits: readonly Edit[], act: ListAct): ThingEdit[] {
   );
 }
 
-export const phraseOf = ({ author, action }: ThingEdit): Phrase => ({
+export const phraseOf = ({ author, action }: ThingEdit): AuthoredText => ({
   by: author.node,
   text: action.item.slice(0, MAX_THING_LENGTH),
 });
 
 /** The things in the bag, the oldest first. */
-export function bagOf(edits: readonly Edit[]): Phrase[] {
+export function bagOf(edits: readonly Edit[]): AuthoredText[] {
   return edits.flatMap(({ author, action }) =>
     action.do === 'add' && action.key === BAG_KEY && action.item.length <= MAX_THING_LENGTH
       ? { by: author.node, text: action.item }
@@ -109,7 +105,8 @@ export function guessesOf(edits: readonly Edit[], act: GuessAct): Map<NodeId, nu
   for (const { author, action } of edits) {
     if (action.do !== 'set' || action.key !== guessKey(act)) continue;
     const answer = GUESS_ANSWERS[act].findIndex((_, index) => index === action.value);
-    if (answer >= 0 && (guesses.has(author.node) || guesses.size < MAX_IN_SCENE)) guesses.set(author.node, answer);
+    if (answer >= 0 && (guesses.has(author.node) || guesses.size < MAX_SCENE_LIST_LENGTH))
+      guesses.set(author.node, answer);
   }
   return guesses;
 }
@@ -127,7 +124,7 @@ export interface SceneStudent {
   readonly classSize: number;
 }
 
-/** The buttons that one student's page offers now. Each is the edits that it makes, or null if it isn't on offer. */
+/** The buttons that one student's page offers now. Each is the edits that it makes, or null if it isn't shown. */
 export interface Offers {
   readonly add: ((text: string) => BoardAction[]) | null;
   readonly guess: { readonly act: GuessAct; readonly choose: (answer: number) => BoardAction[] } | null;
@@ -137,22 +134,23 @@ export interface Offers {
   readonly becomeCaptain: BoardAction[] | null;
 }
 
-const NO_OFFERS: Offers = { add: null, guess: null, disagree: null, becomeCaptain: null };
+const NO_BUTTONS: Offers = { add: null, guess: null, disagree: null, becomeCaptain: null };
 
 export function offersFor(scene: BoardScene, student: SceneStudent): Offers {
   const { name, act, isApart } = stepOf(scene);
   const side = sideOf(scene, student.id);
-  if (!isOpen(scene) || (isApart && side === null)) return NO_OFFERS;
+  // Nobody writes once the act's sides have merged, or while the class is split and they have no side yet.
+  if (!isOpen(scene) || (isApart && side === null)) return NO_BUTTONS;
   switch (name) {
     case 'together':
     case 'split':
-      return { ...NO_OFFERS, add: offerToAdd(act, student) };
+      return { ...NO_BUTTONS, add: addButtonFor(act, student) };
     case 'blue first':
     case 'pink last':
-      return name.startsWith(side!) ? { ...NO_OFFERS, add: offerToAdd(act, student) } : NO_OFFERS;
+      return name.startsWith(side!) ? { ...NO_BUTTONS, add: addButtonFor(act, student) } : NO_BUTTONS;
     case 'predict':
     case 'predict again':
-      return { ...NO_OFFERS, guess: { act, choose: (value) => [{ do: 'set', key: guessKey(act), value }] } };
+      return { ...NO_BUTTONS, guess: { act, choose: (value) => [{ do: 'set', key: guessKey(act), value }] } };
     case 'disagree': {
       const item = scene.disputed!.text;
       const { removers, adders, captains } = disputeOf(student.edits, item);
@@ -160,22 +158,23 @@ export function offersFor(scene: BoardScene, student: SceneStudent): Offers {
       const mayDisagree = isInBag && (side === 'blue' ? removers : adders).length === 0;
       const hasCaptain = captains.some((id) => sideOf(scene, id) === side);
       return {
-        ...NO_OFFERS,
+        ...NO_BUTTONS,
         disagree: mayDisagree ? [{ do: side === 'blue' ? 'remove' : 'add', key: BAG_KEY, item }] : null,
         becomeCaptain: hasCaptain ? null : [{ do: 'set', key: CAPTAIN_KEY, value: student.id }],
       };
     }
     default:
-      return NO_OFFERS;
+      return NO_BUTTONS;
   }
 }
 
-/** Null once the student has added enough. A disconnected one may add one more, so that there's something to merge. */
-function offerToAdd(act: ListAct, { id, edits, isPlugged, classSize }: SceneStudent): Offers['add'] {
+/** Null once the student has added enough. An unplugged student may add one more, so there's something to merge. */
+function addButtonFor(act: ListAct, { id, edits, isPlugged, classSize }: SceneStudent): Offers['add'] {
   const maxThings = (classSize <= MAX_SMALL_CLASS_SIZE ? THINGS_IN_SMALL_CLASS : 1) + (isPlugged ? 0 : 1);
   if (thingEdits(edits, act).filter(({ author }) => author.node === id).length >= maxThings) return null;
   return (item) => {
     const bag = bagOf(edits);
+    // The act 'clock' comes after the dispute, so it has no use for the bag.
     const goesInBag = act !== 'clock' && bag.length < BAG_SIZE && bag.every(({ text }) => text !== item);
     return [
       { do: 'insert', key: listKey(act), position: MAX_POSITION, item },
@@ -188,5 +187,5 @@ function withinQuotas<Kind extends Edit>(edits: readonly Kind[]): Kind[] {
   const counts = new Map<NodeId, number>();
   const isWithinQuota = ({ author: { node } }: Edit) =>
     counts.set(node, (counts.get(node) ?? 0) + 1).get(node)! <= MAX_EDITS_PER_AUTHOR;
-  return edits.filter(isWithinQuota).slice(0, MAX_IN_SCENE);
+  return edits.filter(isWithinQuota).slice(0, MAX_SCENE_LIST_LENGTH);
 }

@@ -24,20 +24,22 @@ import { sideOf } from './steps.ts';
  * large class, so the slow functions are generators that pause after each edit.
  */
 
-/** What an observer knows of the board. */
+/** What the teacher's page, or a replay, knows of the board. */
 export interface Evidence {
   /** In causal order. */
   readonly edits: readonly Edit[];
   /** When the edit was really made, whatever its author's clock said. */
   madeAt(edit: Edit): Milliseconds;
+  /** Whether its author was cut off from all other nodes when it was made. */
   wasUnplugged(edit: Edit): boolean;
 }
 
 export type Crdts = ReadonlyMap<SceneCrdt, EngineFactory>;
 
-const LWW: EngineFactory = (world) => new LastWriteWins('lww', world);
+const LWW: EngineFactory = (context) => new LastWriteWins('lww', context);
 
 export function thingOf(scene: BoardScene, act: ListAct, edit: ThingEdit, evidence: Evidence): Thing {
+  // In the first act, `together`, the class isn't split yet.
   const side = act === 'together' ? null : sideOf(scene, edit.author.node);
   const place = evidence.wasUnplugged(edit) ? 'unplugged' : (side ?? 'together');
   return { ...phraseOf(edit), place, wallClockMs: edit.wallClockMs, at: evidence.madeAt(edit) };
@@ -50,6 +52,7 @@ export function keptByLastWriteWins(act: ListAct, edits: readonly ThingEdit[]): 
   return editsIn(replay.read().engine, 'list', listKey(act));
 }
 
+/** The result of an act in which both sides add things. In `clock`, one side's clocks are also set ahead. */
 export function* judgeList(
   scene: BoardScene,
   act: 'split' | 'clock',
@@ -59,29 +62,35 @@ export function* judgeList(
   const edits = thingEdits(evidence.edits, act);
   const editedThings = edits.map((edit) => ({ edit, thing: thingOf(scene, act, edit, evidence) }));
   const lww = yield* replayed(LWW, edits);
-  const listOf = (seen: VersionVector | null) => editsIn(lww.read(seen).engine, 'list', listKey(act));
-  const merged = listOf(null);
+  // Null stands for a reader who has seen all edits.
+  const listAt = (version: VersionVector | null) => editsIn(lww.read(version).engine, 'list', listKey(act));
+  const mergedList = listAt(null);
   const editsOfSide = (side: Thing['place']) =>
     editedThings.flatMap(({ edit, thing }) => (thing.place === side ? edit : []));
-  const sideLists = { blue: listOf(seenByAny(editsOfSide('blue'))), pink: listOf(seenByAny(editsOfSide('pink'))) };
+  const sideLists = { blue: listAt(seenByAny(editsOfSide('blue'))), pink: listAt(seenByAny(editsOfSide('pink'))) };
+  // A `lost` thing disappeared in the merge. An `overwritten` one was already missing from its own side's list.
   const fateOf = (edit: Edit, { place }: Thing): ThingFate => {
-    if (merged.has(editIdOf(edit))) return 'kept';
+    if (mergedList.has(editIdOf(edit))) return 'kept';
     return (place === 'blue' || place === 'pink') && !sideLists[place].has(editIdOf(edit)) ? 'overwritten' : 'lost';
   };
   const things = editedThings
     .toSorted((a, b) => compareTimestamps({ edit: a.edit, hybridTime: null }, { edit: b.edit, hybridTime: null }))
     .map(({ edit, thing }) => ({ ...thing, fate: fateOf(edit, thing) }));
 
-  const counts = yield* readEach(crdts, edits, (engine) => ({ kept: editsIn(engine, 'list', listKey(act)).size }));
+  const keptCounts = yield* readEach(crdts, edits, (engine) => ({ kept: editsIn(engine, 'list', listKey(act)).size }));
   return {
     things,
-    crdts: counts,
+    crdts: keptCounts,
+    // How many things the class had added before the split.
     before: act === 'split' ? thingEdits(evidence.edits, 'together').length : 0,
-    guesses: act === 'split' ? tally(evidence.edits, act) : [],
+    guesses: act === 'split' ? guessCountsOf(evidence.edits, act) : [],
   };
 }
 
-/** In the dispute, one side removes `thing` while the other adds it again, and both write the captain's register. */
+/**
+ * In the dispute, one side removes `thing` while the other adds it again, and each writes a name into one register, the
+ * captain.
+ */
 export function* judgeDispute(
   thing: string,
   { edits: allEdits }: Evidence,
@@ -90,14 +99,14 @@ export function* judgeDispute(
   const edits = disputeEdits(allEdits, thing);
   const engines = new Map<SceneCrdt | 'lww', EngineFactory>([['lww', LWW], ...crdts]);
   const decisions = yield* readEach(engines, edits, (engine) => {
-    // A captain is whoever made the edit, so nobody can put words of their own into the table.
+    // The captain is taken from the edit's author and not from its value, which could be any text.
     const visibleEdits = editsIn(engine, 'value', CAPTAIN_KEY);
     return {
       hasThing: engine.value().set.get(BAG_KEY)?.includes(thing) ?? false,
       captains: [...new Set(edits.flatMap((edit) => (visibleEdits.has(editIdOf(edit)) ? edit.author.node : [])))],
     };
   });
-  return { ...disputeOf(allEdits, thing), decisions, guesses: tally(allEdits, 'dispute') };
+  return { ...disputeOf(allEdits, thing), decisions, guesses: guessCountsOf(allEdits, 'dispute') };
 }
 
 /** Gives the edits to each engine, and reads it. An engine that throws is left out. */
@@ -138,8 +147,7 @@ function seenByAny(edits: readonly Edit[]): VersionVector {
   return merged;
 }
 
-/** For each answer of the act's prediction, how many students chose it. */
-function tally(edits: readonly Edit[], act: GuessAct): number[] {
+function guessCountsOf(edits: readonly Edit[], act: GuessAct): number[] {
   const guesses = [...guessesOf(edits, act).values()];
   return GUESS_ANSWERS[act].map((_, answer) => guesses.filter((guess) => guess === answer).length);
 }

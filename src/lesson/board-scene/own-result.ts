@@ -8,27 +8,27 @@ import { listed } from '../lab-kit/wording.ts';
 
 /**
  * What a result of the board's scene means for one student, which their phone shows before the class's result. In that
- * guided exercise, two sides write while they're split, and are then merged. The parts say what became of the student's
- * own edits, and what they had predicted. A part's `headline` or `why` may be empty.
- *
- * @param edits the edits that the student's node has
+ * guided exercise, two sides add short texts (‘things’) to a list while they're split, and are then merged. Each split
+ * and its merge is an act. The captions say what became of the student's own edits, and what they had predicted. A
+ * caption's `headline` or its `why` may be empty. `edits` are all those that the student's node has.
  */
 export function ownResultPartsOf(scene: BoardScene, self: NodeId, edits: readonly Edit[], naming: Naming): Caption[] {
-  const { name, act } = stepOf(scene);
+  const { name: stepName, act } = stepOf(scene);
+  // The first act has no split, and so no result.
   if (act === 'together') return [];
   if (act === 'dispute') {
     const thing = quoted(scene.disputed!, naming);
-    return [...ownDispute(scene.outcomes.dispute!, self, thing), ...ownGuess(edits, act, self)];
+    return [...disputeCaptions(scene.outcomes.dispute!, self, thing), ...predictionCaptions(edits, act, self)];
   }
   const outcome = scene.outcomes[act]!;
-  const judgedThings = outcome.things.filter(({ by }) => by === self);
+  const ownThings = outcome.things.filter(({ by }) => by === self);
   const lateThings = thingEdits(edits, act)
     .filter(({ author }) => author.node === self)
     .map(phraseOf)
-    .filter(({ text }) => !judgedThings.some((thing) => thing.text === text));
+    .filter(({ text }) => !ownThings.some((thing) => thing.text === text));
   return [
-    ...judgedThings.map((thing) => explainOwnThing(thing, outcome, naming)),
-    ...(name === 'last write wins' ? ownGuess(edits, 'split', self) : ownCrdt(outcome, judgedThings)),
+    ...ownThings.map((thing) => explainOwnThing(thing, outcome, naming)),
+    ...(stepName === 'last write wins' ? predictionCaptions(edits, 'split', self) : crdtCaptions(outcome, ownThings)),
     ...lateThings.map((phrase) => ({
       headline: '',
       why: `Your ${quoted(phrase, naming)} came too late to be counted.`,
@@ -36,7 +36,8 @@ export function ownResultPartsOf(scene: BoardScene, self: NodeId, edits: readonl
   ];
 }
 
-function ownCrdt({ things, crdts }: ListOutcome, ownThings: readonly JudgedThing[]): Caption[] {
+/** Empty unless our own CRDT, the first of `crdts`, has kept every thing. A `fate` is what last write wins did. */
+function crdtCaptions({ things, crdts }: ListOutcome, ownThings: readonly JudgedThing[]): Caption[] {
   if (ownThings.length === 0 || crdts[0]?.kept !== things.length) return [];
   return [
     {
@@ -47,18 +48,22 @@ function ownCrdt({ things, crdts }: ListOutcome, ownThings: readonly JudgedThing
 }
 
 /** In the dispute, one side removes `thing` while the other adds it again, and each side names a captain. */
-function ownDispute({ removers, adders, captains, decisions }: DisputeOutcome, self: NodeId, thing: string): Caption[] {
+function disputeCaptions(
+  { removers, adders, captains, decisions }: DisputeOutcome,
+  self: NodeId,
+  thing: string,
+): Caption[] {
   const captionOf = (
     headline: string,
     succeeded: (decision: (typeof decisions)[number]) => boolean,
     successText: string,
     failureText: string,
   ) => {
-    const sentence = (start: string, wanted: boolean) => {
+    const listEngines = (start: string, wanted: boolean) => {
       const engines = decisions.filter((each) => succeeded(each) === wanted).map(({ engine }) => ENGINE_NAMES[engine]);
       return engines.length === 0 ? [] : `${start} in: ${listed(engines)}.`;
     };
-    return { headline, why: [sentence(successText, true), sentence(failureText, false)].flat().join(' ') };
+    return { headline, why: [listEngines(successText, true), listEngines(failureText, false)].flat().join(' ') };
   };
   const parts: Caption[] = [];
   if (removers.includes(self))
@@ -72,7 +77,7 @@ function ownDispute({ removers, adders, captains, decisions }: DisputeOutcome, s
   return parts;
 }
 
-function ownGuess(edits: readonly Edit[], act: GuessAct, self: NodeId): Caption[] {
+function predictionCaptions(edits: readonly Edit[], act: GuessAct, self: NodeId): Caption[] {
   const guess = guessesOf(edits, act).get(self);
   return guess === undefined ? [] : [{ headline: '', why: `You had expected: ‘${GUESS_ANSWERS[act][guess]}’.` }];
 }

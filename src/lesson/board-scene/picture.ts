@@ -1,6 +1,6 @@
 import { editIdOf } from '../../protocols/merge/edit.ts';
 import type { BoardScene, Dispute, JudgedThing, ListOutcome, Side, Thing } from '../../room/board-scene.ts';
-import type { Phrase } from '../../room/hidden.ts';
+import type { AuthoredText } from '../../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { GUESS_ANSWERS, disputeOf, guessesOf, type ListAct, type ThingEdit, thingEdits } from './edits.ts';
 import { type Evidence, keptByLastWriteWins, thingOf } from './judge.ts';
@@ -12,11 +12,12 @@ import { counted, listed } from '../lab-kit/wording.ts';
 /**
  * What the projector shows in each step of the board's scene, as plain data. In that guided exercise, students add
  * short texts (‘things’) to a list, are split into a blue and a pink side, and see what last write wins and the CRDTs
- * keep. `steps.ts` has its acts and steps. Phones show a result's picture, too, below their student's own result.
+ * keep. `steps.ts` has its steps, in four acts: `together`, `split`, `dispute` (conflicting edits) and `clock` (one
+ * side's clocks are wrong). The wall is the split, and an engine is a way of merging. Phones show the results, too.
  */
 
 /** One thing on a list, drawn as a small label. */
-export interface Chip extends Phrase {
+export interface Chip extends AuthoredText {
   /** What is drawn. It differs from `text`, which its author wrote, if the teacher has hidden that. */
   readonly displayText: string;
   readonly author: string;
@@ -40,15 +41,13 @@ type Survival = 'kept' | 'lost' | 'partly-lost';
 export const survivalOf = (lostCount: number, writtenCount: number): Survival =>
   lostCount === 0 ? 'kept' : lostCount === writtenCount ? 'lost' : 'partly-lost';
 
-/**
- * A student who has written while their node was unplugged: cut off from all others, and not only from the other side.
- */
+/** A student who has written while unplugged: cut off from all others, and not only from the other side. */
 export interface AwayRow {
   readonly by: NodeId;
   readonly name: string;
   readonly chips: readonly Chip[];
   readonly outcome: 'unmerged' | `lww-${Survival}-crdt-${Survival}`;
-  /** The outcome in words, as far as the step tells it. */
+  /** The outcome in words, for the engines that this step has revealed. */
   readonly fate: string;
 }
 
@@ -75,7 +74,6 @@ export interface ScenePicture {
   readonly decisions: { readonly thing: string; readonly rows: readonly DecisionRow[] } | null;
   /** Counts in words, which are drawn large and side by side. */
   readonly scores: readonly string[];
-  /** The students who wrote while they were unplugged. */
   readonly away: readonly AwayRow[];
   readonly footnotes: readonly string[];
 }
@@ -107,8 +105,9 @@ const BLANK_PICTURE = {
 const SIDES = ['blue', 'pink'] as const;
 const SIDE_TITLES = { blue: 'Blue side', pink: 'Pink side' };
 
-/** A sentence quotes this many things or names, and counts the rest. */
+/** A sentence lists up to this many things, or names. A longer list ends with a count, such as ‘4 more’. */
 const MAX_QUOTED = 3;
+const MAX_NAMES = 2;
 
 const MERGING_HEADLINE = 'The wall is down, and the two sides are meeting again…';
 
@@ -120,11 +119,11 @@ export function pictureOf(scene: BoardScene, live: LiveClass, wording: Wording):
 
   if (name === 'predict' || name === 'predict again') {
     const finalGuesses = scene.outcomes[act]?.guesses;
-    const guessers = guessesOf(live.edits, act);
-    const answerCount = finalGuesses?.reduce((sum, count) => sum + count, 0) ?? guessers.size;
+    const guessesByNode = guessesOf(live.edits, act);
+    const answerCount = finalGuesses?.reduce((sum, count) => sum + count, 0) ?? guessesByNode.size;
     const status = finalGuesses
       ? `${answerCount} answered.`
-      : `${answerCount} of ${unionSize(live.awake, guessers.keys())} have answered.`;
+      : `${answerCount} of ${unionSize(live.awake, guessesByNode.keys())} have answered.`;
     const question = questionOf(act, scene.disputed ? quoted(scene.disputed, wording) : '');
     return { ...BLANK_PICTURE, ...question, answers: GUESS_ANSWERS[act], scores: [status] };
   }
@@ -158,7 +157,7 @@ function togetherPicture(scene: BoardScene, live: LiveClass, wording: Wording): 
   }));
   const arrived = written.filter(({ thing, hasArrived }) => hasArrived || thing.place !== 'unplugged');
   const hasMerged = arrived.some(({ thing }) => thing.place === 'unplugged');
-  const kept = hasMerged
+  const lwwKept = hasMerged
     ? keptByLastWriteWins(
         'together',
         arrived.map(({ edit }) => edit),
@@ -166,7 +165,7 @@ function togetherPicture(scene: BoardScene, live: LiveClass, wording: Wording): 
     : null;
   const away = written.flatMap((each): AwayThing[] => {
     if (each.thing.place !== 'unplugged') return [];
-    return [{ ...each.thing, fate: !each.hasArrived ? null : kept!.has(editIdOf(each.edit)) ? 'kept' : 'lost' }];
+    return [{ ...each.thing, fate: !each.hasArrived ? null : lwwKept!.has(editIdOf(each.edit)) ? 'kept' : 'lost' }];
   });
   const things = arrived.map(({ thing }) => thing);
   const status = writtenStatus(
@@ -179,8 +178,8 @@ function togetherPicture(scene: BoardScene, live: LiveClass, wording: Wording): 
     headline: scene.task,
     lists: [{ side: null, title: 'Your list', status, detail: null, chips }],
     away: awayRows(away, wording, 'both'),
-    footnotes: kept
-      ? [`This is the CRDT’s list. Last write wins only has ${kept.size} of its ${counted(things.length, 'thing')}.`]
+    footnotes: lwwKept
+      ? [`This is the CRDT’s list. Last write wins only has ${lwwKept.size} of its ${counted(things.length, 'thing')}.`]
       : [],
   };
 }
@@ -222,24 +221,25 @@ function apartPicture(scene: BoardScene, act: Exclude<ListAct, 'together'>, live
               : 'Now the pink side writes, last.',
           why: `${clockSentence}. Add one thing to a new list.`,
         };
-  const hasBefore = act === 'split' && olderThings.length > 0;
+  const showsOlderThings = act === 'split' && olderThings.length > 0;
   return {
     ...BLANK_PICTURE,
     ...caption,
     lists,
     hasWall: true,
     away: awayRows(away, wording, 'none'),
-    footnotes: hasBefore
+    footnotes: showsOlderThings
       ? [`From before the split, both sides have ${shortList(olderThings.map((each) => quoted(each, wording)))}.`]
       : [],
   };
 }
 
 function lastWritePicture(outcome: ListOutcome, wording: Wording): ScenePicture {
-  const { things, before, guesses } = outcome;
-  const [blue, pink] = SIDES.map((side) => things.findLast(({ place }) => place === side));
+  const { things, before: olderCount, guesses } = outcome;
+  const [lastBlue, lastPink] = SIDES.map((side) => things.findLast(({ place }) => place === side));
   // If the sides' last writes are less than a second apart, their times need milliseconds to show which was later.
-  const isClose = blue !== undefined && pink !== undefined && Math.abs(blue.wallClockMs - pink.wallClockMs) < 1_000;
+  const isClose =
+    lastBlue !== undefined && lastPink !== undefined && Math.abs(lastBlue.wallClockMs - lastPink.wallClockMs) < 1_000;
   const lists = SIDES.map((side): ListPicture => {
     const theirThings = things.filter(({ place }) => place === side);
     const last = theirThings.at(-1);
@@ -258,10 +258,14 @@ function lastWritePicture(outcome: ListOutcome, wording: Wording): ScenePicture 
       })),
     };
   });
+  // Overwritten things were already missing from their own side's list before the merge.
   const overwritten = things.filter(({ fate }) => fate === 'overwritten').map((thing) => quoted(thing, wording));
   const footnotes = [
     overwritten.length > 0 && explainOverwritten(shortList(overwritten), overwritten.length),
-    [before > 0 && `Both lists also have the ${counted(before, 'thing')} from before.`, guessesText('split', guesses)]
+    [
+      olderCount > 0 && `Both lists also have the ${counted(olderCount, 'thing')} from before.`,
+      guessesText('split', guesses),
+    ]
       .filter(Boolean)
       .join(' '),
   ];
@@ -269,21 +273,21 @@ function lastWritePicture(outcome: ListOutcome, wording: Wording): ScenePicture 
     ...BLANK_PICTURE,
     ...explainLastWriteWins(outcome, wording),
     lists,
-    away: awayRows(withoutSide(things), wording, 'last write wins'),
+    away: awayRows(thingsWithoutSide(things), wording, 'last write wins'),
     footnotes: footnotes.filter((footnote): footnote is string => Boolean(footnote)),
   };
 }
 
 function crdtPicture(outcome: ListOutcome, wording: Wording): ScenePicture {
-  const { things, before } = outcome;
-  // In the order of writing, so the two colours mix, and a sample has both.
+  const { things, before: olderCount } = outcome;
+  // In the order of writing, so the two colours mix, and a page that shows only some chips has both.
   const chips = things.map((thing) => chipOf(thing, wording));
-  const status = before > 0 ? `the list also has its ${counted(before, 'older thing')}` : '';
+  const status = olderCount > 0 ? `the list also has its ${counted(olderCount, 'older thing')}` : '';
   return {
     ...BLANK_PICTURE,
     ...explainCrdt(outcome),
     lists: [{ side: null, title: 'Added while you were split', status, detail: null, chips }],
-    away: awayRows(withoutSide(things), wording, 'both'),
+    away: awayRows(thingsWithoutSide(things), wording, 'both'),
   };
 }
 
@@ -355,7 +359,7 @@ function decisionPicture({ outcomes: { dispute }, disputed }: BoardScene, wordin
 type AwayThing = Thing & { readonly fate: JudgedThing['fate'] | null };
 
 /** The things of authors who were unplugged, and of latecomers who wrote in the console before they had a side. */
-const withoutSide = (things: readonly JudgedThing[]) =>
+const thingsWithoutSide = (things: readonly JudgedThing[]) =>
   things.filter(({ place }) => place !== 'blue' && place !== 'pink');
 
 function awayRows(
@@ -388,7 +392,7 @@ function awayRows(
 }
 
 /** A text such as ‘3 of 7 have written’. Students who have written count even if their phones are asleep now. */
-function writtenStatus(awake: readonly NodeId[], things: readonly Phrase[]): string {
+function writtenStatus(awake: readonly NodeId[], things: readonly AuthoredText[]): string {
   const writers = new Set(things.map(({ by }) => by));
   return `${writers.size} of ${unionSize(awake, writers)} ${writers.size === 1 ? 'has' : 'have'} written`;
 }
@@ -401,5 +405,5 @@ const shortList = (texts: readonly string[], max = MAX_QUOTED) =>
 const namesOf = (ids: readonly NodeId[], naming: Naming) =>
   shortList(
     ids.map((id) => naming.nameOf(id)),
-    2,
+    MAX_NAMES,
   );

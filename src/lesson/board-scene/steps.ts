@@ -1,6 +1,6 @@
-import { MAX_IN_SCENE } from '../../room/board-scene-schema.ts';
+import { MAX_SCENE_LIST_LENGTH } from '../../room/board-scene-schema.ts';
 import type { BoardScene, Side } from '../../room/board-scene.ts';
-import type { Phrase } from '../../room/hidden.ts';
+import type { AuthoredText } from '../../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
 /**
@@ -11,14 +11,12 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
 export const DEFAULT_TASK = 'What shall we take on the trip? Add one thing.';
 
-/**
- * How far ahead the blue side's clocks are set in the last act: longer than a teacher talks between the sides' turns.
- */
+/** How far ahead the blue side's clocks are in the last act: longer than a teacher talks between the two turns. */
 export const CLOCK_AHEAD_MS: Milliseconds = 10 * 60_000;
 
 /**
- * An act is a few steps that make one point. After the first, each splits the class, lets it write, and heals it: with
- * plain additions, with conflicting edits, and with a wrong clock.
+ * An act is a few steps that make one point. Each act but the first splits the class, lets it write, and heals it:
+ * with plain additions, with conflicting edits, and with a wrong clock.
  */
 export type SceneAct = 'together' | 'split' | 'dispute' | 'clock';
 
@@ -40,6 +38,8 @@ export const STEPS = [
   { name: 'clock wins', act: 'clock', isApart: false, label: 'Heal' },
 ] as const satisfies readonly { name: string; act: SceneAct; isApart: boolean; label: string }[];
 
+const FIRST_SPLIT_INDEX = 1;
+
 export type SceneStep = (typeof STEPS)[number];
 export type SceneStepName = SceneStep['name'];
 
@@ -50,9 +50,10 @@ export interface SceneClass {
   /** All nodes of the room, sorted by name. */
   readonly nodes: readonly NodeId[];
   /** A thing that the sides can disagree about. Null if nobody has added any. */
-  readonly disputable: Phrase | null;
+  readonly disputable: AuthoredText | null;
 }
 
+/** `edition` is how often the board has been wiped. The scene still lacks its version number, `turn`. */
 export function newScene(edition: number, task: string): Omit<BoardScene, 'turn'> {
   const sides = { blue: [], pink: [] };
   return { edition, task, isShown: true, step: 0, reached: 0, sides, wall: null, disputed: null, outcomes: {} };
@@ -86,6 +87,7 @@ export function sideOf({ sides }: Pick<BoardScene, 'sides'>, id: NodeId): Side |
 export function forward(scene: BoardScene, { nodes, disputable }: SceneClass): BoardScene {
   if (isOver(scene) || actToJudge(scene) !== null) return scene;
   const isAtFurthest = scene.step === scene.reached;
+  // The dispute follows the step `crdt`, so that's when its thing is chosen.
   const disputed = isAtFurthest && stepOf(scene).name === 'crdt' ? disputable : scene.disputed;
   const step = neighbouringStep({ ...scene, disputed }, 1);
   if (!isAtFurthest) return { ...scene, step };
@@ -104,11 +106,9 @@ export function backward(scene: BoardScene, hasWritten: boolean): BoardScene {
   return undoesStep ? reach(scene, step) : { ...scene, step };
 }
 
-/**
- * Enters the first split with the teacher's own sides, if they have split the class by hand instead of pressing ‘Next’.
- */
+/** Enters the first split with the teacher's own sides, if they split the class by hand instead of with ‘Next’. */
 export function splitInto(scene: BoardScene, [blue, pink]: readonly [NodeId[], NodeId[]]): BoardScene {
-  return reach({ ...scene, sides: { blue, pink } }, 1);
+  return reach({ ...scene, sides: { blue, pink } }, FIRST_SPLIT_INDEX);
 }
 
 /** Gives each latecomer a place on the smaller side. Returns the same scene if there's none. */
@@ -140,14 +140,12 @@ function sidesFor(nodes: readonly NodeId[], sides: BoardScene['sides']): BoardSc
   );
 }
 
-/**
- * Puts each node without a side on the smaller one. Nodes that have left stay listed, because their things still count.
- */
+/** Puts each node without a side on the smaller one. Nodes that have left stay listed, as their things still count. */
 function assignSides(nodes: readonly NodeId[], sides: BoardScene['sides']): BoardScene['sides'] {
   const presentCount = (side: readonly NodeId[]) => side.filter((id) => nodes.includes(id)).length;
   return nodes.reduce((before, id) => {
     if (sideOf({ sides: before }, id) !== null) return before;
     const smaller = presentCount(before.pink) < presentCount(before.blue) ? 'pink' : 'blue';
-    return before[smaller].length < MAX_IN_SCENE ? { ...before, [smaller]: [...before[smaller], id] } : before;
+    return before[smaller].length < MAX_SCENE_LIST_LENGTH ? { ...before, [smaller]: [...before[smaller], id] } : before;
   }, sides);
 }

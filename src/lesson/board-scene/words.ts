@@ -1,5 +1,5 @@
 import type { DisputeOutcome, JudgedThing, ListOutcome, SceneCrdt } from '../../room/board-scene.ts';
-import type { Phrase } from '../../room/hidden.ts';
+import type { AuthoredText } from '../../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { GUESS_ANSWERS, type GuessAct } from './edits.ts';
 import { counted, listed } from '../lab-kit/wording.ts';
@@ -7,13 +7,14 @@ import { counted, listed } from '../lab-kit/wording.ts';
 /**
  * The sentences of the board's scene, a guided exercise in which a blue and a pink side add short texts (‘things’) to a
  * list while they're split, and are then merged. Each sentence is made from the outcome of the real merge. A thing's
- * `wallClockMs` is its author's timestamp, and `at` is when it was really written.
+ * `wallClockMs` is its author's timestamp, `at` is when it was really written, `place` is its author's side (unless
+ * they had none), and `fate` is what last write wins did to it.
  */
 
 export interface Naming {
   nameOf(id: NodeId): string;
   /** A student's words, unless the teacher has hidden them. */
-  textOf(phrase: Phrase): string;
+  textOf(phrase: AuthoredText): string;
 }
 
 export interface Caption {
@@ -29,10 +30,7 @@ export const ENGINE_NAMES: { readonly [Name in SceneCrdt | 'lww']: string } = {
   loro: 'Loro',
 };
 
-/**
- * How each engine resolves a concurrent removal and addition of one thing, and two concurrent writes of a register,
- * which holds the name of a captain.
- */
+/** How each engine resolves a concurrent removal and addition of a `thing`, and two writes of a `captain`'s name. */
 export const CONFLICT_RULES: {
   readonly [Name in SceneCrdt | 'lww']: { readonly thing: string; readonly captain: string };
 } = {
@@ -46,8 +44,9 @@ export const CONFLICT_RULES: {
 /** The real times of edits on different phones are only estimates, so smaller differences than this mean nothing. */
 const CLEARLY_EARLIER_MS: Milliseconds = 1_000;
 
-export const quoted = (phrase: Phrase, naming: Naming): string => `‘${naming.textOf(phrase)}’`;
+export const quoted = (phrase: AuthoredText, naming: Naming): string => `‘${naming.textOf(phrase)}’`;
 
+/** The question that the class predicts: before the plain split is healed, or before the conflicting edits are. */
 export function questionOf(act: GuessAct, disputed: string): Caption {
   return act === 'split'
     ? {
@@ -79,12 +78,12 @@ export function explainLastWriteWins({ things }: ListOutcome, naming: Naming): C
     };
 
   const { place } = lost[0]!;
-  const thingsOfPlace = things.filter((thing) => thing.place === place);
+  const thingsOfLosingSide = things.filter((thing) => thing.place === place);
   const isWholeSide =
     (place === 'blue' || place === 'pink') &&
     lost.every((thing) => thing.place === place) &&
-    thingsOfPlace.every(({ fate }) => fate !== 'kept');
-  const { length } = isWholeSide ? thingsOfPlace : things.filter(({ fate }) => fate !== 'kept');
+    thingsOfLosingSide.every(({ fate }) => fate !== 'kept');
+  const { length } = isWholeSide ? thingsOfLosingSide : things.filter(({ fate }) => fate !== 'kept');
   const lossSentence = `${isWholeSide ? `The ${place} side’s ` : ''}${counted(length, 'thing')} ${length === 1 ? 'is' : 'are'} gone.`;
   const reallyLast = lost.reduce((a, b) => (b.at > a.at ? b : a));
   if (!wonByClock(winner, reallyLast))
@@ -92,22 +91,23 @@ export function explainLastWriteWins({ things }: ListOutcome, naming: Naming): C
       headline: `Last write wins kept one list. ${lossSentence}`,
       why: `The network is back. By this rule, every write saves the whole list, and ${name} saved last. So that list replaced the other on every phone.`,
     };
-  const subject = winner.place === 'blue' || winner.place === 'pink' ? `The ${winner.place} side` : name;
+  const winnerLabel = winner.place === 'blue' || winner.place === 'pink' ? `The ${winner.place} side` : name;
   return {
-    headline: `${subject} wrote first, and still won. ${lossSentence}`,
+    headline: `${winnerLabel} wrote first, and still won. ${lossSentence}`,
     why: `${name} saved ${durationText(reallyLast.at - winner.at)} before ${naming.nameOf(reallyLast.by)}, but ${name}’s clock was ${durationText(skewOf(winner) - skewOf(reallyLast))} ahead. The rule ‘last write wins’ believes the clock.`,
   };
 }
 
-export const explainOverwritten = (things: string, count: number): string =>
-  `Not because of the split: ${things} had already been overwritten by ${count === 1 ? 'another write' : 'other writes'} on the same side.`;
+export const explainOverwritten = (thingsText: string, count: number): string =>
+  `Not because of the split: ${thingsText} had already been overwritten by ${count === 1 ? 'another write' : 'other writes'} on the same side.`;
 
 export function explainCrdt({ things, crdts }: ListOutcome): Caption & { readonly scores: readonly [string, string] } {
   const total = things.length;
+  // The first CRDT is our own, and the others are libraries.
   const kept = crdts[0]?.kept ?? 0;
   const score = (count: number) => `${count} of ${total}`;
   const libraryScores = crdts.slice(1).map(({ engine, kept: count }) => ({ name: ENGINE_NAMES[engine], count }));
-  const libraries = libraryScores.every(({ count }) => count === kept)
+  const libraryNames = libraryScores.every(({ count }) => count === kept)
     ? listed(libraryScores.map(({ name }) => name))
     : listed(libraryScores.map(({ name, count }) => `${name} (${count})`));
   const everything = total === 1 ? 'the one thing' : `all ${total} things`;
@@ -117,7 +117,7 @@ export function explainCrdt({ things, crdts }: ListOutcome): Caption & { readonl
     why: 'In a CRDT (a conflict-free replicated data type), each write only says ‘add this’. So the two sides’ edits can be put together in any order.',
     scores: [
       `Last write wins kept ${score(things.filter(({ fate }) => fate === 'kept').length)}`,
-      `${libraryScores.length > 0 ? `Our CRDT and the libraries ${libraries}` : 'Our CRDT'} kept ${score(kept)}`,
+      `${libraryScores.length > 0 ? `Our CRDT and the libraries ${libraryNames}` : 'Our CRDT'} kept ${score(kept)}`,
     ],
   };
 }
@@ -144,7 +144,7 @@ export function explainDispute({ removers, adders, captains, decisions }: Disput
       };
 }
 
-/** The most popular prediction, in a sentence. Null if nobody has answered. */
+/** The most popular prediction, in a sentence. `guesses` counts the votes for each answer. Null if there are none. */
 export function guessesText(act: GuessAct, guesses: readonly number[]): string | null {
   const total = guesses.reduce((sum, count) => sum + count, 0);
   if (total === 0) return null;

@@ -1,7 +1,8 @@
 import type { NodeId } from '../../node/vocabulary.ts';
 
 /**
- * In a node's trace, each report and each `send` of a lab names the message that led to it, under this key of `detail`.
+ * In a node's trace, each event in which a lab's protocol sends a message or reports a value names the message that led
+ * to it, under this key of the event's `detail`.
  */
 export const CAUSE = 'caused by';
 

@@ -2,12 +2,12 @@ import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import type { Activity } from '../../room/activity/activity.ts';
 import type { Json } from '../../node/vocabulary.ts';
-import { type AnyLab, type AnyLabTypes, type Group, isComplete, type Orders, type ScriptStep } from './lab.ts';
+import { type AnyLab, type AnyLabTypes, type PlayerGroup, hasAllMembers, type Orders, type ScriptStep } from './lab.ts';
 import type { RoundReports } from './round.ts';
 
 /**
  * Runs a lab's script, both in a real class and in the simulator. A script is a list of steps. Each may give orders to
- * nodes when it begins (`does`), such as to crash, and ends when `until` holds for every group of players.
+ * nodes when it begins (`onStart`), such as to crash, and ends when `until` holds for every group of players.
  */
 
 /** How far a round has got: its step, the lab's link rules that apply now, and the nodes that have left (`gone`). */
@@ -18,7 +18,7 @@ export interface Advance {
   readonly progress: RoundProgress;
   /** What the step that begins now does to nodes. */
   readonly orders: readonly NodeOrder[];
-  /** The last step has ended. */
+  /** Whether the last step has ended. */
   readonly isOver: boolean;
 }
 
@@ -26,15 +26,15 @@ export function advanceScript(lab: AnyLab, settings: object, before: RoundProgre
   const groups = reports.groups();
   const script = scriptOf(lab, settings);
   // A page that was reloaded must get every node's events again, or it would conclude that nothing has happened.
-  const hasEnded = reports.areReady && groups.length > 0 && groups.every(script[before.step]?.until ?? (() => true));
-  const isOver = hasEnded && before.step >= script.length - 1;
+  const stepEnds = reports.areReady && groups.length > 0 && groups.every(script[before.step]?.until ?? (() => true));
+  const isOver = stepEnds && before.step >= script.length - 1;
   if (isOver) return { progress: before, orders: [], isOver };
-  const step = before.step + Number(hasEnded);
+  const step = before.step + Number(stepEnds);
   const progress = { step, links: linksOf(lab, groups, settings), gone: reports.gone };
   const { links, gone } = before;
   return {
     progress: JSON.stringify(progress) === JSON.stringify({ step: before.step, links, gone }) ? before : progress,
-    orders: hasEnded ? ordersOf(script[step]!, groups) : [],
+    orders: stepEnds ? ordersOf(script[step]!, groups) : [],
     isOver,
   };
 }
@@ -46,56 +46,60 @@ export const scriptOf = (lab: AnyLab, settings: object): readonly ScriptStep<Any
 ];
 
 /** Whether a group has nothing left to do: `until` holds for all remaining steps, and no later step gives orders. */
-export const hasFinished = (lab: AnyLab, settings: object, step: number, group: Group<AnyLabTypes>): boolean =>
+export const hasFinished = (lab: AnyLab, settings: object, step: number, group: PlayerGroup<AnyLabTypes>): boolean =>
   scriptOf(lab, settings)
     .slice(step)
-    .every(({ does, until }, stepsAhead) => (stepsAhead === 0 || !does) && until(group));
+    .every(({ onStart, until }, stepsAhead) => (stepsAhead === 0 || !onStart) && until(group));
 
 /**
- * The groups whose members a round no longer waits for, so that they may sleep. There are none until everybody is
- * ready, because no step ends before that.
+ * The groups whose members a round no longer waits for, so it does no harm if their phones fall asleep. There are none
+ * until every node has started the round (`areReady`), because no step ends before that.
  */
 export const finishedGroups = (
   lab: AnyLab,
   { settings, step }: Pick<Activity, 'settings' | 'step'>,
   reports: Pick<RoundReports, 'areReady' | 'groups'>,
-): readonly Group<AnyLabTypes>[] =>
+): readonly PlayerGroup<AnyLabTypes>[] =>
   reports.areReady ? reports.groups().filter((group) => hasFinished(lab, settings, step, group)) : [];
 
 /**
  * Whether the groups that are left still show what the lab is about. A lab with groups of several sizes compares them,
- * so it needs one of each.
- *
- * @param startingGroups the groups as they were when the round began
+ * so it needs a group of each size.
  */
 export function canMakeItsPoint(
   lab: AnyLab,
   startingGroups: Activity['groups'],
-  remainingGroups: readonly Group<AnyLabTypes>[],
+  remainingGroups: readonly PlayerGroup<AnyLabTypes>[],
 ): boolean {
+  // Only a lab with groups of fixed sizes has `groups`.
   if (lab.groups) return startingGroups.every(({ length }) => remainingGroups.some((group) => group.length === length));
-  const hasEverybody = (group: Group<AnyLabTypes>) =>
-    isComplete(group) && !group.some((self) => lab.hasDroppedOut?.(self));
+  const hasEverybody = (group: PlayerGroup<AnyLabTypes>) =>
+    hasAllMembers(group) && !group.some((self) => lab.hasDroppedOut?.(self));
   return remainingGroups.some((group) => !lab.needsEverybody || hasEverybody(group));
 }
 
-export const linksOf = (lab: AnyLab, groups: readonly Group<AnyLabTypes>[], settings: object): readonly LinkRule[] =>
-  groups.flatMap((group) => lab.links?.(group, settings) ?? []);
+/** The faults that the lab gives to links now, as link rules. */
+export const linksOf = (
+  lab: AnyLab,
+  groups: readonly PlayerGroup<AnyLabTypes>[],
+  settings: object,
+): readonly LinkRule[] => groups.flatMap((group) => lab.links?.(group, settings) ?? []);
 
 export function ordersOf(
-  { does }: ScriptStep<AnyLabTypes>,
-  groups: readonly Group<AnyLabTypes>[],
+  { onStart }: ScriptStep<AnyLabTypes>,
+  groups: readonly PlayerGroup<AnyLabTypes>[],
 ): readonly NodeOrder[] {
   const orders: NodeOrder[] = [];
   const recorder: Orders<AnyLabTypes> = {
     choose: (id, question, choice) =>
       orders.push({ do: 'decide', id, question: String(question), choice: choice as Json }),
     crash: (id, forMs, { keepDisk, onceAnswered }) => {
+      // The crash waits until the node has sent its reply to a request of the type `onceAnswered`.
       const onceSent = onceAnswered === undefined ? {} : { onceSent: `${onceAnswered}-answer` };
       orders.push({ do: 'crash', id, forMs, keepDisk, ...onceSent });
     },
     pause: (id, ms) => orders.push({ do: 'pause', id, ms }),
   };
-  for (const group of groups) does?.(recorder, group);
+  for (const group of groups) onStart?.(recorder, group);
   return orders;
 }

@@ -1,14 +1,15 @@
 import type { TeamEnding, Activity } from '../../room/activity/activity.ts';
 import { canMakeItsPoint } from './director.ts';
-import type { AnyLab, AnyLabTypes, Groups } from './lab.ts';
+import type { AnyLab, AnyLabTypes, PlayerGroups } from './lab.ts';
 
 /**
- * A large class plays a lab in several teams, and each has an ending of its own: a result, the answer that it confirmed
- * (`outcome`), and a story that explains it. This file decides which ending the class sees first.
+ * A large class plays a lab in several teams, and each has an ending of its own: a result, the answer to the lab's
+ * question that turned out right (`outcome`), and a `story`, which is a time diagram that explains the result in a few
+ * decisive `moments`. This file decides which ending the class sees first.
  */
 
-/** The sets of groups that get one ending each. Groups of fixed sizes, such as pairs, are all counted together. */
-export const teamsOf = (lab: AnyLab, groups: Groups<AnyLabTypes>): readonly Groups<AnyLabTypes>[] =>
+/** The sets of groups that get one ending each. If the lab sets group sizes, such as pairs, all share one ending. */
+export const teamsOf = (lab: AnyLab, groups: PlayerGroups<AnyLabTypes>): readonly PlayerGroups<AnyLabTypes>[] =>
   lab.groups ? [groups] : groups.map((group) => [group]);
 
 /**
@@ -19,15 +20,16 @@ export function examplesFirst<Each extends Pick<TeamEnding, 'outcome' | 'story'>
   lab: AnyLab,
   startingGroups: Activity['groups'],
   endings: readonly Each[],
-  groupsOf: (ending: Each) => Groups<AnyLabTypes>,
+  groupsOf: (ending: Each) => PlayerGroups<AnyLabTypes>,
 ): readonly Each[] {
   const examples = endings.filter((ending) => canMakeItsPoint(lab, startingGroups, groupsOf(ending)));
   return [...typicalFirst(examples), ...typicalFirst(endings.filter((ending) => !examples.includes(ending)))];
 }
 
-/** The most common outcome comes first and, among those, the longest story. */
+/** Endings with the most common outcome come first and, among those, the one with the longest story. */
 function typicalFirst<Each extends Pick<TeamEnding, 'outcome' | 'story'>>(endings: readonly Each[]): readonly Each[] {
   const sameOutcomeCount = (ending: Each) => endings.filter(({ outcome }) => outcome === ending.outcome).length;
+  // A story that is a string only says why there's no diagram.
   const storyLength = ({ story }: Each) =>
     story === null ? 0 : typeof story === 'string' ? 1 : 1 + story.moments.length;
   return endings.toSorted((a, b) => sameOutcomeCount(b) - sameOutcomeCount(a) || storyLength(b) - storyLength(a));

@@ -18,8 +18,9 @@ import { ANSWER_SUFFIX, BODY, bodyToRecord } from './label.ts';
  * Runs a lab's protocol in a node. A player is one instance of that protocol, and each round gets a new one. A player
  * only ever hears from its own group in its own round, and nothing calls it back once that round has ended.
  *
- * The node records what happens as annotations in its trace, such as `ready`, `out` (it has left the round) and the
- * player's reports. The teacher's page reads those in `round.ts`.
+ * The node records what happens as annotations in its trace, such as `ready` (it has started the round), `out` (it has
+ * left the round for good) and the player's reports: values for people to see. The teacher's page reads those in
+ * `round.ts`.
  */
 
 /** Messages can arrive before this node has heard of their round. It keeps up to this many of each sender. */
@@ -55,7 +56,6 @@ const answerTypeOf = (type: string) => `${type}${ANSWER_SUFFIX}`;
 /** A question that this node's student can decide at the moment. */
 export interface PendingChoice {
   readonly question: string;
-  /** The options to choose from. */
   readonly options: readonly Json[];
   /** How long until the protocol decides by itself. Null if it waits. */
   readonly remainingMs: Milliseconds | null;
@@ -66,7 +66,8 @@ interface OpenQuestion extends Omit<PendingChoice, 'remainingMs'> {
   readonly endsAt: Milliseconds | null;
   readonly choose: (choice: Json) => void;
   /**
-   * The protocol's own default, as if nobody had chosen in time. Without one, what a simulated student would choose.
+   * The choice to make for a student who makes none: the protocol's default if it has one, or else what a simulated
+   * student would choose, or else the first option.
    */
   readonly fallback: () => Json;
 }
@@ -119,7 +120,7 @@ export function protocolDefinitionOf(
       id: v.nullable(v.pipe(v.string(), v.maxLength(20))),
       body: v.pipe(v.object(body), v.check(isStorable, 'not a body that a player can store')),
     });
-  const schemas = Object.entries(messages).flatMap(([type, [body, answer]]) => [
+  const schemas = Object.entries(messages).flatMap(([type, { body, answer }]) => [
     envelope(type, body),
     ...(answer ? [envelope(answerTypeOf(type), answer)] : []),
   ]);
@@ -136,7 +137,7 @@ export function protocolDefinitionOf(
  * Every key on the disk begins with its round. The node's reports are stored under the bare prefix, and each persisted
  * field under the prefix and its name.
  */
-const diskKeyOf = (round: number | undefined) => `${round}/`;
+const diskPrefixOf = (round: number | undefined) => `${round}/`;
 
 export class LabNode implements Protocol<Envelope> {
   private readonly lab: AnyLab;
@@ -144,7 +145,7 @@ export class LabNode implements Protocol<Envelope> {
   private readonly environment: LabEnvironment;
   /** Undefined until the node first hears from the room. */
   private assignment: Assignment | null | undefined;
-  private round: RunningRound | null = null;
+  private runningRound: RunningRound | null = null;
   /** Messages of rounds that this node hasn't heard of yet. `number` is the sender's own number for the message. */
   private earlyMessages: { readonly from: NodeId; readonly message: Envelope; readonly number: number }[] = [];
 
@@ -158,19 +159,22 @@ export class LabNode implements Protocol<Envelope> {
 
   stop(): void {}
 
-  /** Takes this node's assignment from the room's state, whenever there's a new one, and after a restart. */
+  /**
+   * Takes this node's assignment (its round, its group and the settings) from the room's state. Call it whenever that
+   * changes, and after a restart.
+   */
   assign(assignment: Assignment | null): void {
     // A node's group becomes null if the round goes on without it. It then only watches, even if it's still running.
-    const isSame =
+    const isSameRound =
       this.assignment !== undefined &&
       assignment?.number === this.assignment?.number &&
       (assignment?.group === null) === (this.assignment?.group === null);
     this.assignment = assignment;
-    if (isSame) return this.round?.assign(assignment!);
-    this.round?.end();
-    this.round = null;
+    if (isSameRound) return this.runningRound?.assign(assignment!);
+    this.runningRound?.end();
+    this.runningRound = null;
     const { disk } = this.host;
-    for (const key of disk.keys()) if (!key.startsWith(diskKeyOf(assignment?.number))) disk.delete(key);
+    for (const key of disk.keys()) if (!key.startsWith(diskPrefixOf(assignment?.number))) disk.delete(key);
     const earlyMessages = this.earlyMessages;
     this.earlyMessages = [];
     if (assignment === null || assignment.group === null) return;
@@ -181,25 +185,25 @@ export class LabNode implements Protocol<Envelope> {
   private begin(assignment: Assignment, group: readonly NodeId[]): void {
     const { host, lab, environment } = this;
     const round = assignment.number;
-    const reportedBefore = host.disk.get(diskKeyOf(round)) as ReportedFields | undefined;
+    const reportedBefore = host.disk.get(diskPrefixOf(round)) as ReportedFields | undefined;
     const hasRestarted = reportedBefore !== undefined;
-    // Unless its protocol recovers, a restarted node has forgotten what the others count on.
-    if (hasRestarted && !lab.protocol.recovers) return host.record('out', { round });
-    if (!hasRestarted) host.disk.put(diskKeyOf(round), {});
+    // Unless its protocol resumes, a restarted node has forgotten what the others count on.
+    if (hasRestarted && !lab.protocol.resumesAfterRestart) return host.record('out', { round });
+    if (!hasRestarted) host.disk.put(diskPrefixOf(round), {});
     // The seed is recorded, so that the round can be repeated.
     const seed = environment.overrides?.seed ?? `${host.random()}`;
     host.record('ready', { round, isBack: hasRestarted, seed });
     // The last reports may have been lost with the page, so the node repeats them all.
     if (hasRestarted) host.record(REPORT_KIND, { round, ...detailOfReport(reportedBefore) });
-    this.round = new RunningRound(lab, host, environment, assignment, group, new Random(seed).next);
-    this.round.start();
+    this.runningRound = new RunningRound(lab, host, environment, assignment, group, new Random(seed).next);
+    this.runningRound.start();
   }
 
   /** The student's own code has failed, so the others no longer wait for this node in this round. */
   giveUp(): void {
     if (this.assignment) this.host.record('out', { round: this.assignment.number });
-    this.round?.end();
-    this.round = null;
+    this.runningRound?.end();
+    this.runningRound = null;
     this.environment.onChange?.();
   }
 
@@ -209,24 +213,24 @@ export class LabNode implements Protocol<Envelope> {
   }
 
   pendingChoices(): readonly PendingChoice[] {
-    return this.round?.pendingChoices() ?? [];
+    return this.runningRound?.pendingChoices() ?? [];
   }
 
   /**
    * Decides an open question for the student.
    *
-   * @param choice null if the node should decide by itself, as many times as that question is open now
+   * @param choice null lets the node decide by itself. If the question is open several times, it decides them all
    * @returns false if no such question is open, or it doesn't offer this choice
    */
   choose(question: string, choice: Json): boolean {
-    return this.round?.choose(question, choice) ?? false;
+    return this.runningRound?.choose(question, choice) ?? false;
   }
 
   receive(from: NodeId, message: Envelope, number = 0): void {
     const currentRound = this.assignment?.number ?? 0;
     const hasSpace = () => this.earlyMessages.filter((early) => early.from === from).length < MAX_EARLY_MESSAGES;
     if (message.round > currentRound && hasSpace()) this.earlyMessages.push({ from, message, number });
-    if (message.round === currentRound) this.round?.receive(from, message, causeOf(from, number));
+    if (message.round === currentRound) this.runningRound?.receive(from, message, causeOf(from, number));
   }
 }
 
@@ -240,7 +244,7 @@ class RunningRound {
   private readonly player: Player<LabTypes>;
   private readonly random: () => number;
   private readonly openQuestions = new Set<OpenQuestion>();
-  /** Retries this node's calls, and deduplicates the calls that it receives. */
+  /** The RPC layer: it retries this node's requests, and deduplicates those that it receives. */
   private readonly asking: Asking<Pick<Envelope, 'type' | 'body'>, object>;
   /** The message that has led to what the player is doing now. Timers and choices inherit it. */
   private cause: Cause = null;
@@ -276,7 +280,7 @@ class RunningRound {
     this.player.start?.();
   }
 
-  /** From now on, its timers do nothing. */
+  /** From now on, the player's timers do nothing. */
   end(): void {
     this.isOver = true;
     this.services.end();
@@ -304,12 +308,13 @@ class RunningRound {
   }
 
   receive(from: NodeId, message: Envelope, cause: Cause): void {
-    // Other teams and those who watch play no part here.
+    // Messages from other groups, and from nodes that only watch, are ignored.
     if (this.assignment.group?.includes(from)) this.withCause(cause, () => this.handle(from, message));
   }
 
   private handle(from: NodeId, { type, id, body }: Envelope): void {
     const { asking, player, cause: requestCause } = this;
+    // The protocol only lists requests and one-way messages, so any other type is a reply.
     if (!(type in this.lab.protocol.messages)) {
       if (id !== null) asking.receiveReply(from, id, type.slice(0, -ANSWER_SUFFIX.length), body);
       return;
@@ -337,11 +342,10 @@ class RunningRound {
     this.host.send(to, envelope, { [CAUSE]: this.cause, ...(body !== null && { [BODY]: body }) });
   }
 
-  /** The `LabHost`: everything that the player can use. */
   private hostFor({ number: round, settings, secret }: Assignment, group: readonly NodeId[]): LabHost<LabTypes> {
     const { host } = this;
     const { self, disk } = host;
-    const prefix = diskKeyOf(round);
+    const prefix = diskPrefixOf(round);
     const persisted: { [field: string]: Json } = {};
     for (const key of disk.keys())
       if (key.startsWith(prefix) && key !== prefix) persisted[key.slice(prefix.length)] = disk.get(key)!;
@@ -375,8 +379,8 @@ class RunningRound {
       },
       callUntil: (isEnough, to, type, body, onEnd) =>
         this.asking.askUntil(isEnough as never, to, { type, body }, onEnd as never),
-      choose: (question, from, onChoice, timeout) =>
-        this.askStudent(question, from, onChoice as (choice: Json) => void, timeout),
+      choose: (question, options, onChoice, timeout) =>
+        this.askStudent(question, options, onChoice as (choice: Json) => void, timeout),
       sign: (text) => signInRound(host, round, text),
       hasSigned: (id, text, signature) => hasSignedInRound(host, round, id, text, signature),
       report: (fields) => {
@@ -394,6 +398,7 @@ class RunningRound {
     });
   }
 
+  /** Shows the student a question with a button for each option. Returns a function that withdraws it. */
   private askStudent(
     question: string,
     options: readonly Json[],

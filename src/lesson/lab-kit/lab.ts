@@ -18,18 +18,22 @@ import type { SystemModels } from './system-models.ts';
  */
 
 /**
- * For each type of message, the fields of its body. If it's a request, the fields of the reply come second. Messages
- * are checked when they arrive.
+ * For each type of message, the fields of its `body` and, if it's a request, those of its `answer`. Messages are
+ * checked when they arrive.
  */
-export type Schemas = { readonly [type: string]: readonly [ObjectEntries, ObjectEntries?] };
+export type MessageSchemas = {
+  readonly [type: string]: { readonly body: ObjectEntries; readonly answer?: ObjectEntries };
+};
 
 /** Returns its argument, and keeps its exact type for `Messages`. */
-export const messagesOf = <const S extends Schemas>(schemas: S): S => schemas;
+export const defineMessages = <const S extends MessageSchemas>(schemas: S): S => schemas;
 
-export type Messages<S extends Schemas> = {
+export type Messages<S extends MessageSchemas> = {
   readonly [type in keyof S]: {
-    readonly body: InferOutput<ObjectSchema<S[type][0], undefined>>;
-    readonly answer: S[type][1] extends ObjectEntries ? InferOutput<ObjectSchema<S[type][1], undefined>> : never;
+    readonly body: InferOutput<ObjectSchema<S[type]['body'], undefined>>;
+    readonly answer: S[type] extends { readonly answer: infer Answer extends ObjectEntries }
+      ? InferOutput<ObjectSchema<Answer, undefined>>
+      : never;
   };
 };
 
@@ -152,52 +156,48 @@ export type Player<T extends LabTypes> = { start?(): void } & {
 export interface LabProtocol<T extends LabTypes> {
   /** Messages on a `datagram` lane can get lost. A `stream` loses none while the link is open. */
   readonly lane: Lane;
-  readonly messages: Schemas;
+  readonly messages: MessageSchemas;
   /** The type of everything that a node may report. A node that reports anything else is left out of the round. */
   readonly reports: { readonly [field in keyof T['reported']]-?: GenericSchema<T['reported'][field]> };
   /** After a restart, a node continues from what it saved. Without this, it watches until the next round. */
-  readonly recovers?: true;
+  readonly resumesAfterRestart?: true;
   create(this: void, host: LabHost<T>): Player<T>;
 }
 
 /** A setting with a few fixed values. Pages list them, and the console rejects any other. */
 export interface Setting<Value> {
   readonly label: string;
-  /** The allowed values. */
-  readonly of: readonly Value[];
-  /** The default value. */
-  readonly start: Value;
+  readonly values: readonly Value[];
+  readonly defaultValue: Value;
 }
 
-/** Whether all members of a group are still here. */
-export const isComplete = (group: Group<AnyLabTypes>): boolean => group.length === group[0].group.length;
+/** Whether all members of a group are still here. Each player's own `group` still lists those who have left. */
+export const hasAllMembers = (group: PlayerGroup<AnyLabTypes>): boolean => group.length === group[0].group.length;
 
 export const sumOf = (values: readonly number[]): number => values.reduce((sum, one) => sum + one, 0);
 export const meanOf = (values: readonly number[]): number => sumOf(values) / values.length;
 
-/**
- * The most values that `outOf` returns. It needs a limit, because its counts come from nodes, which may report
- * anything.
- */
+/** The most values that `trueOutOf` returns. Its counts come from nodes, which may report anything. */
 const MAX_EVENTS = 10_000;
 
 /** For a measure such as ‘3 out of 10’: a list of `total` booleans, of which `count` are true. */
-export const outOf = (count: number, total: number): boolean[] =>
+export const trueOutOf = (count: number, total: number): boolean[] =>
   Array.from({ length: Math.min(total, MAX_EVENTS) }, (_event, i) => i < count);
 
-/** A setting, from its label, its allowed values and its default. */
-export const oneOf = <const Value>(label: string, of: readonly Value[], start: NoInfer<Value>): Setting<Value> => ({
+export const settingWithDefault = <const Value>(
+  label: string,
+  values: readonly Value[],
+  defaultValue: NoInfer<Value>,
+): Setting<Value> => ({
   label,
-  of,
-  start,
+  values,
+  defaultValue,
 });
 
 /** A question for a student, with a button for each option. The console and the script can answer it, too. */
 export interface Choice<T extends LabTypes, Value> {
   readonly label: (value: Value, nameOf: (id: NodeId) => string) => string;
-  /**
-   * The button lets a student break the protocol's rules. The simulator's search for counterexamples never presses it.
-   */
+  /** The button lets a student break the protocol's rules. The search for counterexamples never presses it. */
   readonly breaksRules?: true;
   /** Only a player with a secret is asked this, so the projector doesn't say whom it's waiting for. */
   readonly isSecret?: true;
@@ -209,8 +209,7 @@ export interface Choice<T extends LabTypes, Value> {
   ) => Value | undefined;
 }
 
-/** One of these values, at random. */
-export const anyOf = <Value>(options: readonly Value[], random: () => number): Value =>
+export const pickRandom = <Value>(options: readonly Value[], random: () => number): Value =>
   options[Math.floor(options.length * random())]!;
 
 /** One node, as the teacher's page knows it. A student's page only knows its own node this way. */
@@ -218,17 +217,15 @@ export interface PlayerView<T extends LabTypes> {
   readonly id: NodeId;
   readonly group: readonly NodeId[];
   /** Its position in the group, from 0. This doesn't change when others leave. */
-  readonly place: number;
+  readonly indexInGroup: number;
   readonly secret: T['secret'];
   readonly reported: Partial<T['reported']>;
-  /** When it last reported each field. */
-  readonly at: { readonly [field in keyof T['reported']]?: Milliseconds };
+  /** When the node last reported each field. */
+  readonly reportedAt: { readonly [field in keyof T['reported']]?: Milliseconds };
   /** The student's own code, if it plays instead of the lab's protocol: the changed files, as JSON. */
   readonly ownCode: string | null;
   readonly isUp: boolean;
-  /**
-   * When it last crashed or paused in this round, and last came back. They're equal if only its return was observed.
-   */
+  /** When the node last crashed or paused in this round, and came back. Both are equal if only its return was seen. */
   readonly downAt: Milliseconds | null;
   readonly upAt: Milliseconds | null;
 }
@@ -237,15 +234,15 @@ export interface PlayerView<T extends LabTypes> {
  * The nodes that play together, in order. If the lab sets group sizes, the group is complete: if somebody
  * leaves for good, the whole group no longer counts. Otherwise, it's everyone who is still here.
  */
-export type Group<T extends LabTypes> = readonly [PlayerView<T>, PlayerView<T>, ...PlayerView<T>[]];
+export type PlayerGroup<T extends LabTypes> = readonly [PlayerView<T>, PlayerView<T>, ...PlayerView<T>[]];
 
 /** At least one: without a complete group, a round has no result. */
-export type Groups<T extends LabTypes> = readonly [Group<T>, ...Group<T>[]];
+export type PlayerGroups<T extends LabTypes> = readonly [PlayerGroup<T>, ...PlayerGroup<T>[]];
 
 /** The actions on nodes that a step of the script can use. */
 export interface Orders<T extends LabTypes> {
   choose<Q extends keyof T['choices']>(id: NodeId, question: Q, choice: T['choices'][Q]): void;
-  /** Crashes a node at once, or a second after it has answered a question of this type. */
+  /** Crashes a node at once or, with `onceAnswered`, just after it has replied to a request of that type. */
   crash(
     id: NodeId,
     forMs: Milliseconds,
@@ -259,11 +256,11 @@ export interface Orders<T extends LabTypes> {
 export interface ScriptStep<T extends LabTypes> {
   readonly label: string;
   /** What is done to the group's nodes when the step begins. */
-  readonly does?: (orders: Orders<T>, group: Group<T>) => void;
+  readonly onStart?: (orders: Orders<T>, group: PlayerGroup<T>) => void;
   /** Whether the group has finished the step. It must stay true: it may be checked late, or again after a reload. */
-  readonly until: (group: Group<T>) => boolean;
+  readonly until: (group: PlayerGroup<T>) => boolean;
   /** Progress, from 0 to 1. Leave it out if it isn't known. */
-  readonly howFar?: (group: Group<T>) => number;
+  readonly progress?: (group: PlayerGroup<T>) => number;
 }
 
 /**
@@ -275,25 +272,25 @@ export interface Property<T extends LabTypes> {
   readonly kind: 'always' | 'eventually' | 'sometimes';
   /** A sentence without its full stop, such as 'Nobody buys twice'. */
   readonly name: string;
-  readonly holds: (group: Group<T>) => boolean;
+  readonly holds: (group: PlayerGroup<T>) => boolean;
   /**
-   * False if the lab breaks it on purpose with these settings, and no protocol is expected to do better. Results and
-   * puzzles still name it, but it isn't held against a student's code.
+   * False if the lab breaks the property on purpose with these settings, and no protocol is expected to do better.
+   * Results and puzzles still name it, but it isn't held against a student's code.
    */
   readonly isRequired: boolean;
 }
 
-/** What the mean of a measure may be with a student's protocol. What must never happen is a property instead. */
+/** Bounds on a measure's mean, which a student's own protocol has to meet. For safety, use a `Property` instead. */
 export interface MeasureLimits {
   readonly minMean?: number;
   readonly maxMean?: number;
   /** The mean may be lower than theory says, but not higher. */
-  readonly mayBeLower?: true;
+  readonly mayBeBelowTheory?: true;
 }
 
 /** One value for each group, or one for each event in it. Undefined if the measure doesn't apply. */
 type MeasureValues<T extends LabTypes, Value> = (
-  group: Group<T>,
+  group: PlayerGroup<T>,
   settings: T['settings'],
 ) => Value | undefined | readonly Value[];
 
@@ -303,9 +300,9 @@ export type Measure<T extends LabTypes> = {
   /** The expected value for a group of this size. Null, or left out, if nobody has worked it out. */
   readonly theory?: (settings: T['settings'], size: number) => number | null;
   /** Whether theory covers this group: perhaps only if nobody has left. Pages count the group anyway. */
-  readonly covers?: (group: Group<T>, settings: T['settings']) => boolean;
+  readonly theoryApplies?: (group: PlayerGroup<T>, settings: T['settings']) => boolean;
   /** The goal for students' own protocols. Without limits, they have to match `theory`. */
-  readonly limits?: (settings: T['settings']) => MeasureLimits;
+  readonly studentCodeLimits?: (settings: T['settings']) => MeasureLimits;
 } & ({ readonly share: MeasureValues<T, boolean> } | { readonly mean: MeasureValues<T, number> });
 
 /** A message of a round, as the nodes' traces have recorded it. */
@@ -323,7 +320,7 @@ export interface Message<T extends LabTypes> {
   readonly cause?: Message<T> | null;
   /** Only in a simulated round: the number by which a fault (`action.ts`) is aimed at this message. */
   readonly number?: number;
-  /** What it carried, if its label needs that. Read it with `bodyOf`. */
+  /** What it carried, if its label needs that. Read it with `bodyIfType`. */
   readonly body?: object;
 }
 
@@ -333,16 +330,16 @@ type Bodies<T extends LabTypes> = { [M in MessageType<T>]: Body<T, M> } & {
 };
 
 /** Undefined if the message has another type, or if its body wasn't recorded. */
-export const bodyOf = <T extends LabTypes, M extends keyof Bodies<T>>(
+export const bodyIfType = <T extends LabTypes, M extends keyof Bodies<T>>(
   message: Message<T> | null | undefined,
   type: M,
 ): Bodies<T>[M] | undefined => ((message?.type as string) === type ? (message?.body as Bodies<T>[M]) : undefined);
 
 /**
- * The text on each type of message's arrow in a story's picture. The default is the type. Only messages whose label is
- * a function are recorded with their bodies.
+ * The text on each type of message's arrow in the time diagram that explains a round. The default is the type. Only
+ * messages whose label is a function are recorded with their bodies.
  */
-export type Labels<T extends LabTypes> = {
+export type ArrowLabels<T extends LabTypes> = {
   readonly [M in keyof Bodies<T>]?: string | ((body: Bodies<T>[M], message: Message<T>) => string);
 };
 
@@ -356,7 +353,7 @@ export interface Report<T extends LabTypes> {
 }
 
 /** The history of a group, earliest first. */
-export interface Past<T extends LabTypes> {
+export interface GroupHistory<T extends LabTypes> {
   readonly messages: readonly Message<T>[];
   readonly reports: readonly Report<T>[];
   readonly nameOf: (id: NodeId) => string;
@@ -367,8 +364,8 @@ export interface Past<T extends LabTypes> {
  * it into a space-time diagram.
  */
 export interface Story<T extends LabTypes> {
-  /** The rows of the picture, from top to bottom. A row can say what a node is, such as 'the ticket shop'. */
-  readonly who: readonly (NodeId | readonly [id: NodeId, part: string])[];
+  /** The rows of the diagram, from top to bottom. A row's `part` says what its node is, such as 'the ticket shop'. */
+  readonly shownNodes: readonly (NodeId | readonly [id: NodeId, part: string])[];
   readonly messages: readonly Message<T>[];
   /** The decisive events: at which node, when, and the sentence that explains each. */
   readonly moments: readonly (readonly [who: NodeId, at: Milliseconds, says: string])[];
@@ -376,38 +373,39 @@ export interface Story<T extends LabTypes> {
    * What a node believed or had, in a word or two. If left out, it's the lab's `badge`. States that end with the same
    * word have the same colour, such as 'leads: Ada' and 'follows Ada'. Those that begin with 'no' are grey.
    *
-   * @param rows the nodes in the picture. If a student repeats the round with other faults, they can differ from `who`
+   * @param rows the nodes in the diagram. They can differ from `shownNodes` if a student repeats the round with other
+   * faults
    */
-  readonly shows?: (id: NodeId, reported: Partial<T['reported']>, rows: readonly NodeId[]) => string | null;
-  /** The time that the picture covers. If left out, that's a little more than its moments. */
-  readonly span?: { readonly from: Milliseconds; readonly to: Milliseconds };
+  readonly stateLabel?: (id: NodeId, reported: Partial<T['reported']>, rows: readonly NodeId[]) => string | null;
+  /** The time that the diagram covers. If left out, that's a little more than its moments. */
+  readonly timeRange?: { readonly from: Milliseconds; readonly to: Milliseconds };
   /** Messages that decided the round. Those that leave or arrive at a moment are drawn bold anyway. */
   readonly keyMessages?: readonly Message<T>[];
   /** Lies, and other messages that did the harm. */
   readonly wrongMessages?: readonly Message<T>[];
   /** A cut, as of a global snapshot: a labelled line through the times at which each node was inspected. */
-  readonly cut?: { readonly says: string; readonly at: readonly (readonly [who: NodeId, at: Milliseconds])[] };
-  /** The picture that books use for this idea, if that isn't a timeline. */
+  readonly cut?: { readonly label: string; readonly at: readonly (readonly [who: NodeId, at: Milliseconds])[] };
+  /** A second drawing, such as a table, if books don't explain this idea with a time diagram. */
   readonly diagram?: Diagram | undefined;
 }
 
 export type StoryBuilder<T extends LabTypes> = (
-  group: Group<T>,
-  past: Past<T>,
+  group: PlayerGroup<T>,
+  past: GroupHistory<T>,
   settings: T['settings'],
 ) => Story<T> | string;
 
-/** The field's name for an idea, and where to read about it. */
+/** The technical term for an idea, and where to read about it. */
 export interface Concept {
   /** For example 'at-least-once delivery'. */
   readonly name: string;
-  /** The rest of the sentence, for example 'it does no harm if …'. Say what a new word does. */
-  readonly more?: string;
+  /** What the term means, as a clause that follows it, for example 'it does no harm if …'. */
+  readonly definition?: string;
   /** The title of what `href` opens, which anyone can read. */
-  readonly read: string;
+  readonly linkTitle: string;
   readonly href: string;
   /** A book or a paper that has no such link. */
-  readonly source?: string;
+  readonly citation?: string;
 }
 
 /** The one number that a team's card shows while it plays, such as ‘3 of 7’ and ‘know the rumour’. */
@@ -418,7 +416,7 @@ export interface Dot {
   readonly x: number;
   readonly y: number;
   /** The dot's meaning, in a word. Dots with the same word have the same colour. */
-  readonly says: string;
+  readonly category: string;
 }
 
 /** A student's role, as shown on their page. */
@@ -427,22 +425,21 @@ export interface Role {
   readonly title: string;
   /** The student's task, and what the node knows right now. */
   readonly text: string;
-  /** In a lab with a `focus`: the key of the board's text that the student may type in right now. */
-  readonly typesIn?: string | undefined;
+  /** In a lab with a `boardFocus`: the key of the board's text that the student may type in right now. */
+  readonly editableTextKey?: string | undefined;
 }
 
 export interface Question {
+  /** The sentences that describe the experiment. They're shown before the question. */
   readonly setup: string;
   readonly question: string;
-  /** Mark the right ones with `right()`. */
+  /** Mark the right ones with `markedRight()`. */
   readonly answers: readonly (string | { readonly right: string })[];
 }
 
-/** Marks an answer as right. */
-export const right = (text: string) => ({ right: text });
+export const markedRight = (text: string) => ({ right: text });
 
-/** An answer's text, whether or not it's marked as right. */
-export const textOf = (answer: Question['answers'][number]): string =>
+export const answerTextOf = (answer: Question['answers'][number]): string =>
   typeof answer === 'string' ? answer : answer.right;
 
 /** The services that a lab's nodes need. `services.ts` describes them. */
@@ -451,59 +448,61 @@ export interface UsedServices<T extends LabTypes> {
   readonly tree?: true;
   /** The shared board, which several merge engines replicate side by side. */
   readonly board?: true;
+  /** For a lab whose nodes each simulate whole classes. One such simulation is a run. */
   readonly simulator?: {
-    /** The simulated class whose story is told instead of the round's. Null if none is worth watching. */
-    readonly runToShow: (group: Group<T>) => { readonly label: string; readonly number: number } | null;
+    /** The run whose time diagram is shown instead of the round's. Null if none is worth watching. */
+    readonly runToShow: (group: PlayerGroup<T>) => { readonly label: string; readonly number: number } | null;
     /** A diagram of what all runs together have shown. Pages show it beside that of the story. */
-    readonly summary: (group: Group<T>, settings: T['settings']) => Diagram;
+    readonly summary: (group: PlayerGroup<T>, settings: T['settings']) => Diagram;
     /**
-     * Only needed to play the lab in the simulator. `withSystemModels` adds them, so that no phone has to load them.
+     * The code that performs the runs. It's only needed here if the lab's own round is simulated, too.
+     * `withSystemModels` adds it then, so that phones don't load it with the lab.
      */
     readonly models?: SystemModels;
   };
 }
 
 /**
- * For a lab on the shared board: which merge engines its result compares, one in each row. The comparison only has the
- * fields that one team wrote in this round.
+ * For a lab on the shared board: which merge engines (last write wins, or a CRDT) its result compares, one in each row.
+ * The comparison only has the fields that one team wrote in this round.
  */
 export interface BoardFocus {
-  readonly rows: readonly FocusRow[];
+  readonly comparedEngines: readonly ComparedEngine[];
   /** How many edits set up the board before students write. Their content is drawn without an author. */
-  readonly openingEdits: number;
+  readonly setupEditCount: number;
   /**
-   * The story has a diagram, so the comparison is drawn smaller, and only shows the beginning of a text until somebody
-   * asks for more.
+   * Set this if the lab's story has a `diagram`. The comparison is then drawn smaller, and only shows the beginning of
+   * a text until somebody asks for more.
    */
   readonly isBelowDiagram?: true;
 }
 
-export interface FocusRow {
+export interface ComparedEngine {
   readonly engine: EngineName;
   /** What the lab's question calls this engine. */
   readonly name?: string;
-  /** The lab's own explanation of a verdict on the merge. Other verdicts get the default explanation. */
-  readonly explains?: { readonly [verdict in MergeVerdict]?: string };
+  /** A verdict sums up what the engine's merge did to people's edits. These replace its default explanations. */
+  readonly verdictExplanations?: { readonly [verdict in MergeVerdict]?: string };
   /** The lab's own word for a verdict, if the usual one would mislead: ‘All kept’ sounds like ‘right’. */
-  readonly calls?: { readonly [verdict in MergeVerdict]?: string };
+  readonly verdictLabels?: { readonly [verdict in MergeVerdict]?: string };
 }
 
 /** How the measures are drawn. Without a chart, they're plotted over a setting. */
 export type Chart<T extends LabTypes> =
-  /** Measures side by side. `of` has a short name for each. */
-  | { readonly kind: 'bars'; readonly label: string; readonly of: { readonly [measure: string]: string } }
-  /** A trade-off, with a dot for each node. `x` and `y` are the labels of the axes. */
+  /** Measures side by side. `barNames` has a short name for each. */
+  | { readonly kind: 'bars'; readonly label: string; readonly barNames: { readonly [measure: string]: string } }
+  /** A trade-off, with a dot for each node. */
   | {
       readonly kind: 'dots';
-      readonly x: string;
-      readonly y: string;
-      readonly of: (self: PlayerView<T>, group: Group<T>) => Dot | null;
+      readonly xLabel: string;
+      readonly yLabel: string;
+      readonly dotOf: (self: PlayerView<T>, group: PlayerGroup<T>) => Dot | null;
     }
   /** The values of these settings are its rows and columns. Each round fills in one cell. */
   | {
       readonly kind: 'table';
-      readonly rows: keyof T['settings'];
-      readonly columns: readonly [keyof T['settings'], keyof T['settings']];
+      readonly rowSetting: keyof T['settings'];
+      readonly columnSettings: readonly [keyof T['settings'], keyof T['settings']];
     };
 
 export interface Lab<T extends LabTypes> {
@@ -516,14 +515,14 @@ export interface Lab<T extends LabTypes> {
    * For a lab that uses the board: the merge engines that its protocol reads, beside last write wins and our CRDTs.
    * Every phone has to download and run them. The default is every engine that a board can run.
    */
-  readonly moreEngines?: readonly BoardEngineName[];
+  readonly extraMergeEngines?: readonly BoardEngineName[];
   /** For a lab that uses the board. Without it, phones show the whole board, and the result compares all its fields. */
-  readonly focus?: (settings: T['settings']) => BoardFocus;
+  readonly boardFocus?: (settings: T['settings']) => BoardFocus;
   readonly settings: { readonly [K in keyof T['settings']]: Setting<T['settings'][K]> };
   /** Variants to play next: a text for the class, and the settings that change. The tests play them all. */
   readonly variants: { readonly [says: string]: Partial<T['settings']> };
   /** If a round is long: settings that shorten it, for playing hundreds of simulated classes while somebody waits. */
-  readonly briefly?: Partial<T['settings']>;
+  readonly shortRoundSettings?: Partial<T['settings']>;
   readonly question: (settings: T['settings'], size: number) => Question;
   /** Group sizes, used in rotation. Leftover nodes watch. Without this, the whole class is one group. */
   readonly groups?: (settings: T['settings']) => readonly number[];
@@ -531,16 +530,13 @@ export interface Lab<T extends LabTypes> {
    * If the whole class is one group: how many nodes, from the first on, have special roles. If one of them
    * leaves, the round has no result. The default is 1. Use 0 if all are equal.
    */
-  readonly reservedRoles?: number;
+  readonly specialRoleCount?: number;
   /**
    * If the whole class is one group: a round that has lost any player would teach something else, so it starts over.
    * The lab must still have a result without them, because a round doesn't start over for ever.
    */
   readonly needsEverybody?: true;
-  /**
-   * With `needsEverybody`: whether a node that is still here has lost its part in the round, such as its place in a
-   * queue.
-   */
+  /** With `needsEverybody`: whether a node that is still here has lost its part, such as its place in a queue. */
   readonly hasDroppedOut?: (self: PlayerView<T>) => boolean;
   /** One secret for each node of the group. It must depend on `random`, or anyone could work it out. */
   readonly secrets?: (
@@ -549,13 +545,13 @@ export interface Lab<T extends LabTypes> {
     settings: T['settings'],
   ) => readonly T['secret'][];
   /** Puts a node's secret into words, which the class sees next to its name when the round is over. */
-  readonly reveals?: (secret: T['secret']) => string | null;
+  readonly describeSecret?: (secret: T['secret']) => string | null;
   /** Faults on the links during a round. They can depend on what nodes report, so students can cause them. */
-  readonly links?: (group: Group<T>, settings: T['settings']) => readonly LinkRule[];
+  readonly links?: (group: PlayerGroup<T>, settings: T['settings']) => readonly LinkRule[];
   readonly choices?: { readonly [Q in keyof T['choices']]: Choice<T, T['choices'][Q]> };
   readonly script: (settings: T['settings']) => readonly ScriptStep<T>[];
   /** What a team's card on the projector shows during the round. It mustn't give a secret away. */
-  readonly live?: (group: Group<T>, settings: T['settings']) => LiveValue | null;
+  readonly live?: (group: PlayerGroup<T>, settings: T['settings']) => LiveValue | null;
   readonly role: (self: PlayerView<T>, settings: T['settings'], nameOf: (id: NodeId) => string) => Role;
   /** An icon's name or a short text to draw on a node. The whole class sees it, so it doesn't get the secret. */
   readonly badge?: (reported: Partial<T['reported']>) => string | null;
@@ -563,23 +559,27 @@ export interface Lab<T extends LabTypes> {
    * The teacher can end a round at any moment. A group that hasn't finished the script then has no result, unless this
    * says that enough has happened for `result`, `personalResult`, `story` and `measures` to be true.
    */
-  readonly hasResult?: (group: Group<T>, settings: T['settings']) => boolean;
+  readonly hasEarlyResult?: (group: PlayerGroup<T>, settings: T['settings']) => boolean;
   /** The headline that tells the class what happened. */
-  readonly result: (groups: Groups<T>, settings: T['settings']) => string;
+  readonly result: (groups: PlayerGroups<T>, settings: T['settings']) => string;
   /** Which of the question's answers this round has shown. Tests check that it's mostly the one marked as right. */
-  readonly outcome: (groups: Groups<T>, settings: T['settings']) => string;
+  readonly outcome: (groups: PlayerGroups<T>, settings: T['settings']) => string;
   /** Why the round ended as it did, or a sentence that says why this one can't show it. */
   readonly story: StoryBuilder<T>;
   /**
-   * If `result` has numbers that the story's picture doesn't show: a sentence that says how much of them it does.
+   * A footnote for the story's diagram, if that shows only a part of what `result` counts. It says which part.
    * @param shown the nodes of the story that are still here
    */
-  readonly leavesOut?: (groups: Groups<T>, shown: readonly PlayerView<T>[], settings: T['settings']) => string | null;
-  readonly labels?: Labels<T>;
+  readonly pictureFootnote?: (
+    groups: PlayerGroups<T>,
+    shown: readonly PlayerView<T>[],
+    settings: T['settings'],
+  ) => string | null;
+  readonly labels?: ArrowLabels<T>;
   /** The idea that the lab teaches. Only a question that the teacher has written has none. */
   readonly concept?: (settings: T['settings']) => Concept;
   /** The result for one student. Null if there's nothing to add to what the class sees. */
-  readonly personalResult?: (self: PlayerView<T>, group: Group<T>) => string | null;
+  readonly personalResult?: (self: PlayerView<T>, group: PlayerGroup<T>) => string | null;
   /** What must hold with these settings. */
   readonly properties?: (settings: T['settings']) => readonly Property<T>[];
   readonly measures: { readonly [name: string]: Measure<T> };
@@ -594,15 +594,14 @@ export type AnyLabTypes = any;
 export type AnyLab = Lab<AnyLabTypes>;
 
 /** The same faults in both directions between two nodes. */
-export function between(a: NodeId, b: NodeId, rule: Omit<LinkRule, 'from' | 'to'>): LinkRule[] {
+export function linkRulesBetween(a: NodeId, b: NodeId, rule: Omit<LinkRule, 'from' | 'to'>): LinkRule[] {
   return [
     { from: a, to: b, ...rule },
     { from: b, to: a, ...rule },
   ];
 }
 
-/** The default value of each setting. */
-export function startingSettings(lab: AnyLab): { readonly [name: string]: Json } {
+export function defaultSettings(lab: AnyLab): { readonly [name: string]: Json } {
   const settings = Object.entries(lab.settings) as [string, Setting<Json>][];
-  return Object.fromEntries(settings.map(([name, { start }]) => [name, start]));
+  return Object.fromEntries(settings.map(([name, { defaultValue }]) => [name, defaultValue]));
 }

@@ -15,7 +15,7 @@ export const BODY = 'body';
 /** Recorded bodies must be short, because each is sent to the teacher's page as well. */
 const MAX_RECORDED_LENGTH = 1_000;
 
-/** Longer labels would cover the picture. Bodies come from other tabs, and may hold any text. */
+/** Longer labels would cover the diagram. Bodies come from other tabs, and may hold any text. */
 const MAX_LABEL_LENGTH = 32;
 
 /** The type of a reply is that of its request, with this suffix. */
@@ -33,13 +33,14 @@ export function recordedBody({ protocol }: AnyLab, type: string, recorded: unkno
   if (typeof recorded !== 'string' || recorded.length > MAX_RECORDED_LENGTH) return undefined;
   const isAnswer = type.endsWith(ANSWER_SUFFIX);
   const requestType = isAnswer ? type.slice(0, -ANSWER_SUFFIX.length) : type;
-  const fields = Object.hasOwn(protocol.messages, requestType) && protocol.messages[requestType]![isAnswer ? 1 : 0];
+  const fields =
+    Object.hasOwn(protocol.messages, requestType) && protocol.messages[requestType]![isAnswer ? 'answer' : 'body'];
   if (!fields) return undefined;
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), v.object(fields)), recorded);
   return parsed.success ? parsed.output : undefined;
 }
 
-/** The text on a message's arrow. Without a label, it's the last word of the message's type. */
+/** The text on a message's arrow. Without a label, it's the part of the message's type after the last hyphen. */
 export function labelOf({ labels = {} }: Pick<AnyLab, 'labels'>, message: Message<AnyLabTypes>): string {
   const { type, body } = message;
   const label = Object.hasOwn(labels, type) ? labels[type] : undefined;
@@ -47,10 +48,10 @@ export function labelOf({ labels = {} }: Pick<AnyLab, 'labels'>, message: Messag
   return shortened(text ?? type.replace(/.*-/, ''));
 }
 
-/** Cuts a text to the length of a label. Use it for any text from another tab that goes into a picture. */
+/** Cuts a text to the length of a label. Use it for any text from another tab that goes into a diagram. */
 export const shortened = (text: string): string => shortenedTo(text, MAX_LABEL_LENGTH);
 
-/** The end of a time of day, such as ‘15:03.25’. The hour would depend on the time zone. */
+/** Such as ‘15:03.25’. The hour is left out, because it would depend on the time zone. */
 export function minutesAndSeconds(wallClockMs: Milliseconds): string {
   // An hour has 360,000 hundredths of a second.
   const hundredths = Math.floor(Math.abs(wallClockMs) / 10) % 360_000;

@@ -3,12 +3,11 @@ import type { LabTypes, PlayerView } from './lab.ts';
 /** Helpers for a lab's `live` value: the one number that the projector shows for each team while it plays. */
 
 /** A text such as ‘3 of 7’: how many of these players have reported this field, with anything but `false` or `null`. */
-export function haveReported<T extends LabTypes>(players: readonly PlayerView<T>[], field: keyof T['reported']) {
+export function reportedCountText<T extends LabTypes>(players: readonly PlayerView<T>[], field: keyof T['reported']) {
   const reporters = players.filter(({ reported }) => (reported[field] ?? false) !== false);
   return `${reporters.length} of ${players.length}`;
 }
 
-/** The sum of a number that each of these players reports. */
 export function totalReported<T extends LabTypes>(players: readonly PlayerView<T>[], field: keyof T['reported']) {
   return players.reduce((sum, { reported }) => sum + Number(reported[field] ?? 0), 0);
 }

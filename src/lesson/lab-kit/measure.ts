@@ -1,9 +1,12 @@
-import { type AnyLabTypes, type Group, meanOf, type Measure } from './lab.ts';
+import { type AnyLabTypes, type PlayerGroup, meanOf, type Measure } from './lab.ts';
 
-/** Evaluates one of a lab's measures on the groups that have played a round, next to what theory predicts. */
+/**
+ * A measure defines a number that a lab's round yields, such as the share of buyers who got a ticket. This file
+ * evaluates one on the groups that have played, next to what theory predicts.
+ */
 
 export interface Measured {
-  /** One for each group, or one for each event in it. */
+  /** There is one value for each group, or for each event in a group. */
   readonly values: readonly number[];
   /** The mean of the values. For a share, the values are 0 or 1, so this is the fraction that were true. */
   readonly value: number;
@@ -16,14 +19,14 @@ export const measuredForTheory: typeof measured = (measure, settings, groups) =>
   measured(
     measure,
     settings,
-    groups.filter((group) => measure.covers?.(group, settings) ?? true),
+    groups.filter((group) => measure.theoryApplies?.(group, settings) ?? true),
   );
 
 /** The measured value in these groups, and the predicted one. Null if the measure doesn't apply. */
 export function measured(
   measure: Measure<AnyLabTypes>,
   settings: object,
-  groups: readonly Group<AnyLabTypes>[],
+  groups: readonly PlayerGroup<AnyLabTypes>[],
 ): Measured | null {
   const samples = groups.flatMap((group) => {
     const groupValues = 'share' in measure ? measure.share(group, settings) : measure.mean(group, settings);

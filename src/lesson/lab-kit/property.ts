@@ -1,4 +1,4 @@
-import type { AnyLab, AnyLabTypes, Group, LabTypes, Property } from './lab.ts';
+import type { AnyLab, AnyLabTypes, PlayerGroup, LabTypes, Property } from './lab.ts';
 
 /**
  * The three kinds of properties that a lab can name. Each is checked on what a group of players has reported when its
@@ -15,15 +15,18 @@ const propertyOf =
   });
 
 /**
- * Safety. It holds whatever people choose, whichever message is lost, late or repeated, and whenever a node reloads or
- * pauses. Once it's broken, it must stay broken, so that the end of a round shows it.
+ * A safety property holds whatever people choose, whichever message is lost, late or repeated, and whenever a node
+ * reloads or pauses. Once it's broken, it must stay broken, so that the end of a round shows it.
  */
 export const always = propertyOf('always');
 
-/** Liveness. It holds when the round is over. That may depend on timing, so the search doesn't aim faults at it. */
+/**
+ * A liveness property holds when the round is over. That may depend on timing, so the simulator's search for
+ * counterexamples doesn't try to break it with faults at chosen messages.
+ */
 export const eventually = propertyOf('eventually');
 
-/** It holds in at least some rounds. Without such a property, a protocol that does nothing would pass as safe. */
+/** A property that holds in at least some rounds. Without one, a protocol that does nothing would pass as safe. */
 export const sometimes = propertyOf('sometimes');
 
 export const propertiesOf = (lab: AnyLab, settings: object): readonly Property<AnyLabTypes>[] =>
@@ -33,7 +36,7 @@ export const propertiesOf = (lab: AnyLab, settings: object): readonly Property<A
 export function brokenProperties(
   lab: AnyLab,
   settings: object,
-  groups: readonly Group<AnyLabTypes>[],
+  groups: readonly PlayerGroup<AnyLabTypes>[],
 ): readonly Property<AnyLabTypes>[] {
   return propertiesOf(lab, settings).filter(({ kind, holds }) => kind !== 'sometimes' && !groups.every(holds));
 }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../node/vocabulary.ts';
 import type { MessageAction } from './action.ts';
-import type { AnyLabTypes, Groups, LabTypes, Story } from './lab.ts';
+import type { AnyLabTypes, PlayerGroups, LabTypes, Story } from './lab.ts';
 
 /**
  * In a puzzle, a student plays the network in a small simulated round of a lab. Each move is one fault, such as losing
@@ -13,22 +13,20 @@ export type Puzzle<T extends LabTypes> = Goal<T> & {
   readonly setup: string;
   /** Shown after two failures. It says where to look, not what to press. */
   readonly hint: string;
-  /**
-   * Why the goal can be reached. It's shown to those who have solved the puzzle, so it must be true for every solution.
-   */
+  /** Why the goal can be reached. It's shown once the puzzle is solved, so it must be true for every solution. */
   readonly explanation: string;
   /** The settings that differ from the lab's defaults. Choose them so that nothing goes wrong without a move. */
   readonly settings: Partial<T['settings']>;
   readonly nodeCount: number;
   readonly seed: number;
-  /** Whether the nodes go on for a while after the lab's script has ended, because the goal lies beyond it. */
-  readonly playsOn?: boolean;
+  /** Whether the nodes go on for a while after the round's last step, because the goal can only be reached later. */
+  readonly runsPastScript?: boolean;
   /** The kinds of moves that are allowed. If left out, all are. */
   readonly allowedMoves?: readonly MessageAction['do'][];
   /** The sentence that says how a round ended, if the lab's own `result` says nothing about the goal. */
-  readonly result?: (groups: Groups<T>, nameOf: (id: NodeId) => string) => string;
-  /** The state that the time diagram writes on a node's line, if it differs from that in the lab's story. */
-  readonly shows?: NonNullable<Story<T>['shows']>;
+  readonly result?: (groups: PlayerGroups<T>, nameOf: (id: NodeId) => string) => string;
+  /** The state that the time diagram writes on a node's line, if it differs from the one that the lab shows. */
+  readonly stateLabel?: NonNullable<Story<T>['stateLabel']>;
   /** A shortest solution. */
   readonly solution: readonly MessageAction[];
 };
@@ -36,8 +34,8 @@ export type Puzzle<T extends LabTypes> = Goal<T> & {
 /** The goal is only checked if the round has ended, and nobody has left it. */
 type Goal<T extends LabTypes> =
   /** The goal is to break the lab's property of this name. */
-  | { readonly breaks: string }
+  | { readonly propertyToBreak: string }
   /** For a goal that isn't about one of the lab's properties. */
-  | { readonly isSolved: (groups: Groups<T>, settings: T['settings']) => boolean };
+  | { readonly isSolved: (groups: PlayerGroups<T>, settings: T['settings']) => boolean };
 
 export type AnyPuzzle = Puzzle<AnyLabTypes>;

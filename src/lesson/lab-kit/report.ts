@@ -14,9 +14,7 @@ export type ReportedFields = { readonly [field: string]: Json | undefined };
 /** The kind of the annotations that hold reports. */
 export const REPORT_KIND = 'told';
 
-/**
- * An annotation only holds texts, numbers, booleans and null. A list or a record is in it as JSON, under `name:json`.
- */
+/** An annotation can't hold a list or an object, so those are stored as JSON, under the field's name plus this. */
 const JSON_SUFFIX = ':json';
 
 /** The most characters in one field: four times as many as any lab reports in a full class. */

@@ -5,7 +5,7 @@ import type { EntryView } from '../../protocols/store/tree.ts';
 interface CreateOptions {
   /** Adds a number to the name, higher than any before. */
   readonly numbered: boolean;
-  /** The name stays until the round ends, whatever happens to its node. */
+  /** The name isn't ephemeral: it stays until the round ends, even if the node that created it fails. */
   readonly lasting?: boolean | undefined;
 }
 
@@ -26,7 +26,10 @@ export interface LabTree {
   watch(name: string, version: number, onChange: () => void): void;
 }
 
-/** One round's own branch of the tree that the class shares. It's removed when the round ends. */
+/**
+ * The branch of the class's shared tree that belongs to one round of a lab. Each name is a child of `root`, and has
+ * null as its value. The branch is removed when the round ends.
+ */
 export class RoundTree implements LabTree {
   private readonly tree: TreeClient;
   private readonly root: string;
@@ -53,16 +56,16 @@ export class RoundTree implements LabTree {
   }
 
   remove(name: string): void {
-    this.tree.remove(`${this.root}/${name}`, false, () => {});
+    this.tree.remove(`${this.root}/${name}`, /* deep */ false, () => {});
   }
 
   look(name: string, onEnd: (names: readonly string[], version: number) => void): void {
     this.tree.look(this.root, (outcome) => {
       if (this.isOver) return;
-      const list = entryOf(outcome);
-      if (name === '') return onEnd(list?.children ?? [], list?.version ?? 0);
+      const rootEntry = entryOf(outcome);
+      if (name === '') return onEnd(rootEntry?.children ?? [], rootEntry?.version ?? 0);
       this.tree.look(`${this.root}/${name}`, (entryOutcome) => {
-        if (!this.isOver) onEnd(list?.children ?? [], entryOf(entryOutcome)?.version ?? 0);
+        if (!this.isOver) onEnd(rootEntry?.children ?? [], entryOf(entryOutcome)?.version ?? 0);
       });
     });
   }
@@ -75,10 +78,10 @@ export class RoundTree implements LabTree {
 
   end(): void {
     this.isOver = true;
-    this.tree.remove(this.root, true, () => {});
+    this.tree.remove(this.root, /* deep */ true, () => {});
   }
 
-  /** Creates the round's branch. For all but the first node, this fails because it already exists, and that's fine. */
+  /** For all but the first node, this fails because the root already exists, and that's fine. */
   private createRoot(onCreated: () => void): void {
     this.tree.create(this.root, null, {}, () => {
       if (!this.isOver) onCreated();

@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Tick } from '../../node/clocks/vector-clock.ts';
 import { tickOf } from '../../node/trace/node-history.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { AnyLab, AnyLabTypes, Group, PlayerView } from './lab.ts';
+import type { AnyLab, AnyLabTypes, PlayerGroup, PlayerView } from './lab.ts';
 import { REPORT_KIND, parseReport } from './report.ts';
 
 /**
@@ -33,31 +33,31 @@ const TEAM_SIZE = { min: 6, best: 8, max: 12 };
 /** The size of equal teams that leave out as few nodes as possible. */
 export function teamSize(classSize: number): number {
   const sizes = Array.from({ length: TEAM_SIZE.max - TEAM_SIZE.min + 1 }, (_, i) => TEAM_SIZE.min + i);
+  // Leftover nodes cost the most. The distance from the best size only breaks ties.
   const costOf = (size: number) => (classSize % size) * TEAM_SIZE.max + Math.abs(size - TEAM_SIZE.best);
   return sizes.reduce((best, size) => (costOf(size) < costOf(best) ? size : best));
 }
 
-/** Whether groups of these two sizes get the same question, with the same right answer. */
+/** Whether groups of these two sizes get the same question from the lab, with the same right answer. */
 export const isSameQuestion = (lab: AnyLab, settings: object, size: number, otherSize: number): boolean =>
   JSON.stringify(lab.question(settings, size)) === JSON.stringify(lab.question(settings, otherSize));
 
-/** The fewest nodes that can play: the lab's special roles and one more, but at least two. */
-export const minGroupSize = (lab: AnyLab): number => Math.max(2, (lab.reservedRoles ?? 1) + 1);
+/** The fewest nodes that can play: the lab's special roles (such as coordinator) and one more, but at least two. */
+export const minGroupSize = (lab: AnyLab): number => Math.max(2, (lab.specialRoleCount ?? 1) + 1);
 
 /**
  * The sizes of the groups for a class of this size. Leftover nodes watch.
- * @param size the group size that the lab's question was asked for. If the lab sets no sizes, teams are about this
- * large
+ * @param askedSize the group size that the lab's question was asked for. Unless the lab sets sizes, teams are near it
  */
-export function groupSizes(lab: AnyLab, settings: object, classSize: number, size: number): readonly number[] {
+export function groupSizes(lab: AnyLab, settings: object, classSize: number, askedSize: number): readonly number[] {
   const fixedSizes = lab.groups?.(settings);
   if (fixedSizes === undefined) {
-    const count = Math.max(1, Math.round(classSize / size));
+    const count = Math.max(1, Math.round(classSize / askedSize));
     const teams = Array.from({ length: count }, (_, i) => Math.floor((classSize + i) / count));
     // Uneven teams let everybody play, but only work if the question is the same for each of their sizes.
-    if (teams.every((eachSize) => isSameQuestion(lab, settings, eachSize, size))) return teams;
+    if (teams.every((eachSize) => isSameQuestion(lab, settings, eachSize, askedSize))) return teams;
   }
-  const sizes = fixedSizes ?? [size];
+  const sizes = fixedSizes ?? [askedSize];
   const result: number[] = [];
   for (let unassignedCount = classSize; unassignedCount > 0; unassignedCount -= result.at(-1)!) {
     const size = sizes[result.length % sizes.length]!;
@@ -67,9 +67,7 @@ export function groupSizes(lab: AnyLab, settings: object, classSize: number, siz
   return result;
 }
 
-/**
- * Divides nodes into groups. If possible, a node stays in its previous group, since its links to that group are open.
- */
+/** If possible, a node stays in its previous group, since its links to that group are open. */
 export function divideIntoGroups(
   sizes: readonly number[],
   ids: readonly NodeId[],
@@ -90,7 +88,7 @@ export function newRound(
 ): Round {
   const secrets = groups.flatMap((group) => {
     const groupSecrets = lab.secrets?.(group, random, settings) ?? [];
-    return groupSecrets.map((secret, place) => [group[place]!, secret as Json]);
+    return groupSecrets.map((secret, index) => [group[index]!, secret as Json]);
   });
   return { number, settings, groups, gone: [], secrets: Object.fromEntries(secrets) };
 }
@@ -111,8 +109,8 @@ interface LatestValue {
   readonly value: unknown;
 }
 
-/** Everything known about one node. */
 class NodeRecord {
+  /** By field, the values that its protocol has reported for people to see. */
   readonly reported = new Map<string, LatestValue>();
   /** For each choice that the protocol has asked its student to make, whether it's still open. */
   readonly isOpenByQuestion = new Map<string, LatestValue>();
@@ -121,7 +119,7 @@ class NodeRecord {
    * student's version of the protocol ('own code').
    */
   readonly facts = new Map<string, LatestValue>();
-  /** The node's tick when it joined this round. Earlier crashes don't count. */
+  /** The node's tick when it joined this round, or Infinity until then. Earlier crashes don't count. */
   startTick: Tick = Infinity;
   /** The node has restarted in this round. If its page was reloaded, nobody may have seen it go down. */
   hasReturned = false;
@@ -171,6 +169,7 @@ export class RoundState {
     const { detail } = event;
     if (detail['round'] !== this.round.number) return;
     // `lab-node.ts` records these annotations: `ready` when a node joins the round, and `out` when it leaves for good.
+    // `isBack` means that it joins again after a restart.
     if (event.kind === 'ready') {
       record.startTick = Math.min(tickOf(event), record.startTick);
       record.hasReturned ||= Boolean(detail['isBack']);
@@ -189,10 +188,10 @@ export class RoundState {
     else for (const [field, value] of Object.entries(report)) keepLatest(record.reported, field, value);
   }
 
-  /** Each student's latest prediction for this round, if it's one of the answers on offer. */
-  answers(offered: readonly string[]): ReadonlyMap<NodeId, string> {
+  /** Each student's latest prediction for this round, if it's one of the question's answers. */
+  answers(allowedAnswers: readonly string[]): ReadonlyMap<NodeId, string> {
     const answers = [...this.nodes].flatMap(([id, { facts }]) => {
-      const answer = offered.find((text) => text === facts.get('answer')?.value);
+      const answer = allowedAnswers.find((text) => text === facts.get('answer')?.value);
       return answer === undefined ? [] : [[id, answer] as const];
     });
     return new Map(answers);
@@ -235,15 +234,15 @@ export class RoundState {
     return this.round.groups.flat().every((id) => this.goneNodes.has(id) || this.recordOf(id).startTick < Infinity);
   }
 
-  /** The groups that still have everyone they need. Without any, the round can't end. */
-  groups(): readonly Group<AnyLabTypes>[] {
+  /** The groups that still have everyone they need. If there are none, the round can't end. */
+  groups(): readonly PlayerGroup<AnyLabTypes>[] {
     const isHere = (id: NodeId) => !this.goneNodes.has(id);
     return (
       this.round.groups
         // A group of a fixed size needs all its members. Any other group only needs its special roles, which come first.
-        .filter((group) => (this.lab.groups ? group : group.slice(0, this.lab.reservedRoles ?? 1)).every(isHere))
+        .filter((group) => (this.lab.groups ? group : group.slice(0, this.lab.specialRoleCount ?? 1)).every(isHere))
         .map((group) => group.filter(isHere).map((id) => this.viewOf(id, group)))
-        .filter((group) => group.length >= minGroupSize(this.lab)) as unknown as Group<AnyLabTypes>[]
+        .filter((group) => group.length >= minGroupSize(this.lab)) as unknown as PlayerGroup<AnyLabTypes>[]
     );
   }
 
@@ -269,10 +268,10 @@ export class RoundState {
     return {
       id,
       group,
-      place: group.indexOf(id),
+      indexInGroup: group.indexOf(id),
       secret: this.round.secrets[id],
       reported: Object.fromEntries([...reported].map(([field, { value }]) => [field, value])),
-      at: Object.fromEntries([...reported].map(([field, { at }]) => [field, at])),
+      reportedAt: Object.fromEntries([...reported].map(([field, { at }]) => [field, at])),
       ownCode: (facts.get('own code')?.value as string | undefined) ?? null,
       isUp: down === undefined || (up !== undefined && up.tick > down.tick),
       downAt: wentDownInRound ? down.at : hasReturned ? upAt : null,

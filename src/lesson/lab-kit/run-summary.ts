@@ -1,13 +1,14 @@
-import { type Diagram, type HoldingsItem, WITH_VERDICT } from '../../room/activity/diagram.ts';
+import { type Diagram, type CellEntry, VERDICT_MOMENT } from '../../room/activity/diagram.ts';
 import type { Timeline } from '../../room/activity/timeline.ts';
-import { holdings, missing, plain, row, shownAt, wrong } from './holdings.ts';
+import { tableDiagram, missingEntry, plainEntry, tableRow, shownFromMoment, wrongEntry } from './table-diagram.ts';
 
 /**
- * The picture for a lab that runs an algorithm many times in the simulator. It has two tables (‘holdings’ diagrams)
- * side by side: one run that went wrong, and the summary of all runs.
+ * The diagram that explains the result of a lab that runs an algorithm many times in the simulator. It has two tables
+ * side by side: one run that went wrong, and the summary of all runs. A run's timeline has a row for each node, an
+ * arrow for each message, and up to three `moments`: decisive events, which the projector reveals one by one.
  */
 
-/** The rows of the run's table: the nodes that its decisive moments are about, and one or two bystanders. */
+/** The run's table shows the nodes that its decisive moments are about, and fills up with bystanders. */
 const MAX_NODES = 4;
 
 /** The column headings for a run with one, two or three moments. */
@@ -18,34 +19,42 @@ const COLUMNS = [['In the end'], ['At first', 'In the end'], ['At first', 'Then'
  * believed at each moment. The summary only appears after the last moment.
  */
 export function withSummary(timeline: Timeline, summary: Diagram): Timeline {
-  if (summary.kind !== 'holdings') return { ...timeline, diagram: summary };
+  if (summary.kind !== 'tables') return { ...timeline, diagram: summary };
   const { rows, moments, arrows } = timeline;
-  // Bystanders that were paused or down (`rests`) are left out: a crash that no moment mentions would raise questions.
-  const bystanders = [...rows.keys()].filter((index) => rows[index]!.rests.length === 0);
+  // Bystanders that were paused or down (`outages`) are left out: a crash that no moment mentions would raise questions.
+  const bystanders = [...rows.keys()].filter((index) => rows[index]!.outages.length === 0);
   const shownRows = [...new Set([...moments.map((moment) => moment.row), ...bystanders])]
     .slice(0, MAX_NODES)
     .sort((a, b) => a - b);
-  const cellOf = (index: number, at: number): HoldingsItem[] => {
-    const { states, rests, part } = rows[index]!;
-    if (rests.some(({ is, from, to }) => is === 'down' && from <= at && at <= to)) return [missing('crashed')];
+  const cellOf = (index: number, at: number): CellEntry[] => {
+    const { states, outages, roleName } = rows[index]!;
+    if (outages.some(({ value, from, to }) => value === 'down' && from <= at && at <= to))
+      return [missingEntry('crashed')];
     const state = states.findLast(({ from, to }) => from <= at && at <= to);
-    const harmfulArrow = arrows.find(({ from, role, sentAt }) => from === index && role === 'wrong' && sentAt === at);
-    const sentItems = harmfulArrow
-      ? [wrong(`${part === 'lies' ? 'a lie' : 'a late message'} to ${rows[harmfulArrow.to]!.name}`)]
+    const harmfulArrow = arrows.find(
+      ({ from, emphasis, sentAt }) => from === index && emphasis === 'wrong' && sentAt === at,
+    );
+    const sentEntries = harmfulArrow
+      ? [wrongEntry(`${roleName === 'lies' ? 'a lie' : 'a late message'} to ${rows[harmfulArrow.to]!.name}`)]
       : [];
-    return [state ? plain(state.is.replace(/^leads: .*/, 'leads')) : missing('–'), ...sentItems];
+    // A leader's state is 'leads: ' and its own name, which the row already shows.
+    return [state ? plainEntry(state.value.replace(/^leads: .*/, 'leads')) : missingEntry('–'), ...sentEntries];
   };
-  const beliefsPanel = {
+  const beliefsTable = {
     columns: COLUMNS[moments.length - 1]!,
     rows: shownRows.map((index) =>
-      row(
+      tableRow(
         rows[index]!.name,
-        ...moments.map(({ at }, moment) => cellOf(index, at).map((item) => shownAt(moment, item))),
+        ...moments.map(({ at }, momentIndex) => cellOf(index, at).map((entry) => shownFromMoment(momentIndex, entry))),
       ),
     ),
+    // This table has no concluding sentence.
     verdict: '',
   };
-  const ownPanel = timeline.diagram?.kind === 'holdings' ? timeline.diagram.panels[0] : undefined;
-  const runPanel = { ...(ownPanel ?? beliefsPanel), title: 'One of the simulated classes' };
-  return { ...timeline, diagram: holdings(runPanel, ...summary.panels.map((panel) => shownAt(WITH_VERDICT, panel))) };
+  const ownTable = timeline.diagram?.kind === 'tables' ? timeline.diagram.tables[0] : undefined;
+  const runTable = { ...(ownTable ?? beliefsTable), title: 'One of the simulated classes' };
+  return {
+    ...timeline,
+    diagram: tableDiagram(runTable, ...summary.tables.map((table) => shownFromMoment(VERDICT_MOMENT, table))),
+  };
 }

@@ -6,7 +6,8 @@ import { type LabTree, RoundTree } from './round-tree.ts';
 
 /**
  * Services of the node that a lab can use besides its own messages. A lab names them in `uses`, and its protocol finds
- * them in its host. For their types, it adds `services: WithTree` or the like to its `LabTypes`.
+ * them in its host, the object through which it does all I/O. For their types, it adds `services: WithTree` or the like
+ * to its `LabTypes`.
  */
 
 /** What a tab or the simulator provides. Each service is only needed by the labs that use it. */
@@ -15,7 +16,7 @@ export interface NodeServices {
   readonly tree?: TreeClient;
   /** The shared board, a replicated document. It's still there when the lab is closed. */
   readonly board?: Board;
-  /** Simulates a class under a system model in the background, so that the page stays responsive. */
+  /** Simulates a class under a system model, in the background. `runNumber` seeds the run's randomness. */
   readonly simulator?: (model: never, runNumber: number, onEnd: (ending: object) => void) => void;
 }
 
@@ -31,9 +32,9 @@ export interface WithBoard {
 /** The merge engines that a lab's board runs beside last write wins and our CRDTs. Null if the lab has no board. */
 export function boardEnginesOf(lab: {
   readonly uses?: { readonly board?: true };
-  readonly moreEngines?: readonly BoardEngineName[];
+  readonly extraMergeEngines?: readonly BoardEngineName[];
 }): readonly BoardEngineName[] | null {
-  return lab.uses?.board ? (lab.moreEngines ?? BOARD_ENGINES) : null;
+  return lab.uses?.board ? (lab.extraMergeEngines ?? BOARD_ENGINES) : null;
 }
 
 export interface WithSimulator<Model, Ending> {

@@ -4,10 +4,11 @@ import type { NodeId } from '../../node/vocabulary.ts';
 import { fromBase64, toBase64 } from '../../node/wire/base64.ts';
 
 /**
- * Labs sign with the node's own key, and a signature only counts in its round.
+ * Labs sign with the node's own key, and a signature only counts in its round, which is one play of a lab.
  *
  * A student's code must never get that key: the teacher can let it run in everybody's tab. So for such code, the node
- * signs a certificate for a key that only counts in this round of this lab, and the code signs with that.
+ * signs a certificate for a key that only counts in this round of this lab, and the code (the delegate) signs with
+ * that key.
  */
 
 /** Separates the certificate, the public key and the signature of a delegate. It isn't a character of base64. */

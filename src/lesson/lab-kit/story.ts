@@ -3,23 +3,34 @@ import { MAX_ARROWS, MAX_INTERVALS, type Timeline } from '../../room/activity/ti
 import type { Flight } from '../../node/trace/messages.ts';
 import type { Annotation, TraceIndex } from '../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { AnyLab, AnyLabTypes, Group, Message, Past, Report, PlayerView, Story, Groups } from './lab.ts';
+import type {
+  AnyLab,
+  AnyLabTypes,
+  PlayerGroup,
+  Message,
+  GroupHistory,
+  Report,
+  PlayerView,
+  Story,
+  PlayerGroups,
+} from './lab.ts';
 import { CAUSE, causeOf } from './cause.ts';
 import { REPORT_KIND, parseReport } from './report.ts';
 import { BODY, labelOf, recordedBody } from './label.ts';
-import { type Diagram, WITH_VERDICT } from '../../room/activity/diagram.ts';
+import { type Diagram, VERDICT_MOMENT } from '../../room/activity/diagram.ts';
 
 /**
  * Turns a lab's `Story` into a `Timeline`: a space-time diagram that explains why a round ended as it did. It has a row
  * for each node that matters, the messages between them, and up to three decisive moments with a sentence each. It's
  * made from the nodes' traces when the round ends, and saved with its result.
  *
- * A flight is a message in the trace, with the times at which it was sent and received.
+ * ‘The picture’ is that space-time diagram, and a story's `diagram` is a second drawing, such as a table. A flight is a
+ * message in the trace, with the times at which it was sent and received.
  */
 
-/** A time span, and what `is` the case during it, such as a node's state. */
+/** A time span, and what is the case during it, such as a node's state. */
 interface Interval<Value> {
-  readonly is: Value;
+  readonly value: Value;
   readonly from: Milliseconds;
   readonly to: Milliseconds;
 }
@@ -37,61 +48,59 @@ export interface TracedRound {
   readonly trace: TraceIndex;
   readonly rules: readonly AppliedRules[];
   readonly nameOf: (id: NodeId) => string;
-  /** If the round was simulated, what the simulator knows about a message. */
+  /** Only in a simulated round: a message's number in the order of sending, and its true time of arrival. */
   readonly simulated?: (flight: Flight) => { readonly number: number; readonly arrivesAt: Milliseconds | null };
 }
 
 /** The story of the group with the most moments, or a sentence that says why this round has none. */
-export function storyOf(round: TracedRound, groups: readonly Group<AnyLabTypes>[]): Timeline | string | null {
+export function storyOf(round: TracedRound, groups: readonly PlayerGroup<AnyLabTypes>[]): Timeline | string | null {
   const { lab, number, settings, trace } = round;
   const annotations = trace.annotationsOf(lab.name).filter(({ detail }) => detail['round'] === number);
   const stories = groups.flatMap((group) => {
-    const past = pastOf(round, annotations, group[0].group);
-    const story = past && lab.story(group, past, settings);
-    return past && story ? [{ group, past, story }] : [];
+    const memberIds = group[0].group;
+    const history = historyOf(round, annotations, memberIds);
+    const story = history && lab.story(group, history, settings);
+    return history && story ? [{ group, history, story }] : [];
   });
   const momentCountOf = (story: Story<AnyLabTypes> | string) => (typeof story === 'string' ? 0 : story.moments.length);
   const [best] = stories.sort((a, b) => momentCountOf(b.story) - momentCountOf(a.story));
   if (best === undefined) return null;
-  const { group, past, story } = best;
+  const { group, history, story } = best;
   if (typeof story === 'string') return story;
   // A time that nobody reported would stretch the picture back to 1970.
   if (!story.moments.every(([, at]) => Number.isFinite(at)))
     return 'Some reports got lost, so nobody knows why it ended like this.';
   // The players are counted one by one, because the picture may also show nodes that have left since.
-  const otherCount = groups.flat().filter(({ id }) => !rowIdsOf(story).includes(id)).length;
+  const omittedNodeCount = groups.flat().filter(({ id }) => !rowIdsOf(story).includes(id)).length;
+  // Only a lab with groups of fixed sizes has `groups`.
   const otherSizeStory = lab.groups && stories.find((each) => each.group.length !== group.length)?.story;
   const diagram = sideBySide(story.diagram, typeof otherSizeStory === 'object' ? otherSizeStory.diagram : undefined);
   const shownPlayers = group.filter(({ id }) => rowIdsOf(story).includes(id));
-  const leavesOut = lab.leavesOut?.(groups as Groups<AnyLabTypes>, shownPlayers, settings);
+  const footnote = lab.pictureFootnote?.(groups as PlayerGroups<AnyLabTypes>, shownPlayers, settings);
   return {
-    ...drawTimeline(round, group, past, { ...story, diagram }),
-    ...(leavesOut && { leavesOut }),
-    others: otherCount,
+    ...drawTimeline(round, group, history, { ...story, diagram }),
+    ...(footnote && { footnote }),
+    omittedNodeCount,
   };
 }
 
-/**
- * A lab with groups of two sizes is about their difference, so its diagram has one table (‘holdings’) for each size.
- */
+/** A lab with groups of two sizes is about their difference, so its diagram has one table for each size. */
 function sideBySide(first: Diagram | undefined, second: Diagram | undefined): Diagram | undefined {
-  if (first?.kind !== 'holdings' || second?.kind !== 'holdings') return first;
+  if (first?.kind !== 'tables' || second?.kind !== 'tables') return first;
   // The moments are about the first group, so the second group's table only appears after them.
-  const secondPanels = second.panels.map((panel) => ({ ...panel, moment: WITH_VERDICT }));
-  return { kind: 'holdings', panels: [...first.panels, ...secondPanels] };
+  const secondTables = second.tables.map((table) => ({ ...table, moment: VERDICT_MOMENT }));
+  return { kind: 'tables', tables: [...first.tables, ...secondTables] };
 }
 
-/** A message can seem to have left this much later than the report that it led to. */
+/** Nodes' clocks differ, so a message can seem to have left up to this long after an event that it caused. */
 const CLOCK_ERROR_MS: Milliseconds = 50;
 
-/**
- * A group's messages and reports in this round, in order and with their causes. Null if the trace has nothing of it.
- */
-function pastOf(
+/** A group's messages and reports in this round, in order and with their causes. Null if the trace has none. */
+function historyOf(
   { lab, trace, nameOf, simulated }: TracedRound,
   annotations: readonly Annotation[],
   group: readonly NodeId[],
-): Past<AnyLabTypes> | null {
+): GroupHistory<AnyLabTypes> | null {
   const events = annotations.filter(({ node }) => group.includes(node));
   const [first] = events;
   if (first === undefined) return null;
@@ -100,7 +109,7 @@ function pastOf(
     .flightsDuring(first.at, simulated ? Infinity : events.at(-1)!.at + CLOCK_ERROR_MS)
     .filter(({ protocol, from, to }) => protocol === lab.name && group.includes(from) && group.includes(to));
   const correctionMsOf = clockCorrectionsOf(flights);
-  const timed = flights
+  const timedFlights = flights
     .map((flight) => {
       const { number, arrivesAt } = simulated?.(flight) ?? { arrivesAt: flight.arrivesAt };
       const sentAt = flight.sentAt + correctionMsOf(flight.from);
@@ -113,12 +122,12 @@ function pastOf(
     })
     .sort((a, b) => a.sentAt - b.sentAt);
 
-  /** By receiver, sender and sequence number. Those numbers begin again after a restart, so several may share a key. */
+  /** By receiver, sender and sequence number. A restart resets that number, so several messages may share a key. */
   const sentSoFar = new Map<string, Message<AnyLabTypes>[]>();
   const findCause = (id: NodeId, cause: unknown, at: Milliseconds) =>
     sentSoFar.get(`${id} ${cause}`)?.findLast(({ sentAt }) => sentAt <= at + CLOCK_ERROR_MS) ?? null;
   // A message can only name an earlier one as its cause, so even lies make no cycle.
-  const messages = timed.map(({ flight: { from, to, kind: type, send }, number, sentAt, arrivesAt }) => {
+  const messages = timedFlights.map(({ flight: { from, to, kind: type, send }, number, sentAt, arrivesAt }) => {
     const cause = findCause(from, send.detail?.[CAUSE], sentAt);
     const body = recordedBody(lab, type, send.detail?.[BODY]);
     const message = {
@@ -178,59 +187,67 @@ const SIMULTANEOUS_MS: Milliseconds = 5;
 /** The picture covers at least this long, even if its moments are closer together. */
 const MIN_LENGTH_MS: Milliseconds = 20;
 
-/** @param group the players that are still here. If the lab reveals their secrets, those label their rows */
+/** @param group the players that are still here. Their secrets label their rows, if the lab reveals them */
 export function drawTimeline(
   round: Pick<TracedRound, 'rules' | 'nameOf'> & {
-    readonly lab: Pick<AnyLab, 'badge' | 'reveals' | 'labels'>;
+    readonly lab: Pick<AnyLab, 'badge' | 'describeSecret' | 'labels'>;
     readonly trace: Pick<TraceIndex, 'runStatesDuring'>;
   },
   group: readonly PlayerView<AnyLabTypes>[],
-  past: Past<AnyLabTypes>,
+  history: GroupHistory<AnyLabTypes>,
   story: Story<AnyLabTypes>,
-): Omit<Timeline, 'others'> {
+): Omit<Timeline, 'omittedNodeCount'> {
   const { lab, trace, nameOf } = round;
   const rowIds = rowIdsOf(story);
-  const { from, to } = spanOf(story);
+  const { from, to } = timeRangeOf(story);
   /** From the left edge of the picture, clamped to it, and rounded to a tenth of a millisecond. */
   const toPictureTime = (time: Milliseconds) => Math.round(10 * (Math.min(to, Math.max(from, time)) - from)) / 10;
   const clipToPicture = <Value>(intervals: readonly Interval<Value>[]) =>
     intervals
-      .map((interval) => ({ is: interval.is, from: toPictureTime(interval.from), to: toPictureTime(interval.to) }))
+      .map((interval) => ({
+        value: interval.value,
+        from: toPictureTime(interval.from),
+        to: toPictureTime(interval.to),
+      }))
       // Leave out states that are outside the picture, or too short to see.
       .filter((interval) => interval.from < interval.to);
   const rows = rowIds.map((id, row) => {
     // Phones sleep all the time, so a pause is only drawn if one of that node's moments falls into it.
-    const belongsToStory = ({ is, from: since, to: until }: Interval<'paused' | 'down'>) =>
-      is === 'down' ||
+    const belongsToStory = ({ value, from: since, to: until }: Interval<'paused' | 'down'>) =>
+      value === 'down' ||
       story.moments.some(
-        ([by, time]) => by === id && time >= since - SIMULTANEOUS_MS && time <= until + SIMULTANEOUS_MS,
+        ([nodeId, time]) => nodeId === id && time >= since - SIMULTANEOUS_MS && time <= until + SIMULTANEOUS_MS,
       );
-    const rests = trace
+    const outages = trace
       .runStatesDuring(id, -Infinity, to)
       .flatMap(({ state, ...interval }) => {
         if (state !== 'paused' && state !== 'crashed') return [];
-        return { is: state === 'paused' ? state : ('down' as const), ...interval };
+        return { value: state === 'paused' ? state : ('down' as const), ...interval };
       })
       .filter(belongsToStory);
-    const shows = story.shows ?? ((_id, reported) => lab.badge?.(reported) ?? null);
-    const states = statesOf(shows, past, rowIds, id, to).flatMap((state) => {
-      const down = rests.find(({ is, from: since }) => is === 'down' && since >= state.from && since < state.to);
+    // By default, a node's state is its badge: the short text that the projector draws on it during the round.
+    const stateLabel = story.stateLabel ?? ((_id, reported) => lab.badge?.(reported) ?? null);
+    const states = statesOf(stateLabel, history, rowIds, id, to).flatMap((state) => {
+      const down = outages.find(
+        ({ value, from: since }) => value === 'down' && since >= state.from && since < state.to,
+      );
       if (down === undefined) return state;
       // A node that is down believes nothing, until it reports again.
-      const nextReport = past.reports.find((report) => report.id === id && report.at >= down.to);
+      const nextReport = history.reports.find((report) => report.id === id && report.at >= down.to);
       const before = { ...state, to: down.from };
       return nextReport && nextReport.at < state.to ? [before, { ...state, from: nextReport.at }] : before;
     });
-    const storyRow = story.who[row]!;
+    const storyRow = story.shownNodes[row]!;
     // The node isn't in `group` if it has left the class.
     const player = group.find((each) => each.id === id);
-    const part = typeof storyRow === 'string' ? ((player && lab.reveals?.(player.secret)) ?? null) : storyRow[1];
+    const roleName =
+      typeof storyRow === 'string' ? ((player && lab.describeSecret?.(player.secret)) ?? null) : storyRow[1];
     return {
       id,
       name: nameOf(id),
-      part,
+      roleName,
       states: clipToPicture(states).slice(0, MAX_INTERVALS),
-      rests: clipToPicture(rests).slice(0, MAX_INTERVALS),
+      outages: clipToPicture(outages).slice(0, MAX_INTERVALS),
     };
   });
   const isDrawn = drawnIn(story);
@@ -243,19 +260,19 @@ export function drawTimeline(
       arrival === null && other === message.from && Math.abs(then - sentAt) < SIMULTANEOUS_MS;
     if (arrivesAt === null && message.number === undefined && story.messages.find(isLostAtSameTime) !== message)
       return [];
-    const role = roleOf(story, message);
+    const emphasis = emphasisOf(story, message);
     return {
       from: rowIds.indexOf(message.from),
       to: rowIds.indexOf(message.to),
-      says: labelOf(lab, message),
+      label: labelOf(lab, message),
       sentAt: toPictureTime(sentAt),
       arrivesAt: arrivesAt === null ? null : toPictureTime(arrivesAt),
-      ...(role && { role }),
+      ...(emphasis && { emphasis }),
       ...(message.number !== undefined && { number: message.number }),
     };
   });
   const cut = story.cut && {
-    says: story.cut.says,
+    label: story.cut.label,
     at: rowIds.map((id) => {
       const time = story.cut?.at.find(([inspectedId]) => inspectedId === id)?.[1];
       return time === undefined ? null : toPictureTime(time);
@@ -264,10 +281,10 @@ export function drawTimeline(
   return {
     ...(cut && { cut }),
     ...(story.diagram && { diagram: story.diagram }),
-    lastsMs: toPictureTime(to),
+    durationMs: toPictureTime(to),
     rows,
     arrows: arrows.slice(0, MAX_ARROWS),
-    splits: clipToPicture(splitsOf(round, past, rowIds, to)),
+    splits: clipToPicture(splitsOf(round, history, rowIds, to)),
     moments: story.moments
       .toSorted(([, a], [, b]) => a - b)
       .map(([id, time, says]) => ({
@@ -278,21 +295,21 @@ export function drawTimeline(
   };
 }
 
-function roleOf(story: Story<AnyLabTypes>, message: Message<AnyLabTypes>): 'key' | 'wrong' | null {
+function emphasisOf(story: Story<AnyLabTypes>, message: Message<AnyLabTypes>): 'key' | 'wrong' | null {
   if (story.wrongMessages?.includes(message)) return 'wrong';
   return story.keyMessages?.includes(message) ? 'key' : null;
 }
 
-const rowIdsOf = ({ who }: Story<AnyLabTypes>): readonly NodeId[] =>
-  who.map((entry) => (typeof entry === 'string' ? entry : entry[0]));
+const rowIdsOf = ({ shownNodes }: Story<AnyLabTypes>): readonly NodeId[] =>
+  shownNodes.map((entry) => (typeof entry === 'string' ? entry : entry[0]));
 
 /** @returns whether a story's picture has an arrow for a message */
 export function drawnIn(story: Story<AnyLabTypes>): (message: Message<AnyLabTypes>) => boolean {
-  const who = rowIdsOf(story);
-  const { from, to } = spanOf(story);
+  const rowIds = rowIdsOf(story);
+  const { from, to } = timeRangeOf(story);
   return (message) =>
-    who.includes(message.from) &&
-    who.includes(message.to) &&
+    rowIds.includes(message.from) &&
+    rowIds.includes(message.to) &&
     (message.arrivesAt ?? message.sentAt) > from &&
     message.sentAt < to;
 }
@@ -301,8 +318,8 @@ export function drawnIn(story: Story<AnyLabTypes>): (message: Message<AnyLabType
  * From a little before the first moment until a little after the last one. If possible, that includes the
  * message that led to the first moment, and the one that followed the last.
  */
-function spanOf({ messages, moments, span }: Story<AnyLabTypes>) {
-  if (span) return span;
+function timeRangeOf({ messages, moments, timeRange }: Story<AnyLabTypes>) {
+  if (timeRange) return timeRange;
   const inOrder = moments.toSorted(([, a], [, b]) => a - b);
   const [[firstId, firstAt], [lastId, lastAt]] = [inOrder[0]!, inOrder.at(-1)!];
   const length = Math.max(MIN_LENGTH_MS, lastAt - firstAt);
@@ -316,23 +333,22 @@ function spanOf({ messages, moments, span }: Story<AnyLabTypes>) {
   };
 }
 
-/** The states shown for a node, and when. */
 function statesOf(
-  shows: NonNullable<Story<AnyLabTypes>['shows']>,
-  { reports }: Past<AnyLabTypes>,
-  who: readonly NodeId[],
+  stateLabel: NonNullable<Story<AnyLabTypes>['stateLabel']>,
+  { reports }: GroupHistory<AnyLabTypes>,
+  rowIds: readonly NodeId[],
   id: NodeId,
   end: Milliseconds,
 ): readonly Interval<string>[] {
-  const states: { is: string; from: Milliseconds; to: Milliseconds }[] = [];
+  const states: { value: string; from: Milliseconds; to: Milliseconds }[] = [];
   let previousState: string | null = null;
-  for (const { id: by, at, reported } of reports) {
-    if (by !== id || at > end) continue;
-    const is = shows(id, reported, who);
-    if (is === previousState) continue;
+  for (const { id: reporterId, at, reported } of reports) {
+    if (reporterId !== id || at > end) continue;
+    const state = stateLabel(id, reported, rowIds);
+    if (state === previousState) continue;
     if (previousState !== null) states.at(-1)!.to = at;
-    if (is !== null) states.push({ is, from: at, to: end });
-    previousState = is;
+    if (state !== null) states.push({ value: state, from: at, to: end });
+    previousState = state;
   }
   return states;
 }
@@ -340,36 +356,37 @@ function statesOf(
 /** Nodes get new link rules from the server within this time, and so does the teacher’s page. */
 const RULES_ARRIVE_WITHIN_MS: Milliseconds = 600;
 
-/** When the lab's link rules let nothing through between a row (`is`) and the row below it. */
+/** When the lab's link rules let nothing through between a row (`value`) and the row below it. */
 function splitsOf(
   { rules }: Pick<TracedRound, 'rules'>,
-  { messages }: Past<AnyLabTypes>,
-  who: readonly NodeId[],
+  { messages }: GroupHistory<AnyLabTypes>,
+  rowIds: readonly NodeId[],
   end: Milliseconds,
 ): readonly Interval<number>[] {
-  return who.slice(1).flatMap((below, row) => {
-    const isCut = ({ links }: AppliedRules, a = who[row], b = below) =>
+  return rowIds.slice(1).flatMap((below, row) => {
+    const isCut = ({ links }: AppliedRules, a = rowIds[row], b = below) =>
       links.some(({ from, to, blackhole }) => blackhole === true && from === a && to === b);
-    const crossing = messages.filter(
-      ({ from, to }) => who.includes(from) && who.includes(to) && who.indexOf(from) <= row !== who.indexOf(to) <= row,
+    const messagesAcrossSplit = messages.filter(
+      ({ from, to }) =>
+        rowIds.includes(from) && rowIds.includes(to) && rowIds.indexOf(from) <= row !== rowIds.indexOf(to) <= row,
     );
     const splits: Interval<number>[] = [];
     rules.forEach((applied, i) => {
       if (!isCut(applied) || (i > 0 && isCut(rules[i - 1]!))) return;
       const healedAt = rules.slice(i).find((later) => !isCut(later))?.at ?? Infinity;
       // Messages show more exactly when the split really began and ended.
-      const firstLost = crossing.find(
+      const firstLost = messagesAcrossSplit.find(
         ({ sentAt, arrivesAt }) => arrivesAt === null && sentAt >= applied.at - RULES_ARRIVE_WITHIN_MS,
       );
       const from = Math.min(firstLost?.sentAt ?? Infinity, applied.at + RULES_ARRIVE_WITHIN_MS);
-      // The nodes in the picture may not talk for a while after the split. Others already
-      // do, which shows that it's over.
+      // The split is drawn until the first message gets through it again. Any nodes' messages count, because those in
+      // the picture may not send for a while.
       const firstDelivered = messages.find(
         ({ from: a, to: b, sentAt, arrivesAt }) =>
           arrivesAt !== null && sentAt > Math.max(from, healedAt) && isCut(applied, a, b),
       );
       splits.push({
-        is: row,
+        value: row,
         from,
         to: Math.min(end, healedAt === Infinity ? end : (firstDelivered?.sentAt ?? healedAt)),
       });
@@ -380,7 +397,7 @@ function splitsOf(
 
 /** All messages between two nodes, in either direction. */
 export const messagesBetween = (
-  { messages }: Past<AnyLabTypes>,
+  { messages }: GroupHistory<AnyLabTypes>,
   a: NodeId,
   b: NodeId,
 ): readonly Message<AnyLabTypes>[] =>

@@ -18,7 +18,7 @@ export type Algorithm = (typeof ALGORITHMS)[number];
 export const DELAYS = ['bounded', 'bounded in the end', 'not bounded'] as const;
 type Delays = (typeof DELAYS)[number];
 
-/** How nodes fail. The last two are amnesia, and Byzantine faults. */
+/** How nodes fail: crash-stop, crash-recovery, crash-recovery with an empty disk, or Byzantine. */
 export const FAILURES = ['stop', 'come back', 'come back empty', 'lie'] as const;
 type Failures = (typeof FAILURES)[number];
 
@@ -31,10 +31,7 @@ export interface Assumptions {
 const NO_LEADER_TEXTS = ['there is still no leader that all follow', 'never got a lasting leader'] as const;
 const NO_LOCK_TEXTS = ['some are still waiting for the lock', 'never passed the lock to everyone'] as const;
 
-/**
- * Four texts for each algorithm: what must never happen, what must happen in the end, and two ways to say that the
- * latter didn't: one for the last moment of a run's timeline, and one for the headline.
- */
+/** What must never happen, what must happen in the end, and how a timeline and a headline report a missed goal. */
 export const GUARANTEE_TEXTS: {
   readonly [name in Assumptions['algorithm']]: readonly [
     violation: string,
@@ -76,7 +73,7 @@ export function parseAssumptions(valueOf: (name: string) => string | null): Assu
 export interface RunEnding {
   /** When safety was violated, because something happened that never may. Null if it wasn't. */
   readonly unsafeAt: Milliseconds | null;
-  /** Since when the algorithm has reached its goal. Null if it hasn't. */
+  /** Since when the algorithm's goal has held. Null if it hasn't. */
   readonly doneAt: Milliseconds | null;
 }
 
@@ -108,7 +105,7 @@ export function isLive({ algorithm, delays, failures }: Assumptions): boolean {
   return failures !== 'come back empty' || !needsDisks;
 }
 
-/** Runs an algorithm under a system model. The assumptions and the run's number determine all that happens. */
+/** Runs an algorithm under a system model. The assumptions and `runNumber`, a seed, determine all that happens. */
 export interface SystemModels {
   readonly endingOf: (assumptions: Assumptions, runNumber: number) => RunEnding;
   readonly timelineOfRun: (assumptions: Assumptions, runNumber: number) => Timeline;

@@ -1,4 +1,4 @@
-/** Pieces of English sentences. They do without `Intl`, which the grader's QuickJS doesn't have. */
+/** Pieces of English sentences. They avoid `Intl`, because they also run in QuickJS, which grades students' code. */
 
 /** ‘1 edit’, or ‘2 edits’. */
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

@@ -5,8 +5,10 @@ import type { Random } from '../../node/runtime/random.ts';
 import { type Attendee, isAsleep, type Presence, readyNodes } from './presence.ts';
 
 /**
- * Who plays the next round of a lab, and with whom. Only nodes that are ready get a role. If students are missing, or
- * their phones are asleep, simulated students take their places.
+ * Who plays the next round of a lab, and with whom. Only nodes that are ready (awake, linked and not stopped by a
+ * fault) play. If students are missing, or their phones are asleep, simulated students take their places. An activity
+ * is the open lab: its `size` is the group size that its question was asked for, and its `teams` are the groups planned
+ * for a large class.
  */
 
 /**
@@ -15,9 +17,7 @@ import { type Attendee, isAsleep, type Presence, readyNodes } from './presence.t
  */
 export const MIN_NODES = 7;
 
-/**
- * The sizes of the groups that this many nodes form. If the lab's question names a size, each group has exactly that.
- */
+/** The sizes of the groups. If the lab's question names a size, each group has exactly that. */
 function sizesFor(lab: AnyLab, { settings, size, teams }: Activity, nodeCount: number): readonly number[] {
   if (nodeCount < minGroupSize(lab)) return [];
   const isOneGroup = teams.length === 0 && isSameQuestion(lab, settings, nodeCount, size);
@@ -28,16 +28,17 @@ function sizesFor(lab: AnyLab, { settings, size, teams }: Activity, nodeCount: n
  * How many simulated students should join in the place of missing ones. It's the fewest with which groups have the size
  * that the question names, and no student who is awake has to watch because others sleep.
  *
- * @param isStartOver the last round lost a node that it needed, so simulated students are to get the special roles
+ * @param isStartOver the last round lost a node that it needed, so simulated students are to get the special roles,
+ * such as coordinator
  */
 export function simulatedNeededFor(lab: AnyLab, activity: Activity, presence: Presence, isStartOver: boolean): number {
   const ready = readyNodes(presence);
   const realCount = ready.filter(({ isSimulated }) => !isSimulated).length;
   const sleeperCount = presence.nodes.filter(isAsleep).length;
-  const minCount = isStartOver ? Math.max(0, (lab.reservedRoles ?? 1) - (ready.length - realCount)) : 0;
-  const maxCount = Math.max(minCount, sleeperCount, activity.size - ready.length);
+  const minAdded = isStartOver ? Math.max(0, (lab.specialRoleCount ?? 1) - (ready.length - realCount)) : 0;
+  const maxAdded = Math.max(minAdded, sleeperCount, activity.size - ready.length);
   const playerCountWith = (simulatedCount: number) => sumOf(sizesFor(lab, activity, ready.length + simulatedCount));
-  const playableCounts = Array.from({ length: maxCount - minCount + 1 }, (_, i) => minCount + i).filter(
+  const playableCounts = Array.from({ length: maxAdded - minAdded + 1 }, (_, i) => minAdded + i).filter(
     (n) => playerCountWith(n) > 0,
   );
   const minNodes = Math.min(MIN_NODES, ready.length + sleeperCount);
@@ -50,19 +51,19 @@ export function simulatedNeededFor(lab: AnyLab, activity: Activity, presence: Pr
 
 /**
  * Divides the ready nodes into groups. If not everybody fits, simulated students watch rather than real ones. Nodes
- * keep their teams, whose links are open, so casting the same nodes again changes nothing.
+ * keep their teams, whose links are open, so dividing the same nodes again changes nothing.
  */
 export function castGroups(lab: AnyLab, activity: Activity, presence: Presence, random: Random): Activity['groups'] {
   const ready = readyNodes(presence);
   const sizes = sizesFor(lab, activity, ready.length);
   const teamMembers = new Set(activity.teams.flat());
-  const lots = new Map(ready.map(({ id }) => [id, random.fork(id).next()]));
-  const byLot = (a: Attendee, b: Attendee) => lots.get(a.id)! - lots.get(b.id)!;
+  const randomKeys = new Map(ready.map(({ id }) => [id, random.fork(id).next()]));
+  const byRandomKey = (a: Attendee, b: Attendee) => randomKeys.get(a.id)! - randomKeys.get(b.id)!;
   const players = ready
     .toSorted(
-      (a, b) => +a.isSimulated - +b.isSimulated || +teamMembers.has(b.id) - +teamMembers.has(a.id) || byLot(a, b),
+      (a, b) => +a.isSimulated - +b.isSimulated || +teamMembers.has(b.id) - +teamMembers.has(a.id) || byRandomKey(a, b),
     )
     .slice(0, sumOf(sizes));
-  const ids = players.toSorted(byLot).map(({ id }) => id);
+  const ids = players.toSorted(byRandomKey).map(({ id }) => id);
   return divideIntoGroups(sizes, ids, activity.teams);
 }

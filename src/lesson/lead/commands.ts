@@ -18,8 +18,10 @@ import {
 import { type RequestId, type Transition, writeActivity } from './state.ts';
 
 /**
- * What each of the teacher's buttons does to the activity: the open lab or question. It goes through the phases `ask`,
- * `answers`, `play` and `result`. Each function returns the next state and its effects (`state.ts`).
+ * What each of the teacher's buttons does to the activity: the open lab or question. It goes through the phases `ask`
+ * (students predict), `answers` (they see all predictions), `play` (one round) and `result`. Each function returns the
+ * next state and its effects (`state.ts`). `writeActivity` asks the server to change the activity, and its `followUp`
+ * happens once the server has accepted that.
  */
 
 export const reply = (state: LeadState, request: RequestId, problem: string | null = null): Transition =>
@@ -35,7 +37,7 @@ export function runCommand(
   const { activity } = state;
   switch (command.do) {
     case 'open':
-      return ask(state, request, command.lab, command.settings);
+      return askLabQuestion(state, request, command.lab, command.settings);
     case 'ask':
       return writeActivity(
         state,
@@ -48,6 +50,7 @@ export function runCommand(
       const closed = { ...NO_ACTIVITY, number: activity.number };
       return writeActivity(state, closed, { requester: request, followUp: { do: 'dismiss simulated', minNodes } });
     }
+    // Adds the round's recording to its result, so that students can repeat the round in the simulator.
     case 'offer':
       if (activity.number !== command.round || activity.phase !== 'result') return reply(state, request);
       return writeActivity(state, { recorded: command.recorded }, { requester: request });
@@ -71,9 +74,9 @@ function runLabCommand(state: LeadState, request: RequestId, command: LabCommand
   }
   switch (command.do) {
     case 'next':
-      return next(state, request, openLab);
+      return pressNext(state, request, openLab);
     case 'back':
-      return back(state, request, openLab.lab);
+      return pressBack(state, request, openLab.lab);
     case 'choose for them':
       return andThen(sendOrders(withDefaultChoices(state, openLab.reports.openChoices)), (sent) =>
         reply(sent, request),
@@ -87,8 +90,9 @@ function runLabCommand(state: LeadState, request: RequestId, command: LabCommand
   }
 }
 
-function next(state: LeadState, request: RequestId, { reports }: OpenLab): Transition {
+function pressNext(state: LeadState, request: RequestId, { reports }: OpenLab): Transition {
   const { activity, task } = state;
+  // A round is already starting or ending, so this press only waits for that.
   if (task !== null) return transition({ ...state, task: { ...task, requests: [...task.requests, request] } });
   switch (activity.phase) {
     case 'ask':
@@ -98,19 +102,20 @@ function next(state: LeadState, request: RequestId, { reports }: OpenLab): Trans
         { requester: request },
       );
     case 'answers':
+      // Only a question that the teacher has written has a solution. It has no round to play.
       if (activity.solution)
         return writeActivity(state, shownSolution(activity, activity.solution), { requester: request });
-      return transition(withStartingTask(state, [request], false));
+      return transition(withStartingTask(state, [request], /* isStartOver */ false));
     case 'play':
       return reports.groups().length > 0
-        ? beginEnding(state, [request], true)
-        : transition(withStartingTask(state, [request], true));
+        ? beginEnding(state, [request], /* isEarly */ true)
+        : transition(withStartingTask(state, [request], /* isStartOver */ true));
     case 'result':
       return runCommand(state, request, { do: 'close', minNodes: 0 }, activity);
   }
 }
 
-function back(state: LeadState, request: RequestId, lab: AnyLab): Transition {
+function pressBack(state: LeadState, request: RequestId, lab: AnyLab): Transition {
   const { phase, settings, size, teams, solution } = state.activity;
   if (phase === 'ask') return reply(state, request);
   if (phase !== 'answers') return writeActivity(state, { ...NOT_PLAYED, phase: 'answers' }, { requester: request });
@@ -119,7 +124,7 @@ function back(state: LeadState, request: RequestId, lab: AnyLab): Transition {
   const isOutgrown =
     !solution && teams.length === 0 && classSize > size && !isSameQuestion(lab, settings, classSize, size);
   return isOutgrown
-    ? ask(state, request, lab, settings)
+    ? askLabQuestion(state, request, lab, settings)
     : writeActivity(state, { phase: 'ask', answers: null }, { requester: request });
 }
 
@@ -133,13 +138,13 @@ function classSizeOf({ attendance, now, addedSimulated }: LeadState): number {
   return classMembers(attendance, now).length + pendingCount - simulatedForAbsent;
 }
 
-function ask(state: LeadState, request: RequestId, lab: AnyLab, settings: Activity['settings']): Transition {
-  const { activity, choices, attendance, now } = state;
+function askLabQuestion(state: LeadState, request: RequestId, lab: AnyLab, settings: Activity['settings']): Transition {
+  const { activity, choices: options, attendance, now } = state;
   const presentIds = classMembers(attendance, now).map(({ id }) => id);
   const classSize = Math.max(classSizeOf(state), MIN_NODES, sumOf(lab.groups?.(settings) ?? []));
-  const opened = { ...labQuestion(lab, settings, choices, presentIds, classSize), number: activity.number + 1 };
-  const count = classSize - presentIds.length - attendance.simulated.pendingCount;
-  return writeActivity(state, opened, { requester: request, followUp: { do: 'add simulated', count } });
+  const opened = { ...labQuestion(lab, settings, options, presentIds, classSize), number: activity.number + 1 };
+  const missingCount = classSize - presentIds.length - attendance.simulated.pendingCount;
+  return writeActivity(state, opened, { requester: request, followUp: { do: 'add simulated', count: missingCount } });
 }
 
 /** Removes the simulated students that labs have added, except for those that the class needs to have `minNodes`. */

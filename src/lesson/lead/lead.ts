@@ -17,7 +17,8 @@ import { transition, type OpenLab, positionOf, type Transition, writeActivity, t
 
 /**
  * The lead is the pure state machine in the teacher's page that takes a class through a lab: from its question, through
- * a round, to its result. `state.ts` has its state, its events and its effects.
+ * a round, to its result. `state.ts` has its state, its events and its effects. The activity is the open lab or
+ * question, and a write asks the server to change it. An order tells one node to do something, such as to crash.
  *
  * An event only changes what the lead knows. What to do is then decided from the whole state, so it doesn't matter in
  * which order events arrive, or which of them a reloaded page has missed.
@@ -32,6 +33,7 @@ export function update(state: LeadState, event: LeadEvent): Transition {
       });
     case 'room':
       return transition(withRoom(state, event.choices, event.openLab));
+    // The teacher has injected a fault by hand.
     case 'disturbed':
       return transition({ ...state, playing: playing && { ...playing, isDisturbed: true } });
     case 'ordered':
@@ -48,6 +50,7 @@ export function update(state: LeadState, event: LeadEvent): Transition {
       if (event.refusal !== null)
         return onWriteRefused({ ...state, pendingWrite: null }, state.pendingWrite, event.refusal);
       return andThen(onWriteAccepted({ ...state, pendingWrite: null }, state.pendingWrite), decide);
+    // The page has worked out the round's result.
     case 'concluded':
       if (task?.kind !== 'ending' || task.position.number !== event.round) return transition(state);
       if (event.outcome === null) return finishTask(state, null);
@@ -55,13 +58,13 @@ export function update(state: LeadState, event: LeadEvent): Transition {
   }
 }
 
-function withRoom(state: LeadState, choices: ProtocolOptions, openLab: OpenLab | null): LeadState {
-  const activity = choices.lesson ?? NO_ACTIVITY;
-  // A round that lost players it needed goes back to the answers, and keeps those players in `gone`.
+function withRoom(state: LeadState, options: ProtocolOptions, openLab: OpenLab | null): LeadState {
+  const activity = options.lesson ?? NO_ACTIVITY;
+  // A round that loses nodes that it needs goes back to `answers`, the phase before `play`, with them in `gone`.
   const hasStartedOver = activity.phase === 'answers' && activity.gone.length > 0;
   const previous = activity.phase === 'ask' || activity.phase === 'result' ? null : state.startOvers;
   const startOvers = hasStartedOver ? { lostPlayers: activity.gone, count: previous?.count ?? 0 } : previous;
-  return followRound({ ...state, choices, activity, openLab, startOvers });
+  return followRound({ ...state, choices: options, activity, openLab, startOvers });
 }
 
 /** Decides what to do next. The teacher's commands come first, and then the task of starting or ending a round. */
@@ -84,7 +87,8 @@ function decide(state: LeadState): Transition {
 }
 
 /**
- * Only `time` events advance the lab's script. So however much nodes report, that causes at most one write for each.
+ * Advances the round through the lab's steps. Only `time` events do that, so there's at most one write for each
+ * such event, however much the nodes report.
  */
 function runScript(state: LeadState): Transition {
   const { openLab, playing } = state;
@@ -104,8 +108,8 @@ function onWriteAccepted(state: LeadState, { requester, followUp }: PendingWrite
       transition(withStartingTask({ ...idle, startOvers: updated }, requests, isStartOver)),
     );
   }
-  const followed = followUp ? runFollowUp(state, followUp) : transition(state);
-  return typeof requester === 'number' ? andThen(followed, (done) => reply(done, requester)) : followed;
+  const afterFollowUp = followUp ? runFollowUp(state, followUp) : transition(state);
+  return typeof requester === 'number' ? andThen(afterFollowUp, (done) => reply(done, requester)) : afterFollowUp;
 }
 
 function runFollowUp(state: LeadState, followUp: Exclude<FollowUp, { do: 'start' }>): Transition {
@@ -113,7 +117,7 @@ function runFollowUp(state: LeadState, followUp: Exclude<FollowUp, { do: 'start'
     case 'order':
       return sendOrders(withStepOrders(state, followUp.orders));
     case 'add simulated':
-      return addSimulated(state, followUp.count, false);
+      return addSimulated(state, followUp.count, /* areForAbsent */ false);
     case 'dismiss simulated':
       return dismissSimulated(state, followUp.minNodes);
     case 'announce':
@@ -121,9 +125,7 @@ function runFollowUp(state: LeadState, followUp: Exclude<FollowUp, { do: 'start'
   }
 }
 
-/**
- * A teacher's command gets the refusal as its reply. What the lead does by itself is decided again, if it's still due.
- */
+/** A teacher's command gets the refusal as its reply. The lead's own writes are retried later, if still needed. */
 function onWriteRefused(
   state: LeadState,
   { requester, followUp }: PendingWrite,

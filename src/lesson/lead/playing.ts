@@ -16,11 +16,14 @@ import { type LeadEffect, type LeadState, transition, type OpenLab, type PlaySta
 import { type RequestId, type Transition, writeActivity } from './state.ts';
 
 /**
- * What the teacher's page does from the first step of a lab's round to its end. It advances the script, sends each
- * step's orders to nodes (such as ‘crash’ or ‘decide’), and goes on without players who have left or fallen asleep.
+ * What the teacher's page does from the first step of a lab's round to its end. It advances the lab's script (its list
+ * of steps), sends each step's orders to nodes (such as ‘crash’ or ‘decide’), and goes on without players who have left
+ * or fallen asleep.
  *
- * The page that begins a step owes its orders, and sets the activity's `hasActed` once they're sent. If that page is
- * reloaded or closed before then, another one takes over.
+ * The activity is the open lab in the room's state, and `writeActivity` asks the server to change it. A teacher may
+ * have several pages open. The one that begins a step has to send its orders (it ‘owes’ them), and then sets the
+ * activity's `hasActed`. If that page is reloaded or closed before then, another one takes over. The `requester`
+ * 'lead' marks a write that the page makes by itself, without a command from the teacher.
  */
 
 /** An order is retried several times a second, for about ten seconds: its node may not know the round yet. */
@@ -29,14 +32,10 @@ const MAX_ORDER_TRIES = 50;
 /** A page that may owe a step's orders waits this long, in case another page is sending them. */
 const TAKE_OVER_MS: Milliseconds = 3_000;
 
-/**
- * Any other page waits for longer than an order can take. By then, the page that began the step must have been closed.
- */
+/** Any other page waits for longer than an order can take. By then, the page that began the step must be closed. */
 const LATE_TAKE_OVER_MS: Milliseconds = 40_000;
 
-/**
- * After starting over this often in a row, a round goes on with those who are left. If it can't, the teacher decides.
- */
+/** After this many fresh starts in a row, a round goes on with those left. If it can't, the teacher decides. */
 export const MAX_START_OVERS = 3;
 
 /** Keeps `playing` up to date with the room's activity, when that enters another step or round, or stops playing. */
@@ -47,11 +46,11 @@ export function followRound(state: LeadState): LeadState {
   if (playing?.number === number && playing.step === step) return state;
   const { orders, isDisturbed } = playing?.number === number ? playing : { orders: [], isDisturbed: false };
   const takeOverAt = now + (state.mayOweOrders ? TAKE_OVER_MS : LATE_TAKE_OVER_MS);
-  const next = { number, step, isOrdering: false, takeOverAt, orders, isDisturbed };
-  return { ...state, mayOweOrders: false, playing: next };
+  const nextPlaying = { number, step, isOrdering: false, takeOverAt, orders, isDisturbed };
+  return { ...state, mayOweOrders: false, playing: nextPlaying };
 }
 
-/** This page has tried to begin a step, and doesn't know whether it has. If so, it owes the step's orders. */
+/** This page has tried to begin a step, and doesn't know whether that worked. If so, it owes the step's orders. */
 export function withStepInDoubt(state: LeadState, step: number): LeadState {
   const { playing, now } = state;
   if (playing?.step !== step) return { ...state, mayOweOrders: true };
@@ -61,6 +60,7 @@ export function withStepInDoubt(state: LeadState, step: number): LeadState {
 export function continuePlaying(state: LeadState, playing: PlayState, openLab: OpenLab): Transition {
   const { activity, now } = state;
   const { lab, reports } = openLab;
+  // A round is disturbed if the teacher has injected a fault by hand.
   if (playing.isDisturbed && !activity.isDisturbed)
     return writeActivity(state, { isDisturbed: true }, { requester: 'lead' });
 
@@ -69,14 +69,15 @@ export function continuePlaying(state: LeadState, playing: PlayState, openLab: O
     return writeActivity(state, { gone: [...reports.gone, ...absent].sort() }, { requester: 'lead' });
   const groups = reports.groups();
   if (!canMakeItsPoint(lab, activity.groups, groups) && mayStartOver(state, openLab)) {
-    // Going back to the answers comes first, so that only one of the teacher's pages starts the new round.
+    // The activity first goes back to the phase before `play`. The server accepts that from only one of the teacher's
+    // pages, so only that page starts the new round.
     const changes = { ...NOT_PLAYED, phase: 'answers', gone: reports.gone } as const;
     return writeActivity(state, changes, { requester: 'lead', followUp: { do: 'start', isStartOver: true } });
   }
   if (groups.length === 0) return transition(state);
 
   const { progress, orders, isOver } = advanceScript(lab, activity.settings, activity, reports);
-  if (isOver) return beginEnding(state, [], false);
+  if (isOver) return beginEnding(state, [], /* isEarly */ false);
   if (progress.step > activity.step)
     return writeActivity(
       state,
@@ -96,7 +97,10 @@ export function continuePlaying(state: LeadState, playing: PlayState, openLab: O
 /** For comparing progress. The server reorders the fields of link rules, which is no reason to write them again. */
 const progressKeyOf = ({ links, gone }: RoundProgress): string => JSON.stringify([canonicalRules(links), gone]);
 
-/** The players whose pages haven't run for too long. Those whose group has finished stay, so that its result counts. */
+/**
+ * The players whose pages haven't run for too long. A `hidden` page still runs. Players whose group has finished stay,
+ * so that its result counts.
+ */
 function playersToGiveUp({ activity, attendance, now }: LeadState, { lab, reports }: OpenLab): readonly NodeId[] {
   const overdue = activity.groups
     .flat()
@@ -148,7 +152,7 @@ export function withDefaultChoices(state: LeadState, questions: OpenLab['reports
   const orders = questions.flatMap(({ id, question }): NodeOrder[] =>
     isPending(id, question) ? [] : [{ do: 'decide', id, question, choice: null }],
   );
-  return withOrders(state, orders, 1);
+  return withOrders(state, orders, /* triesLeft */ 1);
 }
 
 function withOrders(state: LeadState, orders: readonly NodeOrder[], triesLeft = MAX_ORDER_TRIES): LeadState {
@@ -162,7 +166,10 @@ function withOrders(state: LeadState, orders: readonly NodeOrder[], triesLeft = 
   };
 }
 
-/** An order for a page that doesn't run waits until it does, or until the round has gone on without it. */
+/**
+ * An order for a page that doesn't run waits until it does, or until the round has gone on without it. A `stopped` node
+ * has a simulated fault, but its page runs.
+ */
 export function sendOrders(state: LeadState): Transition {
   const { playing, activity, attendance } = state;
   if (playing === null || playing.orders.length === 0) return transition(state);

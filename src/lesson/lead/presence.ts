@@ -6,9 +6,8 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
  */
 
 export type Availability =
-  /** It can play. */
   | 'ready'
-  /** Its page runs, but its node is unplugged, paused, crashed or cut off. That's part of the lesson. */
+  /** Its page runs, but its node is unplugged, paused, crashed or cut off. Those faults are simulated on purpose. */
   | 'stopped'
   /** It's in the room, but not yet linked. */
   | 'arriving'
@@ -27,7 +26,7 @@ export interface Attendee {
 
 export interface Presence {
   readonly nodes: readonly Attendee[];
-  /** The simulated students of this page. */
+  /** The simulated students that run in the teacher's page. */
   readonly simulated: {
     readonly count: number;
     /** How many of them are still starting, and aren't among `nodes` yet. */
@@ -41,9 +40,9 @@ export interface Presence {
 
 /** The latest presence, and what is remembered of earlier ones. */
 export interface Attendance extends Presence {
-  /** For each node that is neither ready nor stopped, when it last was. */
+  /** For each node that is neither ready nor stopped, when that absence was first noticed. */
   readonly absentSince: ReadonlyMap<NodeId, Milliseconds>;
-  /** When more simulated students last began to join. */
+  /** When the latest simulated students began to join. */
   readonly simulatedSince: Milliseconds;
 }
 
@@ -56,7 +55,8 @@ export const NO_ATTENDANCE: Attendance = {
 };
 
 /**
- * How long a round waits for a sleeper or a closed page. It leaves a second to go on, so the class waits ten at most.
+ * How long a round waits for a sleeper or a closed page. Going on without it may take another second, so the class
+ * waits ten seconds at most.
  */
 export const MAX_ABSENCE_MS: Milliseconds = 9_000;
 
@@ -74,10 +74,10 @@ export function withPresence(
   now: Milliseconds,
 ): Attendance {
   const attendingIds = new Set(presence.nodes.filter(isAttending).map(({ id }) => id));
-  const absent = [...presence.nodes.map(({ id }) => id), ...players].filter((id) => !attendingIds.has(id));
+  const absentIds = [...presence.nodes.map(({ id }) => id), ...players].filter((id) => !attendingIds.has(id));
   return {
     ...presence,
-    absentSince: new Map(absent.map((id) => [id, before.absentSince.get(id) ?? now])),
+    absentSince: new Map(absentIds.map((id) => [id, before.absentSince.get(id) ?? now])),
     simulatedSince: arrivingSimulatedCount(presence) > arrivingSimulatedCount(before) ? now : before.simulatedSince,
   };
 }

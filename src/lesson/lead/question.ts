@@ -1,49 +1,57 @@
-import { type AnyLab, type Setting, startingSettings, textOf } from '../lab-kit/lab.ts';
+import { type AnyLab, type Setting, defaultSettings, answerTextOf } from '../lab-kit/lab.ts';
 import { divideIntoGroups, groupSizes, type RoundReports, teamSize } from '../lab-kit/round.ts';
 import { ownQuestion, resultTextOf } from '../plan/own-question.ts';
 import type { QuestionItem } from '../plan/plan.ts';
 import { isFullMesh, type ProtocolOptions } from '../../room/protocol-options.ts';
-import { type Activity, NO_ACTIVITY, type Solution } from '../../room/activity/activity.ts';
+import { type Activity, NO_ACTIVITY, type QuestionSolution } from '../../room/activity/activity.ts';
 import { sortByRing } from '../../protocols/membership/overlay.ts';
 import type { Json, NodeId } from '../../node/vocabulary.ts';
 
 /** The question with which a lab begins, or one that the teacher has written, and the class's answers to it. */
 
-/** An activity that has just been opened. It lacks the two counters that continue from the activity before it. */
+/**
+ * A lab or question that has just been opened. It lacks its version (`turn`) and its round's `number`, which continue
+ * from the activity before it.
+ */
 export type NewActivity = Omit<Activity, 'turn' | 'number'>;
 
-/** @param classSize how many nodes will play, once simulated students have joined those who are here */
+/** @param classSize how many nodes will play, once simulated students have joined those who are present */
 export function labQuestion(
   lab: AnyLab,
   settings: Activity['settings'],
-  choices: Pick<ProtocolOptions, 'inTeams' | 'fullMeshUpTo'>,
+  options: Pick<ProtocolOptions, 'inTeams' | 'fullMeshUpTo'>,
   presentIds: readonly NodeId[],
   classSize: number,
 ) {
-  const isInTeams = choices.inTeams || !isFullMesh(classSize, choices);
+  const isInTeams = options.inTeams || !isFullMesh(classSize, options);
+  // A lab with `groups` sets its own group sizes.
   const size = isInTeams && lab.groups === undefined ? Math.min(classSize, teamSize(classSize)) : classSize;
   const sizes = groupSizes(lab, settings, Math.min(classSize, presentIds.length), size);
-  // Teams stay the same from lab to lab, so most of their links are still open.
+  // In the order of the overlay's ring, teams stay the same from lab to lab, so most of their links are still open.
   const teams = isInTeams ? divideIntoGroups(sizes, sortByRing(presentIds)) : [];
-  const { setup: before, question: ask, answers } = lab.question(settings, size);
+  const { setup, question: text, answers } = lab.question(settings, size);
   const variant = variantOf(lab, settings);
   const title = variant === null ? lab.title : `${lab.title} · ${variant}`;
-  const question = { title, before, ask, answers: answers.map(textOf) };
+  const question = { title, setup, text, answers: answers.map(answerTextOf) };
   return { ...NO_ACTIVITY, lab: lab.name, settings, question, size, teams } satisfies NewActivity;
 }
 
-export function teachersQuestion({ question: ask, answers, right = [], why = '' }: QuestionItem): NewActivity {
+/** `right` lists the right answers, and `why` explains them. */
+export function teachersQuestion({ question, answers, right = [], why = '' }: QuestionItem): NewActivity {
   return {
     ...NO_ACTIVITY,
     lab: ownQuestion.name,
-    settings: { question: ask, answers },
-    question: { title: ownQuestion.title, before: '', ask, answers },
+    settings: { question, answers },
+    question: { title: ownQuestion.title, setup: '', text: question, answers },
     solution: { right, why },
   };
 }
 
-/** The change of the activity that reveals the solution of a teacher's question. */
-export function shownSolution({ settings, answers }: Activity, solution: Solution): Partial<Activity> {
+/**
+ * The change of the activity that reveals the solution of a teacher's question. The explanation goes into `story`,
+ * where a lab has its time diagram.
+ */
+export function shownSolution({ settings, answers }: Activity, solution: QuestionSolution): Partial<Activity> {
   return {
     phase: 'result',
     settings: { ...settings, ...solution },
@@ -65,22 +73,20 @@ export type SettingsByName = { readonly [name: string]: Setting<Json> };
 
 /** The name of the lab's variant with these settings, or else the changed settings in words. Null for the defaults. */
 export function variantOf(lab: AnyLab, settings: Activity['settings']): string | null {
-  const defaults = startingSettings(lab);
+  const defaults = defaultSettings(lab);
   const changedNames = Object.keys(defaults).filter((name) => settings[name] !== defaults[name]);
   if (changedNames.length === 0) return null;
   const matchesSettings = (changes: object) =>
     Object.entries({ ...defaults, ...changes }).every(([name, value]) => settings[name] === value);
   const namedVariant = Object.entries(lab.variants).find(([, changes]) => matchesSettings(changes));
   const inWords = (name: string) => {
-    const { label, of: allowedValues } = (lab.settings as SettingsByName)[name]!;
+    const { label, values: allowedValues } = (lab.settings as SettingsByName)[name]!;
     return `${label}: ${settingValueText(settings[name]!, allowedValues)}`;
   };
   return namedVariant?.[0] ?? changedNames.map(inWords).join(', ');
 }
 
-/**
- * @param allowedValues the setting's values. If any is a fraction, the setting is a share, and is shown as a percentage
- */
+/** If any of a setting's allowed values is a fraction, the setting is a share, and is shown as a percentage. */
 export function settingValueText(value: Json, allowedValues: readonly Json[]): string {
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   const areShares = allowedValues.some((each) => typeof each === 'number' && !Number.isInteger(each));

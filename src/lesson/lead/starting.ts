@@ -15,7 +15,8 @@ import { type LeadTask, type Transition, writeActivity } from './state.ts';
 /**
  * What the teacher's page does between a press of ‘Play’ and the first step of a lab's round: it waits for latecomers,
  * adds simulated students, forms groups, and waits for their links. The groups are formed anew at each attempt, so they
- * never include a phone that has fallen asleep meanwhile.
+ * never include a phone that has fallen asleep meanwhile. The activity is the open lab in the room's state, and
+ * `writeActivity` asks the server to change it.
  */
 
 type StartingTask = Extract<LeadTask, { kind: 'starting' }>;
@@ -26,9 +27,13 @@ export const WAIT_FOR_ARRIVALS_MS: Milliseconds = 5_000;
 /** How long a large class waits for its teams' links. After that, the round begins even if some are missing. */
 export const WAIT_FOR_TEAM_LINKS_MS: Milliseconds = 20_000;
 
-/** More phones may fall asleep while simulated students join. But a room that refuses them isn't asked for ever. */
+/**
+ * Phones may fall asleep while simulated students join, so that more of those are needed. The limit stops the attempts
+ * if the room doesn't let them in.
+ */
 const MAX_ADD_ATTEMPTS = 3;
 
+/** @param isStartOver whether the previous round has lost a node that it needed */
 export function withStartingTask(state: LeadState, requests: readonly RequestId[], isStartOver: boolean): LeadState {
   const position = positionOf(state.activity);
   return {
@@ -51,24 +56,30 @@ export function continueStarting(state: LeadState, task: StartingTask, lab: AnyL
   if (waitsForStudents || areSimulatedArriving(attendance, now)) return transition(state);
 
   const simulatedNeeded = simulatedNeededFor(lab, activity, attendance, task.isStartOver);
+  // `spareCount` is how many more simulated students could join.
   if (simulatedNeeded > 0 && attendance.simulated.spareCount > 0 && task.addAttempts < MAX_ADD_ATTEMPTS)
-    return addSimulated({ ...state, task: { ...task, addAttempts: task.addAttempts + 1 } }, simulatedNeeded, true);
+    return addSimulated(
+      { ...state, task: { ...task, addAttempts: task.addAttempts + 1 } },
+      simulatedNeeded,
+      /* areForAbsent */ true,
+    );
 
   const random = new Random(`${state.seed} ${activity.number}`);
   const teams = castGroups(lab, activity, attendance, random.fork('cast'));
   if (teams.length === 0) return askAgain(state, lab);
 
+  // In a partial mesh, nodes open links to their teammates once the activity lists the teams.
   const linkingSince = task.linkingSince ?? now;
   if (!isFullMesh(attendance.nodes.length, state.choices) && now - linkingSince < WAIT_FOR_TEAM_LINKS_MS) {
-    const linking = { ...state, task: { ...task, linkingSince } };
+    const linkingState = { ...state, task: { ...task, linkingSince } };
     if (JSON.stringify(teams) !== JSON.stringify(activity.teams))
-      return writeActivity(linking, { teams }, { requester: 'task' });
-    if (!attendance.areLinked(teams)) return transition(linking);
+      return writeActivity(linkingState, { teams }, { requester: 'task' });
+    if (!attendance.areLinked(teams)) return transition(linkingState);
   }
-  return begin(state, task, lab, teams, random);
+  return beginRound(state, task, lab, teams, random);
 }
 
-function begin(
+function beginRound(
   state: LeadState,
   task: StartingTask,
   lab: AnyLab,
@@ -79,20 +90,21 @@ function begin(
   const simulated = new Set(attendance.nodes.flatMap(({ id, isSimulated }) => (isSimulated ? id : [])));
   // A group's first nodes get the lab's special roles. After the loss of such a node, they go to simulated students,
   // who never fall asleep.
-  const byRole = (a: NodeId, b: NodeId) => (task.isStartOver ? +simulated.has(b) - +simulated.has(a) : 0);
-  const groups = teams.map((team) => shuffled(team, random.next).toSorted(byRole));
+  const simulatedFirst = (a: NodeId, b: NodeId) => (task.isStartOver ? +simulated.has(b) - +simulated.has(a) : 0);
+  const groups = teams.map((team) => shuffled(team, random.next).toSorted(simulatedFirst));
   // A round that's played again gets a new number.
   const round = newRound(lab, activity.number + 1, activity.settings, groups, random.fork('secrets').next);
   // The link rules and the wiping of the board (a new `boardEdition`) are in the same change as the groups, so they
   // apply from the first message.
-  const links = linksOf(lab, new RoundState(lab, round).groups(), activity.settings);
-  const changes = { ...NOT_PLAYED, number: round.number, groups, secrets: round.secrets, links };
+  const linkRules = linksOf(lab, new RoundState(lab, round).groups(), activity.settings);
+  const changes = { ...NOT_PLAYED, number: round.number, groups, secrets: round.secrets, links: linkRules };
   const boardEdition = lab.uses?.board ? choices.boardEdition + 1 : undefined;
   return writeActivity(state, { ...changes, phase: 'play' }, { requester: 'task' }, boardEdition);
 }
 
 /**
- * Too few nodes are ready for the size that the question names. So it's asked again for the real size, with the reason.
+ * The lab's question names a number of players, and fewer nodes are ready. So the class gets the question again, for
+ * the real number. That's impossible if the lab has fixed group sizes (`lab.groups`).
  */
 function askAgain(state: LeadState, lab: AnyLab): Transition {
   const { activity, choices } = state;
@@ -101,6 +113,6 @@ function askAgain(state: LeadState, lab: AnyLab): Transition {
     return finishTask(state, 'too-few: Too few nodes are here to play.');
   const revised = labQuestion(lab, activity.settings, choices, ready, ready.length);
   const reason = `Only ${ready.length} of ${activity.size} nodes are ready, so the question has changed.`;
-  const question = { ...revised.question, before: `${reason} ${revised.question.before}` };
+  const question = { ...revised.question, setup: `${reason} ${revised.question.setup}` };
   return writeActivity(state, { ...revised, question, number: activity.number + 1 }, { requester: 'task' });
 }

@@ -16,12 +16,14 @@ import { type Attendance, NO_ATTENDANCE, type Presence } from './presence.ts';
 
 export type LeadCommand =
   | { readonly do: 'open'; readonly lab: AnyLab; readonly settings: Activity['settings'] }
+  /** Opens a question that the teacher has written. */
   | { readonly do: 'ask'; readonly item: QuestionItem }
   /** Simulated students stay or join until the class has `minNodes`. The next `close` sends them away. */
   | { readonly do: 'close'; readonly minNodes: number }
+  /** `next` and `back` move through the activity's phases: ask, answers, play and result. */
   | { readonly do: 'next' }
   | { readonly do: 'back' }
-  /** Lets nodes choose for the students that the class is waiting for. */
+  /** If the round waits for students to press a button, their nodes decide for them. */
   | { readonly do: 'choose for them' }
   /** Plays again, with a student's code on every node. With null, it's the lab's own protocol. */
   | { readonly do: 'play code'; readonly code: SharedCode | null }
@@ -37,30 +39,35 @@ export type RoundOutcome = Pick<
   'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed' | 'story' | 'endings'
 >;
 
-/** The open lab, and what the nodes have reported in its round. */
 export interface OpenLab {
   readonly lab: AnyLab;
   readonly reports: RoundReports;
 }
 
 export type LeadEvent =
-  /** Time has passed. It comes several times a second. */
+  /** Time has passed. This event comes several times a second. */
   | { readonly type: 'time'; readonly now: Milliseconds }
   | { readonly type: 'presence'; readonly presence: Presence }
-  /** The room's state. `open` is null if no lab is open, or if it's still loading. */
+  /**
+   * The room's state. `choices` are the teacher's options, which include the activity. `openLab` is null if no lab is
+   * open, or if it's still loading.
+   */
   | { readonly type: 'room'; readonly choices: ProtocolOptions; readonly openLab: OpenLab | null }
   | { readonly type: 'command'; readonly request: RequestId; readonly command: LeadCommand }
   /** The teacher has cut a link, paused a node or the like. */
   | { readonly type: 'disturbed' }
   /** The answer to `write`. A `room` event with the new activity must come first. */
   | { readonly type: 'written'; readonly refusal: Refusal | null }
-  /** The answer to `order`. */
+  /** The answer to the `order` with the same `key`. */
   | { readonly type: 'ordered'; readonly key: number; readonly refusal: Refusal | null }
   /** The answer to `conclude`. Null if the round has no result after all. */
   | { readonly type: 'concluded'; readonly round: number; readonly outcome: RoundOutcome | null };
 
 export type LeadEffect =
-  /** Changes the room's state. The server refuses it if another page has changed the activity first. */
+  /**
+   * Changes the room's state. The server refuses it if another page has changed the activity first. A new
+   * `boardEdition` wipes the shared board.
+   */
   | { readonly type: 'write'; readonly activity: Activity; readonly boardEdition?: number }
   | { readonly type: 'order'; readonly key: number; readonly order: NodeOrder }
   /** Sets the number of this page's simulated students. */
@@ -71,7 +78,7 @@ export type LeadEffect =
   | { readonly type: 'shown'; readonly round: number }
   | { readonly type: 'reply'; readonly request: RequestId; readonly problem: string | null };
 
-/** A phase of a round. It doesn't change with the steps of a script. */
+/** Which phase of which round an activity is in. It stays the same while the round goes through its steps. */
 export type ActivityPosition = Pick<Activity, 'lab' | 'number' | 'phase'>;
 
 /**
@@ -97,11 +104,13 @@ export interface PendingOrder {
   readonly key: number;
   readonly order: NodeOrder;
   readonly triesLeft: number;
+  /** It has been sent, and no answer has come yet. */
   readonly isUnderWay: boolean;
 }
 
 /** What this page does for the round that is being played. */
 export interface PlayState {
+  /** The round's number, and the index of the step in the lab's script. */
   readonly number: number;
   readonly step: number;
   /** Whether this page sends the orders of this step. */
@@ -109,15 +118,13 @@ export interface PlayState {
   /** If the step's orders still haven't been sent by then, this page sends them. */
   readonly takeOverAt: Milliseconds;
   readonly orders: readonly PendingOrder[];
+  /** The teacher has injected a fault by hand during this round. */
   readonly isDisturbed: boolean;
 }
 
 /** A change of the activity that is on its way to the server. */
 export interface PendingWrite {
-  /**
-   * Who wants it: a teacher's command, the current task, or the lead by itself. A refusal ends a task that commands
-   * wait for.
-   */
+  /** A teacher's command, the current task, or the lead by itself. A refusal ends a task that commands wait for. */
   readonly requester: RequestId | 'task' | 'lead';
   /** What happens once the server has accepted it. */
   readonly followUp?: FollowUp;
@@ -128,6 +135,7 @@ export type FollowUp =
   | { readonly do: 'start'; readonly isStartOver: boolean }
   | { readonly do: 'add simulated'; readonly count: number }
   | { readonly do: 'dismiss simulated'; readonly minNodes: number }
+  /** Emits the `shown` effect. */
   | { readonly do: 'announce'; readonly round: number };
 
 /**
@@ -155,7 +163,8 @@ export interface LeadState {
   readonly playing: PlayState | null;
   readonly lastOrderKey: number;
   /**
-   * This page, or the one before its reload, may have begun a step without hearing so. Its orders would then be unsent.
+   * The server may have accepted a write that begins a step, without this page getting the answer, perhaps because it
+   * was reloaded. Then nobody has sent that step's orders.
    */
   readonly mayOweOrders: boolean;
   /** The players whose loss stopped an earlier round of this question, and how often this page has started over. */
@@ -210,6 +219,7 @@ export function writeActivity(
   pending: PendingWrite,
   boardEdition?: number,
 ): Transition {
+  // `turn` is the activity's version. The server only accepts the next one.
   const activity = { ...state.activity, ...changes, turn: state.activity.turn + 1 };
   return transition(
     { ...state, pendingWrite: pending },
@@ -217,7 +227,6 @@ export function writeActivity(
   );
 }
 
-/** Ends the task, and replies to all who wait for it. */
 export function finishTask(state: LeadState, problem: string | null): Transition {
   const replies = (state.task?.requests ?? []).map((request): LeadEffect => ({ type: 'reply', request, problem }));
   return transition({ ...state, task: null }, ...replies);

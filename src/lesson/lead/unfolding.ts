@@ -8,6 +8,7 @@ import type { TeamEnding } from '../../room/activity/activity.ts';
  *
  *     headline ─► (another round) ─► moment … ─► verdict ─► idea ─► whole
  *
+ * A round's `result` is its headline, and its `story` is the time diagram, or a sentence that says why there is none.
  * If the class's round didn't show what the lab is about, the headline says so, and the other steps are about a round
  * that did.
  */
@@ -24,7 +25,9 @@ export interface ExplainedRound extends Pick<TeamEnding, 'result' | 'story'> {
 
 /** The fields of a result that decide its steps. `outcome` is the answer that the round has shown. */
 export interface ClassResult extends Pick<TeamEnding, 'result' | 'story' | 'outcome'> {
+  /** The answers to the lab's question. `isRight` marks those that theory expects. */
   readonly answers: readonly { readonly text: string; readonly isRight: boolean }[];
+  /** How the round ended in each team, the most typical first. Empty unless there were several. */
   readonly endings: readonly TeamEnding[];
   /** False if the teacher stepped in, or a student's own code ran. Then theory doesn't say what should happen. */
   readonly isCounted: boolean;
@@ -32,8 +35,8 @@ export interface ClassResult extends Pick<TeamEnding, 'result' | 'story' | 'outc
 
 /** The answer that theory expects, if this round has shown another one. Otherwise null. */
 export function missedAnswerOf({ outcome, answers, isCounted }: ClassResult): string | null {
-  const right = answers.filter(({ isRight }) => isRight).map(({ text }) => text);
-  return !outcome || !isCounted || right.includes(outcome) ? null : (right[0] ?? null);
+  const expected = answers.filter(({ isRight }) => isRight).map(({ text }) => text);
+  return !outcome || !isCounted || expected.includes(outcome) ? null : (expected[0] ?? null);
 }
 
 export const ownRoundOf = ({ result, story, endings }: ClassResult): ExplainedRound => ({
@@ -44,10 +47,10 @@ export const ownRoundOf = ({ result, story, endings }: ClassResult): ExplainedRo
 });
 
 /** A round of this class that shows the expected answer. Null if it takes the simulator to find one. */
-export function realRoundToExplain(played: ClassResult): ExplainedRound | null {
-  const missedAnswer = missedAnswerOf(played);
-  if (missedAnswer === null) return ownRoundOf(played);
-  const otherEnding = played.endings.find(
+export function realRoundToExplain(classResult: ClassResult): ExplainedRound | null {
+  const missedAnswer = missedAnswerOf(classResult);
+  if (missedAnswer === null) return ownRoundOf(classResult);
+  const otherEnding = classResult.endings.find(
     ({ outcome, story }) => outcome === missedAnswer && story && typeof story !== 'string',
   );
   return otherEnding
@@ -57,7 +60,7 @@ export function realRoundToExplain(played: ClassResult): ExplainedRound | null {
 
 /** The sentences in which a diagram names the cause. */
 export const verdictsOf = (diagram: Diagram): readonly string[] =>
-  (diagram.kind === 'holdings' ? diagram.panels : [diagram]).map(({ verdict }) => verdict).filter(Boolean);
+  (diagram.kind === 'tables' ? diagram.tables : [diagram]).map(({ verdict }) => verdict).filter(Boolean);
 
 export function stepsOf({ source, story }: ExplainedRound): readonly ResultStep[] {
   const timeline = typeof story === 'string' ? null : story;
@@ -72,7 +75,7 @@ export function stepsOf({ source, story }: ExplainedRound): readonly ResultStep[
   ];
 }
 
-/** The label of the ‘Next’ button that leads to this step. The class can read it, so it gives nothing away. */
+/** The label of the ‘Next’ button that leads to this step. The class sees it, so it must give nothing away. */
 export function nextLabelOf(step: ResultStep): string {
   switch (step.kind) {
     case 'headline':

@@ -15,35 +15,33 @@ export interface TeacherActivityView {
   readonly usesBoard: boolean;
   /** For a lab on the board: the merge engines that its result compares. Null for all of them. */
   readonly focus: BoardFocus | null;
-  /** The nodes of each team, or of the whole class, in their order. */
+  /** The ids in each group (a team, a pair or the whole class), as the round began. */
   readonly players: Activity['groups'];
   /** What's different from the lab's usual settings. Null if nothing is. */
   readonly variant: string | null;
   readonly phase: ActivityPhase;
+  /** The round's number. A round is one playing of a lab. */
   readonly round: number;
   readonly settings: Activity['settings'];
-  /** How many play together, according to the question. */
+  /** The number of players when the question was asked. */
   readonly size: number;
   /** The number of teams. 0 if the class plays as a whole, or in pairs and the like. */
   readonly teamCount: number;
   /** The setup that leads up to the question. */
-  readonly before: string;
-  /** The question. */
-  readonly ask: string;
+  readonly setup: string;
+  readonly question: string;
   readonly answers: readonly {
     readonly text: string;
     readonly count: number;
     readonly isRight: boolean;
   }[];
-  /** How many students have answered the question. */
   readonly answeredCount: number;
   /** How many students are expected to answer: those that are awake and linked, and all that have answered already. */
   readonly expectedCount: number;
-  /** How many simulated students only play their parts in labs, and so won't answer. */
+  /** How many simulated students play in the round, but don't answer the question. */
   readonly quietSimulatedCount: number;
   /** How many students can't answer, because they're asleep or not linked. */
   readonly awayCount: number;
-  /** The names of the students who haven't answered yet. */
   readonly unansweredNames: readonly string[];
   /** The students whose nodes are waiting for them to choose something. */
   readonly chooserIds: readonly NodeId[];
@@ -57,13 +55,13 @@ export interface TeacherActivityView {
   readonly dropoutNames: readonly string[];
   /** The names of the players whose loss made the round start over. */
   readonly startedOverWithout: readonly string[];
-  /** The steps of the lab's script. */
   readonly steps: readonly {
     readonly label: string;
     readonly isDone: boolean;
     /** Progress from 0 to 1. Null if unknown. */
     readonly progress: number | null;
   }[];
+  /** The groups that still play, without the nodes that have left. `players` has them as they began. */
   readonly groups: readonly (readonly {
     readonly id: NodeId;
     readonly name: string;
@@ -74,20 +72,17 @@ export interface TeacherActivityView {
     readonly roleTitle: string;
     /** Its secret, as the lab reveals it after the round. */
     readonly revealedSecret: string | null;
-    /** What this node reported last. Null if it has reported nothing. */
     readonly latestReport: LatestReport | null;
   }[])[];
   /** While the round runs, one for each of `groups`. */
   readonly cards: readonly TeamCard[];
-  /**
-   * The directions of links to which the lab applies faults. If there are any, only these links matter to the picture.
-   */
+  /** The links to which the lab applies faults, each as `[sender, receiver]`. */
   readonly affectedLinks: readonly (readonly [NodeId, NodeId])[];
   /** The teacher changed the room's state during this round. */
   readonly isDisturbed: boolean;
-  /** Students whose own code runs. */
+  /** The students whose nodes run their own code. Empty if everybody runs the code of `sharedBy`. */
   readonly authors: readonly { readonly id: NodeId; readonly name: string }[];
-  /** The student whose code everybody runs. */
+  /** The name of the student whose code everybody runs. */
   readonly sharedBy: string | null;
   /** False if the round is left out of the plots, because the teacher stepped in or a student's own code ran. */
   readonly isCounted: boolean;
@@ -104,12 +99,12 @@ export interface TeacherActivityView {
   readonly recorded: Activity['recorded'];
   /** The answer that this round confirmed. */
   readonly outcome: string | null;
-  /** The names of the lab's properties that the round broke. */
+  /** The names of the lab's safety and liveness properties that the round broke. */
   readonly broken: readonly string[];
   readonly concept: Concept | null;
-  /** The lab's explanation. */
+  /** The lab's explanation of the result. */
   readonly why: string;
-  /** The lab's variants, each with its label. */
+  /** Other settings to play next. */
   readonly variants: readonly {
     readonly label: string;
     readonly settings: Activity['settings'];
@@ -119,7 +114,7 @@ export interface TeacherActivityView {
   readonly plot: Plot | null;
   readonly dots: ScatterPlot | null;
   readonly table: SettingsTable | null;
-  /** A simulated run that's worth replaying. `query` tells the replay page which one. */
+  /** A simulated run that's worth replaying. `query` has the parameters for the replay page's address. */
   readonly simulatedRun: { readonly label: string; readonly query: Activity['settings'] } | null;
 }
 
@@ -139,20 +134,20 @@ export interface Unfolding {
   /** The round that is explained. It's another team's or a simulated one, if the class's own missed the lab's point. */
   readonly round: ExplainedRound;
   readonly steps: readonly ResultStep[];
-  /** The step that the projector shows now. */
+  /** The index in `steps` of the one that the projector shows now. */
   readonly index: number;
 }
 
-/** The fields of one report by a node. */
 export type LatestReport = { readonly [field: string]: unknown };
 
-/** Each returns null, or a sentence that says why it failed. */
+/** Each action returns null, or a sentence that says why it failed. */
 export interface ActivityActions {
   open(name: string, settings?: Activity['settings']): Promise<string | null>;
   /** Does nothing unless a round is running. */
   endRound(): Promise<string | null>;
+  /** Goes back from a round or its result to the class's answers, and from those to the question. */
   back(): Promise<string | null>;
-  /** Goes this many steps on within the result, or back if it's negative, at most to the first or the last step. */
+  /** Moves through the result's explanation, backwards if `stepCount` is negative. It stops at either end. */
   unfold(stepCount: number): Promise<string | null>;
   /** Plays the lab again, with that student's code on every node. With null, it plays the lab's own protocol. */
   playCodeOf(id: NodeId | null): Promise<string | null>;

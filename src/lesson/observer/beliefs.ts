@@ -13,7 +13,7 @@ const verdictsById = memoized(
 
 /**
  * Collects the verdicts that nodes have reported to the teacher's page. Nodes that have crashed, are asleep, or have no
- * link to that page (`watched`) are left out.
+ * link to that page (aren't `watched`) are left out.
  */
 export function beliefsOf(
   nodes: readonly ObservedNode[],
@@ -32,21 +32,21 @@ export interface MajorityVerdict {
   /** Null unless more than half of the nodes that have a verdict on this node agree. */
   readonly verdict: Verdict | null;
   readonly votes: { readonly [V in Verdict]: readonly NodeId[] };
-  /** Whether any two nodes disagree about it. */
+  /** Whether any two nodes disagree about this node. */
   readonly disputed: boolean;
 }
 
 /** Sorted by id. A node has no vote on itself. */
 export function majorityVerdicts(beliefs: ClassBeliefs): readonly MajorityVerdict[] {
-  const votes = new Map<NodeId, Map<Verdict, NodeId[]>>();
+  const votesBySubject = new Map<NodeId, Map<Verdict, NodeId[]>>();
   for (const [voter, verdicts] of beliefs) {
     for (const [subject, verdict] of verdicts) {
       if (subject === voter) continue;
-      const votersByVerdict = votes.get(subject) ?? new Map<Verdict, NodeId[]>();
-      votes.set(subject, votersByVerdict.set(verdict, [...(votersByVerdict.get(verdict) ?? []), voter]));
+      const votersByVerdict = votesBySubject.get(subject) ?? new Map<Verdict, NodeId[]>();
+      votesBySubject.set(subject, votersByVerdict.set(verdict, [...(votersByVerdict.get(verdict) ?? []), voter]));
     }
   }
-  return [...votes]
+  return [...votesBySubject]
     .map(([id, votersByVerdict]): MajorityVerdict => {
       const voterCount = [...votersByVerdict.values()].reduce((sum, { length }) => sum + length, 0);
       const [winner] = [...votersByVerdict].find(([, supporters]) => 2 * supporters.length > voterCount) ?? [null];

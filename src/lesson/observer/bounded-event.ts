@@ -1,26 +1,26 @@
 import { shortened } from '../../node/trace/shortened.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
 import { MAX_EVENT_BYTES } from '../../node/wire/event-batch.ts';
-import { MAX_CAPACITY } from '../../node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '../../node/wire/signaling-limits.ts';
 
 /** Texts in an annotation's detail are cut to this length. A page that had to draw 30,000 letters would freeze. */
 const MAX_DETAIL_LENGTH = 1_000;
 
 /**
- * The kinds of annotations whose readers check them, and need them whole. In this order, they hold a lab's report, a
- * student's code, a note with its vector clock, an edit of the board, and which edits a node has.
+ * These annotations stay whole, and the code that reads them checks them. In this order, they hold a lab's report, a
+ * student's code, a student's message with its vector clock, an edit of the board, and which edits a node has.
  */
 const LONG_ANNOTATION_KINDS = ['told', 'own code', 'wrote', 'edit', 'has'];
 
-/** The most entries in a list or an object. The longest honest one has two rules for each link of a node. */
-const MAX_ENTRIES = 2 * MAX_CAPACITY;
+/** The most entries in a list or an object. An honest node's longest list has two fault rules for each link. */
+const MAX_ENTRIES = 2 * MAX_ROOM_CAPACITY;
 
 /** Trims an event from a node or a file, so that it can't overload a page or make a recording unreadable. */
 export function boundedEvent(event: TraceEvent): TraceEvent {
   const isLong = event.type === 'annotation' && LONG_ANNOTATION_KINDS.includes(event.kind);
   const cut = (text: string) => text.slice(0, isLong ? MAX_EVENT_BYTES : MAX_DETAIL_LENGTH);
   // An event's `detail` is data, such as an edit of the board, so it's only cut to length. Other texts are only there
-  // to be shown, so `shortened` may change them further.
+  // to be shown, so `shortened` also adds an ellipsis and drops piles of accents. A vector clock stays whole.
   const fields = Object.entries(event).map(([field, value]: [string, unknown]) => [
     field,
     field === 'vector' ? value : trimmed(value, field === 'detail' ? cut : shortened),

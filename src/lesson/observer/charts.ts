@@ -20,21 +20,21 @@ interface Axis {
 
 export interface TableCell {
   readonly settings: Activity['settings'];
-  /** Null if the class hasn't played it. */
+  /** Null if the class hasn't played with these settings. */
   readonly measures: readonly Measurement[] | null;
-  /** Whether these are the settings of the current round. */
+  /** Whether the current round has this cell's settings. */
   readonly isCurrent: boolean;
 }
 
 /** The measurements for each value of a setting, next to theory. */
 export interface Plot {
-  /** Whether the measures are fractions from 0 to 1. */
+  /** Whether the measurements are fractions from 0 to 1. */
   readonly isShare: boolean;
   /** The label of the setting on the x-axis. */
   readonly axis: string;
   /** That setting's values, in words. */
   readonly values: readonly string[];
-  /** One for each measure. */
+  /** One for each quantity that the lab measures. */
   readonly lines: readonly {
     readonly label: string;
     /** What theory predicts for each of `values`. */

@@ -12,7 +12,8 @@ import { isRunning, type ObservedNode } from './observed.ts';
  */
 
 /**
- * All editions of the board in a trace. From the first call on, they follow the index, and keep edits that it evicts.
+ * All editions of the board in a trace. From the first call on, they get each new event of the index. They keep an edit
+ * even after the index has dropped its event to save memory.
  */
 export const boardsOf = memoized((traceIndex: TraceIndex): WatchedBoards => {
   const boards = new WatchedBoards();
@@ -29,13 +30,14 @@ export function liveClassOf(
   now: Milliseconds,
 ): LiveClass {
   const board = boardsOf(traceIndex).edition(edition);
+  // An unplugged node is cut off from all others by a simulated fault.
   const pluggedIds = nodes.flatMap(({ id, plugged: isPlugged }) => (isPlugged ? id : []));
-  let seenByPlugged;
+  let editsSeenByPlugged;
   return {
     edits: board.edits(now),
     awake: nodes.filter(isRunning).map(({ id }) => id),
     madeAt: (edit) => board.madeAt(edit),
     wasUnplugged: (edit) => traceIndex.faultsAt(edit.author.node, board.madeAt(edit)).node['unplugged'] === true,
-    hasArrived: (edit) => hasSeenEdit((seenByPlugged ??= board.seenBy(pluggedIds, now)), edit),
+    hasArrived: (edit) => hasSeenEdit((editsSeenByPlugged ??= board.seenBy(pluggedIds, now)), edit),
   };
 }

@@ -39,7 +39,7 @@ export interface ClassMoment {
 }
 
 export interface MomentNode extends ObservedNode {
-  /** Null if it isn't in an election, has crashed, or doesn't report. */
+  /** Null if the node isn't in an election, has crashed, or doesn't report. */
   readonly electionState: NodeElectionState | null;
   /** The node's faults, as in a `NodeCondition`. If a classmate has disconnected it, `unpluggedBy` has their name. */
   readonly condition: AppliedFaults;
@@ -74,7 +74,7 @@ export function liveMoment(
   now: Milliseconds,
 ): ClassMoment {
   const { title, version } = roomState;
-  const rules = rulesInActivity(roomState);
+  const rules = rulesWithActivityCuts(roomState);
   return {
     at: now,
     nodes: nodes.map((node) => ({
@@ -95,7 +95,8 @@ export function liveMoment(
 
 function liveCondition(node: ObservedNode, { conditions, pulls, choices }: RoomState): AppliedFaults {
   const condition = faultsOf(conditions.find(({ id }) => id === node.id));
-  // A pull is a student's unplugging of a classmate. If the server has died, it stays in the state after it has ended.
+  // A pull is one student's unplugging of another. If the server is down, a pull that has ended stays in the room's
+  // state, so it only counts while the node says that it's unplugged.
   const pull = node.plugged ? undefined : pulls.find(({ id }) => id === node.id);
   return pull ? { ...condition, unpluggedBy: shownName(choices.hidden, pull.by, pull.byName) } : condition;
 }
@@ -103,7 +104,7 @@ function liveCondition(node: ObservedNode, { conditions, pulls, choices }: RoomS
 /** The teacher's link rules, without those of the open lab. */
 export const rulesOf = memoized((roomState: VersionedRules) => new LinkRules(roomState));
 
-const rulesInActivity = memoized((roomState: RoomState) => {
+const rulesWithActivityCuts = memoized((roomState: RoomState) => {
   const activityCuts = activityCutsOf(roomState.choices);
   return activityCuts.length === 0
     ? rulesOf(roomState)
@@ -113,10 +114,11 @@ const rulesInActivity = memoized((roomState: RoomState) => {
 /** The cuts between the two sides of the board's scene, a guided exercise. Empty unless it has split the class. */
 export const sceneCutsOf = memoized((choices: ProtocolOptions): readonly LinkRule[] => {
   const scene = shownScene(choices);
+  // `wall` is set while the sides are split.
   return scene?.wall ? partition(Object.values(scene.sides), 'cut') : [];
 });
 
-/** The rules with which a lab or the board's scene splits the class. A lab's other rules would clutter the picture. */
+/** The rules with which a lab or the board's scene splits the class. A lab's other rules would clutter the view. */
 function activityCutsOf(choices: ProtocolOptions): readonly LinkRule[] {
   const { lesson: activity } = choices;
   if (activity?.phase !== 'play') return sceneCutsOf(choices);
@@ -147,9 +149,11 @@ export function replayMoment(
       name: names.get(id) ?? id,
       incarnation: traceIndex.incarnationAt(id, at),
       isSimulated: false,
-      state: stateOf(runState, condition, linkedIds.has(id)),
+      state: replayedNodeState(runState, condition, linkedIds.has(id)),
       plugged: condition['unplugged'] !== true,
+      // A trace doesn't say whether a node was connected to the server.
       present: true,
+      // Whether the trace has any event of this node by then.
       watched: runState !== 'never-seen',
       electionState: runState === 'up' || runState === 'paused' ? electionStateAt(traceIndex, id, at) : null,
       condition,
@@ -186,8 +190,8 @@ function replayedLink(
   b: NodeId,
   at: Milliseconds,
 ): MomentLink {
-  const aToB = ruleOf(activeFaults.get(a)!, b);
-  const bToA = ruleOf(activeFaults.get(b)!, a);
+  const aToB = combinedLinkFaults(activeFaults.get(a)!, b);
+  const bToA = combinedLinkFaults(activeFaults.get(b)!, a);
   const stateAtEnd = (node: NodeId, peer: NodeId): LinkState | null => {
     if (traceIndex.stateAt(node, at) === 'never-seen') return null;
     if ((node === a ? aToB : bToA).cut === true) return 'cut';
@@ -205,7 +209,7 @@ function replayedLink(
   };
 }
 
-function stateOf(runState: RunState, condition: AppliedFaults, isLinked: boolean): NodeState | null {
+function replayedNodeState(runState: RunState, condition: AppliedFaults, isLinked: boolean): NodeState | null {
   switch (runState) {
     case 'never-seen':
       return null;
@@ -221,12 +225,13 @@ function stateOf(runState: RunState, condition: AppliedFaults, isLinked: boolean
   }
 }
 
-/** A trace stores rules as in a room's state. A student's cut comes on top of the teacher's rule. */
-function ruleOf({ links }: ActiveFaults, to: NodeId): LinkFaults {
+/** One link can have several rules, such as the teacher's and a student's cut. */
+function combinedLinkFaults({ links }: ActiveFaults, to: NodeId): LinkFaults {
   return Object.assign({}, ...links.filter((link) => link.to === to).map(({ rule }) => rule)) as LinkFaults;
 }
 
 function latestChangeAt(traceIndex: TraceIndex, at: Milliseconds): ClassMoment['latestChange'] {
+  // An order is a change of the room's state, which has a version, or an instruction to one node, which has none.
   for (const order of traceIndex.orders().reverse()) {
     if (order.at <= at && order.version !== null) {
       return order.version === 0 ? null : { title: order.title, version: order.version };
@@ -246,9 +251,8 @@ function electionStateAt(traceIndex: TraceIndex, id: NodeId, at: Milliseconds): 
 function timeoutShareLeftAt(traceIndex: TraceIndex, id: NodeId, at: Milliseconds): number | null {
   const [wait] = traceIndex.elections.waits.datedAt(id, at);
   if (wait === undefined) return null;
-  // The node recorded how much of its election timeout was left (`leftMs`), and the whole timeout (`ofMs`).
-  const [leftMs, ofMs] = [Number(wait.value['leftMs']), Number(wait.value['ofMs'])];
-  const shareLeft = (leftMs - (at - wait.at)) / ofMs;
+  const [leftMs, wholeTimeoutMs] = [Number(wait.value['leftMs']), Number(wait.value['ofMs'])];
+  const shareLeft = (leftMs - (at - wait.at)) / wholeTimeoutMs;
   return shareLeft > 0 ? Math.min(1, shareLeft) : null;
 }
 
@@ -260,6 +264,7 @@ const electionStateSchema = v.object({
   term: v.number(),
 });
 
+/** The fields of a node's condition that are set, without its id. */
 function faultsOf(condition: NodeCondition | undefined): AppliedFaults {
   const { id: _id, ...fields } = condition ?? { id: '' };
   return Object.fromEntries(

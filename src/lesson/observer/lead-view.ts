@@ -1,10 +1,10 @@
 import {
-  textOf,
+  answerTextOf,
   type AnyLab,
   type AnyLabTypes,
   type Chart,
-  type Group,
-  type Groups,
+  type PlayerGroup,
+  type PlayerGroups,
   type PlayerView,
 } from '../lab-kit/lab.ts';
 import { finishedGroups, scriptOf } from '../lab-kit/director.ts';
@@ -24,7 +24,8 @@ import { type PlayedRound, ROUND_FIELDS, type RoundResult } from './played-round
 
 /**
  * Works out what the teacher's page shows of the activity (the open lab or question), and a round's result and charts.
- * `activity-view.ts` explains each field of the view.
+ * `activity-view.ts` explains each field of the view. A measure defines a number that a lab's round yields, and a
+ * measurement is its value in one round.
  */
 
 export interface LeadViewInput {
@@ -42,7 +43,6 @@ export interface LeadViewInput {
   readonly rounds: readonly PlayedRound[];
 }
 
-/** Works out the teacher's view of the open lab, from the activity's state and what the nodes have reported. */
 export function leadView({
   lab,
   activity,
@@ -59,8 +59,8 @@ export function leadView({
   const expectedStudents = students.filter(
     ({ id, state }) => answersById.has(id) || (state !== 'asleep' && state !== 'joining' && state !== null),
   );
-  const counts = activity.answers ?? answerCountsOf(roundState, activity);
-  const { before = '', ask = '' } = activity.question ?? {};
+  const answerCounts = activity.answers ?? answerCountsOf(roundState, activity);
+  const { setup = '', text: questionText = '' } = activity.question ?? {};
   const nodeOf = (id: NodeId) => nodes.find((node) => node.id === id);
   const nameOf = (id: NodeId) => nodeOf(id)?.name ?? '';
   const groups = roundState.groups();
@@ -72,13 +72,15 @@ export function leadView({
   const finishedIds = new Set(finished.map(({ id }) => id));
   const unfinishedIds = isPlaying ? groups.flat().flatMap(({ id }) => (finishedIds.has(id) ? [] : id)) : [];
   const playerIds = new Set(activity.groups.flat());
+  // The buttons that the round waits for students to press.
   const openChoices = activity.phase === 'play' ? roundState.openChoices.filter(({ id }) => !isAsleep(id)) : [];
   const unanswered = activity.phase === 'ask' ? expectedStudents.filter(({ id }) => !answersById.has(id)) : [];
-  const authors = groups.flat().filter(({ ownCode }) => ownCode !== null);
+  const codeAuthors = groups.flat().filter(({ ownCode }) => ownCode !== null);
   const measures = isOver ? (activity.measures ?? measurementsOf(lab, activity, groups)) : [];
-  const isCounted = !activity.isDisturbed && authors.length === 0;
-  const played = { ...activity, isCounted };
-  // A replayed run of the simulator has no question and no script.
+  // A round is left out of the charts if the teacher injected a fault by hand, or a student's own code ran.
+  const isCounted = !activity.isDisturbed && codeAuthors.length === 0;
+  const thisRound = { ...activity, isCounted };
+  // The script is the round's list of steps. A replayed run of the simulator has no question and no script.
   const script = activity.question ? scriptOf(lab, activity.settings) : [];
   const isSecret = (question: string) => lab.choices?.[question]?.isSecret === true;
   const chooserNamesAmong = (ids: readonly NodeId[]) => {
@@ -93,7 +95,7 @@ export function leadView({
     ...namesOf(ids.filter((id) => isAsleep(id) && unfinishedIds.includes(id))),
     ...chooserNamesAmong(ids),
   ];
-  const cardOf = (group: Group<AnyLabTypes>) => ({
+  const cardOf = (group: PlayerGroup<AnyLabTypes>) => ({
     name: teamNameOf(activity.groups, group[0].id, lab.groups !== undefined),
     live: lab.live?.(group, activity.settings) ?? null,
     awaitedNames: awaitedNamesAmong(group.map(({ id }) => id)),
@@ -103,21 +105,22 @@ export function leadView({
     name: lab.name,
     title: lab.title,
     usesBoard: lab.uses?.board === true,
-    focus: lab.focus?.(activity.settings) ?? null,
+    focus: lab.boardFocus?.(activity.settings) ?? null,
     players: activity.groups,
     variant: variantOf(lab, activity.settings),
     phase: activity.phase,
     round: activity.number,
-    before,
-    ask,
+    setup,
+    question: questionText,
     settings: activity.settings,
     size: activity.size,
     teamCount: lab.groups ? 0 : activity.teams.length,
     answers: lab.question(activity.settings, activity.size).answers.map((answer) => {
-      const text = textOf(answer);
-      return { text, count: counts[text] ?? 0, isRight: typeof answer !== 'string' };
+      const text = answerTextOf(answer);
+      // A lab marks a right answer by wrapping its text in an object.
+      return { text, count: answerCounts[text] ?? 0, isRight: typeof answer !== 'string' };
     }),
-    answeredCount: Object.values(counts).reduce((sum, count) => sum + count, 0),
+    answeredCount: Object.values(answerCounts).reduce((sum, count) => sum + count, 0),
     expectedCount: expectedStudents.length,
     quietSimulatedCount: nodes.length - students.length,
     awayCount: students.length - expectedStudents.length,
@@ -128,9 +131,9 @@ export function leadView({
     otherSleeperNames: nodes.flatMap(({ id, name, state }) => (state === 'asleep' && !playerIds.has(id) ? name : [])),
     dropoutNames: namesOf(activity.gone),
     startedOverWithout: namesOf(lostPlayers),
-    steps: script.map(({ label, howFar }, index) => ({
+    steps: script.map(({ label, progress }, index) => ({
       label,
-      progress: howFar && groups[0] ? howFar(groups[0]) : null,
+      progress: progress && groups[0] ? progress(groups[0]) : null,
       isDone: isOver || index < activity.step,
     })),
     groups: groups.map((group) =>
@@ -140,7 +143,7 @@ export function leadView({
         isSimulated: nodeOf(player.id)?.isSimulated ?? false,
         badge: shortened(lab.badge?.(player.reported) ?? '') || null,
         roleTitle: shortened(lab.role(player, activity.settings, nameOf).title),
-        revealedSecret: isOver ? (lab.reveals?.(player.secret) ?? null) : null,
+        revealedSecret: isOver ? (lab.describeSecret?.(player.secret) ?? null) : null,
         latestReport: latestReportOf(player),
       })),
     ),
@@ -150,7 +153,7 @@ export function leadView({
     ),
     isDisturbed: activity.isDisturbed,
     sharedBy: activity.code?.by ?? null,
-    authors: activity.code ? [] : authors.map(({ id }) => ({ id, name: nameOf(id) })),
+    authors: activity.code ? [] : codeAuthors.map(({ id }) => ({ id, name: nameOf(id) })),
     isCounted,
     canEnd: activity.phase !== 'play' || groups.length > 0,
     result: activity.result,
@@ -164,9 +167,9 @@ export function leadView({
     why: lab.explanation,
     variants: Object.entries(lab.variants).map(([label, settings]) => ({ label, settings })),
     measures,
-    plot: isOver && lab.chart?.kind !== 'table' ? plotOf(lab, played, groups, measures, rounds) : null,
+    plot: isOver && lab.chart?.kind !== 'table' ? plotOf(lab, thisRound, groups, measures, rounds) : null,
     dots: isOver ? scatterPlotOf(lab, groups) : null,
-    table: isOver ? tableOf(lab, played, measures, rounds) : null,
+    table: isOver ? tableOf(lab, thisRound, measures, rounds) : null,
     simulatedRun: isOver ? simulatedRunOf(lab, activity, groups) : null,
   };
 }
@@ -175,14 +178,14 @@ export function leadView({
 export function playedRound(view: TeacherActivityView, lab: AnyLab, at: Milliseconds): PlayedRound {
   const storedFields = Object.fromEntries(ROUND_FIELDS.map((field) => [field, view[field]])) as unknown as RoundResult;
   const settingTexts = Object.entries(lab.settings as SettingsByName).map(
-    ([setting, { label, of: allowed }]) => [label, settingValueText(view.settings[setting]!, allowed)] as const,
+    ([setting, { label, values: allowed }]) => [label, settingValueText(view.settings[setting]!, allowed)] as const,
   );
   return { ...storedFields, at, settingTexts };
 }
 
 /** The newest report: everything that was reported at the same time. */
-function latestReportOf({ reported, at }: PlayerView<AnyLabTypes>): LatestReport | null {
-  const times = at as { readonly [field: string]: Milliseconds };
+function latestReportOf({ reported, reportedAt }: PlayerView<AnyLabTypes>): LatestReport | null {
+  const times = reportedAt as { readonly [field: string]: Milliseconds };
   const newestAt = Math.max(...Object.values(times));
   const fields = Object.keys(reported).filter((field) => times[field] === newestAt);
   return fields.length === 0 ? null : Object.fromEntries(fields.map((field) => [field, reported[field]]));
@@ -190,17 +193,17 @@ function latestReportOf({ reported, at }: PlayerView<AnyLabTypes>): LatestReport
 
 /**
  * A round's result. If `isEarly`, the teacher didn't wait for the last step. The round then confirms no answer, and
- * counts as disturbed, which keeps it out of the charts. `own` has each student's personal result.
+ * counts as disturbed, which keeps it out of the charts.
  */
 export function resultOf(
   lab: AnyLab,
   activity: Pick<Activity, 'settings' | 'question' | 'isDisturbed'>,
-  groups: Groups<AnyLabTypes>,
+  groups: PlayerGroups<AnyLabTypes>,
   isEarly: boolean,
 ): Pick<Activity, 'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed'> {
   const { settings, question } = activity;
   const result = lab.result(groups, settings);
-  const own = groups.flatMap((group) =>
+  const personalResults = groups.flatMap((group) =>
     group.flatMap((player) => {
       const text = lab.personalResult?.(player, group) ?? null;
       return text === null ? [] : [[player.id, shortened(text, MAX_ACTIVITY_TEXT_LENGTH)] as const];
@@ -210,22 +213,22 @@ export function resultOf(
   return {
     // The room's state rejects long texts, and a node's report could make this one long.
     result: shortened(isEarly ? `Ended early. ${result}` : result, MAX_ACTIVITY_TEXT_LENGTH),
-    // If somebody has left, the outcome may not be one of the answers.
+    // The outcome is the answer that turned out right. If somebody has left, it may be none of the question's answers.
     outcome: !isEarly && question?.answers.includes(outcome) ? outcome : null,
-    // A round that ended early can only have broken an ‘always’ property.
+    // A round that ended early can only have broken a safety (‘always’) property.
     broken: brokenProperties(lab, settings, groups).flatMap(({ kind, name }) =>
       isEarly && kind !== 'always' ? [] : name,
     ),
     isDisturbed: isEarly || activity.isDisturbed,
     measures: measurementsOf(lab, activity, groups),
-    own: Object.fromEntries(own),
+    own: Object.fromEntries(personalResults),
   };
 }
 
 function measurementsOf(
   lab: AnyLab,
   { settings }: Pick<Activity, 'settings'>,
-  groups: readonly Group<AnyLabTypes>[],
+  groups: readonly PlayerGroup<AnyLabTypes>[],
 ): readonly Measurement[] {
   return Object.entries(lab.measures).flatMap(([name, measure]) => {
     const measurement = measured(measure, settings, groups);
@@ -235,10 +238,10 @@ function measurementsOf(
   });
 }
 
-function scatterPlotOf({ chart }: AnyLab, groups: readonly Group<AnyLabTypes>[]): ScatterPlot | null {
+function scatterPlotOf({ chart }: AnyLab, groups: readonly PlayerGroup<AnyLabTypes>[]): ScatterPlot | null {
   if (chart?.kind !== 'dots') return null;
-  const { x, y, of: dotOf } = chart;
-  return { x, y, points: groups.flatMap((group) => group.flatMap((self) => dotOf(self, group) ?? [])) };
+  const { xLabel, yLabel, dotOf } = chart;
+  return { x: xLabel, y: yLabel, points: groups.flatMap((group) => group.flatMap((self) => dotOf(self, group) ?? [])) };
 }
 
 /** Each cell shows the newest round with its settings. */
@@ -250,7 +253,7 @@ function tableOf(
 ): SettingsTable | null {
   if (table?.kind !== 'table') return null;
   const axisOf = (setting: PropertyKey) => {
-    const { label, of: allowed } = (allSettings as SettingsByName)[String(setting)]!;
+    const { label, values: allowed } = (allSettings as SettingsByName)[String(setting)]!;
     return {
       setting: String(setting),
       label,
@@ -258,15 +261,20 @@ function tableOf(
       values: allowed.map((value) => settingValueText(value, allowed)),
     };
   };
-  const [row, outer, inner] = [axisOf(table.rows), axisOf(table.columns[0]), axisOf(table.columns[1])];
+  // Each value of the `outer` setting has a column for each value of the `inner` one.
+  const [row, outer, inner] = [
+    axisOf(table.rowSetting),
+    axisOf(table.columnSettings[0]),
+    axisOf(table.columnSettings[1]),
+  ];
   const earlierRounds = rounds.filter(
     (round) => round.name === name && round.round !== number && round.isCounted !== false,
   );
-  const played = isCurrentCounted ? [...earlierRounds, { settings, measures }] : earlierRounds;
+  const countedRounds = isCurrentCounted ? [...earlierRounds, { settings, measures }] : earlierRounds;
   const cell = (cellSettings: TableCell['settings']): TableCell => {
     const matchesCell = (roundSettings: TableCell['settings']) =>
       Object.entries(cellSettings).every(([setting, value]) => roundSettings[setting] === value);
-    const found = played.findLast((round) => matchesCell(round.settings));
+    const found = countedRounds.findLast((round) => matchesCell(round.settings));
     return { settings: cellSettings, measures: found?.measures ?? null, isCurrent: matchesCell(settings) };
   };
   return {
@@ -285,7 +293,7 @@ function tableOf(
 function simulatedRunOf(
   lab: AnyLab,
   { settings }: Activity,
-  [firstGroup]: readonly Group<AnyLabTypes>[],
+  [firstGroup]: readonly PlayerGroup<AnyLabTypes>[],
 ): TeacherActivityView['simulatedRun'] {
   const run = firstGroup ? (lab.uses?.simulator?.runToShow(firstGroup) ?? null) : null;
   if (run === null) return null;
@@ -293,13 +301,14 @@ function simulatedRunOf(
 }
 
 /**
- * Plots the measures that have a theory and are of the first one's kind (shares or numbers). The x-axis is the only
- * setting that has changed since an earlier round, or else the first.
+ * Plots the measures for which theory predicts a value. They share a y-axis, so the first one decides whether fractions
+ * (shares) or other numbers are plotted. The x-axis is the only setting that has changed since an earlier round, or
+ * else the first.
  */
 function plotOf(
   lab: AnyLab,
   { settings, number, isCounted: isCurrentCounted }: Activity & Pick<TeacherActivityView, 'isCounted'>,
-  groups: readonly Group<AnyLabTypes>[],
+  groups: readonly PlayerGroup<AnyLabTypes>[],
   measures: readonly Measurement[],
   rounds: readonly PlayedRound[],
 ): Plot | null {
@@ -313,8 +322,8 @@ function plotOf(
   const comparableRound = earlierRounds.findLast((round) => changedSettingsOf(round).length === 1);
   const axis = comparableRound ? changedSettingsOf(comparableRound)[0] : Object.keys(allSettings)[0];
   if (axis === undefined) return null;
-  const { label, of: axisValues } = allSettings[axis]!;
-  const played = [
+  const { label, values: axisValues } = allSettings[axis]!;
+  const plottedRounds = [
     ...earlierRounds.filter((round) => changedSettingsOf(round).every((name) => name === axis)),
     ...(isCurrentCounted ? [{ round: number, settings, measures }] : []),
   ];
@@ -328,7 +337,7 @@ function plotOf(
     });
     // A line needs two points.
     if (theory.filter((value) => value !== null).length < 2) return [];
-    const dots = played.flatMap((round) => {
+    const dots = plottedRounds.flatMap((round) => {
       const found = round.measures.find((each) => each.name === name);
       if (found === undefined) return [];
       const valueIndex = axisValues.indexOf(round.settings[axis]!);
@@ -343,7 +352,7 @@ function plotOf(
 }
 
 function barsOf(
-  { label, of: shortNames }: Extract<Chart<AnyLabTypes>, { kind: 'bars' }>,
+  { label, barNames: shortNames }: Extract<Chart<AnyLabTypes>, { kind: 'bars' }>,
   measures: readonly Measurement[],
 ): Plot | null {
   const shownMeasures = measures.filter(({ name }) => name in shortNames);

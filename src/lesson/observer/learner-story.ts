@@ -1,15 +1,17 @@
-import type { AnyLab, AnyLabTypes, Group, Past, Story } from '../lab-kit/lab.ts';
+import type { AnyLab, AnyLabTypes, PlayerGroup, GroupHistory, Story } from '../lab-kit/lab.ts';
 import { drawnIn, storyOf, type TracedRound } from '../lab-kit/story.ts';
 import { MAX_ROWS, type Timeline } from '../../room/activity/timeline.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 
 /**
  * The time diagram that explains a lab's round to somebody who learns alone, among simulated students. It's about the
- * learner's own group, and has a row for their node. If that group has no picture, it's the one that a class would see.
+ * learner's own group, and has a row for their node. If that group has no diagram, it's the one that a class would see.
+ * A lab's `story` says which nodes, messages and decisive `moments` to draw, or is a sentence that says why there's no
+ * diagram.
  */
 export function learnerStoryOf(
   round: TracedRound,
-  groups: readonly Group<AnyLabTypes>[],
+  groups: readonly PlayerGroup<AnyLabTypes>[],
   learner: NodeId,
 ): Timeline | string | null {
   const story: AnyLab['story'] = (group, past, settings) => {
@@ -19,29 +21,25 @@ export function learnerStoryOf(
     // table to its diagram.
     return group.some(({ id }) => id === learner) ? withRowOf(learner, labStory, past) : { ...labStory, moments: [] };
   };
-  const hasPicture = (timeline: Timeline | string | null) => typeof timeline === 'object' && timeline !== null;
+  const isTimeline = (timeline: Timeline | string | null) => typeof timeline === 'object' && timeline !== null;
   const forLearner = { ...round, lab: { ...round.lab, story } };
   const ownGroups = groups.filter((group) => group.some(({ id }) => id === learner));
-  return storyOf(hasPicture(storyOf(forLearner, ownGroups)) ? forLearner : round, groups);
+  return storyOf(isTimeline(storyOf(forLearner, ownGroups)) ? forLearner : round, groups);
 }
 
-/**
- * The learner's messages are left out if there are more than this, and more than the story had: they'd bury its point.
- */
+/** The learner's arrows are left out if they outnumber both this and the story's own, which they would hide. */
 const MAX_ADDED_ARROWS = 6;
 
-/**
- * Adds a row for this node at the bottom, and its messages of the types that the story already shows, if they're few.
- */
-function withRowOf(id: NodeId, story: Story<AnyLabTypes>, past: Past<AnyLabTypes>): Story<AnyLabTypes> {
-  const rows = story.who.map((row) => (typeof row === 'string' ? row : row[0]));
-  if (rows.includes(id) || rows.length >= MAX_ROWS) return story;
-  const drawn = story.messages.filter(drawnIn(story));
-  const withRow = { ...story, who: [...story.who, id] };
+/** Adds a bottom row for this node, and its messages of the types that the story already shows, if they're few. */
+function withRowOf(id: NodeId, story: Story<AnyLabTypes>, past: GroupHistory<AnyLabTypes>): Story<AnyLabTypes> {
+  const rowIds = story.shownNodes.map((row) => (typeof row === 'string' ? row : row[0]));
+  if (rowIds.includes(id) || rowIds.length >= MAX_ROWS) return story;
+  const arrows = story.messages.filter(drawnIn(story));
+  const withRow = { ...story, shownNodes: [...story.shownNodes, id] };
   const ownMessages = past.messages
     .filter(drawnIn(withRow))
-    .filter(({ from, to, type }) => [from, to].includes(id) && drawn.some((message) => message.type === type));
-  const areFew = ownMessages.length <= Math.max(MAX_ADDED_ARROWS, drawn.length);
+    .filter(({ from, to, type }) => [from, to].includes(id) && arrows.some((message) => message.type === type));
+  const areFew = ownMessages.length <= Math.max(MAX_ADDED_ARROWS, arrows.length);
   return {
     ...withRow,
     messages: [...story.messages.filter(({ from, to }) => from !== id && to !== id), ...(areFew ? ownMessages : [])],

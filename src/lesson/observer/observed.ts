@@ -6,14 +6,17 @@ import type { LinkState, NodeState, LinkPath } from '../../node/wire/link-messag
  * teacher's, live or from a recording.
  */
 
-/** A node can't know that its phone is `asleep`. An observer can, because simulated faults don't touch its links. */
+/**
+ * A node can't know that its phone is `asleep`. An observer can: simulated faults don't touch the observer's own links,
+ * so silence on them is real.
+ */
 export type ObservedState = NodeState | 'asleep';
 
 export interface ObservedNode {
   readonly id: NodeId;
   readonly name: string;
   readonly incarnation: Incarnation;
-  /** A simulated student, in this page. */
+  /** Whether it's a simulated student that runs in this page. */
   readonly isSimulated: boolean;
   /** Only a simulated student can have one. */
   readonly habit?: Habit;
@@ -27,7 +30,7 @@ export interface ObservedNode {
   readonly state: ObservedState | null;
 }
 
-/** Whether what a node has last reported can be taken for what it believes now. */
+/** Whether the node is known to be neither crashed nor asleep, so that its last report still holds. */
 export const isRunning = ({ state }: Pick<ObservedNode, 'state'>): boolean =>
   state !== null && state !== 'crashed' && state !== 'asleep';
 
@@ -40,7 +43,7 @@ export interface ObservedLink {
   readonly b: NodeId;
   readonly fromA: LinkState | null;
   readonly fromB: LinkState | null;
-  /** How it's connected, such as directly or through a relay. */
+  /** How the ends are connected, such as directly or through a relay. */
   readonly path: LinkPath | null;
   readonly rttMs: Milliseconds | null;
 }

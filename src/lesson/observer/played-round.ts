@@ -4,7 +4,7 @@ import type { TeacherActivityView } from './activity-view.ts';
 
 /** A round of a lab that has ended, as recordings and saved lessons keep it. */
 
-/** The fields of the teacher's view that are stored: first the round's setup, and then its result. */
+/** The stored fields of the teacher's view (`activity-view.ts`): first the round's setup, and then its result. */
 export const ROUND_FIELDS = [
   ...([
     'name',
@@ -16,8 +16,8 @@ export const ROUND_FIELDS = [
     'round',
     'settings',
     'size',
-    'before',
-    'ask',
+    'setup',
+    'question',
     'answers',
     'answeredCount',
   ] as const),
@@ -40,14 +40,10 @@ export type RoundResult = Pick<TeacherActivityView, (typeof ROUND_FIELDS)[number
 export interface PlayedRound extends RoundResult {
   /** When it ended. */
   readonly at: Milliseconds;
-  /** The settings in words. */
   readonly settingTexts: readonly (readonly [label: string, value: string])[];
 }
 
-/**
- * The annotation that the teacher's page adds to its recording whenever the activity (the open lab or question)
- * changes.
- */
+/** The teacher's page adds this to its recording whenever the activity (the open lab or question) changes. */
 export interface ActivityAnnotation {
   readonly activity: Activity;
   readonly simulatedIds: readonly NodeId[];

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { hasFinished, scriptOf } from '../lab-kit/director.ts';
-import type { AnyLabTypes, Group, Groups } from '../lab-kit/lab.ts';
+import type { AnyLabTypes, PlayerGroup, PlayerGroups } from '../lab-kit/lab.ts';
 import { type TracedRound, storyOf } from '../lab-kit/story.ts';
 import type { RoundOutcome } from '../lead/state.ts';
 import { activityStorySchema } from '../../room/activity/activity-schema.ts';
@@ -20,12 +20,12 @@ import { resultOf } from './lead-view.ts';
 /** What the teacher's page knows about a round at the moment when it ends. */
 export interface EndedRound extends Pick<TracedRound, 'lab' | 'trace' | 'rules' | 'nameOf'> {
   readonly activity: Activity;
-  readonly groups: Groups<AnyLabTypes>;
+  readonly groups: PlayerGroups<AnyLabTypes>;
   /** The node of somebody who learns alone, among simulated students. The story is then about that node. */
   readonly learner?: NodeId | undefined;
-  /** For labs whose story is about a run of the simulator. */
+  /** Gives the diagram of the simulator's run with this number, for labs whose story is about such a run. */
   readonly timelineOfRun: (runNumber: number) => Promise<Timeline>;
-  /** Gets what a lab's story has thrown. */
+  /** Called if the lab's code throws while it builds the story. */
   readonly onError: (error: unknown) => void;
 }
 
@@ -33,30 +33,35 @@ export interface RoundEnd {
   /** What goes into the room's state, for every page to show. */
   readonly outcome: RoundOutcome;
   /** The groups whose ending the class sees. Empty if the round has no result. */
-  readonly typicalGroups: readonly Group<AnyLabTypes>[];
+  readonly typicalGroups: readonly PlayerGroup<AnyLabTypes>[];
 }
 
 const NO_RESULT_TEXT = 'Ended early, before there was a result.';
 
-export const hasGroups = (groups: readonly Group<AnyLabTypes>[]): groups is Groups<AnyLabTypes> => groups.length > 0;
+export const hasGroups = (groups: readonly PlayerGroup<AnyLabTypes>[]): groups is PlayerGroups<AnyLabTypes> =>
+  groups.length > 0;
 
 /**
- * Works out a round's result and story. The teacher can end a round at any moment, but a lab's sentences assume that it
- * got far enough. So a group only counts if it has finished the script, or the lab says that it has a result.
+ * The teacher can end a round at any moment, but a lab's sentences assume that it got far enough. So a group only
+ * counts if it has finished all steps of the lab's script, or the lab says that it has a result.
  */
 export async function endRound(round: EndedRound): Promise<RoundEnd> {
   const { lab, activity, groups } = round;
   const currentStep = scriptOf(lab, activity.settings)[activity.step];
-  const isFinished = (group: Group<AnyLabTypes>) => hasFinished(lab, activity.settings, activity.step, group);
+  const isFinished = (group: PlayerGroup<AnyLabTypes>) => hasFinished(lab, activity.settings, activity.step, group);
   const isEarly = !groups.every(isFinished);
-  const groupsWithResult = groups.filter((group) => isFinished(group) || lab.hasResult?.(group, activity.settings));
-  const teamIndexOf = ([{ id }]: Group<AnyLabTypes>) => activity.groups.findIndex((ids) => ids.includes(id));
+  const groupsWithResult = groups.filter(
+    (group) => isFinished(group) || lab.hasEarlyResult?.(group, activity.settings),
+  );
+  const teamIndexOf = ([{ id }]: PlayerGroup<AnyLabTypes>) => activity.groups.findIndex((ids) => ids.includes(id));
+  // `result` is the headline, `outcome` the answer that turned out right, and `broken` lists violated properties.
   const unfinished = {
     result: NO_RESULT_TEXT,
     outcome: null,
     broken: [],
     story: `The step ‘${currentStep?.label}’ wasn’t over yet. Play it again to see how the round ends.`,
   };
+  // `own` has students' personal results, and `isDisturbed` keeps a round out of the charts.
   if (!hasGroups(groupsWithResult))
     return { outcome: { ...unfinished, endings: [], measures: [], own: {}, isDisturbed: true }, typicalGroups: [] };
 
@@ -66,17 +71,18 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
     const { outcome, result, broken } = resultOf(lab, activity, team, isEarly);
     teamEndings.push({ team: teamIndexOf(team[0]), outcome, result, broken, story: await storyOrNothing(round, team) });
   }
+  // Groups of fixed sizes (`lab.groups`), such as pairs, share one ending, so unfinished ones get none of their own.
   const groupsWithoutResult = lab.groups ? [] : groups.filter((group) => !groupsWithResult.includes(group));
   const groupsOf = ({ team }: TeamEnding) => teams.find(([first]) => teamIndexOf(first) === team)!;
   const endings = [
     ...examplesFirst(lab, activity.groups, teamEndings, groupsOf),
     ...groupsWithoutResult.map((group) => ({ team: teamIndexOf(group), ...unfinished })),
   ];
-  const { team: typicalTeam, ...ending } = endings[0]!;
+  const { team: typicalTeam, ...typicalEnding } = endings[0]!;
   return {
     outcome: {
       ...resultOf(lab, activity, groupsWithResult, isEarly),
-      ...ending,
+      ...typicalEnding,
       endings: endings.length > 1 ? endings : [],
     },
     typicalGroups: teams.find(([first]) => teamIndexOf(first) === typicalTeam)!,
@@ -84,13 +90,13 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
 }
 
 /** A hostile tab can report what no story expects. Then the round still gets its result. */
-async function storyOrNothing(round: EndedRound, groups: Groups<AnyLabTypes>): Promise<Activity['story']> {
+async function storyOrNothing(round: EndedRound, groups: PlayerGroups<AnyLabTypes>): Promise<Activity['story']> {
   const { number, settings } = round.activity;
   try {
     const simulator = round.lab.uses?.simulator;
-    const run = simulator?.runToShow(groups[0]);
-    const story = run
-      ? withSummary(await round.timelineOfRun(run.number), simulator!.summary(groups[0], settings))
+    const simulatedRun = simulator?.runToShow(groups[0]);
+    const story = simulatedRun
+      ? withSummary(await round.timelineOfRun(simulatedRun.number), simulator!.summary(groups[0], settings))
       : round.learner
         ? learnerStoryOf({ ...round, number, settings }, groups, round.learner)
         : storyOf({ ...round, number, settings }, groups);

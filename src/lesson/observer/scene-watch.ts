@@ -17,7 +17,9 @@ const MERGED_SHARE = 0.9;
 export interface SceneEnvironment {
   nodes(): readonly ObservedNode[];
   traceIndex(): TraceIndex;
+  /** The students' words that the teacher has hidden, such as insults. */
   hidden(): Hidden;
+  /** The real time, whatever the nodes' clocks have been set to. */
   trueTime(): Milliseconds;
   readonly engines: {
     /** Resolves once the engine has arrived, or failed to. One that has failed isn't downloaded again. */
@@ -29,8 +31,8 @@ export interface SceneEnvironment {
 }
 
 /**
- * Reads the shared board for the teacher's page, while that leads the board's scene: a guided exercise in which two
- * sides write apart, and are merged. It's only loaded when a scene opens, because it needs the merge engines.
+ * Reads the shared board for the teacher's page, during the board's scene: a guided exercise in which two sides write
+ * apart, and are merged. This class is only loaded when a scene opens, because it needs the merge engines.
  */
 export class SceneWatch {
   readonly #page: SceneEnvironment;
@@ -47,6 +49,8 @@ export class SceneWatch {
   /** What `forward` in `../board-scene/steps.ts` needs to know of the class. */
   sceneClassOf(scene: BoardScene): SceneClass {
     const hidden = this.#page.hidden();
+    // The bag has the first few texts that students added. Later, one side removes one of them (the disputed one) while
+    // the other adds it again.
     const bag = bagOf(this.#liveClassOf(scene).edits);
     return {
       nodes: this.#page.nodes().map(({ id }) => id),
@@ -54,7 +58,7 @@ export class SceneWatch {
     };
   }
 
-  /** Whether anybody has written in the furthest act, which is one split and its merge. */
+  /** Whether anybody has written in the latest act that the class has reached. An act is one split and its merge. */
   hasWritten(scene: BoardScene): boolean {
     return hasWrittenIn(scene, STEPS[scene.reached]!.act, this.#liveClassOf(scene).edits);
   }
@@ -66,8 +70,8 @@ export class SceneWatch {
     const seenByAny = board.seenBy(awake, now);
     const dueEdits = edits.filter((edit) => hasSeenEdit(seenByAny, edit));
     const hasAll = (id: NodeId) => {
-      const seen = board.seenBy([id], now);
-      return dueEdits.every((edit) => hasSeenEdit(seen, edit));
+      const versionVector = board.seenBy([id], now);
+      return dueEdits.every((edit) => hasSeenEdit(versionVector, edit));
     };
     return awake.filter(hasAll).length >= MERGED_SHARE * awake.length;
   }
@@ -76,15 +80,15 @@ export class SceneWatch {
   hasAllEdits(scene: BoardScene): boolean {
     const { edits, awake } = this.#liveClassOf(scene);
     const board = this.#boardOf(scene);
-    const theirEditCount = seenEditCount(board.seenBy(awake, this.#page.trueTime()));
-    return awake.some((id) => board.hasHeardFrom(id)) && edits.length >= theirEditCount;
+    const awakeEditCount = seenEditCount(board.seenBy(awake, this.#page.trueTime()));
+    return awake.some((id) => board.hasHeardFrom(id)) && edits.length >= awakeEditCount;
   }
 
   /** Merges an act's edits in each engine, and returns what each has kept. */
   async judge(scene: BoardScene, act: Exclude<SceneAct, 'together'>): Promise<BoardScene['outcomes']> {
-    const live = this.#liveClassOf(scene);
+    const liveClass = this.#liveClassOf(scene);
     // The observer's list of edits goes on growing while the engines work.
-    const evidence = { ...live, edits: [...live.edits] };
+    const evidence = { ...liveClass, edits: [...liveClass.edits] };
     await this.loadLibraries();
     const { engines } = this.#page;
     const crdts = new Map(SCENE_CRDTS.flatMap((name) => (engines.get(name) ? [[name, engines.get(name)!]] : [])));
@@ -93,22 +97,21 @@ export class SceneWatch {
       : { [act]: await this.#page.runInSlices(judgeList(scene, act, evidence, crdts)) };
   }
 
-  /**
-   * What a simulated student would write now. Empty if that's nothing, or if its board isn't there yet.
-   *
-   * @param thing what it adds, if the step is for adding to the list
-   */
-  editsFor(scene: BoardScene, id: NodeId, thing: string): BoardAction[] {
+  /** What a simulated student would write now, if its board has loaded. `textToAdd` is its next item for the list. */
+  editsFor(scene: BoardScene, id: NodeId, textToAdd: string): BoardAction[] {
     const nodes = this.#page.nodes();
     const board = this.#boardOf(scene);
     if (!board.hasHeardFrom(id) || !nodes.some((node) => node.id === id && isRunning(node))) return [];
+    // While the class is split (`wall`), a node without a side doesn't write.
     if (scene.wall !== null && sideOf(scene, id) === null) return [];
-    const seen = board.seenBy([id], this.#page.trueTime());
-    const edits = this.#liveClassOf(scene).edits.filter((edit) => hasSeenEdit(seen, edit));
+    const versionVector = board.seenBy([id], this.#page.trueTime());
+    const edits = this.#liveClassOf(scene).edits.filter((edit) => hasSeenEdit(versionVector, edit));
+    // The edits behind the buttons that a real student's page would show now.
     const { add, disagree, becomeCaptain } = offersFor(scene, { id, edits, isPlugged: true, classSize: nodes.length });
-    // A simulated student only names itself captain if its side has no real student who could do that.
+    // The captain is a register that both sides write, to cause a conflict. A simulated student only writes it if its
+    // side has no real student who could.
     const hasRealStudents = nodes.some((node) => !node.isSimulated && sideOf(scene, node.id) === sideOf(scene, id));
-    return [add?.(thing), disagree, hasRealStudents ? null : becomeCaptain].flatMap((actions) => actions ?? []);
+    return [add?.(textToAdd), disagree, hasRealStudents ? null : becomeCaptain].flatMap((actions) => actions ?? []);
   }
 
   #boardOf({ edition }: BoardScene) {

@@ -9,10 +9,10 @@ export const CHECK_EVERY_MS: Milliseconds = 500;
  */
 export const SILENT_AFTER_CHECKS = 8;
 
-/** More than a class has in a day. The oldest are forgotten. */
+/** A class's phones fall asleep less often than this in a day. Beyond it, the oldest sleeps are forgotten. */
 const MAX_SLEEPS_KEPT = 2_000;
 
-/** `hidden`: its student doesn't see it, but its node still runs. `suspended`: nothing is heard from it. */
+/** A `hidden` page is out of its student's sight, but its node still runs. Nothing is heard from a `suspended` one. */
 export type SleepDepth = 'hidden' | 'suspended';
 
 /** A sleep that has ended. */
@@ -68,7 +68,7 @@ export class Sleepers {
     return [...this.#pages].flatMap(([id, { asleepSince }]) => (asleepSince === null ? [] : id));
   }
 
-  /** Null for a page that is awake, or that this one knows nothing about. */
+  /** Null for a page that is awake, or that the teacher's page knows nothing about. */
   depthOf(id: NodeId): SleepDepth | null {
     const page = this.#pages.get(id);
     if (page === undefined || page.asleepSince === null) return null;
@@ -76,8 +76,7 @@ export class Sleepers {
   }
 
   /**
-   * Call this for every message from a page. Any of them shows that it runs, and a heartbeat may queue behind many
-   * others.
+   * Call this for every message from a page: any shows that the page runs, and a heartbeat may queue behind others.
    * @param isHidden undefined unless the message is a heartbeat
    */
   onMessage(id: NodeId, incarnation: Incarnation, isHidden?: boolean): void {

@@ -17,9 +17,8 @@ import {
 import { listed } from '../lab-kit/wording.ts';
 
 /**
- * Checks a lesson plan that comes from a file, a link or the console. A plan is a list of items, which its file and its
- * error messages call steps. People write plans by hand, so each problem is a sentence that says what to do, together
- * with the place where it is.
+ * Checks a lesson plan that comes from a file, a link or the console. Its items are called steps in files and error
+ * messages. People write plans by hand, so each problem says where it is and what to do.
  */
 
 /** Even the plan of the whole course has fewer items. */
@@ -29,7 +28,8 @@ export const MAX_ITEMS = 100;
 export const MAX_ANSWERS = 8;
 
 /**
- * In characters. All but the speaker's notes have to fit on the projector. `why` explains a question's right answer.
+ * In characters. All but the speaker's notes have to fit on the projector. `task` tells the class what to write on the
+ * shared board, and `why` explains a question's right answer.
  */
 export const MAX_LENGTHS = { title: 100, task: MAX_TASK_LENGTH, question: 300, answer: 150, why: 500, notes: 2_000 };
 
@@ -61,10 +61,8 @@ export class PlanProblem extends Error {
 
 type Fields = { readonly [name: string]: unknown };
 
-/**
- * The fields that each kind of item may have. A `watch` item lets the class play freely with a service, such as gossip.
- */
-const FIELDS: { readonly [Kind in ItemKind]: readonly string[] } = {
+/** A `watch` item is free play with a service, such as gossip. An `example` is a prepared case of conflicting edits. */
+const ALLOWED_FIELDS: { readonly [Kind in ItemKind]: readonly string[] } = {
   lab: ['lab', 'settings', 'notes'],
   watch: ['watch', 'task', 'notes'],
   example: ['example', 'notes'],
@@ -74,7 +72,7 @@ const FIELDS: { readonly [Kind in ItemKind]: readonly string[] } = {
 
 /** Rejects with the first `PlanProblem`. It loads the labs whose settings the plan changes. */
 export async function checkedPlan(input: unknown, catalogue: Catalogue): Promise<Plan> {
-  if (!hasFields(input)) throw new PlanProblem([], 'A plan has a ‘title’ and a list of ‘steps’.');
+  if (!isRecord(input)) throw new PlanProblem([], 'A plan has a ‘title’ and a list of ‘steps’.');
   rejectOtherFields(input, ['title', 'steps'], []);
   const title = requiredText(input['title'], ['title'], 'The title', MAX_LENGTHS.title);
   const rawItems = input['steps'];
@@ -88,10 +86,10 @@ export async function checkedPlan(input: unknown, catalogue: Catalogue): Promise
 }
 
 async function checkedItem(item: unknown, path: PlanPath, catalogue: Catalogue): Promise<Item> {
-  const kind = hasFields(item) ? ITEM_KINDS.find((each) => each in item) : undefined;
-  if (!hasFields(item) || kind === undefined)
+  const kind = isRecord(item) ? ITEM_KINDS.find((each) => each in item) : undefined;
+  if (!isRecord(item) || kind === undefined)
     throw new PlanProblem(path, `A step begins with ${quotedList(ITEM_KINDS, 'or')}.`);
-  rejectOtherFields(item, FIELDS[kind], path);
+  rejectOtherFields(item, ALLOWED_FIELDS[kind], path);
   const speakerNotes = optionalText(item['notes'], [...path, 'notes'], 'The note', MAX_LENGTHS.notes);
   return { ...(await contentOf(kind, item, path, catalogue)), ...(speakerNotes && { notes: speakerNotes }) };
 }
@@ -121,13 +119,13 @@ function freePlayItem(service: Service, rawTask: unknown, path: PlanPath): FreeP
 
 async function labItem(lab: string, settings: unknown, path: PlanPath, catalogue: Catalogue): Promise<LabItem> {
   if (settings === undefined || settings === null) return { lab };
-  if (!hasFields(settings)) throw new PlanProblem(path, 'Each setting is a name with a value, such as ‘loss: 0.3’.');
+  if (!isRecord(settings)) throw new PlanProblem(path, 'Each setting is a name with a value, such as ‘loss: 0.3’.');
   if (Object.keys(settings).length === 0) return { lab };
   const labSettings = (await catalogue.labNamed(lab))!.settings as { readonly [name: string]: Setting<Json> };
   for (const [name, value] of Object.entries(settings)) {
-    const { of } = labSettings[checkedName(name, Object.keys(labSettings), [...path, name], 'setting')]!;
-    if (!of.includes(value as Json))
-      throw new PlanProblem([...path, name], `‘${name}’ can be ${quotedList(of.map(String), 'or')}.`);
+    const { values } = labSettings[checkedName(name, Object.keys(labSettings), [...path, name], 'setting')]!;
+    if (!values.includes(value as Json))
+      throw new PlanProblem([...path, name], `‘${name}’ can be ${quotedList(values.map(String), 'or')}.`);
   }
   return { lab, settings: settings as NonNullable<LabItem['settings']> };
 }
@@ -157,7 +155,7 @@ function questionItem(item: Fields, path: PlanPath): QuestionItem {
   return { question, answers, ...(right.length > 0 && { right }), ...(why && { why }) };
 }
 
-function hasFields(value: unknown): value is Fields {
+function isRecord(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
@@ -172,9 +170,9 @@ function rejectOtherFields(fields: Fields, allowed: readonly string[], path: Pla
 
 /** @param noun the field's name for error messages, capitalised to begin a sentence */
 function requiredText(value: unknown, path: PlanPath, noun: string, maxLength: number): string {
-  const found = optionalText(value, path, noun, maxLength);
-  if (found === '') throw new PlanProblem(path, `${noun} is missing.`);
-  return found;
+  const text = optionalText(value, path, noun, maxLength);
+  if (text === '') throw new PlanProblem(path, `${noun} is missing.`);
+  return text;
 }
 
 function optionalText(value: unknown, path: PlanPath, noun: string, maxLength: number): string {

@@ -1,35 +1,35 @@
-import { type Lab, right } from '../lab-kit/lab.ts';
-import { OWN_QUESTION, type Solution } from '../../room/activity/activity.ts';
+import { type Lab, markedRight } from '../lab-kit/lab.ts';
+import { OWN_QUESTION, type QuestionSolution } from '../../room/activity/activity.ts';
 
 /**
- * A question that the teacher has written is run as a lab without a round. So it's asked, answered, counted, recorded
- * and saved by the same code as a lab's prediction. Every student gets a lab's settings, so the solution is only added
- * to them once it's shown.
+ * A question that the teacher has written is run as a lab that only has its opening question, and no experiment. So
+ * it's asked, answered, counted, recorded and saved by the same code as a lab's prediction. The question is in the
+ * lab's settings. Every student's page gets those, so the solution is only added once it's shown.
  */
 
-export interface QuestionSettings extends Partial<Solution> {
+export interface QuestionSettings extends Partial<QuestionSolution> {
   readonly question: string;
   readonly answers: readonly string[];
 }
 
-interface Types {
+interface LabTypes {
   readonly settings: QuestionSettings;
   readonly reported: Record<never, never>;
   readonly messages: Record<never, never>;
 }
 
-export const ownQuestion: Lab<Types> = {
+export const ownQuestion: Lab<LabTypes> = {
   name: OWN_QUESTION,
   title: 'Question',
   question: ({ question, answers, right: rightAnswers = [] }) => ({
     setup: '',
     question,
-    answers: answers.map((answer) => (rightAnswers.includes(answer) ? right(answer) : answer)),
+    answers: answers.map((answer) => (rightAnswers.includes(answer) ? markedRight(answer) : answer)),
   }),
   // The teacher writes the settings, so there are none to choose from.
-  settings: {} as Lab<Types>['settings'],
+  settings: {} as Lab<LabTypes>['settings'],
   variants: {},
-  // Nothing is played: its protocol only records the answer.
+  // Nothing is played: the protocol only records the answer.
   protocol: { lane: 'stream', messages: {}, reports: {}, create: () => ({}) },
   script: () => [],
   role: () => ({ title: '', text: '' }),
@@ -41,7 +41,10 @@ export const ownQuestion: Lab<Types> = {
 };
 
 /** The sentence that ends a question. A poll has no right answer, so it says what most people chose. */
-export function resultTextOf({ right: rightAnswers }: Solution, counts: { readonly [answer: string]: number }): string {
+export function resultTextOf(
+  { right: rightAnswers }: QuestionSolution,
+  counts: { readonly [answer: string]: number },
+): string {
   if (rightAnswers.length === 1) return `The answer is ‘${rightAnswers[0]}’.`;
   if (rightAnswers.length > 1) return `${rightAnswers.length} of the answers are right.`;
   const maxCount = Math.max(0, ...Object.values(counts));

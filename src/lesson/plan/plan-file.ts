@@ -5,7 +5,7 @@ import { type YamlFlaw, flawInStructure, flawOf } from './yaml-limits.ts';
 
 /** A lesson plan as a YAML file, which people can read, edit and keep under version control. */
 
-/** In characters. Even a hundred items with the longest notes take less. */
+/** In characters. Even a plan of a hundred items, each with the longest speaker's notes, takes less. */
 export const MAX_FILE_LENGTH = 1_000_000;
 
 export type OpenedPlan = { readonly plan: Plan } | { readonly problem: string };
@@ -31,7 +31,8 @@ export async function planInFile(text: string, catalogue: Catalogue): Promise<Op
   const [error] = document.errors;
   if (error) return problemOf(flawOf(error));
 
-  // YAML reads a text that begins with `*` as an alias. Plans have no use for those, and they can blow a file up.
+  // YAML reads a text that begins with `*` as an alias. Plans have no use for aliases, which can expand a small file
+  // into a huge value.
   let aliasOffset: number | undefined;
   visit(document, { Alias: (_key, alias) => void (aliasOffset ??= alias.range?.[0] ?? 0) });
   if (aliasOffset !== undefined)
@@ -39,7 +40,8 @@ export async function planInFile(text: string, catalogue: Catalogue): Promise<Op
 
   visit(document, {
     Pair: (_key, { key }) => (isScalar(key) && key.value === 'settings' ? visit.SKIP : undefined),
-    // Only settings are numbers or booleans. An answer such as `1.50` or `true` is a text, just as it's written.
+    // Only a lab's settings, which are skipped above, can be numbers or booleans. An answer such as `1.50` or `true` is
+    // a text, just as it's written.
     Scalar(_key, scalar) {
       if (scalar.value !== null && typeof scalar.value !== 'string') scalar.value = scalar.source;
     },
@@ -62,9 +64,7 @@ function quoted(line: string): string {
   return ` (${text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text})`;
 }
 
-/**
- * The offset in the file of the value at this path, or of its key. For a missing value, that of its nearest ancestor.
- */
+/** The offset in the file of the value at this path, or of its key. If it's missing, that of its nearest ancestor. */
 function offsetOf(document: Document, path: PlanPath): number {
   if (path.length === 0) return document.contents?.range?.[0] ?? 0;
   const parentPath = path.slice(0, -1);

@@ -4,11 +4,12 @@ import type { Activity } from '../../room/activity/activity.ts';
 import type { AnyLab } from '../lab-kit/lab.ts';
 
 /**
- * The labs and puzzles that a plan may name. This folder mustn't import the course, so callers pass its `CATALOGUE`.
+ * The labs and puzzles that a plan may name. They're in `src/course/`, which this folder mustn't import, so callers
+ * pass them in.
  */
 export interface Catalogue {
   readonly labs: readonly { readonly name: string; readonly title: string }[];
-  /** By name. */
+  /** The keys are the puzzles' names. */
   readonly puzzles: ReadonlyMap<string, { readonly title: string }>;
   readonly labNamed: (name: string) => Promise<AnyLab | null>;
 }
@@ -38,7 +39,7 @@ export interface FreePlayItem {
   readonly task?: string;
 }
 
-/** A prepared case of conflicting edits, which students merge in several engines. */
+/** A prepared case of conflicting edits, which students merge with last write wins and several CRDTs. */
 export interface ExampleItem {
   readonly example: string;
 }
@@ -51,7 +52,7 @@ export interface PuzzleItem {
 export interface QuestionItem {
   readonly question: string;
   readonly answers: readonly string[];
-  /** The answers that are right. Without any, it's a poll. */
+  /** Without any right answers, the question is a poll. */
   readonly right?: readonly string[];
   /** The explanation that everybody reads afterwards. */
   readonly why?: string;
@@ -91,7 +92,7 @@ export function minutesOf({ steps }: Plan): number {
   return steps.reduce((sum, item, index) => sum + MINUTES[isRepeatedLab(index) ? 'lab again' : kindOf(item)], 0);
 }
 
-/** The plan as students may have it. */
+/** A copy of the plan that is safe to share with students. */
 export function withoutSpeakerNotes({ title, steps }: Plan): Plan {
   return { title, steps: steps.map(({ notes: _notes, ...item }) => item) };
 }

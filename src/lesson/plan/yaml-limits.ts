@@ -8,9 +8,7 @@ import { MAX_ITEMS } from './check.ts';
  * busy for minutes.
  */
 
-/**
- * Tokens are values, punctuation, spaces, line breaks and comments. The longest item of a plan takes fewer than 150.
- */
+/** Tokens are values, punctuation, spaces, line breaks and comments. A plan's longest item takes fewer than 150. */
 const MAX_TOKENS = 300 * MAX_ITEMS;
 
 /**
@@ -22,7 +20,6 @@ const MAX_ENTRIES = 2 * MAX_ITEMS;
 /** Twice the six levels of a plan: the document, the plan, its items, one item, its answers, and one answer. */
 const MAX_DEPTH = 12;
 
-/** What is wrong with a file, and where. */
 export interface YamlFlaw {
   readonly offset: number;
   readonly message: string;

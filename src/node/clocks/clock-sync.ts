@@ -17,7 +17,6 @@ export interface TimeExchange {
   readonly heard: Milliseconds;
 }
 
-/** One measurement of the server's clock. */
 export interface OffsetSample {
   /** When the reply arrived, by the client's clock. */
   readonly at: Milliseconds;
@@ -67,7 +66,7 @@ export interface OffsetEstimate {
  * the offset by half the extra delay, so a mean would be biased. An older sample must be better by as much as the
  * clocks may have drifted since.
  */
-export class SyncFilter {
+export class ClockFilter {
   private readonly assumedDriftPpm: number;
   private samples: OffsetSample[] = [];
 
@@ -173,10 +172,10 @@ export class DriftMeter {
 
   /** Null until the samples cover enough time. */
   drift(): Drift | null {
-    const third = Math.ceil(this.samples.length / 3);
-    if (third === 0) return null;
-    const early = this.samples.slice(0, third).reduce(moreAccurate);
-    const late = this.samples.slice(-third).reduce(moreAccurate);
+    const samplesPerThird = Math.ceil(this.samples.length / 3);
+    if (samplesPerThird === 0) return null;
+    const early = this.samples.slice(0, samplesPerThird).reduce(moreAccurate);
+    const late = this.samples.slice(-samplesPerThird).reduce(moreAccurate);
     const spanMs = late.at - early.at;
     if (spanMs < MIN_DRIFT_SPAN_MS) return null;
     return {

@@ -11,7 +11,7 @@ export interface HybridTime {
   readonly logical: number;
 }
 
-/** The counter fits into two bytes. No node handles 65,536 messages within a millisecond. */
+/** The logical part fits into two bytes. No node handles 65,536 messages within a millisecond. */
 export const MAX_LOGICAL = 0xffff;
 
 /** The physical part fits into six bytes, which last until the year 10889. */
@@ -53,7 +53,7 @@ export class HybridClock {
   private advance(past: HybridTime, wallClockMs: Milliseconds): HybridTime {
     if (wallClockMs > past.physical) this.time = { physical: wallClockMs, logical: 0 };
     else if (past.logical < MAX_LOGICAL) this.time = { ...past, logical: past.logical + 1 };
-    // The counter is full. Being a millisecond ahead is better than losing the order.
+    // The logical part is full. Being a millisecond ahead is better than losing the order.
     else this.time = { physical: past.physical + 1, logical: 0 };
     return this.time;
   }

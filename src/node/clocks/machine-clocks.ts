@@ -9,14 +9,14 @@ import { PARTS_PER_MILLION } from './clock-sync.ts';
 /** The time of day as a node believes it. Offset, drift and jumps add up, and it may go backwards. */
 export class WallClock {
   private readonly trueTime: () => Milliseconds;
-  private readonly drift: DriftError;
+  private readonly drift: AccumulatedDrift;
   private offset: Milliseconds = 0;
   private jumpSum: Milliseconds = 0;
 
   /** @param trueTime since 1970 */
   constructor(trueTime: () => Milliseconds) {
     this.trueTime = trueTime;
-    this.drift = new DriftError(trueTime());
+    this.drift = new AccumulatedDrift(trueTime());
   }
 
   readonly now = (): Milliseconds => {
@@ -56,19 +56,19 @@ export class WallClock {
 export class MonotonicClock {
   private readonly trueTime: () => Milliseconds;
   private readonly start: Milliseconds;
-  private readonly drift: DriftError;
-  private lastRead: Milliseconds = 0;
+  private readonly drift: AccumulatedDrift;
+  private lastReading: Milliseconds = 0;
 
   constructor(trueTime: () => Milliseconds) {
     this.trueTime = trueTime;
     this.start = trueTime();
-    this.drift = new DriftError(this.start);
+    this.drift = new AccumulatedDrift(this.start);
   }
 
   readonly now = (): Milliseconds => {
     // After sleep, some machines set even their monotonic clock back.
-    this.lastRead = Math.max(this.lastRead, this.readingAt(this.trueTime()));
-    return this.lastRead;
+    this.lastReading = Math.max(this.lastReading, this.readingAt(this.trueTime()));
+    return this.lastReading;
   };
 
   setRatePpm(ppm: number): void {
@@ -102,26 +102,26 @@ export const MAX_RATE_PPM = 500_000;
  * The time that a clock has gained or lost by drifting. It's computed from the last change of rate, not from the last
  * reading, so frequent readings don't add up rounding errors.
  */
-class DriftError {
-  /** The time gained up to `since`, which is the true time at which the rate last changed. */
-  private base: Milliseconds = 0;
-  private since: Milliseconds;
+class AccumulatedDrift {
+  private gainBeforeRateChange: Milliseconds = 0;
+  /** In true time. */
+  private rateChangedAt: Milliseconds;
   ppm = 0;
 
-  constructor(since: Milliseconds) {
-    this.since = since;
+  constructor(trueTime: Milliseconds) {
+    this.rateChangedAt = trueTime;
   }
 
   at(trueTime: Milliseconds): Milliseconds {
-    return this.base + (trueTime - this.since) * this.ppm * PARTS_PER_MILLION;
+    return this.gainBeforeRateChange + (trueTime - this.rateChangedAt) * this.ppm * PARTS_PER_MILLION;
   }
 
   setPpm(trueTime: Milliseconds, ppm: number): void {
     if (!(Math.abs(ppm) <= MAX_RATE_PPM)) {
       throw new RangeError(`a clock cannot gain ${ppm} ppm: ${MAX_RATE_PPM} is the limit`);
     }
-    this.base = this.at(trueTime);
-    this.since = trueTime;
+    this.gainBeforeRateChange = this.at(trueTime);
+    this.rateChangedAt = trueTime;
     this.ppm = ppm;
   }
 }

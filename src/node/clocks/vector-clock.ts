@@ -21,7 +21,7 @@ export const TICKS_PER_INCARNATION = 1_000_000_000;
 export const MAX_INCARNATION = 9_000_000;
 
 /** An incarnation's tick before its first event. */
-export function firstTick(incarnation: Incarnation): Tick {
+export function baseTickOf(incarnation: Incarnation): Tick {
   return (incarnation - 1) * TICKS_PER_INCARNATION;
 }
 
@@ -63,7 +63,7 @@ export class VectorClock {
 
   constructor(self: NodeId, incarnation: Incarnation) {
     this.self = self;
-    this.ticks = new Map([[self, firstTick(incarnation)]]);
+    this.ticks = new Map([[self, baseTickOf(incarnation)]]);
   }
 
   /** The clock's own map, not a copy: it changes with every event. */

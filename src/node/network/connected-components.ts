@@ -1,6 +1,4 @@
-/**
- * Reachability and connected components, by breadth-first search. They tell which nodes a partition has left together.
- */
+/** Reachability and connected components by breadth-first search, to tell which nodes a partition leaves together. */
 
 /** Every node that can be reached from `start`, which comes first. */
 export function reachableFrom<Id>(start: Id, neighboursOf: (id: Id) => readonly Id[]): Set<Id> {

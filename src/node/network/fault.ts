@@ -2,8 +2,8 @@ import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { LinkRule } from './link-rule.ts';
 
 /**
- * The faults that a teacher or a simulator can inject. The field `do` names the fault. Other types add where and when
- * it happens, and the README of this folder lists them.
+ * The faults that a teacher or a simulator can inject. The field `do` names the fault. These types don't say when it
+ * happens, nor to which node or message: their users add that.
  */
 export type Fault = NodeFault | NetworkFault | MessageFault;
 
@@ -21,14 +21,14 @@ export type NodeFault =
 
 /** `Node` is the type that names a node: its id, or its index in a simulation whose nodes have no ids yet. */
 export type NetworkFault<Node = NodeId> =
-  /** Each rule applies to one direction of a link. */
+  /** Each rule has the faults, such as latency or loss, of one direction of a link. */
   | { readonly do: 'links'; readonly rules: readonly (Omit<LinkRule, 'from' | 'to'> & { from: Node; to: Node })[] }
-  /** Separates the listed nodes that share no group. `cut` closes their links, and `blackhole` silently drops all. */
+  /** Separates the listed nodes that share no group. `cut` closes their links, and `blackhole` drops silently. */
   | { readonly do: 'partition'; readonly groups: readonly (readonly Node[])[]; readonly style: 'cut' | 'blackhole' };
 
 /**
- * The faults of one message in transit. `deliver` lets a message arrive that would have been lost. Messages on the
- * reliable stream can't be lost or repeated in this way.
+ * The faults of one message in transit. `deliver` is the opposite of `lose`: the message arrives, although a link's
+ * rule would have lost it. Messages on the reliable, ordered channel can't be lost or repeated in this way.
  */
 export const MESSAGE_FAULTS = ['lose', 'deliver', 'delay', 'repeat'] as const;
 

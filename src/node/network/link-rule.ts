@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { MAX_FRAME_BYTES } from '../wire/lane.ts';
-import { MAX_CAPACITY } from '../wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 
 /**
@@ -26,7 +26,7 @@ export function integerInRange(field: string, min: number, max: number) {
   return v.pipe(v.number(errorText), v.integer(errorText), v.minValue(min, errorText), v.maxValue(max, errorText));
 }
 
-/** The longest latency. Nobody in a class would wait longer for a frame, so a blackhole serves for anything more. */
+/** The longest latency. To a class, a slower link looks the same as one that drops everything (a blackhole). */
 export const MAX_LATENCY_MS: Milliseconds = 60_000;
 
 /** For each latency distribution, the largest `jitterMs` as a multiple of `latencyMs`. */
@@ -51,7 +51,10 @@ export const MAX_QUEUE_MS: Milliseconds = 60_000;
 /** At a few frames a second, a longer burst of losses would look like a cut link. */
 export const MAX_LOSS_BURST = 1_000;
 
-/** Unknown fields are rejected. Otherwise a misspelt fault would silently not happen. */
+/**
+ * `loss`, `duplicate`, `reorder` and `corrupt` are probabilities for each frame. Unknown fields are rejected, because
+ * otherwise a misspelt fault would silently not happen.
+ */
 const fieldsSchema = v.strictObject({
   from: nodeIdSchema,
   to: nodeIdSchema,
@@ -85,10 +88,7 @@ function maxJitterMs({ latencyMs = 0, latencyShape = 'uniform' }: LinkFaults): M
   return latencyMs * MAX_JITTER[latencyShape];
 }
 
-/**
- * Whether `lossBurst` is possible with this `loss`. Bursts are at least one frame apart, so a high loss needs long
- * bursts.
- */
+/** Bursts are at least one frame apart, so a high `loss` is only possible with a long `lossBurst`. */
 function burstFits({ loss = 0, lossBurst }: LinkFaults): boolean {
   return lossBurst === undefined || (loss < 1 && loss / (1 - loss) <= lossBurst);
 }
@@ -135,9 +135,9 @@ export function partition(groups: readonly (readonly NodeId[])[], style: 'cut' |
 
 /**
  * Enough for two rules, such as a partition and a slow link, on every direction of every link in a full room.
- * `MAX_ROOM_STATE_CHARACTERS` limits their total size, too.
+ * Their total size as JSON is limited separately.
  */
-export const MAX_RULES = 2 * MAX_CAPACITY * (MAX_CAPACITY - 1);
+export const MAX_RULES = 2 * MAX_ROOM_CAPACITY * (MAX_ROOM_CAPACITY - 1);
 
 /** All link rules of a room. A higher version replaces a lower one as a whole. */
 export const versionedRulesSchema = v.object({
@@ -162,7 +162,6 @@ export function canonicalRules(rules: readonly LinkRule[]): readonly LinkRule[] 
     .map(({ rule }) => rule);
 }
 
-/** The rule without the fields that change nothing. */
 export function effectiveRule<Fields extends LinkFaults>(rule: Fields): Fields {
   return effectiveFields(rule, (field) => {
     const mainField = DEPENDS_ON[field as keyof LinkFaults];
@@ -194,10 +193,7 @@ export function effectiveFields<Fields extends object>(
   return Object.fromEntries(fields.sort().map((field) => [field, settings[field]])) as Fields;
 }
 
-/**
- * The extra delay of a reordered frame: long enough for later frames to overtake it, and too short to look like a
- * failure.
- */
+/** A reordered frame's extra delay: enough for later frames to overtake it, too short to look like a failure. */
 export const DEFAULT_REORDER_MS: Milliseconds = 100;
 
 /** The rule that has the effect of both rules on one direction. */
@@ -236,20 +232,20 @@ function probabilityOfEither(p = 0, q = 0): number {
 /** One version of a room's link rules, indexed by direction. Several rules for the same direction are composed. */
 export class LinkRules {
   readonly version: number;
-  private readonly bySender = new Map<NodeId, Map<NodeId, LinkFaults>>();
+  readonly #bySender = new Map<NodeId, Map<NodeId, LinkFaults>>();
 
   constructor({ version, rules }: VersionedRules = { version: 0, rules: [] }) {
     this.version = version;
     for (const { from, to, ...rule } of canonicalRules(rules)) {
-      let receivers = this.bySender.get(from);
-      if (receivers === undefined) this.bySender.set(from, (receivers = new Map()));
-      const other = receivers.get(to);
-      receivers.set(to, other === undefined ? rule : compose(other, rule));
+      let receivers = this.#bySender.get(from);
+      if (receivers === undefined) this.#bySender.set(from, (receivers = new Map()));
+      const earlierRule = receivers.get(to);
+      receivers.set(to, earlierRule === undefined ? rule : compose(earlierRule, rule));
     }
   }
 
   rule(from: NodeId, to: NodeId): LinkFaults | undefined {
-    return this.bySender.get(from)?.get(to);
+    return this.#bySender.get(from)?.get(to);
   }
 
   cutsDirection(from: NodeId, to: NodeId): boolean {

@@ -34,36 +34,36 @@ export const nodeConditionSchema = v.strictObject({
 });
 export type NodeCondition = v.InferOutput<typeof nodeConditionSchema>;
 
-/** The node that an order is for. */
-const target = { id: nodeIdSchema };
+const targetNode = { id: nodeIdSchema };
 
 const JUMP_ERROR = `wallJumpMs must be a number from ${-MAX_CLOCK_OFFSET_MS} to ${MAX_CLOCK_OFFSET_MS}`;
 /** The most edits of the shared board in one order: enough for a few sentences. Longer texts take several orders. */
-export const MAX_ORDERED_ACTIONS = 64;
+export const MAX_EDITS_PER_ORDER = 64;
 
-const ACTIONS_ERROR = `actions must be a list of ${MAX_ORDERED_ACTIONS} edits at most`;
+const ACTIONS_ERROR = `actions must be a list of ${MAX_EDITS_PER_ORDER} edits at most`;
 
-/** The longest text of a rumour or a note, in characters. */
+/** The longest text of a rumour (spread by gossip) or a note (a message to one classmate), in characters. */
 const MAX_TEXT_LENGTH = 280;
 
 const textSchema = v.pipe(v.string('text must be a text'), v.maxLength(MAX_TEXT_LENGTH, 'text is too long'));
 
 const PAUSE_ERROR = `pauseMs must be a number from 1 to ${MAX_PAUSE_MS}`;
 
-/** An order that one node carries out once. The field `do` says which. It isn't kept in the room state. */
+/** Unlike a condition, an order isn't stored. */
 export const nodeOrderSchema = v.variant('do', [
+  /** Moves the node's wall clock, backwards if `byMs` is negative. */
   v.object({
-    ...target,
+    ...targetNode,
     do: v.literal('jump'),
     byMs: numberInRange(JUMP_ERROR, -MAX_CLOCK_OFFSET_MS, MAX_CLOCK_OFFSET_MS),
   }) satisfies v.GenericSchema<unknown, FaultNamed<'jump'>>,
   v.object({
-    ...target,
+    ...targetNode,
     do: v.literal('pause'),
     ms: numberInRange(PAUSE_ERROR, 1, MAX_PAUSE_MS),
   }) satisfies v.GenericSchema<unknown, FaultNamed<'pause'>>,
   v.object({
-    ...target,
+    ...targetNode,
     do: v.literal('crash'),
     /** The node restarts after this time. Without it, the node stays down. */
     forMs: v.optional(numberInRange(PAUSE_ERROR, 0, MAX_PAUSE_MS)),
@@ -71,20 +71,20 @@ export const nodeOrderSchema = v.variant('do', [
     /** Delays the crash until the node has sent a message of this type. */
     onceSent: v.optional(v.string()),
   }) satisfies v.GenericSchema<unknown, FaultNamed<'crash'>>,
-  /** Makes a choice in a lab (a class experiment) on behalf of the node's student. The lab validates it. */
-  v.object({ ...target, do: v.literal('decide'), question: v.string(), choice: v.unknown() }),
+  /** Makes a choice in a lab on behalf of the node's student. The lab validates it. */
+  v.object({ ...targetNode, do: v.literal('decide'), question: v.string(), choice: v.unknown() }),
   /** Edits the shared board on behalf of the node's student. The board validates the edits. */
   v.object({
-    ...target,
+    ...targetNode,
     do: v.literal('edit'),
-    actions: v.pipe(v.array(v.unknown(), ACTIONS_ERROR), v.maxLength(MAX_ORDERED_ACTIONS, ACTIONS_ERROR)),
+    actions: v.pipe(v.array(v.unknown(), ACTIONS_ERROR), v.maxLength(MAX_EDITS_PER_ORDER, ACTIONS_ERROR)),
   }),
   /** Starts a rumour, or writes a note to the node `to`, on behalf of the node's student. */
-  v.object({ ...target, do: v.literal('rumour'), text: textSchema }),
-  v.object({ ...target, do: v.literal('note'), text: textSchema, to: nodeIdSchema }),
+  v.object({ ...targetNode, do: v.literal('rumour'), text: textSchema }),
+  v.object({ ...targetNode, do: v.literal('note'), text: textSchema, to: nodeIdSchema }),
   /** Restarts a node. If it's running, it crashes first. */
   v.object({
-    ...target,
+    ...targetNode,
     do: v.literal('restart'),
     keepDisk: v.boolean('keepDisk must be true or false'),
   }),

@@ -3,10 +3,10 @@ import type { Cancel } from '../runtime/host.ts';
 import { type Timer, TimerQueue } from '../runtime/timer-queue.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { LABEL_BYTES, type Lane, MAX_DATAGRAM_BYTES, MAX_FRAME_BYTES, type SendOutcome } from '../wire/lane.ts';
-import { MAX_CAPACITY } from '../wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '../wire/signaling-limits.ts';
 import { type LinkRules, MAX_QUEUE_BYTES, MAX_QUEUE_MS, type LinkFaults, type VersionedRules } from './link-rule.ts';
 import type { NodeCondition } from './node-condition.ts';
-import { happens, type RandomSource, type Shaper, Shapers, BandwidthLimit } from './shaper.ts';
+import { happensByChance, type RandomSource, type Shaper, Shapers, BandwidthLimit } from './shaper.ts';
 
 /** The part of the room state that acts on frames: the link rules, and each node's own faults (conditions). */
 interface RoomFaults extends VersionedRules {
@@ -27,38 +27,37 @@ interface Timing {
  * manipulated tab can't get past a cut, a blackhole or a bandwidth limit.
  */
 export class RuledTransport implements Transport {
-  private readonly inner: Transport;
-  private readonly timing: Timing;
-  /**
-   * The timers of all frames that are sent or read later. One queue keeps their order even if real timers are coarse.
-   */
-  private readonly timers: TimerQueue;
-  private readonly shapers: Shapers;
-  private readonly sendOmissions: RandomSource;
-  private readonly receiveOmissions: RandomSource;
-  private readonly peers = new Map<NodeId, Neighbour>();
-  private readonly reader: SlowReader;
-  private condition: Partial<NodeCondition> = {};
-  private listener: TransportListener | null = null;
+  readonly #inner: Transport;
+  readonly #timing: Timing;
+  /** Frames that are sent or read later share this queue, which keeps their order even if real timers are coarse. */
+  readonly #timers: TimerQueue;
+  /** The current rules, and for each direction the `Shaper` that decides what its rule does to a frame. */
+  readonly #shapers: Shapers;
+  readonly #sendOmissions: RandomSource;
+  readonly #receiveOmissions: RandomSource;
+  readonly #neighbourById = new Map<NodeId, Neighbour>();
+  readonly #reader: SlowReader;
+  #condition: Partial<NodeCondition> = {};
+  #listener: TransportListener | null = null;
 
   constructor(inner: Transport, timing: Timing, random: RandomSource) {
-    this.inner = inner;
-    this.timing = timing;
-    this.shapers = new Shapers(random);
-    this.sendOmissions = random.fork('send omission');
-    this.receiveOmissions = random.fork('receive omission');
+    this.#inner = inner;
+    this.#timing = timing;
+    this.#shapers = new Shapers(random);
+    this.#sendOmissions = random.fork('send omission');
+    this.#receiveOmissions = random.fork('receive omission');
     let cancel: Cancel = () => {};
-    this.timers = new TimerQueue((moment) => {
+    this.#timers = new TimerQueue((moment) => {
       cancel();
       if (moment === null) return;
       const delayMs = Math.max(0, moment - timing.now());
-      cancel = timing.after(delayMs, () => this.timers.wake(timing.now()));
+      cancel = timing.after(delayMs, () => this.#timers.wake(timing.now()));
     });
-    this.reader = new SlowReader(this.timers, timing, (...arrival) => this.listener?.receive(...arrival));
+    this.#reader = new SlowReader(this.#timers, timing, (...arrival) => this.#listener?.receive(...arrival));
   }
 
   get self(): NodeId {
-    return this.inner.self;
+    return this.#inner.self;
   }
 
   get version(): number {
@@ -66,59 +65,59 @@ export class RuledTransport implements Transport {
   }
 
   get rules(): LinkRules {
-    return this.shapers.rules;
+    return this.#shapers.rules;
   }
 
-  /** Also drops the frames that still wait, because they're from before the node restarted. */
+  /** Also drops the frames that are still queued, because they're from before the node restarted. */
   start(listener: TransportListener): void {
-    this.clear();
-    this.listener = listener;
-    this.inner.start({
-      receive: (from, bytes, lane) => this.arrived(from, bytes, lane),
+    this.#clear();
+    this.#listener = listener;
+    this.#inner.start({
+      receive: (from, bytes, lane) => this.#onArrival(from, bytes, lane),
       up: (neighbour) => {
-        this.open(neighbour);
-        this.listener?.up(neighbour);
+        this.#open(neighbour);
+        this.#listener?.up(neighbour);
       },
       down: (neighbour, reason) => {
-        this.neighbour(neighbour).sender = null;
-        this.reader.forget(neighbour);
-        this.listener?.down(neighbour, reason);
+        this.#getOrAddNeighbour(neighbour).sender = null;
+        this.#reader.forget(neighbour);
+        this.#listener?.down(neighbour, reason);
       },
     });
-    for (const neighbour of this.inner.neighbours()) this.open(neighbour);
+    for (const neighbour of this.#inner.neighbours()) this.#open(neighbour);
   }
 
   stop(): void {
-    this.listener = null;
-    this.clear();
-    this.inner.stop();
+    this.#listener = null;
+    this.#clear();
+    this.#inner.stop();
   }
 
   neighbours(): readonly NodeId[] {
-    return this.inner.neighbours();
+    return this.#inner.neighbours();
   }
 
   /**
    * Applies the room's rules. Returns false, without any effect, if they aren't newer. It closes no links: the
-   * transport beneath closes those that are cut.
+   * inner transport closes those that are cut.
    */
   apply(roomState: RoomFaults): boolean {
-    const now = this.timing.now();
-    if (!this.shapers.adopt(roomState, now)) return false;
-    // A sender with a rule gets its record now, so that its grace period starts now, too.
-    for (const { from, to } of roomState.rules) if (to === this.self) this.neighbour(from);
-    for (const [id, neighbour] of this.peers) this.applyRules(id, neighbour);
-    this.condition = roomState.conditions.find(({ id }) => id === this.self) ?? {};
-    this.reader.setDelay(this.condition.slowMs ?? 0);
+    const now = this.#timing.now();
+    if (!this.#shapers.adopt(roomState, now)) return false;
+    // Create a `Neighbour` for each node with a rule towards this one, so that its `GRACE_MS` count from now.
+    for (const { from, to } of roomState.rules) if (to === this.self) this.#getOrAddNeighbour(from);
+    for (const [id, neighbour] of this.#neighbourById) this.#applyRules(id, neighbour);
+    this.#condition = roomState.conditions.find(({ id }) => id === this.self) ?? {};
+    this.#reader.setDelay(this.#condition.slowMs ?? 0);
     return true;
   }
 
   send(to: NodeId, frame: Uint8Array, lane: Lane): SendOutcome {
     if (frame.length > (lane === 'stream' ? MAX_FRAME_BYTES : MAX_DATAGRAM_BYTES)) return 'too-large';
-    const neighbour = this.peers.get(to);
+    const neighbour = this.#neighbourById.get(to);
     if (!neighbour?.sender || neighbour.outRule?.cut) return 'no-link';
     const { counts, sender, shaper } = neighbour;
-    if (happens(this.condition.sendOmission, this.sendOmissions)) {
+    if (happensByChance(this.#condition.sendOmission, this.#sendOmissions)) {
       counts.unsent++;
       return 'sent';
     }
@@ -129,67 +128,66 @@ export class RuledTransport implements Transport {
 
   /** How many bytes for this neighbour wait behind a bandwidth limit. */
   queuedBytes(to: NodeId): number {
-    const { sender, shaper } = this.peers.get(to) ?? {};
-    return sender && shaper ? shaper.queuedBytes(this.timing.now()) : 0;
+    const { sender, shaper } = this.#neighbourById.get(to) ?? {};
+    return sender && shaper ? shaper.queuedBytes(this.#timing.now()) : 0;
   }
 
   counts(neighbour: NodeId): LinkCounts {
-    return this.peers.get(neighbour)?.counts ?? emptyCounts();
+    return this.#neighbourById.get(neighbour)?.counts ?? emptyCounts();
   }
 
-  private arrived(from: NodeId, bytes: Uint8Array, lane: Lane): void {
-    const neighbour = this.neighbour(from);
+  #onArrival(from: NodeId, bytes: Uint8Array, lane: Lane): void {
+    const neighbour = this.#getOrAddNeighbour(from);
     const { counts } = neighbour;
-    const refusal = this.refusalOf(neighbour, bytes);
+    const refusal = this.#refusalOf(neighbour, bytes);
     if (refusal !== null) counts.refused[refusal]++;
-    else if (happens(this.condition.receiveOmission, this.receiveOmissions)) counts.unheard++;
-    else if (!this.reader.offer(from, bytes.subarray(LABEL_BYTES), lane)) counts.unread++;
+    else if (happensByChance(this.#condition.receiveOmission, this.#receiveOmissions)) counts.unheard++;
+    else if (!this.#reader.add(from, bytes.subarray(LABEL_BYTES), lane)) counts.unread++;
   }
 
   /** Why an arriving frame breaks this node's rules, or null if it doesn't. */
-  private refusalOf({ inRule: rule, inVersion, inSince, rateLimit }: Neighbour, bytes: Uint8Array) {
+  #refusalOf({ inRule: rule, inVersion, inSince, rateLimit }: Neighbour, bytes: Uint8Array) {
     const label = readLabel(bytes);
     if (label === null || label > this.version + MAX_VERSIONS_AHEAD) return 'unlabelled';
     if (rule === undefined) return null;
     if (rule.cut) return 'cut';
     if (rule.blackhole) return 'blackhole';
-    const now = this.timing.now();
+    const now = this.#timing.now();
     if (label < inVersion && now - inSince > GRACE_MS) return 'outdated';
     return rateLimit?.take(now, bytes.length - LABEL_BYTES) === null ? 'too-fast' : null;
   }
 
-  private open(id: NodeId): void {
-    const neighbour = this.neighbour(id);
-    this.applyRules(id, neighbour);
-    neighbour.shaper?.reopen(this.timing.now());
-    neighbour.sender = new LinkSender(neighbour, this.timers, this.timing, (frame, lane) =>
-      this.inner.send(id, labelled(frame, this.version), lane),
+  #open(id: NodeId): void {
+    const neighbour = this.#getOrAddNeighbour(id);
+    this.#applyRules(id, neighbour);
+    neighbour.shaper?.reopen(this.#timing.now());
+    neighbour.sender = new LinkSender(neighbour, this.#timers, this.#timing, (frame, lane) =>
+      this.#inner.send(id, labelled(frame, this.version), lane),
     );
   }
 
-  private clear(): void {
-    for (const neighbour of this.peers.values()) neighbour.sender = null;
-    this.reader.forget(null);
-    this.timers.clear();
+  #clear(): void {
+    for (const neighbour of this.#neighbourById.values()) neighbour.sender = null;
+    this.#reader.forget(null); // The frames of all neighbours.
+    this.#timers.clear();
   }
 
-  private applyRules(id: NodeId, neighbour: Neighbour): void {
-    const now = this.timing.now();
+  #applyRules(id: NodeId, neighbour: Neighbour): void {
+    const now = this.#timing.now();
     neighbour.outRule = this.rules.rule(this.self, id);
-    neighbour.shaper = this.shapers.get(this.self, id, now);
+    neighbour.shaper = this.#shapers.get(this.self, id, now);
     const rule = this.rules.rule(id, this.self);
     if (JSON.stringify(rule) === JSON.stringify(neighbour.inRule)) return;
     const rateLimit = rule === undefined ? null : rateLimitOf(rule, now);
     Object.assign(neighbour, { inRule: rule, inVersion: this.version, inSince: now, rateLimit });
   }
 
-  /** Gets or creates the record of a neighbour. */
-  private neighbour(id: NodeId): Neighbour {
-    let neighbour = this.peers.get(id);
+  #getOrAddNeighbour(id: NodeId): Neighbour {
+    let neighbour = this.#neighbourById.get(id);
     if (neighbour !== undefined) return neighbour;
-    if (this.peers.size >= MAX_REMEMBERED_PEERS) {
-      const [closedId] = [...this.peers].find(([, { sender }]) => sender === null) ?? [];
-      if (closedId !== undefined) this.peers.delete(closedId);
+    if (this.#neighbourById.size >= MAX_REMEMBERED_NEIGHBOURS) {
+      const [closedId] = [...this.#neighbourById].find(([, { sender }]) => sender === null) ?? [];
+      if (closedId !== undefined) this.#neighbourById.delete(closedId);
     }
     neighbour = {
       counts: emptyCounts(),
@@ -201,7 +199,7 @@ export class RuledTransport implements Transport {
       inSince: 0,
       rateLimit: null,
     };
-    this.peers.set(id, neighbour);
+    this.#neighbourById.set(id, neighbour);
     return neighbour;
   }
 }
@@ -224,7 +222,7 @@ interface Neighbour {
 }
 
 /** How many neighbours are remembered, also after their links close: as many as two full rooms hold. */
-const MAX_REMEMBERED_PEERS = 2 * MAX_CAPACITY;
+const MAX_REMEMBERED_NEIGHBOURS = 2 * MAX_ROOM_CAPACITY;
 
 export type LinkCounts = ReturnType<typeof emptyCounts>;
 
@@ -247,149 +245,146 @@ export const emptyCounts = () => ({
   refused: { cut: 0, blackhole: 0, outdated: 0, unlabelled: 0, 'too-fast': 0 },
 });
 
-/**
- * How soon to retry when the transport beneath is full. On any LAN, the stream drains a few hundred kilobytes in this
- * time.
- */
+/** How soon to retry when the inner transport is full. A LAN's stream drains a few hundred kilobytes in this time. */
 const RETRY_MS: Milliseconds = 10;
 
 /** Sends frames over one open link, each when its shaper says so. */
 class LinkSender {
-  private readonly peer: Neighbour;
-  private readonly timers: TimerQueue;
-  private readonly timing: Timing;
-  private readonly send: (frame: Uint8Array, lane: Lane) => SendOutcome;
-  private waitingBytes = 0;
-  /** Stream frames that are due, but wait because the transport beneath is full. */
-  private readonly backlog: Uint8Array[] = [];
+  readonly #neighbour: Neighbour;
+  readonly #timers: TimerQueue;
+  readonly #timing: Timing;
+  readonly #send: (frame: Uint8Array, lane: Lane) => SendOutcome;
+  /** The size of all frames that are scheduled or in the backlog. */
+  #waitingBytes = 0;
+  /** Stream frames that are due, but wait because the inner transport is full. */
+  readonly #backlog: Uint8Array[] = [];
 
-  constructor(peer: Neighbour, timers: TimerQueue, timing: Timing, send: LinkSender['send']) {
-    this.peer = peer;
-    this.timers = timers;
-    this.timing = timing;
-    this.send = send;
+  constructor(
+    neighbour: Neighbour,
+    timers: TimerQueue,
+    timing: Timing,
+    send: (frame: Uint8Array, lane: Lane) => SendOutcome,
+  ) {
+    this.#neighbour = neighbour;
+    this.#timers = timers;
+    this.#timing = timing;
+    this.#send = send;
   }
 
   /** Lets the shaper decide what happens to a frame, and schedules each copy that survives. */
   shape(shaper: Shaper, frame: Uint8Array, lane: Lane): SendOutcome {
-    if (this.waitingBytes + frame.length > MAX_QUEUE_BYTES) return 'overflow';
-    const now = this.timing.now();
-    const { copies, dropped } = shaper.offer(now, frame, lane);
-    const { counts } = this.peer;
+    if (this.#waitingBytes + frame.length > MAX_QUEUE_BYTES) return 'overflow';
+    const now = this.#timing.now();
+    const { copies, dropped } = shaper.shape(now, frame, lane);
+    const { counts } = this.#neighbour;
     if (dropped === 'lost') counts.lost++;
     if (dropped === 'blackhole') counts.swallowed++;
     if (copies.length > 1) counts.duplicated++;
     for (const { at, bytes, damaged } of copies) {
       if (damaged) counts.corrupted++;
-      this.waitingBytes += bytes.length;
-      this.timers.add(at, () => this.onDue(bytes, lane));
+      this.#waitingBytes += bytes.length;
+      this.#timers.add(at, () => this.#onDue(bytes, lane));
     }
-    this.timers.runDue(now);
+    this.#timers.runDue(now);
     return dropped === 'overflow' ? 'overflow' : 'sent';
   }
 
-  /**
-   * Sends a frame now. It checks for a blackhole again, because a new one also swallows frames that were already
-   * waiting.
-   */
+  /** Checks again for a blackhole, because a new one also silently drops the frames that were already waiting. */
   sendNow(frame: Uint8Array, lane: Lane): SendOutcome {
-    if (!this.peer.outRule?.blackhole) return this.send(frame, lane);
-    this.peer.counts.swallowed++;
+    if (!this.#neighbour.outRule?.blackhole) return this.#send(frame, lane);
+    this.#neighbour.counts.swallowed++;
     return 'sent';
   }
 
-  private get isOpen(): boolean {
-    return this.peer.sender === this;
+  get #isOpen(): boolean {
+    return this.#neighbour.sender === this;
   }
 
-  private onDue(frame: Uint8Array, lane: Lane): void {
+  #onDue(frame: Uint8Array, lane: Lane): void {
     if (lane === 'stream') {
-      this.backlog.push(frame);
-      if (this.backlog.length === 1) this.drain();
-    } else if (this.isOpen) {
-      this.waitingBytes -= frame.length;
-      if (this.sendNow(frame, lane) === 'overflow') this.peer.counts.overflowed++;
+      this.#backlog.push(frame);
+      if (this.#backlog.length === 1) this.#drain();
+    } else if (this.#isOpen) {
+      this.#waitingBytes -= frame.length;
+      if (this.sendNow(frame, lane) === 'overflow') this.#neighbour.counts.overflowed++;
     }
   }
 
-  private drain(): void {
-    while (this.isOpen && this.backlog.length > 0) {
-      if (this.sendNow(this.backlog[0]!, 'stream') === 'overflow') {
-        this.timers.add(this.timing.now() + RETRY_MS, () => this.drain());
+  #drain(): void {
+    while (this.#isOpen && this.#backlog.length > 0) {
+      if (this.sendNow(this.#backlog[0]!, 'stream') === 'overflow') {
+        this.#timers.add(this.#timing.now() + RETRY_MS, () => this.#drain());
         return;
       }
-      this.waitingBytes -= this.backlog.shift()!.length;
+      this.#waitingBytes -= this.#backlog.shift()!.length;
     }
   }
 }
 
-/**
- * The size of a slow node's queue: about a thousand typical frames, which take minutes at 100 ms each. Any single frame
- * fits.
- */
+/** A slow node's queue fits any single frame, or about a thousand typical ones, which take minutes at 100 ms each. */
 export const MAX_UNREAD_BYTES = MAX_FRAME_BYTES;
 
-type Arrival = Parameters<TransportListener['receive']>;
+type Arrival = [from: NodeId, frame: Uint8Array, lane: Lane];
 
 /** Lets a slow node read frames one by one, in the order they came. */
 class SlowReader {
-  private readonly timers: TimerQueue;
-  private readonly timing: Timing;
-  private readonly read: (...arrival: Arrival) => void;
-  private slowMs: Milliseconds = 0;
-  private unread: Arrival[] = [];
-  private unreadBytes = 0;
-  private timer: Timer | null = null;
+  readonly #timers: TimerQueue;
+  readonly #timing: Timing;
+  readonly #read: (...arrival: Arrival) => void;
+  #slowMs: Milliseconds = 0;
+  #unread: Arrival[] = [];
+  #unreadBytes = 0;
+  #timer: Timer | null = null;
 
-  constructor(timers: TimerQueue, timing: Timing, read: SlowReader['read']) {
-    this.timers = timers;
-    this.timing = timing;
-    this.read = read;
+  constructor(timers: TimerQueue, timing: Timing, read: (...arrival: Arrival) => void) {
+    this.#timers = timers;
+    this.#timing = timing;
+    this.#read = read;
   }
 
   /** Returns false if the queue is full. */
-  offer(...arrival: Arrival): boolean {
-    if (this.slowMs === 0 && this.unread.length === 0) {
-      this.read(...arrival);
+  add(...arrival: Arrival): boolean {
+    if (this.#slowMs === 0 && this.#unread.length === 0) {
+      this.#read(...arrival);
       return true;
     }
     const [, { length }] = arrival;
-    if (this.unreadBytes + length > MAX_UNREAD_BYTES) return false;
-    this.unread.push(arrival);
-    this.unreadBytes += length;
-    if (this.timer === null) this.readNext();
+    if (this.#unreadBytes + length > MAX_UNREAD_BYTES) return false;
+    this.#unread.push(arrival);
+    this.#unreadBytes += length;
+    if (this.#timer === null) this.#readNext();
     return true;
   }
 
   /** Sets how long each frame takes. The frame that is being read starts again with the new time. */
   setDelay(slowMs: Milliseconds): void {
-    if (slowMs === this.slowMs) return;
-    this.slowMs = slowMs;
-    if (this.timer !== null) this.readNext();
+    if (slowMs === this.#slowMs) return;
+    this.#slowMs = slowMs;
+    if (this.#timer !== null) this.#readNext();
   }
 
   /** Drops the frames of a neighbour whose link closed. Null means all. */
   forget(neighbour: NodeId | null): void {
-    this.unread = this.unread.filter(([from]) => neighbour !== null && from !== neighbour);
-    this.unreadBytes = this.unread.reduce((sum, [, { length }]) => sum + length, 0);
-    if (this.unread.length === 0) this.stopWaiting();
+    this.#unread = this.#unread.filter(([from]) => neighbour !== null && from !== neighbour);
+    this.#unreadBytes = this.#unread.reduce((sum, [, { length }]) => sum + length, 0);
+    if (this.#unread.length === 0) this.#stopWaiting();
   }
 
-  private stopWaiting(): void {
-    if (this.timer !== null) this.timers.cancel(this.timer);
-    this.timer = null;
+  #stopWaiting(): void {
+    if (this.#timer !== null) this.#timers.cancel(this.#timer);
+    this.#timer = null;
   }
 
-  private readNext(): void {
-    this.stopWaiting();
-    this.timer = this.timers.add(this.timing.now() + this.slowMs, () => {
-      this.timer = null;
-      for (let arrival = this.unread.shift(); arrival !== undefined; arrival = this.unread.shift()) {
-        this.unreadBytes -= arrival[1].length;
-        this.read(...arrival);
-        if (this.slowMs > 0) break;
+  #readNext(): void {
+    this.#stopWaiting();
+    this.#timer = this.#timers.add(this.#timing.now() + this.#slowMs, () => {
+      this.#timer = null;
+      for (let arrival = this.#unread.shift(); arrival !== undefined; arrival = this.#unread.shift()) {
+        this.#unreadBytes -= arrival[1].length;
+        this.#read(...arrival);
+        if (this.#slowMs > 0) break;
       }
-      if (this.unread.length > 0 && this.timer === null) this.readNext();
+      if (this.#unread.length > 0 && this.#timer === null) this.#readNext();
     });
   }
 }
@@ -403,14 +398,12 @@ export const GRACE_MS: Milliseconds = 3_000;
 /** No sender's rules are this many versions ahead of this node's, so a frame that claims more counts as unlabelled. */
 const MAX_VERSIONS_AHEAD = 1_000_000;
 
-/**
- * How far a sender may exceed its bandwidth, as a factor. Computers' clocks differ, and frames only count as a whole.
- */
+/** How far a sender may exceed its bandwidth, as a factor. Computers' clocks differ, and frames can't be split. */
 const RATE_SLACK = 1.1;
 
 /**
- * The receiver's check that a sender keeps to its bandwidth. A stricter limit would also hit honest senders: frames
- * that they had accepted earlier can arrive all at once, as can everything sent while this node was frozen.
+ * The receiver's check that a sender keeps to its bandwidth. It allows a large burst, because even an honest sender's
+ * queued frames can arrive all at once, as can everything sent while this node was frozen.
  */
 function rateLimitOf(rule: LinkFaults, now: Milliseconds): BandwidthLimit | null {
   if (rule.bytesPerSecond === undefined) return null;

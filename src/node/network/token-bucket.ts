@@ -8,7 +8,7 @@ export interface Rate {
 
 /** A rate limit without timers, for a link's bytes, a node's events and the server's requests. It begins full. */
 export class TokenBucket {
-  /** A new rate counts from the last refill. */
+  /** If this is changed, the new rate applies to all the time since the last refill. */
   rate: Rate;
   #tokens: number;
   #refilledAt: Milliseconds;

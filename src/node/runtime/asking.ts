@@ -6,10 +6,7 @@ import type { Cancel } from './host.ts';
 /** The time between retries. It's longer than any round trip in a classroom, but too short for people to notice. */
 export const RETRY_MS: Milliseconds = 500;
 
-/**
- * How many replies are remembered for deduplication. Far fewer new requests arrive while an old one is still being
- * retried.
- */
+/** The replies kept for deduplication. Far fewer new requests arrive while an old one is still being retried. */
 export const MAX_REMEMBERED_REPLIES = 1_024;
 
 /**
@@ -17,35 +14,34 @@ export const MAX_REMEMBERED_REPLIES = 1_024;
  * answers that type of request: ids are easy to guess, so anybody could send a reply with the right one.
  */
 export class OpenRequests<Id, Reply> {
-  private readonly byId = new Map<Id, { to: NodeId; type: string; onReply: (reply: Reply) => void }>();
+  readonly #byId = new Map<Id, { to: NodeId; type: string; onReply: (reply: Reply) => void }>();
 
   get size(): number {
-    return this.byId.size;
+    return this.#byId.size;
   }
 
   add(id: Id, to: NodeId, type: string, onReply: (reply: Reply) => void): void {
-    this.byId.set(id, { to, type, onReply });
+    this.#byId.set(id, { to, type, onReply });
   }
 
   forget(id: Id): void {
-    this.byId.delete(id);
+    this.#byId.delete(id);
   }
 
   /** Whether the request with this id is still open, and was sent to `from`. */
   awaits(from: NodeId, id: Id): boolean {
-    return this.byId.get(id)?.to === from;
+    return this.#byId.get(id)?.to === from;
   }
 
   /** @param type the type of the request that this reply claims to answer */
   receiveReply(from: NodeId, id: Id, type: string, reply: Reply): void {
-    const request = this.byId.get(id);
+    const request = this.#byId.get(id);
     if (request?.to !== from || request.type !== type) return;
-    this.byId.delete(id);
+    this.#byId.delete(id);
     request.onReply(reply);
   }
 }
 
-/** What `Asking` needs from the node that it runs on. */
 export interface AskingHost<Message> {
   readonly incarnation: Incarnation;
   after(delay: Milliseconds, callback: () => void): Cancel;
@@ -65,24 +61,25 @@ export interface AskingHost<Message> {
  *     | <---------------- reply ---- |
  */
 export class Asking<Message extends { readonly type: string }, Reply = Message> {
-  private readonly host: AskingHost<Message>;
-  private requestCount = 0;
-  private readonly openRequests = new OpenRequests<string, Reply>();
+  readonly #host: AskingHost<Message>;
+  #requestCount = 0;
+  readonly #openRequests = new OpenRequests<string, Reply>();
   /** By sender and request id. Null while the request is still being handled. */
-  private readonly rememberedReplies = new Map<string, Message | null>();
+  readonly #rememberedReplies = new Map<string, Message | null>();
   /** For each running `askUntil`, the function that checks whether it has enough replies. */
-  private readonly quorumChecks = new Set<() => void>();
+  readonly #quorumChecks = new Set<() => void>();
 
   constructor(host: AskingHost<Message>) {
-    this.host = host;
+    this.#host = host;
   }
 
   /** Sends a request, and repeats it every `RETRY_MS` until it's answered or cancelled. */
   askOne(to: NodeId, request: Message, onReply: (reply: Reply) => void): Cancel {
-    const { host, openRequests } = this;
-    this.requestCount += 1;
+    const host = this.#host;
+    const openRequests = this.#openRequests;
+    this.#requestCount += 1;
     // The incarnation counts the node's starts, so a restarted node never reuses an id.
-    const id = `${host.incarnation}.${this.requestCount}`;
+    const id = `${host.incarnation}.${this.#requestCount}`;
     let cancelRetry: Cancel = () => {};
     const stop = () => {
       openRequests.forget(id);
@@ -109,11 +106,11 @@ export class Asking<Message extends { readonly type: string }, Reply = Message> 
   ): Cancel {
     const replies = new Map<NodeId, Reply>();
     const checkQuorum = () => {
-      if (!this.quorumChecks.has(checkQuorum) || !isEnough(replies)) return;
+      if (!this.#quorumChecks.has(checkQuorum) || !isEnough(replies)) return;
       cancel();
       onEnd(replies);
     };
-    this.quorumChecks.add(checkQuorum);
+    this.#quorumChecks.add(checkQuorum);
     const cancels = nodes.map((id) =>
       this.askOne(id, request, (reply) => {
         replies.set(id, reply);
@@ -121,24 +118,23 @@ export class Asking<Message extends { readonly type: string }, Reply = Message> 
       }),
     );
     const cancel = () => {
-      this.quorumChecks.delete(checkQuorum);
+      this.#quorumChecks.delete(checkQuorum);
       for (const cancelOne of cancels) cancelOne();
     };
     // If `nodes` is empty, no reply will ever trigger the check.
-    this.host.after(0, checkQuorum);
+    this.#host.after(0, checkQuorum);
     return cancel;
   }
 
   /** Makes every running `askUntil` check its quorum again. Call it when the quorum changes, as when a node leaves. */
   recheck(): void {
-    for (const checkQuorum of [...this.quorumChecks]) checkQuorum();
+    for (const checkQuorum of [...this.#quorumChecks]) checkQuorum();
   }
 
-  /**
-   * Handles a request. `handle` is only called for a new one, and may reply later. A duplicate gets the earlier reply.
-   */
+  /** `handle` is only called for a new request, and may reply later. A duplicate gets the earlier reply. */
   onRequest(from: NodeId, id: string, handle: (sendReply: (message: Message) => void) => void): void {
-    const { host, rememberedReplies } = this;
+    const host = this.#host;
+    const rememberedReplies = this.#rememberedReplies;
     const key = `${from} ${id}`;
     const earlierReply = rememberedReplies.get(key);
     if (earlierReply) host.send(from, id, earlierReply);
@@ -155,6 +151,6 @@ export class Asking<Message extends { readonly type: string }, Reply = Message> 
 
   /** @param type the type of the request that this reply claims to answer */
   receiveReply(from: NodeId, id: string, type: string, reply: Reply): void {
-    this.openRequests.receiveReply(from, id, type, reply);
+    this.#openRequests.receiveReply(from, id, type, reply);
   }
 }

@@ -49,7 +49,6 @@ export type Signer = Pick<Host<never>, 'sign' | 'hasSigned' | 'authenticate' | '
  */
 export const signedText = (room: RoomCode, protocol: string, text: string): string => `${room}/${protocol} ${text}`;
 
-/** Everything a `Node` needs from its surroundings: a browser tab, or the simulator. */
 export interface Environment extends Pick<Host<never>, 'incarnation' | 'monotonic' | 'wallClock' | 'random'> {
   readonly transport: Pick<Transport, 'self' | 'neighbours' | 'send'>;
 
@@ -63,20 +62,18 @@ export interface Environment extends Pick<Host<never>, 'incarnation' | 'monotoni
   trueTime(): Milliseconds;
 
   /**
-   * Requests one `node.wake()` at or soon after this monotonic time, in place of the previous request. Null cancels it.
+   * Requests one call of `Node.wake`, which fires due timers, at or soon after this monotonic time. It replaces the
+   * previous request, and null cancels that.
    */
   wakeAt(monotonic: Milliseconds | null): void;
 
   /** Survives a crash. Without a disk, a crash loses everything. */
   readonly disk?: Disk;
 
-  /**
-   * Called for a protocol that this node doesn't run, if a neighbour sends a frame of it or the
-   * disk has data of it. The protocol can be added later (`Node.add`).
-   */
+  /** Called if a frame or the disk has data of a protocol that this node doesn't run. `Node.add` can add it later. */
   readonly onMissingProtocol?: ((protocol: string) => void) | undefined;
 
-  /** Gets every trace event of the node. Null turns tracing off, so that no events have to be built. */
+  /** Gets every event of the node's trace, the log of all that it does. Null turns tracing off. */
   readonly trace: ((event: TraceEvent) => void) | null;
 }
 

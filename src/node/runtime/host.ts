@@ -53,9 +53,7 @@ export interface Host<Message> {
   /** Stable storage for this protocol only. */
   readonly disk: ProtocolDisk;
 
-  /**
-   * Adds an annotation to this node's trace, the log of its events. Diagrams and checkers see nothing but the trace.
-   */
+  /** Adds an annotation to this node's trace, the log of its events. Diagrams and checkers see only the trace. */
   record(kind: string, detail: Detail): void;
 }
 

@@ -44,22 +44,22 @@ export interface InboxRefusal {
  * incarnation (its count of starts), protocol and version, and schema. Messages that pass are trusted from here on.
  */
 export class Inbox {
-  private readonly room: RoomCode;
-  private readonly protocols: ReadonlyMap<string, HostedProtocol>;
+  readonly #room: RoomCode;
+  readonly #protocols: ReadonlyMap<string, HostedProtocol>;
   /** The newest incarnation seen from each sender. Frames of earlier ones are stale. */
-  private readonly incarnations = new Map<NodeId, Incarnation>();
+  readonly #incarnations = new Map<NodeId, Incarnation>();
 
   constructor(room: RoomCode, protocols: ReadonlyMap<string, HostedProtocol>) {
-    this.room = room;
-    this.protocols = protocols;
+    this.#room = room;
+    this.#protocols = protocols;
   }
 
   /** Never throws, whatever the bytes. */
   check(from: NodeId, bytes: Uint8Array): InboxResult {
-    const decoded = decodeFrame(bytes, this.room);
+    const decoded = decodeFrame(bytes, this.#room);
     if (!decoded.ok) return refusal(decoded.reason);
     const { frame } = decoded;
-    const hosted = this.protocolFor(from, frame);
+    const hosted = this.#protocolFor(from, frame);
     if ('reason' in hosted) return hosted;
     const body = decodeBody(frame.body);
     if (!body.ok) return refusal('malformed', hosted);
@@ -69,23 +69,23 @@ export class Inbox {
   }
 
   /** The protocol that a frame is for, or the reason why the frame's header is refused. */
-  private protocolFor(from: NodeId, header: FrameHeader): HostedProtocol | InboxRefusal {
+  #protocolFor(from: NodeId, header: FrameHeader): HostedProtocol | InboxRefusal {
     if (header.sender !== from) return refusal('impostor');
-    const newest = this.incarnations.get(from) ?? 0;
+    const newest = this.#incarnations.get(from) ?? 0;
     if (header.incarnation < newest) return refusal('stale-incarnation');
-    if (header.incarnation > newest) this.remember(from, header.incarnation);
+    if (header.incarnation > newest) this.#rememberIncarnation(from, header.incarnation);
 
-    const hosted = this.protocols.get(header.protocol);
+    const hosted = this.#protocols.get(header.protocol);
     if (hosted === undefined) return { ...refusal('unknown-protocol'), unknownProtocol: header.protocol };
     if (hosted.version !== header.protocolVersion) return refusal('version', hosted);
     return hosted;
   }
 
-  private remember(sender: NodeId, incarnation: Incarnation): void {
-    this.incarnations.delete(sender);
-    if (this.incarnations.size === MAX_KNOWN_INCARNATIONS)
-      this.incarnations.delete(this.incarnations.keys().next().value!);
-    this.incarnations.set(sender, incarnation);
+  #rememberIncarnation(sender: NodeId, incarnation: Incarnation): void {
+    this.#incarnations.delete(sender);
+    if (this.#incarnations.size === MAX_KNOWN_INCARNATIONS)
+      this.#incarnations.delete(this.#incarnations.keys().next().value!);
+    this.#incarnations.set(sender, incarnation);
   }
 }
 
@@ -97,6 +97,7 @@ function refusal(reason: DropReason, hosted: HostedProtocol | null = null): Inbo
 export interface HostedProtocol {
   readonly name: string;
   readonly version: number;
+  /** Whether its messages travel on the reliable stream or as datagrams. */
   readonly lane: Lane;
   readonly schema: v.GenericSchema;
   readonly protocol: Protocol<unknown>;
@@ -104,7 +105,7 @@ export interface HostedProtocol {
 }
 
 /**
- * Wraps a protocol for its node. The inbox only passes what fits the protocol's own schema, so `unknown` is safe.
+ * Wraps a protocol for its node. Erasing its message type is safe, because the inbox checks the schema.
  * Throws if the protocol's name or version isn't allowed in a frame's header.
  */
 export function toHostedProtocol<Message, P extends Protocol<Message>>(
@@ -126,7 +127,7 @@ export function toHostedProtocol<Message, P extends Protocol<Message>>(
 export const MAX_GARBAGE_FRAMES = 50;
 export const GARBAGE_WINDOW_MS = 10_000;
 
-/** How long a quarantine lasts: long enough to be noticed in class, short enough that a reloaded tab is soon back. */
+/** A quarantine is long enough to be noticed in class, and short enough that a reloaded tab is soon back. */
 export const QUARANTINE_MS = 30_000;
 
 /** For how many peers invalid frames are counted: far more than a node has links. The oldest is forgotten first. */
@@ -142,7 +143,7 @@ const GARBAGE_REASONS: ReadonlySet<DropReason> = new Set([
   'schema',
 ]);
 
-interface GarbageCount {
+interface GarbageTally {
   windowStart: Milliseconds;
   count: number;
   ignoreUntil: Milliseconds;
@@ -150,16 +151,16 @@ interface GarbageCount {
 
 /** Ignores a peer for a while after it has sent too many invalid frames. */
 export class Quarantine {
-  private readonly byPeer = new Map<NodeId, GarbageCount>();
+  readonly #byPeer = new Map<NodeId, GarbageTally>();
 
   isIgnoring(peer: NodeId, now: Milliseconds): boolean {
-    return now < (this.byPeer.get(peer)?.ignoreUntil ?? -Infinity);
+    return now < (this.#byPeer.get(peer)?.ignoreUntil ?? -Infinity);
   }
 
   /** Counts an invalid frame against a peer. If that starts a quarantine, returns the time at which it ends. */
   blame(peer: NodeId, reason: DropReason, now: Milliseconds): Milliseconds | null {
     if (!GARBAGE_REASONS.has(reason)) return null;
-    const tally = this.byPeer.get(peer) ?? this.track(peer, now);
+    const tally = this.#byPeer.get(peer) ?? this.#startTally(peer, now);
     if (now - tally.windowStart > GARBAGE_WINDOW_MS) {
       tally.windowStart = now;
       tally.count = 0;
@@ -171,12 +172,12 @@ export class Quarantine {
     return tally.ignoreUntil;
   }
 
-  private track(peer: NodeId, now: Milliseconds): GarbageCount {
-    if (this.byPeer.size === MAX_TRACKED_PEERS) {
-      this.byPeer.delete(this.byPeer.keys().next().value!);
+  #startTally(peer: NodeId, now: Milliseconds): GarbageTally {
+    if (this.#byPeer.size === MAX_TRACKED_PEERS) {
+      this.#byPeer.delete(this.#byPeer.keys().next().value!);
     }
     const tally = { windowStart: now, count: 0, ignoreUntil: -Infinity };
-    this.byPeer.set(peer, tally);
+    this.#byPeer.set(peer, tally);
     return tally;
   }
 }

@@ -27,7 +27,7 @@ export const portableEd25519: Ed25519 = { getPublicKey: (secretKey) => expandKey
 
 const expandedKeys = new WeakMap<Uint8Array, ReturnType<typeof utils.getExtendedPublicKey>>();
 
-/** The signing scalar, the nonce prefix and the public key that follow from a secret key. The result is cached. */
+/** The signing scalar, the nonce prefix and the public key that follow from a secret key. */
 function expandKey(secretKey: Uint8Array) {
   const key = expandedKeys.get(secretKey) ?? utils.getExtendedPublicKey(secretKey);
   expandedKeys.set(secretKey, key);
@@ -79,7 +79,7 @@ export function isSignedWith(
 
 /**
  * A node's id is a hash of its public key. It has only 50 bits, so a second key with the same id can be found.
- * `room/identity/tickets.ts` says why an attacker gains nothing from that.
+ * An attacker gains nothing from that, because the server certifies only one key for each id.
  */
 export function idOfKey(publicKey: Uint8Array): NodeId {
   return makeNodeId(sha512(publicKey));

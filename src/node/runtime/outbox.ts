@@ -20,7 +20,7 @@ export const MAX_HELD_BYTES = 32 * 1024 * 1024;
 /** The memory that a queued message takes besides its content, roughly. */
 export const MESSAGE_OVERHEAD_BYTES = 256;
 
-/** An output of a step that others will see: a message, or a call of `whenDurable`'s callback. */
+/** An output of a step that others will see: a message, or a callback that a protocol gave to `whenDurable`. */
 interface Output {
   readonly bytes: number;
   readonly release: () => void;
@@ -35,33 +35,34 @@ interface Output {
  */
 export class Outbox {
   readonly store: StableStore;
-  private readonly environment: Environment;
-  private readonly stamper: Stamper;
-  private messageCount = 0;
-  /** The outputs of the step that is running. When it ends, they move to `waiting`. */
-  private currentOutputs: Output[] = [];
-  private readonly waiting: Output[] = [];
+  readonly #environment: Environment;
+  /** The node's logical clocks. `tick` advances them, `emit` adds an event to the trace, and `record` does both. */
+  readonly #stamper: Stamper;
+  #messageCount = 0;
+  /** The outputs of the step that is running. When it ends, they move to `#waiting`. */
+  #currentOutputs: Output[] = [];
+  readonly #waiting: Output[] = [];
   /** The size of all outputs that have not been released yet. */
-  private heldBytes = 0;
+  #heldBytes = 0;
   /** The numbers of the last write that was given to the disk, and of the last one that it has confirmed. */
-  private lastWrite = 0;
-  private lastDurable = 0;
-  /** The highest reserved Lamport time (see `reserveLamportTimes`), and the highest whose reservation is durable. */
-  private lamportCeiling = 0;
-  private durableLamportCeiling = Infinity;
-  private isInStep = false;
-  private isReleasing = false;
-  private isFrozen = false;
-  private hasEnded = false;
+  #lastWrite = 0;
+  #lastDurable = 0;
+  /** The highest reserved Lamport time (see `#reserveLamportTimes`), and the highest whose reservation is durable. */
+  #lamportCeiling = 0;
+  #durableLamportCeiling = Infinity;
+  #isInStep = false;
+  #isReleasing = false;
+  #isPaused = false;
+  #hasEnded = false;
 
   constructor(environment: Environment, stamper: Stamper) {
     const { disk } = environment;
-    this.environment = environment;
-    this.stamper = stamper;
+    this.#environment = environment;
+    this.#stamper = stamper;
     this.store = new StableStore(disk);
     if (disk === undefined) return;
-    this.lamportCeiling = this.durableLamportCeiling = Number(this.store.get(LAMPORT_KEY) ?? 0);
-    stamper.startAt(this.lamportCeiling);
+    this.#lamportCeiling = this.#durableLamportCeiling = Number(this.store.get(LAMPORT_KEY) ?? 0);
+    stamper.startAt(this.#lamportCeiling);
   }
 
   /**
@@ -69,49 +70,52 @@ export class Outbox {
    * part of the outer one.
    */
   run(action: () => void): void {
-    if (this.isInStep) return action();
-    this.isInStep = true;
+    if (this.#isInStep) return action();
+    this.#isInStep = true;
     try {
       action();
-      this.flush();
+      this.#flush();
     } finally {
-      this.isInStep = false;
+      this.#isInStep = false;
     }
-    this.release();
+    this.#release();
   }
 
   /**
    * Encodes the message immediately, so the protocol can change its object afterwards. Each message makes exactly one
-   * event when it leaves: `send`, or `drop` with the transport's reason.
+   * trace event when it leaves: `send`, or `drop` with the transport's reason.
+   *
+   * @param hosted the protocol that sends
+   * @param detail is added to the `send` event, and isn't sent
    */
   send(hosted: HostedProtocol, to: NodeId, message: unknown, detail?: Detail): void {
-    if (!this.isInStep) return this.run(() => this.send(hosted, to, message, detail));
+    if (!this.#isInStep) return this.run(() => this.send(hosted, to, message, detail));
     const body = encodeBody(message);
-    const kind = this.stamper.isTraced ? kindOf(message) : '';
-    this.enqueue(hosted, to, body.length, () => this.transmit(hosted, to, body, kind, detail));
+    const kind = this.#stamper.isTraced ? kindOf(message) : '';
+    this.#enqueue(hosted, to, body.length, () => this.#transmit(hosted, to, body, kind, detail));
   }
 
   /** While the node is paused, nothing is released, even if its write becomes durable. */
-  freeze(): void {
-    this.isFrozen = true;
+  pause(): void {
+    this.#isPaused = true;
   }
 
-  thaw(): void {
-    this.isFrozen = false;
-    this.release();
+  resume(): void {
+    this.#isPaused = false;
+    this.#release();
   }
 
   end(): void {
-    this.hasEnded = true;
-    this.waiting.length = 0;
+    this.#hasEnded = true;
+    this.#waiting.length = 0;
   }
 
   /** A protocol's own part of the store: its keys are prefixed with its name. */
   diskFor(hosted: () => HostedProtocol): ProtocolDisk {
-    const { store } = this;
+    const store = this.store;
     const fullKey = (key: string) => `${hosted().name}/${key}`;
     const mutate = (action: () => void) => {
-      if (!this.hasEnded) this.run(action);
+      if (!this.#hasEnded) this.run(action);
     };
     return {
       get: (key) => store.get(fullKey(key)),
@@ -119,133 +123,132 @@ export class Outbox {
       delete: (key) => mutate(() => store.delete(fullKey(key))),
       keys: () => store.keys(fullKey('')).map((key) => key.slice(fullKey('').length)),
       whenDurable: (callback) => {
-        const { self } = this.environment.transport;
+        const { self } = this.#environment.transport;
         let isQueued = false;
-        // If the callback is dropped, the `drop` event names this node as the peer.
-        mutate(() => (isQueued = this.enqueue(hosted(), self, 0, () => this.run(callback))));
+        // The callback waits in the same queue as messages, like one of 0 bytes to this node itself.
+        mutate(() => (isQueued = this.#enqueue(hosted(), self, 0, () => this.run(callback))));
         return isQueued;
       },
     };
   }
 
   /** Holds an output back until the step's write is durable. Returns false, and drops it, if too much waits already. */
-  private enqueue(hosted: HostedProtocol, to: NodeId, bytes: number, release: () => void): boolean {
-    const heldBytes = this.heldBytes + bytes + MESSAGE_OVERHEAD_BYTES;
+  #enqueue(hosted: HostedProtocol, to: NodeId, bytes: number, release: () => void): boolean {
+    const heldBytes = this.#heldBytes + bytes + MESSAGE_OVERHEAD_BYTES;
     if (heldBytes > MAX_HELD_BYTES) {
-      this.stamper.tick();
-      this.recordDrop(hosted, to, 'overflow');
+      this.#stamper.tick();
+      this.#recordDrop(hosted, to, 'overflow');
       return false;
     }
-    this.heldBytes = heldBytes;
-    this.currentOutputs.push({ bytes, release, afterWrite: 0 });
+    this.#heldBytes = heldBytes;
+    this.#currentOutputs.push({ bytes, release, afterWrite: 0 });
     return true;
   }
 
-  private transmit(hosted: HostedProtocol, to: NodeId, body: Uint8Array, kind: string, detail?: Detail): void {
-    const { environment, stamper } = this;
+  #transmit(hosted: HostedProtocol, to: NodeId, body: Uint8Array, kind: string, detail?: Detail): void {
+    const environment = this.#environment;
+    const stamper = this.#stamper;
     const { transport, incarnation, room } = environment;
     const { name: protocol, version: protocolVersion, counters } = hosted;
     const { self: sender } = transport;
 
     stamper.tick();
-    this.messageCount += 1;
-    const message = this.messageCount;
+    this.#messageCount += 1;
+    const message = this.#messageCount;
     const { lamport } = stamper;
     const header = { sender, incarnation, protocol, protocolVersion, message, lamport };
     const frame = encodeFrame(room, header, stamper.vector, body);
-    if (frame === undefined) return this.recordDrop(hosted, to, 'too-large');
+    if (frame === undefined) return this.#recordDrop(hosted, to, 'too-large');
 
     const bytes = frame.length;
+    // A frame that is too large for a datagram takes the reliable stream, whichever the protocol prefers.
     const lane = bytes > MAX_DATAGRAM_BYTES ? 'stream' : hosted.lane;
     const outcome = transport.send(to, frame, lane);
-    if (outcome !== 'sent') return this.recordDrop(hosted, to, outcome);
+    if (outcome !== 'sent') return this.#recordDrop(hosted, to, outcome);
     counters.sent(bytes);
     if (stamper.isTraced) stamper.emit({ type: 'send', to, protocol, kind, message, bytes, ...(detail && { detail }) });
   }
 
-  private recordDrop(hosted: HostedProtocol, to: NodeId, reason: DropReason): void {
+  #recordDrop(hosted: HostedProtocol, to: NodeId, reason: DropReason): void {
     hosted.counters.drop(reason);
-    this.stamper.emit({ type: 'drop', peer: to, protocol: hosted.name, reason });
+    this.#stamper.emit({ type: 'drop', peer: to, protocol: hosted.name, reason });
   }
 
   /** Ends a step: gives its changes to the disk as one write, and queues its outputs behind that write. */
-  private flush(): void {
-    if (this.hasEnded) return;
-    this.reserveLamportTimes();
+  #flush(): void {
+    if (this.#hasEnded) return;
+    this.#reserveLamportTimes();
     const changes = this.store.takeWrite();
     if (changes !== null) {
-      this.lastWrite += 1;
-      this.write(this.lastWrite, changes.writes);
+      this.#lastWrite += 1;
+      this.#write(this.#lastWrite, changes.writes);
       const { writes, bytes } = changes;
-      this.stamper.record({ type: 'store', write: this.lastWrite, entries: writes.length, bytes });
+      this.#stamper.record({ type: 'store', write: this.#lastWrite, entries: writes.length, bytes });
     }
-    for (const output of this.currentOutputs) {
-      output.afterWrite = this.lastWrite;
-      this.waiting.push(output);
+    for (const output of this.#currentOutputs) {
+      output.afterWrite = this.#lastWrite;
+      this.#waiting.push(output);
     }
-    this.currentOutputs = [];
+    this.#currentOutputs = [];
   }
 
-  private write(writeNumber: number, writes: readonly DiskWrite[]): void {
-    const { disk } = this.environment;
-    const { lamportCeiling } = this;
+  #write(writeNumber: number, writes: readonly DiskWrite[]): void {
+    const { disk } = this.#environment;
+    const lamportCeiling = this.#lamportCeiling;
     // Without a disk there's nothing to wait for.
-    if (disk === undefined) this.lastDurable = writeNumber;
+    if (disk === undefined) this.#lastDurable = writeNumber;
     disk?.write(writes, () => {
-      if (this.hasEnded) return;
-      this.lastDurable = writeNumber;
-      this.durableLamportCeiling = lamportCeiling;
-      this.release();
+      if (this.#hasEnded) return;
+      this.#lastDurable = writeNumber;
+      this.#durableLamportCeiling = lamportCeiling;
+      this.#release();
     });
   }
 
   /** Releases the waiting outputs in order, as far as their writes are durable. */
-  private release(): void {
-    const { waiting } = this;
-    if (waiting.length === 0 || this.isInStep || this.isReleasing || this.isFrozen) return;
-    this.isReleasing = true;
+  #release(): void {
+    const waiting = this.#waiting;
+    if (waiting.length === 0 || this.#isInStep || this.#isReleasing || this.#isPaused) return;
+    this.#isReleasing = true;
     let releaseCount = 0;
     try {
       while (
         releaseCount < waiting.length &&
-        waiting[releaseCount]!.afterWrite <= this.lastDurable &&
-        this.isTimeReserved()
+        waiting[releaseCount]!.afterWrite <= this.#lastDurable &&
+        this.#isTimeReserved()
       ) {
         const output = waiting[releaseCount++]!;
-        this.heldBytes -= output.bytes + MESSAGE_OVERHEAD_BYTES;
+        this.#heldBytes -= output.bytes + MESSAGE_OVERHEAD_BYTES;
         output.release();
       }
     } finally {
-      this.isReleasing = false;
+      this.#isReleasing = false;
       waiting.splice(0, releaseCount);
     }
   }
 
   /** Whether the next message's Lamport time is within the durable reservation. If it isn't, the message must wait. */
-  private isTimeReserved(): boolean {
-    if (this.stamper.lamport < this.durableLamportCeiling) return true;
+  #isTimeReserved(): boolean {
+    if (this.#stamper.lamport < this.#durableLamportCeiling) return true;
     // Many messages left at once, and used up the reservation.
-    if (this.stamper.lamport >= this.lamportCeiling) this.flush();
-    return this.stamper.lamport < this.durableLamportCeiling;
+    if (this.#stamper.lamport >= this.#lamportCeiling) this.#flush();
+    return this.#stamper.lamport < this.#durableLamportCeiling;
   }
 
   /**
    * Keeps the Lamport clock from falling after a restart, without a write for every event: stores a ceiling ahead of
-   * the clock, where the next incarnation begins.
+   * the clock. After a restart, the clock begins at that ceiling.
    */
-  private reserveLamportTimes(): void {
-    const { lamport } = this.stamper;
+  #reserveLamportTimes(): void {
+    const { lamport } = this.#stamper;
     const headroom = Math.max(MIN_LAMPORT_RESERVATION, Math.floor(lamport * RESERVED_SHARE));
-    if (this.environment.disk === undefined || lamport + headroom / 2 < this.lamportCeiling) return;
-    this.lamportCeiling = lamport + headroom;
-    this.store.put(LAMPORT_KEY, this.lamportCeiling);
+    if (this.#environment.disk === undefined || lamport + headroom / 2 < this.#lamportCeiling) return;
+    this.#lamportCeiling = lamport + headroom;
+    this.store.put(LAMPORT_KEY, this.#lamportCeiling);
   }
 }
 
-/**
- * The disk key of the Lamport clock's reservation. Protocols' keys begin with their names, so none of them begins with
- * a slash.
- */
+/** The Lamport clock's ceiling is stored under this key. No protocol's key begins with a slash. */
 const LAMPORT_KEY = '/lamport';
 
 /** The fewest Lamport times that one write reserves. A busy node uses a thousand a second, out of 2^53. */
@@ -278,72 +281,69 @@ interface StoredValue {
   readonly bytes: number;
 }
 
-/**
- * An in-memory copy of a node's disk, which tracks the changes that haven't been written yet. Values are copied in and
- * out.
- */
+/** Mirrors a node's disk in memory, and tracks the changes that aren't written yet. Values are copied in and out. */
 export class StableStore {
-  private readonly entries = new Map<string, StoredValue>();
+  readonly #entries = new Map<string, StoredValue>();
   /** For each key changed since the last write, the size of that change in bytes. */
-  private changes = new Map<string, number>();
-  private bytes = 0;
+  #changes = new Map<string, number>();
+  #bytes = 0;
 
   constructor(disk: Disk | undefined) {
-    for (const [key, value] of disk?.load() ?? []) this.set(key, value, encodedBytes(value));
+    for (const [key, value] of disk?.load() ?? []) this.#set(key, value, encodedBytes(value));
   }
 
   get size(): number {
-    return this.entries.size;
+    return this.#entries.size;
   }
 
   get(key: string): Json | undefined {
-    const entry = this.entries.get(key);
+    const entry = this.#entries.get(key);
     return entry && copyJson(entry.value);
   }
 
   /** Keys that begin with `prefix`, in the order they were first put. */
   keys(prefix: string): string[] {
-    return [...this.entries.keys()].filter((key) => key.startsWith(prefix));
+    return [...this.#entries.keys()].filter((key) => key.startsWith(prefix));
   }
 
   /** Throws at a limit: a protocol that stores without end has a bug. */
   put(key: string, value: Json): void {
     if (key.length > MAX_KEY_LENGTH) throw new RangeError(`a key of ${key.length} characters`);
     if (!isJson(value)) throw new TypeError(`${key}: only plain JSON can be stored`);
-    this.changes.set(key, this.set(key, copyJson(value), encodedBytes(value)));
+    this.#changes.set(key, this.#set(key, copyJson(value), encodedBytes(value)));
   }
 
   delete(key: string): void {
-    const entry = this.entries.get(key);
+    const entry = this.#entries.get(key);
     if (entry === undefined) return;
-    this.entries.delete(key);
-    this.bytes -= entry.bytes;
-    this.changes.set(key, key.length);
+    this.#entries.delete(key);
+    this.#bytes -= entry.bytes;
+    this.#changes.set(key, key.length);
   }
 
   /** Returns the changes since the last call, for the disk. Null if there are none. */
   takeWrite(): { readonly writes: readonly DiskWrite[]; readonly bytes: number } | null {
-    if (this.changes.size === 0) return null;
-    const writes = Array.from(this.changes.keys(), (key) => ({
+    if (this.#changes.size === 0) return null;
+    const writes = Array.from(this.#changes.keys(), (key) => ({
       key,
-      value: this.entries.get(key)?.value,
+      value: this.#entries.get(key)?.value,
     }));
-    const bytes = [...this.changes.values()].reduce((sum, size) => sum + size, 0);
-    this.changes = new Map();
+    const bytes = [...this.#changes.values()].reduce((sum, size) => sum + size, 0);
+    this.#changes = new Map();
     return { writes, bytes };
   }
 
   /** Returns the entry's size in bytes. */
-  private set(key: string, value: Json, valueBytes: number): number {
-    const previous = this.entries.get(key);
+  #set(key: string, value: Json, valueBytes: number): number {
+    const previous = this.#entries.get(key);
     const bytes = key.length + valueBytes;
-    const total = this.bytes + bytes - (previous?.bytes ?? 0);
+    const total = this.#bytes + bytes - (previous?.bytes ?? 0);
     if (bytes > MAX_VALUE_BYTES) throw new RangeError(`${key}: a value of ${bytes} bytes`);
     if (total > MAX_STORED_BYTES) throw new RangeError(`more than ${MAX_STORED_BYTES} bytes stored`);
-    if (previous === undefined && this.entries.size === MAX_ENTRIES)
+    if (previous === undefined && this.#entries.size === MAX_ENTRIES)
       throw new RangeError(`more than ${MAX_ENTRIES} entries stored`);
-    this.entries.set(key, { value, bytes });
-    this.bytes = total;
+    this.#entries.set(key, { value, bytes });
+    this.#bytes = total;
     return bytes;
   }
 }

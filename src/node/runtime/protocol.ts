@@ -4,8 +4,8 @@ import type { Lane } from '../wire/lane.ts';
 import type { Host } from './host.ts';
 
 /**
- * A distributed algorithm as one node runs it, such as gossip or Raft. It acts through its `Host`, and only from
- * `start` on. No method awaits, so each call ends before the next begins.
+ * A distributed algorithm as one node runs it, such as gossip or Raft. It sends, stores and sets timers through its
+ * `Host`, and only from `start` on. No method awaits, so each call ends before the next begins.
  */
 export interface Protocol<Message> {
   start(): void;

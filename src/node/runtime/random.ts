@@ -4,31 +4,30 @@
  * what the others draw.
  */
 export class Random {
-  private readonly seed: string;
-  private readonly state: Uint32Array;
+  readonly #seed: string;
+  readonly #state: Uint32Array;
 
   constructor(seed: string | number) {
-    this.seed = String(seed);
-    this.state = stateFromSeed(this.seed);
+    this.#seed = String(seed);
+    this.#state = stateFromSeed(this.#seed);
     // Discard the first numbers, which are still similar for similar seeds.
-    for (let i = 0; i < WARM_UP_ROUNDS; i++) this.uint32();
+    for (let i = 0; i < WARM_UP_ROUNDS; i++) this.#uint32();
   }
 
-  /** An independent generator for this label. */
   fork(label: string): Random {
-    return new Random(`${this.seed}/${label}`);
+    return new Random(`${this.#seed}/${label}`);
   }
 
   /** Uniform in [0, 1). It's an arrow function, so it can be passed on without `this`. */
-  readonly next = (): number => this.uint32() / 2 ** 32;
+  readonly next = (): number => this.#uint32() / 2 ** 32;
 
   /** A whole number from 0 up to, and not including, `limit`. */
   below(limit: number): number {
     return Math.floor(this.next() * limit);
   }
 
-  private uint32(): number {
-    const { state } = this;
+  #uint32(): number {
+    const state = this.#state;
     const [a, b, c, counter] = state as unknown as [number, number, number, number];
     const sum = a + b + counter;
     state[0] = b ^ (b >>> 9);
@@ -41,16 +40,16 @@ export class Random {
 
 /** One independent generator for each label, so that drawing from one doesn't shift the others. */
 export class RandomByLabel {
-  private readonly random: Random;
-  private readonly forks = new Map<string, Random>();
+  readonly #random: Random;
+  readonly #forks = new Map<string, Random>();
 
   constructor(random: Random) {
-    this.random = random;
+    this.#random = random;
   }
 
   next(label: string): number {
-    const generator = this.forks.get(label) ?? this.random.fork(label);
-    this.forks.set(label, generator);
+    const generator = this.#forks.get(label) ?? this.#random.fork(label);
+    this.#forks.set(label, generator);
     return generator.next();
   }
 }

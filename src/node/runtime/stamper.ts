@@ -12,44 +12,44 @@ export interface ClockReadings {
   readonly vector: { readonly [node: string]: Tick };
 }
 
-/** Keeps a node's Lamport clock and vector clock, and stamps its trace events with them. */
+/** Keeps a node's Lamport clock and vector clock, and stamps the events of its trace (its log) with them. */
 export class Stamper {
-  private readonly environment: Environment;
-  private readonly lamportClock = new LamportClock();
-  private readonly vectorClock: VectorClock;
+  readonly #environment: Environment;
+  readonly #lamportClock = new LamportClock();
+  readonly #vectorClock: VectorClock;
   /** How many events the node has had since it started. */
-  private sequence = 0;
+  #sequence = 0;
 
   constructor(environment: Environment) {
-    this.environment = environment;
-    this.vectorClock = new VectorClock(environment.transport.self, environment.incarnation);
+    this.#environment = environment;
+    this.#vectorClock = new VectorClock(environment.transport.self, environment.incarnation);
   }
 
   /** False if tracing is off, so that callers needn't build events. */
   get isTraced(): boolean {
-    return this.environment.trace !== null;
+    return this.#environment.trace !== null;
   }
 
   get lamport(): number {
-    return this.lamportClock.now;
+    return this.#lamportClock.now;
   }
 
   get vector(): VectorEntries {
-    return this.vectorClock.entries;
+    return this.#vectorClock.entries;
   }
 
   readings(): ClockReadings {
     return {
-      wallClockMs: this.environment.wallClock(),
-      monotonic: this.environment.monotonic(),
+      wallClockMs: this.#environment.wallClock(),
+      monotonic: this.#environment.monotonic(),
       lamport: this.lamport,
-      vector: this.vectorClock.toJson(),
+      vector: this.#vectorClock.toJson(),
     };
   }
 
   /** Sets the Lamport clock after a restart, to a time at least as high as any that the node has sent before. */
   startAt(lamport: number): void {
-    this.lamportClock.now = lamport;
+    this.#lamportClock.now = lamport;
   }
 
   /** Ticks the clocks for a local event, and records it. */
@@ -60,10 +60,10 @@ export class Stamper {
 
   /** Merges the clocks of a message that has arrived, and ticks. The caller must then `emit` the event. */
   received(from: NodeId, lamport: number, vector: VectorEntries): void {
-    this.lamportClock.receive(lamport);
-    this.vectorClock.receive(from, vector);
-    this.vectorClock.tick();
-    this.sequence += 1;
+    this.#lamportClock.receive(lamport);
+    this.#vectorClock.receive(from, vector);
+    this.#vectorClock.tick();
+    this.#sequence += 1;
   }
 
   /**
@@ -71,17 +71,17 @@ export class Stamper {
    * whether the event is a `send` or a `drop`.
    */
   tick(): void {
-    this.lamportClock.tick();
-    this.vectorClock.tick();
-    this.sequence += 1;
+    this.#lamportClock.tick();
+    this.#vectorClock.tick();
+    this.#sequence += 1;
   }
 
   /** Stamps an event with the current clocks, without ticking them, and passes it to the trace. */
   emit(body: EventBody): void {
-    const { trace, transport, incarnation } = this.environment;
+    const { trace, transport, incarnation } = this.#environment;
     if (trace === null) return;
-    const { sequence } = this;
-    const at = this.environment.trueTime();
+    const sequence = this.#sequence;
+    const at = this.#environment.trueTime();
     trace({ node: transport.self, incarnation, sequence, at, ...this.readings(), ...body });
   }
 }

@@ -12,41 +12,39 @@ export class TimerQueue {
   /** The time that was last passed to `wakeAt`. Null if no wake-up is pending. */
   requestedWakeAt: Milliseconds | null = null;
   /** Sorted with the earliest deadline last, where removing it costs nothing. */
-  private readonly timers: Timer[] = [];
-  private readonly wakeAt: ((moment: Milliseconds | null) => void) | null;
-  private timerCount = 0;
+  readonly #timers: Timer[] = [];
+  readonly #wakeAt: ((moment: Milliseconds | null) => void) | null;
+  #addedCount = 0;
 
-  /**
-   * @param wakeAt must arrange one call of `wake` at that time, in place of the previous one. A null time cancels it.
-   */
-  constructor(wakeAt: TimerQueue['wakeAt'] = null) {
-    this.wakeAt = wakeAt;
+  /** @param wakeAt must arrange one call of `wake` at `moment`, in place of the previous call. Null cancels it. */
+  constructor(wakeAt: ((moment: Milliseconds | null) => void) | null = null) {
+    this.#wakeAt = wakeAt;
   }
 
   get size(): number {
-    return this.timers.length;
+    return this.#timers.length;
   }
 
   get nextDeadline(): Milliseconds | null {
-    return this.timers.at(-1)?.deadline ?? null;
+    return this.#timers.at(-1)?.deadline ?? null;
   }
 
   add(deadline: Milliseconds, callback: () => void): Timer {
-    const timer = { deadline, callback, order: ++this.timerCount };
-    this.timers.splice(this.indexOf(timer), 0, timer);
-    this.askForWake();
+    const timer = { deadline, callback, order: ++this.#addedCount };
+    this.#timers.splice(this.#indexOf(timer), 0, timer);
+    this.#askForWake();
     return timer;
   }
 
   cancel(timer: Timer): void {
-    const index = this.indexOf(timer);
-    if (this.timers[index] === timer) this.timers.splice(index, 1);
-    this.askForWake();
+    const index = this.#indexOf(timer);
+    if (this.#timers[index] === timer) this.#timers.splice(index, 1);
+    this.#askForWake();
   }
 
   takeDue(now: Milliseconds): Timer | undefined {
-    const next = this.timers.at(-1);
-    return next !== undefined && next.deadline <= now ? this.timers.pop() : undefined;
+    const next = this.#timers.at(-1);
+    return next !== undefined && next.deadline <= now ? this.#timers.pop() : undefined;
   }
 
   /** Runs the timers that are due, then requests the next wake-up. Calling it early or late does no harm. */
@@ -55,7 +53,7 @@ export class TimerQueue {
     try {
       this.runDue(now);
     } finally {
-      this.askForWake();
+      this.#askForWake();
     }
   }
 
@@ -64,8 +62,8 @@ export class TimerQueue {
    * delay can't block the caller.
    */
   runDue(now: Milliseconds): void {
-    const lastOrder = this.timerCount;
-    while ((this.timers.at(-1)?.order ?? Infinity) <= lastOrder) {
+    const lastOrder = this.#addedCount;
+    while ((this.#timers.at(-1)?.order ?? Infinity) <= lastOrder) {
       const timer = this.takeDue(now);
       if (timer === undefined) return;
       timer.callback();
@@ -73,20 +71,20 @@ export class TimerQueue {
   }
 
   clear(): void {
-    this.timers.length = 0;
-    this.askForWake();
+    this.#timers.length = 0;
+    this.#askForWake();
   }
 
-  private askForWake(): void {
+  #askForWake(): void {
     const next = this.nextDeadline;
-    if (this.wakeAt === null || next === this.requestedWakeAt) return;
+    if (this.#wakeAt === null || next === this.requestedWakeAt) return;
     this.requestedWakeAt = next;
-    this.wakeAt(next);
+    this.#wakeAt(next);
   }
 
   /** Binary search for the index at which this timer is, or belongs. */
-  private indexOf({ deadline, order }: Timer): number {
-    const { timers } = this;
+  #indexOf({ deadline, order }: Timer): number {
+    const timers = this.#timers;
     let low = 0;
     let high = timers.length;
     while (low < high) {

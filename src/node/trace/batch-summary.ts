@@ -1,12 +1,11 @@
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ValueOverTime } from './by-time.ts';
 import type { TraceEvent } from './event.ts';
-import { MAX_COUNTED_NODES, type LeftOutCounts } from './metrics.ts';
+import { MAX_TRACKED_NODES, type LeftOutCounts } from './metrics.ts';
 
 /**
  * Sampling of trace events, and the bookkeeping of what it leaves out. Nodes send their events in batches to observers,
- * such as the teacher's page. If there are too many, they only report a sample of their messages: at sampling level k,
- * one in 2^k.
+ * such as the teacher's page. A node with too many only reports one in 2^k of its messages, at sampling level k.
  */
 
 /** A node's summary of one batch of its events. */
@@ -23,7 +22,7 @@ export interface BatchSummary {
   readonly lost: number;
 }
 
-/** How many of a node's events were reported (`told`, as the console calls it), left out by sampling, or lost. */
+/** How many of a node's events were reported (`told`), left out by sampling, or lost. */
 export interface EventAccount {
   readonly told: number;
   readonly leftOut: number;
@@ -42,7 +41,7 @@ export class EventAccounts {
 
   add(node: NodeId, { at, level, events, leftOut, lost }: BatchSummary): void {
     const account = this.accounts.get(node);
-    if (account === undefined && this.accounts.size >= MAX_COUNTED_NODES) return;
+    if (account === undefined && this.accounts.size >= MAX_TRACKED_NODES) return;
     const totals = account ?? EMPTY_ACCOUNT;
     let leftOutCount = 0;
     for (const { sent, received } of leftOut.values()) leftOutCount += sent + received;
@@ -54,7 +53,9 @@ export class EventAccounts {
     });
     if (account === undefined) this.levels.set(node, new ValueOverTime());
     if (account?.level !== level) {
-      this.levels.get(node)!.set(this.reportedUntil.get(node) ?? at, 0, level);
+      // A batch's level applies from the previous batch on. Changes at the same time need no particular order.
+      const order = 0;
+      this.levels.get(node)!.set(this.reportedUntil.get(node) ?? at, order, level);
     }
     this.reportedUntil.set(node, at);
   }
@@ -78,25 +79,27 @@ const FNV_PRIME = 0x01000193;
 /** Whether a protocol sends all the time, whatever people do. Such messages are the first to be left out. */
 export const isRoutine = (protocol: string): boolean => ['membership', 'timesync', 'election'].includes(protocol);
 
-/**
- * For how many extra sampling levels a protocol's messages are kept. Most other protocols belong to labs (class
- * experiments), whose messages are kept longest, because the diagram that explains the result shows them.
- */
+/** `gossip` carries broadcasts, and `channels` the messages of other programs, such as Yjs. */
+const BULK_EXTRA_LEVELS = 6;
+/** Most other protocols belong to labs, whose results are drawn from their messages. */
+const DEFAULT_EXTRA_LEVELS = 8;
+
+/** For how many extra sampling levels a protocol's messages are kept. Each doubles the share that is reported. */
 export function extraLevelsOf(protocol: string): number {
   if (isRoutine(protocol)) return 0;
-  return protocol === 'gossip' || protocol === 'channels' ? 6 : 8;
+  return protocol === 'gossip' || protocol === 'channels' ? BULK_EXTRA_LEVELS : DEFAULT_EXTRA_LEVELS;
 }
 
 /**
  * The highest sampling level that still keeps a message. Sender and receiver must keep the same messages, so it's the
  * number of trailing zeros in a hash of the sender and the message's number.
  */
-export function samplingLevelOf(sender: NodeId, message: number): number {
+export function samplingLevelOf(sender: NodeId, messageNumber: number): number {
   let hash = FNV_START;
   for (let i = 0; i < sender.length; i++) {
     hash = Math.imul(hash ^ sender.charCodeAt(i), FNV_PRIME);
   }
-  hash = Math.imul(hash ^ message, 0x9e3779b1);
+  hash = Math.imul(hash ^ messageNumber, 0x9e3779b1);
   // The lowest bits of a product depend on few others, so mix them with the highest.
   hash = Math.imul(hash ^ (hash >>> 15), 0x85ebca6b);
   hash ^= hash >>> 13;
@@ -105,7 +108,7 @@ export function samplingLevelOf(sender: NodeId, message: number): number {
   return Math.min(MAX_SAMPLING_LEVEL, hash === 0 ? MAX_SAMPLING_LEVEL : 31 - leadingZeros);
 }
 
-/** Only messages are sampled. Other events are rare, and views depend on each. */
+/** Only messages are sampled. Other events, such as crashes, are rare and too important to leave out. */
 export function isMessageEvent(event: TraceEvent): event is MessageEvent {
   return event.type === 'send' || event.type === 'receive';
 }

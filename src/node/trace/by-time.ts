@@ -2,9 +2,7 @@ import type { Milliseconds } from '../vocabulary.ts';
 
 /** Two collections that are sorted by time but can be filled in any order, since trace events arrive out of order. */
 
-/**
- * A chunk with over twice this many items is split. Moving so few items in an array costs less than finding the chunk.
- */
+/** A chunk with over twice this many items is split. Moving so few items costs less than finding their chunk. */
 const HALF_CHUNK = 256;
 
 /**
@@ -39,7 +37,7 @@ export class ByTime<T> {
       this.chunks.push([item]);
       return;
     }
-    const position = firstIndex(chunk.length, (i) => this.timeOf(chunk[i]!) > time);
+    const position = firstIndexWhere(chunk.length, (i) => this.timeOf(chunk[i]!) > time);
     if (position === chunk.length) chunk.push(item);
     else chunk.splice(position, 0, item);
     if (chunk.length > 2 * HALF_CHUNK) this.chunks.splice(index + 1, 0, chunk.splice(HALF_CHUNK));
@@ -50,7 +48,7 @@ export class ByTime<T> {
     for (let index = this.chunkForSearch(time); index < this.chunks.length; index++) {
       const chunk = this.chunks[index]!;
       if (this.timeOf(chunk[0]!) > time) return;
-      const from = firstIndex(chunk.length, (i) => this.timeOf(chunk[i]!) >= time);
+      const from = firstIndexWhere(chunk.length, (i) => this.timeOf(chunk[i]!) >= time);
       const position = chunk.indexOf(item, from);
       if (position < 0) continue;
       chunk.splice(position, 1);
@@ -66,7 +64,7 @@ export class ByTime<T> {
     for (let index = this.chunkForInsert(from); index < this.chunks.length; index++) {
       const chunk = this.chunks[index]!;
       if (this.timeOf(chunk[0]!) > to) break;
-      const start = firstIndex(chunk.length, (i) => this.timeOf(chunk[i]!) > from);
+      const start = firstIndexWhere(chunk.length, (i) => this.timeOf(chunk[i]!) > from);
       for (let i = start; i < chunk.length && this.timeOf(chunk[i]!) <= to; i++) {
         items.push(chunk[i]!);
       }
@@ -79,7 +77,7 @@ export class ByTime<T> {
     const index = this.chunkForInsert(time);
     const chunk = this.chunks[index];
     if (chunk === undefined) return undefined;
-    const position = firstIndex(chunk.length, (i) => this.timeOf(chunk[i]!) > time);
+    const position = firstIndexWhere(chunk.length, (i) => this.timeOf(chunk[i]!) > time);
     return chunk[position] ?? this.chunks[index + 1]?.[0];
   }
 
@@ -87,17 +85,17 @@ export class ByTime<T> {
   before(time: Milliseconds): T | undefined {
     const chunk = this.chunks[this.chunkForSearch(time)];
     if (chunk === undefined) return undefined;
-    return chunk[firstIndex(chunk.length, (i) => this.timeOf(chunk[i]!) >= time) - 1];
+    return chunk[firstIndexWhere(chunk.length, (i) => this.timeOf(chunk[i]!) >= time) - 1];
   }
 
   /** The index of the first chunk that may hold items of this time or later. */
   private chunkForSearch(time: Milliseconds): number {
-    return Math.max(0, firstIndex(this.chunks.length, (i) => this.chunkStart(i) >= time) - 1);
+    return Math.max(0, firstIndexWhere(this.chunks.length, (i) => this.chunkStart(i) >= time) - 1);
   }
 
   /** The index of the chunk in which a new item of this time belongs. */
   private chunkForInsert(time: Milliseconds): number {
-    return Math.max(0, firstIndex(this.chunks.length, (i) => this.chunkStart(i) > time) - 1);
+    return Math.max(0, firstIndexWhere(this.chunks.length, (i) => this.chunkStart(i) > time) - 1);
   }
 
   private chunkStart(index: number): Milliseconds {
@@ -109,7 +107,7 @@ export class ByTime<T> {
  * Binary search: the first index from `start` up to `end` at which `predicate` is true, or `end` if there's none. The
  * predicate must stay true for all later indexes.
  */
-export function firstIndex(end: number, predicate: (index: number) => boolean, start = 0): number {
+export function firstIndexWhere(end: number, predicate: (index: number) => boolean, start = 0): number {
   while (start < end) {
     const middle = (start + end) >> 1;
     if (predicate(middle)) end = middle;
@@ -135,7 +133,7 @@ export class ValueOverTime<T> {
 
   set(at: Milliseconds, order: number, value: T): void {
     const { changes } = this;
-    const index = firstIndex(changes.length, (i) => {
+    const index = firstIndexWhere(changes.length, (i) => {
       const other = changes[i]!;
       return other.at > at || (other.at === at && other.order > order);
     });
@@ -151,6 +149,6 @@ export class ValueOverTime<T> {
   /** The last change at or before `time`. */
   changeAt(time: Milliseconds): TimedValue<T> | undefined {
     const { changes } = this;
-    return changes[firstIndex(changes.length, (i) => changes[i]!.at > time) - 1];
+    return changes[firstIndexWhere(changes.length, (i) => changes[i]!.at > time) - 1];
   }
 }

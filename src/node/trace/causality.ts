@@ -4,10 +4,7 @@ import type { TraceEvent } from './event.ts';
 import { MessageMatcher, type ReceiveEvent, type SendEvent } from './messages.ts';
 import { tickOf, NodeHistory } from './node-history.ts';
 
-/**
- * As many events as ten full `Recorder`s hold. At about 1 kB per event, that's 100 MB, about the most that a tab should
- * take.
- */
+/** At about 1 kB per event, this many take 100 MB, which is about the most that a tab should use. */
 export const MAX_INDEXED_EVENTS = 100_000;
 
 /**
@@ -36,8 +33,8 @@ export class Causality {
   add(event: TraceEvent): boolean {
     if (!this.historyOf(event.node).add(event)) return false;
     this.messages.add(event);
-    const oldest = this.retained.put(event);
-    if (oldest !== undefined) this.remove(oldest);
+    const evicted = this.retained.put(event);
+    if (evicted !== undefined) this.remove(evicted);
     return true;
   }
 
@@ -102,13 +99,13 @@ export class Cone {
     this.future = causalFuture(event, histories);
   }
 
-  /** The last tick of this node that happened before the event; 0 if there's none. */
+  /** The last tick of `node` that happened before the event; 0 if there's none. */
   pastUpTo(node: NodeId): Tick {
     const tick = this.past.get(node) ?? 0;
     return node === this.event.node ? tick - 1 : tick;
   }
 
-  /** The first tick of this node that happened after the event; `Infinity` if there's none. */
+  /** The first tick of `node` that happened after the event; `Infinity` if there's none. */
   futureFrom(node: NodeId): Tick {
     return this.future.get(node) ?? Infinity;
   }
@@ -140,6 +137,7 @@ function causalPast(event: TraceEvent, histories: Histories): Map<string, Tick> 
   const worklist = new Set(past.keys());
   for (const id of worklist) {
     worklist.delete(id);
+    // The node's last event up to that tick, and the last event before each of its earlier restarts.
     for (const { vector } of histories.get(id as NodeId)?.lastUpTo(past.get(id)!) ?? [])
       for (const [other, tick] of Object.entries(vector)) {
         if (other === event.node || tick <= (past.get(other) ?? 0)) continue;
@@ -165,13 +163,14 @@ function causalFuture(event: TraceEvent, histories: Histories): Map<NodeId, Tick
       worklist.add(node);
     }
   }
+  // The event itself isn't part of its future.
   return future.set(event.node, tickOf(event) + 1);
 }
 
 class RingBuffer<T> {
   private readonly ring: T[] = [];
   private readonly capacity: number;
-  private next = 0;
+  private writeIndex = 0;
 
   constructor(capacity: number) {
     this.capacity = capacity;
@@ -181,11 +180,11 @@ class RingBuffer<T> {
     return this.ring.length;
   }
 
-  /** @returns the item that made room for it, if any */
+  /** @returns the oldest item, if the new one has overwritten it */
   put(item: T): T | undefined {
-    const oldest = this.ring[this.next];
-    this.ring[this.next] = item;
-    this.next = (this.next + 1) % this.capacity;
+    const oldest = this.ring[this.writeIndex];
+    this.ring[this.writeIndex] = item;
+    this.writeIndex = (this.writeIndex + 1) % this.capacity;
     return oldest;
   }
 }

@@ -5,7 +5,7 @@ import type { EventBody, EventStamp, TraceEvent } from './event.ts';
 
 type AnnotationBody = Extract<EventBody, { type: 'annotation' }>;
 
-/** An event as `netsplit.trace()` returns it. People's scripts rely on the names `wall` and `'note'`. */
+/** An event as `netsplit.trace()` returns it. There, `wallClockMs` is `wall`, and an annotation is a `'note'`. */
 export type ConsoleEvent = Omit<EventStamp, 'wallClockMs'> & { readonly wall: Milliseconds } & (
     Exclude<EventBody, AnnotationBody> | (Omit<AnnotationBody, 'type'> & { readonly type: 'note' })
   );

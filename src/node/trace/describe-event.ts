@@ -32,10 +32,12 @@ function inWords(event: TraceEvent, nameOf: (node: NodeId) => string): string {
       return `link to ${nameOf(event.peer)} opens`;
     case 'down':
       return `link to ${nameOf(event.peer)} closes: ${JSON.stringify(event.reason)}`;
+    // Somebody has injected or healed a fault. `title` describes that in words.
     case 'order':
       return `is told: ${event.title}`;
     case 'quarantine':
       return `stops listening to ${nameOf(event.peer)}`;
+    // An event that a protocol has recorded itself, with named values as its `detail`.
     case 'annotation':
       return `${event.protocol} notes ${event.kind}: ${describeDetail(event.detail, nameOf)}`;
   }

@@ -2,7 +2,7 @@ import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ByTime } from './by-time.ts';
 import type { TraceEvent } from './event.ts';
 import { StateAnnotations, type AnnotationDetail } from './state-annotations.ts';
-import { MAX_COUNTED_NODES } from './metrics.ts';
+import { MAX_TRACKED_NODES } from './metrics.ts';
 
 /**
  * Rebuilds each node's Raft state over time, for the teacher's views. Its source is the annotations (events that a
@@ -14,9 +14,7 @@ const PROTOCOL = 'election';
 /** How many changes of each node's log are kept. */
 export const MAX_LOG_ANNOTATIONS = 4_000;
 
-/**
- * The shortest election timeout that is recorded and shown. A shorter one ends before anybody can watch it run down.
- */
+/** Shorter election timeouts aren't recorded, because nobody could follow their countdown on a page. */
 export const MIN_VISIBLE_TIMEOUT_MS: Milliseconds = 2_000;
 
 /** Consecutive log entries of the same term, from index `from` up to and including `to`. */
@@ -27,7 +25,7 @@ export interface TermRange {
 }
 
 /** The shape of a node's Raft log: the term of each entry, without the commands. */
-export interface LogImage {
+export interface LogShape {
   /** The Raft configuration that the log belongs to. */
   readonly configuration: string;
   /** Entries up to here were compacted; 0 if none. */
@@ -37,15 +35,16 @@ export interface LogImage {
   readonly ranges: readonly TermRange[];
 }
 
-/** Raft's state at each node over time, as an observer knows it from the nodes' annotations. */
 export class ElectionAnnotations {
   /** Each node's role. The annotations have the fields `configuration`, `algorithm`, `role`, `term` and `leader`. */
   readonly roles = new StateAnnotations(PROTOCOL, 'role');
+  /** The vote that each node has cast last. */
   readonly votes = new StateAnnotations(PROTOCOL, 'vote');
   /** How many votes a candidate has been granted so far. */
   readonly counts = new StateAnnotations(PROTOCOL, 'count');
   /** The voters of the node's configuration. */
   readonly members = new StateAnnotations(PROTOCOL, 'members');
+  /** How much of its log each node knows to be committed. */
   readonly committed = new StateAnnotations(PROTOCOL, 'committed');
   /** What the key-value store holds at each node, by key. */
   readonly holdings = new StateAnnotations('kv', 'holds', 'key');
@@ -54,37 +53,37 @@ export class ElectionAnnotations {
   private readonly raftStates = [this.roles, this.votes, this.counts, this.members, this.committed, this.waits];
   private readonly logs = new Map<NodeId, ByTime<LogAnnotation>>();
   /** Each node's latest log is cached, because live pages need it for every frame that they draw. */
-  private readonly latestLogs = new Map<NodeId, LogImage | null>();
+  private readonly latestLogs = new Map<NodeId, LogShape | null>();
 
   add(event: TraceEvent): void {
     this.holdings.add(event);
     if (event.type !== 'annotation' || event.protocol !== PROTOCOL) return;
     for (const annotations of this.raftStates) annotations.add(event);
     if (event.kind === 'log' || event.kind === 'snapshot')
-      this.logChanged(event.node, { at: event.at, kind: event.kind, detail: event.detail });
+      this.addLogAnnotation(event.node, { at: event.at, kind: event.kind, detail: event.detail });
   }
 
-  /** The last annotation of this kind that the node had recorded by `time`. */
+  /** The node's last annotation by `time`, from one of the collections above, such as `roles`. */
   last(annotations: StateAnnotations, node: NodeId, time: Milliseconds): AnnotationDetail | undefined {
     return annotations.at(node, time)[0];
   }
 
   /** Null if the node hadn't reported a log by then. */
-  logAt(node: NodeId, time: Milliseconds): LogImage | null {
+  logAt(node: NodeId, time: Milliseconds): LogShape | null {
     const annotations = this.logs.get(node);
     if (annotations?.last === undefined) return null;
     if (time < annotations.last.at) return replayLog(annotations.between(-Infinity, time));
-    let image = this.latestLogs.get(node);
-    if (image === undefined) {
-      image = replayLog(annotations.between(-Infinity, time));
-      this.latestLogs.set(node, image);
+    let log = this.latestLogs.get(node);
+    if (log === undefined) {
+      log = replayLog(annotations.between(-Infinity, time));
+      this.latestLogs.set(node, log);
     }
-    return image;
+    return log;
   }
 
-  private logChanged(node: NodeId, annotation: LogAnnotation): void {
+  private addLogAnnotation(node: NodeId, annotation: LogAnnotation): void {
     const annotations = this.logs.get(node) ?? new ByTime<LogAnnotation>(({ at }) => at);
-    if (!this.logs.has(node) && this.logs.size >= MAX_COUNTED_NODES) return;
+    if (!this.logs.has(node) && this.logs.size >= MAX_TRACKED_NODES) return;
     this.logs.set(node, annotations);
     annotations.add(annotation);
     this.latestLogs.delete(node);
@@ -98,23 +97,23 @@ interface LogAnnotation {
   readonly detail: AnnotationDetail;
 }
 
-function replayLog(annotations: readonly LogAnnotation[]): LogImage | null {
-  return annotations.reduce<LogImage | null>(applyAnnotation, null);
+function replayLog(annotations: readonly LogAnnotation[]): LogShape | null {
+  return annotations.reduce<LogShape | null>(applyAnnotation, null);
 }
 
 /** The log after one annotation. An invalid one changes nothing, and another configuration starts a new log. */
-function applyAnnotation(before: LogImage | null, { kind, detail }: LogAnnotation): LogImage | null {
+function applyAnnotation(before: LogShape | null, { kind, detail }: LogAnnotation): LogShape | null {
   const configuration = String(detail['configuration']);
   const log = before?.configuration === configuration ? before : emptyLog(configuration);
-  return (kind === 'log' ? withRange(log, detail) : withBase(log, detail)) ?? before;
+  return (kind === 'log' ? withEntries(log, detail) : withSnapshot(log, detail)) ?? before;
 }
 
-function emptyLog(configuration: string): LogImage {
+function emptyLog(configuration: string): LogShape {
   return { configuration, baseIndex: 0, baseTerm: 0, ranges: [] };
 }
 
 /** The log after a `log` annotation, which replaces all entries from `from` on. Null if the annotation is invalid. */
-function withRange(log: LogImage, { from, to, term }: AnnotationDetail): LogImage | null {
+function withEntries(log: LogShape, { from, to, term }: AnnotationDetail): LogShape | null {
   if (!isCount(from) || !isCount(to) || !isCount(term) || from > to) return null;
   const earlierRanges = log.ranges
     .filter((range) => range.from < from)
@@ -123,15 +122,13 @@ function withRange(log: LogImage, { from, to, term }: AnnotationDetail): LogImag
   // If the new entries don't follow the known ones, an annotation is missing. Then only the new entries are shown.
   const baseLog = lastIndex === from - 1 ? log : { ...log, baseIndex: from - 1, baseTerm: 0 };
   const ranges = lastIndex === from - 1 ? earlierRanges : [];
-  const last = ranges.at(-1);
-  if (last?.term !== term) return { ...baseLog, ranges: [...ranges, { from, to, term }] };
-  return { ...baseLog, ranges: [...ranges.slice(0, -1), { ...last, to }] };
+  const lastRange = ranges.at(-1);
+  if (lastRange?.term !== term) return { ...baseLog, ranges: [...ranges, { from, to, term }] };
+  return { ...baseLog, ranges: [...ranges.slice(0, -1), { ...lastRange, to }] };
 }
 
-/**
- * The log after a `snapshot` annotation, which compacts all entries up to `index`. Null if the annotation is invalid.
- */
-function withBase(log: LogImage, { index, term }: AnnotationDetail): LogImage | null {
+/** The log after a `snapshot` annotation, which compacts all entries up to `index`. Null if that is invalid. */
+function withSnapshot(log: LogShape, { index, term }: AnnotationDetail): LogShape | null {
   if (!isCount(index) || !isCount(term)) return null;
   const ranges = log.ranges
     .filter((range) => range.to > index)

@@ -10,7 +10,7 @@ import { type AppliedFaults, DROP_REASONS, type TraceEvent } from './event.ts';
 
 const nodeId = v.custom<NodeId>((x) => typeof x === 'string' && NODE_ID_PATTERN.test(x), 'must be a node id');
 const count = v.pipe(v.number('must be a number'), v.safeInteger('must be whole'), v.minValue(0));
-const ordinal = v.pipe(count, v.minValue(1, 'must be 1 or more'));
+const countFromOne = v.pipe(count, v.minValue(1, 'must be 1 or more'));
 const text = v.string('must be a text');
 const milliseconds = v.number('must be a number');
 
@@ -44,8 +44,8 @@ function isPlainObject(x: unknown): x is { readonly [key: string]: unknown } {
 
 const stampFields = {
   node: nodeId,
-  incarnation: v.pipe(ordinal, v.maxValue(MAX_INCARNATION)),
-  sequence: v.pipe(ordinal, v.maxValue(TICKS_PER_INCARNATION - 1)),
+  incarnation: v.pipe(countFromOne, v.maxValue(MAX_INCARNATION)),
+  sequence: v.pipe(countFromOne, v.maxValue(TICKS_PER_INCARNATION - 1)),
   lamport: count,
   vector,
   at: milliseconds,
@@ -53,7 +53,8 @@ const stampFields = {
   monotonic: milliseconds,
 };
 
-const messageFields = { ...stampFields, protocol: text, message: ordinal, bytes: count };
+/** `message` is the sender's sequence number for the message. */
+const messageFields = { ...stampFields, protocol: text, message: countFromOne, bytes: count };
 
 const eventOfType = <Type extends TraceEvent['type'], Fields extends v.ObjectEntries>(type: Type, fields: Fields) =>
   v.strictObject({ ...stampFields, type: v.literal(type), ...fields });
@@ -67,7 +68,7 @@ export const eventSchema = v.variant(
     eventOfType('crash', {}),
     eventOfType('pause', { lengthMs: v.nullable(milliseconds) }),
     eventOfType('resume', { pausedMs: milliseconds, lost: count }),
-    eventOfType('store', { write: ordinal, entries: count, bytes: count }),
+    eventOfType('store', { write: countFromOne, entries: count, bytes: count }),
     v.strictObject({
       ...messageFields,
       type: v.literal('send'),
@@ -79,6 +80,7 @@ export const eventSchema = v.variant(
     eventOfType('drop', { peer: nodeId, protocol: text, reason: v.picklist(DROP_REASONS, 'must be a reason') }),
     eventOfType('up', { peer: nodeId }),
     eventOfType('down', { peer: nodeId, reason: text }),
+    // Somebody has injected or healed a fault. `under` has the faults that the node is under from then on.
     eventOfType('order', {
       title: text,
       version: v.nullable(count),

@@ -29,7 +29,7 @@ export type EventBody =
   /** The last event of an incarnation that crashed. */
   | { readonly type: 'crash' }
   /**
-   * If the teacher paused the node, the pause begins here, and its length isn't known yet (null). A real freeze is
+   * If the teacher paused the node, the pause begins now, and its length isn't known yet (null). A real freeze is
    * noticed afterwards, and `lengthMs` is the least that it lasted.
    */
   | { readonly type: 'pause'; readonly lengthMs: Milliseconds | null }
@@ -61,7 +61,7 @@ export type EventBody =
       readonly message: number;
       readonly bytes: number;
     }
-  /** A message to or from `peer` was dropped. If it was a `whenDurable` callback instead, `peer` is the node itself. */
+  /** A message to or from `peer` was dropped. If `peer` is the node itself, it was a callback for a disk write. */
   | {
       readonly type: 'drop';
       readonly peer: NodeId;
@@ -83,11 +83,9 @@ export type EventBody =
       /** The faults that this node is under from now on. Null if they haven't changed. */
       readonly under: ActiveFaults | null;
     }
-  /**
-   * The peer kept sending invalid messages, and is ignored until this node's monotonic clock shows `untilMonotonic`.
-   */
+  /** The peer kept sending invalid messages, and is ignored until `untilMonotonic` on this node's clock. */
   | { readonly type: 'quarantine'; readonly peer: NodeId; readonly untilMonotonic: Milliseconds }
-  /** An event that a protocol has recorded with `host.record`. */
+  /** An event that a protocol has recorded itself, such as a vote. `kind` is the protocol's name for it. */
   | {
       readonly type: 'annotation';
       readonly protocol: string;
@@ -97,9 +95,7 @@ export type EventBody =
 
 type EventDetail = { readonly [key: string]: string | number | boolean | null };
 
-/**
- * The faults that are injected at one node: those of each outgoing link, and the node's own, such as a clock's drift.
- */
+/** The faults injected at one node: those of each outgoing link, and its own, such as a clock's drift. */
 export interface ActiveFaults {
   readonly links: readonly { readonly to: NodeId; readonly rule: AppliedFaults }[];
   readonly node: AppliedFaults;

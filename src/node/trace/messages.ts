@@ -13,8 +13,8 @@ export type ReceiveEvent = Extract<TraceEvent, { type: 'receive' }>;
 
 /**
  * How many sends, and how many receipts, with the same message number are kept for one link: the newest. Honest nodes
- * repeat a number after a restart, or receive duplicates. Each is compared with all others, so thousands from a hostile
- * node would freeze the page.
+ * repeat a number after a restart, or receive duplicates. Matching compares each receipt with each send, so thousands
+ * from a hostile node would freeze the page.
  */
 export const MAX_EVENTS_PER_MESSAGE = 32;
 
@@ -57,7 +57,8 @@ export class MessageMatcher {
 function mayMatch(send: SendEvent, receive: ReceiveEvent): boolean {
   if (send.protocol !== receive.protocol || send.bytes !== receive.bytes) return false;
   const senderTick = receive.vector[send.node];
-  // If the receiver's clock was full, it has no entry for the sender.
+  // A tick is one entry of a vector clock, and `tickOf` gives a node's own. Vector clocks have a limited size, so the
+  // receiver's may lack the sender. Then the Lamport times decide.
   return senderTick === undefined ? send.lamport < receive.lamport : tickOf(send) <= senderTick;
 }
 
@@ -86,7 +87,7 @@ export interface Flight {
   /** Unique among all flights. */
   readonly key: string;
   readonly send: SendEvent;
-  /** Several if it was duplicated. */
+  /** There are several if the message was duplicated. */
   readonly receipts: readonly ReceiveEvent[];
   readonly from: NodeId;
   readonly to: NodeId;
@@ -99,7 +100,7 @@ export interface Flight {
   readonly sentAt: Milliseconds;
   /** Null until its arrival is known. */
   readonly arrivesAt: Milliseconds | null;
-  /** Without an arrival by this time, it counts as lost. */
+  /** Without an arrival by this time, the message counts as lost. */
   readonly givenUpAt: Milliseconds;
 }
 
@@ -130,17 +131,17 @@ export class Flights {
   /** The messages that were in flight at any time from `from` to `to`, both included. */
   during(from: Milliseconds, to: Milliseconds): Flight[] {
     return this.buckets.flatMap((flights, index) =>
-      flights.between(from - bucketLimitMs(index), to).filter((flight) => endOf(flight) >= from),
+      flights.between(from - bucketLimitMs(index), to).filter((flight) => endTimeOf(flight) >= from),
     );
   }
 }
 
-function endOf({ arrivesAt, givenUpAt }: Flight): Milliseconds {
+function endTimeOf({ arrivesAt, givenUpAt }: Flight): Milliseconds {
   return arrivesAt ?? givenUpAt;
 }
 
 function bucketOf(flight: Flight): number {
-  const durationMs = endOf(flight) - flight.sentAt;
+  const durationMs = endTimeOf(flight) - flight.sentAt;
   let index = 0;
   while (index < BUCKET_COUNT - 1 && durationMs > bucketLimitMs(index)) index += 1;
   return index;

@@ -8,7 +8,7 @@ import type { DropReason, TraceEvent } from './event.ts';
 export type ProtocolMetrics = ReturnType<TrafficCounters['snapshot']>;
 
 /** Takes the place of the protocol's name if a message was dropped before its protocol was known. */
-export const UNATTRIBUTED = '?';
+export const UNKNOWN_PROTOCOL = '?';
 
 /** The traffic of one protocol. Sizes include the headers. */
 export class TrafficCounters {
@@ -40,13 +40,10 @@ export class TrafficCounters {
   }
 }
 
-/**
- * For how many nodes an observer keeps data: as many as a received vector clock may have, and enough for all tabs that
- * come and go in a day's lessons.
- */
-export const MAX_COUNTED_NODES = 256;
+/** For how many nodes an observer keeps data: enough for all tabs that come and go in a day's lessons. */
+export const MAX_TRACKED_NODES = 256;
 
-/** A node runs about a dozen protocols. More are counted together, as `?`. */
+/** A node runs about a dozen protocols. More are counted together, as `UNKNOWN_PROTOCOL`. */
 export const MAX_COUNTED_PROTOCOLS = 64;
 
 export type TrafficMetrics = { readonly [protocol: string]: ProtocolMetrics };
@@ -59,7 +56,7 @@ export interface LeftOutCounts {
   readonly receivedBytes: number;
 }
 
-/** Computes the counters of `node.metrics()` from trace events. The caller must filter out duplicate events. */
+/** Computes each protocol's `TrafficCounters` from trace events. The caller must filter out duplicate events. */
 export class Traffic {
   private readonly counters = new Map<string, TrafficCounters>();
 
@@ -81,7 +78,7 @@ export class Traffic {
 
   private countersOf(protocol: string): TrafficCounters {
     const isNew = !this.counters.has(protocol);
-    const name = isNew && this.counters.size >= MAX_COUNTED_PROTOCOLS ? UNATTRIBUTED : protocol;
+    const name = isNew && this.counters.size >= MAX_COUNTED_PROTOCOLS ? UNKNOWN_PROTOCOL : protocol;
     let counters = this.counters.get(name);
     if (counters === undefined) this.counters.set(name, (counters = new TrafficCounters()));
     return counters;

@@ -1,7 +1,7 @@
 import type { Incarnation, Milliseconds, NodeId } from '../vocabulary.ts';
 import type { ActiveFaults, TraceEvent } from './event.ts';
 import { tickOf } from './node-history.ts';
-import { MAX_COUNTED_NODES } from './metrics.ts';
+import { MAX_TRACKED_NODES } from './metrics.ts';
 import { ValueOverTime } from './by-time.ts';
 
 /** How many ends of links are tracked: enough for a full mesh of 64 nodes. Larger classes have few links per node. */
@@ -37,7 +37,8 @@ const NO_FAULTS: ActiveFaults = { links: [], node: {} };
 
 /**
  * The history of each node's run state, links and injected faults, built from trace events that can come in any order.
- * It's kept apart from the events, so it's still there when old events have been evicted.
+ * It's kept apart from the events, so it's still there when old events have been evicted. An event's tick (`tickOf`)
+ * is its position among its node's events, and orders changes that have the same time.
  */
 export class Milestones {
   private readonly statuses = new Map<NodeId, ValueOverTime<NodeStatus>>();
@@ -47,11 +48,13 @@ export class Milestones {
   private readonly linkEnds = new Map<string, ValueOverTime<LinkEnd>>();
 
   add(event: TraceEvent): void {
-    const statuses = getOrCreate(this.statuses, event.node, MAX_COUNTED_NODES);
+    const statuses = getOrCreate(this.statuses, event.node, MAX_TRACKED_NODES);
     if (statuses === undefined) return;
     this.addStatus(event, statuses);
+    // The events 'up' and 'down' are about a link, not about the node.
     if (event.type === 'up') this.addLinkEnd(event, event.peer, { up: true });
     if (event.type === 'down') this.addLinkEnd(event, event.peer, { reason: event.reason });
+    // The membership protocol records whether an open link goes through a relay.
     if (event.type === 'annotation' && event.protocol === 'membership' && event.kind === 'relayed')
       this.addLinkEnd(event, event.detail['peer'] as NodeId, {
         up: true,
@@ -60,11 +63,11 @@ export class Milestones {
     // A start clears the faults, since some end with a reload, such as the links that a student has cut. The node
     // records the remaining ones again.
     if (event.type === 'start') {
-      getOrCreate(this.activeFaults, event.node, MAX_COUNTED_NODES)?.set(event.at, tickOf(event), NO_FAULTS);
+      getOrCreate(this.activeFaults, event.node, MAX_TRACKED_NODES)?.set(event.at, tickOf(event), NO_FAULTS);
     }
     // An `order` event records a change of the faults, and `under` lists those that apply from then on.
     if (event.type === 'order' && event.under !== null) {
-      getOrCreate(this.activeFaults, event.node, MAX_COUNTED_NODES)?.set(event.at, tickOf(event), event.under);
+      getOrCreate(this.activeFaults, event.node, MAX_TRACKED_NODES)?.set(event.at, tickOf(event), event.under);
     }
   }
 
@@ -105,8 +108,7 @@ export class Milestones {
 
   private addStatus(event: TraceEvent, statuses: ValueOverTime<NodeStatus>): void {
     const { at, incarnation } = event;
-    const set = (state: RunState, time = at, order = tickOf(event)) =>
-      statuses.set(time, order, { state, incarnation });
+    const set = (state: RunState, time = at, tick = tickOf(event)) => statuses.set(time, tick, { state, incarnation });
     const newest = this.newestIncarnations.get(event.node) ?? 0;
     if (incarnation > newest) this.newestIncarnations.set(event.node, incarnation);
     // A node with events is up, even if nobody saw it start.
@@ -116,8 +118,9 @@ export class Milestones {
     if (event.type === 'crash') set('crashed');
     if (event.type === 'resume') set('up');
     if (event.type !== 'pause') return;
+    // A pause that the teacher has ordered is recorded as it begins, without a length.
     if (event.lengthMs === null) return set('paused');
-    // A real freeze is only recorded when it's over, so the pause lies before the event.
+    // A freeze of the browser is only recorded when it's over, so the pause lies before the event.
     set('paused', at - event.lengthMs, tickOf(event) - 1);
     set('up');
   }

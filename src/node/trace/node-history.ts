@@ -1,19 +1,22 @@
-import { firstTick, type Tick } from '../clocks/vector-clock.ts';
-import { firstIndex } from './by-time.ts';
+import { baseTickOf, type Tick } from '../clocks/vector-clock.ts';
+import { firstIndexWhere } from './by-time.ts';
 import type { TraceEvent } from './event.ts';
 
-/** An event's tick: its node's own entry in its vector clock. It rises from event to event, even over restarts. */
+/**
+ * An event's tick: its node's own entry in its vector clock. Each incarnation (start) of a node has a range of ticks to
+ * itself, in which `sequence` counts its events. So ticks rise from event to event, even over restarts.
+ */
 export function tickOf({ incarnation, sequence }: Pick<TraceEvent, 'incarnation' | 'sequence'>): Tick {
-  return firstTick(incarnation) + sequence;
+  return baseTickOf(incarnation) + sequence;
 }
 
-/** One node's trace events in the order they happened, over all its incarnations (starts). There may be gaps. */
+/** One node's trace events in the order they happened, over all its incarnations. There may be gaps. */
 export class NodeHistory {
   readonly events: TraceEvent[] = [];
 
   /** Returns false for a duplicate. */
   add(event: TraceEvent): boolean {
-    const index = this.countUpTo(tickOf(event));
+    const index = this.countEventsUpTo(tickOf(event));
     if (this.hasEventAt(index - 1, event)) return false;
     if (index === this.events.length) this.events.push(event);
     else this.events.splice(index, 0, event);
@@ -21,25 +24,24 @@ export class NodeHistory {
   }
 
   remove(event: TraceEvent): void {
-    const index = this.countUpTo(tickOf(event)) - 1;
+    const index = this.countEventsUpTo(tickOf(event)) - 1;
     if (this.hasEventAt(index, event)) this.events.splice(index, 1);
   }
 
-  /** Counts the events with this tick or a lower one. */
-  private countUpTo(tick: Tick): number {
+  private countEventsUpTo(tick: Tick): number {
     const { events } = this;
     const last = events.at(-1);
     if (last === undefined || tickOf(last) <= tick) return events.length;
-    return firstIndex(events.length, (index) => tickOf(events[index]!) > tick);
+    return firstIndexWhere(events.length, (index) => tickOf(events[index]!) > tick);
   }
 
   /** The last recorded event of each incarnation up to this tick, the newest first. */
   *lastUpTo(tick: Tick): Generator<TraceEvent> {
     for (;;) {
-      const last = this.events[this.countUpTo(tick) - 1];
+      const last = this.events[this.countEventsUpTo(tick) - 1];
       if (last === undefined) return;
       yield last;
-      tick = firstTick(last.incarnation);
+      tick = baseTickOf(last.incarnation);
     }
   }
 
@@ -50,8 +52,8 @@ export class NodeHistory {
   firstWhere(predicate: (event: TraceEvent) => boolean): TraceEvent | undefined {
     const { events } = this;
     for (let start = 0; start < events.length;) {
-      const end = this.countUpTo(firstTick(events[start]!.incarnation + 1));
-      const index = firstIndex(end, (i) => predicate(events[i]!), start);
+      const end = this.countEventsUpTo(baseTickOf(events[start]!.incarnation + 1));
+      const index = firstIndexWhere(end, (i) => predicate(events[i]!), start);
       if (index < end) return events[index];
       start = end;
     }

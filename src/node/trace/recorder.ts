@@ -9,7 +9,7 @@ import type { TraceEvent } from './event.ts';
 /** About two minutes of one node's events in a class of twelve. With its clocks, an event takes about 1 kB. */
 export const MAX_RECORDED_EVENTS = 10_000;
 
-/** A ring buffer of the newest events. An event's position counts all events ever recorded, from 1, over restarts. */
+/** A ring buffer of the newest events. An event's position counts all events ever recorded, from 1, across restarts. */
 export class Recorder {
   private readonly ring: TraceEvent[] = [];
   private readonly capacity: number;
@@ -22,7 +22,6 @@ export class Recorder {
     this.capacity = capacity;
   }
 
-  /** How many events had to make room for newer ones. */
   get dropped(): number {
     return Math.max(0, this.end - this.capacity);
   }
@@ -64,25 +63,25 @@ const WINDOW_MS: Milliseconds = 15_000;
 export class ObservedClock {
   private windowEnd: Milliseconds = -Infinity;
   /** The smallest `arrivedAt - sentAt` in the previous window, and in the current one. */
-  private previousMin: Milliseconds = Infinity;
-  private currentMin: Milliseconds = Infinity;
-  private lastResult: Milliseconds = -Infinity;
+  private previousMinOffset: Milliseconds = Infinity;
+  private currentMinOffset: Milliseconds = Infinity;
+  private lastCorrected: Milliseconds = -Infinity;
 
   /** Call it for each batch of events. `sentAt` is by the node's clock, `arrivedAt` by the observer's. */
   arrived(sentAt: Milliseconds, arrivedAt: Milliseconds): void {
     if (arrivedAt >= this.windowEnd) {
       const isAdjacent = arrivedAt < this.windowEnd + WINDOW_MS;
-      this.previousMin = isAdjacent ? this.currentMin : Infinity;
-      this.currentMin = Infinity;
+      this.previousMinOffset = isAdjacent ? this.currentMinOffset : Infinity;
+      this.currentMinOffset = Infinity;
       this.windowEnd = arrivedAt + WINDOW_MS;
     }
-    this.currentMin = Math.min(this.currentMin, arrivedAt - sentAt);
+    this.currentMinOffset = Math.min(this.currentMinOffset, arrivedAt - sentAt);
   }
 
   /** Converts an event's time. Call it for a node's events in order: results never fall, even if the offset does. */
   correct(at: Milliseconds): Milliseconds {
-    const corrected = at + Math.min(this.previousMin, this.currentMin);
-    this.lastResult = Math.max(this.lastResult, corrected);
-    return this.lastResult;
+    const corrected = at + Math.min(this.previousMinOffset, this.currentMinOffset);
+    this.lastCorrected = Math.max(this.lastCorrected, corrected);
+    return this.lastCorrected;
   }
 }

@@ -1,13 +1,10 @@
-import { withFewMarks } from './combining-marks.ts';
+import { withoutExcessMarks } from './combining-marks.ts';
 
-/**
- * The most characters that are shown. A browser would need half a minute to lay out the longest text that a node can
- * send.
- */
+/** Without a limit, a browser would need half a minute to lay out the longest text that a node can send. */
 const DEFAULT_MAX_LENGTH = 300;
 
 /** Makes a text that somebody else wrote fit to be shown: not too long, and without tall stacks of combining marks. */
 export function shortened(text: string, maxLength = DEFAULT_MAX_LENGTH): string {
   const truncated = text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
-  return withFewMarks(truncated);
+  return withoutExcessMarks(truncated);
 }

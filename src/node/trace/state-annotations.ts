@@ -1,20 +1,20 @@
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { TraceEvent } from './event.ts';
 import { tickOf } from './node-history.ts';
-import { MAX_COUNTED_NODES } from './metrics.ts';
+import { MAX_TRACKED_NODES } from './metrics.ts';
 import { ValueOverTime, type TimedValue } from './by-time.ts';
 
+/** The named values that an annotation carries. */
 export interface AnnotationDetail {
   readonly [key: string]: string | number | boolean | null;
 }
 
-/** The most subjects that are tracked for each node. */
-const MAX_SUBJECTS = 16;
+const MAX_SUBJECTS_PER_NODE = 16;
 
 /**
  * Tracks a state that nodes report through annotations, which are the events that a protocol adds to the trace. An
  * annotation of the given protocol and kind holds until the node's next one about the same subject, such as the same
- * key of a store. They can come in any order.
+ * key of a store. Annotations can be added in any order.
  */
 export class StateAnnotations {
   private readonly protocol: string;
@@ -23,9 +23,7 @@ export class StateAnnotations {
   /** By node, and then by subject. */
   private readonly nodes = new Map<NodeId, Map<string, ValueOverTime<AnnotationDetail>>>();
 
-  /**
-   * @param subjectField the field of `detail` that names the subject. Without it, all annotations have the same one.
-   */
+  /** @param subjectField the field of `detail` that names the subject. Without it, there's only one subject. */
   constructor(protocol: string, kind: string, subjectField: string | null = null) {
     this.protocol = protocol;
     this.kind = kind;
@@ -37,9 +35,10 @@ export class StateAnnotations {
     const subject = this.subjectField === null ? '' : String(event.detail[this.subjectField]);
     const subjects = this.nodes.get(event.node) ?? new Map<string, ValueOverTime<AnnotationDetail>>();
     const annotations = subjects.get(subject) ?? new ValueOverTime<AnnotationDetail>();
-    if (!this.nodes.has(event.node) && this.nodes.size >= MAX_COUNTED_NODES) return;
-    if (!subjects.has(subject) && subjects.size >= MAX_SUBJECTS) return;
+    if (!this.nodes.has(event.node) && this.nodes.size >= MAX_TRACKED_NODES) return;
+    if (!subjects.has(subject) && subjects.size >= MAX_SUBJECTS_PER_NODE) return;
     this.nodes.set(event.node, subjects.set(subject, annotations));
+    // The tick, the event's position among its node's events, orders annotations that have the same time.
     annotations.set(event.at, tickOf(event), event.detail);
   }
 

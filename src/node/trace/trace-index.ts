@@ -47,8 +47,11 @@ export interface TraceOrder {
  * `at`), not those of the nodes' clocks.
  */
 export class TraceIndex {
+  /** Stores the events, evicts the oldest, and knows which happened before which. */
   readonly causality: Causality;
+  /** Counts each protocol's messages and bytes. */
   readonly traffic = new Traffic();
+  /** Each node's Raft state over time. */
   readonly elections = new ElectionAnnotations();
   /** Rises with every event and summary that is added, so that views can tell when to recompute. */
   changeCount = 0;
@@ -57,12 +60,17 @@ export class TraceIndex {
   /** A flight is a message's journey from its send to its arrival or loss. */
   private readonly flights = new Flights();
   private readonly flightsBySend = new Map<SendEvent, Flight>();
+  /** For each node over time: whether it runs, which links it has, and which faults it's under. */
   private readonly milestones = new Milestones();
   private readonly ordersByKey = new Map<string, TraceOrder>();
   /** The keys of `ordersByKey`, by the node that reported the order first. */
   private readonly orderKeysByNode = new Map<NodeId, Set<string>>();
+  /**
+   * Each node's sampling level over time. At level k, a node reports one in 2^k messages, but a larger share for
+   * protocols that have extra levels (`extraLevelsOf`).
+   */
   private readonly eventAccounts = new EventAccounts();
-  /** The latency that the current lab (a class experiment) adds to each direction, by `from>to`. */
+  /** The latency that the current lab adds to each direction of a link, by `from>to`. */
   private labDelays: ReadonlyMap<string, Milliseconds> = new Map();
   private readonly listeners = new Set<(event: TraceEvent) => void>();
 
@@ -107,6 +115,7 @@ export class TraceIndex {
   /** How many messages each reported one stands for, because large classes only report a sample. */
   samplingFactorOf({ node, at, protocol }: SendEvent): number {
     const level = this.eventAccounts.levelAt(node, at);
+    // The level is infinite while a node reports nothing.
     return level === Infinity ? 1 : 2 ** Math.max(0, level - extraLevelsOf(protocol));
   }
 
@@ -120,14 +129,12 @@ export class TraceIndex {
     return first === undefined ? null : { from: first.at, to: last!.at };
   }
 
-  /** After `from`, up to and including `to`, sorted by time. */
+  /** The events after `from`, up to and including `to`, sorted by time. */
   between(from: Milliseconds, to: Milliseconds): TraceEvent[] {
     return this.events.between(from, to);
   }
 
-  /**
-   * A protocol's annotations, sorted by time. It copies them all, which is cheap because even a long lesson has few.
-   */
+  /** A copy of a protocol's annotations, sorted by time. That's cheap, because even a long lesson has few. */
   annotationsOf(protocol: string): Annotation[] {
     return this.annotations.get(protocol)?.between(-Infinity, Infinity) ?? [];
   }
@@ -191,6 +198,7 @@ export class TraceIndex {
   private isFateKnown({ arrivesAt, from, to, message, protocol, sentAt }: Flight): boolean {
     return (
       arrivesAt !== null ||
+      // The sum is the highest sampling level at which this message is still reported.
       samplingLevelOf(from, message) + extraLevelsOf(protocol) >= this.eventAccounts.levelAt(to, sentAt)
     );
   }
@@ -241,7 +249,7 @@ export class TraceIndex {
     this.flights.add(flight);
   }
 
-  /** Sets the latencies of the current lab. Nodes don't record these, but only the faults that the teacher injects. */
+  /** Sets the latencies of the current lab. The trace only has the faults that the teacher injects, not these. */
   setLabLatencies(rules: readonly LinkLatency[]): void {
     this.labDelays = new Map(rules.map(({ from, to, latencyMs = 0 }) => [`${from}>${to}`, latencyMs]));
   }
@@ -262,10 +270,7 @@ export class TraceIndex {
     if (this.ordersByKey.size > MAX_ORDERS) this.evictOrder();
   }
 
-  /**
-   * The node that reported the most orders loses its oldest, so a student who cuts links all the time displaces nobody
-   * else's.
-   */
+  /** The node with the most orders loses its oldest, so a student who keeps cutting links displaces nobody else's. */
   private evictOrder(): void {
     const [node, keys] = [...this.orderKeysByNode].reduce((a, b) => (b[1].size > a[1].size ? b : a));
     const [oldest] = keys;

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { firstTick } from '../clocks/vector-clock.ts';
+import { baseTickOf } from '../clocks/vector-clock.ts';
 import { eventSchema } from '../trace/event-schema.ts';
 import type { EventBody, TraceEvent } from '../trace/event.ts';
 import { MAX_COUNTED_PROTOCOLS, type LeftOutCounts } from '../trace/metrics.ts';
@@ -35,7 +35,7 @@ export const MAX_BATCH_EVENTS = 250;
 export const MAX_EVENT_BYTES = 32 * 1024;
 
 /** The fields of each type of event, in the order in which they're encoded. */
-const FIELDS = {
+const FIELDS_BY_TYPE = {
   start: [],
   stop: [],
   restart: ['entries'],
@@ -54,7 +54,7 @@ const FIELDS = {
 } satisfies {
   [T in EventBody['type']]: readonly Exclude<keyof Extract<EventBody, { type: T }>, 'type'>[];
 };
-const TYPES = Object.keys(FIELDS) as readonly EventBody['type'][];
+const EVENT_TYPES = Object.keys(FIELDS_BY_TYPE) as readonly EventBody['type'][];
 
 const countSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const leftOutSchema = v.object({
@@ -74,7 +74,7 @@ const batchSchema = v.object({
 
 /**
  * What an event's clocks are encoded relative to: the previous event, if it's of the same incarnation (start) of the
- * node, or else `zeroBaseline`.
+ * node, or else `zeroBaseline`. No incarnation is 0, so `zeroBaseline(0)` stands for no previous event.
  */
 type Baseline = Pick<TraceEvent, 'incarnation' | 'sequence' | 'lamport' | 'vector'>;
 const zeroBaseline = (incarnation: number): Baseline => ({
@@ -110,15 +110,15 @@ export function encodeEventBatch(
     const knownIdCount = ids.size;
     const bytes = encodeEvent(event, previous, ids);
     const isTooLarge = bytes.length > MAX_EVENT_BYTES;
-    const size = bytes.length + BIN_HEADER_BYTES + (ids.size - knownIdCount) * (NODE_ID_LENGTH + 1);
-    const isFull = size > freeBytes || encodedEvents.length === MAX_BATCH_EVENTS;
+    const neededBytes = bytes.length + BIN_HEADER_BYTES + (ids.size - knownIdCount) * (NODE_ID_LENGTH + 1);
+    const isFull = neededBytes > freeBytes || encodedEvents.length === MAX_BATCH_EVENTS;
     // Remove the node ids that this event added to the batch's table, since the event isn't sent.
     if (isTooLarge || isFull) for (const id of [...ids.keys()].slice(knownIdCount)) ids.delete(id);
     if (isTooLarge) {
       tooLarge += 1;
     } else {
       if (isFull) break;
-      freeBytes -= size;
+      freeBytes -= neededBytes;
       encodedEvents.push(bytes);
       previous = event;
     }
@@ -130,10 +130,10 @@ export function encodeEventBatch(
 /** @param ids the batch's table of node ids, each with its index. New ids are added to it. */
 function encodeEvent(event: TraceEvent, previous: Baseline, ids: Map<string, number>): Uint8Array {
   const { node, type, incarnation, sequence, lamport, vector, at, wallClockMs, monotonic } = event;
+  // A node's own entry in its vector clock, its tick, must follow from the incarnation and the sequence number.
   if (vector[node] !== tickOf(event)) throw new RangeError(`${node}: a vector without its tick`);
   const baseline = incarnation === previous.incarnation ? previous : zeroBaseline(incarnation);
-  // Pairs of an index into `ids` and the change of that entry. The node's own entry is left out, because it follows
-  // from the incarnation and the sequence number.
+  // Pairs of an index into `ids` and the change of that entry. The node's own entry is left out.
   const vectorDeltas: number[] = [];
   const addDelta = (id: string) => {
     if (id === node || vector[id] === baseline.vector[id]) return;
@@ -144,10 +144,10 @@ function encodeEvent(event: TraceEvent, previous: Baseline, ids: Map<string, num
   // A full vector clock evicts entries. They're encoded as falling to zero.
   for (const id in baseline.vector) if (vector[id] === undefined) addDelta(id);
   const counters = [incarnation, sequence - baseline.sequence, lamport - baseline.lamport];
-  const fields = FIELDS[type].map((field) => (event as unknown as Record<string, unknown>)[field]);
+  const fields = FIELDS_BY_TYPE[type].map((field) => (event as unknown as Record<string, unknown>)[field]);
   // Only an event's last field can be optional.
   if (fields.at(-1) === undefined) fields.pop();
-  return encodeBody([TYPES.indexOf(type), ...counters, at, wallClockMs, monotonic, vectorDeltas, ...fields]);
+  return encodeBody([EVENT_TYPES.indexOf(type), ...counters, at, wallClockMs, monotonic, vectorDeltas, ...fields]);
 }
 
 /** Undefined for anything malformed. Events are checked with the same schema as those in a trace file. */
@@ -182,9 +182,10 @@ function decodeEvent(
     incarnation,
     sequenceDelta,
     lamportDelta,
+    // Null makes the check below fail.
     ...(Array.isArray(vectorDeltas) ? vectorDeltas : [null]),
   ];
-  const type = TYPES[typeIndex];
+  const type = EVENT_TYPES[typeIndex];
   if (type === undefined || !numbers.every((value) => typeof value === 'number')) return undefined;
   const baseline = incarnation === previous.incarnation ? previous : zeroBaseline(incarnation);
   const sequence = baseline.sequence + sequenceDelta;
@@ -197,7 +198,7 @@ function decodeEvent(
     if (tick === 0 && id in vector) delete vector[id];
     else vector[id] = tick;
   }
-  vector[node] = firstTick(incarnation) + sequence;
+  vector[node] = baseTickOf(incarnation) + sequence;
   const event: { [field: string]: unknown } = {
     node,
     incarnation,
@@ -209,7 +210,7 @@ function decodeEvent(
     monotonic,
     type,
   };
-  FIELDS[type].slice(0, fields.length).forEach((field, i) => (event[field] = fields[i]));
+  FIELDS_BY_TYPE[type].slice(0, fields.length).forEach((field, i) => (event[field] = fields[i]));
   const parsed = v.safeParse(eventSchema, event, { abortEarly: true });
   return parsed.success ? parsed.output : undefined;
 }

@@ -28,7 +28,7 @@ export const MAX_DATAGRAM_BYTES = CHUNK_BYTES;
 export const LABEL_BYTES = 4;
 
 /** The largest frame of each lane, with its label. */
-export const MAX_CARRIED_BYTES: { readonly [L in Lane]: number } = {
+export const MAX_BYTES_BY_LANE: { readonly [L in Lane]: number } = {
   stream: MAX_FRAME_BYTES + LABEL_BYTES,
   datagram: MAX_DATAGRAM_BYTES + LABEL_BYTES,
 };
@@ -36,7 +36,7 @@ export const MAX_CARRIED_BYTES: { readonly [L in Lane]: number } = {
 /** `sent` doesn't promise that a frame arrives; the others mean that it won't. */
 export type SendOutcome = 'sent' | 'no-link' | 'overflow' | 'too-large';
 
-/** The first byte of a chunk says whether it's the last of its frame, or more follow. */
+/** A chunk's first byte says whether it's the last of its frame. */
 const LAST = 0;
 const MORE = 1;
 
@@ -58,24 +58,20 @@ export class Reassembler {
   private pieces: Uint8Array[] = [];
   private bytes = 0;
 
-  /**
-   * Takes the next chunk, and returns the frame if it's complete. It never throws, and may keep a reference to the
-   * chunk.
-   */
+  /** Returns the frame if this chunk completes it. Never throws, and may keep a reference to the chunk. */
   accept(chunk: Uint8Array): Uint8Array | 'incomplete' | 'garbage' {
     const piece = chunk.subarray(1);
     this.pieces.push(piece);
     this.bytes += piece.length;
     const isGarbage = piece.length === 0 || chunk[0]! > MORE;
-    if (isGarbage || this.bytes > MAX_CARRIED_BYTES.stream) {
-      this.flush();
+    if (isGarbage || this.bytes > MAX_BYTES_BY_LANE.stream) {
+      this.joinAndReset();
       return 'garbage';
     }
-    return chunk[0] === MORE ? 'incomplete' : this.flush();
+    return chunk[0] === MORE ? 'incomplete' : this.joinAndReset();
   }
 
-  /** Joins the pieces, and starts afresh. */
-  private flush(): Uint8Array {
+  private joinAndReset(): Uint8Array {
     const { pieces, bytes } = this;
     this.pieces = [];
     this.bytes = 0;

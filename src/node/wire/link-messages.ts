@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { decodeBody, encodeBody } from './frame.ts';
 import { bytesUpTo, jsonSchema, MAX_PROOF_BYTES } from './schema.ts';
-import { MAX_CAPACITY, MAX_OBSERVERS } from './signaling-limits.ts';
+import { MAX_ROOM_CAPACITY, MAX_OBSERVERS } from './signaling-limits.ts';
 import { memberSchema, nodeIdSchema, nonceSchema, roomCodeSchema, signalSchema } from './signaling-messages.ts';
 
 /**
@@ -10,7 +10,7 @@ import { memberSchema, nodeIdSchema, nonceSchema, roomCodeSchema, signalSchema }
  * messages travel on a link's management channel, which injected faults never affect.
  */
 
-/** Raise it with every change of these messages. */
+/** Raise it whenever a message in this file changes. */
 export const LINK_VERSION = 19;
 
 /** The space for a batch of events in a management message, without the message's own fields. */
@@ -25,7 +25,7 @@ export type LinkPath = v.InferOutput<typeof pathSchema>;
 
 /**
  * The stages of connecting, in order: nothing has happened yet; an attempt has begun; the offer has been answered; ICE
- * is trying candidates; the data channels are open; and the `hello`s have been exchanged.
+ * is trying candidates; the data channels are open; and the tabs have exchanged `hello` messages.
  */
 export const CONNECTION_STAGES = ['waiting', 'signaled', 'offered', 'candidates', 'channel', 'joined'] as const;
 export type ConnectionStage = (typeof CONNECTION_STAGES)[number];
@@ -68,7 +68,7 @@ const BROWSERS = [
 ];
 const SYSTEMS = ['iOS', 'Android', 'ChromeOS', 'Windows', 'macOS', 'Linux', 'another system'] as const;
 
-/** Why a link has failed, or the name of an error that the page didn't catch. */
+/** What can go wrong in a tab. The first row is for failed links, and the second for uncaught errors. */
 export const PROBLEM_KINDS = [
   ...(['unreachable', 'failed', 'no-answer', 'timeout', 'no-route', 'garbage'] as const),
   ...(['TypeError', 'ReferenceError', 'SyntaxError', 'RangeError', 'QuotaExceededError', 'Error'] as const),
@@ -77,7 +77,7 @@ export const PROBLEM_KINDS = [
 const wholeUpTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(max));
 
 export const linkMessageSchema = v.variant('type', [
-  /** The first message in each direction. Frames can only follow it. */
+  /** The first message in each direction: `member` describes the sender. Protocols' messages can only follow it. */
   v.object({
     type: v.literal('hello'),
     version: v.literal(LINK_VERSION),
@@ -103,7 +103,7 @@ export const linkMessageSchema = v.variant('type', [
   /** The room's members that the sender knows of, so that the list spreads while the server is down. */
   v.object({
     type: v.literal('roster'),
-    members: v.pipe(v.array(memberSchema), v.maxLength(MAX_CAPACITY + MAX_OBSERVERS)),
+    members: v.pipe(v.array(memberSchema), v.maxLength(MAX_ROOM_CAPACITY + MAX_OBSERVERS)),
   }),
   /** A node's report to each observer about its own links. */
   v.object({
@@ -122,14 +122,14 @@ export const linkMessageSchema = v.variant('type', [
           overflowed: countSchema,
         }),
       ),
-      v.maxLength(MAX_CAPACITY),
+      v.maxLength(MAX_ROOM_CAPACITY),
     ),
-    /** Its failure detector's verdicts, also on nodes that it has no link to. */
-    beliefs: v.pipe(v.array(v.object({ id: nodeIdSchema, verdict: verdictSchema })), v.maxLength(MAX_CAPACITY)),
+    /** The verdicts of the sender's failure detector, also on nodes that the sender has no link to. */
+    beliefs: v.pipe(v.array(v.object({ id: nodeIdSchema, verdict: verdictSchema })), v.maxLength(MAX_ROOM_CAPACITY)),
   }),
   /** From a node to each observer. `isHidden`: the tab is hidden on a phone or tablet, which may suspend it. */
   v.object({ type: v.literal('heartbeat'), isHidden: v.boolean() }),
-  /** From a node to the teacher's pages: what it runs on, and what has gone wrong there. */
+  /** From a node to the teacher's pages: what the node runs on, and what has gone wrong there. */
   v.object({
     type: v.literal('device'),
     browser: v.picklist(BROWSERS),
@@ -147,10 +147,7 @@ export const linkMessageSchema = v.variant('type', [
   v.object({
     type: v.literal('watch'),
     eventsPerSecond: v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_EVENTS_PER_SECOND)),
-    /**
-     * Only events after this value of the node's own vector clock entry; 0 for all. Null continues after the last event
-     * sent.
-     */
+    /** Asks for the events after this tick of the node's vector clock, or 0 for all. Null continues the stream. */
     after: v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
   }),
   /** Events for an observer. `decodeEventBatch` checks the content. */
@@ -158,7 +155,7 @@ export const linkMessageSchema = v.variant('type', [
     type: v.literal('events'),
     batch: bytesUpTo(MAX_BATCH_BYTES),
   }),
-  /** From a teacher's page while the server is down: a message that the server would have sent. */
+  /** From a teacher's page while the server is down: a command or new state that would have gone through it. */
   v.object({ type: v.literal('teach'), body: jsonSchema }),
 ]);
 export type LinkMessage = v.InferOutput<typeof linkMessageSchema>;

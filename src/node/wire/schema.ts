@@ -2,12 +2,9 @@ import * as v from 'valibot';
 import type { Json } from '../vocabulary.ts';
 import { encodedBytes } from './frame.ts';
 
-/** Checks and valibot schemas for the payloads that protocols carry for people's code: plain JSON of limited size. */
+/** Checks and valibot schemas for payloads, the data that users' code sends: plain JSON of limited size. */
 
-/**
- * How deeply a payload may be nested. The limit is below `MAX_BODY_DEPTH`, because the payload is itself nested in a
- * message.
- */
+/** A payload's limit is below that of a whole message, because the payload is itself nested in one. */
 export const MAX_JSON_DEPTH = 16;
 
 /**
@@ -19,7 +16,7 @@ export function isJson(value: unknown, depthLeft = MAX_JSON_DEPTH): value is Jso
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return true;
   if (typeof value === 'number') return Number.isFinite(value);
   if (typeof value !== 'object' || depthLeft === 0) return false;
-  // Copied first, because `every` skips holes.
+  // The array is copied first, because `every` skips holes.
   if (Array.isArray(value)) return [...value].every((item) => isJson(item, depthLeft - 1));
   if (!isPlainObject(value)) return false;
   return Object.entries(value).every(([key, item]) => key !== '__proto__' && isJson(item, depthLeft - 1));

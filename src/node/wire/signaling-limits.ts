@@ -1,7 +1,4 @@
-/**
- * Limits that the signalling server and the tabs share: the sizes of messages, and how many tabs a room (one class)
- * holds.
- */
+/** Limits that the signalling server and the tabs share: sizes of messages, and tabs per room (one class). */
 
 /** The longest name of a student or a room. It still fits beside a node that is drawn on a phone. */
 export const MAX_NAME_LENGTH = 24;
@@ -16,14 +13,14 @@ export const MAX_NONCE_LENGTH = 32;
  * The most nodes in a room: enough for a lecture hall. If a class is too large for a full mesh, each node has a few
  * neighbours. Even a full mesh would be 159 connections per tab, a third of what a browser allows.
  */
-export const MAX_CAPACITY = 160;
+export const MAX_ROOM_CAPACITY = 160;
 
 /** How many pages may be in a room with the teacher's secret key: the teacher's own, a second screen, and spares. */
 export const MAX_TEACHERS = 4;
 
 /**
  * How many students' pages may watch the whole class, as the teacher does: one for each student of a small class. Each
- * costs every node a connection and reports, so in a larger class students share a screen.
+ * node has to connect and report to every such page, so in a larger class students share a screen.
  */
 export const MAX_STUDENT_OBSERVERS = 12;
 

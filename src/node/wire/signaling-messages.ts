@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { MAX_INCARNATION } from '../clocks/vector-clock.ts';
 import { isNodeId, type NodeId, ROOM_CODE_PATTERN, type RoomCode } from '../vocabulary.ts';
 import {
-  MAX_CAPACITY,
+  MAX_ROOM_CAPACITY,
   MAX_NAME_LENGTH,
   MAX_NONCE_LENGTH,
   MAX_OBSERVERS,
@@ -19,7 +19,7 @@ import type { RefusalCode } from './refusals.ts';
  * been disconnected from all other nodes on purpose.
  */
 
-/** Raise it with every change of these messages, or of the room state. The server admits no page of another version. */
+/** Raise this when a message below or the room state changes. The server admits no page of another version. */
 export const SIGNALING_VERSION = 39;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
@@ -27,9 +27,10 @@ export const roomCodeSchema = v.custom<RoomCode>(
   (x) => typeof x === 'string' && ROOM_CODE_PATTERN.test(x),
   'not a room code',
 );
+/** How many times a node has been started. */
 export const incarnationSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION));
 /** The teacher's key: 128 bits in hexadecimal. */
-const secretSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
+const teacherKeySchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
 
 /** This many bytes in base64, without padding. */
 function base64Schema(bytes: number) {
@@ -47,9 +48,7 @@ export const nameSchema = v.pipe(
 
 const sdpSchema = v.pipe(v.string(), v.maxLength(MAX_SDP_LENGTH));
 
-/**
- * Marks the signals of a second connection through a TURN relay, which is only tried if the first finds no direct path.
- */
+/** Marks the signals of a second connection, via a TURN relay. It's only tried if the first finds no direct path. */
 const viaRelaySchema = v.exactOptional(v.literal(true));
 
 /** A WebRTC signal between two tabs: simple-peer's offer, answer and candidates, and three messages of our own. */
@@ -85,7 +84,7 @@ export const nonceSchema = v.pipe(v.string(), v.regex(/^[0-9a-z]+$/), v.maxLengt
 export const roleSchema = v.picklist(['node', 'observer']);
 export type MemberRole = v.InferOutput<typeof roleSchema>;
 
-/** A tab's request to enter a room. */
+/** A tab's request to join a room. */
 export const enterSchema = v.object({
   /** It's checked first, because all other fields may differ in another version. */
   version: v.literal(SIGNALING_VERSION),
@@ -101,48 +100,48 @@ export const enterSchema = v.object({
   name: nameSchema,
   role: roleSchema,
   /** The teacher's key. Observers need it, unless everybody may watch the whole class. */
-  key: v.optional(secretSchema),
+  key: v.optional(teacherKeySchema),
   plugged: v.boolean(),
   /**
-   * Lets the tab replace another connection with the same id. A tab sets it if it can't be a duplicated tab: it has had
-   * this seat before, or it's the newest tab on a phone.
+   * Lets the tab replace another connection with the same id. Duplicating a browser tab copies its id, so a tab only
+   * sets this if it can't be such a copy: it has had this seat before, or it's the newest tab on a phone.
    */
   takesOver: v.optional(v.boolean()),
 });
 export type EnterRequest = v.InferOutput<typeof enterSchema>;
 
 /** A tab's request that the server forward a signal to another tab. */
-export const relaySchema = v.object({
+export const forwardSignalSchema = v.object({
   to: nodeIdSchema,
   nonce: nonceSchema,
   signal: signalSchema,
   /** The server knows the sender anyway, and refuses a message in another's name. */
   from: v.optional(nodeIdSchema),
 });
-export type RelayRequest = v.InferOutput<typeof relaySchema>;
+export type ForwardSignalRequest = v.InferOutput<typeof forwardSignalSchema>;
 
 /** A tab's update of its presence: its own name or plug, or what a teacher's page knows of other nodes. */
-export const presentSchema = v.object({
+export const presenceUpdateSchema = v.object({
   name: v.optional(nameSchema),
   plugged: v.optional(v.boolean()),
   /**
    * From a teacher's page: the nodes that it has long had no link to, the longest first. When the room is full, they
    * make way for newcomers.
    */
-  unlinked: v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY))),
+  unlinked: v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ROOM_CAPACITY))),
   /** From a teacher's page: the nodes whose devices are asleep, such as locked phones. They keep their seats longer. */
-  asleep: v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY))),
+  asleep: v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ROOM_CAPACITY))),
 });
-export type PresenceUpdate = v.InferOutput<typeof presentSchema>;
+export type PresenceUpdate = v.InferOutput<typeof presenceUpdateSchema>;
 
-/** The nodes that the teacher's page shows. A locked room lets them return, even if they have lost their seats. */
-const listedSchema = v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY + MAX_OBSERVERS)));
+/** The nodes in the teacher's list of the class. Even without a seat, they may return to a locked room. */
+const listedSchema = v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ROOM_CAPACITY + MAX_OBSERVERS)));
 
 /** A teacher's change to the room's settings. `roomInfoSchema` explains them. */
 export const settingsSchema = v.object({
   name: v.optional(nameSchema),
   locked: v.optional(v.boolean()),
-  capacity: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_CAPACITY))),
+  capacity: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_ROOM_CAPACITY))),
   godView: v.optional(v.boolean()),
   listed: listedSchema,
 });
@@ -150,12 +149,11 @@ export type SettingsUpdate = v.InferOutput<typeof settingsSchema>;
 
 /** A teacher's request to remove nodes. It takes many, because separate requests would exceed the rate limit. */
 export const removeSchema = v.object({
-  ids: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY)),
+  ids: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ROOM_CAPACITY)),
   listed: listedSchema,
 });
 export type RemoveRequest = v.InferOutput<typeof removeSchema>;
 
-/** A request to unplug another node. */
 export const unplugSchema = v.object({ id: nodeIdSchema });
 
 /** A tab in a room, as all tabs know it. */
@@ -218,5 +216,4 @@ export interface Refusal {
   readonly message: string;
 }
 
-/** The server's reply to a request. */
 export type ServerReply<Value> = ({ readonly ok: true } & Value) | { readonly ok: false; readonly refusal: Refusal };

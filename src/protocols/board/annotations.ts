@@ -18,32 +18,26 @@ import type { Milliseconds } from '../../node/vocabulary.ts';
 import { editionSchema } from './messages.ts';
 
 /**
- * The annotations (events in the trace) with which a node reports its shared board to observers such as the teacher's
- * page: each of its own edits (`edit`), which edits it has (`has`), and the code of a CRDT that its student offers
- * (`own code`). A node only reports about itself, so no signature is needed.
+ * The annotations (events in the trace) with which a node reports its replica of the shared board to observers, such as
+ * the teacher's page: each of its own edits (`edit`), and which edits it has (`has`). A node only reports about itself,
+ * so no signature is needed.
  */
 
 /**
- * How much an observer accepts from one node for one board, because it has to replay all of it. That's far more than
- * anybody writes in a lesson.
+ * The most edits, typed letters and fields (texts, counters and so on) that an observer accepts from one node for one
+ * board, because an observer has to replay all edits. They're far more than anybody writes in a lesson.
  */
 export const OBSERVED_NODE_LIMITS = { edits: 3_000, letters: 30_000, fields: 16 };
 
-/**
- * The kind of annotation with a student's code. Only the teacher's page gets such annotations, and they aren't
- * shortened.
- */
+/** An offer is an annotation with the source of a student's own CRDT. Nodes only send it to the teacher's page. */
 export const OFFER_KIND = 'own code';
 
-/**
- * With its vector clock, an offer has to fit into one event of 32 KB. A solution with all four CRDT types takes about 5
- * KB.
- */
+/** An offer must fit into one event of the trace: 32 KB with its vector clock. A finished file takes about 5 KB. */
 export const MAX_OFFER_BYTES = 24_000;
 
 /**
- * An `edit` annotation, with the time of the edit by the trace's clock, or a `has` annotation. `edition` says which
- * board it's about: the number goes up each time the teacher clears the board.
+ * An `edit` annotation, whose `madeAt` is on the trace's shared clock, or a `has` annotation, whose `seen` says which
+ * edits the node has. `edition` goes up each time the teacher clears the board.
  */
 export type BoardAnnotation = { readonly edition: number } & (
   { readonly edit: Edit; readonly madeAt: Milliseconds } | { readonly seen: VersionVector }

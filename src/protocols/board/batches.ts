@@ -5,9 +5,9 @@ import { HASH_BYTES, type BatchHead, type BoardMessageOf, type EditBatch } from 
 import { replicaKeyOf, type Replica, type ReplicaKey } from '../merge/edit.ts';
 
 /**
- * The shared board's edits travel in batches: what one author wrote between two messages, with one signature for all of
- * it. A batch's head is the signed part: the author, the numbers of its first and last edit, and a hash. That hash also
- * covers the previous batch's hash, so an author's batches form a chain.
+ * The shared board's edits travel in batches: consecutive edits of one author (a `Replica`: one incarnation of a node),
+ * with one signature (`proof`) for all of them. A batch's head is the signed part: the author, the numbers of its first
+ * and last edit, and a hash. That hash also covers the previous batch's hash, so an author's batches form a chain.
  *
  * An author can still sign two different edits with the same number, and send them to different nodes. That's a fork
  * (equivocation). The digests that neighbours exchange carry the end of each chain, so they find a fork, and the two
@@ -17,11 +17,12 @@ import { replicaKeyOf, type Replica, type ReplicaKey } from '../merge/edit.ts';
 
 export type Fork = readonly [BatchHead, BatchHead];
 
+/** What a node has: each author's count of edits and latest hash (`chains`), and the authors known to have forked. */
 type Digest = Pick<BoardMessageOf<'digest'>, 'chains' | 'forked'>;
 
 /**
  * The text that a batch's author signs. It includes the edition, which counts how often the board has been cleared.
- * Otherwise a batch of a cleared board would prove that its author has forked on the new one.
+ * Edits are numbered from 1 again after that, so an old batch and a new one would otherwise look like a fork.
  */
 export function signedTextOf(head: Omit<BatchHead, 'proof'>, edition: number): string {
   return `${replicaKeyOf(head)} wrote ${head.first} to ${head.last} on board ${edition}: ${bytesToHex(head.hash)}`;
@@ -92,8 +93,7 @@ export class BatchLog {
     const countsByAuthor = new Map(chains.map((chainEnd) => [replicaKeyOf(chainEnd), chainEnd.count]));
     for (const author of forked) countsByAuthor.set(replicaKeyOf(author), Infinity);
     const isLacking = (batch: EditBatch) => batch.last > (countsByAuthor.get(replicaKeyOf(batch)) ?? 0);
-    // What a neighbour lacks is usually at the end of the log. So count it first, and search backwards until all is
-    // found.
+    // The missing batches are usually at the end of the log, so count them first, and then search backwards.
     let missingCount = 0;
     for (const chain of this.chains.values())
       missingCount += chain.length - 1 - chain.findLastIndex((batch) => !isLacking(batch));

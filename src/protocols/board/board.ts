@@ -49,13 +49,14 @@ import { EditLog, EditStore, type LoggedEdit, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD
 import { editAnnotationDetail, seenAnnotationDetail, OBSERVED_NODE_LIMITS, OFFER_KIND } from './annotations.ts';
 
 /**
- * The shared board: a document that every node replicates and edits. This protocol gives each edit to every merge
- * engine (a way of merging, such as last write wins or a CRDT), and sends it to the other nodes, by Plumtree and
- * anti-entropy.
+ * The shared board: a document of fields, such as texts and counters, that every node replicates and edits. This
+ * protocol gives each edit to every merge engine (a way of merging, such as last write wins or a CRDT), and sends it to
+ * the other nodes, by Plumtree and anti-entropy.
  *
- * An edit is on its author's disk, with all that it builds on, before any other node hears of it. Others store it a
- * moment later, because a write for each edit would hold it up at every hop. An author that signs two different edits
- * with one number has forked, and all of its edits are dropped (`batches.ts`).
+ * An author is one incarnation of a node. It signs its edits in batches, and a batch's signed part is its head. An edit
+ * is on its author's disk, with all that it builds on, before any other node hears of it. Others store it a moment
+ * later, because a write for each edit would hold it up at every hop. An author that signs two different edits with one
+ * number has forked, and all of its edits are dropped (`batches.ts`).
  *
  *     a                                        b
  *     | -- tell: signed edit batches ------> |  new to b: applied, and passed on along its author's tree
@@ -66,10 +67,7 @@ import { editAnnotationDetail, seenAnnotationDetail, OBSERVED_NODE_LIMITS, OFFER
  *     | <---------- graft, prune ----------- |  whose batches b wants pushed from now on, and whose not
  */
 
-/**
- * A node stops writing when the board has this many edits. That's below `MAX_EDITS`, so that others' concurrent edits
- * still fit.
- */
+/** A node stops writing at this many edits, below `MAX_EDITS`, so that others' concurrent edits still fit. */
 const FULL_BOARD_EDITS = 0.9 * MAX_EDITS;
 
 /** The most visible content in any engine: about 40 pages. */
@@ -81,10 +79,7 @@ export const MAX_CONTENT_BYTES = 128 * 1024;
  */
 const FULL_BOARD_LETTERS = 200_000;
 
-/**
- * The most messages in one reply: half a second on a link with 8 Mbit/s. A node that lacks more
- * asks again.
- */
+/** The most messages in one reply: half a second at 8 Mbit/s. A node that lacks more asks again. */
 const MAX_REPAIR_MESSAGES = 8;
 
 /** The visible content is only measured after this many changes, because measuring is slow. */
@@ -93,55 +88,39 @@ const MEASURE_EVERY_CHANGES = 16;
 /** The time between two digests. Lost edits are found within a few periods. */
 const SYNC_PERIOD_MS: Milliseconds = 1_000;
 
-/**
- * How soon a node syncs after a repair or a new link. The previous reply has arrived by then, and people don't notice
- * the wait.
- */
+/** The wait for a sync after a repair or a new link: the last reply has arrived by then, and nobody notices it. */
 const QUICK_SYNC_MS: Milliseconds = 150;
 
-/**
- * Others' edits are collected for this long, and stored in one write. A typing class makes about five edits in this
- * time.
- */
+/** Others' edits are collected for this long, and stored in one write: about five of them in a typing class. */
 const STORE_WITHIN_MS: Milliseconds = 250;
 
 export class Board implements Protocol<BoardMessage> {
-  /**
-   * In a lab whose teams each have a board: this team's members. Other nodes may read it, but not write. Null
-   * otherwise.
-   */
+  /** If each team of a lab has its own board: this team's members. Other nodes may read the board, but not write. */
   team: readonly NodeId[] | null = null;
-  /** What this node is called now, if it has a name. */
   ownName: () => string | undefined = () => undefined;
   readonly self: Replica;
   private readonly host: Host<BoardMessage>;
   /** The running engines, each at the index of its factory. */
   private engines: readonly BoardEngine[];
   private factories: readonly EngineFactory[];
-  /**
-   * This hybrid logical clock ticks even if no running engine uses it, because a later replay of the edits may need it.
-   */
+  /** Ticks even if no running engine uses it, because a later replay of the edits may need it. */
   private readonly hybridClock = new HybridClock(() => this.host.wallClock());
-  /** The authors whose edits were dropped, each with its proof. */
+  /** The authors that have forked, each with the two heads that prove it. */
   private readonly forks = new Map<ReplicaKey, Fork>();
   private log = this.newLog();
   private batches = new BatchLog(this.forks);
-  /**
-   * By author: encoded edits that are in no batch yet. Other nodes' edits are only here while the disk is being loaded.
-   */
+  /** By author: encoded edits that are in no batch yet. Other nodes' edits only pass through during `load`. */
   private readonly unsignedEdits = new Map<ReplicaKey, Uint8Array[]>();
   private readonly store: EditStore;
   private cancelStoreTimer: Cancel | null = null;
   private readonly syncSchedule: SyncSchedule;
-  /**
-   * The neighbours to sync with soon, such as new ones, which may connect this node to a whole other part of the room.
-   */
+  /** Includes new neighbours, which may connect this node to a whole other part of the room. */
   private readonly syncSoonWith = new Set<NodeId>();
   private syncCount = 0;
   private sender: EditSender;
   /** Holds back batches that have arrived before an edit that they depend on. */
   private readonly earlyBatches: EarlyBatches;
-  /** The latest edition that the room has asked for. */
+  /** The highest edition that `advanceToEdition` was given. */
   private wantedEdition = 0;
   private hasStarted = false;
   private readonly listeners = new Set<() => void>();
@@ -149,7 +128,7 @@ export class Board implements Protocol<BoardMessage> {
   private overfullEngine: EngineName | undefined;
   private changeCount = 0;
   private ownEditCount = 0;
-  private durableCount = 0;
+  private durableEditCount = 0;
   private refusedCount = 0;
 
   constructor(host: Host<BoardMessage>, factories: readonly EngineFactory[]) {
@@ -182,9 +161,7 @@ export class Board implements Protocol<BoardMessage> {
     return this.store.edition;
   }
 
-  /**
-   * Begins an empty board, unless this node has this edition or a later one already. It may be called before `start`.
-   */
+  /** Begins an empty board, unless this node has this edition or a later one. It may be called before `start`. */
   advanceToEdition(edition: number): void {
     this.wantedEdition = Math.max(this.wantedEdition, edition);
     if (!this.hasStarted || edition <= this.edition) return;
@@ -211,11 +188,7 @@ export class Board implements Protocol<BoardMessage> {
     this.notifyChanged();
   }
 
-  /**
-   * Makes an edit at this node. Throws an `EditRefused` if that's impossible, and then nothing has changed.
-   *
-   * @param onDurable called once the edit is durable
-   */
+  /** Makes an edit at this node. Throws an `EditRefused` if that's impossible, and then nothing has changed. */
   edit(input: unknown, onDurable: (id: EditId) => void = () => {}) {
     const action = checkedAction(input);
     this.assertWritable(action);
@@ -234,10 +207,10 @@ export class Board implements Protocol<BoardMessage> {
     this.addUnsigned(wireEdit, bytes);
     this.store.append([bytes]);
     this.ownEditCount += 1;
-    this.host.record('edit', editAnnotationDetail(this.edition, edit, 0));
+    this.host.record('edit', editAnnotationDetail(this.edition, edit, /* agoMs */ 0));
     this.sender.sendOwnEdit();
     this.host.disk.whenDurable(() => {
-      this.durableCount += 1;
+      this.durableEditCount += 1;
       this.host.record('acknowledged', { edit: id });
       onDurable(id);
     });
@@ -276,9 +249,7 @@ export class Board implements Protocol<BoardMessage> {
     this.syncSchedule.bringForward(QUICK_SYNC_MS);
   }
 
-  /**
-   * Stores others' edits without the usual delay. Call it before storing anything that relies on the board having them.
-   */
+  /** Stores others' edits at once. Call it before storing anything that relies on the board having them. */
   storeNow(): void {
     this.cancelStoreTimer?.();
     this.cancelStoreTimer = null;
@@ -307,15 +278,18 @@ export class Board implements Protocol<BoardMessage> {
     return this.log.records;
   }
 
-  /** Only each node's first edit of each field. */
+  /** Each node's first edit of each field: a short list from which pages learn which fields there are. */
   get firstRecords(): readonly LoggedEdit[] {
     return this.log.firstRecords;
   }
 
-  /** For each engine, its ledger: whether each edit is visible, lost, doubled and so on. */
+  /**
+   * For each engine, its ledger: whether each edit is visible, lost, doubled and so on. `clockOffsetOf` says how wrong
+   * an author's clock was, for the ledger's entries.
+   */
   ledger(clockOffsetOf?: ClockOffsetOf): ReadonlyMap<EngineName, Ledger> {
     return new Map(
-      this.engines.map(({ name, engine, keeper }) => [name, keeper.ledger(engine.fields(), clockOffsetOf)]),
+      this.engines.map(({ name, engine, ledgerKeeper }) => [name, ledgerKeeper.ledger(engine.fields(), clockOffsetOf)]),
     );
   }
 
@@ -325,8 +299,8 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   /**
-   * Records this node's own edits in the trace again, for an observer that has just connected. The node's recorder may
-   * have dropped the original events, or never have had them.
+   * Records this node's own edits in the trace again, for an observer that has just connected. The node only keeps its
+   * recent events, so the original ones may be gone.
    */
   recordOwnEditsAgain(): void {
     const ownRecords = this.records.filter(({ edit }) => edit.author.node === this.self.node);
@@ -337,7 +311,7 @@ export class Board implements Protocol<BoardMessage> {
       );
   }
 
-  /** Offers a student's CRDT to the teacher's page. Null takes the offer back. */
+  /** Sends the teacher's page the source of a CRDT that this node's student has written. Null withdraws it. */
   recordOffer(code: string | null): void {
     this.host.record(OFFER_KIND, { code });
   }
@@ -348,14 +322,15 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   inspect() {
-    const { ownEditCount, durableCount, refusedCount } = this;
+    const { ownEditCount, durableEditCount, refusedCount } = this;
     return {
       knownEdits: this.log.records.length,
       replicas: this.log.seen.size,
       storedBytes: this.store.bytes,
+      // The syncs that this node has begun.
       comparisons: this.syncCount,
       edits: ownEditCount,
-      acknowledged: durableCount,
+      acknowledged: durableEditCount,
       refused: refusedCount,
       engines: Object.fromEntries(this.engines.map(({ name, costs }) => [name, { ...costs }])),
     } satisfies Json;
@@ -410,7 +385,7 @@ export class Board implements Protocol<BoardMessage> {
   /** Adds an edit to the log and to each engine's ledger. Returns false, without any effect, if it isn't new. */
   private addToLog(wireEdit: WireEdit): boolean {
     if (!this.log.append(wireEdit)) return false;
-    for (const { keeper } of this.engines) keeper.add(this.log.records.at(-1)!);
+    for (const { ledgerKeeper } of this.engines) ledgerKeeper.add(this.log.records.at(-1)!);
     return true;
   }
 
@@ -503,8 +478,8 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   /**
-   * Tells `sender` about a pushed batch, if this node has verified the same batch. No other is passed on, or shapes a
-   * tree.
+   * Tells `sender` about a pushed batch, if this node has verified the same batch. An unverified batch must neither be
+   * passed on nor change a spanning tree.
    */
   private handleVerifiedPush(from: NodeId, pushed: PushedBatch): void {
     const ownCopy = this.batches.find(pushed, pushed.last);
@@ -522,7 +497,8 @@ export class Board implements Protocol<BoardMessage> {
       const hasMore = i === MAX_REPAIR_MESSAGES - 1 && parts.length > MAX_REPAIR_MESSAGES;
       this.send(from, { type: 'repair', batches, hasMore });
     }
-    if (!digest.isReply && this.isInTeam(from) && this.batches.isBehind(digest)) this.sendDigest(from, true);
+    if (!digest.isReply && this.isInTeam(from) && this.batches.isBehind(digest))
+      this.sendDigest(from, { isReply: true });
   }
 
   private receiveRepair(from: NodeId, { batches, hasMore }: BoardMessageOf<'repair'>): void {
@@ -541,8 +517,8 @@ export class Board implements Protocol<BoardMessage> {
     this.host.record('repaired', { from, edits: repaired.reduce((sum, { edits }) => sum + edits.length, 0) });
     this.syncSchedule.bringForward(QUICK_SYNC_MS);
     // These authors' spanning trees didn't bring the batches in time, and this neighbour did. So it joins those trees.
-    const origins = new Set(repaired.flatMap(({ node }) => (node === from || node === this.self.node ? [] : node)));
-    if (origins.size > 0) this.sender.graft(from, [...origins]);
+    const authors = new Set(repaired.flatMap(({ node }) => (node === from || node === this.self.node ? [] : node)));
+    if (authors.size > 0) this.sender.graft(from, [...authors]);
   }
 
   /**
@@ -625,9 +601,9 @@ export class Board implements Protocol<BoardMessage> {
       if (this.forks.has(replicaKeyOf(head)) || this.forks.size === MAX_REPLICAS) continue;
       // If the two branches were cut into batches differently, this head may end beyond this node's branch.
       const ownCopy = this.batches.find(head, Math.min(head.last, this.batches.editCountOf(head)));
-      const other = [ownCopy ?? head, ...heads].find((candidate) => isFork(head, candidate));
-      if (other === undefined || !this.isSigned(head) || !this.isSigned(other)) continue;
-      const fork = [headOf(head), headOf(other)] as const;
+      const rival = [ownCopy ?? head, ...heads].find((candidate) => isFork(head, candidate));
+      if (rival === undefined || !this.isSigned(head) || !this.isSigned(rival)) continue;
+      const fork = [headOf(head), headOf(rival)] as const;
       this.forks.set(replicaKeyOf(head), fork);
       this.store.append([encodeBody(fork)]);
       this.host.record('forked', { author: head.node, incarnation: head.incarnation, from });
@@ -649,15 +625,15 @@ export class Board implements Protocol<BoardMessage> {
     this.syncSchedule.bringForward(QUICK_SYNC_MS);
   }
 
-  /** This node's name, unless its edits already carry it, or other nodes would refuse an edit with it. */
+  /** The `name` field for this node's next edit. It's left out if earlier edits carry that name, or if it's invalid. */
   private nameFieldIfChanged(): Pick<WireEdit, 'name'> {
     const { success, output: name } = v.safeParse(nameSchema, this.ownName());
     return success && name !== this.log.names.get(this.self.node) ? { name } : {};
   }
 
   /**
-   * Applies a local edit in every engine. An engine that has failed adds no effect, so to other nodes it looks as if
-   * this node didn't run it.
+   * Applies a local edit in every engine, and returns its effects: what it did in each, with the operation that other
+   * nodes need. An engine that has failed adds no effect, so to other nodes it looks as if this node didn't run it.
    */
   private applyOwnEdit(edit: Edit): EngineEffect[] {
     return this.engines.flatMap((boardEngine) => {
@@ -699,19 +675,20 @@ export class Board implements Protocol<BoardMessage> {
       this.syncSoonWith.delete(partner);
       this.syncSchedule.lastPartner = partner;
       this.syncCount += 1;
-      this.sendDigest(partner, false);
+      this.sendDigest(partner, { isReply: false });
     }
     return this.syncSoonWith.size > 0 ? QUICK_SYNC_MS : SYNC_PERIOD_MS;
   }
 
-  private sendDigest(to: NodeId, isReply: boolean): void {
+  private sendDigest(to: NodeId, { isReply }: { readonly isReply: boolean }): void {
     this.send(to, { type: 'digest', ...this.batches.digest(), isReply });
   }
 
   /**
    * Records that something from a neighbour was rejected, and returns null for the caller to pass on.
    *
-   * @param engine the engine that rejected it, or 'board'
+   * @param engine the engine that rejected it, or 'board' if this class did
+   * @param reason what was invalid ('edit', 'signature' or 'operation'), or 'full' if the board has no room
    * @param size in bytes, except for a full board: then it counts batches or edits
    */
   private refuse(peer: NodeId, engine: string, reason: string, size: number): null {

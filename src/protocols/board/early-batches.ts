@@ -14,7 +14,7 @@ import { encodedBytes } from '../../node/wire/frame.ts';
  */
 export const MAX_HOLD_MS: Milliseconds = 300;
 
-/** How much is held for one neighbour. That's more than thirty people type in `MAX_HOLD_MS`. */
+/** How much is held for one neighbour. A class of thirty types less than this in `MAX_HOLD_MS`. */
 const MAX_HELD_PER_NEIGHBOUR = { batches: 64, bytes: 64 * 1024 };
 
 /** How many batches are held for all neighbours together. Each batch takes one of the node's timers. */
@@ -28,13 +28,13 @@ export interface DecodedBatch {
 }
 
 /**
- * Each author's batches take a path of their own, so they can overtake another author's. Nothing in here has been
- * verified, and any batch may be dropped: its sender still has it, and `onDropped` lets the board sync with that node.
+ * Each author's batches spread along a spanning tree of their own, so they can overtake another author's. Any batch
+ * may be dropped: its sender still has it, and `onDropped` lets the board sync with that node.
  */
 export class EarlyBatches {
   private readonly host: Pick<Host<never>, 'after'>;
   private readonly onDropped: (from: NodeId) => void;
-  /** In order of arrival, each with its timer. */
+  /** In order of arrival, each with the function that cancels its timer. */
   private readonly held = new Map<DecodedBatch, Cancel>();
 
   constructor(host: Pick<Host<never>, 'after'>, onDropped: (from: NodeId) => void) {

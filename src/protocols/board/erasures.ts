@@ -4,12 +4,13 @@ import { fieldIdOf, editIdOf, hasSeenEdit, type Edit } from '../merge/edit.ts';
 import { parseSpan } from '../merge/effect.ts';
 import { atomKey } from '../merge/engine.ts';
 import { MASK } from '../../room/hidden-text.ts';
-import type { Phrase } from '../../room/hidden.ts';
+import type { AuthoredText } from '../../room/hidden.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 
 /**
  * Finds where somebody has erased all or most of a text that others wrote on the shared board, so that the teacher can
- * have it restored. A streak is one author's erasing in one text, until they type again.
+ * have it restored. A streak is one author's erasing in one text, until they type again. An action's `key` names its
+ * text, and an edit's `seen` is the version vector of what its author had.
  */
 
 /** Erasing fewer letters than this is mending a typo. */
@@ -34,12 +35,12 @@ const COMPARED_LETTERS = 200;
 export interface ErasedGap {
   /** Where they would stand in the text as it is now. */
   readonly position: number;
-  /** The letters, cut wherever their author changes. */
-  readonly spans: readonly Phrase[];
+  /** The letters, cut wherever their author (`by`) changes. */
+  readonly spans: readonly AuthoredText[];
 }
 
 export interface Erasure {
-  /** The last of its edits. It says who erased, and in which text. */
+  /** The streak's last edit, which says who erased, and in which text. */
   readonly edit: Edit;
   /** Whether nothing was left of the text that its author saw. */
   readonly isWholeText: boolean;
@@ -57,7 +58,7 @@ interface Streak {
 /** A quick test without a merge engine, so that a page needn't replay the edits in vain. It only errs by saying yes. */
 export const mayHaveErasure = (edits: readonly Edit[]): boolean => largeStreaks(edits).length > 0;
 
-/** @param crdt our own CRDT with all edits, which never forgets where a letter stood */
+/** @param crdt a text CRDT after all edits (`records`). It keeps erased letters as tombstones, in their places */
 export function erasuresOf(crdt: Pick<MergeResult, 'engine' | 'records'>): Erasure[] {
   return largeStreaks(crdt.records.map(({ edit }) => edit)).flatMap((streak) => erasureOf(streak, crdt) ?? []);
 }
@@ -104,7 +105,10 @@ function minLengthAfter(last: Edit, edits: readonly Edit[]): number {
   return letters;
 }
 
-/** The keys of the letters that these edits removed. The records are from one engine, so each has one effect. */
+/**
+ * The keys of the letters that these edits removed. A letter is an atom: the edit that typed it, and its index there. A
+ * record has an effect for each merge engine, and these records have only the CRDT's.
+ */
 function lettersRemovedBy(records: readonly EditRecord[]): Set<string> {
   const spans = records.flatMap(({ effects }) => effects[0]?.removedSpans ?? []).map(parseSpan);
   return new Set(
@@ -123,8 +127,8 @@ function erasureOf(
   const records = allRecords.filter(({ edit }) => fieldIdOf(edit.action) === field);
   const editsById = new Map(records.map(({ edit }) => [editIdOf(edit), edit]));
   const erased = lettersRemovedBy(records.filter(({ edit }) => streak.edits.includes(edit)));
-  const removedThen = lettersRemovedBy(records.filter(({ edit }) => hasSeenEdit(last.seen, edit)));
-  const removedNow = lettersRemovedBy(records);
+  const seenAsRemoved = lettersRemovedBy(records.filter(({ edit }) => hasSeenEdit(last.seen, edit)));
+  const removedByNow = lettersRemovedBy(records);
 
   const gaps: { position: number; spans: { by: NodeId; text: string }[] }[] = [];
   // `remainingCount` is what the streak's author still saw afterwards, without white space.
@@ -133,8 +137,8 @@ function erasureOf(
     const typingEdit = editsById.get(atom.edit);
     if (typingEdit?.action.do !== 'type') continue;
     const [key, author, letter] = [atomKey(atom), typingEdit.author.node, typingEdit.action.text.charAt(atom.index)];
-    if (!removedNow.has(key)) position += 1;
-    if (!removedThen.has(key) && hasSeenEdit(last.seen, typingEdit) && letter.trim() !== '') remainingCount += 1;
+    if (!removedByNow.has(key)) position += 1;
+    if (!seenAsRemoved.has(key) && hasSeenEdit(last.seen, typingEdit) && letter.trim() !== '') remainingCount += 1;
     if (!erased.has(key)) continue;
     if (author !== last.author.node) othersLetterCount += 1;
     if (gaps.at(-1)?.position !== position) gaps.push({ position, spans: [] });
@@ -155,7 +159,10 @@ function erasureOf(
 
 const textOf = ({ spans }: ErasedGap) => spans.map(({ text }) => text).join('');
 
-/** Whether typed text begins with the erased text. Letters that the teacher has hidden are restored as `MASK`. */
+/**
+ * Whether typed text begins with the erased text. The teacher can hide offensive words, and their letters are restored
+ * as `MASK` (•).
+ */
 function beginsWithErased(typed: string, erased: string): boolean {
   const letters = erased.slice(0, COMPARED_LETTERS).split('');
   return letters.every((letter, index) => typed[index] === letter || typed[index] === MASK);

@@ -19,25 +19,24 @@ import type { EditRecord } from '../merge/comparison/ledger.ts';
 import type { Fork } from './batches.ts';
 
 /**
- * A node's record of the shared board's edits: `EditLog` in memory, and `EditStore` on its disk. An author is one
- * incarnation of a node.
+ * A node's record of the shared board's edits: `EditLog` in memory, and `EditStore` on its disk. An author (`Replica`)
+ * is one incarnation of a node, and a field is one of the board's texts, counters and so on.
  */
 
+/** An edit, with its `effects`: what it did in each of its author's merge engines, such as last write wins. */
 export interface LoggedEdit extends EditRecord {
   /** What its author's hybrid logical clock read. */
   readonly hybridTime: HybridTime;
 }
 
 /**
- * All edits that a node knows, each once, in causal order. So one count per author says which they
- * are, and no merge engine ever gets an edit before those that it depends on.
+ * All edits that a node knows, each once, in causal order. So one count per author says which edits those are, and no
+ * merge engine ever gets an edit before those that it depends on.
  */
 export class EditLog {
   /** In order of arrival. */
   readonly records: LoggedEdit[] = [];
-  /**
-   * Each node's first edit of each field, in the same order. From this short list, pages learn which fields there are.
-   */
+  /** Each node's first edit of each field, in order of arrival. Pages learn from this short list which fields exist. */
   readonly firstRecords: LoggedEdit[] = [];
   /** How many letters were ever typed. */
   typedLetterCount = 0;
@@ -45,13 +44,14 @@ export class EditLog {
   readonly names = new Map<NodeId, string>();
   /** The pairs of a node and a field id that have an entry in `firstRecords`. */
   private readonly editedFields = new Set<`${NodeId} ${string}`>();
+  /** How many edits of each author the log holds. */
   private readonly counts = new Map<ReplicaKey, number>();
   /** What each author had seen at its newest known edit. */
   private readonly seenByAuthor = new Map<ReplicaKey, VersionVector>();
 
   private readonly isDropped: (author: Replica) => boolean;
 
-  /** @param isDropped whether that author's edits no longer count, so that nothing waits for them */
+  /** @param isDropped whether that author was caught equivocating. Other edits then don't wait for its edits */
   constructor(isDropped: (author: Replica) => boolean) {
     this.isDropped = isDropped;
   }
@@ -69,9 +69,8 @@ export class EditLog {
   }
 
   /**
-   * Says whether an edit can be appended. `gap`: an edit that its author had seen is still missing. `full`: there's no
-   * room for it. `newlySeen` lists the entries of the author's version vector that have changed since its previous
-   * edit.
+   * `gap` means that an edit that this one depends on is still missing, and `full` that the log has no room.
+   * `newlySeen` lists the entries of the author's version vector that have changed since its previous edit.
    */
   classify(wireEdit: Replica & Pick<WireEdit, 'number' | 'newlySeen'>): 'new' | 'known' | 'gap' | 'full' {
     const { number, newlySeen } = wireEdit;
@@ -89,6 +88,7 @@ export class EditLog {
     const edit = fromWireEdit(wireEdit, this.seenBy(wireEdit));
     this.counts.set(replicaKeyOf(wireEdit), wireEdit.number);
     this.seenByAuthor.set(replicaKeyOf(wireEdit), edit.seen);
+    // An edit only carries its hybrid time if that differs from the wall clock's.
     const record = { edit, effects: wireEdit.effects, hybridTime: wireEdit.hybrid ?? hybridTimeOf(edit.wallClockMs) };
     this.records.push(record);
     const nodeAndField = `${wireEdit.node} ${fieldIdOf(edit.action)}` as const;
@@ -116,9 +116,7 @@ const MAX_BLOCK_BYTES = 8 * 1024;
  */
 export const MAX_BOARD_BYTES = 28 * 1024 * 1024;
 
-/**
- * The stored size at which a node stops writing. It's below `MAX_BOARD_BYTES`, so that edits on their way still fit.
- */
+/** The stored size at which a node stops writing. It's below `MAX_BOARD_BYTES`, so edits on their way still fit. */
 export const MAX_BYTES_FOR_OWN_EDITS = 24 * 1024 * 1024;
 
 const decodeByteList = decoderOf(v.array(v.instance(Uint8Array)));
@@ -186,11 +184,7 @@ export class EditStore {
     return stored.flatMap(decodeStoredItem);
   }
 
-  /**
-   * Stores these items after all that were queued, in one write.
-   *
-   * @param items the encoded form of each `StoredItem`
-   */
+  /** Stores these items, each an encoded `StoredItem`, after all that were queued, in one write. */
   append(items: readonly Uint8Array[]): void {
     this.queue(items);
     this.flush();

@@ -23,8 +23,9 @@ import {
 } from '../merge/edit.ts';
 
 /**
- * The shared board's messages, and the form in which an edit is sent and stored. Edits travel in batches: consecutive
- * edits of one author, with one signature. Plumtree pushes the batches, and anti-entropy repairs what it misses.
+ * The messages of the shared board, a document that all nodes edit, and the form in which an edit is sent and stored.
+ * Edits travel in batches: consecutive edits of one author, with one signature. Plumtree pushes the batches, and
+ * anti-entropy repairs what it misses.
  */
 
 /** The most edits in one batch. Even the shortest edits fill a message before there are this many. */
@@ -53,13 +54,16 @@ export const editSchema = v.object({
     v.check((number: number) => Number.isFinite(number)),
   ),
   action: actionSchema,
-  /** What the edit did in each of its author's merge engines. */
+  /**
+   * What the edit did in each merge engine that its author runs, such as last write wins or a CRDT. `wasVisible` says
+   * whether its author's board showed it, and `removedSpans` which letters or items it removed.
+   */
   effects: arrayUpTo(effectSchema, BOARD_ENGINES.length),
   /** What its author is called. Only the author's first edit has it, and the first after a change of name. */
   name: v.exactOptional(nameSchema),
   /**
-   * What its author's hybrid logical clock read, unless that's just the wall clock's time. A replay of the edits needs
-   * it.
+   * What its author's hybrid logical clock read, unless that's just the wall clock's time. It's needed to merge the
+   * edits again later, by last write wins with hybrid clocks.
    */
   hybrid: v.exactOptional(
     v.object({ physical: integerBetween(0, MAX_PHYSICAL), logical: integerBetween(0, MAX_LOGICAL) }),
@@ -69,7 +73,7 @@ export type WireEdit = v.InferOutput<typeof editSchema>;
 
 /**
  * An edit is encoded as lists, because the names of its fields would be half of its bytes. The action's strings are
- * escaped, so that every node reads exactly what the author's own engines got.
+ * escaped, because UTF-8 can't carry some of them, such as half an emoji.
  */
 export function encodeEdit({
   node,
@@ -144,7 +148,7 @@ export type BatchHead = v.InferOutput<typeof headSchema>;
 
 const batchSchema = v.object({
   ...headSchema.entries,
-  /** Each as its author encoded it, so that every node hashes and reads the same bytes. */
+  /** Each edit is kept as its author encoded it, so that every node hashes and reads the same bytes. */
   edits: v.pipe(
     arrayUpTo(bytesUpTo(MAX_EDIT_BATCH_BYTES), MAX_BATCH_EDITS),
     v.check((edits) => edits.reduce((sum, { length }) => sum + length, 0) <= MAX_EDIT_BATCH_BYTES, 'too many bytes'),
@@ -154,11 +158,9 @@ export type EditBatch = v.InferOutput<typeof batchSchema>;
 
 const pushedBatchSchema = v.object({
   ...batchSchema.entries,
-  /** How many links it had come over before this one. */
+  /** How many links the batch had crossed before the current link. */
   hops: v.exactOptional(integerBetween(0, MAX_HOPS)),
-  /**
-   * Set on an author's first batch after a pause. Receivers forget that author's spanning tree, and build a new one.
-   */
+  /** Set on an author's first batch after a pause. Receivers then build that author's spanning tree anew. */
   resetsTree: v.exactOptional(v.literal(true)),
   /** All nodes to which the sender pushes this author's batches. It's left out if they haven't changed. */
   sentTo: v.exactOptional(arrayUpTo(authorEntries.node, MAX_NAMED_RECIPIENTS)),
@@ -168,15 +170,12 @@ export type PushedBatch = v.InferOutput<typeof pushedBatchSchema>;
 /** The authors whose spanning trees a prune or a graft is about. */
 const originsSchema = arrayUpTo(authorEntries.node, MAX_SOURCES);
 
-/** A message has as few batches as a gossip message has broadcasts, because each has a signature to check. */
+/** `MAX_BATCH_ITEMS` limits the signed items in one message, because each signature takes time to check. */
 const batchesSchema = arrayUpTo(batchSchema, MAX_BATCH_ITEMS);
 
 export const editionSchema = integerBetween(0, MAX_EDITION);
 
-/**
- * Which board a message is about: the number goes up each time the teacher clears the board. 0 is left out to save
- * bytes.
- */
+/** Which board a message is about. The number rises whenever the board is cleared. 0 is left out to save bytes. */
 const optionalEditionSchema = v.exactOptional(editionSchema);
 
 export const boardSchema = v.variant('type', [
@@ -189,10 +188,7 @@ export const boardSchema = v.variant('type', [
   /** Plumtree's PRUNE and GRAFT: they ask the receiver to stop pushing these authors' batches, or to begin. */
   v.object({ type: v.literal('prune'), edition: optionalEditionSchema, origins: originsSchema }),
   v.object({ type: v.literal('graft'), edition: optionalEditionSchema, origins: originsSchema }),
-  /**
-   * Anti-entropy: what the sender has, so that it's sent what it lacks. Unless it `isReply`, the receiver may send its
-   * own.
-   */
+  /** Anti-entropy: what the sender has, so that it gets what it lacks. Unless `isReply`, a digest may come back. */
   v.object({
     type: v.literal('digest'),
     edition: optionalEditionSchema,
@@ -214,10 +210,7 @@ export const boardSchema = v.variant('type', [
 export type BoardMessage = v.InferOutput<typeof boardSchema>;
 export type BoardMessageOf<Type extends BoardMessage['type']> = Extract<BoardMessage, { type: Type }>;
 
-/**
- * The wire form only lists what the author has seen since its previous edit. Every receiver has that one, and so knows
- * the rest.
- */
+/** The wire form only lists what the author has newly seen since its previous edit, which every receiver has. */
 export function toWireEdit(
   { author, number, seen, wallClockMs, action }: Edit,
   seenBefore: VersionVector,

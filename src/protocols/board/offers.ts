@@ -1,13 +1,13 @@
 import type { Tick } from '../../node/clocks/vector-clock.ts';
-import { MAX_COUNTED_NODES } from '../../node/trace/metrics.ts';
+import { MAX_TRACKED_NODES } from '../../node/trace/metrics.ts';
 import { tickOf } from '../../node/trace/node-history.ts';
 import type { Annotation } from '../../node/trace/trace-index.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { MAX_OFFER_BYTES, OFFER_KIND } from './annotations.ts';
 
 /**
- * A student can write a CRDT, and offer its source code to the teacher. This collects the offers from the events that
- * nodes record (annotations). Each node's latest one counts, and one without code takes the offer back.
+ * A student can write a CRDT, and send its source code to the teacher: that's an offer. This collects the offers from
+ * the events that nodes record (annotations). Each node's latest one counts, and one without code takes the offer back.
  */
 export class CrdtOffers {
   /** A higher `tick` means a later event of that node. */
@@ -18,13 +18,13 @@ export class CrdtOffers {
     if (protocol !== 'board' || kind !== OFFER_KIND) return;
     const previous = this.latestByNode.get(node);
     // Ignore an event that is older than the node's latest, and new nodes beyond the limit.
-    if (previous ? previous.tick > tickOf(event) : this.latestByNode.size >= MAX_COUNTED_NODES) return;
+    if (previous ? previous.tick > tickOf(event) : this.latestByNode.size >= MAX_TRACKED_NODES) return;
     const { code } = detail;
     const isOffer = typeof code === 'string' && code.length <= MAX_OFFER_BYTES;
     this.latestByNode.set(node, { tick: tickOf(event), code: isOffer ? code : null });
   }
 
-  /** By node, in the order of `nodes`: the code that it offers. Nodes without an offer are left out. */
+  /** Returns each node's offered code, in the order of `nodes`. Nodes without an offer are left out. */
   codeByNode(nodes: readonly NodeId[]): ReadonlyMap<NodeId, string> {
     return new Map(
       nodes.flatMap((node) => {

@@ -7,8 +7,8 @@ import { replicaKeyOf, type ReplicaKey } from '../merge/edit.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 
 /**
- * Sends the shared board's edits, in signed batches, by Plumtree: each author has a spanning tree, which `prune` and
- * `graft` messages reshape.
+ * Sends the shared board's edits, in signed batches, by Plumtree: each author (Plumtree's origin) has a spanning tree,
+ * which `prune` and `graft` messages reshape.
  */
 
 /**
@@ -19,8 +19,8 @@ export const SEND_WINDOW_MS: Milliseconds = 20;
 
 /**
  * After this long without an edit, an author's tree is built anew. A network split or a sleeping phone may have broken
- * it, and a repair takes a second, in which last write wins would lose words that nobody meant to be concurrent.
- * Somebody who types sends far more often, and only then does a tree save much.
+ * it, and anti-entropy takes a second to make up for that. Edits in that second would be concurrent, so last write wins
+ * would lose some. A tree only saves much while somebody types, and then edits come far more often.
  */
 export const TREE_IDLE_TIMEOUT_MS: Milliseconds = 4_000;
 
@@ -33,15 +33,16 @@ interface QueuedBatch {
 
 /**
  * Pushes each author's batches along that author's spanning tree, so that a batch reaches each node about once. The
- * trees only make edits fast. Whatever they miss, the next sync finds, from a digest of all that a node has, and the
- * neighbour that repairs the gap joins the tree.
+ * trees only make edits fast. Anti-entropy (a sync) finds what they miss, and the neighbour that repairs the gap
+ * joins the tree.
  *
  * After a pause, a batch leaves immediately. Batches that follow within `SEND_WINDOW_MS` are sent together, because a
  * message and its signature cost more than most edits in it.
  */
 export class EditSender {
   private readonly host: SenderHost;
-  private readonly links: EagerLinks;
+  /** For each author: which of this node's links are in its spanning tree. */
+  private readonly treeLinks: EagerLinks;
   /** How many edits of each author a neighbour has, known from the messages that it sends anyway. */
   private readonly countsByNeighbour = new Map<NodeId, Map<ReplicaKey, number>>();
   /** By author: the number of the last edit that this node has passed on, and the path over which it came. */
@@ -50,7 +51,7 @@ export class EditSender {
   private forwardQueue: QueuedBatch[] = [];
   private hasUnsent = false;
   private lastOwnSendAt: Milliseconds = -Infinity;
-  /** The end of the current send window. New batches wait until then. */
+  /** New batches wait until the send window has ended. */
   private windowEndsAt: Milliseconds = -Infinity;
   /** Only set while an edit waits. Most windows stay empty, and a phone needn't wake up for those. */
   private cancelWindowTimer: Cancel | null = null;
@@ -58,7 +59,7 @@ export class EditSender {
   /** @param signOwnEdits makes batches of this node's edits since the last message */
   constructor(host: SenderHost, signOwnEdits: () => readonly EditBatch[]) {
     this.host = host;
-    this.links = new EagerLinks(host);
+    this.treeLinks = new EagerLinks(host);
     this.signOwnEdits = signOwnEdits;
   }
 
@@ -71,7 +72,7 @@ export class EditSender {
     this.countsByNeighbour.set(neighbour, new Map(counts.map((count) => [replicaKeyOf(count), count.count])));
   }
 
-  /** A neighbour that has sent this batch has all earlier ones of that author, too. */
+  /** A neighbour that has sent this batch has all of that author's edits up to number `batch.last`. */
   learnFromBatch(neighbour: NodeId, batch: EditBatch): void {
     const counts = this.countsByNeighbour.get(neighbour) ?? new Map<ReplicaKey, number>();
     this.countsByNeighbour.set(
@@ -81,21 +82,21 @@ export class EditSender {
   }
 
   neighbourUp(): void {
-    this.links.neighbourUp();
+    this.treeLinks.neighbourUp();
   }
 
   neighbourDown(neighbour: NodeId): void {
     this.countsByNeighbour.delete(neighbour);
-    for (const [other, origins] of this.links.neighbourDown(neighbour)) this.graft(other, origins);
+    for (const [other, origins] of this.treeLinks.neighbourDown(neighbour)) this.graft(other, origins);
   }
 
   receive(from: NodeId, { type, origins }: BoardMessageOf<'prune' | 'graft'>): void {
-    this.links.receive(from, type, origins);
+    this.treeLinks.receive(from, type, origins);
   }
 
   /** Asks a neighbour to push these authors' batches from now on. */
   graft(neighbour: NodeId, origins: NodeId[]): void {
-    this.links.noteGraft(neighbour, origins);
+    this.treeLinks.noteGraft(neighbour, origins);
     this.host.send(neighbour, { type: 'graft', origins });
   }
 
@@ -103,13 +104,13 @@ export class EditSender {
    * Handles a batch that a neighbour has pushed, and that this node has verified and logged. It's passed on once, even
    * if a sync had brought it earlier, because the rest of the tree is waiting for it.
    *
-   * @param batch this node's own copy of it
+   * @param batch this node's own copy of the pushed batch
    */
   handlePush(from: NodeId, batch: EditBatch, { hops: hopsBefore = 0, sentTo = [], resetsTree }: PushedBatch): void {
     const hops = Math.min(hopsBefore + 1, MAX_HOPS);
     const lastForwarded = this.lastForwarded.get(replicaKeyOf(batch));
     if (batch.node === this.host.self || batch.last <= (lastForwarded?.last ?? 0))
-      return this.links.receiveDuplicate(batch.node, lastForwarded, from, hops);
+      return this.treeLinks.receiveDuplicate(batch.node, lastForwarded, from, hops);
     this.lastForwarded.set(replicaKeyOf(batch), { last: batch.last, via: from, hops });
     const queued = this.route({ ...batch, hops, ...(resetsTree && { resetsTree }) }, from, sentTo);
     if (queued.to.length === 0) return;
@@ -122,7 +123,8 @@ export class EditSender {
    * has been given all batches of a message.
    */
   sendDue(): void {
-    for (const [neighbour, origins] of this.links.takePrunes()) this.host.send(neighbour, { type: 'prune', origins });
+    for (const [neighbour, origins] of this.treeLinks.takePrunes())
+      this.host.send(neighbour, { type: 'prune', origins });
     if (!this.hasUnsent || this.cancelWindowTimer !== null) return;
     const waitMs = this.windowEndsAt - this.host.monotonic();
     if (waitMs <= 0) return this.flushAndStartWindow();
@@ -139,12 +141,12 @@ export class EditSender {
   }
 
   flush(): void {
-    // This node's own edits come last, because they may depend on the others.
+    // This node's own edits come last, because they may depend on the forwarded ones.
     const queue = [...this.forwardQueue, ...this.signOwnEdits().map((batch) => this.routeOwn(batch))];
     this.forwardQueue = [];
     this.hasUnsent = false;
     for (const part of splitIntoMessages(queue, ({ batch }) => encodedBytes(batch))) {
-      // Neighbours that get all of it share one message.
+      // Neighbours that get the whole part share one message.
       const wholePart: BoardMessageOf<'tell'> = { type: 'tell', batches: part.map(({ batch }) => batch) };
       for (const neighbour of this.host.neighbours()) {
         const counts = this.countsByNeighbour.get(neighbour);
@@ -164,12 +166,10 @@ export class EditSender {
     return this.route(resetsTree ? { ...batch, resetsTree } : batch, null, []);
   }
 
-  /**
-   * Chooses a batch's recipients. It came from `from`, or from this node if that's null, and was also sent to `sentTo`.
-   */
+  /** Chooses the recipients of a batch that `from` (null for this node) has also sent to `sentTo`. */
   private route(batch: PushedBatch, from: NodeId | null, sentTo: readonly NodeId[]): QueuedBatch {
-    if (batch.resetsTree) this.links.forget(batch.node);
-    const { to, announcedRecipients } = this.links.route(batch.node, from, sentTo);
+    if (batch.resetsTree) this.treeLinks.forget(batch.node);
+    const { to, announcedRecipients } = this.treeLinks.route(batch.node, from, sentTo);
     return { batch: announcedRecipients.length > 0 ? { ...batch, sentTo: [...announcedRecipients] } : batch, to };
   }
 

@@ -10,16 +10,17 @@ import {
   type VersionVector,
   seenEditCount,
 } from '../merge/edit.ts';
-import { firstIndex } from '../../node/trace/by-time.ts';
+import { firstIndexWhere } from '../../node/trace/by-time.ts';
 import type { Annotation } from '../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { OBSERVED_NODE_LIMITS, readBoardAnnotation, type BoardAnnotation } from './annotations.ts';
 import { CrdtOffers } from './offers.ts';
 
 /**
- * The class's shared board as an observer, such as the teacher's page, knows it from annotations: the events that nodes
- * record about their edits. They come live or from a recording, in any order, twice, or not at all. Each time the
- * teacher clears the board, a new edition of it begins.
+ * What an observer, such as the teacher's page, knows of the shared board, a document that all nodes edit. It only has
+ * annotations: events in which a node reports an edit of its own, or which edits it has (`seen`, a version vector).
+ * They come live or from a recording, in any order, twice, or not at all. Each time the teacher clears the board, a new
+ * edition of it begins.
  */
 
 /**
@@ -59,9 +60,9 @@ function seenReportOf(at: Milliseconds, seen: VersionVector, previous: SeenRepor
 const versionVectorOf = ({ authors, counts }: SeenReport): VersionVector =>
   new Map(authors.map((key, index) => [key, counts[index]!]));
 
-/** How many of these rising numbers are at most `limit`. */
+/** How many of these rising numbers are at most `limit`, by binary search. */
 const countUpTo = (numbers: readonly number[], limit: number) =>
-  firstIndex(numbers.length, (index) => numbers[index]! > limit);
+  firstIndexWhere(numbers.length, (index) => numbers[index]! > limit);
 
 /** All editions of the board. */
 export class WatchedBoards {
@@ -69,15 +70,15 @@ export class WatchedBoards {
   readonly offers = new CrdtOffers();
   private readonly editions = new Map<number, WatchedBoard>();
   /** By node, and then by edition: the time of the node's first annotation about that edition. */
-  private readonly firstAnnotations = new Map<NodeId, Map<number, Milliseconds>>();
+  private readonly firstTimesByNode = new Map<NodeId, Map<number, Milliseconds>>();
 
   add(event: Annotation): void {
     this.offers.add(event);
     const annotation = readBoardAnnotation(event);
     if (annotation === null) return;
-    const firstTimes = this.firstAnnotations.get(event.node) ?? new Map<number, Milliseconds>();
+    const firstTimes = this.firstTimesByNode.get(event.node) ?? new Map<number, Milliseconds>();
     if (!firstTimes.has(annotation.edition) && firstTimes.size >= MAX_EDITIONS) return;
-    this.firstAnnotations.set(
+    this.firstTimesByNode.set(
       event.node,
       firstTimes.set(annotation.edition, Math.min(event.at, firstTimes.get(annotation.edition) ?? Infinity)),
     );
@@ -90,10 +91,13 @@ export class WatchedBoards {
     return board;
   }
 
-  /** The edition that most nodes had by then, for a recording, which lacks the room's state. Null if none had one. */
+  /**
+   * The edition that most nodes had by then, or null if none had one. A recording doesn't say which edition the teacher
+   * had set, so the nodes' annotations decide.
+   */
   editionAt(time: Milliseconds): number | null {
     const votes = new Map<number, number>();
-    for (const firstTimes of this.firstAnnotations.values()) {
+    for (const firstTimes of this.firstTimesByNode.values()) {
       const editions = [...firstTimes].flatMap(([edition, at]) => (at <= time ? edition : []));
       if (editions.length > 0) votes.set(Math.max(...editions), (votes.get(Math.max(...editions)) ?? 0) + 1);
     }
@@ -108,12 +112,12 @@ export class WatchedBoard {
   private readonly numbersByAuthor = new Map<ReplicaKey, number[]>();
   /** By node, sorted by time. */
   private readonly seenReports = new Map<NodeId, SeenReport[]>();
-  /** By node: its edits, sorted by time, and what counts towards `OBSERVED_NODE_LIMITS`. */
+  /** By node: its edits, sorted by time, and its typed letters and edited fields, for `OBSERVED_NODE_LIMITS`. */
   private readonly writesByNode = new Map<
     NodeId,
     { edits: RecordedEdit[]; letters: number; readonly fields: Set<string> }
   >();
-  private order = new CausalOrder([]);
+  private causalOrder = new CausalOrder([]);
 
   add(node: NodeId, at: Milliseconds, annotation: BoardAnnotation): void {
     if ('seen' in annotation) {
@@ -131,7 +135,7 @@ export class WatchedBoard {
       const numbers = this.numbersByAuthor.get(replicaKeyOf(author)) ?? [];
       numbers.splice(countUpTo(numbers, number), 0, number);
       this.numbersByAuthor.set(replicaKeyOf(author), numbers);
-      if (!this.order.add(annotation)) this.order = new CausalOrder([...this.editsById.values()]);
+      if (!this.causalOrder.add(annotation)) this.causalOrder = new CausalOrder([...this.editsById.values()]);
     }
   }
 
@@ -140,7 +144,7 @@ export class WatchedBoard {
    * arrives after edits that depend on it were placed: then the order is rebuilt in a new array.
    */
   edits(now: Milliseconds): readonly Edit[] {
-    return this.order.placeDue(now);
+    return this.causalOrder.placeDue(now);
   }
 
   /** Whether this node has said that it has this board. */
@@ -148,7 +152,7 @@ export class WatchedBoard {
     return this.seenReports.has(node);
   }
 
-  /** When the edit was really made, by the trace's clock and not by its author's wall clock. */
+  /** When the edit was really made, on the clock that all events share. Its author's wall clock may be wrong. */
   madeAt(edit: Edit): Milliseconds {
     return this.editsById.get(editIdOf(edit))!.madeAt;
   }
@@ -207,11 +211,11 @@ export class WatchedBoard {
 /** Puts edits in causal order. An edit waits for missing dependencies for a while, and is then placed without them. */
 class CausalOrder {
   private waiting: RecordedEdit[];
-  private readonly ordered: Edit[] = [];
-  /** By author: its ordered edits, with rising numbers. */
+  private readonly placed: Edit[] = [];
+  /** By author: its placed edits, with rising numbers. */
   private readonly byAuthor = new Map<ReplicaKey, Edit[]>();
   /** Edits that were placed although a dependency was missing. */
-  private readonly placedEarly: RecordedEdit[] = [];
+  private readonly placedWithGaps: RecordedEdit[] = [];
 
   constructor(edits: RecordedEdit[]) {
     this.waiting = edits;
@@ -222,7 +226,7 @@ class CausalOrder {
     // Nobody can have seen an edit before it was made, whatever they claim.
     const wasSeenBy = ({ edit, madeAt }: RecordedEdit) =>
       hasSeenEdit(edit.seen, recordedEdit.edit) && recordedEdit.madeAt < madeAt + ANNOTATION_DELAY_MS;
-    if (this.placedEarly.some(wasSeenBy)) return false;
+    if (this.placedWithGaps.some(wasSeenBy)) return false;
     this.waiting.push(recordedEdit);
     return true;
   }
@@ -233,15 +237,16 @@ class CausalOrder {
     this.waiting.sort((a, b) => seenEditCount(a.edit.seen) - seenEditCount(b.edit.seen));
     this.waiting = this.waiting.filter((recordedEdit) => {
       const { author, seen } = recordedEdit.edit;
+      // The author's own count includes this edit, hence 1 less.
       const isReady = [...seen].every(
         ([key, count]) => count - Number(key === replicaKeyOf(author)) <= this.lastNumberOf(key),
       );
       if (!isReady && now < recordedEdit.madeAt + ANNOTATION_DELAY_MS) return true;
-      if (!isReady) this.placedEarly.push(recordedEdit);
+      if (!isReady) this.placedWithGaps.push(recordedEdit);
       this.append(recordedEdit);
       return false;
     });
-    return this.ordered;
+    return this.placed;
   }
 
   /**
@@ -259,7 +264,7 @@ class CausalOrder {
     // Most edits need no repair. Then the record takes the equal copy, so that only one stays in memory.
     if (seen.size === edit.seen.size && [...seen].every(([key, count]) => edit.seen.get(key) === count))
       recordedEdit.edit = repaired;
-    this.ordered.push(repaired);
+    this.placed.push(repaired);
     const earlier = this.byAuthor.get(authorKey) ?? [];
     earlier.push(repaired);
     this.byAuthor.set(authorKey, earlier);

@@ -14,7 +14,7 @@ import {
 /**
  * Named channels that carry the bytes of other programs, such as Yjs, between neighbours. To those programs a channel
  * is like a WebSocket to each peer. Every node announces which channels it has open, and two neighbours with the same
- * one get a connection (`connection.ts`).
+ * channel get a connection (`connection.ts`).
  */
 
 /** How often the list of open channels is repeated, in case it was lost. */
@@ -54,7 +54,7 @@ interface OpenChannel {
   readonly connections: Map<NodeId, ChannelConnection>;
   /**
    * This end's number for its connection to each neighbour. A new connection gets a new number, so messages of an old
-   * one are recognised. After an overflow, that neighbour has no number for a while.
+   * one are recognised. A neighbour has none while it's disconnected for exceeding `MAX_WAITING_BYTES`.
    */
   readonly connectionNumbers: Map<NodeId, number>;
 }
@@ -77,9 +77,7 @@ export class Channels implements Protocol<ChannelsMessage> {
   }
 
   /**
-   * Opens a channel, or throws an `UnfitForChannel`. Peers that are on it already are reported after this call has
-   * returned.
-   *
+   * Opens a channel, or throws an `UnfitForChannel`. Peers that are on it already are reported after the call.
    * @param about a few bytes about this node, which each peer's listener gets in `up`
    */
   open(name: string, about: Uint8Array, listener: ChannelListener): Channel {
@@ -104,7 +102,7 @@ export class Channels implements Protocol<ChannelsMessage> {
   neighbourUp(id: NodeId): void {
     this.neighbours.set(id, new NeighbourChannels());
     for (const openChannel of this.openChannels.values()) this.assignConnectionNumber(openChannel, id);
-    this.announce(id, true);
+    this.announce(id, { wantsReply: true });
   }
 
   neighbourDown(id: NodeId): void {
@@ -118,7 +116,9 @@ export class Channels implements Protocol<ChannelsMessage> {
   receive(from: NodeId, message: ChannelsMessage): void {
     if (message.type === 'here') return this.receiveAnnouncement(from, message);
     const connection = this.openChannels.get(message.channel)?.connections.get(from);
-    if (connection?.ends.from !== message.to || connection.ends.to !== message.from) this.staleMessageCount += 1;
+    // A message's `to` and `from` are the receiver's and the sender's number for their connection.
+    if (connection?.ends.ownNumber !== message.to || connection.ends.peerNumber !== message.from)
+      this.staleMessageCount += 1;
     else connection.receive(message);
   }
 
@@ -177,13 +177,13 @@ export class Channels implements Protocol<ChannelsMessage> {
     this.overflowCount += 1;
     openChannel.connectionNumbers.delete(peer);
     this.end(openChannel, connection, 'overflow');
-    this.announce(peer, false);
+    this.announce(peer);
     openChannel.listener.down(peer);
     this.host.after(RECONNECT_AFTER_MS, () => {
       // The link may have closed since, and even opened again.
       if (this.neighbours.get(peer) !== neighbour || this.openChannels.get(openChannel.name) !== openChannel) return;
       this.assignConnectionNumber(openChannel, peer);
-      this.announce(peer, false);
+      this.announce(peer);
       this.reconcile(openChannel, peer);
     });
   }
@@ -192,10 +192,10 @@ export class Channels implements Protocol<ChannelsMessage> {
     const neighbour = this.neighbours.get(from);
     // The link isn't up at this end yet. `neighbourUp` will ask for the list.
     if (neighbour === undefined) return;
-    if (neighbour.take(round, channels)) {
+    if (neighbour.update(round, channels)) {
       for (const openChannel of [...this.openChannels.values()]) this.reconcile(openChannel, from);
     }
-    if (wantsReply) this.announce(from, false);
+    if (wantsReply) this.announce(from);
   }
 
   /** Connects to a neighbour or disconnects from it, because it may have opened, closed or reopened the channel. */
@@ -204,7 +204,7 @@ export class Channels implements Protocol<ChannelsMessage> {
     const ownNumber = openChannel.connectionNumbers.get(id);
     const connection = openChannel.connections.get(id);
     if (connection !== undefined) {
-      if (connection.ends.to === announced?.connectionNumber && connection.ends.from === ownNumber) return;
+      if (connection.ends.peerNumber === announced?.connectionNumber && connection.ends.ownNumber === ownNumber) return;
       this.end(openChannel, connection, 'left');
       openChannel.listener.down(id);
     }
@@ -215,11 +215,11 @@ export class Channels implements Protocol<ChannelsMessage> {
   private connect(
     openChannel: OpenChannel,
     peer: NodeId,
-    from: number,
-    { connectionNumber: to, about }: AnnouncedChannel,
+    ownNumber: number,
+    { connectionNumber: peerNumber, about }: AnnouncedChannel,
   ): void {
     const { name: channel, listener } = openChannel;
-    const ends = { channel, peer, from, to };
+    const ends = { channel, peer, ownNumber, peerNumber };
     const onMessage = (message: Uint8Array) => listener.message(peer, message);
     openChannel.connections.set(peer, new ChannelConnection(this.host, ends, onMessage));
     this.host.record('met', { channel, peer });
@@ -244,10 +244,11 @@ export class Channels implements Protocol<ChannelsMessage> {
   }
 
   private announceToAll(): void {
-    for (const id of this.neighbours.keys()) this.announce(id, false);
+    for (const id of this.neighbours.keys()) this.announce(id);
   }
 
-  private announce(id: NodeId, wantsReply: boolean): void {
+  /** Sends a neighbour the list of open channels, in a `here` message. `round` numbers these lists. */
+  private announce(id: NodeId, { wantsReply = false } = {}): void {
     this.announcementCount += 1;
     const channels = [...this.openChannels.values()].flatMap(({ name, about, connectionNumbers }) => {
       const connectionNumber = connectionNumbers.get(id);
@@ -272,8 +273,8 @@ export class NeighbourChannels {
   private round = 0;
   private channels = new Map<string, AnnouncedChannel>();
 
-  /** False if a newer list has arrived already. */
-  take(round: number, channels: readonly AnnouncedChannel[]): boolean {
+  /** Stores the list with the number `round`. Returns false if that list or a newer one has arrived already. */
+  update(round: number, channels: readonly AnnouncedChannel[]): boolean {
     if (round <= this.round) return false;
     this.round = round;
     // `about` is copied, so that it shares no memory with the received message.

@@ -5,14 +5,12 @@ import { type ChannelsMessage, type Ack, type ChannelsMessageOf, PART_BYTES } fr
 /** How long an acknowledgement waits, to travel with a part that goes the other way. */
 const ACK_DELAY_MS: Milliseconds = 15;
 
-/**
- * Identifies a connection: its channel, the peer, and the numbers that this end (`from`) and the peer (`to`) gave it.
- */
+/** Identifies a connection: its channel, the peer, and the number that each end has given it. */
 export interface ConnectionEnds {
   readonly channel: string;
   readonly peer: NodeId;
-  readonly from: number;
-  readonly to: number;
+  readonly ownNumber: number;
+  readonly peerNumber: number;
 }
 
 /**
@@ -52,7 +50,7 @@ export class ChannelConnection {
   receive(message: ChannelsMessageOf<'part'> | ChannelsMessageOf<'ack'>): void {
     const now = this.host.monotonic();
     this.outgoing.receiveAck(message, now);
-    const completed = message.type === 'part' ? this.incoming.take(message) : [];
+    const completed = message.type === 'part' ? this.incoming.receivePart(message) : [];
     if (message.type === 'part') {
       // Out of order or a duplicate: acknowledge at once.
       const isUnexpected = this.incoming.ack.buffered > 0 || message.number !== this.incoming.ack.upTo;
@@ -70,7 +68,7 @@ export class ChannelConnection {
   /** Sends the parts and the acknowledgement that are due, and sets the timer for the next ones. */
   private pump(): void {
     if (this.isClosed) return;
-    const { peer, channel, from, to } = this.ends;
+    const { peer, channel, ownNumber: from, peerNumber: to } = this.ends;
     const now = this.host.monotonic();
     for (const due of this.outgoing.takeDue(now)) {
       const part = { channel, from, to, ...this.incoming.ack, ...due };
@@ -117,12 +115,13 @@ export class ReceiveBuffer {
   private pieces: Uint8Array[] = [];
   private bytes = 0;
 
+  /** `buffered` counts the parts after a gap, and `echo` tells the sender which transmission to time. */
   get ack(): Ack {
     return { upTo: this.upTo, buffered: this.outOfOrder.size, echo: this.lastTransmission };
   }
 
   /** Returns the messages that this part completes. They share no memory with it. */
-  take(part: Transmission): Uint8Array[] {
+  receivePart(part: Transmission): Uint8Array[] {
     this.lastTransmission = part.transmission;
     if (part.number <= this.upTo || part.number > this.upTo + WINDOW_PARTS) return [];
     this.outOfOrder.set(part.number, part);
@@ -161,18 +160,16 @@ function concatenate(pieces: readonly Uint8Array[], length: number): Uint8Array 
   return whole;
 }
 
-/** Parts in flight: 480 KiB keep a link of 100 Mbit/s with a round trip of 40 ms busy. */
+/** The most parts in flight. Their 480 KiB keep a link of 100 Mbit/s with a round trip of 40 ms busy. */
 export const WINDOW_PARTS = 32;
 
-/**
- * The shortest retransmission timeout, and the one before any round trip is measured. It leaves room for delayed acks.
- */
+/** The shortest retransmission timeout leaves room for delayed acks. It also applies until a round trip is timed. */
 const MIN_TIMEOUT_MS: Milliseconds = 250;
 
 /** The longest round trip that the teacher's simulated latency can cause: two minutes. */
 const MAX_TIMEOUT_MS: Milliseconds = 120_000;
 
-/** The backoff stops growing here, so that a healed link is soon used again. */
+/** The backoff is capped, so that a healed link is soon used again. */
 const MAX_BACKOFF_MS: Milliseconds = 4_000;
 
 /** With more doublings, the timeout would exceed `MAX_BACKOFF_MS` on any link. */
@@ -218,7 +215,7 @@ export class SendBuffer {
   private roundTripMs: Milliseconds | null = null;
   private timeoutsInARow = 0;
   private transmissionCount = 0;
-  /** When each transmission left, by its number. An entry is removed when it's acknowledged. */
+  /** When each transmission left, by its number. An ack's `echo` removes the entry. */
   private readonly sentAt = new Map<number, Milliseconds>();
 
   add(message: Uint8Array): void {
@@ -251,8 +248,8 @@ export class SendBuffer {
     const oldest = this.unacked[0];
     if (buffered === 0 || oldest === undefined) return;
     // The oldest part counts as lost if later parts have arrived, and a round trip has passed since it was sent.
-    const hadTime = now - oldest.sentAt >= (this.roundTripMs ?? MIN_TIMEOUT_MS);
-    this.isOldestLost = this.sentSinceTimeout > 0 && hadTime;
+    const isOverdue = now - oldest.sentAt >= (this.roundTripMs ?? MIN_TIMEOUT_MS);
+    this.isOldestLost = this.sentSinceTimeout > 0 && isOverdue;
   }
 
   private transmit(part: UnackedPart, now: Milliseconds): Transmission {

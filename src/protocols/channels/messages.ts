@@ -13,9 +13,7 @@ export const MAX_NAME_LENGTH = 64;
 /** The size limit for what a node says about itself when it opens a channel: enough for an id and a few words. */
 export const MAX_ABOUT_BYTES = 512;
 
-/**
- * With its header, a part fits into one message of a WebRTC data channel, so other protocols get their turn in between.
- */
+/** With its header, a part fits into one message of a data channel, so other protocols get a turn between parts. */
 export const PART_BYTES = 15 * 1024;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(Number.MAX_SAFE_INTEGER));

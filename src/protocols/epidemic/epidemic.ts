@@ -24,33 +24,31 @@ const MAX_HOPS = 999;
 /** How often a node pulls. It's rare enough that most nodes get a push first. */
 const PULL_PERIOD = { everyRounds: 8, atLeastMs: 4_000 };
 
-/** How long after a rumour no other can be started. */
+/** How long after learning a rumour a node can't start another. */
 const COOLDOWN = { rounds: 4, plusMs: 2_000 };
 
-const upTo = (limit: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(limit));
+const integerUpTo = (limit: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(limit));
 /** The teacher raises the edition to make all nodes forget their rumour. Messages of another edition are ignored. */
-const edition = upTo(MAX_EDITION);
+const edition = integerUpTo(MAX_EDITION);
 
-/**
- * Identifies a rumour. Each new one has the next number, and `origin` only breaks ties: nothing proves who started it.
- */
-const rumourId = { number: upTo(MAX_RUMOURS), origin: nodeIdSchema };
+/** Each new rumour has the next number. `origin` is the node that started it, and breaks ties. */
+const rumourId = { number: integerUpTo(MAX_RUMOURS), origin: nodeIdSchema };
 const rumour = v.object({ ...rumourId, text: v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH)) });
 
 const schema = v.variant('type', [
   /** A push. */
-  v.object({ type: v.literal('tell'), edition, rumour, hops: upTo(MAX_HOPS) }),
+  v.object({ type: v.literal('tell'), edition, rumour, hops: integerUpTo(MAX_HOPS) }),
   /** A pull: asks for a rumour that is newer than the sender's `newest`. */
   v.object({ type: v.literal('ask'), edition, newest: v.nullable(v.object(rumourId)) }),
   /** The reply to a pull. */
-  v.object({ type: v.literal('answer'), edition, rumour, hops: upTo(MAX_HOPS) }),
+  v.object({ type: v.literal('answer'), edition, rumour, hops: integerUpTo(MAX_HOPS) }),
 ]);
 type EpidemicMessage = v.InferOutput<typeof schema>;
 
 type Rumour = v.InferOutput<typeof rumour>;
 export type RumourId = Pick<Rumour, 'number' | 'origin'>;
 
-/** `watching` is the service that the class is looking at. Nodes only pull while that's 'gossip'. */
+/** The teacher's options. Nodes only pull if `antiEntropy` is on and the class is `watching` the topic 'gossip'. */
 export type EpidemicOptions = Pick<
   ProtocolOptions,
   'watching' | 'fanout' | 'roundMs' | 'rumourEdition' | 'antiEntropy'
@@ -79,14 +77,14 @@ const INVALID_RUMOUR = `A rumour has 1 to ${MAX_SHORT_TEXT_LENGTH} characters.`;
 
 export class Epidemic implements Protocol<EpidemicMessage> {
   latest: KnownRumour | null = null;
-  /** The text that this node's student has offered as a rumour. It only spreads once the teacher picks it. */
+  /** The text that this node's student has suggested as a rumour. It only spreads once the teacher picks it. */
   queuedText: string | null = null;
   onChange = (): void => {};
   private readonly host: Host<EpidemicMessage>;
   private options: EpidemicOptions = DEFAULT_OPTIONS;
   private isRunning = false;
-  /** The timers of the present rumour. A newer one cancels them, so a node never tells more than once a round. */
-  private timers: Cancel[] = [];
+  /** A newer rumour cancels these timers, so a node never pushes more than once a round. */
+  private rumourTimers: Cancel[] = [];
   private cancelPull: Cancel | null = null;
   /** Whether the next pull was brought forward because a link has opened. */
   private isCatchingUp = false;
@@ -108,7 +106,7 @@ export class Epidemic implements Protocol<EpidemicMessage> {
     if (this.isRunning && (this.cancelPull === null || options.roundMs !== previous.roundMs)) this.schedulePull();
   }
 
-  /** Offers a rumour to the teacher, and tells no other node. Returns null, or a sentence that says why it can't. */
+  /** Suggests a rumour to the teacher, and tells no other node. Returns null, or a sentence that says why it can't. */
   queueRumour(text: string): string | null {
     if (!isValidText(text)) return INVALID_RUMOUR;
     this.queuedText = text;
@@ -128,7 +126,7 @@ export class Epidemic implements Protocol<EpidemicMessage> {
       return isRepeat ? null : 'Let the last rumour spread for a moment first.';
     }
     this.queuedText = null;
-    this.learn({ number, origin: this.host.self, text }, null, 0, false);
+    this.learn({ number, origin: this.host.self, text }, { from: null, hops: 0, wasPulled: false });
     return null;
   }
 
@@ -139,7 +137,7 @@ export class Epidemic implements Protocol<EpidemicMessage> {
     if (message.type !== 'ask') {
       const hops = Math.min(message.hops + 1, MAX_HOPS);
       if (isNewer(message.rumour, known?.rumour ?? null))
-        this.learn(message.rumour, from, hops, message.type === 'answer');
+        this.learn(message.rumour, { from, hops, wasPulled: message.type === 'answer' });
     } else if (known !== null && isNewer(known.rumour, message.newest)) {
       this.host.send(from, { type: 'answer', edition, rumour: known.rumour, hops: known.hops });
     }
@@ -155,14 +153,14 @@ export class Epidemic implements Protocol<EpidemicMessage> {
     this.isCatchingUp = true;
   }
 
-  private learn(rumour: Rumour, from: NodeId | null, hops: number, wasPulled: boolean): void {
+  private learn(rumour: Rumour, { from, hops, wasPulled }: Pick<KnownRumour, 'from' | 'hops' | 'wasPulled'>): void {
     const { host } = this;
     const { roundMs, rumourEdition: edition } = this.options;
     const { number, origin, text } = rumour;
     this.setRumour({ rumour, from, hops, wasPulled, pushedTo: null, isCoolingDown: true });
     if (from === null) host.record('started', { edition, number, origin, text });
     else host.record('heard', { edition, number, origin, from, hops, wasPulled });
-    this.timers = [
+    this.rumourTimers = [
       host.after(roundMs, () => this.push()),
       host.after(COOLDOWN.rounds * roundMs + COOLDOWN.plusMs, () => this.update({ isCoolingDown: false })),
     ];
@@ -182,14 +180,11 @@ export class Epidemic implements Protocol<EpidemicMessage> {
 
   private schedulePull(): void {
     const periodMs = Math.max(PULL_PERIOD.atLeastMs, PULL_PERIOD.everyRounds * this.options.roundMs);
-    // Otherwise all nodes would ask at the same moment.
+    // Without jitter, all nodes would ask at the same moment.
     this.pullIn(periodMs * (0.5 + this.host.random()));
   }
 
-  /**
-   * Schedules the next pull.
-   * @param preferred the neighbour to ask. Without one, or if its link has closed again, a random neighbour is asked
-   */
+  /** Replaces the next pull. It asks `preferred` if that's still a neighbour by then, and otherwise a random one. */
   private pullIn(delayMs: Milliseconds, preferred?: NodeId): void {
     this.cancelPull?.();
     this.isCatchingUp = false;
@@ -220,7 +215,7 @@ export class Epidemic implements Protocol<EpidemicMessage> {
   }
 
   private setRumour(known: KnownRumour | null): void {
-    for (const cancel of this.timers.splice(0)) cancel();
+    for (const cancel of this.rumourTimers.splice(0)) cancel();
     this.latest = known;
     this.onChange();
   }

@@ -2,26 +2,24 @@ import * as v from 'valibot';
 import { MAX_SHORT_TEXT_LENGTH } from '../../room/protocol-options.ts';
 import type { Annotation } from '../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { MAX_CAPACITY } from '../../node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 import { isNewer } from './epidemic.ts';
 
 /**
  * Works out how far a rumour has spread, for the teacher's page. Its input is the annotations that `epidemic.ts`
- * records in the trace: a node has `queued`, `started` or `heard` a rumour, has pushed it (`told`), or has pulled
- * (`asked`). An edition is a number that the teacher raises to make all nodes forget their rumour.
+ * records in the trace: a node has suggested a rumour to the teacher (`queued`), has `started` or `heard` one, has
+ * pushed it (`told`), or has pulled (`asked`). Rumours are numbered, and `origin` is the node that started one. An
+ * edition is a number that the teacher raises to make all nodes forget their rumour.
  */
 
-/** How far one rumour has got. */
 export interface RumourSpread {
   readonly starter: NodeId;
   readonly text: string;
   readonly startedAt: Milliseconds;
   /** The nodes that have the rumour, in the order in which they got it. */
   readonly informed: readonly InformedNode[];
-  /**
-   * Each time that a node pushed the rumour, with its number of messages, also to nodes that knew it. Sorted by time.
-   */
+  /** Sorted by time. `count` is the number of a push's receivers, even those that knew the rumour already. */
   readonly pushes: readonly { readonly at: Milliseconds; readonly count: number }[];
   /** How often nodes have pulled, from the rumour's start until the last node got it. */
   readonly pullCount: number;
@@ -31,22 +29,21 @@ export interface InformedNode {
   readonly id: NodeId;
   /** When the node got the rumour. */
   readonly at: Milliseconds;
-  /** The neighbour that it came from. Null for the node that started it. */
+  /** The neighbour that passed the rumour on. Null for the node that started it. */
   readonly from: NodeId | null;
   readonly hops: number;
-  /** Whether the node got the rumour by a pull, and not by a push. */
   readonly wasPulled: boolean;
   /** Whether the node has yet to push the rumour to others. */
   readonly isAboutToPush: boolean;
 }
 
-/** Annotations come from other tabs, which may report anything. So they're checked against these schemas. */
+/** Annotations come from other tabs, which may report anything. */
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const text = v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH));
 const startedSchema = v.object({ number: count, text });
 const queuedSchema = v.object({ edition: count, text });
 const heardSchema = v.object({ from: nodeIdSchema, hops: v.pipe(count, v.maxValue(999)), wasPulled: v.boolean() });
-const toldSchema = v.object({ count: v.pipe(count, v.maxValue(MAX_CAPACITY)) });
+const toldSchema = v.object({ count: v.pipe(count, v.maxValue(MAX_ROOM_CAPACITY)) });
 
 export interface SpreadOptions {
   /** The moment to show. Later annotations are ignored. */
@@ -57,11 +54,7 @@ export interface SpreadOptions {
   readonly incarnations: ReadonlyMap<NodeId, number>;
 }
 
-/**
- * The spread of the latest rumour. Null if there is none.
- *
- * @param annotations all that the protocol has recorded, sorted by time
- */
+/** Null if there is no rumour. `annotations` are all that the protocol has recorded, sorted by time. */
 export function latestSpread(
   annotations: readonly Annotation[],
   { at, edition, incarnations }: SpreadOptions,
@@ -75,9 +68,9 @@ export function latestSpread(
       : [],
   );
   // Two rumours that were started at the same time have the same number. The class ends up with the one that `isNewer`.
-  const rivals = starts.filter(({ number }) => number === starts.at(-1)!.number);
-  if (rivals.length === 0) return null;
-  const start = rivals.reduce((newest, rival) => (isNewer(newest, rival) ? newest : rival));
+  const latestStarts = starts.filter(({ number }) => number === starts.at(-1)!.number);
+  if (latestStarts.length === 0) return null;
+  const start = latestStarts.reduce((newest, other) => (isNewer(newest, other) ? newest : other));
 
   const informed = new Map<NodeId, InformedNode>();
   const pushes: RumourSpread['pushes'][number][] = [];
@@ -119,7 +112,6 @@ export function latestSpread(
 export interface QueuedRumour {
   readonly author: NodeId;
   readonly text: string;
-  /** The edition in which it was written. */
   readonly edition: number;
 }
 

@@ -37,10 +37,7 @@ const RECHECK_MS: Milliseconds = 150;
 /** How long a node waits before it pulls. A broadcast that seems to be missing may be on its way over an eager link. */
 const PULL_DELAY_MS: Milliseconds = 100;
 
-/**
- * After this many comparisons that change nothing, the node compares less often. A lossy link may drop this many in a
- * row.
- */
+/** After this many fruitless comparisons, the node compares less often. A lossy link may drop this many in a row. */
 const MAX_FUTILE_COMPARISONS = 8;
 
 /** If a neighbour hasn't answered after this long, others are asked for the same broadcasts. */
@@ -54,24 +51,22 @@ export class AntiEntropy {
   private hasNewActivity = false;
   private readonly schedule: SyncSchedule;
   /** The broadcasts that this node lacks, by the neighbour that has them. */
-  private readonly offers = new Map<NodeId, readonly SourceRange[]>();
+  private readonly availableFrom = new Map<NodeId, readonly SourceRange[]>();
   private cancelPulling: Cancel | null = null;
   /** The open `want` request to each neighbour. There's one at a time. */
   private readonly openRequests = new Map<
     NodeId,
     { readonly ranges: readonly SourceRange[]; readonly expiresAt: Milliseconds }
   >();
-  /**
-   * By neighbour: the two summary hashes that differed at the last comparison, and how often in a row they were these.
-   */
-  private readonly differences = new Map<NodeId, { readonly hashes: string; readonly repeatCount: number }>();
+  /** By neighbour: the two summary hashes that last differed, and how many comparisons in a row found that pair. */
+  private readonly lastMismatches = new Map<NodeId, { readonly hashes: string; readonly repeatCount: number }>();
 
   /** @param onGivenUp gets the broadcasts that no neighbour could supply any more */
   constructor(host: Host<GossipMessage>, store: BroadcastStore, onGivenUp: AntiEntropy['onGivenUp']) {
     this.host = host;
     this.store = store;
     this.onGivenUp = onGivenUp;
-    this.schedule = new SyncSchedule(host, () => this.compare());
+    this.schedule = new SyncSchedule(host, () => this.compareWithRandomNeighbour());
   }
 
   get isRunning(): boolean {
@@ -87,7 +82,7 @@ export class AntiEntropy {
     this.schedule.stop();
     this.cancelPulling?.();
     this.cancelPulling = null;
-    this.offers.clear();
+    this.availableFrom.clear();
   }
 
   /** There are new broadcasts, so comparisons go back to their shortest period. */
@@ -103,8 +98,8 @@ export class AntiEntropy {
   }
 
   neighbourDown(id: NodeId): void {
-    this.differences.delete(id);
-    this.offers.delete(id);
+    this.lastMismatches.delete(id);
+    this.availableFrom.delete(id);
     this.openRequests.delete(id);
   }
 
@@ -124,7 +119,7 @@ export class AntiEntropy {
     }
     this.noteActivity();
     if (message.type === 'digest') {
-      this.noteOffer(from, message);
+      this.noteAvailable(from, message);
       if (message.isReply || !store.isAheadOf(message.sources)) return;
     }
     host.send(from, { type: 'digest', sources: store.digest(), isReply: message.type === 'digest' });
@@ -132,13 +127,14 @@ export class AntiEntropy {
 
   /** Replies with as many of these broadcasts as fit into one message, and says which are no longer kept. */
   receiveWant(neighbour: NodeId, ranges: readonly SourceRange[]): void {
-    let parts = splitIntoMessages(this.store.keptIn(ranges), ({ bytes }) => bytes);
-    // The receiver would refuse a badly signed broadcast, ask for it again and again, and never get those after it.
-    while (parts[0]?.every((broadcast) => this.checkSignature(broadcast)) === false)
-      parts = splitIntoMessages(this.store.keptIn(ranges), ({ bytes }) => bytes);
-    const broadcasts = (parts[0] ?? []).map((broadcast) => toWire(broadcast));
+    let batches = splitIntoMessages(this.store.keptIn(ranges), ({ bytes }) => bytes);
+    // Badly signed broadcasts are dropped first. The receiver would refuse one, ask for it again and again, and never
+    // get those after it.
+    while (batches[0]?.every((broadcast) => this.checkSignature(broadcast)) === false)
+      batches = splitIntoMessages(this.store.keptIn(ranges), ({ bytes }) => bytes);
+    const broadcasts = (batches[0] ?? []).map((broadcast) => toWire(broadcast));
     const lost = ranges.flatMap((range) => this.noLongerKept(range));
-    this.host.send(neighbour, { type: 'repair', broadcasts, hasMore: parts.length > 1, lost });
+    this.host.send(neighbour, { type: 'repair', broadcasts, hasMore: batches.length > 1, lost });
   }
 
   /** If the signature is wrong, this drops the broadcast, and all unverified ones of its source. */
@@ -153,14 +149,18 @@ export class AntiEntropy {
    * than 256 sources. So if comparing has changed nothing at either end for a while, the node backs off exponentially.
    */
   private isFutile(neighbour: NodeId, hashes: string): boolean {
-    const previous = this.differences.get(neighbour);
+    const previous = this.lastMismatches.get(neighbour);
     const repeatCount = previous?.hashes === hashes ? previous.repeatCount + 1 : 1;
-    this.differences.set(neighbour, { hashes, repeatCount });
+    this.lastMismatches.set(neighbour, { hashes, repeatCount });
     const isPowerOfTwo = (repeatCount & (repeatCount - 1)) === 0;
     return repeatCount > MAX_FUTILE_COMPARISONS && !isPowerOfTwo;
   }
 
-  /** @param newCount how many of the broadcasts were missing here */
+  /**
+   * Handles the reply to a `want`. `lost` names the broadcasts that the neighbour no longer keeps.
+   *
+   * @param newCount how many of the reply's broadcasts were missing here
+   */
   receiveRepair(neighbour: NodeId, { hasMore, lost }: GossipMessageOf<'repair'>, newCount: number): void {
     for (const prefix of lost) this.store.noteReportedLoss(prefix, this.host.monotonic());
     const ranges = this.openRequests.get(neighbour)?.ranges ?? [];
@@ -171,29 +171,29 @@ export class AntiEntropy {
     else this.schedule.bringForward(RECHECK_MS);
   }
 
-  /** Notes what a neighbour's digest offers, and pulls whatever is still missing a moment later. */
-  private noteOffer(neighbour: NodeId, { sources }: GossipMessageOf<'digest'>): void {
+  /** Notes which broadcasts of a neighbour's digest are missing here, and pulls those still missing a moment later. */
+  private noteAvailable(neighbour: NodeId, { sources }: GossipMessageOf<'digest'>): void {
     const ranges = sources.flatMap(({ origin, incarnation, ...numbers }) =>
-      rangesOf(numbers).flatMap((range) => this.store.lacking({ origin, incarnation, ...range })),
+      rangesOf(numbers).flatMap((range) => this.store.missingPartsOf({ origin, incarnation, ...range })),
     );
     if (ranges.length === 0) return;
-    this.offers.set(neighbour, ranges);
+    this.availableFrom.set(neighbour, ranges);
     this.cancelPulling ??= this.host.after(PULL_DELAY_MS, () => {
       this.cancelPulling = null;
-      for (const [from, offer] of this.offers) this.pull(from, offer);
-      this.offers.clear();
+      for (const [from, available] of this.availableFrom) this.pull(from, available);
+      this.availableFrom.clear();
     });
   }
 
   /** Asks for what is still missing and no other neighbour was asked for. */
-  private pull(from: NodeId, offer: readonly SourceRange[]): void {
+  private pull(from: NodeId, available: readonly SourceRange[]): void {
     const now = this.host.monotonic();
     const unexpired = [...this.openRequests].filter(([, { expiresAt }]) => expiresAt > now);
     if (unexpired.some(([id]) => id === from)) return;
-    const underWay = unexpired.flatMap(([, { ranges }]) => ranges);
-    const ranges = offer
-      .flatMap((range) => this.store.lacking(range))
-      .filter((range) => !underWay.some((other) => overlap(range, other)))
+    const requestedRanges = unexpired.flatMap(([, { ranges }]) => ranges);
+    const ranges = available
+      .flatMap((range) => this.store.missingPartsOf(range))
+      .filter((range) => !requestedRanges.some((other) => overlap(range, other)))
       .slice(0, MAX_RANGES);
     if (ranges.length === 0) return;
     this.openRequests.set(from, { ranges, expiresAt: now + REPAIR_TIMEOUT_MS });
@@ -218,15 +218,15 @@ export class AntiEntropy {
     this.host.send(id, { type: 'summary', ...this.store.summary() });
   }
 
-  /** Starts a comparison with a random neighbour, and returns the time until the next one. */
-  private compare(): Milliseconds {
+  /** Returns the time until the next comparison. */
+  private compareWithRandomNeighbour(): Milliseconds {
     const { schedule, store, host } = this;
     const partner = schedule.pickPartner();
     if (partner !== undefined) {
       schedule.lastPartner = partner;
       this.compareWith(partner);
     }
-    for (const lost of store.giveUp(host.monotonic())) this.onGivenUp(lost);
+    for (const lost of store.giveUpOnLost(host.monotonic())) this.onGivenUp(lost);
     this.periodMs = this.hasNewActivity ? PERIOD_MS : Math.min(2 * this.periodMs, SLOWEST_PERIOD_MS);
     this.hasNewActivity = false;
     return this.periodMs;

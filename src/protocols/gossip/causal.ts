@@ -5,27 +5,18 @@ import { type Broadcast, type BroadcastStore, broadcastIdOf, missingRanges, NO_N
 
 /**
  * Causal delivery holds a broadcast back until everything that its origin had delivered before it has been delivered
- * here. Each broadcast carries that causal past as a version vector: one sequence number for each source, which is one
- * incarnation of one node. So a node can check it, whatever else got lost.
+ * here. Each broadcast carries that causal past as a version vector: for each source (one incarnation of one node), a
+ * prefix, which stands for that source's broadcasts from 1 `upTo` a sequence number.
  */
 
-/**
- * The longest that a broadcast is held back. That's enough to fetch its missing causes, or to find out that nobody has
- * them.
- */
+/** The longest that a broadcast is held back: enough to fetch its missing causes, or to find that nobody has them. */
 export const MAX_HELD_MS: Milliseconds = 10_000;
 
-/**
- * Room for a burst of a whole class that waits for one lost broadcast. When the queue is full, its oldest broadcast is
- * delivered.
- */
+/** Room for a whole class's burst that waits for one lost broadcast. A full queue delivers its oldest broadcast. */
 export const MAX_HELD_BROADCASTS = 1_024;
 export const MAX_HELD_BYTES = 8 * 1024 * 1024;
 
-/**
- * How a broadcast has reached this node: it's the node's own, or came by Plumtree's eager push, in reply to a graft, or
- * by anti-entropy.
- */
+/** A broadcast is the node's own, or came by Plumtree's eager push, in reply to a graft, or by anti-entropy. */
 export type ArrivalPath = 'origin' | 'eager' | 'graft' | 'repair';
 
 export interface HoldBackResult {
@@ -70,6 +61,7 @@ export class HoldBackQueue {
     this.bytes += broadcast.bytes;
     const cause = this.blockerOf(held);
     if (cause === undefined) return this.deliverReady();
+    // The event reads: held, waiting `for` a broadcast of that source.
     this.host.record('held', { id: broadcastIdOf(broadcast), from: broadcast.origin, for: cause });
     while (this.held.size > MAX_HELD_BROADCASTS || this.bytes > MAX_HELD_BYTES) this.forceOldest();
     this.armTimeout();
@@ -121,10 +113,7 @@ export class HoldBackQueue {
     return (this.store.source(prefix)?.delivered.upTo ?? 0) < prefix.upTo;
   }
 
-  /**
-   * Stops waiting for the causes of the oldest held broadcast. Other held broadcasts stop waiting for those causes,
-   * too.
-   */
+  /** Makes the oldest held broadcast, and all others, stop waiting for the oldest one's causes. */
   private forceOldest(): void {
     const oldest: HeldBroadcast = this.held.values().next().value!;
     oldest.isForced = true;

@@ -6,7 +6,7 @@ import { MAX_NAMED_RECIPIENTS, MAX_SOURCES } from './messages.ts';
  * The spanning trees of Plumtree, one for each origin, as one node sees them. A tree's links are eager: broadcasts are
  * pushed over them at once. If a copy comes over a second link, one of the two leaves the tree (PRUNE), and a node that
  * misses a broadcast takes another link into it (GRAFT). Unlike in the paper, a push names all its recipients whenever
- * they have changed. So a full mesh has its trees after the first message, without flooding.
+ * they have changed. So those don't push to each other, and a full mesh has its tree after one broadcast.
  *
  * This class sends nothing itself. Gossip (`plumtree.ts`) and the shared board each use it with their own messages.
  */
@@ -17,10 +17,7 @@ import { MAX_NAMED_RECIPIENTS, MAX_SOURCES } from './messages.ts';
  */
 const GRAFTS_PER_LOST_PARENT = 2;
 
-/**
- * The least time between two PRUNEs for the same link and origin. Copies that were in flight still arrive after the
- * first.
- */
+/** The least time between two PRUNEs for one link and origin, as copies in flight still arrive after the first. */
 const PRUNE_AGAIN_AFTER_MS: Milliseconds = 1_000;
 
 /** Links are eager unless they are known to be lazy. */
@@ -37,14 +34,14 @@ interface OriginTree {
 
 /** The path over which a broadcast has come. */
 export interface BroadcastPath {
-  /** The neighbour that pushed it. Null if it came in another way. */
+  /** The neighbour that pushed it. Null if it's this node's own, or came by anti-entropy. */
   via: NodeId | null;
   hops: number;
 }
 
 export interface PushTargets {
   readonly to: readonly NodeId[];
-  /** Goes into the message, to tell the receivers who else gets it. Empty if they know. */
+  /** Goes into the message, to tell the receivers who else gets it. Empty if they needn't be told. */
   readonly announcedRecipients: readonly NodeId[];
 }
 
@@ -62,10 +59,7 @@ export class EagerLinks {
     this.host = host;
   }
 
-  /**
-   * Where to push a new broadcast. `from` sent it (null if it's this node's own), and pushed it to `recipients` as
-   * well.
-   */
+  /** Where to push a new broadcast. `from` pushed it here and to `recipients`, or is null for this node's own. */
   route(origin: NodeId, from: NodeId | null, recipients: readonly NodeId[]): PushTargets {
     const tree = this.treeOf(origin);
     if (from !== null) tree.parent = from;
@@ -95,7 +89,7 @@ export class EagerLinks {
       );
       if (surplus !== null) this.prune(tree, origin, surplus);
       if (surplus === from) return;
-      // That neighbour sent the broadcast to this node first, so it doesn't need it from here.
+      // The first sender had the broadcast before this node did, so it needs no pushes from this node.
       makeLazy(tree, firstSender);
     }
     firstPath.via = from;
@@ -147,9 +141,9 @@ export class EagerLinks {
       tree.areRecipientsAnnounced = false;
       // An origin sends to all of its neighbours anyway.
       if (!isOrphaned || host.neighbours().includes(origin)) continue;
-      const others = [...new Set([...tree.lazy, ...tree.prunedAt.keys()])];
-      for (let graftCount = 0; graftCount < GRAFTS_PER_LOST_PARENT && others.length > 0; graftCount++) {
-        const [other] = others.splice(Math.floor(host.random() * others.length), 1);
+      const candidates = [...new Set([...tree.lazy, ...tree.prunedAt.keys()])];
+      for (let graftCount = 0; graftCount < GRAFTS_PER_LOST_PARENT && candidates.length > 0; graftCount++) {
+        const [other] = candidates.splice(Math.floor(host.random() * candidates.length), 1);
         grafts.set(other!, [...(grafts.get(other!) ?? []), origin]);
       }
     }
@@ -165,7 +159,7 @@ export class EagerLinks {
     return this.treeOf(origin).lazy;
   }
 
-  /** An origin that was forgotten starts again with eager links. */
+  /** Gets or creates an origin's tree. In a new one, all links are eager. */
   private treeOf(origin: NodeId): OriginTree {
     let tree = this.trees.get(origin);
     if (tree !== undefined) return tree;

@@ -27,20 +27,20 @@ import { Plumtree } from './plumtree.ts';
 
 export interface Delivery extends HoldBackResult {
   readonly id: string;
-  /** The origin, however many others passed it on. */
+  /** The node that first broadcast it, however many others passed it on. */
   readonly from: NodeId;
   readonly payload: Json;
   /** Metadata that the origin has added to the payload, such as a vector clock. */
   readonly stamp: Json | undefined;
   /** How many links it came over; 0 at its origin. */
   readonly hops: number;
-  /** Whether it's this node's own, or was pushed, requested after a hint, or repaired by anti-entropy. */
+  /** Whether it's this node's own, or was pushed, requested by a graft, or repaired by anti-entropy. */
   readonly arrival: ArrivalPath;
 }
 
 export type GossipOptions = Pick<ProtocolOptions, 'antiEntropy' | 'causal'>;
 
-/** The least time between two pushes. A broadcast at a person's pace leaves at once, and a burst is batched. */
+/** The least time between two pushes. A single broadcast leaves at once, and a burst is batched. */
 export const PUSH_GAP_MS: Milliseconds = 10;
 
 export class Gossip implements Protocol<GossipMessage> {
@@ -98,7 +98,7 @@ export class Gossip implements Protocol<GossipMessage> {
     this.holdBack = null;
   }
 
-  /** Broadcasts to every node, this one included. Throws `UnfitPayload` if the payload isn't JSON, or is too large. */
+  /** Broadcasts to every node, this one included. Throws if the payload isn't JSON, or is too large. */
   broadcast(payload: Json, stamp?: Json): { readonly id: string } {
     assertPayloadFits(payload, MAX_PAYLOAD_BYTES, 'a broadcast');
     const { self: origin, incarnation } = this.host;
@@ -106,6 +106,7 @@ export class Gossip implements Protocol<GossipMessage> {
     const causes = this.holdBack === null ? [] : deliveredPrefixes(this.store);
     const content = { origin, incarnation, sequence, payload: copyJson(payload), causes, ...(stamp && { stamp }) };
     const signed = { ...content, proof: this.host.sign(signedTextOf(content)), hops: 0 };
+    // The broadcast is this node's own, so it has no neighbour that pushed it (null), and no recipients yet ([]).
     const broadcast = this.store.add(signed, null)!;
     this.tree.receiveNew(broadcast, 'origin', null, []);
     this.antiEntropy.noteActivity();
@@ -115,7 +116,7 @@ export class Gossip implements Protocol<GossipMessage> {
 
   receive(from: NodeId, message: GossipMessage): void {
     switch (message.type) {
-      case 'tell':
+      case 'tell': // Plumtree's GOSSIP: broadcasts, and `how` they were sent
         this.acceptAll(from, message.how, message.broadcasts);
         return;
       case 'graft':
@@ -126,7 +127,7 @@ export class Gossip implements Protocol<GossipMessage> {
             part.map((each) => toWire(each)),
           );
         return this.tree.receive(from, message);
-      case 'have':
+      case 'have': // Plumtree's IHAVE
       case 'prune':
         return this.tree.receive(from, message);
       case 'summary':
@@ -176,7 +177,7 @@ export class Gossip implements Protocol<GossipMessage> {
     };
   }
 
-  /** @returns how many of them were new */
+  /** @returns how many of the broadcasts were new */
   private acceptAll(
     from: NodeId,
     arrival: GossipMessageOf<'tell'>['how'] | 'repair',
@@ -195,19 +196,21 @@ export class Gossip implements Protocol<GossipMessage> {
       if (arrival === 'eager') this.tree.receiveDuplicate(store.get(wire), wire, from);
       return false;
     }
-    const { sentTo: _told, ...fields } = wire;
-    const copy = { ...fields, hops: Math.min(wire.hops + 1, MAX_HOPS) };
-    // If it comes straight from its origin, the link proves who sent it. That saves the milliseconds of a signature
-    // check.
+    // `sentTo` names the other recipients of this push. Only the tree needs it, so it isn't stored.
+    const { sentTo, ...content } = wire;
+    const copy = { ...content, hops: Math.min(wire.hops + 1, MAX_HOPS) };
+    // If a broadcast comes straight from its origin, the link proves its sender, which saves a slow signature check.
     const isDirect = from === wire.origin;
     const isAuthentic =
       !store.isOwn(wire) && (isDirect || this.host.hasSigned(wire.origin, signedTextOf(wire), wire.proof));
-    const broadcast = isAuthentic ? store.add(copy, arrival === 'repair' ? null : from, !isDirect) : null;
+    const pushedBy = arrival === 'repair' ? null : from;
+    const isSignatureChecked = !isDirect;
+    const broadcast = isAuthentic ? store.add(copy, pushedBy, isSignatureChecked) : null;
     if (broadcast === null) {
       this.refusedCount += 1;
       return false;
     }
-    this.tree.receiveNew(broadcast, arrival, from, wire.sentTo);
+    this.tree.receiveNew(broadcast, arrival, from, sentTo);
     this.deliverOrHold(broadcast, arrival);
     return true;
   }

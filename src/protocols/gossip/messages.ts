@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { MAX_INCARNATION, TICKS_PER_INCARNATION } from '../../node/clocks/vector-clock.ts';
 import { bytesUpTo, MAX_PROOF_BYTES, payloadSchema } from '../../node/wire/schema.ts';
-import { MAX_CAPACITY } from '../../node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 
 /**
@@ -13,9 +13,7 @@ import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 /** Enough for a long text or a small drawing. Every node forwards a payload, so a class of 12 carries it 11 times. */
 export const MAX_PAYLOAD_BYTES = 64 * 1024;
 
-/**
- * The size limit of a broadcast's `stamp`: enough for a vector clock with an entry for each node of the largest class.
- */
+/** Enough for a broadcast's `stamp` to hold a vector clock with an entry for each node of the largest class. */
 export const MAX_STAMP_BYTES = 4 * 1024;
 
 /** How many sources (incarnations of nodes) a node remembers: enough for 60 nodes that have each started four times. */
@@ -59,16 +57,16 @@ export const MAX_RANGES = 256;
 /** The most ranges of each source in a digest. Later ranges are listed once the gaps before them are closed. */
 export const MAX_DIGEST_RANGES = 8;
 
-/** How many of its other recipients a push can name. */
-export const MAX_NAMED_RECIPIENTS = MAX_CAPACITY;
+/** The most nodes in a broadcast's `sentTo`. */
+export const MAX_NAMED_RECIPIENTS = MAX_ROOM_CAPACITY;
 
 /** Beyond this, hops are no longer counted. */
 export const MAX_HOPS = 65_535;
 
 const incarnation = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION));
-/** A source can't have more broadcasts than its vector clock has ticks. */
+/** A broadcast's number within its source. Its limit is the most events that a vector clock counts per incarnation. */
 const sequence = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(TICKS_PER_INCARNATION));
-const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const naturalNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const source = { origin: nodeIdSchema, incarnation };
 
 function atMost<Item>(item: v.GenericSchema<unknown, Item>, limit: number) {
@@ -78,10 +76,11 @@ function atMost<Item>(item: v.GenericSchema<unknown, Item>, limit: number) {
 const range = v.object({ first: sequence, last: sequence });
 const sourceRange = v.object({ ...source, first: sequence, last: sequence });
 const ranges = atMost(sourceRange, MAX_RANGES);
+/** All of one source's broadcasts, from 1 up to a number. */
 const prefix = v.object({ ...source, upTo: sequence });
 const prefixes = atMost(prefix, MAX_SOURCES);
 /** The sequence numbers that a node has of one source: all up to `upTo`, and the ranges `beyond` the first gap. */
-const sourceDigest = v.object({ ...source, upTo: count, beyond: atMost(range, MAX_DIGEST_RANGES) });
+const sourceDigest = v.object({ ...source, upTo: naturalNumber, beyond: atMost(range, MAX_DIGEST_RANGES) });
 const origins = atMost(nodeIdSchema, MAX_SOURCES);
 
 const broadcastSchema = v.object({
@@ -107,17 +106,17 @@ const broadcasts = atMost(broadcastSchema, MAX_BATCH_ITEMS);
 export const gossipSchema = v.variant('type', [
   /** Plumtree's GOSSIP: broadcasts that are pushed over an eager link, or sent in reply to a graft. */
   v.object({ type: v.literal('tell'), how: v.picklist(['eager', 'graft']), broadcasts }),
-  /** Plumtree's IHAVE: I have these, and I didn't send them to you. */
+  /** Plumtree's IHAVE: I have these broadcasts, and I didn't send them to you. */
   v.object({ type: v.literal('have'), ranges }),
-  /** Plumtree's GRAFT: send me these, and from now on every broadcast of these origins. */
+  /** Plumtree's GRAFT: send me these broadcasts, and from now on every broadcast of these origins. */
   v.object({ type: v.literal('graft'), origins, ranges }),
-  /** Plumtree's PRUNE: another node sends me the broadcasts of these origins. */
+  /** Plumtree's PRUNE: stop pushing me the broadcasts of these origins, because another node does. */
   v.object({ type: v.literal('prune'), origins }),
   /** Anti-entropy: a hash of the sequence numbers that I have, and how many they are. */
-  v.object({ type: v.literal('summary'), hash: count, count }),
+  v.object({ type: v.literal('summary'), hash: naturalNumber, count: naturalNumber }),
   /** Anti-entropy: the sequence numbers that I have. Unless it `isReply` to a digest, the receiver may send its own. */
   v.object({ type: v.literal('digest'), sources: atMost(sourceDigest, MAX_SOURCES), isReply: v.boolean() }),
-  /** Anti-entropy: send me these. */
+  /** Anti-entropy: send me these broadcasts. */
   v.object({ type: v.literal('want'), ranges }),
   /** Anti-entropy: some of the wanted broadcasts, whether there are more, and which are no longer kept. */
   v.object({ type: v.literal('repair'), broadcasts, hasMore: v.boolean(), lost: prefixes }),
@@ -130,7 +129,6 @@ export type SourceDigest = v.InferOutput<typeof sourceDigest>;
 /** Consecutive sequence numbers, both ends included. */
 export type SequenceRange = Readonly<v.InferOutput<typeof range>>;
 export type SourceRange = Readonly<v.InferOutput<typeof sourceRange>>;
-/** All of one source's broadcasts up to a number. */
 export type SourcePrefix = Readonly<v.InferOutput<typeof prefix>>;
 export type BroadcastSource = Pick<SourceRange, 'origin' | 'incarnation'>;
 export type BroadcastRef = Pick<WireBroadcast, 'origin' | 'incarnation' | 'sequence'>;

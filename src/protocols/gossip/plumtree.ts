@@ -22,10 +22,7 @@ import { broadcastIdOf, toSourceRanges, type Broadcast, type BroadcastStore } fr
 /** Hints are batched for this long. An eager copy has usually arrived by then. */
 export const HINT_AFTER_MS: Milliseconds = 500;
 
-/**
- * How many broadcasts may wait for a hint: more than a burst brings in half a second. Anti-entropy repairs any further
- * ones.
- */
+/** How many broadcasts may wait for a hint: more than a burst brings in half a second. Anti-entropy repairs others. */
 const MAX_UNHINTED = 4_096;
 
 /** How long a node waits after a hint before it grafts, because an eager copy may still arrive. */
@@ -73,19 +70,15 @@ export class Plumtree {
   /** Handles a new broadcast. `from` sent it (null if it's this node's own), and pushed it to `recipients` as well. */
   receiveNew(broadcast: Broadcast, arrival: ArrivalPath, from: NodeId | null, recipients: readonly NodeId[]): void {
     this.wanted.delete(broadcastIdOf(broadcast));
-    // A repaired broadcast isn't pushed on. The neighbours get it by anti-entropy too, so a push would mostly be a
-    // duplicate.
+    // A broadcast that came by anti-entropy isn't pushed on. The neighbours get it that way too, so a push would mostly
+    // be a duplicate.
     if (arrival === 'repair') return;
     const { to, announcedRecipients } = this.links.route(broadcast.origin, from, recipients);
     this.context.push(broadcast, to, announcedRecipients);
     if (this.links.lazyPeers(broadcast.origin).size > 0) this.hintSoon(broadcast);
   }
 
-  /**
-   * Handles a pushed copy of a broadcast that this node has seen.
-   *
-   * @param firstCopy undefined if it has been evicted
-   */
+  /** Handles a pushed copy of a known broadcast. `firstCopy` is undefined if the store has evicted it. */
   receiveDuplicate(firstCopy: Broadcast | undefined, copy: WireBroadcast, from: NodeId): void {
     this.links.receiveDuplicate(copy.origin, firstCopy, from, Math.min(copy.hops + 1, MAX_HOPS));
   }
@@ -104,27 +97,28 @@ export class Plumtree {
   }
 
   neighbourDown(id: NodeId): void {
-    for (const [other, origins] of this.links.neighbourDown(id)) this.graft(other, origins, []);
+    for (const [newParent, origins] of this.links.neighbourDown(id)) this.graft(newParent, origins, []);
   }
 
   private graft(id: NodeId, origins: NodeId[], ranges: SourceRange[]): void {
     const { host } = this.context;
     this.links.noteGraft(id, origins);
     host.send(id, { type: 'graft', origins, ranges });
+    // `runs` counts the ranges of consecutive broadcasts that are asked for.
     host.record('graft', { peer: id, origins: origins.length, runs: ranges.length });
   }
 
   private hintSoon(broadcast: Broadcast): void {
     if (this.unhinted.length === MAX_UNHINTED) this.unhinted.shift();
     this.unhinted.push(broadcast);
-    this.cancelHintTimer ??= this.context.host.after(HINT_AFTER_MS, () => this.hint());
+    this.cancelHintTimer ??= this.context.host.after(HINT_AFTER_MS, () => this.sendHints());
   }
 
   /**
-   * Sends hints to lazy neighbours. If anti-entropy is on, only one neighbour gets a hint, a different one each time:
-   * in a full mesh, all the other nodes send hints too. If anti-entropy is off, every lazy neighbour must get one.
+   * If anti-entropy is on, only one lazy neighbour gets a hint, a different one each time: in a full mesh, all the
+   * other nodes send hints too. If anti-entropy is off, every lazy neighbour must get one.
    */
-  private hint(): void {
+  private sendHints(): void {
     const { host, hasAntiEntropy } = this.context;
     const { unhinted } = this;
     this.unhinted = [];
@@ -132,6 +126,7 @@ export class Plumtree {
     const neighbours = host.neighbours();
     for (let attempt = 0; attempt < neighbours.length; attempt++) {
       const id = neighbours[this.hintTurn++ % neighbours.length]!;
+      // A broadcast isn't hinted to the neighbour that pushed it here (`via`).
       const ranges = toSourceRanges(
         unhinted.filter(({ origin, via }) => via !== id && this.links.lazyPeers(origin).has(id)),
       );
@@ -144,7 +139,7 @@ export class Plumtree {
   private receiveHint(sender: NodeId, ranges: readonly SourceRange[]): void {
     const { store, host } = this.context;
     const dueAt = host.monotonic() + GRAFT_AFTER_MS;
-    for (const { origin, incarnation, first, last } of ranges.flatMap((range) => store.lacking(range))) {
+    for (const { origin, incarnation, first, last } of ranges.flatMap((range) => store.missingPartsOf(range))) {
       for (let sequence = first; sequence <= last; sequence++) {
         const id = broadcastIdOf({ origin, incarnation, sequence });
         const wanted = this.wanted.get(id);
@@ -166,9 +161,7 @@ export class Plumtree {
     });
   }
 
-  /**
-   * For each wanted broadcast that is due, grafts the next neighbour that has hinted at it and still has an open link.
-   */
+  /** For each wanted broadcast that is due, grafts the next neighbour that has hinted at it and is still linked. */
   private graftWanted(): void {
     const { host } = this.context;
     const now = host.monotonic();

@@ -17,10 +17,7 @@ import {
  * from 1. So the broadcasts that a node has are a few ranges of sequence numbers for each source.
  */
 
-/**
- * How many incarnations of one origin are remembered, so that a node that keeps restarting only evicts its own
- * broadcasts.
- */
+/** With this limit, a node that keeps restarting only evicts its own broadcasts. */
 const MAX_INCARNATIONS_PER_ORIGIN = 8;
 
 /** How many broadcasts a node keeps: a quarter of an hour of a lively class, with a few broadcasts a second. */
@@ -43,9 +40,10 @@ export const MAX_GAPS = 64;
 
 /** The estimated size of a broadcast's field names, ids, numbers and signature. */
 const HEADER_BYTES = 244;
-const BYTES_PER_DEPENDENCY = 32;
+/** The estimated size of each of a broadcast's `causes`: the entries of its version vector, for causal order. */
+const BYTES_PER_CAUSE = 32;
 
-/** A broadcast as this node stores it. */
+/** A broadcast as this node stores it. `sentTo`, which names the recipients of one push, is left out. */
 export interface Broadcast extends Omit<WireBroadcast, 'sentTo'> {
   /** The neighbour that pushed it; null if it came in any other way. */
   via: NodeId | null;
@@ -62,14 +60,9 @@ export interface SourceState extends BroadcastSource {
   /** The broadcasts themselves, by sequence number, the oldest first. */
   readonly kept: Map<number, Broadcast>;
   keptBytes: number;
-  /**
-   * The store's `activityClock` at this source's latest broadcast. The source with the lowest has been silent longest.
-   */
+  /** The store's `activityClock` at this source's latest broadcast. The lowest has been silent longest. */
   lastActivity: number;
-  /**
-   * The sequence number up to which a neighbour no longer keeps this source's broadcasts, and when a neighbour first
-   * said so.
-   */
+  /** The sequence number up to which a neighbour no longer keeps the broadcasts, and when one first said so. */
   reportedLoss: { upTo: number; readonly since: Milliseconds } | null;
 }
 
@@ -79,17 +72,13 @@ export class BroadcastStore {
   private readonly incarnation: Incarnation;
   private readonly neighbours: () => readonly NodeId[];
   private readonly sourcesByKey = new Map<string, SourceState>();
-  /**
-   * By origin, the newest incarnation that was forgotten. Broadcasts of that incarnation and of older ones are refused.
-   */
+  /** By origin, the newest incarnation that was forgotten. Its broadcasts, and those of older ones, are refused. */
   private readonly forgottenUpTo = new Map<NodeId, Incarnation>();
   private activityClock = 0;
   private keptCount = 0;
   private totalBytes = 0;
 
-  /**
-   * @param neighbours their current incarnations are never forgotten, however many other sources an attacker invents
-   */
+  /** The current incarnations of `neighbours` are never forgotten, however many sources an attacker invents. */
   constructor(self: NodeId, incarnation: Incarnation, neighbours: () => readonly NodeId[] = () => []) {
     this.self = self;
     this.incarnation = incarnation;
@@ -129,15 +118,13 @@ export class BroadcastStore {
     return this.source(broadcast)?.seen.has(broadcast.sequence) ?? false;
   }
 
-  /**
-   * Stores a broadcast. Returns null if it isn't new, is from a forgotten incarnation, or would open one gap too many.
-   */
+  /** Returns null if the broadcast isn't new, is from a forgotten incarnation, or would open one gap too many. */
   add(wire: Omit<WireBroadcast, 'sentTo'>, via: NodeId | null, isVerified = true): Broadcast | null {
     const source = this.source(wire) ?? this.addSource(wire);
     if (source?.seen.add(wire.sequence) !== true) return null;
     const { payload, stamp, causes } = wire;
     const contentBytes = encodedBytes(payload) + (stamp === undefined ? 0 : encodedBytes(stamp));
-    const bytes = HEADER_BYTES + contentBytes + causes.length * BYTES_PER_DEPENDENCY;
+    const bytes = HEADER_BYTES + contentBytes + causes.length * BYTES_PER_CAUSE;
     const broadcast = { ...wire, via, isVerified, bytes };
     source.lastActivity = ++this.activityClock;
     source.kept.set(wire.sequence, broadcast);
@@ -146,9 +133,7 @@ export class BroadcastStore {
     return broadcast;
   }
 
-  /**
-   * Drops a source's broadcasts whose signature isn't verified. They still count as seen, so they aren't taken again.
-   */
+  /** The dropped broadcasts still count as seen, so they aren't taken again. */
   dropUnverified(ref: BroadcastSource): void {
     const source = this.source(ref)!;
     for (const { sequence, bytes, isVerified } of source.kept.values()) {
@@ -159,7 +144,7 @@ export class BroadcastStore {
   }
 
   /** The parts of `range` that this node lacks, and would accept from others. */
-  lacking(range: SourceRange): SourceRange[] {
+  missingPartsOf(range: SourceRange): SourceRange[] {
     if (this.isOwn(range)) return [];
     const { origin, incarnation } = range;
     const source = this.source(range);
@@ -206,7 +191,7 @@ export class BroadcastStore {
 
   /**
    * Notes that a neighbour no longer keeps these broadcasts. The neighbour may lie, so this only counts for sequence
-   * numbers below the newest one that this node has heard: those broadcasts must have existed.
+   * numbers below the newest one that this node has seen: those broadcasts must have existed.
    */
   noteReportedLoss(prefix: SourcePrefix, now: Milliseconds): void {
     const source = this.source(prefix);
@@ -222,7 +207,7 @@ export class BroadcastStore {
    *
    * @returns how many were given up, for each source
    */
-  giveUp(now: Milliseconds): (BroadcastSource & { readonly count: number })[] {
+  giveUpOnLost(now: Milliseconds): (BroadcastSource & { readonly count: number })[] {
     return [...this.sourcesByKey.values()].flatMap((source) => {
       const { origin, incarnation, seen, delivered, reportedLoss } = source;
       if (reportedLoss === null || now - reportedLoss.since < GIVE_UP_AFTER_MS) return [];
@@ -305,11 +290,11 @@ export class BroadcastStore {
 
 /** @param announcedRecipients all neighbours that get this push. Empty if they're the same as for the last push */
 export function toWire(broadcast: Broadcast, announcedRecipients: readonly NodeId[] = []): WireBroadcast {
-  const { via: _via, isVerified: _isChecked, bytes: _bytes, ...rest } = broadcast;
+  const { via: _via, isVerified: _isVerified, bytes: _bytes, ...rest } = broadcast;
   return { ...rest, sentTo: [...announcedRecipients] };
 }
 
-/** The text that a broadcast's origin signs, since others may forward it. */
+/** The text that a broadcast's origin signs, since others may forward it. `stamp` is optional metadata. */
 export function signedTextOf(content: BroadcastRef & Pick<WireBroadcast, 'payload' | 'stamp' | 'causes'>): string {
   const after = content.causes.map((prefix) => `${sourceKey(prefix)}.${prefix.upTo}`);
   const stamp = content.stamp === undefined ? '' : ` stamped ${JSON.stringify([content.stamp])}`;
@@ -359,8 +344,7 @@ export class SequenceSet implements NumberRanges {
 
   addRange(range: SequenceRange): boolean {
     const { beyond: ranges } = this;
-    // The new range overlaps or adjoins those from `start` up to, but not including, `end`: mostly none, or the last
-    // one.
+    // The new range overlaps or adjoins `ranges.slice(start, end)`: mostly no range, or only the last one.
     let start = ranges.length;
     while (start > 0 && ranges[start - 1]!.last >= range.first - 1) start -= 1;
     let end = start;

@@ -1,7 +1,7 @@
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
-/** Periods are longer by up to this share, so that nodes don't fall into step. */
+/** Periods are longer by up to this share, so that nodes don't all sync at the same moments. */
 const JITTER = 0.1;
 
 /** The timer of anti-entropy: says when a node next syncs with a neighbour, and with which. */

@@ -5,14 +5,14 @@ import { isSigned, MAX_ACCUSERS, MAX_CLAIMS, outranks, type MemberClaim, type Me
 
 /**
  * The state machine of the SWIM failure detector: alive, suspect, dead. A claim is what one node tells another about a
- * third, and a suspect can refute an accusation with a newer claim that `outranks` it. `roster.slowdown` stretches all
- * timeouts in a large class.
+ * third: its state, its accusers (`by`), and how long ago anybody heard from it (`heardMs`). A suspect can refute an
+ * accusation with a newer claim that `outranks` it. `roster.slowdown` stretches all timeouts in a large class.
  */
 
 /**
  * After how long without news a node is suspected, if there is no link to it. Such nodes only know each other through
- * gossip, which neighbours exchange every second. If nobody saw a node die, the news of it just stops. Even a line of
- * nodes passes news on in half of this time.
+ * gossip, which neighbours exchange every second. Even if the nodes are linked in one long chain, news gets from one
+ * end to the other in half of this time.
  */
 export function staleAfterMs(nodeCount: number): Milliseconds {
   return Math.min(Math.max(nodeCount * 1_000, MIN_STALE_MS), MAX_STALE_MS);
@@ -23,7 +23,7 @@ export const MAX_STALE_MS: Milliseconds = 30_000;
 
 /**
  * If a node has refuted a suspicion through others but is still silent here, only the link is bad. This node then waits
- * this long before it suspects it again.
+ * this long before it raises a new suspicion.
  */
 export const SUSPECT_AGAIN_MS: Milliseconds = 10_000;
 
@@ -35,16 +35,14 @@ const REASONS: { readonly [State in MemberState]: string } = {
   left: 'it said that it leaves',
 };
 
-/**
- * A node's view of all other nodes. It changes with what the node observes, with the claims of others, and with time.
- */
+/** A node's view of all other nodes, from what it observes, from the claims of others, and from timeouts. */
 export class Beliefs {
   readonly roster = new Roster();
   readonly updates = new UpdateQueue();
   private readonly self: NodeId;
   private readonly ownStatus: OwnStatus;
   private readonly now: () => Milliseconds;
-  /** Called when a peer's state may have changed. `source` is the node whose word it is. */
+  /** Called when a peer's state may have changed. `source` is the node on whose evidence the state rests. */
   private readonly onChange: (member: Peer, source: NodeId) => void;
   /** Probes a member that others accuse. If it doesn't answer this node either, `acceptAccusation` must be called. */
   private readonly verifyAccusation: (member: Peer) => void;
@@ -69,12 +67,12 @@ export class Beliefs {
     return true;
   }
 
-  /** A link has opened. If that node was declared dead, it has to refute that itself. */
+  /** A new link doesn't revive a node that was declared dead: the node has to refute that itself. */
   linkOpened(id: NodeId): Peer {
     const existing = this.roster.get(id);
     const member = existing ?? this.roster.addNeighbour(id, 'its link opened', this.now());
     member.isLinked = true;
-    member.disconnectedAt = null;
+    member.serverSawDisconnectAt = null;
     member.heardByAnyAt = this.now();
     member.lastContactAt = this.now();
     member.isSilent = false;
@@ -124,7 +122,7 @@ export class Beliefs {
       member.unverifiedClaim = { claim, from };
       this.verifyAccusation(member);
     } else if (existing === undefined) this.announce(member, from);
-    else if (!outranks(member, claim)) this.confirm(member, claim.by);
+    else if (!outranks(member, claim)) this.addAccusers(member, claim.by);
   }
 
   /** Adopts another node's accusation, because the accused member doesn't answer this node either. */
@@ -133,24 +131,21 @@ export class Beliefs {
     member.unverifiedClaim = null;
     if (unverifiedClaim !== null && outranks(unverifiedClaim.claim, member)) {
       this.adopt(member, unverifiedClaim.claim, unverifiedClaim.from);
-      this.confirm(member, [this.self]);
+      this.addAccusers(member, [this.self]);
     }
   }
 
-  /**
-   * This node gets no answer from a peer, and suspects it. If the signalling server saw it disconnect, too, it's
-   * declared dead.
-   */
+  /** Suspects a peer that doesn't answer, or declares it dead if the signalling server saw it disconnect, too. */
   noteSilence(member: Peer, reason: string): void {
     if (member.isDead) return;
     member.isSilent = true;
-    if (member.disconnectedAt !== null) {
+    if (member.serverSawDisconnectAt !== null) {
       return this.conclude(member, 'dead', `${reason}; and the server saw it go`);
     }
     const { heardAt, refutedAt } = member;
     const hasRefutedViaOthers = refutedAt !== null && (heardAt ?? -Infinity) < refutedAt;
     if (hasRefutedViaOthers && this.now() - refutedAt < SUSPECT_AGAIN_MS) return;
-    if (member.state === 'suspect') this.confirm(member, [this.self]);
+    if (member.state === 'suspect') this.addAccusers(member, [this.self]);
     else this.conclude(member, 'suspect', reason);
   }
 
@@ -186,9 +181,7 @@ export class Beliefs {
     return this.updates.take(MAX_CLAIMS - 1, this.roster.size + 1);
   }
 
-  /**
-   * The claims for a message to this node: any accusation of it, so that it can refute that, and those about `updates`.
-   */
+  /** The claims for a message: any accusation of the receiver, so that it can refute that, and those on `updates`. */
   claimsFor(to: NodeId, updates: readonly NodeId[]): MemberClaim[] {
     const now = this.now();
     const receiver = this.roster.get(to);
@@ -213,7 +206,7 @@ export class Beliefs {
     const hasRestarted = incarnation > member.incarnation && member.incarnation > 0;
     const isNewlySigned = isSigned(claim) && !isSigned(member);
     const hasAdvanced = incarnation > member.incarnation || refutations > member.refutations || isNewlySigned;
-    if (hasAdvanced) member.disconnectedAt = null;
+    if (hasAdvanced) member.serverSawDisconnectAt = null;
     if (state === 'alive' && member.state !== 'alive') {
       member.refutedAt = this.now();
       member.isSilent = false;
@@ -224,7 +217,7 @@ export class Beliefs {
     }
     member.incarnation = incarnation;
     member.refutations = refutations;
-    // A copy, so that the buffer of the whole message needn't stay in memory.
+    // The signature is copied, so that the buffer of the whole message needn't stay in memory.
     member.proof = claim.proof.slice();
     member.accusers = by;
     const isFromPeerItself = state === 'alive' || state === 'left';
@@ -232,7 +225,7 @@ export class Beliefs {
   }
 
   /** Adds accusers to a suspicion, which shortens its timeout. */
-  private confirm(member: Peer, accusers: readonly NodeId[]): void {
+  private addAccusers(member: Peer, accusers: readonly NodeId[]): void {
     if (member.state !== 'suspect') return;
     const merged = [...new Set([...member.accusers, ...accusers])].slice(0, MAX_ACCUSERS);
     if (merged.length === member.accusers.length) return;
@@ -298,9 +291,7 @@ export function suspicionMs(confirmations: number, maxConfirmations: number): Mi
   return MAX_SUSPICION_MS - share * (MAX_SUSPICION_MS - MIN_SUSPICION_MS);
 }
 
-/**
- * Gossip needs log2 N rounds to reach everyone. Each update is sent this many times as often, to be on the safe side.
- */
+/** Gossip needs log2 N rounds to reach everyone. Each update is sent this many times as often, for safety. */
 const RETRANSMIT_FACTOR = 3;
 
 /** There's at most one update for each node that a roster can hold. */
@@ -338,8 +329,8 @@ export class UpdateQueue {
       .reverse()
       .sort(([, a], [, b]) => a - b)
       .slice(0, maxCount);
-    for (const [id, times] of taken) {
-      if (times + 1 < limit) sendCounts.set(id, times + 1);
+    for (const [id, sendCount] of taken) {
+      if (sendCount + 1 < limit) sendCounts.set(id, sendCount + 1);
       else sendCounts.delete(id);
     }
     return taken.map(([id]) => id);

@@ -51,6 +51,7 @@ export class Membership implements Protocol<MembershipMessage> {
   /** Called for each claim that this node is suspected or dead, once it has refuted it. */
   onAccused: (state: MemberState) => void = () => {};
   private readonly host: Host<MembershipMessage>;
+  /** Lifeguard's local health: the worse it is, the longer this node waits before it blames another. */
   private readonly health = new LocalHealth();
   private readonly ownStatus: OwnStatus;
   private readonly beliefs: Beliefs;
@@ -79,7 +80,7 @@ export class Membership implements Protocol<MembershipMessage> {
     this.probes = new Probes(host, this.sender, this.beliefs.roster, this.health, (id, reason) => {
       const member = this.beliefs.roster.get(id)!;
       this.beliefs.acceptAccusation(member);
-      if (this.isPresent) this.beliefs.noteSilence(member, reason);
+      if (this.hasNotLeft) this.beliefs.noteSilence(member, reason);
     });
   }
 
@@ -95,14 +96,15 @@ export class Membership implements Protocol<MembershipMessage> {
   receive(from: NodeId, message: MembershipMessage): void {
     const { type, incarnation, refutations, proof, claims } = message;
     const state = type === 'leave' ? 'left' : 'alive';
+    // Each message is also a claim about its sender, which has no accusers (`by`) and was heard from 0 ms ago.
     const senderClaim: MemberClaim = { id: from, state, incarnation, refutations, proof, by: [], heardMs: 0 };
     for (const claim of [senderClaim, ...claims]) {
       // An honest node never forwards a forged claim, so the rest of this message is dropped too.
       if (this.isForged(claim)) return;
       this.learn(claim, from);
     }
-    // The listener doesn't get rosters. A roster comes in several parts, and those that don't mention this node would
-    // seem to say that nobody accuses it.
+    // A roster is the sender's list of all nodes. The listener doesn't get it, because it comes in several parts, and
+    // a part without this node would seem to say that nobody accuses this node.
     if (type !== 'roster') this.claimsListener?.(from, claims);
     switch (type) {
       case 'ping':
@@ -110,7 +112,7 @@ export class Membership implements Protocol<MembershipMessage> {
         return this.sender.send(from, { type: 'ack', number: message.number });
       case 'ack':
         return this.beliefs.recordRoundTrip(from, this.probes.receiveAck(from, message.number));
-      case 'ask':
+      case 'ask': // SWIM's ping-req
         return this.probes.probeFor(from, message.number, message.target);
       case 'nack':
         return this.probes.receiveNack(from, message.number);
@@ -118,7 +120,8 @@ export class Membership implements Protocol<MembershipMessage> {
       case 'leave':
         return;
       case 'roster':
-        if (message.answer) this.sender.sendRoster(from, false);
+        // `answer` asks for this node's roster in return.
+        if (message.answer) this.sender.sendRoster(from, { wantsReply: false });
     }
   }
 
@@ -136,20 +139,17 @@ export class Membership implements Protocol<MembershipMessage> {
     // If this node had left, the nodes that still believe so will tell it, and it will refute their claim.
     this.ownStatus.state = 'alive';
     this.beliefs.linkOpened(id);
-    this.sender.sendRoster(id, false);
+    this.sender.sendRoster(id, { wantsReply: false });
   }
 
   neighbourDown(id: NodeId, reason: string): void {
     for (const part of [this.probes, this.sender]) part.forget(id);
     // A link is 'unwanted' if neither end needed it any more.
-    const onPurpose = !this.isPresent || reason === 'unwanted';
+    const onPurpose = !this.hasNotLeft || reason === 'unwanted';
     this.beliefs.linkClosed(id, onPurpose ? null : LINK_CLOSED);
   }
 
-  /**
-   * This node was paused. Its runtime and this protocol's timers may have measured that differently, so the longer time
-   * counts.
-   */
+  /** The runtime reports a pause of this node. If the late tick has measured a longer one, that length counts. */
   resumed(gapMs: Milliseconds): void {
     this.discountPause(Math.max(gapMs, this.takePauseMs() ?? 0));
   }
@@ -189,11 +189,11 @@ export class Membership implements Protocol<MembershipMessage> {
     const member = this.beliefs.roster.get(id);
     if (member === undefined || member.isDead) return;
     const probe = (): void => {
-      if (member.disconnectedAt !== null && !member.isDead) this.probes.probe(id, DISCONNECTED_TIMEOUT_FACTOR);
+      if (member.serverSawDisconnectAt !== null && !member.isDead) this.probes.probe(id, DISCONNECTED_TIMEOUT_FACTOR);
     };
-    // Its last messages may still arrive, and pass for an answer to the first ping.
-    if (member.disconnectedAt === null) this.host.after(DISCONNECT_GRACE_MS, probe);
-    member.disconnectedAt = this.host.monotonic();
+    // The closed tab's last messages may still arrive, and pass for an answer to the first ping.
+    if (member.serverSawDisconnectAt === null) this.host.after(DISCONNECT_GRACE_MS, probe);
+    member.serverSawDisconnectAt = this.host.monotonic();
     if (member.isSilent) this.beliefs.noteSilence(member, member.reason);
     else probe();
   }
@@ -219,7 +219,7 @@ export class Membership implements Protocol<MembershipMessage> {
     };
   }
 
-  private get isPresent(): boolean {
+  private get hasNotLeft(): boolean {
     return this.ownStatus.state === 'alive';
   }
 
@@ -227,7 +227,7 @@ export class Membership implements Protocol<MembershipMessage> {
     this.nextTickAt = this.host.monotonic() + delayMs;
     this.host.after(delayMs, () => {
       this.checkForPause();
-      if (this.isPresent) {
+      if (this.hasNotLeft) {
         this.probes.tick();
         this.sender.tick();
       }
@@ -237,7 +237,7 @@ export class Membership implements Protocol<MembershipMessage> {
     });
   }
 
-  /** Whether a claim has a false signature. The signature is only checked if the claim would change something. */
+  /** Whether a claim's `proof` is a false signature. It's only checked if the claim would replace what is known. */
   private isForged(claim: MemberClaim): boolean {
     if (!isSigned(claim)) return false;
     const currentStatus = claim.id === this.host.self ? this.ownStatus : this.beliefs.roster.get(claim.id);
@@ -263,15 +263,16 @@ export class Membership implements Protocol<MembershipMessage> {
     if (this.ownStatus.hasRefuted(claim)) this.onAccused(claim.state);
   }
 
+  /** `source` is the node on whose evidence the verdict rests, which may be this one. */
   private publishVerdict(member: Peer, source: NodeId): void {
     const { id: peer, verdict, reason } = member;
     const previousVerdict = member.reportedVerdict;
     if (previousVerdict === verdict) return;
     member.reportedVerdict = verdict;
-    // In a full mesh, every node hears of a change directly from the node that detected it.
     const isUpdate = previousVerdict !== null || verdict !== 'alive';
-    const allHearIt = source !== this.host.self && member.isLinked && this.beliefs.isFullyLinked;
-    if (isUpdate && !allHearIt) this.spreadUpdatesSoon();
+    // In a full mesh, every node hears of a change directly from the node that detected it.
+    const othersHearItAnyway = source !== this.host.self && member.isLinked && this.beliefs.isFullyLinked;
+    if (isUpdate && !othersHearItAnyway) this.spreadUpdatesSoon();
     this.host.record('verdict', { peer, verdict, reason, by: source });
     const view = member.view(this.host.monotonic());
     for (const listener of this.verdictListeners) listener(view);
@@ -292,9 +293,7 @@ export class Membership implements Protocol<MembershipMessage> {
     });
   }
 
-  /**
-   * Checks whether this node was paused. It's called at every event, because a message may come before the late timer.
-   */
+  /** Every event calls this, because after a pause, a message may come before the late timer. */
   private checkForPause(): void {
     const gapMs = this.takePauseMs();
     if (gapMs !== null) this.discountPause(gapMs);
@@ -315,7 +314,8 @@ export class Membership implements Protocol<MembershipMessage> {
 
 /** Forgets that the server saw a node disconnect, if anybody has heard from that node since. */
 function clearOutdatedDisconnect(member: Peer): void {
-  if (member.heardByAnyAt - (member.disconnectedAt ?? Infinity) > DISCONNECT_GRACE_MS) member.disconnectedAt = null;
+  if (member.heardByAnyAt - (member.serverSawDisconnectAt ?? Infinity) > DISCONNECT_GRACE_MS)
+    member.serverSawDisconnectAt = null;
 }
 
 export const membership: ProtocolDefinition<MembershipMessage, Membership> = {

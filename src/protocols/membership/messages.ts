@@ -15,7 +15,7 @@ import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 /** How many accusers a claim names: the first one, and those whose confirmations can shorten the suspicion. */
 export const MAX_ACCUSERS = 4;
 
-/** A node only ever adds 1 to its own count, so nobody can accuse it often enough to get here. */
+/** A node only adds 1 to its refutations per accusation, so no attacker can drive them to this limit. */
 export const MAX_REFUTATIONS = Number.MAX_SAFE_INTEGER;
 
 /** The highest `heardMs`: a day. Beyond that, the exact age doesn't matter. */
@@ -31,7 +31,7 @@ const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const incarnationSchema = v.pipe(nonNegativeInteger, v.maxValue(MAX_INCARNATION));
 const refutationsSchema = v.pipe(nonNegativeInteger, v.maxValue(MAX_REFUTATIONS));
 
-/** The node's own signature of its incarnation and refutations. Empty as long as nobody has lied about these. */
+/** The node's own signature of its incarnation and refutations. Empty until somebody has made up higher ones for it. */
 const proofSchema = bytesUpTo(MAX_PROOF_BYTES);
 export const UNSIGNED: Uint8Array = new Uint8Array();
 
@@ -41,9 +41,9 @@ const claimSchema = v.object({
   incarnation: incarnationSchema,
   refutations: refutationsSchema,
   proof: proofSchema,
-  /** The accusers: the nodes that suspect it or have declared it dead, not those that pass the claim on. */
+  /** The accusers: the nodes that suspect `id` or have declared it dead, not those that pass the claim on. */
   by: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ACCUSERS)),
-  /** How long ago any node last got a message from this one. */
+  /** How long ago any node last got a message from `id`. */
   heardMs: v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_HEARD_MS)),
 });
 export type MemberClaim = v.InferOutput<typeof claimSchema>;

@@ -3,7 +3,7 @@ import {
   DEFAULT_OPTIONS,
   isFullMesh,
   slowdownOf,
-  type MeshOptions,
+  type MeshSizeOptions,
   type ProtocolOptions,
 } from '../../room/protocol-options.ts';
 import type { Host } from '../../node/runtime/host.ts';
@@ -12,9 +12,7 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
 /** Lets a node choose its links. A link stays open while either end wants it. */
 export interface LinkControl {
-  /**
-   * How many nodes the room has, with this one, and with those that are asleep, unplugged or cut off by a partition.
-   */
+  /** How many nodes the room has, with this one and those that are asleep, unplugged or cut off by a partition. */
   classSize(): number;
 
   /** Nodes that this one could be linked to now. */
@@ -25,7 +23,7 @@ export interface LinkControl {
 }
 
 /** `activeView` is the number of links that a node aims for: two in each ring. */
-export type OverlayOptions = MeshOptions & Pick<ProtocolOptions, 'activeView'>;
+export type OverlayOptions = MeshSizeOptions & Pick<ProtocolOptions, 'activeView'>;
 
 /** How many links to Raft's members a node keeps that isn't a member itself. */
 const LINKS_TO_RAFT = 2;
@@ -33,7 +31,7 @@ const LINKS_TO_RAFT = 2;
 /** How often a node chooses its links again. */
 const REVIEW_EVERY_MS: Milliseconds = 500;
 
-/** A node that hasn't answered by then may be gone, so the next one in its ring is asked, too. */
+/** A node that hasn't answered within this time may be gone, so the next one in its ring is asked, too. */
 const CONNECT_TIMEOUT_MS: Milliseconds = 3_000;
 
 /** How long a link stays open once it's no longer needed: until those that replace it are open, on slow devices too. */
@@ -45,18 +43,18 @@ const FULL_MESH_AFTER_MS: Milliseconds = 5_000;
 /**
  * Chooses a node's links in a class that is too large for a full mesh. All nodes stand in a few rings, each in another
  * order, and every node keeps a link to the next in each ring. Such rings hardly ever fall apart, even if half of the
- * class leaves at once (Law and Siu, 2003). A node also keeps links to its team in a lab, and to Raft's members.
+ * class leaves at once (Law and Siu, 2003). A node also keeps links to its group in a lab, and to Raft's members.
  */
 export class Overlay implements Protocol<never> {
   /** Whether this node only keeps a few neighbours, instead of a full mesh. */
   isPartial = false;
-  /** The members of the class's Raft. */
   raftMembers: () => readonly NodeId[] = () => [];
   private readonly host: Host<never>;
   private readonly links: LinkControl;
   private readonly isDead: (id: NodeId) => boolean;
   protected readonly lingerMs = LINGER_MS;
   private options: OverlayOptions = DEFAULT_OPTIONS;
+  /** When the class was last too large for a full mesh. */
   private lastLargeAt: Milliseconds = -Infinity;
   /** The nodes that this one wants links to: since when, and when each link was last needed. */
   private readonly wantedLinks = new Map<NodeId, { readonly since: Milliseconds; neededAt: Milliseconds }>();
@@ -92,15 +90,16 @@ export class Overlay implements Protocol<never> {
     if (!this.isPartial) return links.choose(null);
     const linked = new Set(host.neighbours());
     // In a large class, connecting is slow because many nodes connect at once. Trying further nodes too early would
-    // make it worse.
+    // make it worse. `slowdownOf` is 1 for a small class, and grows to 3.
     const connectTimeoutMs = CONNECT_TIMEOUT_MS * slowdownOf(contacts.length + 1) ** 2;
     const isResponsive = (id: NodeId) =>
       !this.isDead(id) && (linked.has(id) || now - (wantedLinks.get(id)?.since ?? now) < connectTimeoutMs);
+    // If a lab is open, `groups` play together in its current round, and `teams` will in its next one.
     const { groups = [], teams = [] } = options.lesson ?? {};
     const teammates = [...groups, ...teams].find((team) => team.includes(host.self)) ?? [];
     const raftMembers = this.raftMembers();
     const isContact = (id: NodeId) => contacts.includes(id);
-    // Opening a link takes time, so prefer voters to which a link is open anyway.
+    // Opening a link takes time, so prefer Raft members to which a link is open anyway.
     const linkedMembers = raftMembers.filter((id) => linked.has(id));
     const memberCandidates = linkedMembers.length < LINKS_TO_RAFT ? raftMembers.filter(isContact) : linkedMembers;
     const needed = [

@@ -19,7 +19,7 @@ export type Verdict = 'alive' | 'suspect' | 'dead';
 
 export type MemberView = ReturnType<Peer['view']>;
 
-/** What the failure detector knows of one other node. */
+/** What the failure detector knows of one other node, which the fields' comments call ‘it’. */
 export class Peer {
   readonly id: NodeId;
   state: MemberState = 'alive';
@@ -27,7 +27,7 @@ export class Peer {
   incarnation: Incarnation = 0;
   /** How often it has refuted a suspicion in this incarnation: SWIM's incarnation number. The higher count wins. */
   refutations = 0;
-  /** Its verified signature of `incarnation` and `refutations`. Empty unless somebody has lied about them. */
+  /** Its verified signature of `incarnation` and `refutations`. Empty unless somebody has made up higher ones. */
   proof = UNSIGNED;
   /** The nodes that suspect it, or that declared it dead. */
   accusers: readonly NodeId[] = [];
@@ -43,6 +43,7 @@ export class Peer {
   lastContactAt: Milliseconds = -Infinity;
   /** When any node last got a message from it, as far as this node knows. */
   heardByAnyAt: Milliseconds;
+  /** When this node last began a probe of it. */
   probedAt: Milliseconds = -Infinity;
   /** The last round trip to it, as of `rttMeasuredAt`. Null if none was measured on the current link. */
   rttMs: Milliseconds | null = null;
@@ -57,8 +58,8 @@ export class Peer {
    * When this node learned that it had disconnected from the signalling server. Null if there's no such report, or the
    * report is outdated.
    */
-  disconnectedAt: Milliseconds | null = null;
-  /** An accusation by another node, which is kept here while this node probes the accused itself. */
+  serverSawDisconnectAt: Milliseconds | null = null;
+  /** Another node's accusation, which waits while this node probes the accused itself. */
   unverifiedClaim: { readonly claim: MemberClaim; readonly from: NodeId } | null = null;
   /** The last verdict that listeners got. */
   reportedVerdict: Verdict | null = null;
@@ -92,7 +93,6 @@ export class Peer {
   view(now: Milliseconds) {
     const { id, state, verdict, incarnation, refutations, reason, since, accusers, rttMs, heardAt } = this;
     const suspectedBy: readonly NodeId[] = state === 'suspect' ? accusers : [];
-    /** Null if this node never heard it. */
     const silentMs = heardAt === null ? null : now - heardAt;
     return { id, state, verdict, incarnation, refutations, reason, since, suspectedBy, rttMs, silentMs } as const;
   }
@@ -101,9 +101,7 @@ export class Peer {
 /** The most nodes in a roster. The vector clock of a message has room for the same number. */
 export const MAX_ROSTER_SIZE = 256;
 
-/**
- * Every other node that this one knows. When it's full, it forgets those that nobody has heard for longest.
- */
+/** Every other node that this one knows. A full roster forgets those that nobody has heard for longest. */
 export class Roster {
   private readonly members = new Map<NodeId, Peer>();
 
@@ -170,7 +168,7 @@ export class OwnStatus {
   readonly incarnation: Incarnation;
   refutations = 0;
   state: 'alive' | 'left' = 'alive';
-  /** Signatures cost every receiver milliseconds, so a node only begins to sign once somebody has lied about it. */
+  /** Signatures cost every receiver milliseconds, so a node only signs once somebody has made up its numbers. */
   private mustSign = false;
   private cachedSignature: { readonly refutations: number; readonly proof: Uint8Array } | null = null;
   private readonly sign: (status: Pick<MemberStatus, 'incarnation' | 'refutations'>) => Uint8Array;
@@ -191,13 +189,14 @@ export class OwnStatus {
   /**
    * Changes this node's status so that it outranks a claim about it. Returns whether the status has changed.
    *
-   * @param claim if it's signed and ahead of this node, its signature has been checked
+   * @param claim if it's signed and outranks this node's status, the caller must have checked its signature
    */
   refute(claim: MemberClaim): boolean {
     const { incarnation, refutations, state } = claim;
     if (this.state === 'left' || (this.mustSign && !isSigned(claim))) return false;
     const isAhead =
       incarnation > this.incarnation || (incarnation === this.incarnation && refutations > this.refutations);
+    // Somebody has made up higher numbers for this node. Only a signature outranks those.
     if (isAhead && !isSigned(claim)) return (this.mustSign = true);
     // An earlier incarnation has signed, so this one can only replace it by signing, too.
     const beginsToSign = isSigned(claim) && !this.mustSign;

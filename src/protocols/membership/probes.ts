@@ -7,7 +7,7 @@ import type { Sender } from './sender.ts';
 
 /**
  * SWIM's probes. A node pings one neighbour at a time, the one that is most overdue. `roster.slowdown` stretches all
- * these times in a large class.
+ * the times below in a large class.
  *
  *     ping --> no sign of life for DIRECT_MS --> ask k others --> none for INDIRECT_MS --> suspect
  *       |                                          |
@@ -21,7 +21,7 @@ import type { Sender } from './sender.ts';
 export const QUIET_MS: Milliseconds = 800;
 
 /**
- * After this much silence all its other neighbours ping it, too. While any node is suspected, they only wait for
+ * After this much silence all other neighbours ping a node, too. While any node is suspected, they only wait for
  * `QUIET_MS`, because the class may be split.
  */
 export const FAR_QUIET_MS: Milliseconds = 8_000;
@@ -36,14 +36,12 @@ const RTT_REFRESH_MS: Milliseconds = 16_000;
 export const DIRECT_MS: Milliseconds = 350;
 
 /**
- * How long it then waits for the helpers. An indirect probe takes four messages instead of two, and the helper needs
- * time, too.
+ * How long a node then waits for the helpers, which probe on its behalf. An indirect probe takes four messages instead
+ * of two, and the helper needs time, too.
  */
 export const INDIRECT_MS: Milliseconds = 700;
 
-/**
- * How many other nodes are asked to probe: SWIM's k. If 2% of messages are lost, all helpers fail once in 2,000 times.
- */
+/** How many helpers are asked to probe: SWIM's k. If 2% of messages are lost, all of them fail once in 2,000 times. */
 export const HELPER_COUNT = 3;
 
 interface Probe {
@@ -54,13 +52,13 @@ interface Probe {
   endsAt: Milliseconds;
   /** How long to wait for the helpers; 0 if none are asked. */
   readonly indirectMs: Milliseconds;
-  /** Helpers that haven't sent a nack yet. */
+  /** Helpers that haven't sent a nack yet. A nack says: I'm alive, but the target hasn't answered me either. */
   pendingHelpers: Set<NodeId>;
   nackCount: number;
   /** Ends the current phase, direct or indirect, at `phaseEndsAt`. */
   onTimeout: () => void;
   phaseEndsAt: Milliseconds;
-  cancel: Cancel;
+  cancelTimer: Cancel;
 }
 
 export class Probes {
@@ -95,7 +93,7 @@ export class Probes {
     return this.openProbes.size + this.indirectProbes.size;
   }
 
-  /** Probes the neighbour that is most overdue. Dead nodes aren't probed: `Sender` tells them that they're dead. */
+  /** Probes the neighbour that is most overdue. Nodes that were declared dead aren't probed. */
   tick(): void {
     const target = this.nextTarget(this.host.monotonic());
     if (target !== null) this.probe(target, this.health.timeoutFactor * this.roster.slowdown);
@@ -115,7 +113,8 @@ export class Probes {
    * since it isn't alone with its suspicion.
    */
   verifyAccusation(target: NodeId): void {
-    this.begin(target, DIRECT_MS * this.roster.slowdown, 0);
+    const indirectMs = 0;
+    this.begin(target, DIRECT_MS * this.roster.slowdown, indirectMs);
   }
 
   /** @returns the ping's number, which the ack repeats */
@@ -133,14 +132,14 @@ export class Probes {
   /** Any message from a node answers its probes. */
   receiveSignOfLife(from: NodeId): void {
     const probe = this.openProbes.get(from);
-    if (probe !== undefined) this.close(probe);
+    if (probe !== undefined) this.succeed(probe);
     this.indirectProbes.receiveSignOfLife(from);
   }
 
   /** @returns the round-trip time, if this is the ack of the last ping to that neighbour */
   receiveAck(from: NodeId, number: number): Milliseconds | null {
-    const probe = this.find(number);
-    if (probe !== undefined) this.close(probe);
+    const probe = this.probeWithNumber(number);
+    if (probe !== undefined) this.succeed(probe);
     const ping = this.lastPings.get(from);
     if (ping?.number !== number || ping.sentAt < this.resumedAt) return null;
     return this.host.monotonic() - ping.sentAt;
@@ -150,14 +149,14 @@ export class Probes {
   discountPause(gapMs: Milliseconds): void {
     this.resumedAt = this.host.monotonic();
     for (const probe of this.openProbes.values()) {
-      probe.cancel();
+      probe.cancelTimer();
       probe.endsAt += gapMs;
-      this.arm(probe, Math.max(0, probe.phaseEndsAt + gapMs - this.resumedAt), probe.onTimeout);
+      this.setTimer(probe, Math.max(0, probe.phaseEndsAt + gapMs - this.resumedAt), probe.onTimeout);
     }
   }
 
   receiveNack(from: NodeId, number: number): void {
-    const probe = this.find(number);
+    const probe = this.probeWithNumber(number);
     if (probe?.pendingHelpers.delete(from) === true) probe.nackCount += 1;
   }
 
@@ -168,23 +167,23 @@ export class Probes {
 
   forget(id: NodeId): void {
     const probe = this.openProbes.get(id);
-    probe?.cancel();
+    probe?.cancelTimer();
     this.openProbes.delete(id);
     this.lastPings.delete(id);
   }
 
   private nextTarget(now: Milliseconds): NodeId | null {
-    const living = this.host.neighbours().filter((id) => this.roster.get(id)?.isDead === false);
-    const ring = [...living, this.host.self].toSorted();
+    const livingNeighbours = this.host.neighbours().filter((id) => this.roster.get(id)?.isDead === false);
+    const ring = [...livingNeighbours, this.host.self].toSorted();
     const ownIndex = ring.indexOf(this.host.self);
-    const isNobodySuspected = living.every((id) => this.roster.get(id)!.state === 'alive');
+    const isNobodySuspected = livingNeighbours.every((id) => this.roster.get(id)!.state === 'alive');
     const { slowdown } = this.roster;
     let target: NodeId | null = null;
     let highestUrgency = 0;
     // Each node starts after its own id, so nodes that joined together don't all ping in the same order.
     for (let distance = 1; distance < ring.length; distance++) {
       const id = ring[(ownIndex + distance) % ring.length]!;
-      const isAdjacent = distance === 1 || distance === living.length;
+      const isAdjacent = distance === 1 || distance === livingNeighbours.length;
       const { lastContactAt, probedAt, rttMeasuredAt } = this.roster.get(id)!;
       // A probe resets the silence. Otherwise a node with a bad link, which only answers through helpers, would always
       // come first.
@@ -208,7 +207,7 @@ export class Probes {
     const endsAt = now + directMs + indirectMs;
     const existing = this.openProbes.get(target);
     if (existing !== undefined && existing.endsAt <= endsAt) return;
-    existing?.cancel();
+    existing?.cancelTimer();
     this.roster.get(target)!.probedAt = now;
     const number = this.ping(target);
     const probe: Probe = {
@@ -221,13 +220,13 @@ export class Probes {
       nackCount: 0,
       onTimeout: () => {},
       phaseEndsAt: now,
-      cancel: () => {},
+      cancelTimer: () => {},
     };
     this.openProbes.set(target, probe);
-    this.arm(probe, directMs, () => (indirectMs > 0 ? this.askOthers(probe) : this.giveUp(probe)));
+    this.setTimer(probe, directMs, () => (indirectMs > 0 ? this.askHelpers(probe) : this.giveUp(probe)));
   }
 
-  private askOthers(probe: Probe): void {
+  private askHelpers(probe: Probe): void {
     const { number, target, indirectMs } = probe;
     // Helpers that are silent themselves know nothing about the target, and would distort this node's health.
     // The helpers are therefore the nodes that were heard last.
@@ -239,13 +238,13 @@ export class Probes {
       .slice(0, HELPER_COUNT);
     probe.pendingHelpers = new Set(helpers);
     for (const helper of helpers) this.sender.send(helper, { type: 'ask', number, target });
-    this.arm(probe, indirectMs, () => this.giveUp(probe));
+    this.setTimer(probe, indirectMs, () => this.giveUp(probe));
   }
 
-  private arm(probe: Probe, delayMs: Milliseconds, onTimeout: () => void): void {
+  private setTimer(probe: Probe, delayMs: Milliseconds, onTimeout: () => void): void {
     probe.onTimeout = onTimeout;
     probe.phaseEndsAt = this.host.monotonic() + delayMs;
-    probe.cancel = this.host.after(delayMs, onTimeout);
+    probe.cancelTimer = this.host.after(delayMs, onTimeout);
   }
 
   private giveUp({ target, startedAt, indirectMs, pendingHelpers, nackCount }: Probe): void {
@@ -255,13 +254,13 @@ export class Probes {
     this.onSilent(target, `asked ${elapsed} ago, and neither this node nor others that it asked had an answer`);
   }
 
-  private close(probe: Probe): void {
-    probe.cancel();
+  private succeed(probe: Probe): void {
+    probe.cancelTimer();
     this.openProbes.delete(probe.target);
     this.health.probeSucceeded();
   }
 
-  private find(number: number): Probe | undefined {
+  private probeWithNumber(number: number): Probe | undefined {
     for (const probe of this.openProbes.values()) if (probe.number === number) return probe;
     return undefined;
   }
@@ -344,7 +343,6 @@ const RECOVERY_TICKS = 2;
 export class LocalHealth {
   /** 0 is healthy. */
   score = 0;
-  /** Ticks since the score last changed. */
   private ticksSinceChange = 0;
 
   /** How many times longer than usual this node waits for answers. */
@@ -356,9 +354,7 @@ export class LocalHealth {
     this.change(-1);
   }
 
-  /**
-   * A probe has failed. Nacks show that this node's links work, and each helper that sent no nack worsens its health.
-   */
+  /** Nacks show that this node's links work, so each helper that sent none worsens this node's health. */
   probeFailed(helperCount: number, nackCount: number): void {
     this.change(helperCount === 0 ? 1 : helperCount - nackCount);
   }

@@ -30,7 +30,7 @@ export class SelfFencing implements Protocol<never> {
   private readonly host: Host<never>;
   private readonly opinions = new Map<NodeId, Opinion>();
   private readonly listeners = new Set<(isDead: boolean) => void>();
-  /** Since when a majority has called it dead; null while none does. */
+  /** Since when a majority has called this node dead; null while none does. */
   private accusedSince: Milliseconds | null = null;
   isDeclaredDead = false;
 
@@ -39,17 +39,17 @@ export class SelfFencing implements Protocol<never> {
   }
 
   start(): void {
-    this.checkSoon();
+    this.checkRegularly();
   }
 
   receive(): void {}
 
-  /** Restarts the wait, because this node couldn't refute anything while it was paused. */
+  /** Restarts the wait of `REFUTATION_MS`, because this node couldn't refute anything while it was paused. */
   resumed(): void {
     this.accusedSince = null;
   }
 
-  /** Gets what a neighbour's failure detector has said about other nodes in its latest message. */
+  /** Takes the claims of a neighbour's latest message: which nodes it believes to be alive, suspect or dead. */
   receiveClaims(from: NodeId, claims: readonly MemberClaim[]): void {
     const { self, incarnation } = this.host;
     const claim = claims.find(({ id }) => id === self);
@@ -61,10 +61,10 @@ export class SelfFencing implements Protocol<never> {
     this.listeners.add(listener);
   }
 
-  private checkSoon(): void {
+  private checkRegularly(): void {
     this.host.after(CHECK_EVERY_MS, () => {
       this.check();
-      this.checkSoon();
+      this.checkRegularly();
     });
   }
 
@@ -78,7 +78,6 @@ export class SelfFencing implements Protocol<never> {
     const isDead = isAccused && (this.isDeclaredDead || now - this.accusedSince! >= REFUTATION_MS);
     if (isDead === this.isDeclaredDead) return;
     this.isDeclaredDead = isDead;
-    // The event reads: declared dead `by` so many neighbours, out `of` so many.
     this.host.record(isDead ? 'declared-dead' : 'declared-alive', {
       by: accuserCount,
       of: this.opinions.size,

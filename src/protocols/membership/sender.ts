@@ -5,9 +5,7 @@ import type { Beliefs } from './beliefs.ts';
 import type { OwnStatus } from './peer.ts';
 import { MAX_ROSTER_CLAIMS, type BareMessage, type MembershipMessage } from './messages.ts';
 
-/**
- * How often a node exchanges its roster (its view of all nodes) with a neighbour, unless it has a link to every node.
- */
+/** How often a node exchanges its roster (its view of all nodes) with a neighbour, except in a full mesh. */
 export const EXCHANGE_EVERY_MS: Milliseconds = 1_000;
 
 /** In a full mesh each node detects failures by itself, so an exchange only repairs lost updates. */
@@ -16,15 +14,12 @@ export const FULL_MESH_EXCHANGE_MS: Milliseconds = 10_000;
 /** How often a suspected or dead neighbour is told so, as long as its link is open. */
 export const REMIND_EVERY_MS: Milliseconds = 2_000;
 
-/**
- * If every node sends an update to this many others, about 2% of the class miss it. Those nodes get it with the next
- * ping.
- */
+/** If every node sends an update to this many others, about 2% of the class miss it, and get it with the next ping. */
 const MIN_FANOUT = 4;
 
 /**
- * Sends the messages of the SWIM failure detector, each with this node's status and piggybacked updates about other
- * nodes. Once this node has said goodbye, it sends nothing.
+ * Sends the messages of the SWIM failure detector, each with this node's status (`proof` is its signature, if any) and
+ * with piggybacked claims: updates on which other nodes are alive, suspect or dead. After `leave`, it sends nothing.
  */
 export class Sender {
   private readonly host: Host<MembershipMessage>;
@@ -66,8 +61,8 @@ export class Sender {
     );
   }
 
-  /** Sends this node's view of all nodes, in as many messages as that takes. */
-  sendRoster(to: NodeId, wantsReply: boolean): void {
+  /** Sends the roster in as many messages as that takes. */
+  sendRoster(to: NodeId, { wantsReply }: { readonly wantsReply: boolean }): void {
     if (this.ownStatus.state === 'left') return;
     const { incarnation, refutations, proof } = this.ownStatus;
     const allClaims = this.beliefs.allClaims();
@@ -96,12 +91,12 @@ export class Sender {
     this.exchangedAt = now;
     this.exchangeCount += 1;
     const partner = neighbours[this.exchangeCount % neighbours.length];
-    if (partner !== undefined) this.sendRoster(partner, true);
+    if (partner !== undefined) this.sendRoster(partner, { wantsReply: true });
   }
 
   /**
    * A large class exchanges rosters much less often, since its overlay has short paths. A node with two neighbours at
-   * most may be part of a long line instead. It only slows down as much as the timeouts do, or else the nodes at the
+   * most may be part of a long chain instead. It only slows down as much as the timeouts do, or else the nodes at the
    * far end would be suspected for lack of news.
    */
   private exchangeEveryMs(neighbourCount: number): Milliseconds {

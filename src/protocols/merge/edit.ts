@@ -3,9 +3,9 @@ import { isNodeId, type Incarnation, type Milliseconds, type NodeId } from '../.
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 
 /**
- * The edits of the shared board, their ids and their limits. An edit is what somebody wanted to do, in terms that
- * favour no merge rule: 'set title to Lab', not 'this cell has this timestamp'. Each engine (a way of merging, such as
- * last write wins or Yjs) makes its own operation from it.
+ * The edits of the shared board, which is the class's replicated document, with their ids and their limits. An edit is
+ * what somebody wanted to do, in terms that favour no merge rule: 'set title to Lab', not 'this cell has this
+ * timestamp'. Each engine (a way of merging, such as last write wins or Yjs) makes its own operation from it.
  */
 
 /**
@@ -113,12 +113,10 @@ export function isRemoval({ do: verb }: BoardAction): boolean {
   return verb === 'remove' || verb === 'erase' || verb === 'drop';
 }
 
-/** A field's id, which is unique on the board: its kind and its key. */
 export function fieldId({ kind, key }: { readonly kind: FieldKind; readonly key: string }): string {
   return `${kind} ${key}`;
 }
 
-/** The id of the field that an action changes. */
 export function fieldIdOf(action: BoardAction): string {
   return fieldId({ kind: fieldKindOf(action), key: action.key });
 }
@@ -128,7 +126,7 @@ export interface Edit {
   readonly author: Replica;
   /** Counts its author's edits, from 1. */
   readonly number: number;
-  /** All edits that its author had by then. The author's own count includes this edit. */
+  /** The author's version vector right after making this edit, so `hasSeenEdit(edit.seen, edit)` is true. */
   readonly seen: VersionVector;
   /** The author's wall clock, even if it was wrong. */
   readonly wallClockMs: Milliseconds;
@@ -174,14 +172,14 @@ export const editIdSchema = v.custom<EditId>((text) => {
   return parts !== null && isNodeId(parts[1]) && Number(parts[2]) <= MAX_WRITING_INCARNATION;
 }, 'not an edit id');
 
-/** Thrown when the board rejects an edit. The message says why, and what to do. */
+/** The message says why the board has rejected the edit, and what to do. */
 export class EditRefused extends Error {
   override readonly name = 'EditRefused';
 }
 
 /**
- * The most letters that one edit can erase. The edit lists them in its effects, and must still fit if each letter was
- * typed by a different edit.
+ * The most letters that one edit can erase. The edit is sent with a list of them, which must still fit into a message
+ * if each letter was typed by a different edit.
  */
 export const MAX_ERASED_LENGTH = 4_000;
 
@@ -219,7 +217,6 @@ export function mergeSeen(seen: Map<ReplicaKey, number>, other: VersionVector | 
   for (const [key, count] of other ?? []) seen.set(key, Math.max(count, seen.get(key) ?? 0));
 }
 
-/** How many edits have been seen, of all replicas together. */
 export function seenEditCount(seen: VersionVector): number {
   return [...seen.values()].reduce((sum, count) => sum + count, 0);
 }

@@ -3,17 +3,17 @@ import { ALL_ENGINES, type Atom } from './engine.ts';
 import { editIdSchema, MAX_ERASED_LENGTH, type EditId } from './edit.ts';
 
 /**
- * An effect is what an edit did in one of its author's merge engines. It travels with the edit, so that every node can
- * tell a deliberate removal from a loss. An atom is one letter, item, value or increment, named by the edit that added
- * it.
+ * An effect is what an edit of the shared board did in one of its author's merge engines (ways of merging, such as last
+ * write wins or Yjs). It travels with the edit, so that every node can tell a deliberate removal from a loss. An atom
+ * is one letter, item, value or increment, named by the edit that added it.
  */
 
-/** The size limit for one engine's operation, chosen so that all engines' operations together fit into one message. */
+/** An operation is an engine's encoding of an edit, such as a Yjs update. One of each engine must fit in a message. */
 export const MAX_OPERATION_BYTES = 64 * 1024;
 
 /**
- * The most atoms that one edit may remove. The `siblings` engine joins concurrent versions when it writes, so it can
- * remove more than the author erased.
+ * The most atoms that one edit may remove. That can be more than its author erased, because the `siblings` engine,
+ * which keeps concurrent versions side by side, joins them when it writes.
  */
 const MAX_REMOVED_ATOMS = 2 * MAX_ERASED_LENGTH;
 
@@ -34,7 +34,6 @@ export function encodeSpans(atoms: readonly Atom[]): string[] {
   return spans.map((span) => span.join(' '));
 }
 
-/** Reads one of the spans that `encodeSpans` has made. */
 export function parseSpan(span: string): { readonly edit: EditId; readonly first: number; readonly length: number } {
   const [edit, first, last] = span.split(' ');
   return { edit: edit as EditId, first: Number(first), length: Math.max(0, Number(last) - Number(first) + 1) };
@@ -48,7 +47,7 @@ export const effectSchema = v.object({
     'not an operation',
   ),
   /**
-   * Whether its author's board showed all that the edit added. Under last write wins, a write with a slow clock can be
+   * Whether the author's board showed all that the edit added. Under last write wins, a write with a slow clock can be
    * hidden at once.
    */
   wasVisible: v.boolean(),

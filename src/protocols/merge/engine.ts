@@ -17,16 +17,22 @@ import {
 } from './edit.ts';
 
 /**
- * The contract of a merge engine: one replica of the shared board, with one rule for concurrent edits. A board consists
- * of fields: values, counters, sets, texts and lists. An engine is given each edit once, after all edits that its
- * author had seen. All engines pass one test suite (`test/compliance/merge-engine.ts`).
+ * The contract of a merge engine: one replica of the shared board (the class's replicated document), with one rule for
+ * concurrent edits. A board consists of fields: values, counters, sets, texts and lists. An engine is given each edit
+ * once, after all edits that its author had seen. All engines pass one test suite (`test/compliance/merge-engine.ts`).
  */
 
-/** The engines that a node can run. Usually it runs two: last write wins (`lww`), and one CRDT. */
+/**
+ * The engines that a node can run: last write wins by wall clocks (`lww`) or by hybrid logical clocks, Dynamo's
+ * siblings, our own CRDTs, and two libraries. Usually a node runs `lww` and one CRDT.
+ */
 export const BOARD_ENGINES = ['lww', 'lww-hybrid', 'siblings', 'crdt', 'yjs', 'automerge'] as const;
 export type BoardEngineName = (typeof BOARD_ENGINES)[number];
 
-/** The three additional engines only run in a page that compares engines (`comparison/replay.ts`), never in a node. */
+/**
+ * The three additional engines only run in a page that compares engines (`comparison/replay.ts`), never in a node: last
+ * write wins for each paragraph, Yjs with a naive counter, and the library Loro.
+ */
 export const ALL_ENGINES = [...BOARD_ENGINES, 'lww-paragraph', 'yjs-read-write', 'loro'] as const;
 export type EngineName = (typeof ALL_ENGINES)[number];
 
@@ -77,8 +83,7 @@ export function atomKey({ edit, index }: Atom): string {
 
 /** The atoms of `before` that aren't in `after`, in their order. */
 export function missingFrom<Item extends Atom>(after: readonly Atom[], before: readonly Item[]): Item[] {
-  // An edit leaves most of a long text alone, so first rule out identical objects, which is quicker than comparing
-  // keys.
+  // An edit leaves most of a long text alone, so identical objects are ruled out first: that's quicker than by key.
   const afterObjects = new Set(after);
   const candidates = before.filter((atom) => !afterObjects.has(atom));
   const afterKeys = new Set(candidates.length > 0 ? after.map(atomKey) : []);
@@ -104,9 +109,7 @@ export interface EditOutcome extends FieldDifference {
 export interface FieldContent {
   /** All concurrent values, the numbers that a counter adds up, the items, or the parts of a text. */
   readonly contents: readonly unknown[];
-  /**
-   * An atom that appears twice is listed twice. An engine may compute the list lazily, so read it before the next edit.
-   */
+  /** An atom that appears twice is listed twice. The list may be computed lazily, so read it before the next edit. */
   readonly atoms: readonly Atom[];
   /**
    * The `atoms` that are stored but not displayed. If two people move a list item at once, it has two places, and only
@@ -128,7 +131,7 @@ export interface BoardField extends FieldContent {
 export interface EngineContext {
   readonly self: Replica;
   readonly wallClock: () => Milliseconds;
-  /** In a replay: what the author's hybrid clock read at the edit that is being made, if that's known. */
+  /** In a replay of recorded edits, this is the author's hybrid logical time at the current edit, if it's known. */
   readonly hybridTime?: () => HybridTime | undefined;
 }
 
@@ -137,10 +140,7 @@ export abstract class MergeEngine {
   /** Every field that an edit has changed, keyed by its id (`fieldIdOf`). */
   private readonly touchedFields = new Map<string, Pick<BoardField, 'kind' | 'key'>>();
 
-  /**
-   * Applies a local edit, and returns what the other replicas need to do the same. Null if it
-   * changes nothing, such as erasing from an empty text.
-   */
+  /** Applies a local edit, and returns what other replicas need to repeat it. Null if it changes nothing. */
   apply(edit: Edit): EngineOperation | null {
     const operation = this.applyLocal(edit);
     if (operation !== null) this.touch(edit.action);
@@ -158,10 +158,7 @@ export abstract class MergeEngine {
     return { operation, removed, added: atoms() };
   }
 
-  /**
-   * Applies another replica's edit. Returns false, without any effect, if this isn't a valid operation of this engine
-   * for this edit.
-   */
+  /** Applies another replica's edit. Returns false, without any effect, if `operation` isn't valid for that edit. */
   receive(edit: Edit, operation: EngineOperation): boolean {
     const isValid = this.applyRemote(edit, operation);
     if (isValid) this.touch(edit.action);
@@ -185,10 +182,7 @@ export abstract class MergeEngine {
     return this.read(field, 'text').contents.join('').length;
   }
 
-  /**
-   * All letters or items that a text or list has ever had, including removed ones, in order. Only `CrdtEngine` knows
-   * them.
-   */
+  /** All letters or items that a text or list has ever had, in order. Only `CrdtEngine` knows them. */
   atomsWithTombstones(_field: string): readonly Atom[] {
     return [];
   }
@@ -222,7 +216,7 @@ export abstract class MergeEngine {
   }
 
   /**
-   * How many removed letters and items it still keeps a trace of, to merge edits that come late. Null if it keeps its
+   * How many removed letters and items the engine still remembers, to merge edits that come late. Null if it keeps its
    * whole history instead.
    */
   get tombstoneCount(): number | null {
@@ -295,10 +289,7 @@ function isScalar(value: unknown): value is Scalar {
   return value === null || TYPE_ORDER.includes(typeof value);
 }
 
-/**
- * Clamps an action's positions to the field, for libraries that only accept positions that exist. Null if there's
- * nothing to do.
- */
+/** Clamps an action's positions to the field, as some libraries require. Null if the action would do nothing. */
 export function clampToField(action: BoardAction, engine: MergeEngine): BoardAction | null {
   const [field, kind] = [fieldIdOf(action), fieldKindOf(action)];
   const { contents } = kind === 'set' || kind === 'list' ? engine.read(field, kind) : EMPTY_CONTENT;

@@ -9,7 +9,10 @@ import { type EditRecord, effectOf, LedgerKeeper } from './comparison/ledger.ts'
 import { LastWriteWins } from './last-write-wins.ts';
 import { Siblings } from './siblings.ts';
 
-/** Factories for our own merge engines, and `BoardEngine`, the wrapper in which a board runs any engine. */
+/**
+ * A merge engine is one way of merging concurrent edits of the shared board, such as last write wins (`lww`). This file
+ * has the factories for our own engines, and `BoardEngine`, the wrapper in which a board runs any engine.
+ */
 
 export type EngineFactory = (context: EngineContext) => MergeEngine;
 
@@ -30,10 +33,10 @@ export const OUR_ENGINES: readonly EngineFactory[] = Object.values(OUR_ENGINES_B
 export class BoardEngine {
   readonly engine: GuardedEngine;
   /**
-   * Keeps the ledger. Callers of `apply` and `receive` add each edit to it themselves, because an edit without an
-   * operation never reaches the engine.
+   * Callers of `apply` and `receive` add each edit to the ledger themselves, because an edit that changed nothing
+   * is never given to `receive`.
    */
-  readonly keeper: LedgerKeeper;
+  readonly ledgerKeeper: LedgerKeeper;
   private readonly now: () => Milliseconds;
   private operationCount = 0;
   private totalMs: Milliseconds = 0;
@@ -46,7 +49,7 @@ export class BoardEngine {
   /** @param now a clock that never jumps */
   constructor(engine: MergeEngine, now: () => Milliseconds) {
     this.engine = new GuardedEngine(engine);
-    this.keeper = new LedgerKeeper(engine.name);
+    this.ledgerKeeper = new LedgerKeeper(engine.name);
     this.now = now;
   }
 
@@ -68,6 +71,7 @@ export class BoardEngine {
     return this.engine.contentBytes;
   }
 
+  /** Applies a local edit. Its effect says what it removed, and has the operation that other replicas `receive`. */
   apply(edit: Edit): EngineEffect {
     const { operation, removed, added } = this.timed(() => this.engine.applyWithDifference(edit));
     if (operation !== null) {
@@ -87,7 +91,7 @@ export class BoardEngine {
   receiveAll(records: readonly EditRecord[]): void {
     this.inTransaction(() => {
       for (const record of records) {
-        this.keeper.add(record);
+        this.ledgerKeeper.add(record);
         for (const { engine, operation } of record.effects)
           if (engine === this.name && operation !== null) this.receive(record.edit, operation);
       }
@@ -96,13 +100,13 @@ export class BoardEngine {
 
   /** The time that the engine takes to finish the transaction is added to the time of its operations. */
   inTransaction<Result>(receive: () => Result): Result {
-    let receivedAtMs = 0;
+    let finishingSinceMs = 0;
     const result = this.engine.inTransaction(() => {
       const result = receive();
-      receivedAtMs = this.now();
+      finishingSinceMs = this.now();
       return result;
     });
-    this.totalMs += this.now() - receivedAtMs;
+    this.totalMs += this.now() - finishingSinceMs;
     return result;
   }
 
@@ -115,8 +119,8 @@ export class BoardEngine {
   }
 
   /**
-   * The bytes that an edit takes on the wire. A library's operation is complete, but our own engines also need the
-   * edit.
+   * The bytes that an edit takes on the wire. A library's operation is complete, but our own engines, which have no
+   * `savedBytes`, also need the edit.
    */
   private wireBytesOf({ author, number, wallClockMs, action }: Edit, operation: Uint8Array): number {
     const editBytes = this.engine.savedBytes ? 0 : encodedBytes([author, number, wallClockMs, action]);

@@ -9,10 +9,7 @@ import { editIdOf, type BoardAction, type Edit, type EditId } from './edit.ts';
 /** Unicode keeps this noncharacter for a program's own use, so ordinary text doesn't have it. */
 const ESCAPE = '\uffff';
 
-/**
- * Matches `ESCAPE` itself, a lone surrogate, for which UTF-8 has no bytes, and a leading byte order mark, which a
- * decoder would drop.
- */
+/** Matches `ESCAPE`, a lone surrogate (UTF-8 has no bytes for it) and a leading byte order mark (decoders drop it). */
 const UNFIT_FOR_UTF8 = /\uffff|\p{Surrogate}|^\ufeff/u;
 
 /** Returns a function that escapes what UTF-8 can't carry, and whatever a library has `reserved`. */
@@ -29,12 +26,11 @@ export function unescaped(text: string): string {
   return text.replace(/\uffff([0-9a-f]{4})/g, (_, unit: string) => String.fromCharCode(parseInt(unit, 16)));
 }
 
-/** Unescapes a string, and returns any other value as it is. */
 export function unescapedValue(value: unknown): unknown {
   return typeof value === 'string' ? unescaped(value) : value;
 }
 
-/** Changes every string of an action. */
+/** Applies `change` to every string among the fields of an edit's action. */
 export function mapStrings<Action extends object>(action: Action, change: (text: string) => string): Action {
   const entries = Object.entries(action).map(([name, value]: [string, unknown]) => [
     name,
@@ -50,8 +46,9 @@ const PLACEHOLDER = '\ufffd';
 const SURROGATES = /[\ud800-\udfff]/g;
 
 /**
- * An action with its strings escaped for a library. The key stays as it is, because engines escape a field's whole id.
- * An escape in a shared text would shift its positions, so typed text gets placeholders instead.
+ * An action with its strings escaped for a library. The key, which names the edited field, stays as it is: callers
+ * escape it later, as part of the field's id. An escape in a shared text would shift its positions, so typed text gets
+ * placeholders instead.
  */
 export function escapeForLibrary(action: BoardAction, escape = escaped): BoardAction {
   if (action.do === 'type') return { ...action, text: action.text.replace(SURROGATES, PLACEHOLDER) };

@@ -16,8 +16,9 @@ import type { Edit, FieldKind } from './edit.ts';
 const MAX_REASON_LENGTH = 120;
 
 /**
- * Wraps a merge engine, and keeps its exceptions away from the other engines and from the page. An engine that has
- * thrown may be halfway through an edit, so it's stopped: from then on it does nothing, and its board is empty.
+ * Wraps a merge engine (one replica of the shared board, with one way of merging), and keeps its exceptions away from
+ * the other engines and from the page. `MergeEngine` explains the methods. An engine that has thrown may be halfway
+ * through an edit, so it's stopped: from then on it does nothing, and its board is empty.
  */
 export class GuardedEngine extends MergeEngine {
   readonly name: EngineName;
@@ -31,7 +32,7 @@ export class GuardedEngine extends MergeEngine {
     if (inner.savedBytes) this.savedBytes = () => this.guarded(() => inner.savedBytes?.()) ?? 0;
   }
 
-  /** Why it was stopped, or null while it works. */
+  /** Why the engine was stopped, or null while it works. */
   get failure(): string | null {
     return this.failureReason;
   }
@@ -82,7 +83,7 @@ export class GuardedEngine extends MergeEngine {
    * engine's fault, so it's rethrown and doesn't stop the engine.
    */
   override inTransaction<Result>(receive: () => Result): Result {
-    // If the engine never calls back, this still runs `receive` below. Otherwise it's replaced by the outcome.
+    // Once `receive` has run, `finish` only returns its result or throws its error. Until then, it's `receive` itself.
     let finish = receive;
     this.guarded(() =>
       this.inner.inTransaction(() => {

@@ -4,14 +4,16 @@ import { fieldKindOf, type BoardAction, type FieldKind } from './edit.ts';
 import { WholeValues, type FieldVersion } from './whole-values.ts';
 
 /**
- * Last write wins: each field keeps the write with the highest timestamp. That's simple, and all replicas agree in the
- * end. The other writes vanish silently, and they aren't always the earlier ones. `lww` stamps writes with the author's
- * wall clock, `lww-hybrid` with a hybrid logical clock.
+ * Last write wins: each field of the shared board, such as a text or a counter, is one whole value, and keeps the write
+ * with the highest timestamp. That's simple, and all replicas agree in the end. The other writes vanish silently, and
+ * they aren't always the earlier ones. `lww` stamps writes with the author's wall clock, `lww-hybrid` with a hybrid
+ * logical clock.
  */
 export class LastWriteWins extends WholeValues {
   readonly name: 'lww' | 'lww-hybrid';
 
   constructor(name: 'lww' | 'lww-hybrid', context: EngineContext) {
+    // Without a hybrid clock, the edits' wall clock times decide.
     super(name === 'lww' ? null : hybridClockOf(context));
     this.name = name;
   }
@@ -21,7 +23,7 @@ export class LastWriteWins extends WholeValues {
     return [...this.currentVersions.values()].flat().filter(({ edit }) => edit.action.do === 'remove').length;
   }
 
-  /** Values and items of a set are written without reading what was there. */
+  /** Plain values, and the items of a set, are written without reading what was there. */
   protected override readsBeforeWriting(kind: FieldKind): boolean {
     return kind !== 'value' && kind !== 'set';
   }
@@ -52,10 +54,7 @@ function itemOf(action: BoardAction): string | null {
   return 'item' in action ? action.item : null;
 }
 
-/**
- * Positive if `a` wins. For equal times, the higher node id, incarnation and number win, so the
- * order of arrival never matters.
- */
+/** Positive if `a` wins. Node id, incarnation and edit number break ties, so the order of arrival never matters. */
 export function compareTimestamps(
   a: Pick<FieldVersion, 'hybridTime' | 'edit'>,
   b: Pick<FieldVersion, 'hybridTime' | 'edit'>,

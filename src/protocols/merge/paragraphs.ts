@@ -16,20 +16,18 @@ import { fieldIdOf, editIdOf, fieldKindOf, type BoardAction, type Edit, type Fie
 import { compareTimestamps, LastWriteWins } from './last-write-wins.ts';
 import { applyToPieces, type Piece } from './whole-values.ts';
 
-/** Consecutive letters of one edit, from the letter `index` on. `text` is escaped (`escaping.ts`). */
+/** Consecutive letters that one `edit` has typed, from its letter `index` on. `text` is escaped (`escaping.ts`). */
 const spanSchema = v.object({ ...atomSchema.entries, text: v.string() });
 type Span = v.InferOutput<typeof spanSchema>;
 
 /**
- * This engine's operation. A paragraph's id names the edit that began it, and its index among that edit's new
- * paragraphs.
+ * A change is this engine's operation: what other replicas get along with an edit. A paragraph's id names the edit that
+ * began it, and its index among that edit's new paragraphs.
  */
 const changeSchema = v.strictObject({
   /** The new contents of paragraphs that exist. The first paragraph of a text has no id. */
   writes: v.array(v.object({ id: v.nullable(atomSchema), spans: v.array(spanSchema) })),
-  /**
-   * The new paragraphs that this edit begins: where the first one goes in the order of paragraphs, and their letters.
-   */
+  /** The paragraphs that this edit begins: where the first one goes in the order of paragraphs, and their letters. */
   fresh: v.nullable(v.object({ place: placeSchema, contents: v.pipe(v.array(v.array(spanSchema)), v.minLength(1)) })),
 });
 type ParagraphChange = v.InferOutput<typeof changeSchema>;
@@ -38,6 +36,7 @@ const decodeChange = decoderOf(changeSchema);
 /** A paragraph's latest write. Every paragraph but the first begins with its line break, and an erased one is empty. */
 interface ParagraphWrite {
   readonly edit: Edit;
+  /** A piece has one letter as its `content`, and names the edit that typed it. */
   readonly letters: readonly Piece[];
 }
 
@@ -54,7 +53,7 @@ interface ParagraphedText {
  */
 export class LastWriteWinsByParagraph extends MergeEngine {
   readonly name = 'lww-paragraph';
-  /** For all fields that aren't texts. */
+  /** For the shared board's other fields: values, counters, sets and lists. */
   private readonly otherFields: LastWriteWins;
   private readonly texts = new Map<string, ParagraphedText>();
 
@@ -108,7 +107,7 @@ export class LastWriteWinsByParagraph extends MergeEngine {
     const after = applyToPieces({ ...action, position: action.position - touched[0]!.start }, editIdOf(edit), before);
     if (after === before) return null;
 
-    const [firstParagraph = [], ...newParagraphs] = cutAtBreaks(after, firstIndex > 0);
+    const [firstParagraph = [], ...newParagraphs] = cutAtBreaks(after, /* hasOwnBreak */ firstIndex > 0);
     const writes = touched
       .map(({ element, letters }, index) => ({
         element,
@@ -124,7 +123,7 @@ export class LastWriteWinsByParagraph extends MergeEngine {
     return { writes, fresh: newParagraphs.length === 0 ? null : { place, contents: newParagraphs.map(spansOf) } };
   }
 
-  /** Applies a change. Returns false, without any effect, if the change names a paragraph that doesn't exist. */
+  /** Returns false, without any effect, if the change names a paragraph that doesn't exist. */
   private applyChange(edit: Edit, { writes, fresh }: ParagraphChange): boolean {
     const { order, latestWrites } = this.textOf(fieldIdOf(edit.action));
     if (writes.some(({ id }) => id && !order.find(id)) || (fresh && !order.hasPlace(fresh.place))) return false;

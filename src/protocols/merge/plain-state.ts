@@ -3,8 +3,8 @@ import type { BoardValue } from './engine.ts';
 import { FIELD_KINDS } from './edit.ts';
 
 /**
- * A board's fields as one JSON object, by key. If two kinds of field share a key, the second gets its kind as a suffix:
- * `title` and `title (text)`.
+ * The shared board's fields (its texts, counters and so on) as one JSON object, by key. If two kinds of field share a
+ * key, the second gets its kind as a suffix: `title` and `title (text)`.
  */
 export function plainState(board: BoardValue): { [key: string]: Json } {
   const state = new Map<string, Json>();

@@ -1,9 +1,6 @@
 import { atomKey, missingFrom, type Atom, type FieldDifference } from './engine.ts';
 
-/**
- * An edit copies one chunk, and the list of chunks. With this length, both copies take about equally long in a text of
- * ten pages.
- */
+/** An edit copies one chunk and the list of chunks. At this length, both take about as long in a ten-page text. */
 const MAX_CHUNK_LENGTH = 128;
 
 /**
@@ -41,8 +38,9 @@ export class Rope<Item extends Atom> {
   static union<Item extends Atom>([first = Rope.of<Item>([]), ...others]: readonly Rope<Item>[]): Rope<Item> {
     const base = first.mayRepeat ? Rope.of(distinct(first.toArray())) : first;
     const additions = others.flatMap((other) => {
-      const { removed, added } = other.differenceTo(base);
-      return missingFrom(added, removed);
+      const { removed: fromOther, added: fromBase } = other.differenceTo(base);
+      // What `other` has, and `base` lacks.
+      return missingFrom(fromBase, fromOther);
     });
     return base.spliced(base.length, 0, distinct(additions));
   }
@@ -63,7 +61,6 @@ export class Rope<Item extends Atom> {
 
   /**
    * Replaces `count` items. Positions past the end mean the end. Returns the same rope if there's nothing to do.
-   *
    * @param inserted atoms that aren't in the rope yet
    */
   spliced(position: number, count: number, inserted: readonly Item[]): Rope<Item> {
@@ -81,19 +78,21 @@ export class Rope<Item extends Atom> {
     return new Rope(chunks, this.length - (to - from) + inserted.length, this.mayRepeat);
   }
 
+  /**
+   * The atoms that only this rope has (`removed`), and those that only `other` has (`added`). An atom in both lists
+   * counts as unchanged.
+   */
   differenceTo(other: Rope<Item>): FieldDifference<Item> {
     const [oldChunks, newChunks] = withoutSharedObjects(this.chunks, other.chunks);
     const [removed, added] = withoutSharedObjects(concatChunks(oldChunks), concatChunks(newChunks));
     if (!this.mayRepeat || removed.length === 0) return { removed, added };
     // A removed atom may still be there a second time, in a chunk that both ropes share. Listing it as added too makes
     // it count as unchanged.
-    const edits = new Set(removed.map(({ edit }) => edit));
-    return { removed, added: added.concat(other.toArray().filter(({ edit }) => edits.has(edit))) };
+    const removedEdits = new Set(removed.map(({ edit }) => edit));
+    return { removed, added: added.concat(other.toArray().filter(({ edit }) => removedEdits.has(edit))) };
   }
 
-  /**
-   * The index of the chunk with this position, or else of the last chunk, and the position at which that chunk starts.
-   */
+  /** The chunk that holds this position, or else the last chunk. `start` is the position of its first item. */
   private chunkAt(position: number): { readonly chunkIndex: number; readonly start: number } {
     const { chunks } = this;
     let [chunkIndex, start] = [0, 0];
@@ -127,7 +126,7 @@ export function withoutCommonEnds<Part>(a: readonly Part[], b: readonly Part[]):
 
 /** Both lists without the objects that are in both. */
 function withoutSharedObjects<Part>(a: readonly Part[], b: readonly Part[]): [Part[], Part[]] {
-  // Most edits leave both ends alone, and skipping these is quicker than putting them into sets.
+  // Most edits leave both ends alone, and skipping the ends is quicker than putting them into sets.
   const [restOfA, restOfB] = withoutCommonEnds(a, b);
   if (restOfA.length === 0 || restOfB.length === 0) return [restOfA, restOfB];
   const [inA, inB] = [new Set(restOfA), new Set(restOfB)];

@@ -3,8 +3,8 @@ import { hasSeenId, type FieldKind } from './edit.ts';
 import { WholeValues, type FieldVersion } from './whole-values.ts';
 
 /**
- * Siblings, as in Dynamo and Riak: concurrent values are all kept until somebody who has read them writes a new one.
- * Nothing is ever lost, but readers have to make sense of several values.
+ * Siblings, as in Dynamo and Riak: concurrent values of a field, such as a whole text, are all kept until somebody who
+ * has read them writes a new one. Nothing is ever lost, but readers have to make sense of several values.
  *
  * It uses dotted version vectors (Preguiça, Baquero, Almeida, Fonte and Gonçalves, 2010): each value has the id of its
  * write, its dot, and the version vector of what its author had seen. With the vector alone, two writes that had seen
@@ -14,11 +14,13 @@ export class Siblings extends WholeValues {
   readonly name = 'siblings';
 
   constructor() {
-    // Siblings need no clock.
-    super(null);
+    super(/* hybridClock */ null);
   }
 
-  /** Reads all siblings joined together, and also lists them one by one, as versions that conflict. */
+  /**
+   * Reads all siblings joined together, and also lists them one by one (`versions`), each as its letters or items.
+   * Their dots form one group of conflicting writes.
+   */
   override read(field: string, kind: FieldKind): FieldContent {
     const dots = this.currentVersionsOf(field).map(({ id }) => ({ edit: id, index: 0 }));
     const versions = this.currentVersionsOf(field).map(({ pieces }) => pieces.toArray());

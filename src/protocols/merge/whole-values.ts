@@ -27,13 +27,11 @@ import {
 import { Rope } from './rope.ts';
 
 /**
- * The base of the engines that treat a whole text, list or counter as one value, which an edit reads, changes and
- * writes back. Each such write makes a new version of the field.
+ * The base of the merge engines that treat each field of the shared board, even a whole text, list or counter, as one
+ * value, which an edit reads, changes and writes back. Each such write makes a new version of the field.
  */
 
-/**
- * One letter (UTF-16 unit), increment, item or value, with its content. As an `Atom`, it names the edit that added it.
- */
+/** One letter (UTF-16 unit), increment, item or value. As an `Atom`, it names the edit that added it. */
 export interface Piece extends Atom {
   readonly content: Scalar;
 }
@@ -48,6 +46,7 @@ export interface FieldVersion {
   readonly pieces: Rope<Piece>;
 }
 
+/** An operation is what other replicas get along with an edit, to repeat its write. */
 const decodeOperation = decoderOf(
   v.object({
     /** The ids of the versions that this write has read, and writes over. */
@@ -57,7 +56,7 @@ const decodeOperation = decoderOf(
   }),
 );
 
-/** What last write wins and siblings have in common. They differ in which versions they keep. */
+/** Last write wins keeps one version of a field, and ‘siblings’ keeps all concurrent ones. They share the rest. */
 export abstract class WholeValues extends MergeEngine {
   private readonly clock: Pick<HybridClock, 'tick' | 'receive'> | null;
   private readonly history = new VersionHistory();
@@ -121,6 +120,7 @@ export abstract class WholeValues extends MergeEngine {
     );
   }
 
+  /** Returns false, without any effect, if the history refuses `baseIds`. */
   private write(edit: Edit, baseIds: readonly EditId[], hybridTime: HybridTime | null): boolean {
     if (!this.history.add(edit, baseIds)) return false;
     const [id, field] = [editIdOf(edit), fieldIdOf(edit.action)];
@@ -134,12 +134,12 @@ export abstract class WholeValues extends MergeEngine {
 
 /** Applies an action to a field's pieces. Returns the same array if there's nothing to do. */
 export function applyToPieces(action: BoardAction, editId: EditId, before: Pieces): Pieces {
-  const rope = Rope.of(before, true);
+  const rope = Rope.of(before, /* mayRepeat */ true);
   const after = applyToRope(action, editId, rope);
   return after === rope ? before : after.toArray();
 }
 
-/** `applyToPieces` for a rope. */
+/** Returns `before` itself if there's nothing to do. */
 function applyToRope(action: BoardAction, editId: EditId, before: Rope<Piece>): Rope<Piece> {
   const piece = (content: Scalar, index = 0): Piece => ({ edit: editId, index, content });
   switch (action.do) {
@@ -153,7 +153,7 @@ function applyToRope(action: BoardAction, editId: EditId, before: Rope<Piece>): 
       return before.filter(({ content }) => content !== action.item);
     case 'type': {
       const freeLength = Math.max(0, MAX_POSITION - before.length);
-      // By UTF-16 units, like positions.
+      // The text is split into UTF-16 units, because positions count those.
       const typed = action.text.slice(0, freeLength).split('').map(piece);
       return before.spliced(action.position, 0, typed);
     }
@@ -172,9 +172,9 @@ function applyToRope(action: BoardAction, editId: EditId, before: Rope<Piece>): 
 }
 
 /**
- * Concurrent versions of a text are displayed one after the other, so they repeat what they share, and double with
- * every new conflict: thirty people typing at once would fill a computer's memory within seconds. So in texts longer
- * than this, a page or two, each letter is displayed once.
+ * As siblings, concurrent versions of a text are displayed one after the other, so they repeat what they share, and
+ * double with every new conflict: thirty people typing at once would fill a computer's memory within seconds. So in
+ * texts longer than this, a page or two, each letter is displayed once.
  */
 export const MAX_DOUBLED_LENGTH = 4_000;
 
@@ -185,15 +185,12 @@ function joinVersions(kind: FieldKind, versions: readonly Rope<Piece>[]): Rope<P
   return kind === 'text' && length <= MAX_DOUBLED_LENGTH ? Rope.concat(versions) : Rope.union(versions);
 }
 
-/**
- * How many versions are cached. Most writes read some replica's newest version, and this leaves one or two for each
- * replica in a class of thirty.
- */
+/** Most writes read some replica's newest version. This leaves one or two for each replica in a class of thirty. */
 const MAX_CACHED_VERSIONS = 64;
 
 interface VersionRecipe {
   readonly action: BoardAction;
-  /** The ids of the versions that it has read. */
+  /** The ids of the versions that the write has read. */
   readonly baseIds: readonly EditId[];
   readonly arrivalIndex: number;
 }

@@ -1,6 +1,6 @@
 import type { EngineName } from './engine.ts';
 
-/** The names and descriptions that pages show for each merge engine. */
+/** The names and descriptions that pages show for each merge engine: a way of merging concurrent edits. */
 
 interface EngineWords {
   readonly name: string;
@@ -8,11 +8,11 @@ interface EngineWords {
   readonly subject: string;
   /** Its rule for two concurrent writes of the same value. */
   readonly rule: string;
-  /** Why this engine has lost a write, in a few words. */
+  /** Why this engine has lost a write, in a few words. It's just 'gone' for engines that shouldn't lose any. */
   readonly lossReason: string;
 }
 
-/** Tells a student or teacher that an engine has thrown. */
+/** Tells a student or teacher that an engine has thrown. Each engine is a row in the table that compares them. */
 export function failureSentence(engine: EngineName, reason: string): string {
   return `${ENGINE_WORDS[engine].subject} stopped with an error, so that row is missing. The other ways of merging go on. The error was: ${reason}`;
 }

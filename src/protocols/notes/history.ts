@@ -3,7 +3,7 @@ import { shortened } from '../../node/trace/shortened.ts';
 import { tickOf } from '../../node/trace/node-history.ts';
 import type { Annotation } from '../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { MAX_CAPACITY } from '../../node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 import { MAX_CLOCK_COUNT, type NoteVector } from './notes.ts';
 
@@ -16,16 +16,16 @@ export interface WrittenNote {
   /** Identifies the note: its author's id, and the author's own entry in `vector`. */
   readonly key: string;
   readonly author: NodeId;
-  /** Null for everybody. */
+  /** Null if the note is for everybody. */
   readonly to: NodeId | null;
   readonly text: string;
   readonly vector: NoteVector;
   readonly lamport: number;
   /** The author's wall clock, which may be wrong. */
   readonly wallClockMs: Milliseconds;
-  /** When it was really written, by the trace's clock. */
+  /** When it was really written, on the clock that all recorded events share. */
   readonly at: Milliseconds;
-  /** The place of the writing among its node's events. A later event has a higher tick. */
+  /** The sequence number of the writing among the author's events. */
   readonly tick: number;
   /** When each node first read it. */
   readonly readers: ReadonlyMap<NodeId, { readonly at: Milliseconds; readonly tick: number }>;
@@ -47,14 +47,15 @@ const wroteSchema = v.object({
   text: v.string(),
   vector: v.pipe(
     v.string(),
-    v.maxLength(MAX_ENTRY_LENGTH * MAX_CAPACITY),
+    v.maxLength(MAX_ENTRY_LENGTH * MAX_ROOM_CAPACITY),
     v.regex(/^\w{10}:\d{1,9}( \w{10}:\d{1,9})*$/),
   ),
   lamport: countSchema,
 });
+/** Names the note that was read: its author, and the author's own entry in its vector. */
 const readSchema = v.object({ from: nodeIdSchema, number: countSchema });
 
-/** What `writtenNotesOf` needs of an event. A lab can give it its own events in this form. */
+/** `kind` is 'wrote' or 'read', and `detail` should fit `wroteSchema` or `readSchema`. */
 export type ClockEvent = Pick<
   Annotation,
   'node' | 'incarnation' | 'sequence' | 'at' | 'wallClockMs' | 'kind' | 'detail'
@@ -62,7 +63,7 @@ export type ClockEvent = Pick<
 
 /**
  * @param events sorted by time
- * @param edition goes up each time the teacher resets the clocks. Null means the latest event's, as for a recording
+ * @param edition goes up each time the teacher resets the clocks. Null means that of the latest event
  * @returns each writer's latest notes, in the order in which they were written
  */
 export function writtenNotesOf(events: readonly ClockEvent[], edition: number | null): WrittenNote[] {
@@ -102,11 +103,11 @@ export function writtenNotesOf(events: readonly ClockEvent[], edition: number | 
 
 /** Each node's latest `MAX_NOTES_PER_WRITER` events of writing a note, in their order. */
 function latestWriteEvents(events: readonly ClockEvent[]): ClockEvent[] {
-  const counts = new Map<NodeId, number>();
+  const writeCounts = new Map<NodeId, number>();
   const latestFirst = events.toReversed().filter(({ node, kind }) => {
     if (kind !== 'wrote') return false;
-    counts.set(node, (counts.get(node) ?? 0) + 1);
-    return counts.get(node)! <= MAX_NOTES_PER_WRITER;
+    writeCounts.set(node, (writeCounts.get(node) ?? 0) + 1);
+    return writeCounts.get(node)! <= MAX_NOTES_PER_WRITER;
   });
   return latestFirst.reverse();
 }
@@ -118,10 +119,7 @@ function parseVector(text: string): NoteVector {
 
 export type CausalRelation = 'before' | 'after' | 'concurrent';
 
-/**
- * How the note with vector `a` relates to another note with vector `b`. It came before if none of its entries is
- * larger.
- */
+/** Note `a` came before note `b` if no entry of its vector is larger than the same entry of `b`. */
 export function causalRelation(a: NoteVector, b: NoteVector): CausalRelation {
   const isAtMost = (one: NoteVector, other: NoteVector) =>
     Object.entries(one).every(([id, count]) => count <= (other[id] ?? 0));

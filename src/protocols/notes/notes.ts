@@ -3,7 +3,7 @@ import { MAX_EDITION } from '../../room/protocol-options.ts';
 import type { Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Json, NodeId } from '../../node/vocabulary.ts';
-import { MAX_CAPACITY } from '../../node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 import type { Delivery, Gossip } from '../gossip/gossip.ts';
 
@@ -30,14 +30,14 @@ const entryKeySchema: v.GenericSchema<string, string> = nodeIdSchema;
 
 const clocksSchema = v.object({
   edition: integerUpTo(MAX_EDITION),
-  vector: v.pipe(v.record(entryKeySchema, integerUpTo(MAX_CLOCK_COUNT)), v.maxEntries(MAX_CAPACITY)),
+  vector: v.pipe(v.record(entryKeySchema, integerUpTo(MAX_CLOCK_COUNT)), v.maxEntries(MAX_ROOM_CAPACITY)),
   lamport: integerUpTo(MAX_CLOCK_COUNT),
 });
-/** What travels with a note: its writer's clocks, and its recipient, or null for everybody. */
+/** Gossip carries this beside a note's payload: the writer's clocks, and the recipient (null for everybody). */
 const stampSchema = v.object({ ...clocksSchema.entries, to: v.nullable(nodeIdSchema) });
 
 export interface NoteClocks {
-  /** Goes up each time the teacher resets the clocks. Notes of another edition don't change them. */
+  /** Goes up each time the teacher resets the clocks. Notes of another edition change no clock. */
   readonly edition: number;
   readonly vector: NoteVector;
   readonly lamport: number;
@@ -45,10 +45,7 @@ export interface NoteClocks {
 
 const INITIAL_CLOCKS: NoteClocks = { edition: 0, vector: {}, lamport: 0 };
 
-/**
- * Where the clocks are saved. They count what a person did, so they're kept with the node's identity, and not on its
- * disk, which the teacher can wipe.
- */
+/** The clocks count what a person did, so they're saved apart from the node's disk, which the teacher may wipe. */
 export interface ClockStorage {
   load(): unknown;
   /** Saves at once. */
@@ -89,8 +86,8 @@ export class Notes implements Protocol<never> {
   }
 
   /**
-   * Writes a note to one node, or to everybody if `to` is null. If it throws `UnfitPayload`, the clocks haven't
-   * changed.
+   * Writes a note to one node, or to everybody if `to` is null. If gossip can't carry the payload, it throws
+   * `UnfitPayload`, and the clocks haven't changed.
    */
   write(payload: Json, to: NodeId | null): { readonly id: string } {
     const { self } = this.host;
@@ -119,7 +116,7 @@ export class Notes implements Protocol<never> {
     const { edition, lamport } = this.clocks;
     const vector = { ...this.clocks.vector };
     // One entry stays free for this node.
-    let freeEntries = MAX_CAPACITY - 1 - Object.keys(vector).length;
+    let freeEntries = MAX_ROOM_CAPACITY - 1 - Object.keys(vector).length;
     for (const [id, count] of Object.entries(stamp.vector)) {
       // Nobody knows better than this node how many notes it has written.
       if (id === this.host.self || count <= (vector[id] ?? 0)) continue;
@@ -135,9 +132,7 @@ export class Notes implements Protocol<never> {
   }
 }
 
-/**
- * A vector as a text such as 'a1b2c3d4e5:2 f6g7h8j9k0:1', because an annotation in the trace can't hold nested objects.
- */
+/** Gives a text such as 'a1b2c3d4e5:2 f6g7h8j9k0:1', because the trace's annotations can't hold nested objects. */
 export function vectorAsText(vector: NoteVector): string {
   return Object.entries(vector)
     .map((entry) => entry.join(':'))
@@ -149,7 +144,7 @@ export function notesProtocolOver(gossip: Gossip, storage: ClockStorage): Protoc
     name: 'notes',
     version: 1,
     schema: v.never(),
-    // The reliable, ordered data channel. It isn't used, because gossip carries the notes.
+    // The lane (data channel) is never used, because gossip carries the notes.
     lane: 'stream',
     create: (host) => new Notes(host, gossip, storage),
   };

@@ -2,12 +2,12 @@ import { configurationNameOf } from '../../room/founding.ts';
 import type { Cancel, Detail, Host } from '../../node/runtime/host.ts';
 import { MIN_VISIBLE_TIMEOUT_MS } from '../../node/trace/election-annotations.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { RaftMessage, ConfigurationId } from './messages.ts';
+import type { RaftWireMessage, ConfigurationId } from './messages.ts';
 import type { RaftRole } from './roles.ts';
 
 /** A node's role, and who it believes to be the leader. The console shows it. */
 export interface ElectionState {
-  /** Null while the class has no configuration. */
+  /** Null until the class has set up Raft. */
   readonly algorithm: 'raft' | null;
   readonly role: RaftRole;
   readonly leader: NodeId | null;
@@ -16,7 +16,6 @@ export interface ElectionState {
 
 /** What a student's page shows of the election. */
 export interface ElectionView extends Omit<ElectionState, 'algorithm'> {
-  /** The node that this one has voted for in this term. */
   readonly votedFor: NodeId | null;
   /** How much of the election timeout is left, in milliseconds and as a fraction from 1 to 0. Null while none runs. */
   readonly timer: { readonly leftMs: Milliseconds; readonly share: number } | null;
@@ -34,15 +33,14 @@ interface AnnotationContext {
  * configuration (the set of members, with its own log) in which it happened.
  */
 export class RaftAnnotations {
-  private readonly host: Host<RaftMessage>;
+  private readonly host: Host<RaftWireMessage>;
   private readonly context: () => AnnotationContext;
   private readonly listeners = new Set<() => void>();
-  /** The configuration and state that were recorded last, as JSON. */
-  private lastRecorded = '';
-  /** The current election timeout: its whole length (0 for none), and when it ends. */
-  private timeout = { totalMs: 0, endsAt: 0 };
+  private lastStateJson = '';
+  /** `totalMs` is 0 while no timeout runs. */
+  private electionTimeout = { totalMs: 0, endsAt: 0 };
 
-  constructor(host: Host<RaftMessage>, context: () => AnnotationContext) {
+  constructor(host: Host<RaftWireMessage>, context: () => AnnotationContext) {
     this.host = host;
     this.context = context;
   }
@@ -59,13 +57,14 @@ export class RaftAnnotations {
    * nobody could watch them run down.
    */
   setElectionTimeout(totalMs: Milliseconds): void {
-    if (Math.max(totalMs, this.timeout.totalMs) >= MIN_VISIBLE_TIMEOUT_MS)
+    // In a `waits` event, `ofMs` is the timeout's whole length.
+    if (Math.max(totalMs, this.electionTimeout.totalMs) >= MIN_VISIBLE_TIMEOUT_MS)
       this.add('waits', { leftMs: totalMs, ofMs: totalMs });
-    this.timeout = { totalMs, endsAt: this.host.monotonic() + totalMs };
+    this.electionTimeout = { totalMs, endsAt: this.host.monotonic() + totalMs };
   }
 
   get timer(): ElectionView['timer'] {
-    const { totalMs, endsAt } = this.timeout;
+    const { totalMs, endsAt } = this.electionTimeout;
     const leftMs = Math.max(0, endsAt - this.host.monotonic());
     return totalMs === 0 ? null : { leftMs, share: leftMs / totalMs };
   }
@@ -74,9 +73,9 @@ export class RaftAnnotations {
   roleMayHaveChanged(): void {
     const { configuration, state } = this.context();
     if (configuration === null) return;
-    const role = JSON.stringify([configurationNameOf(configuration), state]);
-    if (role === this.lastRecorded) return;
-    this.lastRecorded = role;
+    const stateJson = JSON.stringify([configurationNameOf(configuration), state]);
+    if (stateJson === this.lastStateJson) return;
+    this.lastStateJson = stateJson;
     this.add('role', { ...state });
     for (const listener of this.listeners) listener();
   }

@@ -21,7 +21,7 @@ interface Seeking {
 
 /**
  * Gets a node its first Raft configuration (a set of members, with a log). A class has none until somebody uses the
- * store. Then a node asks its neighbours, and if none has one, it founds one: it creates it by itself. In a class that
+ * store. Then a node asks its neighbours, and if none has a configuration, it founds (creates) one. In a class that
  * is too large for a full mesh, only a few nodes may do so, the founders.
  *
  *     idle ── a call needs a configuration ──► seeking ── a neighbour has one, or this node founds it ──► idle
@@ -40,16 +40,13 @@ export class Bootstrap {
     return this.state.name === 'seeking';
   }
 
-  /**
-   * Runs `call` as soon as the node has a configuration.
-   *
-   * @returns false if too many calls are waiting already
-   */
+  /** Runs `call` as soon as the node has a configuration. Returns false if too many calls are waiting already. */
   whenConfigured(call: () => void): boolean {
     const { context, state } = this;
     if (context.configuration !== null) call();
     else if (state.name === 'idle') {
       this.state = { name: 'seeking', since: context.host.monotonic(), waitingCalls: [call] };
+      // Each reply also says which configuration its sender is in, if any.
       context.askAllWhoLeads();
     } else if (state.waitingCalls.length < MAX_WAITING_CALLS) state.waitingCalls.push(call);
     else return false;
@@ -72,6 +69,7 @@ export class Bootstrap {
   foundIfDue(): void {
     const { context, state } = this;
     if (context.configuration !== null || state.name !== 'seeking') return;
+    // `timeoutFactor` stretches all of Raft's timeouts, for example in the teacher's slow motion.
     const waitedMs = (context.host.monotonic() - state.since) / context.timeoutFactor;
     const founders = context.founders();
     if (founders === null) this.foundInSmallClass(waitedMs);
@@ -94,6 +92,7 @@ export class Bootstrap {
     const turnAfterMs = founders.indexOf(self) * FOUNDERS_TURN_MS;
     const others = founders.filter((id) => id !== self);
     const minAnswers = waitedMs < ALL_FOUNDERS_MS + turnAfterMs ? others.length : founders.length / 2;
+    // Founders that have been silent for longer than `MAX_SEEK_MS` don't become members.
     if (waitedMs >= turnAfterMs && this.haveNoConfiguration(others, minAnswers))
       this.context.foundConfiguration(MAX_SEEK_MS);
   }

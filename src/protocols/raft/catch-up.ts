@@ -22,7 +22,8 @@ const MAX_VERIFY_MS: Milliseconds = 2_400;
 /**
  * Decides whether to follow other nodes into another Raft configuration (a fixed set of members, with a log). Anybody
  * can claim that there's a newer one, so the claim alone isn't enough. A lineage is a chain of configurations that each
- * began the next through its log, and `epoch` counts them.
+ * began the next through its log, and `epoch` counts them. A configuration's `by` is the node that is to lead it first,
+ * and its `slowdown` stretches its timeouts in a large class.
  *
  *     settled ── a claim that it can't believe yet ──► verifying ── it asks its neighbours ──► settled
  *
@@ -60,13 +61,14 @@ export class CatchUp {
         ({ configuration }) => configuration && this.consider(from, configuration),
         replyTimeoutMs,
       );
-    else if (configuration !== null && isNewer(configuration, peerConfiguration)) rpc.announce(from, configuration);
+    else if (configuration !== null && isNewer(configuration, peerConfiguration))
+      rpc.announceConfiguration(from, configuration);
     else this.verifyNewConfiguration();
   }
 
   /** Another node has sent a whole configuration. This node adopts it if it may, and otherwise asks its neighbours. */
   consider(from: NodeId, next: Configuration): void {
-    // All neighbours send the same one, and hashing it takes a while. So the cheap check comes first.
+    // All neighbours send the same configuration, and hashing it takes a while. So the cheap check comes first.
     if (isSameConfiguration(next, this.context.configuration) || next.hash !== configurationHash(next)) return;
     if (this.mayFollow(from, next)) this.context.adopt(next);
     else this.verifyNewConfiguration();
@@ -80,7 +82,8 @@ export class CatchUp {
     const { configuration, member, host } = this.context;
     const members = configuration?.members.map(nodeIdIn) ?? [];
     const linked = members.filter((id) => host.neighbours().includes(id));
-    return member === null && linked.length >= 2 ? linked : members;
+    const isNonVoting = member === null;
+    return isNonVoting && linked.length >= 2 ? linked : members;
   }
 
   private verifyNewConfiguration(): void {
@@ -102,10 +105,11 @@ export class CatchUp {
     if (current === null) return true;
     const isLater = isNewer(next, current);
     if (isLater) {
-      // A node without a leader follows at once if somebody has pressed ‘Re-elect’ for that configuration's first
-      // leader, if the teacher has removed a node, or if it has waited very long.
-      const isRequestedLeader = next.by.id === takeover.order?.by.id && context.leader === null;
-      if (isRequestedLeader || takeover.expectsRepair || context.leaderlessMs >= FOLLOW_ANYBODY_AFTER_MS) return true;
+      // A node without a leader needs no proof if somebody has pressed the ‘Re-elect’ button for that configuration's
+      // first leader, if nobody has led since the teacher removed a node, or if it has waited very long.
+      const isRequestedLeader = next.by.id === takeover.lastReElect?.by.id && context.leader === null;
+      if (isRequestedLeader || takeover.isLeaderlessAfterRemoval || context.leaderlessMs >= FOLLOW_ANYBODY_AFTER_MS)
+        return true;
       if (from === context.state().leader || this.hasMajorityMovedTo(next.lineage, current)) return true;
     }
     if (next.lineage === current.lineage) return false;
@@ -125,7 +129,7 @@ export class CatchUp {
     return moved.length >= majorityOf(trustedMembers.length);
   }
 
-  /** Null if that node has none, or hasn't said so lately. */
+  /** Null if that node has no configuration, or hasn't been heard from lately. */
   private reportedConfiguration(id: NodeId): ConfigurationId | null {
     const { rpc, timeoutFactor } = this.context;
     return rpc.silentMs(id) < STATUS_TTL_MS * timeoutFactor ? rpc.statusOf(id)!.configuration : null;

@@ -5,12 +5,10 @@ import { RECONFIGURE_AT_LENGTH } from './member.ts';
 import { type RequestMessage, nodeIdIn, type RequestOf } from './messages.ts';
 import type { Reconfiguration } from './reconfiguration.ts';
 
-/** How many watches a leader keeps open. It stops a loop that somebody has typed into the console. */
+/** How many watches a leader keeps open. The limit stops a loop that somebody has typed into the console. */
 const MAX_WATCHES = 4_096;
 
-/**
- * The leader ends a lease after this many times its length, because its clock may be 5% fast and the owner's 5% slow.
- */
+/** The leader stretches a lease by this factor, because its clock may be 5% fast and the owner's 5% slow. */
 const LEASE_DRIFT_FACTOR = 1.125;
 
 /**
@@ -31,6 +29,7 @@ export class ClientRequests {
   private readonly pendingWrites = new Set<string>();
   /** The open watches, by node and path. Each callback handles its request again. */
   private readonly watches = new Map<string, () => void>();
+  /** The sequence number of the last `expire` operation, by which the leader ends a lease. */
   private expiryCount = 0;
 
   constructor(context: RaftContext, reconfiguration: Reconfiguration) {
@@ -46,9 +45,10 @@ export class ClientRequests {
   handle(from: NodeId, message: RequestMessage, request: RequestOf<'command'>): void {
     const { context } = this;
     const { number, operation } = request;
-    const answer = (result: StoreReply | null) =>
-      context.rpc.answer(from, message, { to: 'command', result, leader: context.leader });
-    // The leader names the client itself, so that no node can act as another.
+    // A reply's `to` is the kind of request that it answers.
+    const answer = (reply: StoreReply | null) =>
+      context.rpc.answer(from, message, { to: 'command', reply, leader: context.leader });
+    // The leader derives the client's name from the sender, so that no node can act as another.
     const client = `${from}.${message.incarnation}`;
     const claimsOtherOwner = operation.kind === 'create' && operation.owner !== null && operation.owner !== client;
     if (!this.reconfiguration.takesCommands || claimsOtherOwner || operation.kind === 'expire') return answer(null);
@@ -66,12 +66,13 @@ export class ClientRequests {
 
     // The suffix keeps the sequence numbers of a node's calls apart from those of its expiries.
     const command = { client: `${client}.call`, number, operation };
-    const earlierReply = context.tree.replyTo(command);
+    const earlierReply = context.tree.earlierReplyTo(command);
     if (earlierReply !== null) return answer(earlierReply);
     const key = `${client} ${number}`;
     if (this.pendingWrites.has(key)) return;
     if (!this.hasRoomInLog) return answer(null);
     if (operation.kind !== 'look') this.pendingWrites.add(key);
+    // `member` is this node's running Raft.
     context.member!.propose(command, (reply) => {
       this.pendingWrites.delete(key);
       answer(reply);
@@ -94,7 +95,7 @@ export class ClientRequests {
       // An owner is written `id.incarnation`.
       const hasRestarted = (rpc.statusOf(id)?.incarnation ?? 0) > Number(owner.slice(id.length + 1));
       // Silence only counts since this node took over, because an earlier leader may have heard from the owner until
-      // then.
+      // then. Leases are stretched by `slowMotion`, the factor by which the teacher has slowed Raft down.
       const measuredMs = Math.min(rpc.silentMs(id), host.monotonic() - leadingSince) / slowMotion;
       const silentMs = hasRestarted ? Number.MAX_SAFE_INTEGER : Math.floor(measuredMs / LEASE_DRIFT_FACTOR);
       if (silentMs < leaseMs || !this.hasRoomInLog) continue;
@@ -104,6 +105,7 @@ export class ClientRequests {
     }
   }
 
+  /** At `RECONFIGURE_AT_LENGTH` entries, the log takes no more commands, and the leader begins a new one. */
   private get hasRoomInLog(): boolean {
     return this.reconfiguration.takesCommands && this.context.member!.logLength < RECONFIGURE_AT_LENGTH;
   }

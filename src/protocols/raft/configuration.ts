@@ -8,7 +8,10 @@ import { type Configuration, type ConfigurationId, MAX_CARRIED_OVER } from './me
  * state of the store that this log starts from.
  */
 
-/** Only the fields that identify a configuration, without its members and state. */
+/**
+ * Leaves out a configuration's members and state. `epoch` counts configurations, `by` is the node that is to lead this
+ * one first, and `lineage` names the chain of configurations that this one continues.
+ */
 export function configurationIdOf(configuration: Configuration | null): ConfigurationId | null {
   if (configuration === null) return null;
   const { epoch, by, lineage, hash } = configuration;
@@ -20,6 +23,7 @@ export function isSameConfiguration(a: ConfigurationId | null, b: ConfigurationI
   return a.hash === b.hash && configurationNameOf(a) === configurationNameOf(b);
 }
 
+/** `slowdown` multiplies the configuration's timeouts, and `entriesBefore` counts the entries of all earlier logs. */
 export function configurationHash({
   members,
   slowdown,
@@ -35,9 +39,8 @@ export function withHash(configuration: Omit<Configuration, 'hash'>): Configurat
 }
 
 /**
- * The term or log index that the next configuration starts from. Both go on rising from one configuration to the next,
- * but only so that people can follow them. Raft doesn't need that, so a number that a Byzantine node has made huge
- * starts again at 0.
+ * The term or log index that the next configuration starts from. Both keep rising only so that people can follow them.
+ * Raft doesn't need that, so a number that a Byzantine node has made huge starts again at 0.
  */
 export function carryOver(count: number): number {
   return count <= MAX_CARRIED_OVER ? count : 0;

@@ -2,7 +2,7 @@ import type { Host } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Tree } from '../store/tree.ts';
 import type { RaftMember } from './member.ts';
-import type { Configuration, RaftMessage } from './messages.ts';
+import type { Configuration, RaftWireMessage } from './messages.ts';
 import type { ElectionState, RaftAnnotations } from './annotations.ts';
 import type { Rpc } from './rpc.ts';
 
@@ -12,7 +12,7 @@ import type { Rpc } from './rpc.ts';
  * its own. To found one is to create it from one node's copy of the store, and not through an earlier one's log.
  */
 export interface RaftContext {
-  readonly host: Host<RaftMessage>;
+  readonly host: Host<RaftWireMessage>;
   /** The replicated state machine: this node's copy of the store. */
   readonly tree: Tree;
   readonly rpc: Rpc;
@@ -21,7 +21,7 @@ export interface RaftContext {
   /** Null until the node has founded the first configuration, or heard of one. */
   readonly configuration: Configuration | null;
   /** When this node entered its configuration, by its monotonic clock. */
-  readonly enteredAt: Milliseconds;
+  readonly configurationEnteredAt: Milliseconds;
   readonly members: readonly NodeId[];
   /** This node's Raft. Null unless it's a member of the configuration. */
   readonly member: RaftMember | null;
@@ -33,13 +33,10 @@ export interface RaftContext {
 
   /** How many times slower the teacher has made elections, so that people can follow them. */
   readonly slowMotion: number;
-  /**
-   * Every timeout is multiplied by this: `slowMotion`, times the slowdown that is fixed in the current configuration.
-   */
+  /** Every timeout is multiplied by this: `slowMotion`, times the configuration's slowdown for the class size. */
   readonly timeoutFactor: number;
   /** Extra time that this node gives others while its own timers fire late, which shows that the machine is busy. */
   readonly graceMs: Milliseconds;
-  /** How long to wait for the reply to an RPC. */
   readonly replyTimeoutMs: Milliseconds;
 
   /** Whether the failure detector has declared that node dead. It may be wrong. */
@@ -47,10 +44,8 @@ export interface RaftContext {
   /** Neither suspected nor declared dead. */
   isAlive(id: NodeId): boolean;
   maxMembers(): number;
-  /**
-   * How many times slower the next configuration should run. It grows with the class, whose nodes share one network.
-   */
-  slowdown(): number;
+  /** How many times slower the next configuration should run, since a larger class shares the same network. */
+  slowdownForClassSize(): number;
   /**
    * The nodes that may found the first configuration of a class that is too large for a full mesh. Every node computes
    * the same list. Null in a smaller class, where any node may.
@@ -71,9 +66,9 @@ export interface RaftContext {
   adopt(next: Configuration): void;
 }
 
-// Timeouts that several of those state machines share. Each is multiplied by `timeoutFactor`.
+// Timeouts that several state machines around Raft share. Each is multiplied by `timeoutFactor`.
 
-/** A node that has been silent for this long may be gone. It's used where a longer wait could cost the majority. */
+/** A node that has been silent for this long may be gone. The leader drops such a member if the majority is at risk. */
 export const SHORT_SILENCE_MS: Milliseconds = 1_000;
 
 /** If nobody has been elected after this long, a majority of the members is probably gone. */

@@ -2,16 +2,16 @@ import type { Cancel } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
 /**
- * The contract between an implementation of Raft and the node that runs it. `raft.ts` implements it, and so do students
- * in the project build-raft. Their code uses these names, so they can't change.
+ * The contract between a Raft (`election-and-replication.ts`, or a student's own) and the node that runs it. Students'
+ * code uses these names, so they can't change.
  */
 
 /** A client's operation on the replicated key-value store. */
 export interface Command {
-  /** The client's id. */
   readonly client: string;
   /** The client's sequence number. A retried command has the same one, so that it takes effect once. */
   readonly number: number;
+  /** `append` adds `value` to the end of the key's present value. */
   readonly does: 'get' | 'put' | 'append';
   readonly key: string;
   readonly value: string;
@@ -58,7 +58,7 @@ export interface Persisted {
 /** All that a Raft can ask of its node: time, randomness, messages and the disk. */
 export interface Host {
   readonly self: NodeId;
-  /** All members of the configuration, this node included. */
+  /** All of Raft's members, this node included. */
   readonly group: readonly NodeId[];
   readonly others: readonly NodeId[];
   /** Uniform in [0, 1). */
@@ -67,7 +67,7 @@ export interface Host {
   after(delayMs: Milliseconds, callback: () => void): Cancel;
   /** The state that this node has saved, in this incarnation or before a crash. */
   readonly persisted: Partial<Persisted>;
-  /** Messages that are sent afterwards wait until this is on disk. */
+  /** Messages that are sent afterwards wait until the changes are on disk. */
   persist(changes: Partial<Persisted>): void;
   /** Sends an RPC. The answer may come late, or never. */
   ask<M extends 'vote' | 'append'>(

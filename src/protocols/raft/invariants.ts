@@ -10,21 +10,22 @@ import type { NodeId } from '../../node/vocabulary.ts';
 /** How many configurations are remembered. A lesson has some dozens. */
 export const MAX_CONFIGURATIONS = 64;
 
-/** How many claims are remembered for each configuration: enough for hours of a busy log. */
+/** How many `RaftClaim`s are remembered for each configuration: enough for hours of a busy log. */
 const MAX_CLAIMS = 40_000;
 
-export type RaftRule =
+export type RaftInvariant =
   | 'one leader a term'
   | 'terms do not fall'
   | 'one vote a term'
   | 'logs match'
+  /** An entry that is committed is never replaced or lost. */
   | 'the committed stays'
   | 'state machines agree';
 
 type NameOf = (node: NodeId) => string;
 
 export interface RaftViolation {
-  readonly rule: RaftRule;
+  readonly rule: RaftInvariant;
   readonly describe: (nameOf: NameOf) => string;
   /** The result of `describe`, with node ids in place of names. */
   readonly text: string;
@@ -33,7 +34,7 @@ export interface RaftViolation {
 }
 
 function violation(
-  rule: RaftRule,
+  rule: RaftInvariant,
   events: RaftViolation['events'],
   describeWith: RaftClaim['describe'],
 ): RaftViolation {
@@ -46,7 +47,8 @@ const count = v.number();
 /**
  * The events that members record about themselves. Each schema picks only the fields that the checks need. `log` covers
  * the entries `from` to `to`, `digest` is a hash of the log up to the last of them, and `state` is a hash of the state
- * machine.
+ * machine. A member records `members` whenever it starts in a configuration. Log indexes also count the entries of all
+ * earlier configurations, whose number is `entriesBefore`.
  */
 const annotationSchema = v.variant('kind', [
   v.object({ kind: v.literal('members'), voters: v.string(), entriesBefore: count }),
@@ -65,6 +67,7 @@ type RaftAnnotation = v.InferOutput<typeof annotationSchema> &
 
 /** Parses an event of a Raft member. Null for any other event, and for an invalid one: events come from other nodes. */
 export function parseRaftAnnotation(event: TraceEvent): RaftAnnotation | null {
+  // 'election' is the name of Raft's protocol.
   if (event.type !== 'annotation' || event.protocol !== 'election') return null;
   const { kind, detail } = event;
   const [annotation, member] = [v.safeParse(annotationSchema, { ...detail, kind }), v.safeParse(memberSchema, detail)];
@@ -73,9 +76,10 @@ export function parseRaftAnnotation(event: TraceEvent): RaftAnnotation | null {
 
 /** A statement by a member. All claims with the same rule and subject must have the same value. */
 interface RaftClaim {
-  readonly rule: RaftRule;
+  readonly rule: RaftInvariant;
   readonly subject: string;
   readonly value: string | number;
+  /** Describes a violation, given the names of the two nodes that disagree. */
   readonly describe: (first: string, second: string) => string;
 }
 
@@ -124,7 +128,7 @@ interface ConfigurationRecord {
 }
 
 /**
- * Finds violations of the `RaftRule`s. Events of one node come in order, and those of several in any order. Late or
+ * Finds violations of the invariants. Events of one node come in order, and those of several in any order. Late or
  * missing events cause no false alarm.
  */
 export class RaftInvariants {
@@ -148,7 +152,7 @@ export class RaftInvariants {
       this.maxClaims,
       () => new MemberHistory(),
     );
-    const disputed = claimsOf(annotation).flatMap(({ rule, subject, value, describe }) => {
+    const claimViolations = claimsOf(annotation).flatMap(({ rule, subject, value, describe }) => {
       const first = getOrCreate(configuration.claims, `${rule} ${subject}`, this.maxClaims, () => ({
         value,
         event,
@@ -158,11 +162,11 @@ export class RaftInvariants {
       first.isDisputed = true;
       return [violation(rule, [first.event, event], describe)];
     });
-    return [...disputed, ...history.add(annotation)];
+    return [...claimViolations, ...history.add(annotation)];
   }
 }
 
-/** Gets a value, or creates it. If there are too many, the oldest is forgotten. */
+/** At `limit` entries, the oldest is forgotten to make room. */
 function getOrCreate<Value>(map: Map<string, Value>, key: string, limit: number, create: () => Value): Value {
   const existing = map.get(key);
   if (existing !== undefined) return existing;
@@ -172,7 +176,7 @@ function getOrCreate<Value>(map: Map<string, Value>, key: string, limit: number,
   return value;
 }
 
-/** What one member has reported, across its restarts. It has kept its disk, so it must never take any of that back. */
+/** What one member has reported, across restarts. The member has kept its disk, so it must never take that back. */
 class MemberHistory {
   private lastEvent = { incarnation: 0, sequence: 0 };
   /** Whether the member is still reporting the entries that it has found on its disk. */
@@ -193,7 +197,7 @@ class MemberHistory {
     if (isNewIncarnation || event.sequence !== lastEvent.sequence + 1) this.lastIndexOnDisk = null;
     this.lastEvent = event;
     const { isStarting, lastIndexOnDisk } = this;
-    const retraction = (rule: RaftRule, before: TraceEvent, text: string) => [
+    const retraction = (rule: RaftInvariant, before: TraceEvent, text: string) => [
       violation(rule, [before, event], (name) => `${name} ${text}`),
     ];
 
@@ -221,7 +225,7 @@ class MemberHistory {
       const text = `came back without entry ${highestCommit.index}, which it had said to be committed`;
       return retraction('the committed stays', highestCommit.event, text);
     }
-    // Only a member counts terms itself. A learner repeats what it hears.
+    // A learner has no vote, and only repeats the terms that it hears. So its term may fall.
     if (annotation.kind !== 'vote' && (annotation.kind !== 'role' || annotation.role === 'learner')) return [];
     if (highestTerm === null || annotation.term > highestTerm.term) this.highestTerm = annotation;
     if (highestTerm === null || annotation.term >= highestTerm.term) return [];

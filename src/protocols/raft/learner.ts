@@ -7,10 +7,10 @@ import type { ReplyTo, Configuration } from './messages.ts';
  * A learner, which Raft's dissertation calls a non-voting member. It follows one configuration (a fixed set of members,
  * with a log) by polling: each reply to its `who` request names the leader, and brings newly committed commands.
  *
- *     lost ── a node of this configuration names its leader ──► following ── nobody has for a second ──► lost
+ *     lost ── a node of this configuration names its leader ──► following ── a second of silence ──► lost
  *
- * Invariant: the store's tree has the configuration's first state, plus exactly the first `lastApplied` entries of its
- * log. A voting member has a `Learner` too, but only uses it to learn who leads, and gets its entries from Raft.
+ * Invariant: the state machine (`tree`) has the configuration's first state, plus exactly the first `lastApplied`
+ * entries of its log. A voting node (`context.member` isn't null) has a `Learner` too, but only to learn who leads.
  */
 export class Learner {
   lastKnownLeader: NodeId | null = null;
@@ -36,9 +36,7 @@ export class Learner {
     return this.lastKnownLeader !== null && isRecent ? 'following' : 'lost';
   }
 
-  /**
-   * Whether to believe a reply: it comes from this configuration, and names a member as the leader of a current term.
-   */
+  /** A credible reply comes from this configuration, and names a member as the leader of a current term. */
   isCredible(from: NodeId, { leader, term }: ReplyTo<'who'>): boolean {
     const { rpc, members, timeoutFactor } = this.context;
     if (!isSameConfiguration(rpc.statusOf(from)!.configuration, this.configuration)) return false;
@@ -47,11 +45,7 @@ export class Learner {
     return term >= this.term || this.silentMs >= STALLED_ELECTION_MS * timeoutFactor;
   }
 
-  /**
-   * Takes the leader, the term and the new entries from a reply to `who`.
-   *
-   * @param appliedWhenAsked the reply has the entries after this index
-   */
+  /** @param appliedWhenAsked the reply has the entries after this index */
   accept({ leader, term, commands }: ReplyTo<'who'>, appliedWhenAsked: number): void {
     const { host, annotations, tree } = this.context;
     this.lastKnownLeader = leader;
@@ -60,8 +54,10 @@ export class Learner {
     annotations.roleMayHaveChanged();
     // Another answer may have brought the same entries in the meantime.
     if (this.context.member !== null || appliedWhenAsked !== this.lastApplied || commands.length === 0) return;
+    // Null stands for a log entry that is no command.
     for (const command of commands) if (command !== null) tree.apply(command);
     this.lastApplied += commands.length;
+    // A learner keeps no log, so the trace shows its state as a snapshot. Its index counts earlier logs' entries too.
     annotations.add('snapshot', { index: this.configuration.entriesBefore + this.lastApplied, term });
   }
 }

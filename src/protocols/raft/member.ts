@@ -12,7 +12,7 @@ import {
   membersSchema,
   nodeIdIn,
   type RaftReply,
-  type RaftMessage,
+  type RaftWireMessage,
   type Configuration,
   type RequestOf,
 } from './messages.ts';
@@ -24,8 +24,8 @@ import type { RaftRole } from './roles.ts';
 const MAX_DOUBLINGS = 3;
 
 /**
- * The paper's shortest election timeout. A timer of this length is extended by all of `graceMs`. A shorter one gets a
- * proportional part, because a student's Raft may count many short ticks for one timeout.
+ * On a busy machine, timers get extra time (`graceMs`). One of this length, the paper's shortest election timeout, gets
+ * all of it. A shorter one gets a proportional part, because a student's Raft may count many ticks for one timeout.
  */
 const FULL_GRACE_TIMEOUT_MS: Milliseconds = 150;
 
@@ -38,24 +38,21 @@ const LEADER_STICKINESS_MS: Milliseconds = 450;
 /** A leader only counts as the leader while a majority has answered it within this time (etcd's CheckQuorum). */
 const CHECK_QUORUM_MS: Milliseconds = 500;
 
-/**
- * How long a member waits for an answer. On a busy machine or a bad network, answers may take seconds, and they still
- * count.
- */
+/** On a busy machine or a bad network, answers may take seconds, and they still count. */
 const RPC_TIMEOUT_MS: Milliseconds = 5_000;
 
 /** With this many entries, the leader begins the next configuration, which has a new log. */
 export const RECONFIGURE_AT_LENGTH = 1_000;
 
 /**
- * A log may exceed `RECONFIGURE_AT_LENGTH` by the stop signs of many leaders in a row. A member refuses to save a
- * longer log, so nobody can fill its disk.
+ * A log may exceed `RECONFIGURE_AT_LENGTH` because each new leader adds a `StopSign` until one is committed. A member
+ * refuses to save a longer log, so nobody can fill its disk.
  */
 export const MAX_LOG_LENGTH = RECONFIGURE_AT_LENGTH + 250;
 
 /**
- * Enough for a compare-and-set with two of the largest values. The 50 entries that `raft.ts` sends together still fit
- * into one message.
+ * Enough for a compare-and-set with two of the largest values. The 50 entries that `election-and-replication.ts` sends
+ * together still fit into one message.
  */
 export const MAX_ENTRY_BYTES = 18 * 1024;
 
@@ -69,6 +66,7 @@ export const MAX_TERM_JUMP = 1_000_000;
 const stopSignSchema = v.object({
   next: membersSchema,
   by: configurationSchema.entries.by,
+  /** Multiplies the next configuration's timeouts, to suit the size of the class. */
   slowdown: configurationSchema.entries.slowdown,
   /**
    * Whether the next configuration begins a new chain of configurations. If a faulty Raft has given this one two
@@ -106,25 +104,21 @@ interface StoredEntry {
 export type StopSign = v.InferOutput<typeof stopSignSchema>;
 
 export interface RaftMemberOptions {
-  readonly host: NodeHost<RaftMessage>;
+  readonly host: NodeHost<RaftWireMessage>;
   readonly rpc: Rpc;
   /** The replicated state machine: this node's copy of the store. */
   readonly tree: Tree;
   readonly annotations: RaftAnnotations;
-  /** The implementation to run: `raft.ts`, or one that a student has written. */
+  /** The implementation to run: `election-and-replication.ts`, or one that a student has written. */
   readonly raft: Raft;
   /** Every timeout is multiplied by this. */
   readonly timeoutFactor: () => number;
-  /**
-   * Extra time that this node gives its leader while its own timers fire late, which shows that the machine is busy.
-   */
+  /** Extra time that this node gives its leader while its own timers fire late, as they do on a busy machine. */
   readonly graceMs: () => Milliseconds;
   /** Called when a stop sign is applied. The tree then has the state that the next configuration begins with. */
   readonly onStopSign: (stopSign: StopSign, term: number) => void;
   readonly onLeadershipChange: (leads: boolean) => void;
-  /**
-   * Called if entries that the tree has applied are replaced. Only a Byzantine node or a faulty Raft can cause that.
-   */
+  /** Called if entries that the tree has applied are replaced. Only a Byzantine node or a faulty Raft causes that. */
   readonly onDiverged: () => void;
 }
 
@@ -146,6 +140,7 @@ export class RaftMember {
   private readonly members: readonly NodeId[];
   /** How many log entries all earlier configurations had. Indexes in the trace count them too. */
   private readonly entriesBefore: number;
+  /** The running Raft: its `start`, and a handler for each type of message. */
   private handlers!: Player;
   private persisted: Persisted = { term: 0, votedFor: null, log: [] };
   /** For each entry, a hash of the log up to that entry. */
@@ -199,8 +194,8 @@ export class RaftMember {
     return this.persisted.log.slice(index, Math.min(this.lastApplied, index + MAX_ENTRIES)).map(commandIn);
   }
 
-  /** Whether it leads, and a majority still answers it. */
-  get isLeader(): boolean {
+  /** Whether this member leads, and a majority still answers it. */
+  get isLeaderWithQuorum(): boolean {
     if (this.role !== 'leader') return false;
     const since = this.now - CHECK_QUORUM_MS * this.options.timeoutFactor();
     const responsive = this.members.filter((id) => id === this.self || (this.repliedAt.get(id) ?? -Infinity) > since);
@@ -209,15 +204,16 @@ export class RaftMember {
 
   /** The leader, if this node has heard from it so recently that nobody else can have been elected. */
   get recentLeader(): NodeId | null {
-    if (this.role === 'leader') return this.isLeader ? this.self : null;
+    if (this.role === 'leader') return this.isLeaderWithQuorum ? this.self : null;
     return this.now - this.leaderContactAt < LEADER_STICKINESS_MS * this.options.timeoutFactor() ? this.leader : null;
   }
 
   get leaderlessMs(): Milliseconds {
-    return this.isLeader ? 0 : this.now - this.leaderContactAt;
+    return this.isLeaderWithQuorum ? 0 : this.now - this.leaderContactAt;
   }
 
   handleRequest(from: NodeId, request: RequestOf<'vote' | 'append'>, answer: (answer: RaftReply) => void): void {
+    // `what` is the kind of request, which the reply repeats as `to`.
     const { what, ...body } = request;
     const { term } = body;
     if (!this.isCredibleTerm(term) || (request.what === 'append' && !isWithinLimits(request))) return;
@@ -239,8 +235,9 @@ export class RaftMember {
     const number = (this.proposalCount += 1);
     const key = `${client}/${number}`;
     this.replies.set(key, null);
-    const entry: Command = { client, number, does: 'put', key: '', value: JSON.stringify(command) };
-    this.handlers.command?.(this.self, entry, ({ done }) => {
+    // A Raft only knows the simple commands of `contract.ts`, so the real one travels as JSON in the value of a `put`.
+    const putCommand: Command = { client, number, does: 'put', key: '', value: JSON.stringify(command) };
+    this.handlers.command?.(this.self, putCommand, ({ done }) => {
       const reply = done ? (this.replies.get(key) ?? null) : null;
       this.replies.delete(key);
       onEnd(reply);
@@ -278,6 +275,7 @@ export class RaftMember {
       random: () => host.random(),
       monotonic: () => host.monotonic(),
       after: (delayMs, callback) => {
+        // The first leader's first timer is its election timeout, which fires at once.
         const waitMs = isFirstLeader ? 0 : delayMs * timeoutFactor();
         const extraMs = isFirstLeader ? 0 : this.extraTimeoutMs(delayMs);
         isFirstLeader = false;
@@ -286,7 +284,7 @@ export class RaftMember {
       ask: this.ask,
       report: ({ leads, applied }) => {
         if (this.isStopped) return;
-        if (applied !== undefined) this.execute(applied);
+        if (applied !== undefined) this.applyEntry(applied);
         if (leads === undefined) return;
         this.role = leads ? 'leader' : 'follower';
         this.leader = leads ? host.self : null;
@@ -339,7 +337,7 @@ export class RaftMember {
       if (type === 'vote' && yes && term === this.term && to !== this.self) this.countVote();
       onAnswer({ term, yes });
     };
-    // Such a message would fail its schema, and the others would stop listening to this node.
+    // A message with too many entries would fail its schema, and the others would stop listening to this node.
     if (request.what === 'append' && request.entries.length > MAX_ENTRIES) return;
     if (type === 'vote') this.becameCandidate(body.term);
     rpc.ask(to, request, onReply, RPC_TIMEOUT_MS * timeoutFactor());
@@ -366,7 +364,7 @@ export class RaftMember {
     });
   }
 
-  private execute(index: number): void {
+  private applyEntry(index: number): void {
     const { tree, annotations, onStopSign } = this.options;
     const entry = this.persisted.log[index - 1];
     // A student's Raft may be faulty, and skip an entry or apply one that it doesn't have.

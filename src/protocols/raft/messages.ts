@@ -58,9 +58,9 @@ export const configurationSchema = v.object({
   members: membersSchema,
   /** The state of the store before the first entry of this configuration's log. Null for an empty store. */
   state: v.nullable(snapshotSchema),
-  /** Multiplies its timeouts, to suit the size of the class. Leases are only safe if all members agree on it. */
+  /** Multiplies Raft's timeouts, to suit the size of the class. All members must use the same factor. */
   slowdown: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_SLOWDOWN)),
-  /** The term that it starts from. Terms go on rising from one configuration to the next. */
+  /** The term that this log starts from. Terms go on rising from one configuration to the next. */
   term: startingCount,
   /** How many log entries all earlier configurations had. */
   entriesBefore: startingCount,
@@ -93,8 +93,8 @@ const requestSchema = v.variant('what', [
   /** A client's command, with its sequence number. The leader takes the client's name from the sender. */
   v.object({ what: v.literal('command'), number: count, operation: operationSchema }),
   /**
-   * Asks who leads, and shows that the sender is alive. `applied` is the last log index that the sender has applied. It
-   * `wants` only to know, or to be the next leader, or the class to get its first configuration.
+   * Asks who leads, and shows that the sender is alive. `applied` is the last log index that the sender has applied.
+   * `wants` says why it asks: only to know, to become the next leader, or to get the class its first configuration.
    */
   v.object({ what: v.literal('who'), applied: count, wants: v.picklist(['to know', 'to lead', 'a configuration']) }),
   /** Asks for the receiver's whole configuration, because the sender is in another one. */
@@ -107,8 +107,8 @@ const leader = v.nullable(nodeIdSchema);
 /** `to` is the kind of request that is answered. `yes` is Raft's voteGranted or success. */
 const replySchema = v.variant('to', [
   v.object({ to: v.picklist(['vote', 'append']), term: count, yes: v.boolean() }),
-  /** Without a result, the command hasn't taken effect, but it still may. */
-  v.object({ to: v.literal('command'), result: v.nullable(replySchemaOf(jsonSchema)), leader }),
+  /** Without the store's reply, the command hasn't taken effect, but it still may. */
+  v.object({ to: v.literal('command'), reply: v.nullable(replySchemaOf(jsonSchema)), leader }),
   v.object({
     to: v.literal('who'),
     leader,
@@ -116,8 +116,8 @@ const replySchema = v.variant('to', [
     /** Whether the sender itself is the leader, and takes commands. */
     leads: v.boolean(),
     /**
-     * If the sender is a member: the committed commands after the asker's `applied` entry. Null stands for an entry
-     * that is no command.
+     * If the sender is a member: the committed commands after the asker's `applied` entry. Null stands for any other
+     * entry, such as the one that ends a log.
      */
     commands: v.pipe(v.array(v.nullable(storeCommandSchema)), v.maxLength(MAX_ENTRIES)),
   }),
@@ -126,26 +126,23 @@ const replySchema = v.variant('to', [
 export type RaftReply = v.InferOutput<typeof replySchema>;
 export type ReplyTo<What> = Extract<RaftReply, { to: What }>;
 
-/**
- * Every message says this about its sender: its configuration, the incarnation in which its disk was new, and its
- * current incarnation.
- */
+/** What a message says about its sender. `diskIncarnation` is the incarnation in which the sender's disk was new. */
 const senderStatus = {
   configuration: v.nullable(configurationIdSchema),
   diskIncarnation: incarnationSchema,
   incarnation: incarnationSchema,
   /** The node may be suspended at any moment, like a phone whose page is hidden. It makes a poor member. */
-  maySuspend: v.boolean(),
+  mayStop: v.boolean(),
 };
 
-/** A reply repeats the `number` of its request. */
+/** A request travels as `question`, and its reply as `answer`, with the same `number`. */
 const requestMessageSchema = v.object({
   type: v.literal('ask'),
   ...senderStatus,
   number: count,
-  request: requestSchema,
+  question: requestSchema,
 });
-const replyMessageSchema = v.object({ type: v.literal('answer'), ...senderStatus, number: count, reply: replySchema });
+const replyMessageSchema = v.object({ type: v.literal('answer'), ...senderStatus, number: count, answer: replySchema });
 
 export const messageSchema = v.variant('type', [
   requestMessageSchema,
@@ -165,8 +162,8 @@ export const messageSchema = v.variant('type', [
 ]);
 /** The messages that may be relayed. */
 export const relayableSchema = v.variant('type', [requestMessageSchema, replyMessageSchema]);
-export type RaftMessage = v.InferOutput<typeof messageSchema>;
-export type RequestMessage = Extract<RaftMessage, { type: 'ask' }>;
-export type RelayMessage = Extract<RaftMessage, { type: 'pass' }>;
-export type DirectMessage = Exclude<RaftMessage, RelayMessage>;
+export type RaftWireMessage = v.InferOutput<typeof messageSchema>;
+export type RequestMessage = Extract<RaftWireMessage, { type: 'ask' }>;
+export type RelayMessage = Extract<RaftWireMessage, { type: 'pass' }>;
+export type DirectMessage = Exclude<RaftWireMessage, RelayMessage>;
 export type SenderStatus = Pick<DirectMessage, keyof typeof senderStatus>;

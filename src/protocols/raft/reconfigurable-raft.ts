@@ -19,7 +19,7 @@ import {
   type RequestMessage,
   type Configuration,
   configurationSchema,
-  type RaftMessage,
+  type RaftWireMessage,
   MAX_MEMBERS,
   memberName,
   messageSchema,
@@ -28,7 +28,7 @@ import {
 } from './messages.ts';
 import { type ElectionView, type ElectionState, RaftAnnotations } from './annotations.ts';
 import { REPLY_TIMEOUT_MS, Rpc } from './rpc.ts';
-import builtInRaft from './raft.ts';
+import builtInRaft from './election-and-replication.ts';
 import { Reconfiguration } from './reconfiguration.ts';
 import { Takeover } from './takeover.ts';
 
@@ -38,7 +38,8 @@ import { Takeover } from './takeover.ts';
  * State Machine'). Nodes that aren't members are learners: they follow the log without a vote.
  *
  * A node can also found a configuration: it creates one from its own copy of the store, without any majority. That
- * begins a new lineage, which is a chain of configurations that follow each other by stop signs.
+ * begins a new lineage, which is a chain of configurations that follow each other by stop signs. A configuration's
+ * `epoch` is its number, `by` is the node that is to lead it first, and `slowdown` stretches timeouts in a large class.
  *
  * Invariants:
  * - The node is in one configuration at a time, and has saved it before it sends any message there.
@@ -51,7 +52,7 @@ const TICK_MS: Milliseconds = 150;
 /** How often a node without a configuration asks for one. */
 const SEEK_EVERY_TICKS = 10;
 
-/** How often a learner of a large class asks for new entries, before the slowdown. The members have many to answer. */
+/** A learner of a large class only polls every so many ticks, times `slowdown`, because each member serves many. */
 const LEARN_EVERY_TICKS = 4;
 
 /**
@@ -72,31 +73,36 @@ const MAX_PROBLEM_LENGTH = 300;
 
 export type ElectionOptions = Pick<ProtocolOptions, 'election' | 'electionSlowness'>;
 
-/** For each lineage, the last epoch in which this node was a member. */
+/** For each lineage, the last epoch in which this node was a member. It's on the disk under the key 'left'. */
 type LastEpochs = readonly (readonly [lineage: string, epoch: number])[];
 
-/** The public fields are documented in `RaftContext` (`context.ts`), through which the helper classes use them. */
-export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
+export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContext {
   // `consensus.ts` replaces these defaults with what the failure detector and the overlay know.
   isDead: RaftContext['isDead'] = () => false;
   isAlive: RaftContext['isAlive'] = (id) => this.host.neighbours().includes(id);
   maxMembers = () => MAX_MEMBERS;
-  slowdown = () => 1;
+  slowdownForClassSize = () => 1;
+  /** The nodes that may found the first configuration. Null if any node may. */
   founders: RaftContext['founders'] = () => null;
   /** Whether this node may be suspended at any moment, like a phone whose page is hidden. */
   maySuspend = () => false;
 
-  readonly host: Host<RaftMessage>;
+  readonly host: Host<RaftWireMessage>;
+  /** The replicated state machine: this node's copy of the store. */
   readonly tree: Tree;
   readonly annotations: RaftAnnotations;
   readonly rpc: Rpc;
   configuration: Configuration | null = null;
+  /** This node's running Raft. Null unless it's a member of the configuration. */
   member: RaftMember | null = null;
-  enteredAt: Milliseconds = 0;
+  configurationEnteredAt: Milliseconds = 0;
+  /** How many times slower the teacher has made elections. */
   slowMotion = 1;
+  /** The grace period: extra time that this node gives others while its own timers fire late. */
   graceMs: Milliseconds = 0;
 
   private readonly bootstrap = new Bootstrap(this);
+  /** Makes this node the leader when somebody presses the ‘Re-elect’ button. */
   private readonly takeover = new Takeover(this, this.bootstrap);
   private readonly catchUp = new CatchUp(this, this.takeover);
   private readonly reconfiguration = new Reconfiguration(this);
@@ -108,7 +114,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
   private diskIncarnation = 0;
   private tickCount = 0;
 
-  constructor(host: Host<RaftMessage>, tree: Tree) {
+  constructor(host: Host<RaftWireMessage>, tree: Tree) {
     this.host = host;
     this.tree = tree;
     this.annotations = new RaftAnnotations(host, () => ({
@@ -120,7 +126,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
       configuration: configurationIdOf(this.configuration),
       diskIncarnation: this.diskIncarnation,
       incarnation: host.incarnation,
-      maySuspend: this.maySuspend(),
+      mayStop: this.maySuspend(),
     });
     const isLivingMember = (id: NodeId) => this.members.includes(id) && !this.isDead(id);
     this.rpc = new Rpc(host, ownStatus, (from, message) => this.receive(from, message), isLivingMember);
@@ -132,7 +138,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
     this.diskIncarnation = (disk.get('diskIncarnation') as number | undefined) ?? incarnation;
     if (this.diskIncarnation === incarnation) disk.put('diskIncarnation', incarnation);
     const saved = v.safeParse(configurationSchema, disk.get('configuration'));
-    if (saved.success) this.enter(saved.output, false);
+    if (saved.success) this.enter(saved.output);
     this.tick();
   }
 
@@ -144,7 +150,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
 
   /** Applies the teacher's options. The node that `election` names is to lead next. */
   setOptions({ election, electionSlowness }: ElectionOptions): void {
-    this.takeover.order = election;
+    this.takeover.lastReElect = election;
     const hasNewSpeed = this.slowMotion !== electionSlowness;
     this.slowMotion = electionSlowness;
     // Timers that already run would go on at the old speed.
@@ -155,7 +161,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
 
   /** Somebody has pressed ‘Re-elect’. This node asks to lead the next configuration, or founds one if nobody leads. */
   elect(): void {
-    this.takeover.request();
+    this.takeover.requestLeadership();
   }
 
   /**
@@ -173,15 +179,13 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
     return this.bootstrap.whenConfigured(call);
   }
 
-  /**
-   * Switches to a Raft that a student has written, or back to `raft.ts`. All have the same messages and disk format.
-   */
+  /** Switches to a student's Raft, or back to the built-in one. Both have the same messages and disk format. */
   useRaft(raft: Raft = builtInRaft): void {
     this.raft = raft;
     this.stepDown();
   }
 
-  /** Records that a student's Raft has failed, and goes back to `raft.ts`. */
+  /** Records that a student's Raft has failed, and goes back to the built-in one. */
   abandonStudentRaft(problem: string): void {
     this.host.record('gave up', { problem: problem.slice(0, MAX_PROBLEM_LENGTH) });
     this.useRaft();
@@ -189,7 +193,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
 
   /** Restarts this node's Raft from the disk, as a follower. */
   stepDown(): void {
-    if (this.member !== null) this.enter(this.configuration!, false);
+    if (this.member !== null) this.enter(this.configuration!);
   }
 
   onChange(listener: () => void): Cancel {
@@ -216,7 +220,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
   }
 
   get replyTimeoutMs(): Milliseconds {
-    return REPLY_TIMEOUT_MS * (this.configuration?.slowdown ?? this.slowdown());
+    return REPLY_TIMEOUT_MS * (this.configuration?.slowdown ?? this.slowdownForClassSize());
   }
 
   state(): ElectionState {
@@ -225,7 +229,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
     if (member === null)
       return { algorithm: 'raft', role: 'learner', leader: learner.lastKnownLeader, term: learner.term };
     const { role, leader, term } = member;
-    const hasLostMajority = role === 'leader' && !member.isLeader;
+    const hasLostMajority = role === 'leader' && !member.isLeaderWithQuorum;
     if (hasLostMajority) return { algorithm: 'raft', role: 'follower', leader: null, term };
     return { algorithm: 'raft', role, leader, term };
   }
@@ -255,7 +259,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
       term: carryOver(this.state().term + 1),
       entriesBefore: carryOver((configuration?.entriesBefore ?? 0) + (member?.logLength ?? 0)),
       members: this.reconfiguration.chooseMembers(maxSilenceMs),
-      slowdown: this.slowdown(),
+      slowdown: this.slowdownForClassSize(),
       state: tree.snapshot(),
     });
     this.moveTo(next, { shouldAnnounce: true });
@@ -295,7 +299,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
     }
     disk.put('configuration', next as unknown as Json);
     this.enter(next, next.by.id === self);
-    if (shouldAnnounce) for (const id of neighbours()) this.rpc.announce(id, next);
+    if (shouldAnnounce) for (const id of neighbours()) this.rpc.announceConfiguration(id, next);
     this.bootstrap.finish();
   }
 
@@ -303,14 +307,14 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
     return (this.host.disk.get('left') as LastEpochs | undefined) ?? [];
   }
 
-  /** @param isFirstLeader whether this node is to lead it first, in which case it stands for election at once */
-  private enter(configuration: Configuration, isFirstLeader: boolean): void {
+  /** @param isFirstLeader whether this node is to lead first, in which case it stands for election at once */
+  private enter(configuration: Configuration, isFirstLeader = false): void {
     const { host, tree, annotations } = this;
     const { epoch, lineage, by, members, entriesBefore, term } = configuration;
     this.member?.stop();
     this.member = null;
     this.configuration = configuration;
-    this.enteredAt = host.monotonic();
+    this.configurationEnteredAt = host.monotonic();
     this.learner = new Learner(this, configuration);
     this.reconfiguration.stopLeading();
     this.catchUp.resetBackoff();
@@ -354,7 +358,8 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
 
   // Messages
 
-  receive(from: NodeId, message: RaftMessage): void {
+  receive(from: NodeId, message: RaftWireMessage): void {
+    // A `pass` is a relayed message, a `begin` announces a configuration, and an `ask` is a request.
     if (message.type === 'pass') return this.rpc.receiveRelayed(from, message);
     this.rpc.noteMessage(from, message);
     if (message.type === 'begin') this.catchUp.consider(from, message.next);
@@ -367,7 +372,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
   private answer(from: NodeId, message: RequestMessage): void {
     const { configuration, member, leader } = this;
     const { takesCommands } = this.reconfiguration;
-    const { request } = message;
+    const request = message.question;
     const reply = (answer: RaftReply) => this.rpc.answer(from, message, answer);
     switch (request.what) {
       case 'vote':
@@ -385,7 +390,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
         const commands = member?.committedAfter(request.applied) ?? [];
         reply({ to: 'who', leader, term: this.state().term, leads: takesCommands, commands });
         if (request.wants === 'to lead' && takesCommands)
-          this.reconfiguration.stopIfNeeded(undefined, { id: from, incarnation: message.incarnation });
+          this.reconfiguration.proposeStopSignIfNeeded(undefined, { id: from, incarnation: message.incarnation });
         return;
       }
       case 'configuration':
@@ -448,7 +453,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
     if (reconfiguration.takesCommands) {
       requests.expireLeases();
       // Expiring leases adds log entries, after which this node may no longer take commands.
-      if (reconfiguration.takesCommands) reconfiguration.stopIfNeeded();
+      if (reconfiguration.takesCommands) reconfiguration.proposeStopSignIfNeeded();
     } else if (this.tickCount % this.ticksBetweenPolls() === 0) this.pollForLeader(leader);
   }
 
@@ -456,15 +461,12 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
     const { configuration, leader, member } = this;
     if (configuration === null) return SEEK_EVERY_TICKS;
     if (member !== null && leader !== null) return Infinity;
-    // A slowdown of 1 means a small class. In a large one, a node with a lease asks twice as often, to renew it in
-    // time.
+    // A slowdown of 1 means a small class. In a large one, a node polls twice as often to renew a lease in time.
     if (configuration.slowdown === 1 || leader === null) return configuration.slowdown;
     return (configuration.slowdown * LEARN_EVERY_TICKS) / (this.hasLease ? 2 : 1);
   }
 
-  /**
-   * By asking who leads, learners follow the log and renew their leases. Only a request to the leader renews a lease.
-   */
+  /** By asking who leads, learners follow the log. Only a request to the leader also renews their leases. */
   private pollForLeader(leader: NodeId | null): void {
     const neighbours = this.host.neighbours();
     if (leader !== null && (neighbours.includes(leader) || this.hasLease)) return this.askWhoLeads(leader);
@@ -481,7 +483,7 @@ export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
   }
 }
 
-export const raftProtocol = (tree: Tree): ProtocolDefinition<RaftMessage, ReconfigurableRaft> => ({
+export const raftProtocol = (tree: Tree): ProtocolDefinition<RaftWireMessage, ReconfigurableRaft> => ({
   name: 'election',
   version: 13,
   lane: 'stream',

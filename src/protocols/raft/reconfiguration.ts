@@ -12,15 +12,13 @@ const PROBE_MS: Milliseconds = 100;
 /** A member that is silent for this long is left out, even if the majority isn't at risk. */
 const LONG_SILENCE_MS: Milliseconds = 5_000;
 
-/**
- * A configuration of three or more only grows once it's this old, because nodes join all the time while a class
- * gathers.
- */
+/** A configuration of three or more only grows once it's this old, because nodes keep joining as a class gathers. */
 const GROW_AFTER_MS: Milliseconds = 2_000;
 
 /**
  * Changes Raft's members, at the leader. A configuration is a fixed set of members with a log of its own. The leader
  * ends it with a stop sign: a log entry that names the next configuration. This class decides when, and with whom.
+ * `context.member` is this node's running Raft, and `timeoutFactor` stretches all timeouts.
  *
  *     not leading ── elected ──► probing ──── the members are the nodes that answer ──► serving
  *                                    │                                                    │
@@ -45,7 +43,7 @@ export class Reconfiguration {
   }
 
   get takesCommands(): boolean {
-    return this.state === 'serving' && this.context.member!.isLeader;
+    return this.state === 'serving' && this.context.member!.isLeaderWithQuorum;
   }
 
   stopLeading(): void {
@@ -74,39 +72,39 @@ export class Reconfiguration {
     host.after(PROBE_MS * timeoutFactor, () => {
       if (member !== this.context.member || member.role !== 'leader') return;
       // No majority has answered lately, but the members may only be slow.
-      if (!member.isLeader) return this.endProbingSoon(member);
+      if (!member.isLeaderWithQuorum) return this.endProbingSoon(member);
       const waitedMs = (host.monotonic() - this.leadingSince) / timeoutFactor;
       const maxSilenceMs = waitedMs + PROBE_MS;
       // With two members, losing either one would cost the majority. So the leader waits a little for a third.
       const minMembers = Math.min(3, 1 + host.neighbours().length);
-      const isTooFew = waitedMs < SHORT_SILENCE_MS && this.chooseMembers(maxSilenceMs).length < minMembers;
-      if (isTooFew) return this.endProbingSoon(member);
-      if (this.stopIfNeeded(maxSilenceMs)) return;
+      const shouldWaitForMore = waitedMs < SHORT_SILENCE_MS && this.chooseMembers(maxSilenceMs).length < minMembers;
+      if (shouldWaitForMore) return this.endProbingSoon(member);
+      if (this.proposeStopSignIfNeeded(maxSilenceMs)) return;
       this.state = 'serving';
-      // An entry of this term commits those of earlier terms.
+      // An empty entry of this term commits those of earlier terms.
       member.propose(null);
     });
   }
 
   /**
    * Proposes a stop sign if the members or the leader should change, if the class has grown or shrunk so that timeouts
-   * need another `slowdown`, or if the log is long.
+   * need another factor (`slowdown`), or if the log is long.
    *
    * @param maxSilenceMs only given while probing: nodes that have been silent for longer are left out
-   * @param successor a node that has asked to lead
+   * @param successor a node that has asked to lead. The stop sign names the next leader as `by`
    * @returns whether the configuration is stopping
    */
-  stopIfNeeded(maxSilenceMs?: Milliseconds, successor?: Configuration['by']): boolean {
+  proposeStopSignIfNeeded(maxSilenceMs?: Milliseconds, successor?: Configuration['by']): boolean {
     const { context } = this;
     const { host } = context;
     const member = context.member!;
     const { members, slowdown } = context.configuration!;
     const nextMembers = this.chooseMembers(maxSilenceMs, successor?.id);
-    const isYoung = host.monotonic() - context.enteredAt < GROW_AFTER_MS * context.timeoutFactor;
+    const isYoung = host.monotonic() - context.configurationEnteredAt < GROW_AFTER_MS * context.timeoutFactor;
 
     const losesMember = members.some((name) => !nextMembers.includes(name));
     const mayGrow = maxSilenceMs !== undefined || members.length < 3 || !isYoung;
-    const grows = mayGrow && (nextMembers.length > members.length || slowdown !== context.slowdown());
+    const grows = mayGrow && (nextMembers.length > members.length || slowdown !== context.slowdownForClassSize());
     const needsNewLineage = !isYoung && context.members.some((id) => this.isInRivalSuccessor(id));
     if (
       !losesMember &&
@@ -122,7 +120,8 @@ export class Reconfiguration {
     // Only a Byzantine node or a faulty Raft fills the log so that no stop sign fits. Then this node creates the next
     // configuration by itself, from its own copy of the store.
     if (member.logLength >= MAX_LOG_LENGTH) context.foundConfiguration();
-    else member.propose({ next: nextMembers, by, slowdown: context.slowdown(), newLineage: needsNewLineage });
+    else
+      member.propose({ next: nextMembers, by, slowdown: context.slowdownForClassSize(), newLineage: needsNewLineage });
     return true;
   }
 
@@ -149,9 +148,8 @@ export class Reconfiguration {
     const { rpc, configuration } = this.context;
     const members = configuration?.members ?? [];
     const responsive = this.responsiveNodes(maxSilenceMs ?? this.allowedSilenceMs());
-    // A phone whose page is hidden may be suspended soon. It's only chosen if there would be fewer than three
-    // otherwise.
-    const awake = responsive.filter((id) => !rpc.statusOf(id)!.maySuspend);
+    // A phone whose page is hidden may be suspended soon, so it's only chosen if fewer than three nodes are awake.
+    const awake = responsive.filter((id) => !rpc.statusOf(id)!.mayStop);
     const chosen = (awake.length >= 3 ? awake : responsive).map((id) =>
       memberName(id, rpc.statusOf(id)!.diskIncarnation),
     );
@@ -167,10 +165,7 @@ export class Reconfiguration {
     return ranked.length > 2 && ranked.length % 2 === 0 ? ranked.slice(0, -1) : ranked;
   }
 
-  /**
-   * How long a member may be silent before it's left out. That's shorter if one or two more losses would cost the
-   * majority.
-   */
+  /** A silent member is left out sooner if one or two more losses would cost the majority. */
   private allowedSilenceMs(): Milliseconds {
     const { members } = this.context;
     const answering = members.filter((id) => this.wasHeardWithin(SHORT_SILENCE_MS, id));
@@ -179,6 +174,7 @@ export class Reconfiguration {
 
   private responsiveNodes(maxSilenceMs: Milliseconds): NodeId[] {
     const { context } = this;
+    // In a large class, only a few nodes, the founders, may be in the first configuration.
     const founders = context.configuration === null ? context.founders() : null;
     const eligible = founders ?? [context.host.self, ...context.host.neighbours()];
     return eligible.filter((id) =>
@@ -187,6 +183,7 @@ export class Reconfiguration {
   }
 
   private wasHeardWithin(ms: Milliseconds, id: NodeId): boolean {
+    // `graceMs` is extra time for a busy machine.
     const { rpc, timeoutFactor, graceMs } = this.context;
     return rpc.silentMs(id) < ms * timeoutFactor + graceMs;
   }
@@ -198,11 +195,11 @@ export class Reconfiguration {
   private membersWorthWaitingFor(): readonly string[] {
     const { context } = this;
     const { configuration, member, host, timeoutFactor, rpc } = context;
-    if (!member?.isLeader || configuration!.slowdown === 1) return [];
+    if (!member?.isLeaderWithQuorum || configuration!.slowdown === 1) return [];
     return configuration!.members.filter((name) => {
       const id = nodeIdIn(name);
       const silentMs = Math.min(rpc.silentMs(id), host.monotonic() - this.leadingSince);
-      return !context.isDead(id) && !rpc.statusOf(id)?.maySuspend && silentMs < LONG_SILENCE_MS * timeoutFactor;
+      return !context.isDead(id) && !rpc.statusOf(id)?.mayStop && silentMs < LONG_SILENCE_MS * timeoutFactor;
     });
   }
 }

@@ -7,4 +7,4 @@ export const ROLES = ['follower', 'candidate', 'leader', 'learner'] as const;
 export type RaftRole = (typeof ROLES)[number];
 
 /** Any two majorities have a member in common. */
-export const majorityOf = (members: number): number => Math.floor(members / 2) + 1;
+export const majorityOf = (memberCount: number): number => Math.floor(memberCount / 2) + 1;

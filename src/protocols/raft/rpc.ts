@@ -7,7 +7,7 @@ import {
   type RaftReply,
   type ReplyTo,
   type RequestMessage,
-  type RaftMessage,
+  type RaftWireMessage,
   type Configuration,
   type RelayMessage,
   type RaftRequest,
@@ -16,19 +16,13 @@ import {
   type SenderStatus,
 } from './messages.ts';
 
-/**
- * Each incarnation has its own range of request numbers, so that it never takes a reply that was meant for an earlier
- * one.
- */
+/** Each incarnation has its own range of request numbers, so it never takes a reply meant for an earlier one. */
 const REQUESTS_PER_INCARNATION = 2 ** 24;
 
 /** How long a node waits for an answer: a few milliseconds for a LAN, plus the time of two writes to a slow disk. */
 export const REPLY_TIMEOUT_MS: Milliseconds = 400;
 
-/**
- * Open requests are limited because each has a timer, and a student's Raft mustn't use up the node's timers. Further
- * requests are dropped.
- */
+/** Further requests are dropped: each has a timer, and a student's Raft mustn't use up the node's timers. */
 const MAX_OPEN_REQUESTS = 5_000;
 
 /** Enough for all nodes of the largest class, and for some that have left. */
@@ -39,32 +33,31 @@ const REPLAY_WINDOW = 64;
 
 /**
  * Raft's remote procedure calls: sends a request to one node, which may be this one, and calls back with the reply. If
- * the two have no link, a Raft member relays both. It also keeps each node's status, which comes with every message.
+ * the two have no link, a Raft member relays request and reply. Every message carries its sender's status: its
+ * configuration (the set of Raft members that it follows), its incarnation, and whether it may soon be suspended.
  */
 export class Rpc {
   private readonly statuses = new Map<NodeId, SenderStatus & { readonly receivedAt: Milliseconds }>();
-  private readonly host: Host<RaftMessage>;
+  private readonly host: Host<RaftWireMessage>;
   private readonly ownStatus: () => SenderStatus;
   private readonly receive: (from: NodeId, message: DirectMessage) => void;
-  private readonly isMember: (id: NodeId) => boolean;
-  /**
-   * For each node without a link to this one: the relay of its latest message, and the numbers of its recent messages.
-   */
+  private readonly isLivingMember: (id: NodeId) => boolean;
+  /** For each node without a link to this one: the relay of its latest message, and its recent messages' numbers. */
   private readonly routes = new Map<NodeId, { readonly relay: NodeId; readonly numbers: readonly number[] }>();
   private readonly openRequests = new OpenRequests<number, RaftReply>();
-  private lastNumber: number;
+  private lastRequestNumber: number;
 
   constructor(
-    host: Host<RaftMessage>,
+    host: Host<RaftWireMessage>,
     ownStatus: Rpc['ownStatus'],
     receive: Rpc['receive'],
-    isMember: Rpc['isMember'],
+    isLivingMember: Rpc['isLivingMember'],
   ) {
     this.host = host;
     this.ownStatus = ownStatus;
     this.receive = receive;
-    this.isMember = isMember;
-    this.lastNumber = host.incarnation * REQUESTS_PER_INCARNATION;
+    this.isLivingMember = isLivingMember;
+    this.lastRequestNumber = host.incarnation * REQUESTS_PER_INCARNATION;
   }
 
   statusOf(id: NodeId): SenderStatus | undefined {
@@ -83,36 +76,37 @@ export class Rpc {
     timeoutMs: Milliseconds = REPLY_TIMEOUT_MS,
   ): void {
     if (this.openRequests.size >= MAX_OPEN_REQUESTS) return;
-    const number = (this.lastNumber += 1);
+    const number = (this.lastRequestNumber += 1);
     const cancelDeadline = this.host.after(timeoutMs, () => this.openRequests.forget(number));
     this.openRequests.add(number, to, request.what, (answer) => {
       cancelDeadline();
       onAnswer(answer as ReplyTo<What>);
     });
-    this.send(to, { type: 'ask', ...this.ownStatus(), number, request });
+    this.send(to, { type: 'ask', ...this.ownStatus(), number, question: request });
   }
 
   answer(to: NodeId, { number }: Pick<RequestMessage, 'number'>, reply: RaftReply): void {
-    this.send(to, { type: 'answer', ...this.ownStatus(), number, reply });
+    this.send(to, { type: 'answer', ...this.ownStatus(), number, answer: reply });
   }
 
-  /** Tells a node of a configuration (a set of Raft members) that it may not know yet. There is no reply. */
-  announce(to: NodeId, next: Configuration): void {
+  /** Tells a node of a configuration that it may not know yet. There is no reply. */
+  announceConfiguration(to: NodeId, next: Configuration): void {
     this.send(to, { type: 'begin', ...this.ownStatus(), next });
   }
 
   /** Stores the sender's status. If the message is a reply, it goes to the callback of its request. */
   noteMessage(from: NodeId, message: DirectMessage): void {
-    const { configuration, diskIncarnation, incarnation, maySuspend } = message;
+    const { configuration, diskIncarnation, incarnation, mayStop } = message;
     this.statuses.set(from, {
       configuration,
       diskIncarnation,
       incarnation,
-      maySuspend,
+      mayStop,
       receivedAt: this.host.monotonic(),
     });
+    // A reply's `to` is the kind of request (`what`) that it answers.
     if (message.type === 'answer')
-      this.openRequests.receiveReply(from, message.number, message.reply.to, message.reply);
+      this.openRequests.receiveReply(from, message.number, message.answer.to, message.answer);
   }
 
   /**
@@ -126,7 +120,7 @@ export class Rpc {
       if (from === relay && host.neighbours().includes(to)) host.send(to, relayMessage);
       return;
     }
-    const message = this.isMember(relay) ? parseRelayed(json) : null;
+    const message = this.isLivingMember(relay) ? parseRelayed(json) : null;
     if (message === null || !this.isNew(from, message) || !host.hasAuthenticated(from, json, proof)) return;
     const numbers = [...(routes.get(from)?.numbers ?? []), message.number];
     const newest = Math.max(...numbers);
@@ -149,10 +143,11 @@ export class Rpc {
     if (to === host.self) return void host.disk.whenDurable(() => this.receive(to, message));
     const neighbours = host.neighbours();
     if (neighbours.includes(to) || message.type === 'begin') return void host.send(to, message);
-    const members = neighbours.filter((id) => this.isMember(id));
+    const members = neighbours.filter((id) => this.isLivingMember(id));
     const [lastRelay, randomMember] = [this.routes.get(to)?.relay, members[Math.floor(host.random() * members.length)]];
     const relay = lastRelay !== undefined && members.includes(lastRelay) ? lastRelay : randomMember;
     if (relay === undefined) return;
+    // `proof` is a message authentication code, so that the relay can't alter the message.
     const json = JSON.stringify(message);
     host.send(relay, { type: 'pass', from: host.self, to, json, proof: host.authenticate(to, json) });
   }

@@ -4,9 +4,7 @@ import type { Bootstrap } from './bootstrap.ts';
 import { type RaftContext, FOUNDERS_TURN_MS, STALLED_ELECTION_MS } from './context.ts';
 import { majorityOf } from './roles.ts';
 
-/**
- * After a node was removed, the class has this long to elect a leader by Raft. Then one node founds a configuration.
- */
+/** After a node was removed, the class has this long to elect a leader. Then one node starts Raft anew. */
 const REPAIR_AFTER_MS: Milliseconds = 6_000;
 
 /** This long after a removal, the repair ends: a missing leader then has another cause. */
@@ -25,8 +23,9 @@ interface Repair {
 }
 
 /**
- * What happens when somebody presses ‘Re-elect’ so that this node leads. If there is a leader, it hands over. Otherwise
- * this node founds a configuration: it starts a new Raft group from its own copy of the store, without a majority.
+ * Makes this node the leader when somebody presses the ‘Re-elect’ button for it. If there is a leader, that one
+ * transfers its leadership. Otherwise this node founds a configuration: it starts a new set of Raft members from its
+ * own copy of the store, without a majority.
  *
  *     idle ── ‘Re-elect’ ──┬─ there's a leader ─► asking the leader ── it names this node, or is gone ──► idle
  *                          └─ there's none ─────► about to found ── still none, so this node founds one ──► idle
@@ -37,10 +36,10 @@ interface Repair {
 export class Takeover {
   state: 'idle' | 'asking the leader' | 'about to found' = 'idle';
   /** The latest ‘Re-elect’ in the room: `by` is the node that is to lead, and `epoch` counts the presses. */
-  order: ProtocolOptions['election'] = null;
+  lastReElect: ProtocolOptions['election'] = null;
   private readonly context: RaftContext;
   private readonly bootstrap: Bootstrap;
-  /** The `epoch` of the last such order that this node has acted on. */
+  /** The `epoch` of the last ‘Re-elect’ that this node has acted on. */
   private handledEpoch = 0;
   private repair: Repair | null = null;
 
@@ -49,30 +48,32 @@ export class Takeover {
     this.bootstrap = bootstrap;
   }
 
-  request(): void {
+  requestLeadership(): void {
     this.state = this.context.leader === null ? 'about to found' : 'asking the leader';
     this.advance();
   }
 
-  /** Takes the next step of the state machine. It's called periodically, and after each new order. */
+  /** Takes the next step of the state machine. It's called periodically, and after each new ‘Re-elect’. */
   advance(): void {
-    const { context, order } = this;
+    const { context, lastReElect } = this;
     const { host, leader } = context;
-    if (order !== null && order.epoch !== this.handledEpoch) {
-      this.handledEpoch = order.epoch;
-      if (order.by.id === host.self && order.by.incarnation === host.incarnation) return this.request();
+    if (lastReElect !== null && lastReElect.epoch !== this.handledEpoch) {
+      this.handledEpoch = lastReElect.epoch;
+      if (lastReElect.by.id === host.self && lastReElect.by.incarnation === host.incarnation)
+        return this.requestLeadership();
     }
     if (this.state === 'idle') return;
     if (leader !== null) {
-      // The request says that this node wants to lead. The leader then names it as the next configuration's first
-      // leader.
+      // Asking also says that this node wants to lead, so the leader names it the next configuration's first leader.
       this.state = 'asking the leader';
       context.askWhoLeads(leader);
     } else if (this.state === 'asking the leader') {
       // This node has lost the leader, but a majority may still have one.
       this.state = 'idle';
-    } else if (context.configuration === null && context.founders() !== null) this.bootstrap.start();
-    else if (context.leaderlessMs >= STALLED_ELECTION_MS) context.foundConfiguration();
+    } else if (context.configuration === null && context.founders() !== null) {
+      // In a large class, only a few nodes may found the first configuration, so this node asks for one.
+      this.bootstrap.start();
+    } else if (context.leaderlessMs >= STALLED_ELECTION_MS) context.foundConfiguration();
   }
 
   /** @param others the other nodes that are still in the room, whether or not this one can reach them */
@@ -83,7 +84,7 @@ export class Takeover {
   }
 
   /** Whether a node was removed, and nobody has led for a while since. */
-  get expectsRepair(): boolean {
+  get isLeaderlessAfterRemoval(): boolean {
     return this.repair !== null && this.scaledMsSince(this.repair.waitingSince) >= STALLED_ELECTION_MS;
   }
 
@@ -114,11 +115,11 @@ export class Takeover {
   }
 
   /**
-   * The time since `moment`, divided by the factors that stretch all timeouts: slow motion, and the slowdown for the
-   * class's size. The slowdown stored in the configuration isn't used, because the removed node may have chosen it.
+   * The time since `moment`, divided by the factors that stretch all timeouts: the teacher's slow motion, and the size
+   * of the class. The configuration's own factor for that size isn't used, because the removed node may have chosen it.
    */
   private scaledMsSince(moment: Milliseconds): Milliseconds {
     const { context } = this;
-    return (context.host.monotonic() - moment) / (context.slowMotion * context.slowdown());
+    return (context.host.monotonic() - moment) / (context.slowMotion * context.slowdownForClassSize());
   }
 }

@@ -33,7 +33,7 @@ export type OnEnd = (outcome: KvOutcome) => void;
 /** How long a call may take: enough for two elections in a row, and for the calls that had to wait for them. */
 export const CALL_TIMEOUT_MS: Milliseconds = 5_000;
 
-/** How many calls may be open at once. It stops a loop that somebody has typed into the console. */
+/** This limit stops a loop that somebody has typed into the console. */
 export const MAX_OPEN_CALLS = 256;
 
 /** Without an answer by then, a message was lost or the leader is gone. */
@@ -59,13 +59,10 @@ export interface CreateOptions {
 interface Call {
   readonly operation: StoreOperation;
   readonly onEnd: OnEnd;
-  /**
-   * The write's sequence number, for deduplication. It's 0 for reads, and for writes that still wait for earlier ones.
-   */
+  /** The write's sequence number, for deduplication. It's 0 for reads, and for writes that wait for earlier ones. */
   number: number;
   /** How many attempts have had no answer, and so may still take effect. */
   unansweredAttempts: number;
-  /** Cancels the call's timeout. */
   cancelTimeout: Cancel;
 }
 
@@ -77,9 +74,10 @@ export class Kv implements Protocol<never> {
   /** This node's own copy of the store. It may be behind. */
   readonly stateMachine: Tree;
   /** Calls that work on paths, as in ZooKeeper. */
-  readonly tree = createTreeClient(this, false);
+  readonly tree = createTreeClient(this, { retriesForever: false });
   /** The same calls without a timeout: they retry until there's a leader. */
-  readonly retryingTree = createTreeClient(this, true);
+  readonly retryingTree = createTreeClient(this, { retriesForever: true });
+  /** Whether most other nodes have declared this one dead. Its writes are then refused, except retrying ones. */
   isDeclaredDead: () => boolean = () => false;
   readonly host: Host<never>;
   private readonly raft: ReconfigurableRaft;
@@ -92,6 +90,7 @@ export class Kv implements Protocol<never> {
     this.host = host;
     this.stateMachine = machine;
     this.raft = raft;
+    // The reporter records this copy's keys and values in the trace, for the teacher's page.
     new HoldingsReporter(machine, host);
   }
 
@@ -153,7 +152,7 @@ export class Kv implements Protocol<never> {
     return values.every((value) => isValue(value)) ? null : 'bad-value';
   }
 
-  /** Starts the oldest write, unless it has begun. */
+  /** Starts the oldest open write, unless it has begun. */
   private writeNext(): void {
     const call = [...this.calls].find(({ operation }) => operation.kind !== 'look');
     if (call === undefined || call.number > 0) return;
@@ -172,11 +171,12 @@ export class Kv implements Protocol<never> {
       if (isWaiting) this.after(ms, () => this.attempt(call));
       isWaiting = false;
     };
-    const onReply = ({ result, leader }: ReplyTo<'command'>) => {
+    const onReply = ({ reply, leader }: ReplyTo<'command'>) => {
       call.unansweredAttempts -= 1;
-      if (result !== null && isReplyTo(operation, result)) return this.end(call, outcomeOf(result));
-      // A reply of the wrong kind means that somebody forged a write with this number. Skip far ahead, and retry.
-      if (result !== null && number > 0 && number === call.number && this.calls.has(call))
+      if (reply !== null && isReplyTo(operation, reply)) return this.end(call, outcomeOf(reply));
+      // A reply of the wrong kind means that somebody forged a write with this number. So retry with a number that is
+      // so far ahead that the store doesn't take it for a duplicate.
+      if (reply !== null && number > 0 && number === call.number && this.calls.has(call))
         call.number = this.lastWriteNumber += WRITE_WINDOW;
       this.leaderHint = leader === to ? null : leader;
       retryIn(this.leaderHint === null ? RETRY_MS : REDIRECT_MS);
@@ -209,8 +209,8 @@ const entryViewSchema = v.nullable(
 );
 
 /**
- * Whether a reply fits this operation. Callers rely on the type of its value. An honest leader never calls an open
- * write superseded, because a node has only one under way.
+ * Whether a reply fits this operation, since callers rely on the type of its value. A `guard` is a lock's fenced write.
+ * 'superseded' never fits: it says that a later write of this node came first, but only one is under way at a time.
  */
 function isReplyTo({ kind }: StoreOperation, reply: StoreReply): boolean {
   if (!reply.ok) return reply.reason !== 'superseded';
@@ -230,7 +230,7 @@ export const entryIn = (outcome: KvOutcome): EntryView | null =>
 
 export type TreeClient = ReturnType<typeof createTreeClient>;
 
-function createTreeClient(kv: Kv, retriesForever: boolean) {
+function createTreeClient(kv: Kv, { retriesForever }: { readonly retriesForever: boolean }) {
   const client = {
     /** Creates an entry. The outcome's value is its path, which includes its number if it's `numbered`. */
     create(path: string, value: Json, options: CreateOptions, onEnd: OnEnd): void {
@@ -255,6 +255,7 @@ function createTreeClient(kv: Kv, retriesForever: boolean) {
 
     /** Calls back once, as soon as the entry's version differs from this one. A missing entry has version 0. */
     watch(path: string, version: number, onChange: () => void): Cancel {
+      // A `look` with a `known` version is only answered once that has changed. Watches always retry forever (true).
       const watch = () => kv.execute({ kind: 'look', path, known: version }, onOutcome, true);
       const onOutcome = (outcome: KvOutcome) => {
         if (isOk(outcome)) onChange();
@@ -276,6 +277,7 @@ function createTreeClient(kv: Kv, retriesForever: boolean) {
     client.look(path, (outcome) => {
       const entry = entryIn(outcome);
       if (entry !== null) onEnd({ ok: true, value: pick(entry) });
+      // 'no-place' means that there's no such entry.
       else onEnd(isOk(outcome) ? refusal('no-place') : outcome);
     });
   return client;
@@ -314,7 +316,7 @@ export const addRaftStore = (node: Node): RaftStore =>
         };
         // If the node crashes before the reply comes, the outcome is unknown.
         const cancel = node.onEnd(() => end(UNKNOWN as Outcome));
-        // The cast is safe, because every kind of outcome includes a refusal.
+        // `whenConfigured` returns false if too many calls wait. The cast is safe, because any call can be refused.
         if (!node.step(() => elections.whenConfigured(() => startCall(end)))) end(refusal('busy') as Outcome);
       });
     const elect = async (algorithm: string) => {

@@ -20,12 +20,12 @@ export function isPath(path: unknown): path is string {
 }
 
 /**
- * A snapshot of the store, as Raft saves it, nests each value five levels deeper, and a lock adds one more. The whole
- * must stay within the depth that a disk accepts.
+ * A snapshot of the store, as Raft saves it, wraps each value in five levels of JSON, and a fenced write adds one more.
+ * The whole must stay within `MAX_JSON_DEPTH`.
  */
 export const MAX_VALUE_DEPTH = MAX_JSON_DEPTH - 6;
 
-/** In the log a value is JSON, which can be several times as long as MessagePack: `false` takes five bytes, not one. */
+/** `MAX_VALUE_BYTES` counts MessagePack. In Raft's log a value is JSON text, which can be several times as long. */
 const MAX_VALUE_TEXT_BYTES = 2 * MAX_VALUE_BYTES;
 
 export const isValue = (value: unknown): value is Json =>
@@ -34,17 +34,14 @@ export const isValue = (value: unknown): value is Json =>
   encodedBytes(value) <= MAX_VALUE_BYTES &&
   encodedBytes(JSON.stringify(value)) <= MAX_VALUE_TEXT_BYTES;
 
-/**
- * The highest number of a numbered entry (a sequential znode in ZooKeeper). With ten digits, names sort like numbers.
- */
+/** A numbered entry is like a sequential znode in ZooKeeper. With ten digits, names sort like numbers. */
 export const MAX_ENTRY_NUMBER = 9_999_999_999;
 
 export const numberedPath = (path: string, number: number): string => path + String(number).padStart(10, '0');
 
-/** Reads what `numberedPath` wrote. */
 export const entryNumberIn = (path: string): number => Number(path.slice(-10));
 
-/** A key is an entry under `/kv`. It may contain slashes, which the name of an entry can't. */
+/** A key is stored as an entry under `/kv`. A key may contain slashes, but the name of an entry can't. */
 export const keyPath = (key: string): string =>
   `/kv/${typeof key === 'string' ? key.replaceAll('%', '%25').replaceAll('/', '%2F') : ''}`;
 export const keyOfEntry = (name: string): string => name.replaceAll('%2F', '/').replaceAll('%25', '%');
@@ -88,14 +85,14 @@ export const operationSchema = v.variant('kind', [
   v.object({ kind: v.literal('put'), path, value, from: v.optional(value) }),
   /** With `deep`, everything under the entry is removed too. */
   v.object({ kind: v.literal('remove'), path, deep: v.boolean() }),
-  /** Only the leader proposes this. It removes the owner's ephemeral entries whose lease is at most `silentMs`. */
+  /** The leader proposes this if an owner was silent for `silentMs`. Entries whose lease has run out are removed. */
   v.object({ kind: v.literal('expire'), owner, silentMs: count }),
   /** A fenced write: sets a lock's value, unless a higher token than this one has held the lock. */
   v.object({ kind: v.literal('guard'), path, value, token: count }),
 ]);
 export type StoreOperation = v.InferOutput<typeof operationSchema>;
 
-/** A retried command has the same number, and takes effect once. */
+/** `number` is the client's sequence number. A retried command has the same one, so it takes effect once. */
 export const commandSchema = v.object({ client: clientSchema, number: count, operation: operationSchema });
 export type StoreCommand = v.InferOutput<typeof commandSchema>;
 

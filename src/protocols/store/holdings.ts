@@ -17,7 +17,7 @@ export const REPORT_EVERY_MS: Milliseconds = 100;
  */
 export class HoldingsReporter {
   constructor(tree: Tree, host: Pick<Host<never>, 'after' | 'record' | 'incarnation'>) {
-    /** By entry name: the JSON that was last reported, or null for a deleted key. */
+    /** By the name of a key's entry under `/kv`: the JSON that was last reported, or null for a deleted key. */
     const lastReported = new Map<string, string | null>();
     let isScheduled = false;
     const report = () => {
@@ -37,6 +37,7 @@ export class HoldingsReporter {
         host.record('holds', { ...summary, keys: names.length, incarnation: host.incarnation });
       }
     };
+    // The listener gets the path that has changed, or null if everything may have.
     tree.listeners.push((path) => {
       if (isScheduled || (path !== null && !path.startsWith('/kv/'))) return;
       isScheduled = true;

@@ -85,6 +85,7 @@ export class Lock implements Protocol<never> {
     const { leaseMs = 5_000, waitMs = 10_000 } = options;
     const rejection = this.reasonToRefuse(name, leaseMs, waitMs);
     if (rejection !== null) return void host.after(0, () => onEnd(rejection));
+    // The store's calls on paths, which retry until there's a leader. `look` reads an entry.
     const tree = kv.retryingTree;
     const path = lockPath(name);
     const giveUpAt = this.now + waitMs;
@@ -156,6 +157,7 @@ export class Lock implements Protocol<never> {
    * between reading the clock and writing, so only the token can protect the value.
    */
   write(name: string, token: number, value: Json, onEnd: (outcome: FencedWriteOutcome) => void): void {
+    // `guard` is the store's fenced write. It returns the newest token, or 'no-place' for one that nobody has had.
     this.kv.execute({ kind: 'guard', path: lockPath(name), token, value }, (outcome) => {
       if (!('ok' in outcome)) return onEnd(outcome);
       if (!outcome.ok && (outcome.reason === 'no-place' || outcome.reason === 'bad-path'))
@@ -200,14 +202,16 @@ export class Lock implements Protocol<never> {
     return { name, holder: this.holderOf(name, token), token, value, unchecked, held: lock?.token ?? null, leftMs };
   }
 
-  /** Drops the locks whose lease is over. It's called after a pause, and before anything that depends on a lease. */
+  /** The node was paused, so leases may have run out. */
   resumed(): void {
+    this.dropExpiredLocks();
+  }
+
+  private dropExpiredLocks(): void {
     for (const name of this.heldLocks.keys()) if (this.unexpiredLock(name) === null) this.lose(name, 'expired');
   }
 
-  /**
-   * Most nodes have declared this one dead, and will give its locks away. So it drops them, and stops waiting for any.
-   */
+  /** Call it when most nodes have declared this one dead, because they will give its locks away. */
   dropAllLocks(): void {
     for (const name of this.heldLocks.keys()) this.lose(name, 'declared-dead');
     for (const end of this.pendingAcquires.values()) end(refusal('declared-dead'));
@@ -218,7 +222,7 @@ export class Lock implements Protocol<never> {
       return lockRefusal('bad-name', 'The name of a lock is text of 1 to 64 characters, without /.');
     if (!(leaseMs >= MIN_LEASE_MS && leaseMs <= MAX_DURATION_MS && waitMs >= 0 && waitMs <= MAX_DURATION_MS))
       return lockRefusal('bad-lease', 'A lease lasts 500 to 60,000 ms. Wait for up to 60,000 ms.');
-    this.resumed();
+    this.dropExpiredLocks();
     if (this.kv.isDeclaredDead()) return refusal('declared-dead');
     if (this.pendingAcquires.has(name) || this.heldLocks.has(name))
       return lockRefusal('yours', 'This node holds the lock or waits for it already.');
@@ -226,18 +230,18 @@ export class Lock implements Protocol<never> {
     return lockRefusal('busy', 'This node has too many locks. Release some of them first.');
   }
 
-  /** Renews the leases. Any request that reaches Raft's leader does that, so this node just asks it who leads. */
+  /** Renews the leases. Any request that reaches Raft's leader does that, so this just asks the leader who leads. */
   private renew(): void {
-    this.resumed();
+    this.dropExpiredLocks();
     const { leader } = this.raft;
     if (this.heldLocks.size > 0 && leader !== null)
       this.raft.askWhoLeads(leader, (askedAt) => this.extendLeases(askedAt));
     this.host.after(RENEW_EVERY_MS, () => this.renew());
   }
 
-  /** Extends all leases. A lock that has expired stays lost. */
+  /** A lock that has already expired stays lost. */
   private extendLeases(askedAt: Milliseconds): void {
-    this.resumed();
+    this.dropExpiredLocks();
     this.leaseStartAt = Math.max(this.leaseStartAt, askedAt);
   }
 
@@ -248,9 +252,9 @@ export class Lock implements Protocol<never> {
     this.leaveQueue(name, token);
   }
 
-  /** Leaves a lock's queue, so that the next in line gets it. */
   private leaveQueue(name: string, token: number, onEnd = () => {}): void {
-    this.kv.retryingTree.remove(queueEntryPath(name, token), false, onEnd);
+    const withChildren = false;
+    this.kv.retryingTree.remove(queueEntryPath(name, token), withChildren, onEnd);
   }
 
   /** The node that has this token, according to this node's copy of the tree. */
@@ -264,7 +268,7 @@ export class Lock implements Protocol<never> {
     return lock && this.now < this.expiryOf(lock) ? lock : null;
   }
 
-  /** The monotonic clock, which nobody can set. */
+  /** Leases are measured by the monotonic clock, because the wall clock can be set back. */
   private get now(): Milliseconds {
     return this.host.monotonic();
   }

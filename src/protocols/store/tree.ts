@@ -34,7 +34,7 @@ export const WRITE_WINDOW = 2 ** 20;
 /** Versions are only compared for equality, so after this one comes 1 again. */
 const MAX_VERSION = 2 ** 48;
 
-/** Like a znode of ZooKeeper. */
+/** An entry is like a znode of ZooKeeper. Snapshots and refusals call it a place. */
 interface TreeEntry {
   readonly value: Json;
   /** The node and incarnation that an ephemeral entry belongs to. Null for a lasting entry. */
@@ -42,7 +42,7 @@ interface TreeEntry {
   readonly leaseMs: Milliseconds;
   /** Changes whenever the entry's value does, or an entry directly under it is created or removed. */
   readonly version: number;
-  /** How many numbered entries were created under it, which is also the number of the next one. */
+  /** How many numbered (sequential) children this entry has ever had, which is also the number of the next one. */
   readonly numbers: number;
 }
 
@@ -62,7 +62,7 @@ interface LastReply {
 const upTo = (max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(max));
 const count = upTo(Number.MAX_SAFE_INTEGER);
 
-/** Raft hashes a snapshot's JSON, so these fields are in the same order here and wherever an entry is made. */
+/** Raft hashes a snapshot's JSON, so these fields must be in the same order here and wherever an entry is made. */
 const entrySchema = v.object({
   // A fenced write wraps its value in one more level.
   value: v.custom<Json>((value) => isJson(value, MAX_VALUE_DEPTH + 1) && isWellFormed(value), 'not a place’s value'),
@@ -75,10 +75,7 @@ const entrySchema = v.object({
 /** A write is answered with a path, a token or nothing. */
 const lastReplySchema = v.object({ number: count, reply: replySchemaOf(v.union([v.null(), pathSchema, count])) });
 
-/**
- * No sequence of commands takes a tree outside of this schema. So a tree can safely start from any snapshot that passes
- * it.
- */
+/** No commands take a tree outside of this schema, so a tree can safely start from any snapshot that passes it. */
 export const snapshotSchema = v.object({
   /** All entries, each with its path. */
   places: v.pipe(
@@ -87,7 +84,9 @@ export const snapshotSchema = v.object({
     v.check((places) => totalBytes(places) <= MAX_TREE_BYTES, 'too many bytes'),
     v.check((places) => new Map(places).get('/')?.owner === null, 'no lasting root'),
   ),
+  /** Each client's name, with its latest write. */
   clients: v.pipe(v.array(v.tuple([clientSchema, lastReplySchema])), v.maxLength(MAX_CLIENTS)),
+  /** The `changeCount` and the `digest` of `Tree`. */
   changes: upTo(MAX_VERSION),
   digest: upTo(2 ** 32 - 1),
 });
@@ -114,7 +113,7 @@ export class Tree {
   apply({ client, number, operation }: StoreCommand): StoreReply {
     // A `look` is a read. It changes nothing, so it needs no deduplication.
     if (operation.kind === 'look') return { ok: true, value: this.look(operation.path) as unknown as Json };
-    const earlierReply = this.replyTo({ client, number, operation });
+    const earlierReply = this.earlierReplyTo({ client, number, operation });
     if (earlierReply !== null) return earlierReply;
     const reply = this.execute(operation);
     this.digest = checksumOf([this.digest, operation as Json, reply as Json]);
@@ -127,7 +126,7 @@ export class Tree {
   }
 
   /** The reply for a write that has been executed already. Null for any other command. */
-  replyTo({ client, number, operation }: StoreCommand): StoreReply | null {
+  earlierReplyTo({ client, number, operation }: StoreCommand): StoreReply | null {
     const lastWrite = operation.kind === 'look' || operation.kind === 'expire' ? undefined : this.clients.get(client);
     if (lastWrite === undefined || number > lastWrite.number || number <= lastWrite.number - WRITE_WINDOW) return null;
     return number === lastWrite.number ? lastWrite.reply : refuse('superseded');
@@ -170,7 +169,6 @@ export class Tree {
     return owners;
   }
 
-  /** The names of the entries directly under this path, sorted. */
   childrenOf(path: string): string[] {
     const prefix = path === '/' ? path : `${path}/`;
     const descendants = [...this.entries.keys()].filter((each) => each.startsWith(prefix));
@@ -178,6 +176,7 @@ export class Tree {
     return names.filter((name) => name !== '' && !name.includes('/')).sort();
   }
 
+  /** Applies a write. The refusal 'no-place' means that an entry is missing, or is not one that allows this write. */
   private execute(operation: Exclude<StoreOperation, { kind: 'look' }>): StoreReply {
     switch (operation.kind) {
       case 'create':
@@ -185,8 +184,9 @@ export class Tree {
       case 'set':
         return this.entries.has(operation.path) ? this.set(operation.path, operation.value) : refuse('no-place');
       case 'put': {
-        const { path, value, from } = operation;
-        if (from !== undefined && !isEqualJson(this.get(path), from)) return refuse('no-match');
+        // With an expected value, it's a compare-and-set. A value of null deletes the entry.
+        const { path, value, from: expected } = operation;
+        if (expected !== undefined && !isEqualJson(this.get(path), expected)) return refuse('no-match');
         if (value !== null) return this.set(path, value);
         if (path === '/') return refuse('no-place');
         this.remove(path);
@@ -198,6 +198,7 @@ export class Tree {
         this.remove(operation.path);
         return DONE;
       case 'expire': {
+        // The leader hasn't heard from this owner for `silentMs`, so its entries with a lease up to that length end.
         for (const [path, { owner, leaseMs }] of [...this.entries])
           if (owner === operation.owner && leaseMs <= operation.silentMs) this.remove(path);
         return DONE;

@@ -8,7 +8,7 @@ import {
   MS_A_DAY_PER_PPM,
   PARTS_PER_MILLION,
   type OffsetSample,
-  SyncFilter,
+  ClockFilter,
   WINDOW_SAMPLES,
 } from '../../node/clocks/clock-sync.ts';
 import type { Cancel, Host } from '../../node/runtime/host.ts';
@@ -45,15 +45,13 @@ export const PERIOD_MS: Milliseconds = 1_000;
 /** The most questions a second, to all neighbours together. While a class joins, its tabs are busy with new links. */
 export const MAX_ASKS_PER_SECOND = 2;
 
-/** A neighbour's clocks count as known after this many answers, which is half of the clock filter's window. */
+/** A neighbour's clocks count as known after this many answers, half as many as NTP's clock filter keeps. */
 const KNOWN_AFTER_ANSWERS = WINDOW_SAMPLES / 2;
 
-/**
- * Once a node knows all its neighbours' clocks, it only asks one of them this often, whatever the size of the class.
- */
+/** Once a node knows all its neighbours' clocks, it asks one neighbour this often, whatever the class's size. */
 export const STEADY_PERIOD_MS: Milliseconds = 4_000;
 
-/** Waits are longer by up to this share, so that nodes don't fall into step. */
+/** Waits are longer by up to this share, so that nodes don't all ask at the same moments. */
 const JITTER = 0.1;
 
 export class TimeSync implements Protocol<TimeSyncMessage> {
@@ -79,7 +77,7 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
     const monotonic = host.monotonic();
     const wallClockMs = host.wallClock();
     if (message.type === 'answer') return this.learn(from, message, monotonic);
-    if (message.type === 'set') return this.peers.get(from)?.restartCount();
+    if (message.type === 'set') return this.peers.get(from)?.resetAnswerCount();
     host.send(from, {
       type: 'answer',
       number: message.number,
@@ -112,18 +110,19 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
     const monotonic = peer?.monotonic.filter.best(now);
     if (!peer || !wallClock || !monotonic) return undefined;
     const offset = wallClock.offset - (this.host.wallClock() - now);
-    const ownDrift = this.ownWallClock.meter.drift();
+    const ownDrift = this.ownWallClock.driftMeter.drift();
     return {
       id,
+      /** The round trip of the best sample. */
       delayMs: wallClock.delay,
       samples: peer.wallClock.filter.size,
       wallClock: viewClock(
         peer.wallClock,
         { ...wallClock, offset },
-        ownDrift && peer.wallClock.meter.drift(),
+        ownDrift && peer.wallClock.driftMeter.drift(),
         ownDrift?.ppm,
       ),
-      monotonic: viewClock(peer.monotonic, monotonic, peer.monotonic.meter.drift()),
+      monotonic: viewClock(peer.monotonic, monotonic, peer.monotonic.driftMeter.drift()),
     };
   }
 
@@ -191,11 +190,11 @@ export const timeSync: ProtocolDefinition<TimeSyncMessage, TimeSync> = {
 /** How long a node waits for an answer. A question that was lost blocks the next one to that peer for this long. */
 export const ANSWER_TIMEOUT_MS: Milliseconds = 3_000;
 
-/** The measurements of one peer's clocks, and the open question to it. */
+/** The measurements of one peer's clocks, and the open question to it, which was sent at the time `asked`. */
 class PeerClocks {
   readonly wallClock = new ComparedClock();
   readonly monotonic = new ComparedClock();
-  /** Answers since one of its clocks was last set. */
+  /** Answers since one of the peer's clocks was last set. */
   answerCount = 0;
   askedAt: Milliseconds = -Infinity;
   private openQuestion: { readonly number: number; readonly asked: Milliseconds } | null = null;
@@ -210,13 +209,13 @@ class PeerClocks {
     this.askedAt = now;
   }
 
-  restartCount(): void {
+  resetAnswerCount(): void {
     this.answerCount = 0;
   }
 
   /**
-   * @returns how far each of its clocks has jumped since the last answer, or null for one that hasn't. Null as a whole
-   * if this answers no open question, or contains impossible times.
+   * @returns how far each of the peer's clocks has jumped since the last answer, or null for one that hasn't. Null as a
+   * whole if the answer fits no open question, or contains impossible times.
    */
   addAnswer({ number, wallClock, monotonic }: TimeSyncAnswer, receivedAt: Milliseconds) {
     if (this.openQuestion?.number !== number) return null;
@@ -241,24 +240,25 @@ export const MAX_CREDIBLE_DRIFT_PPM = 10_000;
 
 /** Another clock's offset and drift, measured by this node's monotonic clock. */
 class ComparedClock {
-  readonly filter = new SyncFilter(ASSUMED_DRIFT_PPM);
-  readonly meter = new DriftMeter();
+  /** NTP's clock filter: keeps the latest samples, and picks the best. */
+  readonly filter = new ClockFilter(ASSUMED_DRIFT_PPM);
+  readonly driftMeter = new DriftMeter();
 
   /** Adds a sample. Returns by how much the clock has jumped since the one before, or null if it hasn't. */
   add(sample: OffsetSample): Milliseconds | null {
     const jumpMs = this.detectJump(sample);
     if (jumpMs !== null) {
       this.filter.clear();
-      this.meter.clear();
+      this.driftMeter.clear();
     }
     this.filter.add(sample);
-    this.meter.add(sample);
+    this.driftMeter.add(sample);
     return jumpMs;
   }
 
   /** False once a clock is known to drift more than `ASSUMED_DRIFT_PPM`. The error bounds may then be wrong. */
   get asAssumed(): boolean {
-    const drift = this.meter.drift();
+    const drift = this.driftMeter.drift();
     // The drift is relative, and each of the two clocks may be off by the assumed amount.
     return drift === null || Math.abs(drift.ppm) - drift.errorPpm <= 2 * ASSUMED_DRIFT_PPM;
   }

@@ -3,9 +3,9 @@ import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { Timeline } from './timeline.ts';
 
 /**
- * An activity is one opened lab or question. In its phases, the class predicts, sees everybody's answers, plays the
- * round, and sees the result. It's part of the room's state, so late or reloaded pages get it immediately, and its
- * changes have one order for all.
+ * An activity is one opened lab or question. In its phases, the class predicts, sees everybody's answers, plays a round
+ * (one run of the lab's experiment), and sees the result. It's part of the room's state, so late or reloaded pages get
+ * it immediately, and its changes have one order for all.
  */
 
 export const PHASES = ['ask', 'answers', 'play', 'result'] as const;
@@ -14,17 +14,15 @@ export type Phase = (typeof PHASES)[number];
 export interface ActivityQuestion {
   readonly title: string;
   /** The sentences that describe the setup, and are shown before the question. */
-  readonly before: string;
-  /** The question itself. */
-  readonly ask: string;
+  readonly setup: string;
+  readonly text: string;
   readonly answers: readonly string[];
 }
 
 /** A question that the teacher has written is run as a lab with this name. */
 export const OWN_QUESTION = 'own-question';
 
-/** The solution of a question that the teacher has written. */
-export interface Solution {
+export interface QuestionSolution {
   /** The answers that are right. Empty for a poll. */
   readonly right: readonly string[];
   /** The explanation of the right answers. It may be empty. */
@@ -62,26 +60,22 @@ export interface TeamEnding {
 }
 
 export interface Activity {
-  /**
-   * A version number, which rises by one with each change. If two pages change the activity at once, one is refused.
-   */
+  /** A version number, which rises by one with each change. Of two concurrent changes, one is refused. */
   readonly turn: number;
   /** The name of the open lab, or null if none is open. */
   readonly lab: string | null;
   /** The round's number. */
   readonly number: number;
   readonly phase: Phase;
-  /** The current step of the lab's script, from 0. */
+  /** The current step of the lab's script, the sequence of things that happen in a round. It counts from 0. */
   readonly step: number;
-  /**
-   * Whether this step's orders, such as to crash a node, have been sent. If not, a reloaded teacher's page sends them.
-   */
+  /** Whether this step's orders, such as a crash, have been sent. If not, a reloaded teacher's page sends them. */
   readonly hasActed: boolean;
   readonly settings: { readonly [name: string]: Json };
   /** A copy of the lab's question, so that a page can show it before it has loaded the lab. */
   readonly question: ActivityQuestion | null;
   /** The solution, if this is a question of the teacher's own. The server sends it to no student. */
-  readonly solution: Solution | null;
+  readonly solution: QuestionSolution | null;
   /** The number of players when the question was asked, because the question may depend on it. */
   readonly size: number;
   /** In a large class: the groups of the next round, so that their links are open by then. */
@@ -99,28 +93,21 @@ export interface Activity {
   readonly code: SharedCode | null;
   /** The teacher changed the room's state during this round, so its numbers say nothing about the lab. */
   readonly isDisturbed: boolean;
-  /**
-   * The lab's link rules. They apply during the round, on top of the room's own rules, so nothing has to be restored.
-   */
+  /** The faults that the lab gives to links. They apply on top of the room's own rules, and only during the round. */
   readonly links: readonly LinkRule[];
   /** How many students chose each answer. Null until that's shown. */
   readonly answers: { readonly [text: string]: number } | null;
   /** The sentence that tells the whole class the round's result. */
   readonly result: string | null;
-  /** The answer to the question that this round confirmed. */
+  /** Which of the question's answers turned out to be right in this round. */
   readonly outcome: string | null;
-  /** The names of the lab's properties that this round broke. */
+  /** The names of the lab's safety and liveness properties that this round broke. */
   readonly broken: readonly string[];
-  /**
-   * The round's measurements. They're stored here, because a page that's opened later doesn't know what nodes have
-   * reported.
-   */
+  /** The round's measurements are stored, because a page that's opened later doesn't know what nodes have reported. */
   readonly measures: readonly Measurement[] | null;
   /** A time diagram that explains the result, or a sentence that says why there is none. */
   readonly story: Timeline | string | null;
-  /**
-   * How the round ended in each team, if there are several. The first is the most typical, and the class sees that one.
-   */
+  /** How the round ended in each team, if there are several. The class sees the first, which is the most typical. */
   readonly endings: readonly TeamEnding[];
   /** The data with which the simulator can repeat the round. Null if it can't do so faithfully. */
   readonly recorded: Json;
@@ -131,7 +118,7 @@ export interface Activity {
 /** The fields that playing a round fills in, as they are before the round begins. */
 export const NOT_PLAYED = {
   step: 0,
-  hasActed: true,
+  hasActed: true, // There are no orders to send yet.
   groups: [],
   gone: [],
   secrets: {},

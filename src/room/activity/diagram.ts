@@ -9,11 +9,11 @@ import * as v from 'valibot';
  * appears at that moment, and is highlighted. All other parts are there from the start.
  */
 
-/** The most rows in a panel. This and the next limits are as much as a class can take in at a glance. */
-export const MAX_PANEL_ROWS = 7;
-const MAX_PANELS = 2;
+/** These limits are as much as a class can take in at a glance. */
+export const MAX_TABLE_ROWS = 7;
+const MAX_TABLES = 2;
 const MAX_COLUMNS = 4;
-const MAX_CELL_ITEMS = 4;
+const MAX_CELL_ENTRIES = 4;
 const MAX_READINGS = 4;
 const MAX_TEXT_LENGTH = 300;
 
@@ -26,10 +26,10 @@ const listOf = <Entry extends v.GenericSchema>(entry: Entry, min: number, max: n
   v.pipe(v.array(entry), v.minLength(min), v.maxLength(max));
 
 /** The `moment` of a part that appears last, together with the verdict. The real moments are 0, 1 and 2. */
-export const WITH_VERDICT = 3;
+export const VERDICT_MOMENT = 3;
 
 /** An index into the story's moments, which are in the order of time. */
-const moment = v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(WITH_VERDICT)));
+const moment = v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(VERDICT_MOMENT)));
 
 /** In milliseconds since 1970. A `Date` holds nothing larger. */
 const MAX_TIME_MS = 8.64e15;
@@ -39,14 +39,14 @@ const time = v.pipe(v.number(), v.minValue(-MAX_TIME_MS), v.maxValue(MAX_TIME_MS
 const clocks = v.strictObject({
   kind: v.literal('clocks'),
   /** The name of the lower axis, such as ‘What the timestamps say’. */
-  belief: text,
+  clockAxisLabel: text,
   readings: listOf(
     v.strictObject({
       event: text,
       /** When the event really happened. */
-      at: time,
+      trueTime: time,
       /** What the node's clock read then. */
-      reads: time,
+      clockTime: time,
       /** Written below the reading, such as ‘Dove’s clock is 1 s fast’. */
       note: text,
       /** How far the reading may be off, in each direction, if the node knows that. */
@@ -69,54 +69,49 @@ const nodeIndex = v.pipe(v.number(), v.integer(), v.minValue(0));
  */
 const ring = v.strictObject({
   kind: v.literal('ring'),
-  /** `before` and `after` are the captions of the two rings. */
-  before: text,
-  after: text,
-  /** The nodes' names. `leaver` and `places` refer to nodes by their index in this list. */
-  names: listOf(text, 1, MAX_RING_POINTS),
-  leaver: nodeIndex,
+  captionBefore: text,
+  captionAfter: text,
+  /** `leaverIndex` and `nodePositions` refer to nodes by their index in this list. */
+  nodeNames: listOf(text, 1, MAX_RING_POINTS),
+  leaverIndex: nodeIndex,
   /** Each position on the ring with its node, in clockwise order. */
-  places: listOf(v.strictTuple([share, nodeIndex]), 1, MAX_RING_POINTS),
-  /** The keys' positions. */
-  keys: listOf(share, 0, MAX_RING_POINTS),
+  nodePositions: listOf(v.strictTuple([share, nodeIndex]), 1, MAX_RING_POINTS),
+  keyPositions: listOf(share, 0, MAX_RING_POINTS),
   verdict: text,
 });
 
-/** One entry in a cell of a panel. `says` is its text. */
-const item = v.strictObject({
-  says: text,
+const cellEntry = v.strictObject({
+  text,
   /** `marked` is for the members of a majority, and for whatever else decided the round. */
   look: v.picklist(['plain', 'marked', 'wrong', 'missing']),
   /** The length of a bar, for amounts. */
-  bar: v.optional(share),
+  barLength: v.optional(share),
   moment,
 });
 
 /** A table, usually with a row for each node. */
-const panel = v.strictObject({
+const table = v.strictObject({
   title: text,
   columns: listOf(text, 1, MAX_COLUMNS),
-  /** Each row has a cell for each column, and each cell a few items. */
+  /** Each row has a cell for each column, and each cell a few entries. */
   rows: listOf(
-    v.strictObject({ name: text, cells: listOf(listOf(item, 0, MAX_CELL_ITEMS), 1, MAX_COLUMNS) }),
+    v.strictObject({ name: text, cells: listOf(listOf(cellEntry, 0, MAX_CELL_ENTRIES), 1, MAX_COLUMNS) }),
     1,
-    MAX_PANEL_ROWS,
+    MAX_TABLE_ROWS,
   ),
-  /**
-   * For each column, its sum, such as ‘4 of 6: a majority’. It appears once all of the column's items have appeared.
-   */
+  /** Each column's sum, such as ‘4 of 6: a majority’, appears once all of the column's entries have appeared. */
   totals: v.optional(listOf(text, 1, MAX_COLUMNS)),
   verdict: text,
   moment,
 });
 
 /** One or two tables side by side, which show what each node stores or has received. */
-const holdings = v.strictObject({ kind: v.literal('holdings'), panels: listOf(panel, 1, MAX_PANELS) });
+const tables = v.strictObject({ kind: v.literal('tables'), tables: listOf(table, 1, MAX_TABLES) });
 
-export const diagramSchema = v.variant('kind', [clocks, ring, holdings]);
+export const diagramSchema = v.variant('kind', [clocks, ring, tables]);
 
 export type Diagram = v.InferOutput<typeof diagramSchema>;
 export type ClocksDiagram = v.InferOutput<typeof clocks>;
 export type RingDiagram = v.InferOutput<typeof ring>;
-export type HoldingsPanel = v.InferOutput<typeof panel>;
-export type HoldingsItem = v.InferOutput<typeof item>;
+export type DiagramTable = v.InferOutput<typeof table>;
+export type CellEntry = v.InferOutput<typeof cellEntry>;

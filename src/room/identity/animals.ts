@@ -10,4 +10,4 @@ export const ANIMALS = `
   .split(/\s+/);
 
 /** Whether this is a default name, with or without a number: ‘Otter’ or ‘Otter 2’. */
-export const isAnimal = (name: string): boolean => ANIMALS.includes(name.replace(/ \d+$/, ''));
+export const isDefaultName = (name: string): boolean => ANIMALS.includes(name.replace(/ \d+$/, ''));

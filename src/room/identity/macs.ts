@@ -18,8 +18,8 @@ const KEY_PURPOSE = utf8ToBytes('netsplit mac');
 
 /**
  * Message authentication codes (MACs) between two nodes, as in PBFT. Both derive the same key from their own secret key
- * and the other's public key, with X25519 and HKDF. Only the replicated store needs this, so tabs load it with the
- * store.
+ * and the other's public key, with X25519 and HKDF. Only the key-value store on Raft needs this, so tabs load it with
+ * that store.
  *
  * A proof is the sender's ticket (its public key, certified by the server), followed by a MAC or a signature.
  */
@@ -36,9 +36,7 @@ export class Macs implements Pick<Signer, 'authenticate' | 'hasAuthenticated'> {
     this.#signer = signer;
   }
 
-  /**
-   * Returns a proof for one receiver. It has a signature instead of a MAC until this node has seen the receiver's key.
-   */
+  /** Returns a proof for one receiver. Until this node has seen the receiver's key, the proof has a signature. */
   authenticate(to: NodeId, text: string): Uint8Array {
     const key = this.#sharedKeys.get(to);
     if (key === undefined) return this.#signer.sign(addressed(to, text));
@@ -51,6 +49,7 @@ export class Macs implements Pick<Signer, 'authenticate' | 'hasAuthenticated'> {
     const key = this.#sharedKeys.get(id) ?? this.#deriveKey(id, ticket.publicKey);
     if (key === null) return false;
     const addressedText = addressed(this.#self, text);
+    // `rest` is what follows the ticket in the proof.
     if (ticket.rest.length !== MAC_BYTES) return this.#signer.hasSigned(id, addressedText, proof);
     return equalBytes(macOf(key, addressedText), ticket.rest);
   }
@@ -63,17 +62,15 @@ export class Macs implements Pick<Signer, 'authenticate' | 'hasAuthenticated'> {
     } catch {
       return null;
     }
-    const key = hkdf(sha512, secret, undefined, KEY_PURPOSE, MAC_BYTES);
+    const noSalt = undefined;
+    const key = hkdf(sha512, secret, noSalt, KEY_PURPOSE, MAC_BYTES);
     const keys = this.#sharedKeys.set(id, key);
     if (keys.size > MAX_SHARED_KEYS) keys.delete(keys.keys().next().value!);
     return key;
   }
 }
 
-/**
- * Adds the receiver's id to a text. Both ends have the same key, so otherwise a message could be sent back to its
- * sender.
- */
+/** Both ends have the same key, so without the receiver's id, a message could be sent back to its sender. */
 function addressed(to: NodeId, text: string): string {
   return `to ${to}: ${text}`;
 }

@@ -1,10 +1,7 @@
-import { withFewMarks } from '../../node/trace/combining-marks.ts';
+import { withoutExcessMarks } from '../../node/trace/combining-marks.ts';
 import { MAX_NAME_LENGTH } from '../../node/wire/signaling-limits.ts';
 
-/**
- * Which names a node may have. People must be able to tell names apart, in any script, and no student may be called
- * ‘teacher’.
- */
+/** People must be able to tell nodes' names apart, in any alphabet, and no student may be called ‘teacher’. */
 
 /** The name for somebody whose own name isn't allowed. */
 const FALLBACK_NAME = 'Student';
@@ -25,13 +22,13 @@ const LOOK_ALIKES = [
 
 /** Removes what no name may have: control and format characters, and combining marks that pile up on one letter. */
 export function cleanName(typed: string): string {
-  return withFewMarks(typed.replace(CONTROLS, '')).trim();
+  return withoutExcessMarks(typed.replace(CONTROLS, '')).trim();
 }
 
 /** @returns why a node can't have this name among these others, or null */
 export function problemWithName(name: string, others: Iterable<string>): 'bad-name' | 'name-taken' | null {
   if (!/[\p{L}\p{N}]/u.test(name.replace(INVISIBLE, '')) || looksLikeTeacher(name)) return 'bad-name';
-  if (withFewMarks(name) !== name) return 'bad-name';
+  if (withoutExcessMarks(name) !== name) return 'bad-name';
   const key = comparisonKeyOf(name);
   for (const other of others) if (comparisonKeyOf(other) === key) return 'name-taken';
   return null;
@@ -61,9 +58,7 @@ function withNumber(wanted: string, others: readonly string[]): string | undefin
   return undefined;
 }
 
-/**
- * A key that is equal for names that look alike, whatever their case, their spaces, and the encoding of their accents.
- */
+/** Equal for names that look alike, whatever their case, their spaces, and the encoding of their accents. */
 function comparisonKeyOf(name: string): string {
   return name.normalize('NFKC').replace(INVISIBLE, '').replace(/\s/g, '').toLowerCase();
 }

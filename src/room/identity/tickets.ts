@@ -7,7 +7,7 @@ import { fromBase64, toBase64 } from '../../node/wire/base64.ts';
 /**
  * Tickets are certificates that tie a node's id to its key, and the key to a room:
  *
- * 1. A tab that enters signs a challenge, so the server knows that it has the key of its id.
+ * 1. A joining tab signs a challenge, so the server knows that it has the key that its id is derived from.
  * 2. The server admits only one key for each id, and signs that key. The key with this signature is the tab's ticket.
  * 3. Everything that a node signs begins with its ticket.
  *
@@ -20,9 +20,7 @@ const TICKET_BYTES = PUBLIC_KEY_BYTES + SIGNATURE_BYTES;
 /** How many verified tickets are cached: enough for the largest class, and for some nodes that have left. */
 const MAX_VERIFIED_TICKETS = 256;
 
-/**
- * The text that an entering tab signs. Sockets' ids are random, so its signature is worthless on any other connection.
- */
+/** What a joining tab signs. Sockets' ids are random, so the signature is worthless on any other connection. */
 export function challengeOf(room: RoomCode, socketId: string): string {
   return `enter ${room} on ${socketId}`;
 }
@@ -55,7 +53,7 @@ export class TicketVerifier implements Pick<Signer, 'hasSigned'> {
     return ticket !== null && isSignedWith(ticket.publicKey, text, ticket.rest);
   }
 
-  /** Verifies the ticket at the start of these bytes, and splits it off. Null unless it's that node's. Never throws. */
+  /** Verifies the ticket at the start of `bytes`, and splits it off. Null unless it belongs to `id`. Never throws. */
   splitTicket(id: NodeId, bytes: Uint8Array): { readonly publicKey: Uint8Array; readonly rest: Uint8Array } | null {
     const ticket = bytes.subarray(0, TICKET_BYTES);
     const publicKey = ticket.subarray(0, PUBLIC_KEY_BYTES);

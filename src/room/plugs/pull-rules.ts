@@ -21,7 +21,7 @@ export const VICTIM_COOLDOWN_MS: Milliseconds = PULL_MS + 60_000;
 export const MAX_PULLS_PER_VICTIM = 3;
 export const PULL_WINDOW_MS: Milliseconds = 600_000;
 
-/** In a small class, no more than this share is pulled at once, so that a majority is left. */
+/** In a small class, no more than this share of the nodes is unplugged at once, so that a majority is left. */
 const MAX_PULLED_SHARE = 1 / 3;
 
 export interface PullRequest {
@@ -30,7 +30,7 @@ export interface PullRequest {
   /** The options that the teacher has set for the room. */
   readonly choices: ProtocolOptions;
   readonly classSize: number;
-  /** The plugs that are out now. */
+  /** The plugs that are out now. In a pull, `id` is the victim, `by` the puller, and `at` the time. */
   readonly current: readonly Pull[];
   /** All pulls of the last `PULL_WINDOW_MS`, the oldest first. */
   readonly recent: readonly Pull[];
@@ -63,7 +63,7 @@ export function objectionToPull(request: PullRequest, now: Milliseconds): Refusa
   const pullsInCooldown = recent.filter(({ at }) => now < at + PULLER_COOLDOWN_MS);
   const ownPull = pullsInCooldown.findLast(({ by }) => by === puller.id);
   if (ownPull) return tooSoon('You’ve just pulled a plug.', ownPull.at + PULLER_COOLDOWN_MS);
-  // A new tab may belong to the student who has just pulled a plug, so it waits as long as they do.
+  // A new tab may belong to the student who has just pulled a plug, so the tab waits as long as that student.
   const pullBeforeJoining = pullsInCooldown.findLast(({ at }) => at < puller.joinedAt);
   if (pullBeforeJoining) return tooSoon('You’ve only just joined.', pullBeforeJoining.at + PULLER_COOLDOWN_MS);
 

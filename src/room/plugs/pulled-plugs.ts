@@ -30,6 +30,6 @@ export type Pull = v.InferOutput<typeof pullSchema>;
 /** While a lab is open, students may cause no faults, because those would distort the lab's measurements. */
 export const isLabOpen = ({ lesson: activity }: ProtocolOptions): boolean => Boolean(activity?.lab);
 
-export const mayPull = (choices: ProtocolOptions): boolean => choices.studentsMayUnplug && !isLabOpen(choices);
+export const mayPull = (options: ProtocolOptions): boolean => options.studentsMayUnplug && !isLabOpen(options);
 
 export const LAB_IS_OPEN_TEXT = 'While a lab is open, the network belongs to the lab. Try again afterwards.';

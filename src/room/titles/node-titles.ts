@@ -6,11 +6,12 @@ import type { RoomState } from '../room-state.ts';
 
 /**
  * How a node describes in its trace what the teacher has done to it. A title is a phrase whose subject is the teacher,
- * such as ‘crashes Otter’. This is apart from `titles.ts`, so that phones needn't load that file.
+ * such as ‘crashes Otter’. This file is separate so that phones needn't load `titles.ts`.
  */
 
 export type NameOf = (id: NodeId) => string;
 
+/** An order is something that the teacher makes one node do once. */
 export function titleOfOrder(order: NodeOrder, nameOf: NameOf): string {
   const name = nameOf(order.id);
   switch (order.do) {
@@ -19,6 +20,7 @@ export function titleOfOrder(order: NodeOrder, nameOf: NameOf): string {
     case 'pause':
       return `freezes ${name} for ${durationText(order.ms)}`;
     case 'crash':
+      // With `onceSent`, the crash waits until the node has sent a message of that type.
       return `crashes ${name}${order.onceSent === undefined ? '' : ' in a moment'}`;
     case 'decide':
       return `lets ${name} decide`;
@@ -33,7 +35,7 @@ export function titleOfOrder(order: NodeOrder, nameOf: NameOf): string {
   }
 }
 
-/** All faults of one node: the rules of its outgoing links, and its conditions. */
+/** Lists a node's faults: the rules of its outgoing links, and its `conditions`, such as a wrong clock. */
 export function faultsOf(self: NodeId, { rules, conditions }: Pick<RoomState, 'rules' | 'conditions'>): ActiveFaults {
   const ownRules = canonicalRules(rules.filter(({ from }) => from === self));
   const { id: _, ...condition } = conditions.find(({ id }) => id === self) ?? { id: self };

@@ -17,27 +17,29 @@ const MAX_LISTED_GROUPS = 8;
 export function titleOfChange(change: RoomChange, before: RoomState, nameOf: NameOf): string {
   switch (change.do) {
     case 'links':
-      return clip(titleOfLinks(change.rules, nameOf));
+      return clipToLimit(titleOfLinks(change.rules, nameOf));
     case 'partition':
       return titleOfPartition(change.groups, change.style);
     case 'heal':
       return 'heals all links';
     case 'node':
-      return clip(titleOfCondition(change.condition, nameOf));
+      return clipToLimit(titleOfCondition(change.condition, nameOf));
+    // Sets some of the room's options, which the state calls `choices`.
     case 'choose':
       return titleOfOptions(change.choices, before.choices);
     case 'refound':
-      return clip(`gives up the lost Raft group: ${nameOf(change.by.id)} founds a new one`);
+      return clipToLimit(`gives up the lost Raft group: ${nameOf(change.by.id)} founds a new one`);
     case 'restore':
-      // If a student or a lab has changed the state since, `before.title` doesn't describe the change that is undone.
+      // An undo. `editedIn` is the version that the undone change made. If a student or a lab has changed the state
+      // since, `before.title` describes that later change instead.
       return before.editedIn === before.version ? titleOfRestore(before.title) : 'takes back an earlier change';
   }
 }
 
 function titleOfLinks(rules: readonly LinkRule[], nameOf: NameOf): string {
   const verbs = new Set(rules.map(verbOf));
-  const [first] = verbs;
-  const verb = verbs.size === 1 ? first! : 'changes';
+  const [firstVerb] = verbs;
+  const verb = verbs.size === 1 ? firstVerb! : 'changes';
   const directions = new Map(rules.map(({ from, to }) => [`${from}${to}`, { from, to }]));
   const [firstDirection, secondDirection] = [...directions.values()] as [LinkRule, LinkRule?];
   const [from, to] = [nameOf(firstDirection.from), nameOf(firstDirection.to)];
@@ -72,6 +74,7 @@ function titleOfPartition(allGroups: Partition['groups'], style: Partition['styl
   return `splits ${sizes}${membershipCount > nodeCount ? ' with a bridge' : ''}${silently}`;
 }
 
+/** A condition holds the lasting faults of one node, such as a wrong clock. */
 function titleOfCondition({ id, ...fields }: NodeCondition, nameOf: NameOf): string {
   const name = nameOf(id);
   const parts = Object.entries(fields).flatMap(([field, value]) =>
@@ -107,7 +110,7 @@ function titleOfOptions(changes: SomeOptions, before: ProtocolOptions): string {
     .filter((option) => changes[option] !== undefined && changes[option] !== before[option])
     .map((option) => OPTION_TITLES[option](options));
   const distinct = [...new Set(phrases)];
-  return distinct.length === 0 ? 'leaves the protocols as they are' : clip(distinct.join(', '));
+  return distinct.length === 0 ? 'leaves the protocols as they are' : clipToLimit(distinct.join(', '));
 }
 
 /** A title for each phase of an open lab. They're short, because the time diagram only has room for a few words. */
@@ -121,6 +124,7 @@ const PHASE_TITLES = {
 const OPTION_TITLES: {
   readonly [Option in keyof ProtocolOptions]: (options: ProtocolOptions) => string;
 } = {
+  // `lesson` holds the open lab or question.
   lesson: ({ lesson: activity }) => (activity?.lab ? PHASE_TITLES[activity.phase] : 'closes the lab'),
   watching: ({ watching }) => (watching ? `puts ‘${SERVICE_TITLES[watching]}’ on the phones` : 'clears the phones'),
   exercise: ({ exercise }) => (exercise ? `shows the ${exercise.kind}` : 'clears the phones'),
@@ -129,6 +133,7 @@ const OPTION_TITLES: {
   boardEdition: () => 'begins a new board',
   boardCrdt: () => 'begins a new board with another CRDT',
   hidden: () => 'changes which words are hidden',
+  // A guided exercise on the shared board. It has a `wall` while it splits the class in two.
   boardScene: ({ boardScene }) => (boardScene?.wall ? 'keeps the sides apart' : 'next step on the board'),
   fanout: ({ fanout }) => `lets each node tell a rumour to ${fanout}`,
   roundMs: ({ roundMs }) => `lets a rumour take ${durationText(roundMs)} for a hop`,
@@ -154,15 +159,13 @@ const SECOND_UNDO_TITLE = 'takes back one change more';
 
 function titleOfRestore(undoneTitle: string): string {
   if (undoneTitle.startsWith(UNDO_PREFIX) || undoneTitle === SECOND_UNDO_TITLE) return SECOND_UNDO_TITLE;
-  return clip(UNDO_PREFIX + undoneTitle);
+  return clipToLimit(UNDO_PREFIX + undoneTitle);
 }
 
 const percent = (share: number) => `${roundedText(share * 100)}%`;
 
-/**
- * Shortens a title to its limit. It never cuts a character in half, because students' names can have any characters.
- */
-function clip(title: string): string {
+/** Never cuts a surrogate pair in half, because students' names can have any characters. */
+function clipToLimit(title: string): string {
   if (title.length <= MAX_TITLE_LENGTH) return title;
   let clipped = '';
   for (const character of title) {

@@ -3,7 +3,8 @@ import type { CellValue, CellAction } from './models.ts';
 
 /**
  * Jepsen's file format for histories, which has one line of EDN for each call and each result. This file writes whole
- * histories, and reads single lines for `parse-history.ts`.
+ * histories, and reads single lines for `parse-history.ts`. A `CellAction` is a read or a change of one cell, which is
+ * a register or a store's key.
  */
 
 /** The call or the return of an operation, which becomes one line. */
@@ -35,8 +36,7 @@ class LineWriter {
   private readonly vocabulary: HistoryVocabulary;
   /** All process names, including those that were made up. */
   private readonly usedNames: Set<string>;
-  /** The process name that each open operation was written under. */
-  private readonly openNames = new Map<Operation<CellAction>, string>();
+  private readonly namesByOpenOperation = new Map<Operation<CellAction>, string>();
   /** For each process, its names that no open operation is using. */
   private readonly freeNames = new Map<string, string[]>();
 
@@ -63,8 +63,8 @@ class LineWriter {
   }
 
   private formatKey({ key }: CellAction): string {
-    const isNameless = key === '' && !this.vocabulary.needsKeys;
-    return isNameless ? '' : `, :key ${writeEdnText(key)}`;
+    const omitsKey = key === '' && !this.vocabulary.needsKeys;
+    return omitsKey ? '' : `, :key ${writeEdnText(key)}`;
   }
 
   /**
@@ -74,13 +74,13 @@ class LineWriter {
   private acquireName(operation: Operation<CellAction>): string {
     const { process } = operation;
     const name = this.freeNames.get(process)!.pop() ?? this.newName(process);
-    this.openNames.set(operation, name);
+    this.namesByOpenOperation.set(operation, name);
     return name;
   }
 
   private releaseName(operation: Operation<CellAction>): string {
-    const name = this.openNames.get(operation)!;
-    this.openNames.delete(operation);
+    const name = this.namesByOpenOperation.get(operation)!;
+    this.namesByOpenOperation.delete(operation);
     this.freeNames.get(operation.process)!.push(name);
     return name;
   }
@@ -114,7 +114,7 @@ class LineWriter {
   }
 }
 
-/** `info` is Jepsen's word for an unknown outcome. */
+/** Jepsen's words: `invoke` is a call, and the others are results. `info` means that the outcome is unknown. */
 type LineType = 'invoke' | 'ok' | 'fail' | 'info';
 
 /** One line of a history: a client's call, or its result. */
@@ -212,7 +212,7 @@ export interface EdnKeyword {
   readonly keyword: string;
 }
 
-/** By keyword, without its colon. */
+/** The keys are keywords without their colon. */
 export type EdnMap = ReadonlyMap<string, Edn>;
 
 /** The text can't be read. The message is a sentence that says why. */
@@ -234,7 +234,6 @@ const ESCAPES = new Map([
   ['r', '\r'],
 ]);
 
-/** Reads all values of a text. Throws `MalformedHistoryError`. */
 function readEdn(text: string): Edn[] {
   const tokens = tokenize(text);
   const values: Edn[] = [];

@@ -1,7 +1,4 @@
-/**
- * The clients' operations and their outcomes, which is all that a consistency checker sees. It needn't know
- * how the service works.
- */
+/** The clients' operations and their outcomes, which is all that a consistency checker sees of a service. */
 
 /**
  * The outcome of an operation, as its client saw it.

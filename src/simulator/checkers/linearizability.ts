@@ -12,10 +12,7 @@ export interface Witness<State, Action> {
   readonly partition: string;
   /** The history is linearizable until just before this operation returns, and not from then on. */
   readonly breaksAt: Operation<Action>;
-  /**
-   * The longest valid order that was found for this partition's operations, in the history up to the return of
-   * `breaksAt`.
-   */
+  /** The longest valid order that was found for this partition's operations, up to the return of `breaksAt`. */
   readonly order: readonly Operation<Action>[];
   /** The model's state after `order`. */
   readonly state: State;
@@ -49,9 +46,10 @@ export function checkLinearizability<State, Action>(
   let witness: Witness<State, Action> | undefined;
   let undecidedPartition: string | undefined;
   for (const [partition, operations] of groupByPartition(history, model)) {
-    // From now on, only an earlier violation matters.
+    // Once a violation is known, only an earlier one matters.
     const relevant = witness === undefined ? operations : prefixUntil(operations, witness.breaksAt.returnedAt);
     const result = searchOrder(relevant, model, new MemoryBudget(maxMemoBytes));
+    // 'nothing yet' means that the memory ran out, and 'dead end' that there's no valid order.
     if (result.found === 'nothing yet') undecidedPartition ??= partition;
     if (result.found !== 'dead end') continue;
     const prefixWitness = shortestPrefix(relevant, model, result.deadEnd, maxMemoBytes);
@@ -81,10 +79,10 @@ function groupByPartition<State, Action>(
 /**
  * Finds the shortest prefix of the history that isn't linearizable, given the dead end of the whole history's search.
  *
- * That search could order everything before the return of the blocked operation, so no shorter prefix is broken. The
- * prefix that ends with this return usually is. But in a prefix, operations that return later have an unknown outcome,
- * so it may allow what the whole history rules out. A broken prefix stays broken as it grows, so a binary search finds
- * the shortest.
+ * That search found no order that gets past the return of the operation `blocked`. So every prefix that ends before
+ * this return is linearizable, and the one that ends with it is usually broken. It may not be, because operations that
+ * return later have an unknown outcome in the prefix, which allows more orders. A broken prefix stays broken as it
+ * grows, so a binary search finds the shortest.
  */
 function shortestPrefix<State, Action>(
   history: History<Action>,
@@ -117,11 +115,7 @@ function shortestPrefix<State, Action>(
 
 const MAX_LISTED_OPERATIONS = 5;
 
-/**
- * Describes a violation for people.
- *
- * @param formatInstant puts an instant of the history into words, such as 'line 12'
- */
+/** Describes a violation for people. `formatInstant` puts an instant of the history into words, such as 'line 12'. */
 export function explain<State, Action>(
   witness: Witness<State, Action>,
   model: Model<State, Action>,

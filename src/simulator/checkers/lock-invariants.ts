@@ -8,7 +8,7 @@ interface LockViolation {
 /**
  * Checks the fencing tokens of the distributed lock: each holder's token is higher than the last one's, and the storage
  * accepts no write with an old token. It reads the annotations, which are the events that the protocol `lock` records
- * in the trace. They must be added in order, but some may be missing.
+ * in the trace. Events must be added in order, but some may be missing.
  */
 export class LockInvariants {
   /** The highest token that a holder of each lock has had, by the lock's name. */
@@ -17,15 +17,15 @@ export class LockInvariants {
   add(event: TraceEvent): readonly LockViolation[] {
     if (event.type !== 'annotation' || event.protocol !== 'lock') return [];
     const { node, kind, detail } = event;
-    const { name } = detail;
+    const { name: lockName } = detail;
     const token = Number(detail['token']);
     // `taken` says whether the storage accepted the write, and `newest` is the highest token that it has seen.
     if (kind === 'written' && detail['taken'] === true && token < Number(detail['newest']))
-      return [{ rule: 'no stale token is taken', text: `${node} writes to ${name} with ${token}` }];
+      return [{ rule: 'no stale token is taken', text: `${node} writes to ${lockName} with ${token}` }];
     if (kind !== 'held') return [];
-    const previousToken = this.highestTokens.get(name) ?? 0;
-    this.highestTokens.set(name, Math.max(previousToken, token));
+    const previousToken = this.highestTokens.get(lockName) ?? 0;
+    this.highestTokens.set(lockName, Math.max(previousToken, token));
     if (token > previousToken) return [];
-    return [{ rule: 'tokens only rise', text: `${node} holds ${name} with ${token} after ${previousToken}` }];
+    return [{ rule: 'tokens only rise', text: `${node} holds ${lockName} with ${token} after ${previousToken}` }];
   }
 }

@@ -16,9 +16,7 @@ export interface Model<State, Action> {
   overwrites(operation: Operation<Action>): boolean;
   /** A key for memoising: two states have the same key exactly if no operation can ever tell them apart. */
   stateKey(state: State): string;
-  /**
-   * The name of the operation's partition, such as its key. Operations in different partitions never affect each other.
-   */
+  /** Names the operation's partition, such as its key. Operations in different partitions never affect each other. */
   partition(operation: Operation<Action>): string;
   /** The operation in words, such as 'write "1" to the register'. */
   describe(operation: Operation<Action>): string;

@@ -13,7 +13,8 @@ import {
 
 /**
  * Reads a history file in Jepsen's format. Each line is a client's call or its result, written in EDN, Clojure's data
- * notation. This file pairs them up into operations, and `history-format.ts` reads the single lines.
+ * notation. This file pairs them up into operations, and `history-format.ts` reads the single lines. A `CellAction` is
+ * a read or a change of one register or key, and a vocabulary has the file's names for these actions.
  */
 
 /** An operation's `calledAt` and `returnedAt` are line numbers, from 1. */
@@ -98,8 +99,8 @@ class OperationPairer {
     if (type === 'info') {
       this.addUnknown(process, open);
     } else if (type === 'ok') {
-      const withResult = this.withResult(line, action);
-      this.operations.push({ process, action: withResult, outcome: 'ok', calledAt, returnedAt });
+      const answeredAction = this.withResult(line, action);
+      this.operations.push({ process, action: answeredAction, outcome: 'ok', calledAt, returnedAt });
     } else if (action.kind === 'cas' && !isFailureReason(line.value)) {
       // The compare-and-set saw another value. Other failures had no effect and say nothing about the state, so they're
       // left out. `withResult` is only called for its checks.

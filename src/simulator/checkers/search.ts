@@ -3,7 +3,9 @@ import type { Model } from './models.ts';
 
 /**
  * The core of the linearizability checker: it looks for a valid order of a history's operations. An operation is
- * 'settled' if its outcome is known, and then it must be in the order. The others may be left out.
+ * 'settled' if its outcome is known, and then it must be in the order. The others may be left out. The model is the
+ * sequential specification: its `step` returns the state after an operation, or `undefined` if the operation's result
+ * is impossible there. An 'observation' never changes the state.
  */
 
 /** How far the search came in a history that has no valid order. */
@@ -42,7 +44,7 @@ export function searchOrder<State, Action>(
 ): SearchResult<State, Action> {
   const search = new OrderSearch(history, model, budget);
   let startEntry = search.list.first;
-  while (search.unplacedCount > 0) {
+  while (search.unplacedSettledCount > 0) {
     if (budget.isSpent()) return { found: 'nothing yet' };
     if (search.advance(startEntry)) {
       startEntry = search.list.first;
@@ -66,8 +68,7 @@ interface Placement<State, Action> {
 
 class OrderSearch<State, Action> {
   readonly list: EntryList<Action>;
-  /** The number of operations of known outcome that aren't in the order yet. */
-  unplacedCount: number;
+  unplacedSettledCount: number;
   deadEnd: DeadEnd<State, Action> | undefined;
   private readonly model: Model<State, Action>;
   private readonly memo: Memo<State, Action>;
@@ -80,7 +81,7 @@ class OrderSearch<State, Action> {
     this.list = new EntryList(history.filter((each) => each.outcome !== 'unknown' || !this.unreadWrites.has(each)));
     this.model = model;
     this.memo = new Memo(model, this.list, budget);
-    this.unplacedCount = this.list.settledCount;
+    this.unplacedSettledCount = this.list.settledCount;
     this.state = model.initial;
   }
 
@@ -90,15 +91,15 @@ class OrderSearch<State, Action> {
       const observation = this.findObservation();
       if (observation !== undefined) return this.tryPlace(observation, [], this.state);
     }
-    const nextUnread = this.findUnread();
+    const nextUnreadWrites = this.findNextUnreadWrites();
     // While a settled operation is unplaced, its return is in the list and ends this loop.
     for (let entry = startEntry!; entry.isCall; entry = entry.next!) {
       const { operation } = entry;
       // Nobody reads the results of these writes, so their order doesn't matter, and only the first is tried.
-      if (this.unreadWrites.has(operation) && entry !== nextUnread[0]) continue;
+      if (this.unreadWrites.has(operation) && entry !== nextUnreadWrites[0]) continue;
       const stateAfter = this.model.step(this.state, operation);
       if (stateAfter === undefined) continue;
-      const overwritten = this.model.overwrites(operation) ? nextUnread.filter((each) => each !== entry) : [];
+      const overwritten = this.model.overwrites(operation) ? nextUnreadWrites.filter((each) => each !== entry) : [];
       if (this.tryPlace(entry, overwritten, stateAfter)) return true;
     }
     return false;
@@ -110,7 +111,7 @@ class OrderSearch<State, Action> {
       this.memo.undo(last.call, last.overwritten);
       for (const each of [...last.overwritten, last.call].reverse()) {
         this.list.unlift(each);
-        if (isSettled(each)) this.unplacedCount += 1;
+        if (isSettled(each)) this.unplacedSettledCount += 1;
       }
       this.state = last.stateBefore;
       if (!this.model.isObservation(last.call.operation)) return last.call;
@@ -136,9 +137,7 @@ class OrderSearch<State, Action> {
     this.deadEnd = { blocked: operation, order, state: this.state };
   }
 
-  /**
-   * An operation that changes nothing is best placed as soon as it fits: waiting can't help, and it disturbs nobody.
-   */
+  /** An observation is best placed as soon as it fits: waiting can't help, and it disturbs nobody. */
   private findObservation(): ListEntry<Action> | undefined {
     for (let entry = this.list.first!; entry.isCall; entry = entry.next!) {
       const { operation } = entry;
@@ -148,8 +147,7 @@ class OrderSearch<State, Action> {
     return undefined;
   }
 
-  /** The unread writes that can come next. */
-  private findUnread(): readonly ListEntry<Action>[] {
+  private findNextUnreadWrites(): readonly ListEntry<Action>[] {
     if (this.unreadWrites.size === 0) return [];
     const found: ListEntry<Action>[] = [];
     for (let entry = this.list.first!; entry.isCall; entry = entry.next!) {
@@ -163,7 +161,7 @@ class OrderSearch<State, Action> {
     this.placements.push({ call, overwritten, stateBefore: this.state });
     for (const each of [...overwritten, call]) {
       this.list.lift(each);
-      if (isSettled(each)) this.unplacedCount -= 1;
+      if (isSettled(each)) this.unplacedSettledCount -= 1;
     }
     this.state = stateAfter;
     return true;
@@ -185,16 +183,20 @@ function findUnreadWrites<State, Action>(
   const nonWrites = history.filter((operation) => !model.overwrites(operation));
   const unread = history.filter((operation) => {
     if (!model.overwrites(operation)) return false;
-    const result = model.step(model.initial, operation)!;
-    return !nonWrites.some((other) => other.returnedAt >= operation.calledAt && mayObserve(result, other, model));
+    const writtenState = model.step(model.initial, operation)!;
+    return !nonWrites.some((other) => other.returnedAt >= operation.calledAt && mayObserve(writtenState, other, model));
   });
   return new Set(unread);
 }
 
-function mayObserve<State, Action>(result: State, other: Operation<Action>, model: Model<State, Action>): boolean {
-  const stateAfter = model.step(result, other);
+function mayObserve<State, Action>(
+  writtenState: State,
+  other: Operation<Action>,
+  model: Model<State, Action>,
+): boolean {
+  const stateAfter = model.step(writtenState, other);
   if (stateAfter === undefined) return false;
-  return other.outcome !== 'unknown' || model.stateKey(stateAfter) !== model.stateKey(result);
+  return other.outcome !== 'unknown' || model.stateKey(stateAfter) !== model.stateKey(writtenState);
 }
 
 /** The estimated overhead of each memoised text: a hash table entry and a string header. */
@@ -224,7 +226,7 @@ class Memo<State, Action> {
   private readonly budget: MemoryBudget;
   /**
    * The operations in the order. Those of unknown outcome have their own set, because one that is never placed would
-   * make every key long.
+   * leave a gap, and a set's key grows with everything after its first gap.
    */
   private readonly settled: LinearizedSet;
   private readonly unknown: LinearizedSet;
@@ -249,6 +251,7 @@ class Memo<State, Action> {
     if (call.operation.outcome === 'unknown') {
       // An operation of unknown outcome can be left out if it changes nothing.
       if (this.stateId(stateAfter) === this.stateId(stateBefore)) return false;
+      // Of two such operations with the same action, the earlier one is placed first.
       if (call.duplicate !== undefined && !this.unknown.has(call.duplicate.index)) return false;
     }
     for (const each of overwritten) this.settled.add(each.index);
@@ -273,12 +276,12 @@ class Memo<State, Action> {
   }
 
   private stateId(state: State): number {
-    const identity = this.model.stateKey(state);
-    let id = this.stateIds.get(identity);
+    const stateKey = this.model.stateKey(state);
+    let id = this.stateIds.get(stateKey);
     if (id === undefined) {
       id = this.stateIds.size;
-      this.stateIds.set(identity, id);
-      this.budget.charge(identity);
+      this.stateIds.set(stateKey, id);
+      this.budget.charge(stateKey);
     }
     return id;
   }
@@ -290,7 +293,7 @@ const FULL_WORD = 0xffff;
 
 /**
  * The operations that are in the order, as a bit set: `index >> 4` is an operation's word, and `index & 15` its bit.
- * The search has placed everything up to some point and nothing far beyond it, so `key` only has the words in between.
+ * Operations are placed roughly in order, so the first words are full and the last ones empty. `key` leaves out both.
  */
 class LinearizedSet {
   private readonly words: Uint16Array;
@@ -348,9 +351,7 @@ const NO_LINKS = { returnEntry: undefined, duplicate: undefined, previous: undef
  * the search backtracks. The last one lifted must be put back first.
  */
 class EntryList<Action> {
-  /** The number of operations of known outcome, which must be placed. */
   readonly settledCount: number = 0;
-  /** The number of operations of unknown outcome, which can be left out. */
   readonly unknownCount: number = 0;
   first: ListEntry<Action> | undefined;
 
@@ -401,10 +402,7 @@ class EntryList<Action> {
   }
 }
 
-/**
- * If nobody can tell which of two operations came first, they were concurrent. So at the same instant, calls come
- * first.
- */
+/** At the same instant, calls come before returns, so that the two operations count as concurrent. */
 function byTime<Action>(a: ListEntry<Action>, b: ListEntry<Action>): number {
   return timeOf(a) - timeOf(b) || Number(b.isCall) - Number(a.isCall);
 }

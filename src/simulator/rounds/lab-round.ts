@@ -1,7 +1,7 @@
 import { CAUSE } from '../../lesson/lab-kit/cause.ts';
 import { advanceScript, scriptOf, type RoundProgress } from '../../lesson/lab-kit/director.ts';
 import { isAbsence, isChoice, RELOAD } from '../../lesson/lab-kit/action.ts';
-import { anyOf, type AnyLab, type AnyLabTypes, type Group } from '../../lesson/lab-kit/lab.ts';
+import { pickRandom, type AnyLab, type AnyLabTypes, type PlayerGroup } from '../../lesson/lab-kit/lab.ts';
 import {
   type PlannedChoice,
   protocolDefinitionOf,
@@ -45,10 +45,10 @@ import { type NumberedMessage, Steering, type SteeringOptions } from './steering
 import { TraceHash } from '../trace-hash.ts';
 
 /**
- * Plays one round of a lab in the simulator. A lab is a classroom experiment in which each student's node runs a small
- * protocol, in one or more groups. Nodes report their state to the teacher's page, which takes the round through the
- * steps of the lab's script. Here, the nodes run the real code, and this file stands in for the teacher's page, the
- * server and the students.
+ * Plays one round of a lab in the simulator. Each student's node runs the lab's protocol in a group, and reports its
+ * state to the teacher's page. That page follows the lab's script, a list of steps that inject faults and wait for
+ * reports. Here, the nodes run the real code, and this file stands in for the teacher's page, the server and the
+ * students.
  *
  * A lab may use services of its node: `tree` is a store like ZooKeeper's on Raft, `board` a replicated document, and
  * `simulator` runs simulations of its own under a system model.
@@ -57,7 +57,7 @@ import { TraceHash } from '../trace-hash.ts';
 /** The merge algorithms that the board can run. Automerge is left out, because it takes long to load. */
 const ENGINES: { readonly [Name in BoardEngineName]?: EngineFactory } = {
   ...OUR_ENGINES_BY_NAME,
-  yjs: (world) => new YjsEngine(world),
+  yjs: (context) => new YjsEngine(context),
 };
 
 const NAMES =
@@ -68,20 +68,23 @@ const NAMES =
 /** A step of the script that takes longer than this is assumed never to end. */
 const STUCK_AFTER_MS: Milliseconds = 180_000;
 
-/** How often the script is checked for progress, and how soon a failed order to a node is retried. */
+/**
+ * How often the script is checked for progress, and how soon an order (to crash, pause or choose) is retried if its
+ * node couldn't take it.
+ */
 const POLL_EVERY_MS: Milliseconds = 200;
 
-/** The longest that a change to the round takes from the server to a node. */
+/** The longest that a node's assignment (its group, its secret and the settings) takes to come from the server. */
 const MAX_ASSIGNMENT_DELAY_MS: Milliseconds = 500;
 
 /** Without faults, a message takes `min`, and a random part of `jitter`. */
 const LINK_DELAY_MS = { min: 5, jitter: 50 };
 
-const MAX_WRITE_MS: Milliseconds = 20;
+const MAX_DISK_WRITE_MS: Milliseconds = 20;
 
-/** The number of the round that counts, and that of a round which the conditions put before it. */
-const MAIN_ROUND = 2;
-const EARLIER_ROUND = 1;
+/** The main round gives the result. An earlier one is only played if the conditions ask for it. */
+const MAIN_ROUND_NUMBER = 2;
+const EARLIER_ROUND_NUMBER = 1;
 
 /** The longest that a report takes to the teacher's page. */
 const MAX_REPORT_DELAY_MS: Milliseconds = 400;
@@ -109,21 +112,18 @@ const EXTRA_DELAY_PERIOD_MS: Milliseconds = 3_000;
 const INNER_SIMULATION_MS: Milliseconds = 50;
 
 /** A node that has been away for this long counts as having left the round. */
-const GONE_AFTER_MS: Milliseconds = 5_000;
+const LEFT_AFTER_MS: Milliseconds = 5_000;
 
 /**
  * How `isBrief` saves time: Raft's timers are slower by `electionSlowness`, so it sends fewer heartbeats, and a lab
  * that uses the `simulator` service only gets `distinctRuns` different simulations.
  */
-const BRIEF = { electionSlowness: 1.5, distinctRuns: 20 };
+const SHORT_CUTS = { electionSlowness: 1.5, distinctRuns: 20 };
 
 /** How long a student takes to press a button. 'Late' is longer than most protocols wait for a reply. */
 const CHOICE_DELAYS_MS = { 'at once': 100, late: 8_000 };
 
-/**
- * With `withHabits`, each student draws one of these: three in five choose within a few seconds, one is late, and one
- * never chooses.
- */
+/** With `studentsChooseByHabit`, each student draws one of these, which says how soon they choose. */
 const HABITS = ['prompt', 'prompt', 'prompt', 'late', 'never'] as const;
 const PROMPT_CHOICE_MS = { min: 500, max: 3_000 };
 
@@ -134,10 +134,10 @@ const TEACHER_WAITS_MS: Milliseconds = 20_000;
 const PLAY_ON_MS: Milliseconds = 12_000;
 
 /**
- * What a class may do outside the script: nothing, or the last student leaves, or that student reloads the page, or the
+ * What may disturb a round: nothing, or the last student (`place: -1`) leaves, or that student reloads the page, or the
  * teacher has just aborted another round. Tests and the search for counterexamples use them in turn.
  */
-export const SURPRISES: readonly Pick<RoundConditions, 'actions' | 'hasPlayedBefore'>[] = [
+export const DISRUPTIONS: readonly Pick<RoundConditions, 'actions' | 'hasPlayedBefore'>[] = [
   {},
   { actions: [{ do: 'leave', place: -1 }] },
   { actions: [{ do: 'crash', place: -1 }] },
@@ -146,7 +146,6 @@ export const SURPRISES: readonly Pick<RoundConditions, 'actions' | 'hasPlayedBef
 
 /** Everything about a simulated round except the lab's settings and the seed. */
 export interface RoundConditions extends SteeringOptions {
-  /** How many nodes there are. */
   readonly nodes: number;
   /** The players' names, group by group. Players without one get a name from the simulator. */
   readonly names?: readonly string[];
@@ -156,20 +155,18 @@ export interface RoundConditions extends SteeringOptions {
    * Students press a random button when their page asks for a choice, some late and some never. A choice in `actions`
    * takes precedence.
    */
-  readonly withHabits?: boolean;
+  readonly studentsChooseByHabit?: boolean;
   /** The share of the nodes' reports to the teacher that are lost. The same share is sent twice. */
   readonly reportLossShare: number;
   /** The class has begun another round just before, and the teacher has aborted it. */
   readonly hasPlayedBefore?: boolean;
   /** Nodes and people go on for a while after the script has ended, as they do in a class. */
   readonly playsOn?: boolean;
-  /**
-   * Whether to build the round's story, a time diagram that explains its result. That keeps all events, which is slow.
-   */
+  /** Builds the round's story, a time diagram that explains its result. That keeps all events, which is slow. */
   readonly withStory?: boolean;
   /**
-   * Takes short cuts, to play hundreds of rounds while somebody waits: the lab's `briefly` settings, those in `BRIEF`,
-   * and no hash of the trace.
+   * Takes short cuts, to play hundreds of rounds while somebody waits: the lab's `shortRoundSettings`, those in
+   * `SHORT_CUTS`, and no hash of the trace.
    */
   readonly isBrief?: boolean;
   /** Some links are slow, and every few seconds it changes which ones. */
@@ -186,7 +183,7 @@ export interface RoundConditions extends SteeringOptions {
 
 export interface SimulatedRoundResult {
   /** The groups that count for the result, with what their nodes have reported. */
-  readonly groups: readonly Group<AnyLabTypes>[];
+  readonly groups: readonly PlayerGroup<AnyLabTypes>[];
   /** A hash of the trace. Two rounds with the same hash did the same. */
   readonly hash: string;
   /** The label of the script's step that never ended. Null if all did. */
@@ -194,12 +191,11 @@ export interface SimulatedRoundResult {
   /** Null without `withStory`. A text says why the round has no story. */
   readonly story: Timeline | string | null;
   /** The story of only some groups, such as one team. */
-  readonly storyOf: (groups: readonly Group<AnyLabTypes>[]) => Timeline | string | null;
-  /** The groups as they began the round. */
+  readonly storyOf: (groups: readonly PlayerGroup<AnyLabTypes>[]) => Timeline | string | null;
   readonly startingGroups: Round['groups'];
   /** The lab's messages, in the order in which they left. */
   readonly messages: readonly NumberedMessage[];
-  /** Each choice that a student's page offered, once for each student and question. */
+  /** The questions that students' pages asked, such as how to vote, once for each student. */
   readonly questions: readonly AskedQuestion[];
   /** All who began the round, group by group. */
   readonly players: readonly NodeId[];
@@ -210,7 +206,6 @@ export interface AskedQuestion {
   /** The student's index in `players`. */
   readonly place: number;
   readonly question: string;
-  /** What the student could choose from. */
   readonly alternatives: readonly Json[];
 }
 
@@ -240,10 +235,11 @@ class SimulatedActivity {
   private readonly hash = new TraceHash();
   private readonly cluster: Cluster<LabNode>;
   private round: Round | null = null;
-  private state: RoundState | null = null;
+  /** What the teacher's page knows of the round, from the reports that have reached it. */
+  private roundState: RoundState | null = null;
   /** The first node's Raft, which creates the cluster's first configuration. Null unless the lab uses the tree. */
-  private foundingRaft: ReconfigurableRaft | null = null;
-  /** By the student's index and the question. */
+  private bootstrappingRaft: ReconfigurableRaft | null = null;
+  /** By the student's `place` (their index among all players) and the question. */
   private readonly questions = new Map<string, AskedQuestion>();
   /** The newest reports, by node and kind. */
   private readonly newestReports = new Map<string, TraceEvent>();
@@ -257,26 +253,26 @@ class SimulatedActivity {
 
   constructor(lab: AnyLab, settings: object, seed: number, conditions: RoundConditions) {
     this.lab = lab;
-    // A real class's recorded round keeps its settings, even if it's played briefly.
-    this.settings = conditions.isBrief && !conditions.recorded ? { ...settings, ...lab.briefly } : settings;
+    // A real class's recorded round keeps its settings, even with `isBrief`.
+    this.settings = conditions.isBrief && !conditions.recorded ? { ...settings, ...lab.shortRoundSettings } : settings;
     this.conditions = conditions;
     this.random = new Random(`${lab.name} ${JSON.stringify(settings)} ${seed}`);
     // The labels of the forks are part of the seed, so renaming one would change every run.
     this.reportRandom = new RandomByLabel(this.random.fork('telling'));
     this.assignmentRandom = new RandomByLabel(this.random.fork('documents'));
     this.choiceRandom = new RandomByLabel(this.random.fork('choices'));
-    const delays = new RandomByLabel(this.random.fork('delays'));
+    const jitters = new RandomByLabel(this.random.fork('delays'));
     this.steering = new Steering(lab, conditions, new RandomByLabel(this.random.fork('luck')));
     this.cluster = new Cluster<LabNode>({
       nodes: conditions.nodes,
       ...(conditions.recorded && { ids: conditions.recorded.groups.flat() }),
       seed: `${this.random.next()}`,
       // Recorded arrival times already include the wait for the disk.
-      maxWriteMs: conditions.recorded ? 0 : MAX_WRITE_MS,
+      maxWriteMs: conditions.recorded ? 0 : MAX_DISK_WRITE_MS,
       trace: (event) => this.handleEvent(event),
       // Each link has its own random numbers, so that losing a message doesn't change the delays on other links.
       delay: (from, to) =>
-        LINK_DELAY_MS.min + LINK_DELAY_MS.jitter * delays.next(`${from} ${to}`) + this.extraDelayMs(`${from} ${to}`),
+        LINK_DELAY_MS.min + LINK_DELAY_MS.jitter * jitters.next(`${from} ${to}`) + this.extraDelayMs(`${from} ${to}`),
       steer: this.steering.steer,
       protocols: (node, incarnation, index) => {
         let services: NodeServices = {};
@@ -288,8 +284,8 @@ class SimulatedActivity {
       },
     });
     if (!this.linksOnlyTeams) this.cluster.linkAll();
-    // In a real class, the first node that needs the tree founds the configuration.
-    this.cluster.members[0]!.node.dispatch(() => this.foundingRaft?.foundConfiguration());
+    // In a real class, the first node that needs the tree bootstraps Raft.
+    this.cluster.members[0]!.node.dispatch(() => this.bootstrappingRaft?.foundConfiguration());
   }
 
   play(): SimulatedRoundResult {
@@ -299,12 +295,12 @@ class SimulatedActivity {
     if (lab.uses?.tree) cluster.time.runFor(ELECTION_HEAD_START_MS);
     if (this.conditions.hasPlayedBefore) {
       // Start a round, and abort it after one to four seconds.
-      this.beginRound(EARLIER_ROUND, [...ids].reverse());
+      this.beginRound(EARLIER_ROUND_NUMBER, [...ids].reverse());
       cluster.time.runFor(1_000 + 3_000 * this.random.fork('before').next());
     }
-    const removedId = this.playRoundBefore(ids);
+    const removedId = this.playEarlierRoundAndRemoveNode(ids);
     this.beginRound(
-      MAIN_ROUND,
+      MAIN_ROUND_NUMBER,
       ids.filter((id) => id !== removedId),
     );
     this.scheduleAbsences();
@@ -312,8 +308,8 @@ class SimulatedActivity {
     const stuckStep = this.runScript();
     if (stuckStep === null && this.conditions.playsOn) this.playOn();
     // A page recomputes the result whenever a report arrives, so late ones still count.
-    for (const event of this.newestReports.values()) this.state!.add(event);
-    const groups = this.state!.groups();
+    for (const event of this.newestReports.values()) this.roundState!.add(event);
+    const groups = this.roundState!.groups();
     const messages = this.steering.messagesAt(cluster.time.now());
     const story = this.buildStory(groups, messages);
     return {
@@ -331,10 +327,10 @@ class SimulatedActivity {
   }
 
   /** Returns the node that was removed from the class. Null if there was no earlier round. */
-  private playRoundBefore(ids: readonly NodeId[]): NodeId | null {
+  private playEarlierRoundAndRemoveNode(ids: readonly NodeId[]): NodeId | null {
     const { duringEarlierRound } = this.conditions;
     if (duringEarlierRound === undefined) return null;
-    this.beginRound(EARLIER_ROUND, ids);
+    this.beginRound(EARLIER_ROUND_NUMBER, ids);
     const removedId = duringEarlierRound(this.cluster, this.round!);
     this.cluster.members[this.indexOf(removedId)]!.crash();
     return removedId;
@@ -347,7 +343,7 @@ class SimulatedActivity {
   };
 
   private buildStory(
-    groups: readonly Group<AnyLabTypes>[],
+    groups: readonly PlayerGroup<AnyLabTypes>[],
     messages: readonly NumberedMessage[],
   ): SimulatedRoundResult['story'] {
     const { lab, settings, trace, ruleChanges, nameOf } = this;
@@ -358,10 +354,10 @@ class SimulatedActivity {
     const run = firstGroup && simulator?.runToShow(firstGroup);
     if (run)
       return withSummary(
-        this.models.timelineOfRun(settings as Assumptions, this.runNumber(run.number)),
+        this.models.timelineOfRun(settings as Assumptions, this.innerSimulationNumber(run.number)),
         simulator!.summary(firstGroup, settings),
       );
-    // A `Flight` is a message in the trace. Its `message` is the sender's own number for it.
+    // `simulated` finds a message of the trace (a `Flight`) in `messages`. `message` is the sender's number for it.
     const byKey = new Map(messages.map((message) => [message.key, message]));
     const simulated = ({ from, send, message }: Flight) => byKey.get(`${from}.${send.incarnation}.${message}`)!;
     return storyOf({ lab, settings, trace, rules: ruleChanges, nameOf, simulated, number: this.round!.number }, groups);
@@ -370,19 +366,20 @@ class SimulatedActivity {
   private extraDelayMs(link: string): Milliseconds {
     if (!this.conditions.hasUnevenLinks) return 0;
     const key = `${link} ${Math.floor(this.cluster.time.now() / EXTRA_DELAY_PERIOD_MS)}`;
-    const delayMs = this.extraDelays.get(key) ?? anyOf(EXTRA_DELAYS_MS, this.random.fork(`slow ${key}`).next);
+    const delayMs = this.extraDelays.get(key) ?? pickRandom(EXTRA_DELAYS_MS, this.random.fork(`slow ${key}`).next);
     this.extraDelays.set(key, delayMs);
     return delayMs;
   }
 
+  /** Runs the simulations of a lab that uses the `simulator` service. */
   private get models(): SystemModels {
     const models = this.lab.uses?.simulator?.models;
     if (models === undefined) throw new Error(`${this.lab.name} needs the system models: see withSystemModels.`);
     return models;
   }
 
-  private runNumber(number: number): number {
-    return this.conditions.isBrief ? number % BRIEF.distinctRuns : number;
+  private innerSimulationNumber(number: number): number {
+    return this.conditions.isBrief ? number % SHORT_CUTS.distinctRuns : number;
   }
 
   private beginRound(number: number, ids: readonly NodeId[]): void {
@@ -394,7 +391,7 @@ class SimulatedActivity {
     this.round = recorded ? { ...round, secrets: recorded.secrets } : round;
     if (this.linksOnlyTeams) for (const group of groups) this.linkGroup(group);
     this.steering.beganAt = this.cluster.time.now();
-    this.state = new RoundState(this.lab, this.round);
+    this.roundState = new RoundState(this.lab, this.round);
     this.cluster.members.forEach((_member, index) => this.sendAssignment(index));
   }
 
@@ -418,10 +415,7 @@ class SimulatedActivity {
     this.cluster.time.runFor(0);
   }
 
-  /**
-   * Runs the script to its end. Returns the label of the step that never ended. Null if all did, or if everybody has
-   * left.
-   */
+  /** Returns the label of the step that never ended. Null if all did, or if everybody has left. */
   private runScript(): string | null {
     const { time } = this.cluster;
     let stuckDeadline = time.now() + STUCK_AFTER_MS;
@@ -431,8 +425,8 @@ class SimulatedActivity {
     for (;;) {
       const { step } = this.progress;
       // Most of the time nothing has been reported, and then the script can't move either.
-      const situation = `${step} ${this.state!.revision}`;
-      if (situation !== lastSituation) isOver = this.advanceScript() || this.state!.groups().length === 0;
+      const situation = `${step} ${this.roundState!.revision}`;
+      if (situation !== lastSituation) isOver = this.advanceScript() || this.roundState!.groups().length === 0;
       lastSituation = situation;
       if (isOver && time.now() >= recordedEnd) return null;
       if (this.progress.step > step) {
@@ -444,7 +438,7 @@ class SimulatedActivity {
       // This is true once in each `REPORT_POLL_MS`.
       if (time.now() % REPORT_POLL_MS < POLL_EVERY_MS)
         for (const event of this.newestReports.values())
-          if (this.reportRandom.next(event.node) >= this.conditions.reportLossShare) this.state!.add(event);
+          if (this.reportRandom.next(event.node) >= this.conditions.reportLossShare) this.roundState!.add(event);
     }
   }
 
@@ -457,7 +451,7 @@ class SimulatedActivity {
   /** Does what the teacher's page does after every report. Returns whether the round is over. */
   private advanceScript(): boolean {
     const { links, gone } = this.progress;
-    const { progress, orders, isOver } = advanceScript(this.lab, this.settings, this.progress, this.state!);
+    const { progress, orders, isOver } = advanceScript(this.lab, this.settings, this.progress, this.roundState!);
     this.progress = progress;
     this.conditions.onProgress?.(this.round!, progress);
     if (JSON.stringify([progress.links, progress.gone]) !== JSON.stringify([links, gone])) this.announceProgress();
@@ -476,7 +470,7 @@ class SimulatedActivity {
   private addServices(node: Node): NodeServices {
     const { tree, board, simulator } = this.lab.uses ?? {};
     const simulate = (assumptions: Assumptions, run: number, onEnd: (ending: object) => void) => {
-      const ending = this.models.endingOf(assumptions, this.runNumber(run));
+      const ending = this.models.endingOf(assumptions, this.innerSimulationNumber(run));
       this.cluster.time.after(INNER_SIMULATION_MS, () => node.dispatch(() => onEnd(ending)));
     };
     return {
@@ -504,15 +498,15 @@ class SimulatedActivity {
   }
 
   private addTree(node: Node): NonNullable<NodeServices['tree']> {
-    const { elections, kv } = addRaftStore(node);
-    if (this.conditions.isBrief) elections.setOptions({ election: null, electionSlowness: BRIEF.electionSlowness });
-    this.foundingRaft ??= elections;
+    const { elections: raft, kv } = addRaftStore(node);
+    if (this.conditions.isBrief) raft.setOptions({ election: null, electionSlowness: SHORT_CUTS.electionSlowness });
+    this.bootstrappingRaft ??= raft;
     return kv.retryingTree;
   }
 
   /**
    * Fixes a node's random numbers, timers and choices to those of the recorded round, if there is one. Otherwise its
-   * student follows the actions, or a habit.
+   * student chooses as `conditions.actions` say, or by habit.
    */
   private overridesFor(index: number, incarnation: number): Overrides {
     const id = this.conditions.recorded?.groups.flat()[index];
@@ -523,8 +517,8 @@ class SimulatedActivity {
       ...(recorded && { seed: recorded.seed }),
       actualDelayOf: (delay) => delay + this.steering.timerLatenessMs(id, this.cluster.time.now() + delay),
       decide: (question) => {
-        const next = choicesLeft.findIndex((choice) => choice.question === question);
-        return next < 0 ? undefined : choicesLeft.splice(next, 1)[0];
+        const choiceIndex = choicesLeft.findIndex((choice) => choice.question === question);
+        return choiceIndex < 0 ? undefined : choicesLeft.splice(choiceIndex, 1)[0];
       },
     };
   }
@@ -537,21 +531,18 @@ class SimulatedActivity {
       ?.filter(isChoice)
       .find((each) => each.place === place && each.question === question && isAmong(alternatives, each.choice));
     if (action) return { choice: action.choice, afterMs: CHOICE_DELAYS_MS[action.pace] };
-    return this.conditions.withHabits ? this.decideByHabit(place, alternatives) : undefined;
+    return this.conditions.studentsChooseByHabit ? this.decideByHabit(place, alternatives) : undefined;
   }
 
   private decideByHabit(place: number, alternatives: readonly Json[]): PlannedChoice {
-    const habit = anyOf(HABITS, this.random.fork(`habit ${place}`).next);
+    const habit = pickRandom(HABITS, this.random.fork(`habit ${place}`).next);
     if (habit === 'never') return { choice: null, afterMs: TEACHER_WAITS_MS };
     const random = () => this.choiceRandom.next(`${place}`);
     const promptMs = PROMPT_CHOICE_MS.min + (PROMPT_CHOICE_MS.max - PROMPT_CHOICE_MS.min) * random();
-    return { choice: anyOf(alternatives, random), afterMs: habit === 'late' ? CHOICE_DELAYS_MS.late : promptMs };
+    return { choice: pickRandom(alternatives, random), afterMs: habit === 'late' ? CHOICE_DELAYS_MS.late : promptMs };
   }
 
-  /**
-   * Tells a node its assignment, which is its group, its secret and the settings. That takes a random delay, or happens
-   * at the recorded time.
-   */
+  /** Tells a node its group and its secret (such as being a traitor), after a random delay or as recorded. */
   private sendAssignment(index: number): void {
     const { time, members } = this.cluster;
     const recordedStartMs = this.recordedIncarnation(index, members[index]?.incarnation ?? 1)?.startMs;
@@ -561,7 +552,7 @@ class SimulatedActivity {
       () => {
         const { id, node, protocols } = this.cluster.members[index]!;
         if (this.round) {
-          const assignment = assignmentOf({ ...this.round, gone: this.state!.gone }, id);
+          const assignment = assignmentOf({ ...this.round, gone: this.roundState!.gone }, id);
           node.dispatch(() => protocols.assign(assignment));
         }
       },
@@ -572,6 +563,7 @@ class SimulatedActivity {
     const { forgeReport, onEvent } = this.conditions;
     onEvent?.(event);
     if (forgeReport && event.type === 'annotation' && event.kind === REPORT_KIND && event.node === this.lastPlayer) {
+      // Besides the reported fields, `detail` names the round and the message that caused the report.
       const { round = null, [CAUSE]: _cause, ...truth } = event.detail;
       event = {
         ...event,
@@ -580,35 +572,36 @@ class SimulatedActivity {
     }
     // The hash and the story leave out the events of the services below the lab.
     if (!('protocol' in event) || event.protocol === this.lab.name) {
-      if (!this.conditions.isBrief) this.hash.event(event);
+      if (!this.conditions.isBrief) this.hash.addEvent(event);
       if (this.conditions.withStory) this.trace.add(event);
     }
     for (const triggered of this.steering.observe(event))
       this.cluster.time.after(0, () => this.executeOrder(triggered));
     const { node, type } = event;
     if (type === 'send') this.crashTriggers.get(`${node} ${event.kind}`)?.();
-    // The teacher's page gets a node's annotations, which carry its reports, and its changes of state.
+    // The teacher's page gets a node's changes of state, and its annotations: the events that a protocol records
+    // itself, which include its reports.
     if (!['annotation', 'crash', 'start', 'pause', 'resume'].includes(type)) return;
     const eventKey = type === 'annotation' ? `${event.kind} ${Object.keys(event.detail).join()}` : type;
     this.newestReports.set(`${node} ${eventKey}`, event);
     // The cluster starts its nodes in its constructor, before there is a round.
-    const { state } = this;
-    if (state === null) return;
+    const { roundState } = this;
+    if (roundState === null) return;
     const deliverReport = () =>
-      this.cluster.time.after(MAX_REPORT_DELAY_MS * this.reportRandom.next(node), () => state.add(event));
+      this.cluster.time.after(MAX_REPORT_DELAY_MS * this.reportRandom.next(node), () => roundState.add(event));
     if (this.reportRandom.next(node) >= this.conditions.reportLossShare) deliverReport();
-    // A duplicate.
+    // Some reports arrive twice.
     if (this.reportRandom.next(node) < this.conditions.reportLossShare) deliverReport();
   }
 
-  /** Does to a node what the script, an action or the recording says: it makes a choice, pauses or crashes. */
+  /** Makes a node choose, pause or crash, as the script, an action or the recording says. */
   private executeOrder(order: NodeOrder): void {
     const { time, members } = this.cluster;
     const index = this.indexOf(order.id);
     const member = members[index]!;
     const retry = () => void time.after(POLL_EVERY_MS, () => this.executeOrder(order));
     // The node is down, as if its page were still loading, so the order is retried.
-    if (!member.alive) return retry();
+    if (!member.isRunningOrPaused) return retry();
     if (order.do === 'decide')
       // The node may not know about the round yet. Then the order is retried.
       member.node.dispatch(() => member.protocols.choose(order.question, order.choice as Json) || retry());
@@ -629,7 +622,7 @@ class SimulatedActivity {
       });
   }
 
-  /** The last node of the last group. No script gives it a special role. */
+  /** The last node of the last group. Special roles, such as coordinator, go to a group's first nodes. */
   private get lastPlayer(): NodeId | undefined {
     return this.round?.groups.flat().at(-1);
   }
@@ -639,13 +632,14 @@ class SimulatedActivity {
     const { time, members } = this.cluster;
     const random = this.random.fork('trouble');
     for (const absence of this.conditions.actions?.filter(isAbsence) ?? []) {
+      // The absent student is always in the last group. `place` is an index into it, from the end if it's negative.
       const id = this.round!.groups.at(-1)?.at(absence.place);
       if (id === undefined) continue;
       const index = this.indexOf(id);
       // The student goes one to seven seconds into the round.
       time.after(1_000 + 6_000 * random.next(), () => {
         members[index]!.crash();
-        if (absence.do === 'leave') time.after(GONE_AFTER_MS, () => this.state!.leave(id));
+        if (absence.do === 'leave') time.after(LEFT_AFTER_MS, () => this.roundState!.leave(id));
         else time.after(RELOAD.forMs, () => this.cluster.restart(index, RELOAD.keepDisk));
       });
     }
@@ -657,8 +651,9 @@ class SimulatedActivity {
   }
 
   /**
-   * Whether pauses and crashes come from the recording, and the script's orders are ignored. A recording doesn't show
-   * which node the Raft leader served first, so in labs that use the tree, the script gives its orders again.
+   * Whether pauses and crashes come from the recording, and the script's orders are ignored. In a lab that uses the
+   * tree, the replay may serve another node first than the real Raft leader did. The recorded faults would then hit the
+   * wrong node, so the script gives its orders again.
    */
   private get replaysFailures(): boolean {
     return this.conditions.recorded !== undefined && !this.lab.uses?.tree;

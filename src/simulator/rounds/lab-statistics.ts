@@ -2,10 +2,10 @@ import * as v from 'valibot';
 import {
   type AnyLab,
   type AnyLabTypes,
-  type Group,
-  type Groups,
+  type PlayerGroup,
+  type PlayerGroups,
   type Measure,
-  startingSettings,
+  defaultSettings,
 } from '../../lesson/lab-kit/lab.ts';
 import { measuredForTheory, type Measured } from '../../lesson/lab-kit/measure.ts';
 import { timelineSchema } from '../../room/activity/timeline.ts';
@@ -16,15 +16,17 @@ import { examplesFirst, teamsOf } from '../../lesson/lab-kit/endings.ts';
 import { groupSizes, teamSize } from '../../lesson/lab-kit/round.ts';
 import { DEFAULT_OPTIONS, isFullMesh } from '../../room/protocol-options.ts';
 import type { TeamEnding } from '../../room/activity/activity.ts';
-import { type RoundConditions, type SimulatedRoundResult, playRound, SURPRISES } from './lab-round.ts';
+import { type RoundConditions, type SimulatedRoundResult, playRound, DISRUPTIONS } from './lab-round.ts';
 import { TraceHash } from '../trace-hash.ts';
 
 /**
- * Tests a lab statistically. A lab is a classroom experiment: students predict an answer, their nodes play a round of a
- * protocol, and the lab measures the result and tells a story of why it came about. A variant is the same lab with
- * other settings. This file plays many simulated rounds, and checks that the measures match theory, and that rounds
- * show the answer that the lab marks as right.
+ * Tests a lab statistically: over many simulated rounds, its measures (shares or means) must match theory, and the
+ * outcome must be the answer that the lab marks as right. A round is one run of the lab's protocol, and its story is a
+ * time diagram that explains the outcome. A variant is the same lab with other settings.
  */
+
+/** The name of the variant that changes no setting. */
+export const DEFAULT_VARIANT = 'As it is';
 
 /** How likely it is that chance alone makes a correct measure count as different from theory. */
 const FALSE_ALARM_RATE = 1e-6;
@@ -35,11 +37,10 @@ const MAX_STANDARD_ERRORS = 4.9;
 /** A difference from theory is ignored if it's below this share of the predicted value. */
 const NEGLIGIBLE_SHARE = 1 / 1_000;
 
-/** One measure in one variant of a lab, compared with theory. */
+/** One measure in one variant: its single `values`, their mean `value`, and the mean that `theory` predicts. */
 export interface MeasureCheck extends Measured {
   readonly variant: string;
   readonly measure: string;
-  /** Whether it differs from theory by more than chance explains, except once in a million times. */
   readonly differsFromTheory: boolean;
 }
 
@@ -47,7 +48,6 @@ export interface MeasureCheck extends Measured {
 export interface VariantOutcomes extends OutcomeCounts {
   readonly variant: string;
   readonly rightAnswers: readonly string[];
-  /** How many rounds had a story. */
   readonly storyCount: number;
   /** For each round without a story, the sentence that says why it has none. */
   readonly noStoryReasons: readonly string[];
@@ -65,7 +65,7 @@ export interface SamplingOptions {
  * happens too, such as a student leaving.
  */
 function faultyConditions(nodes: number, seed: number): RoundConditions {
-  return { nodes, reportLossShare: 0.1, ...SURPRISES[seed % SURPRISES.length] };
+  return { nodes, reportLossShare: 0.1, ...DISRUPTIONS[seed % DISRUPTIONS.length] };
 }
 
 /** Plays every variant of a lab with many seeds, and compares its measures with theory. */
@@ -75,13 +75,13 @@ export function compareWithTheory(lab: AnyLab, options: SamplingOptions) {
   /** Rounds that never ended, or that the same seed played differently. */
   const problems: string[] = [];
   const hash = new TraceHash();
-  for (const [variant, overrides] of Object.entries({ 'As it is': {}, ...lab.variants })) {
-    const settings = { ...startingSettings(lab), ...overrides };
-    const groups: Group<AnyLabTypes>[] = [];
+  for (const [variant, overrides] of Object.entries({ [DEFAULT_VARIANT]: {}, ...lab.variants })) {
+    const settings = { ...defaultSettings(lab), ...overrides };
+    const groups: PlayerGroup<AnyLabTypes>[] = [];
     for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
       const conditions = faultyConditions(nodes, seed);
       const played = playRound(lab, settings, seed, conditions);
-      hash.text(played.hash);
+      hash.addText(played.hash);
       if (played.stuckStep === null) groups.push(...played.groups);
       else problems.push(`${variant}, seed ${seed}: stuck at ‘${played.stuckStep}’`);
       if (seed !== firstSeed) continue;
@@ -105,8 +105,8 @@ export function countOutcomesByVariant(
   lab: AnyLab,
   { nodes, firstSeed, seeds }: SamplingOptions,
 ): readonly VariantOutcomes[] {
-  return Object.entries({ 'As it is': {}, ...lab.variants }).map(([variant, overrides]) => {
-    const settings = { ...startingSettings(lab), ...overrides };
+  return Object.entries({ [DEFAULT_VARIANT]: {}, ...lab.variants }).map(([variant, overrides]) => {
+    const settings = { ...defaultSettings(lab), ...overrides };
     const rightAnswers = rightAnswersOf(lab, settings, nodes);
     const played = Array.from({ length: seeds }, (_, i) =>
       playRound(lab, settings, firstSeed + i, { ...NO_FAULTS, nodes, withStory: true }),
@@ -126,23 +126,24 @@ export function countOutcomesByVariant(
 /** Conditions without faults, except those that the lab causes itself. */
 const NO_FAULTS = { reportLossShare: 0 };
 
+/** A lab writes a wrong answer as a text, and a right one as `{ right: text }`. `size` nodes play together. */
 const rightAnswersOf = (lab: AnyLab, settings: object, size: number): readonly string[] =>
   lab.question(settings, size).answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right));
 
 /** What a class sees first when its round is over. */
-export interface ClassResult extends Pick<TeamEnding, 'outcome' | 'result' | 'story'> {
+export interface SimulatedClassResult extends Pick<TeamEnding, 'outcome' | 'result' | 'story'> {
   /** Whether `outcome` is an answer that the lab marks as right. */
   readonly isRight: boolean;
 }
 
-/** What one student does in the round, by seed in turn: stay, leave for good, or reload the page. */
+/** Seeds take turns among these: every student stays, one leaves for good, or one reloads the page ('crash'). */
 const ABSENCES = [null, 'leave', 'crash'] as const;
 
 /**
  * Plays a round as a real class would: some students are slow to choose, a class that is too large for a full mesh
  * plays in teams, and a round starts over if it has lost a node that it needs. Null if the round never ended.
  */
-export function playClass(lab: AnyLab, settings: object, nodes: number, seed: number): ClassResult | null {
+export function playClass(lab: AnyLab, settings: object, nodes: number, seed: number): SimulatedClassResult | null {
   const play = (presentCount: number, actions: readonly Action[]) => {
     const inTeams = !isFullMesh(presentCount, DEFAULT_OPTIONS);
     const played = playRound(lab, settings, seed, {
@@ -150,10 +151,10 @@ export function playClass(lab: AnyLab, settings: object, nodes: number, seed: nu
       nodes: presentCount,
       inTeams,
       actions,
-      withHabits: true,
+      studentsChooseByHabit: true,
       withStory: true,
     });
-    // `size` is the number of nodes that play together, on which the right answer may depend.
+    // `size` nodes play together. A lab that has `groups` sets their sizes itself, and counts them all as one team.
     return { ...played, size: inTeams && !lab.groups ? teamSize(presentCount) : presentCount };
   };
   const absence = ABSENCES[seed % ABSENCES.length];
@@ -163,19 +164,20 @@ export function playClass(lab: AnyLab, settings: object, nodes: number, seed: nu
     nodes,
     isFullMesh(nodes, DEFAULT_OPTIONS) ? nodes : teamSize(nodes),
   ).at(-1);
-  // The absent student's position in the last group also changes with the seed.
-  const place = Math.floor(seed / ABSENCES.length) % (lastGroupSize ?? 1);
-  const firstAttempt = play(nodes, absence ? [{ do: absence, place }] : []);
-  const startsOver = !canMakeItsPoint(lab, firstAttempt.startingGroups, firstAttempt.groups);
-  const { startingGroups, groups, stuckStep, storyOf, size } = startsOver
+  // The absent student is always in the last group, at an index that changes with the seed.
+  const indexInGroup = Math.floor(seed / ABSENCES.length) % (lastGroupSize ?? 1);
+  const firstAttempt = play(nodes, absence ? [{ do: absence, place: indexInGroup }] : []);
+  const mustStartOver = !canMakeItsPoint(lab, firstAttempt.startingGroups, firstAttempt.groups);
+  const { startingGroups, groups, stuckStep, storyOf, size } = mustStartOver
     ? play(absence === 'leave' ? nodes - 1 : nodes, [])
     : firstAttempt;
   if (stuckStep !== null || groups.length === 0) return null;
-  const endings = teamsOf(lab, groups as Groups<AnyLabTypes>).map((team) => ({
+  const endings = teamsOf(lab, groups as PlayerGroups<AnyLabTypes>).map((team) => ({
     team,
     outcome: lab.outcome(team, settings),
     story: storyOf(team),
   }));
+  // Of the teams' endings, take the one that the class is shown first.
   const { team, outcome, story } = examplesFirst(lab, startingGroups, endings, (ending) => ending.team)[0]!;
   const isRight = rightAnswersOf(lab, settings, size).includes(outcome);
   return { outcome, story, result: lab.result(team, settings), isRight };
@@ -185,7 +187,7 @@ export function playClass(lab: AnyLab, settings: object, nodes: number, seed: nu
 export const CLASS_SIZES = [7, 28] as const;
 
 /** The share of classes whose round should show the right answer, with a story. */
-export const MIN_POINT_SHARE = 0.95;
+export const MIN_RIGHT_ANSWER_SHARE = 0.95;
 
 /**
  * Plays many classes with a lab's default settings. Returns those that didn't see the right answer together with a
@@ -193,7 +195,7 @@ export const MIN_POINT_SHARE = 0.95;
  */
 export function findFailedClasses(lab: AnyLab, { nodes, firstSeed, seeds }: SamplingOptions) {
   return Array.from({ length: seeds }, (_, i) => firstSeed + i).flatMap((seed) => {
-    const ending = playClass(lab, startingSettings(lab), nodes, seed);
+    const ending = playClass(lab, defaultSettings(lab), nodes, seed);
     if (ending === null) return { seed, observed: 'no end' };
     if (!ending.isRight) return { seed, observed: `‘${ending.outcome}’` };
     return typeof ending.story === 'object' && ending.story !== null
@@ -213,7 +215,7 @@ function countOutcomes(lab: AnyLab, settings: object, played: readonly Simulated
   const outcomes: { [answer: string]: number } = {};
   const ended = played.filter(({ stuckStep, groups }) => stuckStep === null && groups.length > 0);
   for (const { groups } of ended) {
-    const outcome = lab.outcome(groups as Groups<AnyLabTypes>, settings);
+    const outcome = lab.outcome(groups as PlayerGroups<AnyLabTypes>, settings);
     outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   }
   return { roundCount: ended.length, outcomes };
@@ -244,8 +246,8 @@ export function differsFromTheory(measure: Measure<AnyLabTypes>, { values, value
 /** How far the mean of these values may be from theory by chance. */
 function maxChanceDeviation(values: readonly number[], mean: number, theory: number): number {
   const variance = values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / Math.max(1, values.length - 1);
-  // Even if all n values are equal, a rare event may just not have happened. Its probability can be up to ln(1 / α) /
-  // n, where α is the false alarm rate.
+  // Even if all n values are equal, a rare event may just not have happened. Its probability can be up to
+  // ln(1 / α) / n, where α is the false alarm rate.
   const rareEventBound = variance === 0 ? naturalLog(1 / FALSE_ALARM_RATE) / values.length : 0;
   const standardErrorBound = MAX_STANDARD_ERRORS * Math.sqrt(variance / values.length);
   return Math.max(standardErrorBound, rareEventBound, Math.abs(theory) * NEGLIGIBLE_SHARE);

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { AnyLab, AnyLabTypes, Groups } from '../../lesson/lab-kit/lab.ts';
+import type { AnyLab, AnyLabTypes, PlayerGroups } from '../../lesson/lab-kit/lab.ts';
 import type { PlannedChoice } from '../../lesson/lab-kit/lab-node.ts';
 import { type Round, RoundState } from '../../lesson/lab-kit/round.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
@@ -38,6 +38,7 @@ export interface RecordedJourney {
   readonly copyAfterMs?: Milliseconds;
 }
 
+/** A button that a student pressed, `afterMs` after the page had asked `question`. */
 interface RecordedChoice extends PlannedChoice {
   readonly question: string;
 }
@@ -81,7 +82,7 @@ const choiceSchema = v.object({
 });
 const seedSchema = v.pipe(v.string(), v.maxLength(MAX_SEED_LENGTH));
 
-/** Extracts a round from a class's trace. Null if the round had no result. */
+/** Returns null if the round had no result. */
 export function extractRound(
   lab: AnyLab,
   round: Round,
@@ -95,14 +96,15 @@ export function extractRound(
     .filter(({ at, detail }) => at <= endedAt && detail['round'] === round.number);
   const beganAt = annotations.find(({ kind }) => kind === 'ready')?.at;
   if (beganAt === undefined) return null;
-  const state = new RoundState(lab, round);
-  // The trace may have a hundred thousand events before this round, so only its own are read.
+  const roundState = new RoundState(lab, round);
+  // The trace may have a hundred thousand events before this round, so only the round's events are read.
   const events = trace.between(beganAt, endedAt);
-  for (const event of [...annotations, ...events]) state.add(event);
-  const groups = state.groups();
-  if (groups.length === 0) return null;
+  for (const event of [...annotations, ...events]) roundState.add(event);
+  const playerGroups = roundState.groups();
+  if (playerGroups.length === 0) return null;
   const ids = round.groups.flat();
   const journeys: { [link: string]: RecordedJourney[] } = {};
+  // Some labs use the board, a replicated document. Its messages are recorded too. A flight is a message in the trace.
   const protocols = lab.uses?.board ? [lab.name, 'board'] : [lab.name];
   const flights = trace
     .flightsDuring(beganAt, endedAt)
@@ -111,9 +113,9 @@ export function extractRound(
   for (const { from, to, protocol, sentAt, arrivesAt, receipts } of flights) {
     const [first, second] = receipts;
     (journeys[`${from} ${to} ${protocol}`] ??= []).push({
-      sentAt: shortenMs(sentAt - beganAt),
-      arrivesAt: arrivesAt && shortenMs(arrivesAt - beganAt),
-      ...(first && second && { copyAfterMs: shortenMs(Math.abs(second.at - first.at)) }),
+      sentAt: roundToHundredths(sentAt - beganAt),
+      arrivesAt: arrivesAt && roundToHundredths(arrivesAt - beganAt),
+      ...(first && second && { copyAfterMs: roundToHundredths(Math.abs(second.at - first.at)) }),
     });
   }
   const extractNode = (id: NodeId): RecordedNode => {
@@ -132,7 +134,7 @@ export function extractRound(
         (current, i, all) =>
           current.type !== 'receive' && current.at - (all[i - 1]?.at ?? -Infinity) > sameHandlerWithinMs(current),
       )
-      .map(({ at }) => shortenMs(at - beganAt));
+      .map(({ at }) => roundToHundredths(at - beganAt));
     return { incarnations, wakeUpsMs, failures: extractFailures(trace, id, beganAt, endedAt, readyAnnotations) };
   };
   return {
@@ -143,12 +145,12 @@ export function extractRound(
     nodes: Object.fromEntries(ids.map((id) => [id, extractNode(id)])),
     journeys,
     durationMs: endedAt - beganAt,
-    result: lab.result(groups as Groups<AnyLabTypes>, round.settings),
+    result: lab.result(playerGroups as PlayerGroups<AnyLabTypes>, round.settings),
   };
 }
 
 /** Rounds a time to keep the record short: some labs send thousands of messages, and every page gets the record. */
-const shortenMs = (ms: Milliseconds) => Math.round(100 * ms) / 100;
+const roundToHundredths = (ms: Milliseconds) => Math.round(100 * ms) / 100;
 
 /** The choice that an annotation records, in a list. The list is empty if it records none, or an invalid one. */
 function choicesIn({ kind, detail }: Annotation): RecordedChoice[] {
@@ -162,7 +164,6 @@ function choicesIn({ kind, detail }: Annotation): RecordedChoice[] {
   }
 }
 
-/** A node's pauses and crashes during the round. */
 function extractFailures(
   trace: TraceIndex,
   id: NodeId,

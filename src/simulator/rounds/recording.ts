@@ -6,13 +6,10 @@ import { ROOM } from '../machine.ts';
 
 /** Writes a simulated run as a recording: a trace file that the page /replay plays like that of a real class. */
 
-/**
- * Runs a simulation. It reports every event, and every change of the activity, which is the lab that the class has
- * open. Returns the time at which the recording ends.
- */
+/** Reports every event, and every change of the activity (the open lab). Returns the time when the recording ends. */
 type RunSimulation = (onEvent: (event: TraceEvent) => void, onActivity: (activity: Activity) => void) => Milliseconds;
 
-/** A simulated node's name. No student is called that, so nobody takes the node for a classmate. */
+/** A simulated node's name. No student is called that, so nobody takes the node for a real one. */
 export const simulatedName = (index: number) => `Node ${index + 1}`;
 
 /**
@@ -30,13 +27,14 @@ export function recordingOf(runSimulation: RunSimulation, names: readonly string
   const events = allEvents
     .filter(({ at }) => at <= endsAt)
     .map((event) => ({ ...event, at: event.at + beganAt, wallClockMs: event.wallClockMs + beganAt }));
-  const ids = [...new Set(events.map(({ node }) => node))];
+  const nodeIds = [...new Set(events.map(({ node }) => node))];
   const head = {
     room: ROOM,
     exportedAt: beganAt,
-    names: Object.fromEntries(ids.map((id, i) => [id, names[i] ?? simulatedName(i)])),
+    names: Object.fromEntries(nodeIds.map((id, i) => [id, names[i] ?? simulatedName(i)])),
   };
   const [headLine, ...eventLines] = writeTraceFile(head, events);
+  // `simulatedIds` would mark the simulated students among real ones. This recording marks none.
   const activityEntry = { at: beganAt, state: { activity, simulatedIds: [] } };
   return [headLine, ...(activity ? [activityLine(activityEntry)] : []), ...eventLines].join('');
 }

@@ -6,15 +6,15 @@ import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { decodeFrame } from '../../node/wire/frame.ts';
 import { ROOM } from '../machine.ts';
-import { arrivalsWith, faultsAt, nodeFaultsOf } from '../steered-message.ts';
+import { arrivalsWithFaults, faultsAimedAt, nodeFaultsOf } from '../steered-message.ts';
 import type { RandomByLabel } from '../../node/runtime/random.ts';
 import type { RecordedJourney, RecordedRound } from './recorded-round.ts';
 
 /**
- * Steering decides the fate of each message in a simulated round of a lab, which is a classroom experiment. It numbers
- * the lab's messages in the order in which they leave, applies faults that are aimed at a number, and replays the
- * delays of a real class's recorded round. Until the first fault, a round is the same as without it, so a number from
- * one run means the same message in the next.
+ * Steering decides the fate of each message in a simulated round of a lab. It numbers the lab's messages in the order
+ * in which they leave, applies faults that are aimed at a number, and replays the delays of a real class's recorded
+ * round. Until the first fault, a round is the same as without faults, so a number from one run means the same message
+ * in the next.
  */
 
 export interface NumberedMessage {
@@ -36,7 +36,7 @@ interface TrackedMessage extends Omit<NumberedMessage, 'arrivesAt' | 'lost'> {
   key: string;
   type: string;
   arrivedAt: Milliseconds | null;
-  /** When it should arrive. Null if it was lost by chance. */
+  /** When it should arrive. Null if it was lost, unless a blackhole dropped it. */
   readonly dueAt: Milliseconds | null;
 }
 
@@ -49,10 +49,7 @@ export interface SteeringOptions {
   readonly recorded?: RecordedRound;
 }
 
-/**
- * A message or a timer that is this close to its recorded time is snapped to the recording, so that small differences
- * don't add up.
- */
+/** A message or timer this close to its recorded time is snapped to that time, so that small errors don't add up. */
 const SNAP_WITHIN_MS: Milliseconds = 100;
 
 /** On a busy device, a message may have waited this long for the disk before it left. */
@@ -64,9 +61,11 @@ const CLOCK_ERROR_MS: Milliseconds = 2;
 const isSoonAfter = (earlier: Milliseconds, later: Milliseconds, withinMs: Milliseconds) =>
   earlier - CLOCK_ERROR_MS < later && later < earlier + withinMs;
 
-/** A message that came twice in the recorded round does so again. */
-const withCopy = (arrivals: readonly Milliseconds[], { copyAfterMs }: RecordedJourney): readonly Milliseconds[] =>
-  copyAfterMs === undefined ? arrivals : arrivals.flatMap((at) => [at, at + copyAfterMs]);
+/** A message that arrived twice in the recording also arrives twice in the replay. */
+const withRecordedDuplicate = (
+  arrivals: readonly Milliseconds[],
+  { copyAfterMs }: RecordedJourney,
+): readonly Milliseconds[] => (copyAfterMs === undefined ? arrivals : arrivals.flatMap((at) => [at, at + copyAfterMs]));
 
 export class Steering {
   private readonly lab: AnyLab;
@@ -79,10 +78,7 @@ export class Steering {
   /** The virtual time at which the round began. Recorded times count from here. */
   beganAt: Milliseconds = 0;
   private readonly messages: TrackedMessage[] = [];
-  /**
-   * Each message's number in this round, by its sender and the sender's own number for it, which begins again after a
-   * restart.
-   */
+  /** Each message's number in this round, by its sender and the sender's own number for it, which a restart resets. */
   private readonly numberBySenderKey = new Map<string, number>();
 
   constructor(lab: AnyLab, { actions = [], loss = 0, recorded }: SteeringOptions, lossRandom: RandomByLabel) {
@@ -102,32 +98,32 @@ export class Steering {
     });
   }
 
-  /**
-   * The network calls this for every frame that leaves. Returns when each copy arrives, or null to leave that to the
-   * network.
-   */
+  /** Called for every frame that leaves. Returns when each copy of it arrives, or null to let the network decide. */
   readonly steer = (departure: Departure): readonly Milliseconds[] | null => {
     const protocol = this.protocolOf(departure.frame);
+    // `arrivals` is when the network would deliver each copy, and `intactArrival` when the frame would arrive if it
+    // weren't lost.
     const { from, to, lane, sentAt, arrivals, intactArrival, isBlackholed } = departure;
     const journey = this.takeJourney(departure, protocol);
-    const plannedArrivals = journey ? withCopy(this.replayedArrivals(journey, sentAt), journey) : arrivals;
+    const plannedArrivals = journey ? withRecordedDuplicate(this.replayedArrivals(journey, sentAt), journey) : arrivals;
     if (protocol !== this.lab.name) return journey ? plannedArrivals : null;
     const number = this.messages.length;
     const isLostByChance = lane === 'datagram' && this.lossRandom.next(`${from} ${to}`) < this.loss;
-    const faults = faultsAt(number, this.faults);
-    const times = arrivalsWith(faults, {
+    const faults = faultsAimedAt(number, this.faults);
+    const steeredArrivals = arrivalsWithFaults(faults, {
       arrivals: isLostByChance ? [] : plannedArrivals,
       intactArrival,
       isStream: lane !== 'datagram',
     });
-    const dueAt = times[0] ?? (isBlackholed ? intactArrival : null);
+    // A blackholed message gets a time although it never arrives, so that it counts as blocked once that has passed.
+    const dueAt = steeredArrivals[0] ?? (isBlackholed ? intactArrival : null);
     this.messages.push({ number, key: '', from, to, type: '', sentAt, arrivedAt: null, dueAt });
-    return isLostByChance || journey || faults.length > 0 ? times : null;
+    return isLostByChance || journey || faults.length > 0 ? steeredArrivals : null;
   };
 
   /**
    * How much later than `dueAt` a timer should fire. Real timers are a little late, and in a chain that adds up. So a
-   * timer waits until its node woke up in the recording.
+   * timer is held back until the time at which it fired in the recording.
    */
   timerLatenessMs(id: NodeId, dueAt: Milliseconds): Milliseconds {
     const dueMs = dueAt - this.beganAt;
@@ -150,10 +146,7 @@ export class Steering {
     return journeys[index];
   }
 
-  /**
-   * When a recorded message arrives: at its recorded time if it leaves roughly on time, otherwise after its recorded
-   * delay.
-   */
+  /** A message arrives at its recorded time if it leaves roughly on time, and otherwise after its recorded delay. */
   private replayedArrivals({ sentAt, arrivesAt }: RecordedJourney, now: Milliseconds): readonly Milliseconds[] {
     if (arrivesAt === null) return [];
     const earlyMs = this.beganAt + sentAt - now;
@@ -181,7 +174,7 @@ export class Steering {
   }
 
   private triggeredOrders(role: 'sender' | 'receiver', id: NodeId, number: number): readonly NodeOrder[] {
-    return nodeFaultsOf(faultsAt(number, this.faults), role).map((fault) => ({ ...fault, id }));
+    return nodeFaultsOf(faultsAimedAt(number, this.faults), role).map((fault) => ({ ...fault, id }));
   }
 
   private protocolOf(frame: Uint8Array): string | null {

@@ -6,11 +6,13 @@ import type { NodeId } from '../../node/vocabulary.ts';
 
 /**
  * A test oracle for the board, a replicated document with registers, counters, sets, texts and lists. The board runs
- * several merge algorithms (engines), and keeps a ledger of each edit's fate: visible, superseded, lost, doubled or
- * resurrected. This file computes those fates independently, from a simple model of each algorithm.
+ * several merge algorithms (engines), and keeps a ledger of each edit's fate: visible, superseded (removed by an author
+ * who saw it), lost (gone although no author removed it), doubled (there twice) or resurrected (what it removed is
+ * back). This file computes those fates independently, from a simple model of each algorithm.
  *
- * An atom is the smallest piece that an edit creates: a value, an increment, an item or a letter. It's written `editId
- * index`. A cell is what merges by itself: one field, or one item of a set.
+ * An atom is the smallest piece that an edit creates: a value, an increment, an item or a letter. It's written as its
+ * edit's id and its index within the edit, so `${id} 0` is an edit's first atom. A cell is what merges by itself: one
+ * field, or one item of a set.
  */
 
 /** An edit, as the test recorded it when it was made. */
@@ -150,9 +152,9 @@ function mergeByClientId(cell: readonly RecordedEdit[]): MergedCell {
   const winningWriteId = (known: ReadonlySet<string>): string => {
     let winnerId = '';
     for (;;) {
-      const next = (successorsById.get(winnerId) ?? []).filter(({ id }) => known.has(id));
-      if (next.length === 0) return winnerId;
-      winnerId = next.reduce((a, b) => (clientIdOf(a) > clientIdOf(b) ? a : b)).id;
+      const successors = (successorsById.get(winnerId) ?? []).filter(({ id }) => known.has(id));
+      if (successors.length === 0) return winnerId;
+      winnerId = successors.reduce((a, b) => (clientIdOf(a) > clientIdOf(b) ? a : b)).id;
     }
   };
   const contentGiven = (known: ReadonlySet<string>): Content => {
@@ -179,7 +181,6 @@ function mergeByClientId(cell: readonly RecordedEdit[]): MergedCell {
   return { removedAtoms, finalContent: contentGiven(allIds), effectiveIds: allIds };
 }
 
-/** The fate of each edit of a cell, by its id. */
 function computeFates(
   cell: readonly RecordedEdit[],
   { removedAtoms, finalContent, effectiveIds }: MergedCell,
@@ -208,7 +209,7 @@ function computeFates(
       // both.
       const duplicate = byWallClock.find(
         (other) =>
-          didTheSame(edit, other) &&
+          isMadeRedundantBy(edit, other) &&
           effectiveIds.has(other.id) &&
           atomsOf(other).every((atom) => finalCount(atom) > 0 || removerKnewEdit(atom)),
       );
@@ -225,18 +226,16 @@ function computeFates(
 }
 
 /**
- * Whether `b` makes `a` redundant: it wrote the same value or item, and `a` didn't know of it. Or both made the same
+ * Whether `b` makes `a` redundant: `b` wrote the same value or item, and `a` didn't know of it. Or both made the same
  * change to the same board.
  */
-function didTheSame(a: RecordedEdit, b: RecordedEdit): boolean {
+function isMadeRedundantBy(a: RecordedEdit, b: RecordedEdit): boolean {
   const isSameAction = a !== b && a.action.do !== 'increment' && JSON.stringify(a.action) === JSON.stringify(b.action);
   if (a.action.do === 'set' || a.action.do === 'add') return isSameAction && !a.knownIds.has(b.id);
   return isSameAction && a.knownIds.size === b.knownIds.size && [...a.knownIds].every((id) => b.knownIds.has(id));
 }
 
-/**
- * The content after applying an edit. Null if there's nothing to do. For a set, `visibleContent` ignores this content.
- */
+/** The content after an edit, or null if there's nothing to do. For a set, `visibleContent` ignores this content. */
 function applyEdit({ id, action }: RecordedEdit, before: Content): Content | null {
   const content = [...before];
   switch (action.do) {
@@ -275,7 +274,6 @@ function groupByCell(edits: readonly RecordedEdit[]): RecordedEdit[][] {
   return [...cells.values()];
 }
 
-/** The kind of field that each kind of edit works on. */
 const FIELD_KIND: { readonly [Do in BoardAction['do']]: string } = {
   set: 'value',
   increment: 'counter',

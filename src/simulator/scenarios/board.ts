@@ -24,8 +24,8 @@ import { type RecordedEdit, ORACLES } from './board-oracle.ts';
 interface BoardNode {
   readonly board: Board;
   /**
-   * Each edit's id is also saved here, in the same write to the disk as the edit. That tells the checks which edits
-   * must have survived: those that a wiped disk lost may be unknown to everybody.
+   * Each edit's id is also saved here, in the same write to the disk as the edit. So the checks know which edits must
+   * have survived: if a disk was wiped, its edits may be gone from every node.
    */
   readonly savedIds: SavedIds;
 }
@@ -39,10 +39,7 @@ type BoardRun = ScenarioRun<BoardNode, ScenarioEdit>;
  */
 const RIVAL_EDIT_SHARE = 0.7;
 const RIVAL_EDIT_WITHIN_MS: Milliseconds = 400;
-/**
- * Equal timestamps would be rare in so few edits, so this share of the rival edits is made at the same moment as the
- * first.
- */
+/** This share of the rival edits is made at the same moment as the first, since equal timestamps are otherwise rare. */
 const SIMULTANEOUS_SHARE = 0.3;
 
 /** The time to converge after the faults: a few syncs along a chain of nodes, with replies that wait for slow disks. */
@@ -63,17 +60,18 @@ const LOSSY_ENGINES: ReadonlySet<EngineName> = new Set(['lww', 'lww-hybrid']);
  */
 function boardScenarioOf(name: string, engines: readonly EngineFactory[]): Scenario<BoardNode, ScenarioEdit> {
   return {
-    ...sharedParts,
+    ...sharedByAllBoardScenarios,
     name,
     protocols: (node) => ({ board: node.add(boardProtocolOf(engines)), savedIds: node.add(savedIdsProtocol) }),
   };
 }
 
-const sharedParts: Omit<Scenario<BoardNode, ScenarioEdit>, 'name' | 'protocols'> = {
+const sharedByAllBoardScenarios: Omit<Scenario<BoardNode, ScenarioEdit>, 'name' | 'protocols'> = {
   faults: ALL_FAULTS,
   safetyMs: 30_000,
   livenessMs: CONVERGENCE_MS,
 
+  // This is one operation of the workload, at the node `index`. `value` is a unique number.
   operate(run, index, value) {
     const { members, time } = run.cluster;
     const boardAction = drawAction(run.random, value);
@@ -83,7 +81,7 @@ const sharedParts: Omit<Scenario<BoardNode, ScenarioEdit>, 'name' | 'protocols'>
     const rivalAction = drawAction(run.random, value, boardAction.key);
     const delayMs = run.random.next() < SIMULTANEOUS_SHARE ? 0 : run.random.below(RIVAL_EDIT_WITHIN_MS);
     time.after(delayMs, () => {
-      if (members[rivalIndex]!.responsive) makeEdit(run, rivalIndex, value, rivalAction);
+      if (members[rivalIndex]!.isRunning) makeEdit(run, rivalIndex, value, rivalAction);
     });
   },
 
@@ -100,14 +98,15 @@ const sharedParts: Omit<Scenario<BoardNode, ScenarioEdit>, 'name' | 'protocols'>
 
 export const boardScenario = boardScenarioOf('board', OUR_ENGINES);
 
-export const yjsBoardScenario = boardScenarioOf('board-yjs', [(world) => new YjsEngine(world)]);
+export const yjsBoardScenario = boardScenarioOf('board-yjs', [(context) => new YjsEngine(context)]);
 
 export const automergeBoardScenario = (automerge: AutomergeLibrary) =>
-  boardScenarioOf('board-automerge', [(world) => new AutomergeEngine(world, automerge)]);
+  boardScenarioOf('board-automerge', [(context) => new AutomergeEngine(context, automerge)]);
 
 /**
- * Checks that a board has applied edits once each, and in causal order. Returns the rule that it breaks, if any. `seen`
- * is a version vector, of the board or of an edit's author.
+ * Checks that a board has applied edits once each, and in causal order. Returns the rule that it breaks, if any.
+ * `records` are its edits in the order of their arrival. `seen` is a version vector, of the board or of an edit's
+ * author.
  */
 function brokenOrderRule({ records, seen }: Board): string | null {
   let seenCount = 0;
@@ -133,6 +132,7 @@ function makeEdit({ cluster, history }: BoardRun, index: number, value: number, 
       const acknowledged: Operation<ScenarioEdit> = { ...history[historyIndex]!, outcome: 'ok', returnedAt };
       history[historyIndex] = acknowledged;
     });
+    // An edit's id is `node/incarnation/number`.
     const [, incarnation, number] = id.split('/');
     const recordedEdit = {
       id,
@@ -154,10 +154,7 @@ const ITEMS = ['tea', 'milk', 'rye'];
 /** Positions in texts and lists are below this. They're few, so that edits collide. */
 const POSITION_COUNT = 6;
 
-/**
- * Draws any kind of edit, also at positions that don't exist. The otter is two UTF-16 units, so edits can cut it in
- * half.
- */
+/** Draws any kind of edit, even at a position that doesn't exist. Edits can split the emoji's two UTF-16 units. */
 function drawAction(random: Random, value: number, key = oneOf(random, KEYS)): BoardAction {
   const drawPosition = () => random.below(POSITION_COUNT);
   const item = oneOf(random, ITEMS);
@@ -181,16 +178,13 @@ function violationsIn(run: BoardRun, component: readonly number[]): Violation[] 
   const boards = component.map((index) => members[index]!.protocols.board);
   const differentIndex = boards.findIndex((board) => snapshotOf(board) !== snapshotOf(boards[0]!));
   if (differentIndex > 0) {
-    const text = `nodes ${component[0]} and ${component[differentIndex]}: ${difference(boards[0]!, boards[differentIndex]!)}`;
+    const text = `nodes ${component[0]} and ${component[differentIndex]}: ${differenceText(boards[0]!, boards[differentIndex]!)}`;
     return [{ rule: 'after the faults all boards are the same', text }];
   }
   return [...lostEdits(run, component), ...wrongFates(run, boards[0]!)];
 }
 
-/**
- * Everything that people and checkers see of a board, as texts that can be compared: its version vector, and one text
- * for each engine.
- */
+/** All that can be seen of a board, as texts to compare: its version vector, and one text for each engine. */
 function snapshotParts(board: Board): string[] {
   const ledgers = board.ledger();
   const engineSnapshots = board.engineNames.map((name) => {
@@ -204,10 +198,10 @@ function snapshotOf(board: Board): string {
   return snapshotParts(board).join('\n');
 }
 
-function difference(a: Board, b: Board): string {
-  const others = snapshotParts(b);
+function differenceText(a: Board, b: Board): string {
+  const partsOfB = snapshotParts(b);
   return snapshotParts(a)
-    .flatMap((one, i) => (one === others[i] ? [] : [`\n  ${one}\n  ${others[i]}`]))
+    .flatMap((partOfA, i) => (partOfA === partsOfB[i] ? [] : [`\n  ${partOfA}\n  ${partsOfB[i]}`]))
     .join('');
 }
 
@@ -250,9 +244,9 @@ function wrongFates({ history, faults }: BoardRun, board: Board): Violation[] {
     };
     check('each edit is in the ledger', entries.length === edits.length, `${entries.length} are`);
     const expectedFates = ORACLES.get(name)?.(edits);
-    // The hybrid logical clock doesn't follow clocks that are a minute ahead, so its guarantee only holds if no clock
-    // jumps.
-    const isSkewCorrected = name === 'lww-hybrid' && faults.every((fault) => fault.do !== 'jump');
+    // The hybrid logical clock doesn't follow a clock that is a minute ahead, so a jump voids its guarantee.
+    const hasHybridGuarantee = name === 'lww-hybrid' && faults.every((fault) => fault.do !== 'jump');
+    // A lost edit's `cause` is the edit that erased it.
     for (const { edit, fate, cause } of entries) {
       const id = editIdOf(edit);
       const expectedFate = expectedFates?.get(id) ?? fate;
@@ -261,10 +255,9 @@ function wrongFates({ history, faults }: BoardRun, board: Board): Violation[] {
       check('where nothing can be lost nothing is', fate !== 'lost' || mayBeLost, id);
       const hasConcurrentCause = fate !== 'lost' || (cause !== null && !knownIdsByEdit.get(editIdOf(cause))!.has(id));
       check('a lost edit was erased by one that had not seen it', hasConcurrentCause, id);
-      // By wall clocks, an edit can lose to an earlier edit that its author had seen. The hybrid logical clock prevents
-      // that.
+      // The hybrid logical clock guarantees that no edit loses to an earlier one that its author had seen.
       const lostToEarlierEdit =
-        isSkewCorrected && fate === 'lost' && cause !== null && knownIdsByEdit.get(id)!.has(editIdOf(cause));
+        hasHybridGuarantee && fate === 'lost' && cause !== null && knownIdsByEdit.get(id)!.has(editIdOf(cause));
       check('by the hybrid clock no edit is lost to one that it had seen', !lostToEarlierEdit, id);
     }
     return violations;

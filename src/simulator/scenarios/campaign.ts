@@ -11,10 +11,7 @@ import { TraceHash } from '../trace-hash.ts';
 /** A scenario that's ready to run, whatever its protocols. */
 export interface Simulation {
   readonly name: string;
-  /**
-   * Runs one seed with this many nodes. `onlyFaults` has the numbers of the faults to inject: by default, all that the
-   * seed draws.
-   */
+  /** Runs one seed with this many nodes. `onlyFaults` picks by number which of the seed's faults are injected. */
   readonly run: (
     nodes: number,
     seed: number,
@@ -22,13 +19,13 @@ export interface Simulation {
     onEvent?: (event: TraceEvent) => void,
   ) => SimulationResult;
   /**
-   * Runs one seed, and returns the clients' history in Jepsen's format, for `npm run check`. Missing if that can't
-   * check this scenario's operations.
+   * Runs one seed, and returns the clients' history in Jepsen's format, for the linearizability checker `npm run
+   * check`. Missing if the checker has no model for this scenario's operations.
    */
   readonly history?: (nodes: number, seed: number, onlyFaults?: readonly number[]) => string;
 }
 
-/** Hides a scenario's type parameters, so that scenarios fit into one list. */
+/** Hides a scenario's type parameters, so that scenarios fit into one list. Its `write` turns a history into text. */
 export function simulation<Protocols, Action>(scenario: Scenario<Protocols, Action>): Simulation {
   const { name, write } = scenario;
   const run: Simulation['run'] = (nodes, seed, onlyFaults, onEvent) =>
@@ -41,10 +38,7 @@ export function simulation<Protocols, Action>(scenario: Scenario<Protocols, Acti
   };
 }
 
-/**
- * Every tenth seed runs twice. If the runs differ, the seed doesn't determine everything, and nothing can be
- * replayed.
- */
+/** Some seeds run twice. If the two runs differ, a seed doesn't determine everything, and replays can't work. */
 const REPEAT_EVERY_NTH_SEED = 10;
 
 export interface FailedSeed {
@@ -74,7 +68,7 @@ export function campaign(options: CampaignOptions): { failedCount: number; hash:
   let failedCount = 0;
   for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
     const result = simulation.run(nodes, seed, onlyFaults);
-    hash.text(result.hash);
+    hash.addText(result.hash);
     const failure =
       result.violations.length > 0
         ? { seed, ...shrink(simulation, nodes, seed, result) }
@@ -134,7 +128,7 @@ export function ddmin<Item>(items: readonly Item[], fails: (candidate: readonly 
     const chunks = split(current, chunkCount);
     const smaller =
       chunks.find(fails) ??
-      // With two parts, each is the other's complement, so both have been tried.
+      // With two chunks, each is the other's complement, so both have been tried.
       (chunkCount > 2 ? chunks.map((chunk) => without(current, chunk)).find(fails) : undefined);
     if (smaller !== undefined) {
       chunkCount = chunks.includes(smaller) ? 2 : Math.max(chunkCount - 1, 2);

@@ -20,7 +20,7 @@ const REPLY_WITHIN_MS: Milliseconds = 400;
 /** Added to a broadcast's value to give that of its reply, so that values stay unique. */
 const REPLY_VALUE_OFFSET = 10_000;
 
-/** Values from here on are broadcast after the faults. */
+/** Each broadcast carries a unique number, its value. Those made after the faults have this value or a higher one. */
 const FIRST_FINAL_VALUE = 1_000_000;
 
 /** The time that anti-entropy gets after the faults, besides the longest wait for a missing cause. */
@@ -44,12 +44,12 @@ export const causalScenario: Scenario<GossipNode, BroadcastAction> = {
     broadcastAndRecord(run, index, value);
     const replierIndex = run.random.below(members.length);
     time.after(run.random.below(REPLY_WITHIN_MS), () => {
-      if (members[replierIndex]!.responsive) broadcastAndRecord(run, replierIndex, REPLY_VALUE_OFFSET + value);
+      if (members[replierIndex]!.isRunning) broadcastAndRecord(run, replierIndex, REPLY_VALUE_OFFSET + value);
     });
   },
 
   healed(run) {
-    // The reopened links are up once both ends have been told.
+    // Run the callbacks that are due now, which tell nodes that their links have reopened.
     run.cluster.time.runFor(0);
     for (const { index } of survivors(run)) broadcastAndRecord(run, index, FIRST_FINAL_VALUE + index);
   },
@@ -87,7 +87,7 @@ function orderViolations({ cluster, history }: GossipRun): Violation[] {
   });
 }
 
-/** The checker's node ids can be any text. Here, each incarnation of a sender counts as a node. */
+/** The checker's node ids can be any text. A `source` is one incarnation of a sender, and counts as a node. */
 function asNodeId(source: string): NodeId {
   return source as NodeId;
 }

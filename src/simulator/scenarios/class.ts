@@ -15,28 +15,27 @@ import { maxLinksOf, overlayScenario } from './overlay.ts';
 interface ClassNode extends NodeProtocols {
   readonly options: GossipOptions;
   readonly delivered: Delivery[];
-  /** For the checks of the membership scenario: the counters that this node last saw of each node. */
+  /** For the membership checks: each node's incarnation and count of refuted suspicions, as this node last saw them. */
   readonly lastStatuses: Map<NodeId, { readonly incarnation: number; readonly refutations: number }>;
   /** How many links the node may have, once the faults are over. */
   maxLinks: number;
-  /** The nodes that it suspected because a link closed. The list is emptied `CALM_AFTER_MS` after the faults. */
+  /** The nodes that this one suspected because a link closed. The list is emptied `CALM_AFTER_MS` after the faults. */
   readonly suspectedByLink: NodeId[];
 }
 
 type ClassRun = ScenarioRun<ClassNode, BroadcastAction>;
 
-/** Only up to this size is the class a full mesh, so all runs test partial views. */
+/** Test runs have more nodes than this, so each node only links to some others. */
 const FULL_MESH_UP_TO = 3;
 
-/** Values from here on are broadcast after the faults. */
-const FIRST_FINAL_VALUE = 1_000_000;
+/** Each broadcast carries a unique number, its value. Those made after the faults have this value or a higher one. */
+const FIRST_HEALED_VALUE = 1_000_000;
 
 /** Switching from the most neighbours to the fewest makes every node drop some links. */
 const MIN_NEIGHBOURS = 2;
 const MAX_NEIGHBOURS = 5;
 
-/** The probability that drawn options switch causal delivery on. */
-const CAUSAL_SHARE = 0.3;
+const CAUSAL_DELIVERY_PROBABILITY = 0.3;
 
 /**
  * Each operation draws a number from 0 to 1. Below the first threshold, the teacher changes the protocols' options.
@@ -45,9 +44,7 @@ const CAUSAL_SHARE = 0.3;
 const OPTIONS_THRESHOLD = 0.15;
 const DISCONNECT_REPORT_THRESHOLD = 0.3;
 
-/**
- * This long after the faults, the links of crashed nodes have closed. Links that close later were dropped on purpose.
- */
+/** This long after the faults, the links of crashed nodes have closed. Any that close later were dropped on purpose. */
 const CALM_AFTER_MS: Milliseconds = 20_000;
 
 /**
@@ -60,6 +57,7 @@ export const classScenario: Scenario<ClassNode, BroadcastAction> = {
   faults: ALL_FAULTS,
   safetyMs: 30_000,
   livenessMs: CALM_AFTER_MS + 30_000,
+  // The overlay chooses the links, instead of the simulator.
   ownLinks: true,
 
   protocols(node, _incarnation, _index, optionsRandom, links) {
@@ -79,13 +77,14 @@ export const classScenario: Scenario<ClassNode, BroadcastAction> = {
   operate(run, index, value) {
     const draw = run.random.next();
     if (draw < OPTIONS_THRESHOLD) return changeOptions(run);
+    // The membership scenario's only operation is the server's report.
     if (draw < DISCONNECT_REPORT_THRESHOLD) return membershipScenario.operate(run, index, value);
     broadcastAndRecord(run, index, value);
   },
 
   healed(run) {
     changeOptions(run, MAX_NEIGHBOURS);
-    for (const { index } of survivors(run)) broadcastAndRecord(run, index, FIRST_FINAL_VALUE + index);
+    for (const { index } of survivors(run)) broadcastAndRecord(run, index, FIRST_HEALED_VALUE + index);
     run.cluster.time.after(CALM_AFTER_MS, () => {
       for (const { protocols } of run.cluster.members) protocols.suspectedByLink.length = 0;
       changeOptions(run, MIN_NEIGHBOURS);
@@ -106,7 +105,7 @@ function drawOptions(random: Random): ProtocolOptions {
     ...DEFAULT_OPTIONS,
     fullMeshUpTo: FULL_MESH_UP_TO,
     activeView: MIN_NEIGHBOURS + random.below(1 + MAX_NEIGHBOURS - MIN_NEIGHBOURS),
-    causal: random.next() < CAUSAL_SHARE,
+    causal: random.next() < CAUSAL_DELIVERY_PROBABILITY,
   };
 }
 
@@ -118,8 +117,8 @@ function drawOptions(random: Random): ProtocolOptions {
 function changeOptions({ cluster, random }: ClassRun, activeView?: number): void {
   const drawn = drawOptions(random);
   const options = { ...drawn, activeView: activeView ?? drawn.activeView };
-  for (const { node, protocols, alive } of cluster.members) {
-    if (!alive) continue;
+  for (const { node, protocols, isRunningOrPaused } of cluster.members) {
+    if (!isRunningOrPaused) continue;
     protocols.maxLinks = maxLinksOf(options);
     node.dispatch(() => applyOptions(protocols, options));
   }

@@ -18,9 +18,9 @@ import {
 } from './scenario.ts';
 
 /**
- * A simulation test of gossip, and the helpers that other tests of gossip share. The protocol is Plumtree: each
- * sender's broadcasts are pushed along a spanning tree, and the other links only carry hints, which repair the tree.
- * Faults and broadcasts last `safetyMs`. Then the faults heal, and the nodes have `livenessMs` to catch up.
+ * A simulation test of gossip (Plumtree), and helpers that other tests share. Each sender's broadcasts follow a
+ * spanning tree, and the other links carry hints (IHAVE messages) that repair the tree. Faults and broadcasts last
+ * `safetyMs`. Then the faults heal, and the nodes have `livenessMs` to catch up.
  */
 
 /** The share of operations that switch causal delivery on or off at one node, instead of broadcasting. */
@@ -31,8 +31,8 @@ const ANTI_ENTROPY_SHARE = 0.5;
 /** The probability that causal delivery is on. */
 const CAUSAL_SHARE = 0.3;
 
-/** Values from here on are broadcast after the faults. */
-const FIRST_FINAL_VALUE = 1_000_000;
+/** Each broadcast carries a unique number, its value. Those made after the faults have this value or a higher one. */
+const MIN_VALUE_AFTER_FAULTS = 1_000_000;
 
 const FAULT_PHASE_MS: Milliseconds = 30_000;
 
@@ -71,22 +71,22 @@ export const gossipScenario: Scenario<GossipNode, BroadcastAction> = {
   },
 
   healed(run) {
-    // The reopened links are up once both ends have been told.
+    // Run the callbacks that are due now, which tell nodes that their links have reopened.
     run.cluster.time.runFor(0);
     const living = survivors(run);
     for (const { index, machine } of living) {
       const { gossip, options } = machine.protocols;
       gossip.setOptions(options);
-      broadcastAndRecord(run, index, FIRST_FINAL_VALUE + index);
+      broadcastAndRecord(run, index, MIN_VALUE_AFTER_FAULTS + index);
     }
     run.cluster.time.after(SECOND_BROADCAST_AFTER_MS, () => {
-      for (const { index } of living) broadcastAndRecord(run, index, 2 * FIRST_FINAL_VALUE + index);
+      for (const { index } of living) broadcastAndRecord(run, index, 2 * MIN_VALUE_AFTER_FAULTS + index);
     });
   },
 
   safety(run) {
     const sinceHealMs = run.cluster.time.now() - FAULT_PHASE_MS;
-    const mustBeComplete = sinceHealMs >= TREES_COMPLETE_AFTER_MS && run.dead.size === 0;
+    const mustBeComplete = sinceHealMs >= TREES_COMPLETE_AFTER_MS && run.crashedForGood.size === 0;
     return [...gossipSafety(run), ...(mustBeComplete ? brokenTrees(run) : [])];
   },
 
@@ -110,12 +110,13 @@ function deliveredIdsAt(run: GossipRun, index: number): string[] {
 }
 
 function isAfterFaults({ history }: GossipRun, id: string): boolean {
-  return history.some(({ action }) => action.id === id && action.value >= FIRST_FINAL_VALUE);
+  return history.some(({ action }) => action.id === id && action.value >= MIN_VALUE_AFTER_FAULTS);
 }
 
 /**
- * Since the faults, every survivor has broadcast something, so its tree must reach every node that it's
- * connected to. With anti-entropy, a tree may still wait for a later hint.
+ * Since the faults, every survivor has broadcast something, so its tree must reach every node that it's connected to.
+ * Runs with anti-entropy aren't checked: their nodes only send hints to one neighbour at a time, so a tree may stay
+ * broken for longer.
  */
 function brokenTrees(run: GossipRun): Violation[] {
   const { members } = run.cluster;
@@ -141,13 +142,9 @@ export interface GossipNode {
   readonly delivered: Delivery[];
 }
 
-/** A broadcast in the history. */
 export interface BroadcastAction extends ClientAction {
   readonly id: string;
-  /**
-   * Its vector clock: for each sender's incarnation, the highest sequence number that its node had delivered, its own
-   * included.
-   */
+  /** By sender's incarnation: the highest sequence number that this node had delivered, this broadcast included. */
   readonly vectorClock: ReadonlyMap<string, number>;
 }
 
@@ -198,7 +195,8 @@ export function gossipSafety({ cluster, history }: GossipRun): Violation[] {
     const ids = new Set(delivered.map(({ id }) => id));
     if (ids.size < delivered.length)
       return [{ rule: 'nothing is delivered twice', text: `node ${index} delivered twice` }];
-    // The protocol stores broadcasts for anti-entropy, and holds back those that wait for a cause.
+    // `kept` counts the broadcasts that are stored for anti-entropy, `held` those that wait for a cause, and `sources`
+    // the senders' incarnations that the node tracks.
     const { kept, keptBytes, held, sources } = gossip.inspect();
     const withinLimits = [
       kept <= Math.min(MAX_KEPT_BROADCASTS, history.length),

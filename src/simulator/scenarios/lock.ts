@@ -23,21 +23,18 @@ export interface FencedWrite {
 
 type LockRun = ScenarioRun<LockNode, FencedWrite>;
 
-/** The names of the locks. There are few, so that clients compete. */
+/** There are few locks, so that clients compete. */
 const LOCK_NAMES = ['door', 'window'];
 
 /** From the shortest lease allowed to one that outlasts a short fault. */
 const LEASES_MS: readonly Milliseconds[] = [500, 1_000, 3_000];
 const ACQUIRE_TIMEOUT_MS: Milliseconds = 10_000;
 
-/** The shares of the operations. The rest release a lock. */
+/** These shares of the operations acquire a lock and write. The rest release a lock. */
 const ACQUIRE_SHARE = 0.6;
 const WRITE_SHARE = 0.3;
 
-/**
- * A holder writes this often, at random times within three times its lease. So many writes come after the lease has
- * expired.
- */
+/** A holder writes at random times within three times its lease, so it often writes after the lease has expired. */
 const WRITES_PER_HOLDER = 6;
 
 /** The lock that every node must get once after the faults. */
@@ -66,10 +63,12 @@ export const lockScenario: Scenario<LockNode, FencedWrite> = {
   slowestWriteMs: 100,
   fullMesh: true,
 
+  // These invariants are checked at every event of the trace.
   watch: () => new LockInvariants(),
 
   protocols(node) {
     const raftStore = addRaftStore(node);
+    // `kv` is the client of the replicated key-value store, and `elections` the node's Raft.
     const lock = node.add(lockProtocol(raftStore.kv, raftStore.elections));
     return { ...raftStore, lock, tokens: new Map(LOCK_NAMES.map((name) => [name, []])) };
   },
@@ -86,15 +85,16 @@ export const lockScenario: Scenario<LockNode, FencedWrite> = {
 
   /** Everybody gets the lock once more and writes, however many tries it takes. */
   healed(run) {
+    // Run the callbacks that are due now, which tell nodes that their links have reopened.
     run.cluster.time.runFor(0);
-    bootstrapIfNeeded(run.cluster, 0);
+    bootstrapIfNeeded(run.cluster, /* index */ 0);
     run.cluster.members.forEach((_, index) => acquireFinalLock(run, index));
   },
 
-  safety: (run) => [...progressOf(run).violations, ...concurrentHolders(run), ...acceptedStaleWrites(run)],
+  safety: (run) => [...lockProgressOf(run).violations, ...concurrentHolders(run), ...acceptedStaleWrites(run)],
 
   liveness(run) {
-    const { servedIndexes } = progressOf(run);
+    const { servedIndexes } = lockProgressOf(run);
     const rule = 'after the faults everybody has the lock in turn';
     return run.cluster.members.flatMap((_, index) =>
       servedIndexes.has(index) ? [] : [{ rule, text: `node ${index} had it not` }],
@@ -102,7 +102,7 @@ export const lockScenario: Scenario<LockNode, FencedWrite> = {
   },
 };
 
-function progressOf({ cluster }: Pick<LockRun, 'cluster'>): LockProgress {
+function lockProgressOf({ cluster }: Pick<LockRun, 'cluster'>): LockProgress {
   let progress = progressByCluster.get(cluster);
   if (progress === undefined) progressByCluster.set(cluster, (progress = { violations: [], servedIndexes: new Set() }));
   return progress;
@@ -113,8 +113,9 @@ function acquire(run: LockRun, index: number, name: string, random: Random): voi
   const leaseMs = LEASES_MS[random.below(LEASES_MS.length)]!;
   const delaysMs = Array.from({ length: WRITES_PER_HOLDER }, () => random.below(3 * leaseMs));
   const onAcquired = (outcome: AcquireOutcome) => {
+    // An outcome without `ok` is unknown: the client got no reply.
     if (!('ok' in outcome) || !outcome.ok) return;
-    progressOf(run).violations.push(...concurrentHolders(run));
+    lockProgressOf(run).violations.push(...concurrentHolders(run));
     protocols.tokens.get(name)!.push(outcome.token);
     for (const delayMs of delaysMs)
       run.cluster.time.after(delayMs, () => write(run, index, name, outcome.token, () => {}));
@@ -136,8 +137,8 @@ function write(
   token: number,
   onEnd: (outcome: FencedWriteOutcome) => void,
 ): void {
-  const { node, protocols, responsive, incarnation } = run.cluster.members[index]!;
-  if (!responsive || !protocols.tokens.get(name)!.includes(token)) return;
+  const { node, protocols, isRunning, incarnation } = run.cluster.members[index]!;
+  if (!isRunning || !protocols.tokens.get(name)!.includes(token)) return;
   const { time } = run.cluster;
   const historyIndex = run.history.length;
   const operation: Operation<FencedWrite> = {
@@ -159,6 +160,7 @@ function write(
 
 function release(run: LockRun, index: number, name: string): void {
   const { node, protocols } = run.cluster.members[index]!;
+  // `held` is this node's token, or null if it doesn't believe that it holds the lock.
   const token = protocols.lock.state(name).held;
   if (token !== null) node.step(() => protocols.lock.release(name, token, () => {}));
 }
@@ -173,22 +175,19 @@ function acquireFinalLock(run: LockRun, index: number): void {
       const { token } = outcome;
       protocols.tokens.set(FINAL_LOCK, [token]);
       write(run, index, FINAL_LOCK, token, (writeOutcome) => {
-        if ('ok' in writeOutcome && writeOutcome.ok) progressOf(run).servedIndexes.add(index);
+        if ('ok' in writeOutcome && writeOutcome.ok) lockProgressOf(run).servedIndexes.add(index);
         release(run, index, FINAL_LOCK);
-        if (!progressOf(run).servedIndexes.has(index)) retry();
+        if (!lockProgressOf(run).servedIndexes.has(index)) retry();
       });
     }),
   );
 }
 
-/**
- * Finds locks that two nodes both believe they hold. Paused nodes don't count: they check their clocks as soon as they
- * resume.
- */
+/** Finds locks that two running nodes believe they hold. A paused node checks its clock as soon as it resumes. */
 function concurrentHolders({ cluster }: LockRun): readonly Violation[] {
   return [...LOCK_NAMES, FINAL_LOCK].flatMap((name) => {
-    const holders = cluster.members.flatMap(({ responsive, protocols }, index) =>
-      responsive && protocols.lock.state(name).held !== null ? [index] : [],
+    const holders = cluster.members.flatMap(({ isRunning, protocols }, index) =>
+      isRunning && protocols.lock.state(name).held !== null ? [index] : [],
     );
     if (holders.length < 2) return [];
     const text = `nodes ${holders.join(' and ')} hold ${name} at ${cluster.time.now().toFixed(1)} ms`;

@@ -3,7 +3,7 @@ import { MAX_ROSTER_SIZE } from '../../protocols/membership/peer.ts';
 import { membership, type Membership } from '../../protocols/membership/membership.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { ALL_FAULTS } from '../fault.ts';
-import { reachable, type ScenarioRun, type Scenario, survivors, type Violation } from './scenario.ts';
+import { reachableSurvivors, type ScenarioRun, type Scenario, survivors, type Violation } from './scenario.ts';
 
 interface MembershipNode {
   readonly membership: Membership;
@@ -22,17 +22,14 @@ interface MemberStatus {
 /** How often the server wrongly reports a node as gone: its socket closed, but it's still running. */
 const FALSE_REPORT_SHARE = 0.2;
 
-/**
- * The signalling server's report that a node has gone is delayed by up to this. A later report would arrive after the
- * nodes had reached a verdict without it, and would test nothing.
- */
+/** A later report from the server would arrive after the nodes' own verdict, and would test nothing. */
 const MAX_REPORT_DELAY_MS = 3_000;
 
 /**
- * How long the nodes may take to agree after the faults. In the slowest case, no node that saw the crash is left. The
- * crashed node's last sign of life has to become stale (30 s), and then an unconfirmed suspicion has to time out (8 s).
- * Most seeds are much faster, so agreement is checked repeatedly. That also forgives a failure detector that's wrong
- * just at one moment.
+ * How long the nodes may take to agree after the faults. In the slowest case, no node that saw the crash is left. Then
+ * the others only suspect the crashed node 30 seconds after the last news of it, and a suspicion that no other node
+ * confirms takes 8 seconds to time out. Most seeds are much faster, so agreement is checked repeatedly. That also
+ * forgives a failure detector that's wrong just at one moment.
  */
 const AGREEMENT_TIMEOUT_MS = 50_000;
 const CHECK_EVERY_MS = 250;
@@ -54,12 +51,13 @@ export const membershipScenario: Scenario<MembershipNode> = {
   protocols: (node) => ({ membership: node.add(membership), lastStatuses: new Map() }),
 
   /** The server tells a node that another one has gone. */
-  operate({ cluster, dead, random }, index) {
+  operate({ cluster, crashedForGood, random }, index) {
     const isFalseReport = random.next() < FALSE_REPORT_SHARE;
-    // Both are always drawn, so that later random numbers don't depend on which is used.
-    const [anyNode, deadNodeDraw] = [random.below(cluster.members.length), random.next()];
+    // A false report is about any node, and a true one about a crashed node. Both are always drawn, so that later
+    // random numbers stay the same.
+    const [anyIndex, crashedDraw] = [random.below(cluster.members.length), random.next()];
     const delayMs = random.below(MAX_REPORT_DELAY_MS);
-    const reportedIndex = isFalseReport ? anyNode : [...dead][Math.floor(deadNodeDraw * dead.size)];
+    const reportedIndex = isFalseReport ? anyIndex : [...crashedForGood][Math.floor(crashedDraw * crashedForGood.size)];
     if (reportedIndex === undefined || reportedIndex === index) return;
     cluster.time.after(delayMs, () => {
       const { node, protocols } = cluster.members[index]!;
@@ -117,24 +115,21 @@ interface Inspection {
   readonly probes: number;
 }
 
-function hasFallen(previous: MemberStatus, after: MemberStatus): boolean {
-  if (after.incarnation !== previous.incarnation) return after.incarnation < previous.incarnation;
-  return after.refutations < previous.refutations;
+function hasFallen(previous: MemberStatus, current: MemberStatus): boolean {
+  if (current.incarnation !== previous.incarnation) return current.incarnation < previous.incarnation;
+  return current.refutations < previous.refutations;
 }
 
 function formatStatus({ incarnation, refutations }: MemberStatus): string {
   return `${incarnation}.${refutations}`;
 }
 
-/**
- * Compares each survivor's view of every other node with the truth, and with the views of the nodes it's
- * connected to.
- */
+/** Compares each survivor's view of every other node with the truth, and with a node that it can reach. */
 function disagreements(run: ScenarioRun<MembershipNode>): readonly Violation[] {
   const { members } = run.cluster;
   return survivors(run).flatMap(({ index, machine }) => {
     const { membership } = machine.protocols;
-    const connected = reachable(run, index);
+    const connected = reachableSurvivors(run, index);
     const referenceNode = members[Math.min(...connected)]!;
     return members.flatMap(({ id, incarnation }, otherIndex): readonly Violation[] => {
       if (otherIndex === index) return [];
@@ -142,7 +137,7 @@ function disagreements(run: ScenarioRun<MembershipNode>): readonly Violation[] {
       const text = `node ${index} holds node ${otherIndex} for ${view?.state}: ${view?.reason}`;
       if (connected.has(otherIndex) && (view?.state !== 'alive' || view.incarnation !== incarnation))
         return [{ rule: 'after the faults who lives is alive to all', text }];
-      if (run.dead.has(otherIndex) && view !== undefined && view.state !== 'dead')
+      if (run.crashedForGood.has(otherIndex) && view !== undefined && view.state !== 'dead')
         return [{ rule: 'after the faults the killed are dead to all', text }];
       const referenceView = referenceNode.id === id ? view : referenceNode.protocols.membership.view(id);
       if (view?.state !== referenceView?.state)

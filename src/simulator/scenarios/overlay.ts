@@ -17,7 +17,7 @@ interface OverlayNode {
  */
 export const maxLinksOf = ({ activeView }: Pick<OverlayOptions, 'activeView'>) => 2 * Math.ceil(activeView / 2);
 
-/** Only this many nodes link everybody with everybody. Test runs have more, so each node only links to some. */
+/** A class of up to this size is a full mesh. Test runs are larger, so each node only links to some others. */
 const FULL_MESH_UP_TO = 3;
 
 const MIN_NEIGHBOURS = 2;
@@ -33,6 +33,7 @@ export const overlayScenario: Scenario<OverlayNode> = {
   faults: ALL_FAULTS,
   safetyMs: 30_000,
   livenessMs: 60_000,
+  // The overlay chooses the links, instead of the simulator.
   ownLinks: true,
 
   protocols(node, _incarnation, _index, optionsRandom, links) {
@@ -54,10 +55,10 @@ export const overlayScenario: Scenario<OverlayNode> = {
       const text = components.map((component) => component.join(' ')).join(' | ');
       return [{ rule: 'after the faults the living are one mesh', text }];
     }
-    return [...graph].flatMap(([index, { length }]): Violation[] => {
+    return [...graph].flatMap(([index, { length: linkCount }]): Violation[] => {
       const maxLinks = run.cluster.members[index]!.protocols.maxLinks;
-      if (length <= maxLinks) return [];
-      const text = `node ${index} has ${length} links, and should have at most ${maxLinks}`;
+      if (linkCount <= maxLinks) return [];
+      const text = `node ${index} has ${linkCount} links, and should have at most ${maxLinks}`;
       return [{ rule: 'after the faults nobody has too many links', text }];
     });
   },

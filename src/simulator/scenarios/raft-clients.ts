@@ -12,9 +12,9 @@ import type { ScenarioRun } from './scenario.ts';
  * for the linearizability checker. A `CellAction` is a read, a write, a delete or a compare-and-set of one key.
  */
 
-export type RaftRun = ScenarioRun<RaftScenarioNode, CellAction>;
+export type RaftScenarioRun = ScenarioRun<RaftScenarioNode, CellAction>;
 
-/** The keys that clients use. There are few, so that clients compete. */
+/** There are few keys, so that clients compete. */
 const KEYS = ['x', 'y', 'z'];
 
 /** A missing key is null in the store, but an empty text in the checker's model. */
@@ -39,7 +39,7 @@ export function drawAction(random: Random, lastValues: ReadonlyMap<string, strin
  * one, or for good if its node crashes first.
  */
 export function sendAndRecord(
-  { history, cluster }: RaftRun,
+  { history, cluster }: RaftScenarioRun,
   index: number,
   action: CellAction,
   onEnd: (outcome: KvOutcome) => void,
@@ -81,8 +81,8 @@ function sendCommand({ kv }: RaftScenarioNode, action: CellAction, onEnd: (outco
 type Completion = Pick<Operation<CellAction>, 'action' | 'outcome'>;
 
 /**
- * Translates the store's outcome for the history. Null if it's unknown. A command that no leader accepted had 'no
- * effect', and is left out of the history.
+ * Translates the store's outcome for the history. Null if it's unknown. 'no-match' means that a compare-and-set saw
+ * another value. A command that no leader accepted had 'no effect', and is left out of the history.
  */
 function toCompletion(action: CellAction, outcome: KvOutcome): Completion | 'no effect' | null {
   if ('unknown' in outcome) return null;
@@ -105,10 +105,10 @@ export interface RaftScenarioNode extends RaftStore {
    * one after a command whose outcome stays unknown.
    */
   readonly clientName: string;
-  /** How many of this client's commands have ended with an unknown outcome. */
   unknownOutcomeCount: number;
+  /** Whether a command of this client hasn't ended yet. */
   isWaiting: boolean;
-  /** Nodes that its failure detector has declared dead, rightly or not. */
+  /** Nodes that this node's failure detector has declared dead, rightly or not. */
   readonly declaredDead: Set<NodeId>;
   /** The last value of each key that the client knows, for its next compare-and-set. */
   readonly lastValues: Map<string, string>;
@@ -135,10 +135,7 @@ interface RaftCluster {
   }[];
 }
 
-/**
- * Lets the node at `index` bootstrap the Raft cluster, unless some node has a configuration already. `elections` is a
- * node's Raft.
- */
+/** Lets the node at `index` create the first configuration, unless some node's Raft (`elections`) has one already. */
 export function bootstrapIfNeeded({ members }: RaftCluster, index: number): void {
   if (members.some(({ protocols }) => protocols.elections.configuration !== null)) return;
   const { node, protocols } = members[index]!;

@@ -13,7 +13,7 @@ import {
   bootstrapIfNeeded,
   addRaftClient,
   type RaftScenarioNode,
-  type RaftRun,
+  type RaftScenarioRun,
 } from './raft-clients.ts';
 
 /** How many commands a client sends in a row, so that clients overlap and faults hit unfinished commands. */
@@ -28,7 +28,7 @@ const WIPE_SHARE = 0.15;
 /** The probability that an operation also changes a failure detector's verdict, rightly or wrongly. */
 const FLIP_VERDICT_SHARE = 0.3;
 
-/** How long such a node stays down: long enough for the leader to notice. */
+/** How long a node that `wipeLearner` crashes stays down: long enough for the leader to notice. */
 const MIN_DOWN_MS: Milliseconds = 2_000;
 const MAX_DOWN_MS: Milliseconds = 6_000;
 
@@ -63,16 +63,17 @@ export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
     if (random.next() < ELECT_SHARE) requestElection(run);
     if (random.next() < WIPE_SHARE) wipeLearner(run);
     if (random.next() < FLIP_VERDICT_SHARE) flipVerdict(run);
-    const { protocols, responsive } = run.cluster.members[index]!;
-    if (responsive && !protocols.isWaiting) sendInSequence(run, index, value, COMMANDS_IN_A_ROW);
+    const { protocols, isRunning } = run.cluster.members[index]!;
+    if (isRunning && !protocols.isWaiting) sendInSequence(run, index, value, COMMANDS_IN_A_ROW);
   },
 
   /** Every client writes one more value, however many tries it takes. The healed cluster must accept them all. */
   healed(run) {
+    // Run the callbacks that are due now, which tell nodes that their links have reopened.
     run.cluster.time.runFor(0);
-    bootstrapIfNeeded(run.cluster, 0);
+    bootstrapIfNeeded(run.cluster, /* index */ 0);
     finishedNodesByCluster.set(run.cluster, new Set());
-    run.cluster.members.forEach((_, index) => writeFinalValue(run, index, 0));
+    run.cluster.members.forEach((_, index) => writeFinalValue(run, index, /* attempt */ 0));
   },
 
   write: (history) => writeHistory(history, KEY_VALUE_VOCABULARY),
@@ -90,47 +91,46 @@ export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
 };
 
 /**
- * Makes a random node ask to become the leader, as the button ‘Re-elect’ does. It's skipped if the node knows of no
- * leader, because it would then found a new configuration.
+ * Makes a random node ask to become the leader, as the button ‘Re-elect’ does. `elections` is a node's Raft. A node
+ * that knows of no leader is skipped, because it would bootstrap a new Raft cluster instead.
  */
-function requestElection({ cluster: { members }, random }: RaftRun): void {
-  const { node, protocols, responsive } = members[random.below(members.length)]!;
-  if (responsive && protocols.elections.leader !== null) node.step(() => protocols.elections.elect());
+function requestElection({ cluster: { members }, random }: RaftScenarioRun): void {
+  const { node, protocols, isRunning } = members[random.below(members.length)]!;
+  if (isRunning && protocols.elections.leader !== null) node.step(() => protocols.elections.elect());
 }
 
 /** One node declares another dead, or takes that back. */
-function flipVerdict({ cluster: { members }, random }: RaftRun): void {
+function flipVerdict({ cluster: { members }, random }: RaftScenarioRun): void {
   const { declaredDead } = members[random.below(members.length)]!.protocols;
   const { id } = members[random.below(members.length)]!;
   if (!declaredDead.delete(id)) declaredDead.add(id);
 }
 
 /**
- * Crashes a learner, which is a node without a vote, and restarts it with an empty disk. A voting member must keep its
- * disk, which holds its promises. A learner may still become a member shortly after its crash, so whether to wipe its
+ * Crashes a learner, which is a node without a vote, and restarts it with an empty disk. A voter must keep its disk,
+ * which holds its votes and its log. A learner may still become a voter shortly after its crash, so whether to wipe its
  * disk is only decided when it restarts.
  */
-function wipeLearner({ cluster, random }: RaftRun): void {
+function wipeLearner({ cluster, random }: RaftScenarioRun): void {
   const { members, time } = cluster;
   const index = random.below(members.length);
-  const { id, responsive } = members[index]!;
-  const forMs = MIN_DOWN_MS + random.below(MAX_DOWN_MS - MIN_DOWN_MS);
-  const isMember = () =>
+  const { id, isRunning } = members[index]!;
+  const downMs = MIN_DOWN_MS + random.below(MAX_DOWN_MS - MIN_DOWN_MS);
+  const isVoter = () =>
     members.some(({ protocols }) => protocols.elections.configuration?.members.map(nodeIdIn).includes(id));
-  if (!responsive || isMember()) return;
+  if (!isRunning || isVoter()) return;
   members[index]!.crash();
-  time.after(forMs, () => cluster.restart(index, /* keepDisk */ isMember()));
+  time.after(downMs, () => cluster.restart(index, /* keepDisk */ isVoter()));
 }
 
-/** Sends commands one after another, each when the last one has ended. */
-function sendInSequence(run: RaftRun, index: number, value: number, remaining: number): void {
+function sendInSequence(run: RaftScenarioRun, index: number, value: number, remaining: number): void {
   if (remaining === 0) return;
   const { lastValues } = run.cluster.members[index]!.protocols;
   const action = drawAction(run.random, lastValues, `${value}-${remaining}`);
   sendAndRecord(run, index, action, () => sendInSequence(run, index, value, remaining - 1));
 }
 
-function writeFinalValue(run: RaftRun, index: number, attempt: number): void {
+function writeFinalValue(run: RaftScenarioRun, index: number, attempt: number): void {
   const value = `${FINAL_VALUE_PREFIX} ${index}.${attempt}`;
   sendAndRecord(run, index, { kind: 'write', key: 'x', value }, (outcome) => {
     if ('ok' in outcome && outcome.ok) finishedNodesByCluster.get(run.cluster)!.add(index);
@@ -138,8 +138,8 @@ function writeFinalValue(run: RaftRun, index: number, attempt: number): void {
   });
 }
 
-/** By now, every member must have applied the same commands. */
-function stateDifferences({ cluster }: RaftRun): readonly Violation[] {
+/** At the end of a run, every node must have applied the same commands. */
+function stateDifferences({ cluster }: RaftScenarioRun): readonly Violation[] {
   const digests = cluster.members.map(({ protocols }) => protocols.kv.stateMachine.digest);
   const rule = 'after the faults all nodes know the same';
   return digests.flatMap((digest, index) =>

@@ -21,10 +21,7 @@ export interface ClientAction {
   readonly target: NodeId;
 }
 
-/**
- * A broken rule. Two violations of the same rule count as the same bug, whichever nodes and times they
- * involve.
- */
+/** Two violations of the same rule count as the same bug, whichever nodes and times they involve. */
 export interface Violation {
   /** The rule in a few words, without ids, numbers or times. */
   readonly rule: string;
@@ -32,19 +29,18 @@ export interface Violation {
   readonly text: string;
 }
 
-/** Sees every event, and returns the violations that it shows. */
+/** Sees every event of one run, and returns the violations that the event reveals. */
 export interface Watcher {
   add(event: TraceEvent): readonly Violation[];
 }
 
-/** A run, as its scenario sees it. */
 export interface ScenarioRun<Protocols, Action = ClientAction> {
   readonly cluster: Cluster<Protocols>;
   /** The clients' operations and their outcomes. */
   readonly history: Operation<Action>[];
   readonly faults: readonly TimedFault[];
-  /** The nodes that crashed for good, by index. */
-  readonly dead: ReadonlySet<number>;
+  /** The indexes of the nodes that never restart. */
+  readonly crashedForGood: ReadonlySet<number>;
   /** Randomness for the workload only. */
   readonly random: Random;
 }
@@ -60,8 +56,8 @@ export interface Scenario<Protocols, Action = ClientAction> {
   readonly livenessMs: Milliseconds;
 
   /**
-   * The longest write to a disk with which the protocols can make progress. By default, a seed may draw writes of up to
-   * two seconds.
+   * Limits how long a write to a disk takes, for protocols that can't make progress with slower disks. By default, a
+   * seed may draw writes of up to two seconds.
    */
   readonly slowestWriteMs?: Milliseconds;
 
@@ -84,7 +80,6 @@ export interface Scenario<Protocols, Action = ClientAction> {
   /** Called after all faults have ended, before the liveness phase. */
   healed(run: ScenarioRun<Protocols, Action>): void;
 
-  /** Creates a watcher for one run. */
   readonly watch?: () => Watcher;
 
   /** Returns what is wrong now. Called repeatedly, during the faults and after them. */
@@ -93,7 +88,10 @@ export interface Scenario<Protocols, Action = ClientAction> {
   /** Returns what should have happened by the end of the liveness phase, but hasn't. */
   liveness(run: ScenarioRun<Protocols, Action>): readonly Violation[];
 
-  /** Formats the clients' history for `npm run check`. Missing if that can't check this scenario's operations. */
+  /**
+   * Formats the clients' history for the linearizability checker `npm run check`. Missing if the checker has no model
+   * for this scenario's operations.
+   */
   readonly write?: (history: History<Action>) => string;
 }
 
@@ -105,23 +103,25 @@ export interface Survivor<Protocols> {
 /** The nodes that didn't crash for good. */
 export function survivors<Protocols, Action>({
   cluster,
-  dead,
-}: Pick<ScenarioRun<Protocols, Action>, 'cluster' | 'dead'>): readonly Survivor<Protocols>[] {
-  return cluster.members.map((machine, index) => ({ machine, index })).filter(({ index }) => !dead.has(index));
+  crashedForGood,
+}: Pick<ScenarioRun<Protocols, Action>, 'cluster' | 'crashedForGood'>): readonly Survivor<Protocols>[] {
+  return cluster.members
+    .map((machine, index) => ({ machine, index }))
+    .filter(({ index }) => !crashedForGood.has(index));
 }
 
-/**
- * The indexes of the survivors that are connected to the node `start`, directly or through other survivors. `start`
- * itself comes first.
- */
-export function reachable<Protocols, Action>(run: ScenarioRun<Protocols, Action>, start: number): ReadonlySet<number> {
+/** The indexes of the survivors that `start` can reach, directly or through other survivors, with `start` first. */
+export function reachableSurvivors<Protocols, Action>(
+  run: ScenarioRun<Protocols, Action>,
+  start: number,
+): ReadonlySet<number> {
   const links = survivorGraph(run);
   return reachableFrom(start, (index) => links.get(index) ?? []);
 }
 
 /** The graph of open links among survivors: each node's neighbours, all by index. */
 export function survivorGraph<Protocols, Action>(
-  run: Pick<ScenarioRun<Protocols, Action>, 'cluster' | 'dead'>,
+  run: Pick<ScenarioRun<Protocols, Action>, 'cluster' | 'crashedForGood'>,
 ): ReadonlyMap<number, readonly number[]> {
   const alive = survivors(run);
   const indexById = new Map(alive.map(({ machine, index }) => [machine.id, index]));

@@ -10,7 +10,7 @@ import { TraceHash } from '../trace-hash.ts';
 /** How often safety is checked: a few times during the shortest fault that matters. */
 const CHECK_EVERY_MS = 250;
 
-/** The most operations in a run. That is over one a second, which is more than a class of students makes. */
+/** The most operations in a run: over one a second during the faults, which is more than a class of students makes. */
 const MAX_OPERATIONS = 40;
 
 /** The longest write to a good disk, and to that of a busy phone. The longer writes take, the more crashes hit them. */
@@ -45,6 +45,7 @@ export interface SimulationResult<Action = unknown> {
  * possible (swarm testing).
  */
 interface SwarmConfig {
+  /** In `links` and `operations`, nodes are given by their index. */
   readonly links: readonly (readonly [number, number])[];
   readonly maxDelayMs: number;
   readonly datagramLoss: number;
@@ -73,8 +74,8 @@ export function simulate<Protocols, Action>(
     .filter(({ number }) => onlyFaults?.includes(number) ?? true);
 
   const hash = new TraceHash();
-  const watcher = scenario.watch?.();
-  const watcherViolations: Violation[] = [];
+  const traceChecker = scenario.watch?.();
+  const traceViolations: Violation[] = [];
   const networkRandom = rootRandom.fork('delays');
   const cluster = new Cluster<Protocols>({
     nodes: nodeCount,
@@ -82,16 +83,18 @@ export function simulate<Protocols, Action>(
     protocols: (node, incarnation, index, links) =>
       scenario.protocols(node, incarnation, index, rootRandom.fork('setting'), links),
     delay: (_from, _to, lane) => {
+      // A delay of Infinity loses the message. Only datagrams are lost, because the stream lane is reliable.
       const [isLost, delayFraction] = [networkRandom.next() < swarm.datagramLoss, networkRandom.next()];
       return isLost && lane === 'datagram' ? Infinity : delayFraction * swarm.maxDelayMs;
     },
     maxWriteMs: Math.min(swarm.maxWriteMs, scenario.slowestWriteMs ?? Infinity),
     trace: (event) => {
-      hash.event(event);
+      hash.addEvent(event);
       onEvent?.(event);
-      if (watcher !== undefined) watcherViolations.push(...watcher.add(event));
+      if (traceChecker !== undefined) traceViolations.push(...traceChecker.add(event));
     },
   });
+  // With `ownLinks`, the nodes choose their links themselves.
   if (!scenario.ownLinks) for (const [a, b] of swarm.links) cluster.link(a, b);
   const injected = faults.map(({ fault }) => fault);
   const nemesis = new Nemesis(cluster, injected);
@@ -99,12 +102,12 @@ export function simulate<Protocols, Action>(
     cluster,
     history: [],
     faults: injected,
-    dead: nemesis.dead,
+    crashedForGood: nemesis.crashedForGood,
     random: rootRandom.fork('workload'),
   };
 
-  const violations = runPhases(scenario, run, swarm, watcherViolations, () => nemesis.heal());
-  for (const { rule, text } of violations) hash.text(`${rule}: ${text}\n`);
+  const violations = runPhases(scenario, run, swarm, traceViolations, () => nemesis.heal());
+  for (const { rule, text } of violations) hash.addText(`${rule}: ${text}\n`);
   return { violations, hash: hash.hex, faults, history: run.history };
 }
 
@@ -112,25 +115,26 @@ function runPhases<Protocols, Action>(
   scenario: Scenario<Protocols, Action>,
   run: ScenarioRun<Protocols, Action>,
   { operations }: SwarmConfig,
-  watcherViolations: readonly Violation[],
+  traceViolations: readonly Violation[],
   heal: () => void,
 ): readonly Violation[] {
   const { time, members } = run.cluster;
   // An operation's index is its value, which makes the value unique.
   operations.forEach(({ at, node }, value) => {
     time.at(at, () => {
-      if (members[node]!.responsive) scenario.operate(run, node, value);
+      if (members[node]!.isRunning) scenario.operate(run, node, value);
     });
   });
   const runAndCheckUntil = (end: number): readonly Violation[] => {
     while (time.now() < end) {
       time.runUntil(Math.min(end, time.now() + CHECK_EVERY_MS));
-      const violations = [...watcherViolations, ...scenario.safety(run)];
+      const violations = [...traceViolations, ...scenario.safety(run)];
       if (violations.length > 0) return violations;
     }
     return [];
   };
 
+  // `safetyMs` is the length of the phase with faults, and `livenessMs` that of the healed phase.
   const faultPhaseViolations = runAndCheckUntil(scenario.safetyMs);
   if (faultPhaseViolations.length > 0) return faultPhaseViolations;
   heal();

@@ -12,8 +12,8 @@ interface StorageNode {
   readonly ackCallbacks: Map<string, () => void>;
 }
 
-/** Values from here on are written after the faults. It's higher than all values of the workload. */
-const FIRST_FINAL_VALUE = 1_000_000;
+/** Each write stores a unique number. Only writes after the faults have this value or a higher one. */
+const FIRST_VALUE_AFTER_FAULTS = 1_000_000;
 
 /**
  * A simulation test of the node's disk: an acknowledged write survives every crash that leaves the disk intact. Faults
@@ -24,19 +24,18 @@ export const storeScenario: Scenario<StorageNode> = {
   faults: ['crash', 'pause', 'cut', 'one-way', 'blackhole', 'swizzle', 'clock-jump', 'drift'],
   safetyMs: 30_000,
   // A reply may wait for three writes to disks in a row, of up to two seconds each: the client's, the storing node's,
-  // and one in which a node saves a new upper bound for its Lamport clock, after a restarted node has pushed that clock
-  // up.
+  // and one in which the runtime saves its Lamport clock.
   livenessMs: 8_000,
 
   protocols: (node) => addStorage(node, ValueStorage),
 
   operate: (run, index, value) => storeAtNeighbours(run, index, value),
 
-  /** Everybody writes once more. The healed survivors must acknowledge all of it. */
+  /** Everybody writes once more. The healed survivors must acknowledge all these writes. */
   healed(run) {
-    // The reopened links are up once both ends have been told.
+    // Run the callbacks that are due now, which tell nodes that their links have reopened.
     run.cluster.time.runFor(0);
-    run.cluster.members.forEach((_, index) => storeAtNeighbours(run, index, FIRST_FINAL_VALUE + index));
+    run.cluster.members.forEach((_, index) => storeAtNeighbours(run, index, FIRST_VALUE_AFTER_FAULTS + index));
   },
 
   safety({ cluster, history }) {
@@ -50,7 +49,7 @@ export const storeScenario: Scenario<StorageNode> = {
 
   liveness: ({ history }) =>
     history.flatMap(({ action: { target, value }, outcome }) =>
-      value < FIRST_FINAL_VALUE || outcome === 'ok'
+      value < FIRST_VALUE_AFTER_FAULTS || outcome === 'ok'
         ? []
         : [{ rule: 'after the faults all is acknowledged', text: `${target} is silent on ${value}` }],
     ),

@@ -12,23 +12,23 @@ import type { AskedQuestion } from '../rounds/lab-round.ts';
 import type { NumberedMessage } from '../rounds/steering.ts';
 
 /**
- * Plans the aimed runs of the search for bugs in a student's version of a lab's protocol. A lab is a classroom
- * experiment, and a variant is the same lab with other settings. A calm run, which has no added faults, shows which
- * messages are sent and which choices students get. An aimed run repeats it with faults at chosen messages, or with
- * chosen answers of students.
+ * Plans the aimed runs of the search for bugs in a student's version of a lab's protocol. A calm run, which has no
+ * added faults, shows which messages are sent and which choices students get. An aimed run repeats it with faults at
+ * chosen messages, or with chosen answers of students: its actions. A variant is the same lab with other settings.
  *
  * Only fair actions are used, which the protocol has to survive: no loss on a reliable stream, no crash unless the
  * protocol recovers from its disk, and no choice that breaks the protocol's rules on purpose.
  */
 
-/**
- * The kinds of faults, in a fixed order. Random numbers pick faults by their index, so another order would change the
- * runs.
- */
+/** Random numbers pick faults by their index, so another order would change the runs. */
 const FAULT_ORDER = [...MESSAGE_FAULTS, ...NODE_FAULTS];
 
-function fairFaultsAt(message: number, { protocol: { lane, recovers } }: AnyLab): readonly MessageAction[] {
-  const faults = possibleFaults(message, { isLost: false, isStream: lane === 'stream', mayCrash: Boolean(recovers) });
+function fairFaultsAt(message: number, { protocol: { lane, resumesAfterRestart } }: AnyLab): readonly MessageAction[] {
+  const faults = possibleFaults(message, {
+    isLost: false,
+    isStream: lane === 'stream',
+    mayCrash: Boolean(resumesAfterRestart),
+  });
   return faults.sort((a, b) => FAULT_ORDER.indexOf(a.do) - FAULT_ORDER.indexOf(b.do));
 }
 
@@ -75,12 +75,9 @@ export function fairChoices(lab: AnyLab, questions: readonly AskedQuestion[]): r
   );
 }
 
-/** The most faults in one run. */
 const MAX_FAULTS_PER_RUN = 3;
 
-/**
- * Returns a function that draws one of these values. Each kind is as likely as any other, however many values it has.
- */
+/** Returns a function that draws one of the values. Each kind is equally likely, however many values it has. */
 function samplerByKind<Value>(values: readonly Value[], kindOf: (value: Value) => string, random: Random): () => Value {
   const byKind = new Map<string, Value[]>();
   for (const value of values) byKind.set(kindOf(value), [...(byKind.get(kindOf(value)) ?? []), value]);
@@ -99,27 +96,28 @@ function drawFaults(calmRun: CalmRun, random: Random): readonly Action[] {
  * One or two students' choices, and a fault. If the protocol recovers, the fault is usually a crash, which is a reload
  * of the page, because a page that comes back may offer its buttons again.
  */
-function choicesWithFault(calmRun: CalmRun, random: Random): readonly Action[] {
+function drawChoicesWithFault(calmRun: CalmRun, random: Random): readonly Action[] {
   const drawChoice = samplerByKind(calmRun.choices, ({ question }) => question, random);
   const [first, second] = [drawChoice(), drawChoice()];
-  const isOtherButton = first.place !== second.place || first.question !== second.question;
+  const areSeparateDecisions = first.place !== second.place || first.question !== second.question;
   const crashes = calmRun.faults.filter((fault) => fault.do === 'crash');
   const faults = crashes.length > 0 && random.next() < CRASH_PROBABILITY ? crashes : calmRun.faults;
   const fault = faults.length > 0 ? [faultSampler({ ...calmRun, faults }, random)()] : [];
-  return [first, ...(isOtherButton ? [second] : []), ...fault];
+  return [first, ...(areSeparateDecisions ? [second] : []), ...fault];
 }
 
-/** The probability that `choicesWithFault` only draws among crashes. */
+/** The probability that `drawChoicesWithFault` only draws among crashes. */
 const CRASH_PROBABILITY = 2 / 3;
 
-/** `forgottenReply` picks among this many of the first replies: enough for the first of each kind. */
+/** `drawCrashAfterReply` picks among this many of a run's first replies, which usually include one of each type. */
 const FIRST_REPLY_COUNT = 4;
 
 /**
- * A node crashes right after it has replied, and the node that asked pauses. If the reply was a promise or a vote, and
- * wasn't saved, no running node knows of it now.
+ * A node crashes right after it has replied, and the node that asked pauses when the reply arrives. If the reply was a
+ * promise or a vote, and wasn't saved, no running node knows of it now.
  */
-function forgottenReply({ faults, messages }: CalmRun, random: Random): readonly Action[] {
+function drawCrashAfterReply({ faults, messages }: CalmRun, random: Random): readonly Action[] {
+  // A reply's type is that of its request, with '-answer' added.
   const isReply = ({ message }: MessageAction) => messages[message]!.type.endsWith('-answer');
   const crashes = faults.filter((fault) => fault.do === 'crash' && fault.node === 'sender' && isReply(fault));
   const crash = crashes[random.below(Math.min(FIRST_REPLY_COUNT, crashes.length))];
@@ -137,7 +135,7 @@ export interface CalmRun {
   readonly choices: readonly ChoiceAction[];
 }
 
-/** `nodes` is their number. With `hasUnevenLinks`, some links are slower than others. */
+/** `nodes` is the number of nodes. With `hasUnevenLinks`, some links are slower than others. */
 export interface AimedRun {
   readonly variant: string;
   readonly nodes: number;
@@ -159,7 +157,6 @@ export interface AimedRuns {
 const BUDGET_IN_MESSAGES = 110_000;
 const RUN_COST_IN_MESSAGES = 150;
 
-/** How the budget is divided among the three kinds of runs. */
 const BUDGET_SHARES = { singleFaults: 0.5, severalFaults: 0.35, choices: 0.15 };
 
 /**
@@ -178,7 +175,7 @@ export function aimedRuns(calmRuns: readonly CalmRun[]): AimedRuns {
   );
   const withChoices = largestRuns.filter(({ choices }) => choices.length > 0);
 
-  const allSingles = calmRuns
+  const allSingleFaultRuns = calmRuns
     .flatMap(({ variant, nodes, faults }) =>
       faults.map((fault, rank) => ({
         rank,
@@ -187,7 +184,7 @@ export function aimedRuns(calmRuns: readonly CalmRun[]): AimedRuns {
     )
     .sort((a, b) => a.rank - b.rank)
     .map(({ run }) => run);
-  const singles = allSingles.slice(0, runCountFor(BUDGET_SHARES.singleFaults));
+  const singleFaultRuns = allSingleFaultRuns.slice(0, runCountFor(BUDGET_SHARES.singleFaults));
 
   const random = new Random('aimed');
   const multiFaultCount = runCountFor(
@@ -195,9 +192,9 @@ export function aimedRuns(calmRuns: readonly CalmRun[]): AimedRuns {
   );
   const multiFaultRuns = Array.from({ length: multiFaultCount }, (_, seed) => {
     const run = largestRuns[seed % largestRuns.length]!;
-    // Each variant alternates between random faults and a forgotten reply.
-    const forgottenReplyActions = Math.floor(seed / largestRuns.length) % 2 === 1 ? forgottenReply(run, random) : [];
-    const actions = forgottenReplyActions.length > 0 ? forgottenReplyActions : drawFaults(run, random);
+    // Each variant alternates between random faults and a crash after a reply.
+    const crashAfterReply = Math.floor(seed / largestRuns.length) % 2 === 1 ? drawCrashAfterReply(run, random) : [];
+    const actions = crashAfterReply.length > 0 ? crashAfterReply : drawFaults(run, random);
     return { variant: run.variant, nodes: run.nodes, actions, hasUnevenLinks: true, seed };
   });
 
@@ -205,24 +202,25 @@ export function aimedRuns(calmRuns: readonly CalmRun[]): AimedRuns {
     { length: withChoices.length === 0 ? 0 : runCountFor(BUDGET_SHARES.choices) },
     (_, i) => {
       const run = withChoices[i % withChoices.length]!;
-      // With the seed of the calm run, the same nodes have the same roles, and messages begin with the same numbers.
+      // Calm runs have the seed 0. With the same seed, the same nodes have the same roles, and messages have the same
+      // numbers until the first action.
       return {
         variant: run.variant,
         nodes: run.nodes,
-        actions: choicesWithFault(run, random),
+        actions: drawChoicesWithFault(run, random),
         hasUnevenLinks: false,
         seed: 0,
       };
     },
   );
   return {
-    runs: [...singles, ...multiFaultRuns, ...choiceRuns],
-    singleFaults: { triedCount: singles.length, totalCount: allSingles.length },
+    runs: [...singleFaultRuns, ...multiFaultRuns, ...choiceRuns],
+    singleFaults: { triedCount: singleFaultRuns.length, totalCount: allSingleFaultRuns.length },
   };
 }
 
 /** The sentence that tells a student how many single faults were tried, if none broke the protocol. */
-export function triedText({ singleFaults: { triedCount, totalCount } }: AimedRuns): string {
+export function triedFaultsSentence({ singleFaults: { triedCount, totalCount } }: AimedRuns): string {
   const formatCount = (count: number) => count.toLocaleString('en-GB');
   return triedCount === totalCount
     ? `No single fault breaks it: all ${formatCount(triedCount)} tried`

@@ -1,10 +1,10 @@
-import type { AnyLabTypes, Group, Past, Report, Story } from '../../lesson/lab-kit/lab.ts';
+import type { AnyLabTypes, PlayerGroup, GroupHistory, Report, Story } from '../../lesson/lab-kit/lab.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
 /**
- * A story explains how a group's round of a lab went: a time diagram with a row for each node, and a few captioned
- * moments. Each lab builds stories for its own protocol. This file builds one for a student's protocol, from nothing
- * but its messages and the fields of state that its nodes report.
+ * A story explains how a group's round of a lab went: a time diagram with a row for each node, and a few moments, each
+ * of which is `[node, time, caption]`. Each lab builds stories for its own protocol. This file builds one for a
+ * student's protocol, from nothing but its messages and the fields of state that its nodes report.
  */
 
 /** More rows don't fit into the diagram, and more messages aren't readable. */
@@ -24,15 +24,15 @@ interface ReportChange {
 }
 
 /**
- * The story shows a crash or a lost message, and what nodes reported when the violation first showed.
+ * The story shows a crash or a lost message, and what nodes reported when the protocol first went wrong.
  *
  * @param isWrong whether what the group's nodes have reported so far shows the violation
  * @param description what went wrong, in a sentence
  */
 export function plainStory(
-  group: Group<AnyLabTypes>,
-  { messages, reports, nameOf }: Past<AnyLabTypes>,
-  isWrong: (group: Group<AnyLabTypes>) => boolean,
+  group: PlayerGroup<AnyLabTypes>,
+  { messages, reports, nameOf }: GroupHistory<AnyLabTypes>,
+  isWrong: (group: PlayerGroup<AnyLabTypes>) => boolean,
   description: string,
 ): Story<AnyLabTypes> {
   const latestReports = new Map<NodeId, Report<AnyLabTypes>['reported']>();
@@ -45,19 +45,21 @@ export function plainStory(
     );
     changes.push({ id, at, fields, reported });
     latestReports.set(id, reported);
-    const soFar = group.map((player) => ({ ...player, reported: latestReports.get(player.id) ?? {} }));
-    if (!isWrong(soFar as never)) continue;
+    const groupSoFar = group.map((player) => ({ ...player, reported: latestReports.get(player.id) ?? {} }));
+    if (!isWrong(groupSoFar as never)) continue;
     finalChange = changes.at(-1);
     break;
   }
-  // If no report shows the violation, the round got stuck, and the story ends with the last report.
+  // If no report shows the violation, as in a round that got stuck, the story ends with the last report.
   const closingSentence = finalChange ? 'Here it went wrong.' : 'After that, nothing new was reported.';
   finalChange ??= changes.at(-1) ?? { id: group[0].id, at: messages.at(-1)?.sentAt ?? 0, fields: [], reported: {} };
   const { id, at, fields } = finalChange;
+  // The latest report in which another node changed one of the same fields.
   const relatedChange = changes.findLast(
     (each) => each.id !== id && each.fields.some((field) => fields.includes(field)),
   );
   const lostMessage = messages.findLast(({ arrivesAt, sentAt }) => arrivesAt === null && sentAt <= at);
+  // `downAt` is when the node last crashed or paused.
   const crashedPlayer = group.find(({ downAt }) => downAt !== null && downAt <= at);
   // The fields that both nodes have changed matter most, so they're named first.
   const sharedFields = (change: ReportChange) => fields.filter((field) => change.fields.includes(field));
@@ -95,10 +97,10 @@ export function plainStory(
     (each) => rowIds.includes(each.from) && rowIds.includes(each.to) && each.sentAt <= at,
   );
   return {
-    who: group.flatMap((player) => (rowIds.includes(player.id) ? player.id : [])),
+    shownNodes: group.flatMap((player) => (rowIds.includes(player.id) ? player.id : [])),
     messages: drawnMessages.slice(-MAX_MESSAGES),
     // Each row is labelled with the most relevant field.
-    shows: (_id, reported) => {
+    stateLabel: (_id, reported) => {
       const field = (relatedChange ? sharedFields(relatedChange)[0] : undefined) ?? fields[0] ?? '';
       return reported[field] === undefined ? null : `${field}: ${valueText(reported[field], nameOf)}`;
     },

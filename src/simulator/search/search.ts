@@ -2,9 +2,9 @@ import { type Action, isAbsence, isMessageAction, isChoice } from '../../lesson/
 import {
   type AnyLab,
   type AnyLabTypes,
-  type Group,
+  type PlayerGroup,
   type Measure,
-  startingSettings,
+  defaultSettings,
   type Story,
   type Property,
 } from '../../lesson/lab-kit/lab.ts';
@@ -16,15 +16,15 @@ import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { type AimedRun, type AimedRuns, aimedRuns, type CalmRun, fairChoices, fairFaults } from './aimed-runs.ts';
 import { describeFault } from '../what-if/change-story.ts';
-import { differsFromTheory } from '../rounds/lab-statistics.ts';
-import { type RoundConditions, type SimulatedRoundResult, playRound, SURPRISES } from '../rounds/lab-round.ts';
+import { DEFAULT_VARIANT, differsFromTheory } from '../rounds/lab-statistics.ts';
+import { type RoundConditions, type SimulatedRoundResult, playRound, DISRUPTIONS } from '../rounds/lab-round.ts';
 import { plainStory } from './plain-story.ts';
 import type { SimulatedRound } from '../what-if/what-if.ts';
 
 /**
- * Searches for a small counterexample to a student's version of a lab's protocol. A lab is a classroom experiment, with
- * properties that must hold and measures whose means theory predicts. A variant is the same lab with other settings,
- * and `original` is the lab with its built-in protocol.
+ * Searches for a small counterexample to a student's version of a lab's protocol. A lab has properties, which must
+ * hold, and measures, which are shares or means that theory predicts. A variant is the same lab with other settings.
+ * The built-in protocol is the one that the student's replaces.
  *
  * Each run simulates one round. Calm runs only have the faults that the lab causes itself. Random runs add loss and
  * students who leave. Aimed runs add faults at chosen messages, and students' choices. What the built-in protocol does
@@ -54,9 +54,7 @@ export interface PropertyVerdict {
   readonly variant: string;
   readonly name: string;
   readonly kind: Property<AnyLabTypes>['kind'];
-  /**
-   * For a property of the kind `sometimes`, the number of runs in which it held. Otherwise, the number that broke it.
-   */
+  /** The number of runs that broke the property or, if it only has to hold `sometimes`, in which it held. */
   readonly witnessCount: number;
   readonly runs: number;
 }
@@ -75,6 +73,7 @@ export interface Counterexample {
   readonly lostCount: number;
   /** What the network, devices and people did, a sentence for each action. */
   readonly actions: readonly string[];
+  /** A time diagram of the run, with a few captioned moments. */
   readonly story: Timeline | null;
   /** For each captioned moment of the story's time diagram, the line of the student's code that ran then. */
   readonly lines: readonly (string | null)[];
@@ -82,7 +81,6 @@ export interface Counterexample {
   readonly round: SimulatedRound;
 }
 
-/** One simulated round, after it has ended. */
 interface SearchRun {
   readonly variant: string;
   readonly seed: number;
@@ -100,20 +98,15 @@ interface SearchRun {
 interface ProtocolFlaw {
   readonly variant: string;
   readonly property: string | null;
-  /** Describes the violation in this run. Null for a run that doesn't show it. */
+  /** Describes the flaw in this run. Null for a run that doesn't show it. */
   readonly sentenceFor: (run: SearchRun) => string | null;
-  /** Whether what the group's nodes have reported so far shows the violation. */
-  readonly isShownBy: (group: Group<AnyLabTypes>) => boolean;
+  /** Whether what the group's nodes have reported so far shows the flaw. */
+  readonly isShownBy: (group: PlayerGroup<AnyLabTypes>) => boolean;
 }
-
-/** The name of the variant that changes no setting. */
-export const DEFAULT_VARIANT = 'As it is';
 
 /** The default number of nodes: enough for a majority and a minority, and few enough to be quick. */
 const DEFAULT_NODES = 6;
-/**
- * Runs of talkative protocols are slow, so they get one node fewer for every this many messages, down to `MIN_NODES`.
- */
+/** Runs with many messages are slow, so the search uses one node fewer for each multiple of this in a calm run. */
 const MESSAGES_PER_DROPPED_NODE = 1_000;
 const MIN_NODES = 3;
 
@@ -127,7 +120,7 @@ const EXTRA_LOSS = 0.05;
 const SEEDS_TO_TRY = 12;
 /** How many seeds are enough to see something that happens in every run. */
 const FEW_SEEDS = 3;
-/** How many of a counterexample's lost messages are delivered after all, one by one, to see whether they matter. */
+/** To see which losses matter, a counterexample is replayed without each of them, up to this many. */
 const MAX_UNDONE_LOSSES = 40;
 
 /** Stands in for a property's name if a round never ended. */
@@ -138,41 +131,38 @@ const LIMIT_TOLERANCE = 0.02;
 
 export class CounterexampleSearch {
   private readonly lab: AnyLab;
-  private readonly original: AnyLab;
+  private readonly builtInLab: AnyLab;
   private readonly beforeRun: () => void;
-  private readonly nodes: number;
+  private readonly nodeCount: number;
   private readonly variants: readonly string[];
   private readonly runs: SearchRun[] = [];
   private aimedPlan: AimedRuns | null = null;
-  /** Calm runs with the lab's own protocol, by variant. */
-  private readonly originalRuns = new Map<string, SearchRun[]>();
+  /** Calm runs with the built-in protocol, by variant. */
+  private readonly builtInRuns = new Map<string, SearchRun[]>();
 
-  /**
-   * @param lab the lab with the student's protocol
-   * @param original the lab with its built-in protocol
-   */
-  constructor(lab: AnyLab, original: AnyLab, beforeRun: () => void = () => {}) {
+  /** `lab` has the student's protocol, and `beforeRun` is called before each simulated round. */
+  constructor(lab: AnyLab, builtInLab: AnyLab, beforeRun: () => void = () => {}) {
     this.beforeRun = beforeRun;
     this.lab = lab;
-    this.original = original;
+    this.builtInLab = builtInLab;
     this.variants = [DEFAULT_VARIANT, ...Object.keys(lab.variants)];
     const { totalMessageCount } = this.playCalm(
-      original,
+      builtInLab,
       DEFAULT_VARIANT,
       Math.max(DEFAULT_NODES, this.nodesForAllGroups(DEFAULT_VARIANT)),
     );
-    this.nodes = Math.max(DEFAULT_NODES - Math.floor(totalMessageCount / MESSAGES_PER_DROPPED_NODE), MIN_NODES);
+    this.nodeCount = Math.max(DEFAULT_NODES - Math.floor(totalMessageCount / MESSAGES_PER_DROPPED_NODE), MIN_NODES);
   }
 
   /**
    * Plays the random run with this number. Runs rotate through the variants. Every second seed loses datagrams, and
-   * every pair of seeds has the next surprise, such as a student who leaves. Throws what the protocol throws.
+   * every pair of seeds has the next disruption, such as a student who leaves. Throws what the protocol throws.
    */
   playRandom(runNumber: number): void {
     const variant = this.variants[runNumber % this.variants.length]!;
     const seed = Math.floor(runNumber / this.variants.length);
-    const surprise = SURPRISES[Math.floor(seed / 2) % SURPRISES.length]!;
-    const faults = this.failsOnPurpose(variant) ? {} : { ...surprise, loss: seed % 2 === 0 ? 0 : EXTRA_LOSS };
+    const disruption = DISRUPTIONS[Math.floor(seed / 2) % DISRUPTIONS.length]!;
+    const faults = this.failsOnPurpose(variant) ? {} : { ...disruption, loss: seed % 2 === 0 ? 0 : EXTRA_LOSS };
     this.runs.push(this.playRun(variant, seed, { ...CALM, nodes: this.nodeCountFor(variant), ...faults }));
   }
 
@@ -183,22 +173,20 @@ export class CounterexampleSearch {
 
   /** Plays the run that has this index in `aimed`. */
   playAimed(index: number): void {
-    this.runs.push(this.withoutOriginalViolations(this.runAimed(this.aimed.runs[index]!)));
+    this.runs.push(this.withoutBuiltInViolations(this.runAimed(this.aimed.runs[index]!)));
   }
 
   /** Plays an aimed run, and describes its violations, even those that the built-in protocol has too. */
-  brokenBy(aimed: AimedRun): string[] {
+  violationsOfAimedRun(aimed: AimedRun): string[] {
     return [...this.runAimed(aimed).violations.values()];
   }
 
-  /**
-   * The runs that aimed runs start from: those with the fewest nodes, for each variant that doesn't fail on purpose.
-   */
+  /** Aimed runs start from these runs with few nodes. Variants that fail on purpose have none. */
   calmRuns(): CalmRun[] {
     return this.variants.flatMap((variant) => {
       if (this.failsOnPurpose(variant)) return [];
       // With the fewest nodes, one fault can do what needs several faults with more.
-      const sizes = new Set([this.nodesForMajority(variant), this.fewestNodes(variant)]);
+      const sizes = new Set([this.nodesForQuorums(variant), this.fewestNodes(variant)]);
       return [...sizes].map((nodes) => {
         const { messages, questions, totalMessageCount } = this.playCalm(this.lab, variant, nodes);
         const [faults, choices] = [fairFaults(this.lab, messages), fairChoices(this.lab, questions)];
@@ -216,7 +204,7 @@ export class CounterexampleSearch {
       return Object.entries(this.lab.measures).flatMap(([name, measure]) => {
         const measured = measuredForTheory(measure, settings, groups);
         if (measured === null) return [];
-        const { minMean = null, maxMean = null } = measure.limits?.(settings) ?? {};
+        const { minMean = null, maxMean = null } = measure.studentCodeLimits?.(settings) ?? {};
         const isLow = minMean !== null && measured.value < minMean - LIMIT_TOLERANCE;
         const isHigh = maxMean !== null && measured.value > maxMean + LIMIT_TOLERANCE;
         return {
@@ -249,35 +237,36 @@ export class CounterexampleSearch {
   }
 
   /**
-   * The smallest run that shows the worst violation so far. Null if nothing is wrong.
+   * The smallest run that shows the worst flaw so far. Null if nothing is wrong.
    *
-   * @param lineNow returns the line of the student's code that is running when it's called
+   * @param currentSourceLine returns the line of the student's code that is running when it's called
    */
-  shortest(lineNow: () => string | null): Counterexample | null {
-    const violation = this.worstViolation();
-    if (violation === null) return null;
-    const { variant } = violation;
-    const showsViolation = (run: SearchRun) => violation.sentenceFor(run) !== null;
-    const failingRuns = this.runsOf(variant).filter(showsViolation);
+  shortest(currentSourceLine: () => string | null): Counterexample | null {
+    const flaw = this.worstFlaw();
+    if (flaw === null) return null;
+    const { variant } = flaw;
+    const showsFlaw = (run: SearchRun) => flaw.sentenceFor(run) !== null;
+    const failingRuns = this.runsOf(variant).filter(showsFlaw);
+    // If a lab has `groups`, that lists the sizes of its groups.
     const minNodes = this.lab.groups?.(this.settingsOf(variant))[0] ?? this.fewestNodes(variant);
     for (let nodes = minNodes; nodes <= this.nodeCountFor(variant); nodes++) {
       const smaller = Array.from({ length: SEEDS_TO_TRY }, (_, seed) =>
         this.playRun(variant, seed, { ...CALM, nodes }),
       );
-      failingRuns.push(...smaller.filter(showsViolation));
-      if (smaller.some(showsViolation)) break;
+      failingRuns.push(...smaller.filter(showsFlaw));
+      if (smaller.some(showsFlaw)) break;
     }
     if (failingRuns.length === 0) return null;
     const smallest = failingRuns.reduce((a, b) => (sizeRank(b) < sizeRank(a) ? b : a));
-    return this.explain(
-      this.withFewerLosses(this.withFewerActions(smallest, showsViolation), showsViolation),
-      violation,
-      lineNow,
+    return this.toCounterexample(
+      this.withFewerLosses(this.withFewerActions(smallest, showsFlaw), showsFlaw),
+      flaw,
+      currentSourceLine,
     );
   }
 
   /** A run that never ends is worst, then one that breaks a property, then one that differs from theory. */
-  private worstViolation(): (ProtocolFlaw & { readonly builtInFailsToo: boolean }) | null {
+  private worstFlaw(): (ProtocolFlaw & { readonly builtInFailsToo: boolean }) | null {
     const broken = this.variants
       .flatMap((variant) =>
         [STUCK, ...this.requiredProperties(variant).map(({ name }) => name)].map((name) => {
@@ -287,22 +276,22 @@ export class CounterexampleSearch {
       )
       .filter(({ count }) => count > 0)
       .sort((a, b) => Number(b.name === STUCK) - Number(a.name === STUCK) || b.count - a.count)
-      .map(({ variant, name }) => this.violationOf(variant, name));
+      .map(({ variant, name }) => this.flawOf(variant, name));
     // Some labs exist to show how their protocol fails. What only the student's protocol gets wrong matters more.
-    const studentViolation = broken.find((violation) => !this.builtInFailsToo(violation)) ?? this.neverAchieved();
-    if (studentViolation) return { ...studentViolation, builtInFailsToo: false };
+    const studentFlaw = broken.find((flaw) => !this.builtInFailsToo(flaw)) ?? this.flawOfDoingNothing();
+    if (studentFlaw) return { ...studentFlaw, builtInFailsToo: false };
     const unexpected = this.measures
       .filter(({ isBeyondLimits, isWorseThanTheory }) => isBeyondLimits || isWorseThanTheory)
       .sort((a, b) => Number(b.isBeyondLimits) - Number(a.isBeyondLimits))
       .map((verdict) => {
-        const violation = this.unexpectedMean(verdict);
-        return { ...violation, builtInFailsToo: !verdict.isWorseThanTheory && this.builtInFailsToo(violation) };
+        const flaw = this.flawOfMeasure(verdict);
+        return { ...flaw, builtInFailsToo: !verdict.isWorseThanTheory && this.builtInFailsToo(flaw) };
       });
     const worst = unexpected.find(({ builtInFailsToo }) => !builtInFailsToo) ?? unexpected[0];
     return worst ?? (broken[0] ? { ...broken[0], builtInFailsToo: true } : null);
   }
 
-  private violationOf(variant: string, name: string): ProtocolFlaw {
+  private flawOf(variant: string, name: string): ProtocolFlaw {
     const property = this.requiredProperties(variant).find((each) => each.name === name);
     return {
       variant,
@@ -313,10 +302,10 @@ export class CounterexampleSearch {
   }
 
   /**
-   * A protocol that does nothing is safe. So it's a violation if something never happens that the built-in protocol
+   * A protocol that does nothing is safe. So it's a flaw if something never happens that the built-in protocol
    * achieves: a `sometimes` property holds, or a measure has a value.
    */
-  private neverAchieved(): ProtocolFlaw | null {
+  private flawOfDoingNothing(): ProtocolFlaw | null {
     for (const variant of this.variants) {
       const settings = this.settingsOf(variant);
       const groups = this.runsOf(variant).flatMap((run) => run.groups);
@@ -335,9 +324,9 @@ export class CounterexampleSearch {
           isAchieved: (someGroups: SearchRun['groups']) => measuredForTheory(measure, settings, someGroups) !== null,
           description: `${measure.label}: there are none. With the lab’s own protocol, there are.`,
         }));
-      const originalGroups = this.calmRunsOfOriginal(variant, FEW_SEEDS).flatMap((run) => run.groups);
+      const builtInGroups = this.calmRunsOfBuiltIn(variant, FEW_SEEDS).flatMap((run) => run.groups);
       const missed = [...properties, ...measures].find(
-        ({ isAchieved }) => !isAchieved(groups) && isAchieved(originalGroups),
+        ({ isAchieved }) => !isAchieved(groups) && isAchieved(builtInGroups),
       );
       if (missed === undefined) continue;
       const { property, description } = missed;
@@ -351,8 +340,8 @@ export class CounterexampleSearch {
     return null;
   }
 
-  /** A run shows this violation if one of its values is on the wrong side of the expected mean. */
-  private unexpectedMean(verdict: MeasureVerdict): ProtocolFlaw {
+  /** A run shows this flaw if one of its values is on the wrong side of the expected mean. */
+  private flawOfMeasure(verdict: MeasureVerdict): ProtocolFlaw {
     const { variant, name, label, isShare, isBeyondLimits, minMean, maxMean, theory, value: mean } = verdict;
     const formatValue = (value: number) => (isShare ? `${Math.round(100 * value)}%` : `${Number(value.toFixed(1))}`);
     const isLow = minMean !== null && mean < minMean;
@@ -376,7 +365,7 @@ export class CounterexampleSearch {
   }
 
   private builtInFailsToo({ variant, sentenceFor }: ProtocolFlaw): boolean {
-    return this.calmRunsOfOriginal(variant, SEEDS_TO_TRY).some((run) => sentenceFor(run) !== null);
+    return this.calmRunsOfBuiltIn(variant, SEEDS_TO_TRY).some((run) => sentenceFor(run) !== null);
   }
 
   /**
@@ -385,77 +374,74 @@ export class CounterexampleSearch {
    * protocol can help.
    */
   private failsOnPurpose(variant: string): boolean {
-    return this.calmRunsOfOriginal(variant, FEW_SEEDS).some(({ violations }) => violations.size > 0);
+    return this.calmRunsOfBuiltIn(variant, FEW_SEEDS).some(({ violations }) => violations.size > 0);
   }
 
   /** At least `count` runs of the built-in protocol, without added faults. */
-  private calmRunsOfOriginal(variant: string, count: number): readonly SearchRun[] {
+  private calmRunsOfBuiltIn(variant: string, count: number): readonly SearchRun[] {
     const conditions = { ...CALM, nodes: this.nodeCountFor(variant) };
-    const runs = this.originalRuns.get(variant) ?? [];
-    this.originalRuns.set(variant, runs);
+    const runs = this.builtInRuns.get(variant) ?? [];
+    this.builtInRuns.set(variant, runs);
     for (let seed = runs.length; seed < count; seed++)
-      runs.push(this.playRun(variant, seed, conditions, this.original));
+      runs.push(this.playRun(variant, seed, conditions, this.builtInLab));
     return runs;
   }
 
   /** Removes the violations that the built-in protocol also has with the same actions. */
-  private withoutOriginalViolations(run: SearchRun): SearchRun {
+  private withoutBuiltInViolations(run: SearchRun): SearchRun {
     if (run.violations.size === 0) return run;
-    const originalViolations = this.playRun(run.variant, run.seed, run.conditions, this.original).violations;
-    return { ...run, violations: new Map([...run.violations].filter(([name]) => !originalViolations.has(name))) };
+    const builtInViolations = this.playRun(run.variant, run.seed, run.conditions, this.builtInLab).violations;
+    return { ...run, violations: new Map([...run.violations].filter(([name]) => !builtInViolations.has(name))) };
   }
 
-  /** Leaves out aimed actions, one by one, as long as the violation still shows. */
-  private withFewerActions(initialRun: SearchRun, showsViolation: (run: SearchRun) => boolean): SearchRun {
+  /** Leaves out aimed actions, one by one, as long as the flaw still shows. */
+  private withFewerActions(initialRun: SearchRun, showsFlaw: (run: SearchRun) => boolean): SearchRun {
     let best = initialRun;
     for (const action of isAimed(initialRun.conditions) ? (initialRun.conditions.actions ?? []) : []) {
       const actions = (best.conditions.actions ?? []).filter((each) => each !== action);
-      const run = this.withoutOriginalViolations(
-        this.playRun(best.variant, best.seed, { ...best.conditions, actions }),
-      );
-      if (showsViolation(run)) best = run;
+      const run = this.withoutBuiltInViolations(this.playRun(best.variant, best.seed, { ...best.conditions, actions }));
+      if (showsFlaw(run)) best = run;
     }
     return best;
   }
 
-  /** Lets lost messages arrive, one by one from the last, as long as the violation still shows. */
-  private withFewerLosses(initialRun: SearchRun, showsViolation: (run: SearchRun) => boolean): SearchRun {
+  /** Lets lost messages arrive, one by one from the last, as long as the flaw still shows. */
+  private withFewerLosses(initialRun: SearchRun, showsFlaw: (run: SearchRun) => boolean): SearchRun {
     let best = initialRun;
     for (const message of initialRun.lostMessages.toReversed().slice(0, MAX_UNDONE_LOSSES)) {
       const actions = [...(best.conditions.actions ?? []), { message, do: 'deliver' as const }];
       const run = this.playRun(best.variant, best.seed, { ...best.conditions, actions });
-      if (showsViolation(run) && run.lostMessages.length < best.lostMessages.length) best = run;
+      if (showsFlaw(run) && run.lostMessages.length < best.lostMessages.length) best = run;
     }
     return best;
   }
 
   /** Plays the run once more, and this time keeps its story and the lines that ran. */
-  private explain(
+  private toCounterexample(
     run: SearchRun,
-    violation: ProtocolFlaw & { readonly builtInFailsToo: boolean },
-    lineNow: () => string | null,
+    flaw: ProtocolFlaw & { readonly builtInFailsToo: boolean },
+    currentSourceLine: () => string | null,
   ): Counterexample {
-    const description = violation.sentenceFor(run)!;
+    const description = flaw.sentenceFor(run)!;
     const { lab } = this;
     const { variant, seed, conditions } = run;
     const linesRun: { node: NodeId; at: Milliseconds; line: string }[] = [];
     const onEvent = ({ node, at }: TraceEvent) => {
-      const line = lineNow();
+      const line = currentSourceLine();
       if (line !== null) linesRun.push({ node, at, line });
     };
     const moments: Story<AnyLabTypes>['moments'][number][] = [];
     const labWithStory: AnyLab = {
       ...lab,
-      // In a lab whose nodes run simulations themselves, the story is usually about one of those. Here it must be about
-      // this run.
+      // In a lab whose nodes run simulations themselves, the story must be about this run, not about one of theirs.
       ...(lab.uses?.simulator && {
         uses: { ...lab.uses, simulator: { ...lab.uses.simulator, runToShow: () => null } },
       }),
-      story: (group, past, settings) => {
+      story: (group, history, settings) => {
         // The lab's story can only explain the built-in protocol's failures. A text means that there is no story.
-        const labStory = violation.builtInFailsToo ? lab.story(group, past, settings) : '';
-        const isShownBy = (soFar: Group<AnyLabTypes>) => unlessItThrows(() => violation.isShownBy(soFar)) ?? false;
-        const story = typeof labStory === 'string' ? plainStory(group, past, isShownBy, description) : labStory;
+        const labStory = flaw.builtInFailsToo ? lab.story(group, history, settings) : '';
+        const isShownBy = (soFar: PlayerGroup<AnyLabTypes>) => unlessItThrows(() => flaw.isShownBy(soFar)) ?? false;
+        const story = typeof labStory === 'string' ? plainStory(group, history, isShownBy, description) : labStory;
         moments.push(...story.moments);
         return story;
       },
@@ -464,10 +450,10 @@ export class CounterexampleSearch {
     const played = this.playRound(labWithStory, settings, seed, { ...conditions, withStory: true, onEvent });
     const story = typeof played.story === 'string' ? null : played.story;
     const lines = (story?.moments ?? []).map((drawn) => {
+      // The story's moments are `[node, time, caption]`. The caption finds the one that was drawn.
       const [id, at = 0] = moments.findLast(([, , text]) => text === drawn.says) ?? [];
       const ofNode = linesRun.filter(({ node }) => node === id);
-      // Prefer the first line that the node ran while handling that message or timer, then the last line before the
-      // moment.
+      // Prefer the node's first line in the handler of that moment, or else its last line before the moment.
       const inSameHandler = ofNode.find((each) => Math.abs(each.at - at) < SAME_HANDLER_MS);
       return (inSameHandler ?? ofNode.findLast((each) => each.at <= at + CLOCK_ERROR_MS) ?? ofNode[0])?.line ?? null;
     });
@@ -482,9 +468,9 @@ export class CounterexampleSearch {
     const sentences = actions.filter(isFaultOrChoice).flatMap((action) => describeAction(action, lab, played) ?? []);
     return {
       variant,
-      property: violation.property,
+      property: flaw.property,
       description,
-      builtInFailsToo: violation.builtInFailsToo,
+      builtInFailsToo: flaw.builtInFailsToo,
       nodes,
       messageCount: run.messageCount,
       lostCount: run.lostMessages.length,
@@ -506,7 +492,7 @@ export class CounterexampleSearch {
   }
 
   private runAimed({ variant, nodes, actions, hasUnevenLinks, seed }: AimedRun): SearchRun {
-    // Students go on pressing buttons when the lab's script is over, so a run with choices plays on for a while.
+    // Students go on pressing buttons after a round has its result, so a run with choices goes on, too (`playsOn`).
     return this.playRun(variant, seed, { ...CALM, nodes, actions, hasUnevenLinks, playsOn: actions.some(isChoice) });
   }
 
@@ -556,7 +542,7 @@ export class CounterexampleSearch {
   }
 
   private settingsOf(variant: string): object {
-    return { ...startingSettings(this.lab), ...this.lab.variants[variant] };
+    return { ...defaultSettings(this.lab), ...this.lab.variants[variant] };
   }
 
   private fewestNodes(variant: string): number {
@@ -564,9 +550,9 @@ export class CounterexampleSearch {
   }
 
   /** Enough nodes for the special roles, such as a coordinator, and for a majority and a minority among the others. */
-  private nodesForMajority(variant: string): number {
-    const enough = (this.lab.reservedRoles ?? 1) + MIN_NODES;
-    return this.lab.groups ? this.nodesForAllGroups(variant) : Math.min(enough, this.nodes);
+  private nodesForQuorums(variant: string): number {
+    const enough = (this.lab.specialRoleCount ?? 1) + MIN_NODES;
+    return this.lab.groups ? this.nodesForAllGroups(variant) : Math.min(enough, this.nodeCount);
   }
 
   /** How many nodes fill one group of each size that the lab asks for. 0 if all nodes play in one group. */
@@ -575,18 +561,19 @@ export class CounterexampleSearch {
   }
 
   private nodeCountFor(variant: string): number {
-    return Math.max(this.nodes, this.nodesForAllGroups(variant));
+    return Math.max(this.nodeCount, this.nodesForAllGroups(variant));
   }
 }
 
 /**
- * Whether a difference from theory counts against the protocol, which may also beat the built-in one. If the measure
- * has limits, they say which direction is worse. Without limits, both are.
+ * Whether a difference from theory counts against the protocol, which may also beat the built-in one. Without limits
+ * for students' code, both directions are worse. With limits, a higher value is worse if `mayBeBelowTheory` is set, and
+ * otherwise a lower one if there's a `minMean`.
  */
-function isWorse({ limits }: Measure<AnyLabTypes>, settings: object, { value, theory }: Measured): boolean {
-  if (limits === undefined) return true;
-  const { mayBeLower, minMean } = limits(settings);
-  if (mayBeLower) return value > theory!;
+function isWorse({ studentCodeLimits }: Measure<AnyLabTypes>, settings: object, { value, theory }: Measured): boolean {
+  if (studentCodeLimits === undefined) return true;
+  const { mayBeBelowTheory, minMean } = studentCodeLimits(settings);
+  if (mayBeBelowTheory) return value > theory!;
   return minMean !== undefined && value < theory!;
 }
 
@@ -617,21 +604,18 @@ function describeAction(
 const CLOCK_ERROR_MS: Milliseconds = 5;
 const SAME_HANDLER_MS: Milliseconds = 0.1;
 
-/**
- * Whether an action is a fault or a choice. `deliver` is neither: the search only uses it to find out which losses
- * matter.
- */
+/** Whether an action is a fault or a choice. `deliver`, which undoes a message's loss, is neither. */
 const isFaultOrChoice = (action: Action) => action.do !== 'deliver';
 
+/** Only aimed runs have links of uneven speed, go on after their result, or have actions other than absent students. */
 const isAimed = ({ actions = [], hasUnevenLinks = false, playsOn = false }: RoundConditions) =>
   hasUnevenLinks || playsOn || actions.some((action) => isFaultOrChoice(action) && !isAbsence(action));
 
+/** `hasPlayedBefore` means that the teacher has aborted another round just before. */
 const isCalm = (conditions: RoundConditions) =>
   !conditions.loss && !conditions.hasPlayedBefore && !conditions.actions?.some(isFaultOrChoice) && !isAimed(conditions);
 
-/**
- * Ranks runs by size. The weights make the order lexicographic: nodes first, then actions, then losses, then messages.
- */
+/** The weights make the order lexicographic: nodes first, then actions, then losses, then messages. */
 const sizeRank = ({
   conditions: { nodes, hasPlayedBefore = false, actions = [] },
   lostMessages,

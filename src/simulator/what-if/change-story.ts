@@ -1,12 +1,12 @@
-import type { AnyLab, AnyLabTypes, Group, Message, Past, Story } from '../../lesson/lab-kit/lab.ts';
+import type { AnyLab, AnyLabTypes, PlayerGroup, Message, GroupHistory, Story } from '../../lesson/lab-kit/lab.ts';
 import { MAX_ARROWS, MAX_ROWS } from '../../room/activity/timeline.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { MessageAction } from '../../lesson/lab-kit/action.ts';
 
 /**
  * ‘What if?’ replays a round of a lab with a fault at one message, and explains the result with a story: a time diagram
- * with a row for each node, and a few captioned moments. This file builds a generic story for a change that the lab's
- * own story doesn't show.
+ * with a row for each node, and a few moments, each of which is `[node, time, caption]`. This file builds a generic
+ * story for a change that the lab's own story doesn't show.
  */
 
 /** The text that a student's page shows about their node `id`, from the time `at` on. */
@@ -20,9 +20,10 @@ export interface PageText {
 export function pageTextsOf(
   lab: AnyLab,
   settings: object,
-  group: Group<AnyLabTypes>,
-  { reports, nameOf }: Past<AnyLabTypes>,
+  group: PlayerGroup<AnyLabTypes>,
+  { reports, nameOf }: GroupHistory<AnyLabTypes>,
 ): readonly PageText[] {
+  // `lab.role` gives the text on a student's page, from the state that the node has reported.
   const duringRound = reports.flatMap(({ id, at, reported }) => {
     const player = group.find((each) => each.id === id);
     return player ? { id, at, text: lab.role({ ...player, reported }, settings, nameOf).text } : [];
@@ -35,11 +36,11 @@ export function pageTextsOf(
   return [...duringRound, ...results];
 }
 
-/** The first fault by which this round differs from the one that it's compared with. */
+/** The first fault by which this round differs from its baseline, the round that it's compared with. */
 export interface MessageChange {
   readonly message: Message<AnyLabTypes>;
   readonly fault: MessageAction;
-  /** The fault was in the other round, and isn't in this one. */
+  /** The baseline has the fault, and this round hasn't. */
   readonly isUndone: boolean;
 }
 
@@ -51,25 +52,25 @@ const MARGIN_MS: Milliseconds = 100;
  * there is nothing to draw.
  *
  * @param baselineTexts the texts in the round that this one is compared with. Null if there is none
- * @param shows puts a node's state into a word or two, for its row
+ * @param stateLabel puts a node's state into a word or two, for its row
  */
 export function changeStory(
-  group: Group<AnyLabTypes>,
-  { messages, nameOf }: Past<AnyLabTypes>,
+  group: PlayerGroup<AnyLabTypes>,
+  { messages, nameOf }: GroupHistory<AnyLabTypes>,
   pageTexts: readonly PageText[],
   change: MessageChange | null,
   baselineTexts: readonly PageText[] | null,
-  shows: Story<AnyLabTypes>['shows'] = () => null,
+  stateLabel: Story<AnyLabTypes>['stateLabel'] = () => null,
 ): Story<AnyLabTypes> | string {
   const [firstMessage] = messages;
   if (firstMessage === undefined) return 'Nobody sent a message.';
   const isNew = ({ id, text }: PageText) => !baselineTexts?.some((each) => each.id === id && each.text === text);
   const newTexts = pageTexts.filter(isNew);
   const lastNewText = newTexts.at(-1);
-  const otherNodesText = baselineTexts && newTexts.find(({ id }) => id !== lastNewText?.id);
+  const newTextOfOtherNode = baselineTexts && newTexts.find(({ id }) => id !== lastNewText?.id);
   const moments: Story<AnyLabTypes>['moments'][number][] = [];
   if (change) moments.push(changeMoment(change, nameOf));
-  for (const page of [otherNodesText, lastNewText])
+  for (const page of [newTextOfOtherNode, lastNewText])
     if (page)
       moments.push([page.id, page.at, `${nameOf(page.id)} ${baselineTexts ? 'now reads' : 'reads'}: ‘${page.text}’`]);
   if (moments.length === 0)
@@ -78,23 +79,22 @@ export function changeStory(
   const requiredIds = [...moments.map(([id]) => id), ...(change ? [change.message.from, change.message.to] : [])];
   // When two rounds are compared, only the nodes that have to do with the change are drawn.
   const rowIds = baselineTexts && change ? [...new Set(requiredIds)] : chooseRows(group, requiredIds, messages);
-  const betweenRows = messages.filter(({ from, to }) => rowIds.includes(from) && rowIds.includes(to));
-  const firstIndex = change ? Math.max(0, betweenRows.indexOf(change.message) - MAX_ARROWS / 2) : 0;
+  const messagesInRows = messages.filter(({ from, to }) => rowIds.includes(from) && rowIds.includes(to));
+  const firstIndex = change ? Math.max(0, messagesInRows.indexOf(change.message) - MAX_ARROWS / 2) : 0;
   const drawnMessages =
-    betweenRows.length > MAX_ARROWS ? betweenRows.slice(firstIndex, firstIndex + MAX_ARROWS) : betweenRows;
+    messagesInRows.length > MAX_ARROWS ? messagesInRows.slice(firstIndex, firstIndex + MAX_ARROWS) : messagesInRows;
   return {
-    who: group.flatMap(({ id }) => (rowIds.includes(id) ? id : [])),
+    shownNodes: group.flatMap(({ id }) => (rowIds.includes(id) ? id : [])),
     messages: drawnMessages,
     moments,
-    shows,
-    span: timeRangeAround(
+    stateLabel,
+    timeRange: timeRangeAround(
       drawnMessages,
       moments.map(([, at]) => at),
     ),
   };
 }
 
-/** A time range that covers these messages and these other times, with a margin. */
 export function timeRangeAround(messages: readonly Message<AnyLabTypes>[], otherTimes: readonly Milliseconds[]) {
   const times = [...messages.flatMap(({ sentAt, arrivesAt }) => [sentAt, arrivesAt ?? sentAt]), ...otherTimes];
   return { from: Math.min(...times) - MARGIN_MS, to: Math.max(...times) + MARGIN_MS };
@@ -109,7 +109,6 @@ const WHAT_HAPPENED = {
   pause: 'was paused',
 };
 
-/** The story's moment for a change: the node at which it's drawn, its time, and its caption. */
 export function changeMoment(
   { message, fault, isUndone }: MessageChange,
   nameOf: (id: NodeId) => string,
@@ -138,16 +137,16 @@ export function describeFault(fault: MessageAction, message: MessageHeader, name
 
 /** The nodes that get a row: the required ones, and others as long as there's room for all of their messages. */
 function chooseRows(
-  group: Group<AnyLabTypes>,
+  group: PlayerGroup<AnyLabTypes>,
   requiredIds: readonly NodeId[],
   messages: readonly Message<AnyLabTypes>[],
 ): readonly NodeId[] {
   const rowIds = [...new Set(requiredIds)];
   for (const { id } of group) {
     const withThisNode = [...rowIds, id];
-    const isFull =
+    const hasTooManyArrows =
       messages.filter(({ from, to }) => withThisNode.includes(from) && withThisNode.includes(to)).length > MAX_ARROWS;
-    if (!rowIds.includes(id) && rowIds.length < MAX_ROWS && (rowIds.length < 2 || !isFull)) rowIds.push(id);
+    if (!rowIds.includes(id) && rowIds.length < MAX_ROWS && (rowIds.length < 2 || !hasTooManyArrows)) rowIds.push(id);
   }
   return rowIds;
 }

@@ -3,9 +3,9 @@ import type { ClassRound } from './round-to-change.ts';
 import type { TeacherActivityView } from '../../lesson/observer/activity-view.ts';
 
 /**
- * Picks the data that ‘What if?’ needs to replay a round from the teacher's view of an activity, which is an opened
- * lab. If the class played in teams, each team has its own ending, and the one with the most common outcome comes
- * first.
+ * ‘What if?’ replays a lab's round with some messages changed. This picks the data for it from the teacher's view of
+ * the opened lab. If the class played in teams, `endings` has each team's result, and one with the most common outcome
+ * comes first.
  *
  * @param team the team's index among the groups. By default, it's the team of the first ending
  */
@@ -19,7 +19,7 @@ export function classRoundOf(
     settings,
     names: ending?.names ?? groups.flat().map(({ name }) => name),
     outcome: (ending ?? activity).outcome,
-    // Only the round of the first ending's team is recorded.
+    // `recorded` has the real delays and choices, but only for the team of the first ending.
     recorded: ending === endings[0] ? (recorded as RecordedRound | null) : null,
   };
 }

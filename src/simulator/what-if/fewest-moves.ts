@@ -19,20 +19,20 @@ export function fewestMoves(puzzle: AnyPuzzle, lab: AnyLab, maxMoves: number): r
   let frontier: readonly (readonly MessageAction[])[] = [[]];
   for (let moveCount = 0; moveCount <= maxMoves; moveCount++) {
     const nextFrontier: (readonly MessageAction[])[] = [];
-    for (const changes of frontier) {
-      const attempt = tryPuzzle(puzzle, lab, changes);
-      if (attempt.isSolved) return changes;
+    for (const moves of frontier) {
+      const attempt = tryPuzzle(puzzle, lab, moves);
+      if (attempt.isSolved) return moves;
       const eventOrder = eventOrderKey(attempt);
       if (moveCount === maxMoves || seenEventOrders.has(eventOrder)) continue;
       seenEventOrders.add(eventOrder);
-      nextFrontier.push(...movesAfter(changes, attempt, puzzle, lab).map((move) => [...changes, move]));
+      nextFrontier.push(...movesAfter(moves, attempt, puzzle, lab).map((move) => [...moves, move]));
     }
     frontier = nextFrontier;
   }
   return null;
 }
 
-/** A key for everything that happened in a round, in order, but without the times. */
+/** A key for a round's sends and arrivals, in order but without their times, and for each node's final report. */
 function eventOrderKey({ messages, groups }: PuzzleAttempt): string {
   const events = messages.flatMap(({ number, from, to, type, sentAt, arrivesAt, lost }) => [
     { at: sentAt, key: `${from} ${to} ${type} ${lost}` },
@@ -42,9 +42,6 @@ function eventOrderKey({ messages, groups }: PuzzleAttempt): string {
   return JSON.stringify([events.map(({ key }) => key), groups.map((group) => group.map(({ reported }) => reported))]);
 }
 
-/**
- * The moves that can extend this list. A move renumbers all later messages, so moves are only added at messages after
- * the last changed one.
- */
-const movesAfter = (changes: readonly MessageAction[], { messages }: PuzzleAttempt, puzzle: AnyPuzzle, lab: AnyLab) =>
-  messages.slice((changes.at(-1)?.message ?? -1) + 1).flatMap((message) => legalMoves(message, puzzle, lab));
+/** A move renumbers all later messages, so a list is only extended at messages after the last changed one. */
+const movesAfter = (moves: readonly MessageAction[], { messages }: PuzzleAttempt, puzzle: AnyPuzzle, lab: AnyLab) =>
+  messages.slice((moves.at(-1)?.message ?? -1) + 1).flatMap((message) => legalMoves(message, puzzle, lab));

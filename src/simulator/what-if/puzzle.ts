@@ -2,9 +2,9 @@ import { type MessageAction, possibleFaults } from '../../lesson/lab-kit/action.
 import {
   type AnyLab,
   type AnyLabTypes,
-  type Groups,
-  isComplete,
-  startingSettings,
+  type PlayerGroups,
+  hasAllMembers,
+  defaultSettings,
   type StoryBuilder,
 } from '../../lesson/lab-kit/lab.ts';
 import { brokenProperties } from '../../lesson/lab-kit/property.ts';
@@ -16,9 +16,9 @@ import { type SimulatedRoundResult, playRound } from '../rounds/lab-round.ts';
 import type { NumberedMessage } from '../rounds/steering.ts';
 
 /**
- * Plays a puzzle: a small simulated round of a lab, which is a classroom experiment, with a goal such as making a shop
- * sell a ticket twice. The player is the network, and each move is a fault at one message. The round is drawn as a time
- * diagram, its story, with a row for each node and an arrow for each message.
+ * Plays a puzzle: a small simulated round of a lab, with a goal such as making a shop sell a ticket twice. The player
+ * is the network, and each move is a fault at one message. The round is drawn as a time diagram, its story, with a row
+ * for each node and an arrow for each message.
  */
 
 export interface PuzzleMessage {
@@ -31,7 +31,7 @@ export interface PuzzleMessage {
   /** On the diagram's time axis. */
   readonly sentAt: Milliseconds;
   readonly isLost: boolean;
-  /** What a player can do with it. */
+  /** What a player can do with this message. */
   readonly moves: readonly MessageAction[];
 }
 
@@ -41,7 +41,7 @@ export interface PlayedPuzzle {
   readonly result: string | null;
   /** The diagram. Its captioned moments are the player's moves, in the order of their messages. */
   readonly story: Timeline;
-  /** The messages in the picture, in the order in which they left. */
+  /** The messages in the diagram, in the order in which they left. */
   readonly messages: readonly PuzzleMessage[];
 }
 
@@ -49,24 +49,26 @@ type PuzzleAttempt = SimulatedRoundResult & { readonly isSolved: boolean };
 
 /** Plays the puzzle with these moves, and draws the round. Null if no node has sent anything. */
 export function playPuzzle(puzzle: AnyPuzzle, lab: AnyLab, changes: readonly MessageAction[]): PlayedPuzzle | null {
-  const attempt = tryPuzzle(puzzle, { ...lab, story: storyWithAllMessages(puzzle, lab, changes) }, changes, true);
+  const attempt = tryPuzzle(
+    puzzle,
+    { ...lab, story: storyWithAllMessages(puzzle, lab, changes) },
+    changes,
+    /* withStory */ true,
+  );
   const { isSolved, story, nameOf } = attempt;
   if (story === null || typeof story === 'string') return null;
-  const messages = story.arrows.map(({ number, says, sentAt }): PuzzleMessage => {
+  const messages = story.arrows.map(({ number, label, sentAt }): PuzzleMessage => {
     const sent = attempt.messages[number!]!;
     const [from, to] = [nameOf(sent.from), nameOf(sent.to)];
     const moves = legalMoves(sent, puzzle, lab);
-    return { number: sent.number, from, to, says, sentAt, isLost: sent.lost !== null, moves };
+    return { number: sent.number, from, to, says: label, sentAt, isLost: sent.lost !== null, moves };
   });
   const groups = finalGroups(attempt);
   const result = groups && (puzzle.result?.(groups, nameOf) ?? lab.result(groups, puzzleSettings(puzzle, lab)));
   return { isSolved, result, story, messages: messages.sort((a, b) => a.number - b.number) };
 }
 
-/**
- * Plays the puzzle with these moves, and says whether they solve it. Without `withStory`, it's much quicker than
- * `playPuzzle`.
- */
+/** Says whether these moves solve the puzzle. Without `withStory`, it's much quicker than `playPuzzle`. */
 export function tryPuzzle(
   puzzle: AnyPuzzle,
   lab: AnyLab,
@@ -74,8 +76,16 @@ export function tryPuzzle(
   withStory = false,
 ): PuzzleAttempt {
   const settings = puzzleSettings(puzzle, lab);
-  const { nodeCount, seed, playsOn = false } = puzzle;
-  const conditions = { nodes: nodeCount, playsOn, reportLossShare: 0, isBrief: true, withStory, actions: changes };
+  const { nodeCount, seed, runsPastScript = false } = puzzle;
+  // `playsOn` lets the nodes go on after the lab's last step, and `isBrief` takes short cuts that save time.
+  const conditions = {
+    nodes: nodeCount,
+    playsOn: runsPastScript,
+    reportLossShare: 0,
+    isBrief: true,
+    withStory,
+    actions: changes,
+  };
   const played = playRound(lab, settings, seed, conditions);
   const groups = finalGroups(played);
   return { ...played, isSolved: groups !== null && reachesGoal(puzzle, lab, groups, settings) };
@@ -87,63 +97,61 @@ export function legalMoves(
   { allowedMoves }: AnyPuzzle,
   lab: AnyLab,
 ): MessageAction[] {
-  const { lane, recovers } = lab.protocol;
+  const { lane, resumesAfterRestart } = lab.protocol;
   // Unless the protocol recovers from its disk, a node that crashes has left the round, and that's never a solution.
-  const mayCrash = Boolean(recovers);
+  const mayCrash = Boolean(resumesAfterRestart);
   const faults = possibleFaults(number, { isLost: lost !== null, isStream: lane === 'stream', mayCrash });
   return faults.filter((move) => allowedMoves?.includes(move.do) ?? true);
 }
 
-/**
- * A lab's own story only has the messages that explain its result. This story has all, because the player may change
- * any.
- */
+/** Unlike a lab's own story, this one has every message, because the player may change any of them. */
 function storyWithAllMessages(
   puzzle: AnyPuzzle,
   lab: AnyLab,
   changes: readonly MessageAction[],
 ): StoryBuilder<AnyLabTypes> {
-  return (group, past, settings) => {
-    const messages = past.messages.slice(0, MAX_ARROWS);
+  return (group, history, settings) => {
+    const messages = history.messages.slice(0, MAX_ARROWS);
     if (messages.length === 0) return 'Nobody sent a message.';
     const moments = changes.flatMap((fault) => {
       const message = messages.find(({ number }) => number === fault.message);
-      return message ? [changeMoment({ fault, message, isUndone: false }, past.nameOf)] : [];
+      return message ? [changeMoment({ fault, message, isUndone: false }, history.nameOf)] : [];
     });
     /** Each node's role before anything has happened, such as 'the ticket shop'. */
     const roles = group.map((player) => {
-      const { title } = lab.role({ ...player, reported: {} }, settings, past.nameOf);
+      const { title } = lab.role({ ...player, reported: {} }, settings, history.nameOf);
       return title.replace(/^./, (first) => first.toLowerCase());
     });
-    const labStory = lab.story(group, past, settings);
-    const hasAllMessages = messages.length === past.messages.length;
+    const labStory = lab.story(group, history, settings);
+    const hasAllMessages = messages.length === history.messages.length;
     return {
-      // A row names its node's role, unless all have the same, or the lab reveals the node's secret instead, such as
-      // 'the slow phone'.
-      who: group.map(({ id, secret }, index) =>
-        new Set(roles).size === 1 || lab.reveals?.(secret) ? id : [id, roles[index]!],
+      // A row names its node's role, unless all have the same, or the row will say what the lab told only this node
+      // (its secret), such as that it's the slow phone.
+      shownNodes: group.map(({ id, secret }, index) =>
+        new Set(roles).size === 1 || lab.describeSecret?.(secret) ? id : [id, roles[index]!],
       ),
       messages,
       moments,
-      shows: puzzle.shows ?? (typeof labStory === 'string' ? undefined : labStory.shows) ?? (() => null),
-      span: timeRangeAround(messages, hasAllMessages ? past.reports.map(({ at }) => at).slice(-1) : []),
+      stateLabel: puzzle.stateLabel ?? (typeof labStory === 'string' ? undefined : labStory.stateLabel) ?? (() => null),
+      // Unless messages were cut off, the diagram extends to the last report of a node's state.
+      timeRange: timeRangeAround(messages, hasAllMessages ? history.reports.map(({ at }) => at).slice(-1) : []),
     };
   };
 }
 
-/** The groups at the end of the round. Null if it never ended, or if a node has left it. */
-function finalGroups({ stuckStep, groups }: SimulatedRoundResult): Groups<AnyLabTypes> | null {
-  const hasEnded = stuckStep === null && groups.length > 0 && groups.every(isComplete);
-  return hasEnded ? (groups as Groups<AnyLabTypes>) : null;
+/** The groups of nodes, with their last reports. Null if the round got stuck, or if a node has left it. */
+function finalGroups({ stuckStep, groups }: SimulatedRoundResult): PlayerGroups<AnyLabTypes> | null {
+  const hasEnded = stuckStep === null && groups.length > 0 && groups.every(hasAllMembers);
+  return hasEnded ? (groups as PlayerGroups<AnyLabTypes>) : null;
 }
 
-function reachesGoal(puzzle: AnyPuzzle, lab: AnyLab, groups: Groups<AnyLabTypes>, settings: object): boolean {
+function reachesGoal(puzzle: AnyPuzzle, lab: AnyLab, groups: PlayerGroups<AnyLabTypes>, settings: object): boolean {
   if ('isSolved' in puzzle) return puzzle.isSolved(groups, settings);
   // Otherwise the goal is to break the lab's property of this name.
-  return brokenProperties(lab, settings, groups).some(({ name }) => name === puzzle.breaks);
+  return brokenProperties(lab, settings, groups).some(({ name }) => name === puzzle.propertyToBreak);
 }
 
 const puzzleSettings = ({ settings }: AnyPuzzle, lab: AnyLab): object => ({
-  ...startingSettings(lab),
+  ...defaultSettings(lab),
   ...(settings as object),
 });

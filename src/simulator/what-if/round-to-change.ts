@@ -1,4 +1,4 @@
-import { type AnyLab, startingSettings } from '../../lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings } from '../../lesson/lab-kit/lab.ts';
 import { isSameQuestion, minGroupSize } from '../../lesson/lab-kit/round.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import type { RecordedRound } from '../rounds/recorded-round.ts';
@@ -12,9 +12,7 @@ import { reproduceRound, type SimulatedRound, type WhatIfResult, whatIf } from '
 /** What every page knows about a round that a class, or one of its teams, has played. */
 export interface ClassRound {
   readonly settings: { readonly [name: string]: Json };
-  /**
-   * The names of all players, group by group. The first ones in a group have the special roles, such as coordinator.
-   */
+  /** Players are listed group by group. The first ones in a group have the special roles, such as coordinator. */
   readonly names: readonly string[];
   /** The answer to the lab's question that the round showed. Null if the round was ended early. */
   readonly outcome: string | null;
@@ -25,7 +23,7 @@ export interface ClassRound {
 /** The round that ‘What if?’ begins with. */
 export interface RoundToChange {
   readonly round: SimulatedRound;
-  /** False if it's the class's own round. */
+  /** True for a simulated round like the class's, and false for a replay of the class's own. */
   readonly isSimulated: boolean;
   /** True if no simulated round was found that shows the class's answer. */
   readonly hasOtherOutcome: boolean;
@@ -43,7 +41,7 @@ const MAX_NODES = { plain: 24, withServices: 8 };
  */
 const SEARCH_LIMITS = { rounds: 12, messages: 8_000 };
 
-/** The class's own round if the simulator can repeat it, and otherwise a simulated one like it. Null if none ends. */
+/** Returns null if neither the class's own round nor a simulated one ends with something to change. */
 export function roundToChange(lab: AnyLab, classRound: ClassRound): RoundToChange | null {
   return replayedRound(lab, classRound) ?? similarRound(lab, classRound);
 }
@@ -51,7 +49,7 @@ export function roundToChange(lab: AnyLab, classRound: ClassRound): RoundToChang
 function replayedRound(lab: AnyLab, { recorded }: ClassRound): RoundToChange | null {
   try {
     const reproduced = recorded && reproduceRound(lab, recorded);
-    if (!reproduced || !canBeChanged(lab, reproduced.replay)) return null;
+    if (!reproduced || !hasSomethingToChange(lab, reproduced.replay)) return null;
     return { round: reproduced.round, isSimulated: false, hasOtherOutcome: false };
   } catch {
     // A recording comes from a file, which may hold anything.
@@ -62,10 +60,11 @@ function replayedRound(lab: AnyLab, { recorded }: ClassRound): RoundToChange | n
 function similarRound(lab: AnyLab, classRound: ClassRound): RoundToChange | null {
   // A recording's file may name settings that the lab doesn't have, or values that it doesn't allow.
   const validSettings = Object.entries(classRound.settings).filter(([name, value]) =>
-    lab.settings[name]?.of.includes(value),
+    lab.settings[name]?.values.includes(value),
   );
-  const settings = { ...startingSettings(lab), ...Object.fromEntries(validSettings) };
+  const settings = { ...defaultSettings(lab), ...Object.fromEntries(validSettings) };
   const classSize = classRound.names.length;
+  // If a lab has `groups`, that lists the sizes of its groups.
   const minNodes = lab.groups?.(settings)[0] ?? minGroupSize(lab);
   const nodes = Math.max(minNodes, Math.min(classSize, lab.uses ? MAX_NODES.withServices : MAX_NODES.plain));
   // A repeated name would make sentences ambiguous, so it's left empty, and the simulator picks another.
@@ -75,11 +74,11 @@ function similarRound(lab: AnyLab, classRound: ClassRound): RoundToChange | null
     nodes >= classSize || isSameQuestion(lab, settings, nodes, classSize) ? classRound.outcome : null;
   let fallback: RoundToChange | null = null;
   for (let seed = 0, messageCount = 0; seed < SEARCH_LIMITS.rounds && messageCount < SEARCH_LIMITS.messages; seed++) {
-    // `isBrief` saves time, but in a lab that has `briefly` it would change the settings.
-    const round = { settings, nodes, names, seed, changes: [], isBrief: lab.briefly === undefined };
+    // `isBrief` takes short cuts that save time, but it would put `shortRoundSettings` in place of the class's.
+    const round = { settings, nodes, names, seed, changes: [], isBrief: lab.shortRoundSettings === undefined };
     const replay = whatIf(lab, round);
     messageCount += replay.messages.length;
-    if (!canBeChanged(lab, replay)) continue;
+    if (!hasSomethingToChange(lab, replay)) continue;
     const candidate = {
       round,
       isSimulated: true,
@@ -91,8 +90,11 @@ function similarRound(lab: AnyLab, classRound: ClassRound): RoundToChange | null
   return fallback;
 }
 
-/** Whether the round has ended, and its time diagram has a message to select, if the lab sends any. */
-function canBeChanged(lab: AnyLab, { result, story }: WhatIfResult): boolean {
+/**
+ * Whether the round has ended, and its `story`, a time diagram, has the arrow of a numbered message to select. A lab
+ * without messages needs no arrow.
+ */
+function hasSomethingToChange(lab: AnyLab, { result, story }: WhatIfResult): boolean {
   const sendsMessages = Object.keys(lab.protocol.messages).length > 0;
   return result !== null && (!sendsMessages || (story?.arrows ?? []).some(({ number }) => number !== undefined));
 }

@@ -1,4 +1,4 @@
-import type { AnyLab, AnyLabTypes, Groups, Message, Past } from '../../lesson/lab-kit/lab.ts';
+import type { AnyLab, AnyLabTypes, PlayerGroups, Message, GroupHistory } from '../../lesson/lab-kit/lab.ts';
 import { drawnIn } from '../../lesson/lab-kit/story.ts';
 import type { Timeline } from '../../room/activity/timeline.ts';
 import { changeStory, type PageText, pageTextsOf } from './change-story.ts';
@@ -7,11 +7,14 @@ import type { RecordedRound } from '../rounds/recorded-round.ts';
 import type { MessageAction } from '../../lesson/lab-kit/action.ts';
 
 /**
- * ‘What if?’ replays a round of a lab, which is a classroom experiment, with changes: faults at single messages, such
- * as losing message 3. It returns how the round ends then, and a story, which is a time diagram that explains why.
+ * ‘What if?’ replays a round of a lab with changes: faults at single messages, such as losing message 3. It returns how
+ * the round ends then, and a story, which is a time diagram that explains why.
  */
 
-/** Everything that determines a simulated round. `nodes` is their number. */
+/**
+ * Everything that determines a simulated round. `nodes` is the number of nodes. The inherited fields repeat the
+ * conditions under which the round was first played, such as its loss rate.
+ */
 export interface SimulatedRound extends Partial<
   Pick<RoundConditions, 'loss' | 'actions' | 'hasPlayedBefore' | 'hasUnevenLinks' | 'playsOn' | 'isBrief' | 'names'>
 > {
@@ -47,12 +50,11 @@ export interface WhatIfResult {
 /**
  * Plays a round with its changes, and tells what happened.
  *
- * @param baseline the round to compare with: the story says what differs from it. Without it, the story shows the first
- * fault
+ * @param baseline the round to compare with. The story says what differs from it, or else shows the first fault
  */
 export function whatIf(lab: AnyLab, round: SimulatedRound, baseline?: SimulatedRound): WhatIfResult {
   const baselineTexts = baseline && play(lab, baseline, baseline.changes, []).pageTexts;
-  // Delivering a lost message is no fault, so without a baseline the story isn't about such a change.
+  // The change 'deliver' undoes a loss, so it's no fault. Without a baseline, the story ignores such changes.
   const isNoFault = (change: MessageAction) => change.do === 'deliver';
   return play(lab, round, baseline?.changes ?? round.changes.filter(isNoFault), baselineTexts ?? null).replay;
 }
@@ -78,8 +80,8 @@ export function reproduceRound(
 }
 
 /**
- * Drops the recorded times at which timers fired. A recording only shows such a time if the node had been quiet before,
- * so in a lab with many messages, a timer that was on time can be mistaken for a later one.
+ * Drops the recorded times at which timers fired (`wakeUpsMs`). A recording misses such a time if the node was busy
+ * just before. The replay may then hold that timer back until the next recorded time, although it was punctual.
  */
 function withPunctualTimers(recorded: RecordedRound): RecordedRound {
   const nodes = Object.entries(recorded.nodes).map(([id, node]) => [id, { ...node, wakeUpsMs: [] }]);
@@ -91,8 +93,8 @@ function roundConditions(
   { changes, settings: _settings, seed: _seed, ...conditions }: SimulatedRound,
 ): RoundConditions {
   return {
-    // `isBrief` saves time. But in a lab whose nodes run simulations themselves, it only allows a few different ones,
-    // and the real class has seen others.
+    // `isBrief` takes short cuts that save time. In a lab whose nodes run simulations themselves, it reuses a few
+    // simulations, so it can't replay a real class's round.
     isBrief: !(conditions.recorded && lab.uses?.simulator),
     ...conditions,
     reportLossShare: 0,
@@ -100,8 +102,9 @@ function roundConditions(
   };
 }
 
+/** The groups of nodes, with what they have reported. Null if the round got stuck, or if no group is left. */
 const groupsAtEnd = ({ stuckStep, groups }: SimulatedRoundResult) =>
-  stuckStep === null && groups.length > 0 ? (groups as Groups<AnyLabTypes>) : null;
+  stuckStep === null && groups.length > 0 ? (groups as PlayerGroups<AnyLabTypes>) : null;
 
 /**
  * Plays a round. Its story is the lab's own if that shows the first difference from the baseline, and otherwise a
@@ -124,29 +127,29 @@ function play(
     ...changes.filter((change) => !isIn(baselineChanges, change)),
     ...baselineChanges.filter(isUndone),
   ];
-  const [fault] = differences;
-  const overtakes = (change: MessageAction) => change.do === 'delay' || change.do === 'repeat';
-  // Labs can explain lost messages, but not those that overtake others.
-  const isInOrder = lab.protocol.lane === 'stream' || !changes.some(overtakes);
+  const [firstDiff] = differences;
+  const mayReorder = (change: MessageAction) => change.do === 'delay' || change.do === 'repeat';
+  // A lab's own story can explain lost messages, but not reordered ones.
+  const isInOrder = lab.protocol.lane === 'stream' || !changes.some(mayReorder);
   const pageTexts: PageText[] = [];
   const labWithChangeStory: AnyLab = {
     ...lab,
-    story: (group, past: Past<AnyLabTypes>) => {
-      pageTexts.push(...pageTextsOf(lab, settings, group, past));
-      const message = past.messages.find(({ number }) => number === fault?.message);
+    story: (group, history: GroupHistory<AnyLabTypes>) => {
+      pageTexts.push(...pageTextsOf(lab, settings, group, history));
+      const message = history.messages.find(({ number }) => number === firstDiff?.message);
       // The change happened in another group. A text in place of a story makes the caller try the next group.
-      if (fault && !message) return '';
-      const labStory = lab.story(group, past, settings);
-      const isChangedMessage = ({ number }: Message<AnyLabTypes>) => !fault || number === fault.message;
-      const { shows } = typeof labStory === 'string' ? {} : labStory;
+      if (firstDiff && !message) return '';
+      const labStory = lab.story(group, history, settings);
+      const isChangedMessage = ({ number }: Message<AnyLabTypes>) => !firstDiff || number === firstDiff.message;
+      const { stateLabel } = typeof labStory === 'string' ? {} : labStory;
       if (
         isInOrder &&
         typeof labStory !== 'string' &&
         labStory.messages.filter(isChangedMessage).some(drawnIn(labStory))
       )
         return labStory;
-      const change = fault && message ? { fault, message, isUndone: isUndone(fault) } : null;
-      return changeStory(group, past, pageTexts, change, baselineTexts, shows);
+      const change = firstDiff && message ? { fault: firstDiff, message, isUndone: isUndone(firstDiff) } : null;
+      return changeStory(group, history, pageTexts, change, baselineTexts, stateLabel);
     },
   };
   const played = playRound(labWithChangeStory, settings, seed, { ...roundConditions(lab, round), withStory: true });

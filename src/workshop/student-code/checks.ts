@@ -3,8 +3,9 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { Mistake } from './mistake.ts';
 
 /**
- * Checks the arguments of calls by a student's code, for both `lab/calls.ts` and `raft/calls.ts`. Each check returns a
- * value that can be trusted, or throws a `Mistake` that tells the student what's wrong.
+ * Checks the arguments with which a student's code (a Raft, or a lab's protocol) calls its `host`, the object that
+ * gives it timers, messages and a disk. Each check returns a value that can be trusted, or throws a `Mistake` that
+ * tells the student what's wrong.
  */
 
 /** @param errorPrefix the first sentence of the error message */
@@ -16,9 +17,7 @@ export function checked<Output>(errorPrefix: string, schema: v.GenericSchema<unk
   throw new Mistake(`${errorPrefix} ${path === null ? '' : `${path}: `}${issue.message}`);
 }
 
-/**
- * Writes an argument for an error message. JSON has turned a missing one into null, so null is written as undefined.
- */
+/** JSON has turned a missing argument into null, so an error message writes null as undefined. */
 const formatArgument = (value: unknown) =>
   typeof value === 'number' ? `${value}` : JSON.stringify(value ?? undefined);
 
@@ -27,9 +26,7 @@ export function checkedDelay(callName: string, delayMs: unknown): Milliseconds {
   throw new Mistake(`host.${callName} can’t wait for ${formatArgument(delayMs)} ms.`);
 }
 
-/**
- * Checks the receiver of a message. A node may send to itself: in a Raft the message arrives, and in a lab it's lost.
- */
+/** Checks a message's receiver. A node may send to itself: in a Raft the message arrives, and in a lab it's lost. */
 export function checkedMember(group: readonly NodeId[], id: unknown): NodeId {
   if (group.includes(id as NodeId)) return id as NodeId;
   throw new Mistake(`You can’t send to ${formatArgument(id)}: it isn’t in your group.`);

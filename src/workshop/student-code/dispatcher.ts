@@ -15,9 +15,7 @@ const MAX_PENDING = 2_000;
 /** The code needn't answer a message. Once this many later messages have arrived, its answer is ignored. */
 const MAX_UNANSWERED = 10_000;
 
-/**
- * The calls that the code may make, by name. Each checks its untrusted arguments, and then calls the node's real host.
- */
+/** The calls that the code may make, by name. Each checks its untrusted arguments, then calls the node's real host. */
 export type CallTable = { readonly [name: string]: (...args: unknown[]) => unknown };
 
 /** What one kind of student's code, a Raft or a lab's protocol, may do on one node. */
@@ -46,13 +44,13 @@ type AnswerCallback = (body: never) => void;
  * causes waits until the step has ended, as it would if the code were on another thread.
  */
 export class Dispatcher {
-  /** The handlers that the node calls, as it would call those of a built-in protocol. */
-  readonly player: object;
+  /** `start`, and a handler for each type of message. The node calls them like those of a built-in protocol. */
+  readonly handlers: object;
   private readonly contract: HostContract;
   private readonly calls: CallTable;
   private readonly sendEvent: ReturnType<Connect>;
-  /** For each timer or call under way, by the id of its callback: the function that cancels it. */
-  private readonly pendingCancels = new Map<unknown, Cancel>();
+  /** Has an entry for each timer or call under way. */
+  private readonly cancelByCallbackId = new Map<unknown, Cancel>();
   private readonly unansweredMessages = new Map<unknown, { readonly type: string; readonly answer: AnswerCallback }>();
   private readonly waitingEvents: CodeEvent[] = [];
   private messageCount = 0;
@@ -65,7 +63,7 @@ export class Dispatcher {
       cancel: (id) => this.cancel(id),
       answer: (messageId, body) => this.answer(messageId, body),
     };
-    const handlers = contract.messageTypes.map((type) => [
+    const messageHandlers = contract.messageTypes.map((type) => [
       type,
       (from: NodeId, body: object, answer: AnswerCallback) => this.deliverMessage(type, from, body, answer),
     ]);
@@ -73,11 +71,14 @@ export class Dispatcher {
       this.deliver(['create', contract.hostFields]);
       this.deliver(['start']);
     };
-    this.player = { ...Object.fromEntries(handlers), start };
+    this.handlers = { ...Object.fromEntries(messageHandlers), start };
     this.sendEvent = connect(this);
   }
 
-  /** Carries out one call of the code. If this throws, the transport must stop the code. */
+  /**
+   * Carries out one call of the code. `UNREADABLE` is the error for a call that no honest stub makes. If this throws,
+   * the transport must stop the code.
+   */
   dispatch(name: string, args: readonly unknown[]): unknown {
     if (!Object.hasOwn(this.calls, name)) throw new Mistake(UNREADABLE);
     return this.calls[name]!(...args);
@@ -85,12 +86,12 @@ export class Dispatcher {
 
   /** Cancels all of the code's timers and calls. */
   stop(): void {
-    for (const id of [...this.pendingCancels.keys()]) this.cancel(id);
+    for (const id of [...this.cancelByCallbackId.keys()]) this.cancel(id);
   }
 
   /** Returns a function that runs the code's callback with this id. The callback itself stays in the sandbox. */
   remoteCallback(id: unknown): (...args: readonly unknown[]) => unknown {
-    if (typeof id !== 'number' || this.pendingCancels.has(id)) throw new Mistake(UNREADABLE);
+    if (typeof id !== 'number' || this.cancelByCallbackId.has(id)) throw new Mistake(UNREADABLE);
     return (...args) => this.deliver(['callback', id, args]);
   }
 
@@ -99,14 +100,14 @@ export class Dispatcher {
    * this id, or until the code cancels it.
    */
   startCancellable(id: unknown, begin: (onEnd: (...args: readonly unknown[]) => void) => Cancel): void {
-    if (this.pendingCancels.size >= MAX_PENDING)
+    if (this.cancelByCallbackId.size >= MAX_PENDING)
       throw new Mistake(`It has more than ${MAX_PENDING} timers and calls under way at once.`);
     const callback = this.remoteCallback(id);
     const cancel = begin((...args) => {
-      this.pendingCancels.delete(id);
+      this.cancelByCallbackId.delete(id);
       callback(...args);
     });
-    this.pendingCancels.set(id, cancel);
+    this.cancelByCallbackId.set(id, cancel);
   }
 
   /** The calls that both a Raft and a lab's protocol may make. */
@@ -115,7 +116,7 @@ export class Dispatcher {
       random: () => host.random(),
       monotonic: () => host.monotonic(),
       after: (id, delayMs) => {
-        // A live class may fire a Raft's timer early, so a timer that must never fire isn't set at all.
+        // A timer that must never fire isn't set, because in a real class a node may fire its Raft's timers early.
         if (delayMs !== Infinity)
           this.startCancellable(id, (onEnd) => host.after(checkedDelay('after', delayMs), onEnd));
       },
@@ -123,8 +124,8 @@ export class Dispatcher {
   }
 
   private cancel(id: unknown): void {
-    this.pendingCancels.get(id)?.();
-    this.pendingCancels.delete(id);
+    this.cancelByCallbackId.get(id)?.();
+    this.cancelByCallbackId.delete(id);
   }
 
   /** Only the first answer to a message counts. */

@@ -2,8 +2,8 @@ import { CANNOT_WAIT, Mistake } from './mistake.ts';
 
 /**
  * Replacements for the globals that would make a student's code nondeterministic, or behave differently in a browser
- * and in the grader's QuickJS. Most of them throw a helpful error. They only guide honest code: the sandboxes confine
- * hostile code.
+ * and in QuickJS, the engine in which submissions are graded. Most of them throw a helpful error. They only guide
+ * honest code: the sandboxes confine hostile code.
  */
 
 /** What the student is told if the code uses a real clock, real randomness, a real timer or a promise. */
@@ -14,7 +14,7 @@ interface ErrorMessages {
   readonly promise: string;
 }
 
-/** Returns a function that throws `message` when it's called, with or without `new`. Its `members` throw the same. */
+/** Returns a function that throws `message` when it's called, with or without `new`. So do its `members`. */
 function forbiddenGlobal(message: string, ...members: readonly string[]): () => never {
   function refuse(): never {
     throw new Mistake(message);
@@ -63,8 +63,8 @@ export const PROTOCOL_GLOBALS = createGlobals({
 export type CompiledModule = (exports: object, require: (path: string) => object, globals: StudentGlobals) => void;
 
 /**
- * Wraps a compiled script in the source of a `CompiledModule`. Line numbers stay the same. The inner function lets the
- * script declare names that are also parameters.
+ * Wraps a student's file, compiled to CommonJS, in the source of a `CompiledModule`. Line numbers stay the same. The
+ * inner function lets the file declare names that are also parameters.
  */
 export const moduleSourceOf = (script: string): string =>
   `(function (exports, require, { ${Object.keys(PROTOCOL_GLOBALS).join()} }) {(() => {${script}\n})()})`;

@@ -2,10 +2,11 @@
 export class Mistake extends Error {}
 
 /**
- * The page's checks, the grader and a live class each detect these mistakes in their own way, but use the same words.
+ * Students' code runs in three sandboxes: in their editor's page, in grading, and in a real class. Each detects these
+ * mistakes in its own way, but uses the same words.
  */
 export const NEVER_ENDS = 'This never ends.';
 export const CANNOT_WAIT = 'Nothing can wait here. Instead of async, await and promises, use host.after and callbacks.';
 
-/** For a malformed message from the sandbox. Only code that has tampered with our code beside it can cause one. */
+/** The text for a malformed message from the sandbox, which only code that tampers with our stub there can cause. */
 export const UNREADABLE = 'It sent something that I can’t read.';

@@ -3,8 +3,8 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { Mistake } from './mistake.ts';
 
 /**
- * Carries the calls of a student's sandboxed code to its node's `Dispatcher`, in order. The page's checks, the grader
- * and a live class each have their own transport.
+ * Carries the calls of a student's sandboxed code to its node's `Dispatcher`, in order. The page on which students test
+ * the code, the command that grades it, and a real class each have their own transport.
  */
 export interface CallTransport {
   /** For a call without a result. It may arrive later, but with its arguments as they are now. */
@@ -32,8 +32,8 @@ type Callback = (...args: never[]) => unknown;
 
 /**
  * The client stub of the remote procedure calls between a student's code and its node: it turns the code's calls into
- * data, and the node's events into calls. Callbacks stay here, and only their ids cross. The stub runs in the sandbox,
- * where the student's code can change it, so no node trusts it.
+ * data, and the node's events into calls. Only a callback's id crosses to the node. The stub runs in the
+ * sandbox, where the student's code can change it, so no node trusts it.
  */
 export class Stub {
   readonly transport: CallTransport;
@@ -41,7 +41,7 @@ export class Stub {
   private readonly callbacks = new Map<number, Callback>();
   private lastCallbackId = 0;
   /** The student's handlers: `start`, and one for each type of message. */
-  private player: { readonly [handler: string]: ((...args: unknown[]) => void) | undefined } = {};
+  private handlers: { readonly [handler: string]: ((...args: unknown[]) => void) | undefined } = {};
 
   constructor(transport: CallTransport, program: StudentProgram) {
     this.transport = transport;
@@ -56,7 +56,7 @@ export class Stub {
       case 'message':
         return this.handleMessage(event[1], event[2], event[3], event[4]);
       case 'start':
-        return void this.player['start']?.();
+        return void this.handlers['start']?.();
       case 'create':
         return this.create(event[1]);
     }
@@ -79,10 +79,7 @@ export class Stub {
     return id;
   }
 
-  /**
-   * Returns a function that cancels the call with this callback. The callback doesn't run afterwards, even if its event
-   * is already on its way.
-   */
+  /** After the cancellation, the callback doesn't run, even if its event is already on its way. */
   cancellerOf(id: number): Cancel {
     return () => {
       if (this.callbacks.delete(id)) this.transport.post('cancel', [id]);
@@ -104,16 +101,20 @@ export class Stub {
   }
 
   private create(hostFields: object): void {
-    const player = this.program.create(this, hostFields as never);
-    if (typeof player !== 'object' || player === null)
+    const handlers = this.program.create(this, hostFields as never);
+    if (typeof handlers !== 'object' || handlers === null)
       throw new Mistake('The function that gets the host must return an object, with a function for each message.');
-    this.player = player as Stub['player'];
+    this.handlers = handlers as Stub['handlers'];
   }
 
   private handleMessage(type: string, from: NodeId, body: object, messageId: number): void {
     const { program, transport } = this;
     const post = (answer: unknown) => transport.post('answer', [messageId, answer]);
-    this.player[type]?.(from, body, program.answer ? (answer: unknown) => program.answer?.(type, answer, post) : post);
+    this.handlers[type]?.(
+      from,
+      body,
+      program.answer ? (answer: unknown) => program.answer?.(type, answer, post) : post,
+    );
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Entry, Host, Player } from '#src/protocols/raft/contract.ts';
-import raft from '#src/protocols/raft/raft.ts';
+import raft from '#src/protocols/raft/election-and-replication.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -14,7 +14,7 @@ import { entry } from '../../support/simulated/raft-bench.ts';
  */
 const SERVERS = 5;
 
-/** How `raft.ts` draws its timeouts. Its world turns them into those of the trial. */
+/** How `election-and-replication.ts` draws its timeouts. Its world turns them into those of the trial. */
 const OWN_TIMEOUT_MS: Milliseconds = 600;
 
 /**

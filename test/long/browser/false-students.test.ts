@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { parseRoomCode } from '#src/node/vocabulary.ts';
-import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { tab, verdict } from '../../support/server/signaling.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { until } from '../../support/until.ts';
@@ -16,7 +16,7 @@ test('SIG-16 programs that fill a room without being tabs give way to students, 
   const { origin } = classroom.server;
   const code = parseRoomCode(classroom.server.code)!;
   const page = await classroom.teach();
-  const programs = Array.from({ length: MAX_CAPACITY }, () => tab({ port: Number(new URL(origin).port) }));
+  const programs = Array.from({ length: MAX_ROOM_CAPACITY }, () => tab({ port: Number(new URL(origin).port) }));
   const entries = await Promise.all(programs.map((each, i) => each.enter(code, { name: `Program ${i}` })));
   expect(entries.every(({ ok }) => ok)).toBe(true);
   const student = await classroom.enter();
@@ -29,10 +29,10 @@ test('SIG-16 programs that fill a room without being tabs give way to students, 
   await page.getByRole('button', { name: TEACHER.classPanel }).click();
   await page
     .getByRole('button', { name: ROOM.removeUnlinked })
-    .filter({ hasText: String(MAX_CAPACITY - 1) })
+    .filter({ hasText: String(MAX_ROOM_CAPACITY - 1) })
     .click();
   await page.getByRole('button', { name: ROOM.confirmRemovals }).click();
-  await sees(page, 'class-size', 1, MAX_CAPACITY);
+  await sees(page, 'class-size', 1, MAX_ROOM_CAPACITY);
   await student.is('joined');
   expect(verdict(await tab({ port: Number(new URL(origin).port) }, programs[9]).enter(code))).toBe('removed');
 }, 180_000);

@@ -13,7 +13,7 @@ export const CORE_MUTANTS: readonly Mutant[] = [
       caughtBy: scenario('store'),
       withFaultsOff: 'missed',
     },
-    'this.currentOutputs.push({ bytes, release, afterWrite: 0 });',
+    'this.#currentOutputs.push({ bytes, release, afterWrite: 0 });',
     'release();',
   ),
 

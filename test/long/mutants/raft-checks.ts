@@ -1,7 +1,7 @@
 import type { Check } from './checks.ts';
 
 const load = async () => {
-  const { default: raft } = await import('#src/protocols/raft/raft.ts');
+  const { default: raft } = await import('#src/protocols/raft/election-and-replication.ts');
   return { raft, ...(await import('../../support/simulated/raft-bench.ts')) };
 };
 
@@ -51,7 +51,7 @@ export const memberThatReturns: Check = {
             configuration: next,
             diskIncarnation: 1,
             incarnation: 1,
-            maySuspend: false,
+            mayStop: false,
             next,
           }),
         );

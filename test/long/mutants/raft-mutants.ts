@@ -5,7 +5,7 @@ import { memberThatReturns, olderTermCommitted, retryInTheNextGroup, voteOverACr
 /** Each run is long and has many events. */
 const raft = scenario('raft', { seeds: 100, sample: 2 });
 
-const module = 'protocols/raft/raft.ts';
+const module = 'protocols/raft/election-and-replication.ts';
 
 /** Each breaks one of the paper's safety rules, or one of those that let groups follow each other. */
 export const RAFT_MUTANTS: readonly Mutant[] = [

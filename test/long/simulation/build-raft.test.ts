@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import raft from '#src/protocols/raft/raft.ts';
+import raft from '#src/protocols/raft/election-and-replication.ts';
 import { findViolation } from '#src/workshop/projects/build-raft/search.ts';
 import { brokenBy, IN_SMALL_BATCHES, withBug } from '../../support/student-code/raft-bugs.ts';
 

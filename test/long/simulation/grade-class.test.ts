@@ -1,11 +1,11 @@
 import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
-import { openLab } from '#cli/grader/student-lab.ts';
+import { loadStudentLab } from '#cli/grader/student-lab.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
-import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { LAB_CODE_FORMAT } from '#client/sandbox/own-code.ts';
 import { BUGS, MODEL, RARE, withBug } from '../../support/student-code/raft-bugs.ts';
@@ -73,9 +73,9 @@ test.for(EXERCISES)('$lab: the solution passes, and a typical mistake doesn’t'
 
 test.for(LABS)('GRADER-4 $name: every variant plays in the sandbox exactly as outside', LONG, async ({ name }) => {
   const usual = (await labToSimulate(name))!;
-  const { lab, sandbox } = await openLab(usual, {});
+  const { lab, sandbox } = await loadStudentLab(usual, {});
   for (const variant of [{}, ...Object.values(usual.variants)]) {
-    const settings = { ...startingSettings(usual), ...variant };
+    const settings = { ...defaultSettings(usual), ...variant };
     const nodes = Math.max(
       6,
       (usual.groups?.(settings) ?? []).reduce((sum, size) => sum + size, 0),

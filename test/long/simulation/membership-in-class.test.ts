@@ -26,8 +26,8 @@ function killed(seed: number): number {
   const { members, cluster, hit, until, states } = settled(seed);
   members[hit]!.crash();
   cluster.time.after(50, () => {
-    for (const { responsive, node, protocols } of members) {
-      if (responsive) node.step(() => protocols.serverSawDisconnect(members[hit]!.id));
+    for (const { isRunning, node, protocols } of members) {
+      if (isRunning) node.step(() => protocols.serverSawDisconnect(members[hit]!.id));
     }
   });
   return until(() => states(hit).every((state) => state === 'dead'));

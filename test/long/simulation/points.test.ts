@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { CLASS_SIZES, MIN_POINT_SHARE, findFailedClasses } from '#src/simulator/rounds/lab-statistics.ts';
+import { CLASS_SIZES, MIN_RIGHT_ANSWER_SHARE, findFailedClasses } from '#src/simulator/rounds/lab-statistics.ts';
 
 /** `npm run sim -- --points` prints the same numbers as a table, with 100 classes for every lab. */
 
@@ -33,7 +33,7 @@ test.each(LABS.flatMap((lab) => CLASS_SIZES.map((nodes) => ({ ...lab, nodes })))
     const misses = findFailedClasses(withSystemModels((await load()).default), { nodes, firstSeed: 1, seeds });
     const share = (seeds - misses.length) / seeds;
     expect(share, JSON.stringify(misses)).toBeGreaterThanOrEqual(
-      EXCEPTIONS.get(`${name} with ${nodes}`) ?? MIN_POINT_SHARE,
+      EXCEPTIONS.get(`${name} with ${nodes}`) ?? MIN_RIGHT_ANSWER_SHARE,
     );
   },
   TIMEOUT_MS,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { roundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import { reproduceRound, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../support/simulated/record-round.ts';
@@ -14,7 +14,7 @@ test.each(LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }
   const lab = withSystemModels((await load()).default);
   const rounds = Object.values({ 'As it is': {}, ...lab.variants });
   const repeated = Array.from({ length: ROUNDS }, (_, seed) => {
-    const settings = { ...startingSettings(lab), ...rounds[seed % rounds.length] };
+    const settings = { ...defaultSettings(lab), ...rounds[seed % rounds.length] };
     return reproduceRound(lab, recordRound(lab, settings, seed)!);
   });
   expect(repeated.filter((one) => one !== null).length).toBeGreaterThanOrEqual(MIN_REPEATED);
@@ -25,7 +25,7 @@ const WITH_MESSAGES = LABS.filter(({ name }) => whyNoWhatIf(name) === undefined)
 test.each(WITH_MESSAGES)('WHATIF-9 every variant of $name has a simulated round to change', async ({ load }) => {
   const lab = withSystemModels((await load()).default);
   for (const variant of [{}, ...Object.values(lab.variants)]) {
-    const settings = { ...startingSettings(lab), ...variant };
+    const settings = { ...defaultSettings(lab), ...variant };
     const names = Array.from({ length: 7 }, (_, place) => `Student ${place}`);
     const found = roundToChange(lab, { settings, names, outcome: null, recorded: null });
     expect(found, JSON.stringify(variant)).toMatchObject({ isSimulated: true, round: { settings } });

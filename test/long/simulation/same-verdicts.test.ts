@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { gradeCrdt } from '#cli/grader/grade-crdt.ts';
 import type { StepResult } from '#cli/grader/result.ts';
-import { openLab } from '#cli/grader/student-lab.ts';
-import { openRaft } from '#cli/grader/student-raft.ts';
+import { loadStudentLab } from '#cli/grader/student-lab.ts';
+import { loadStudentRaft } from '#cli/grader/student-raft.ts';
 import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { builtInLab, compileLab, compileRaft, problemOf } from '#client/sandbox/compile.ts';
 import { checkOptionsOf } from '#client/sandbox/guest/sandboxed-crdt.ts';
@@ -48,7 +48,9 @@ describe('CONTRACT-4 Raft', () => {
       .catch((error) => problemOf(error).message);
   const inPage = (code: string) => verdictOf(Promise.resolve().then(() => ({ raft: compileRaft(code) })));
   const inGrader = (code: string) =>
-    verdictOf(openRaft('raft.ts', code).then(({ raft, sandbox }) => ({ raft, onRun: () => sandbox.beginRun() })));
+    verdictOf(
+      loadStudentRaft('raft.ts', code).then(({ raft, sandbox }) => ({ raft, onRun: () => sandbox.beginRun() })),
+    );
 
   test.each(some(Object.entries(RIGHT_RAFTS)))(
     'CONTRACT-2 one that %s passes both, and runs a class',
@@ -120,7 +122,7 @@ describe('CONTRACT-4 labs', () => {
       return { measures: search.measures, properties: search.properties, found: search.shortest(() => null) };
     };
     const [inPage, inGrader] = [withSystemModels(builtInLab(name, sources)), (await labToSimulate(name))!];
-    const { lab, sandbox } = await openLab(inGrader, code);
+    const { lab, sandbox } = await loadStudentLab(inGrader, code);
     expect(verdictOf(new CounterexampleSearch(lab, inGrader, () => sandbox.beginRun()))).toEqual(
       verdictOf(new CounterexampleSearch(compileLab(inPage, code), inPage)),
     );

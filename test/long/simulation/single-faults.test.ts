@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { CounterexampleSearch } from '#src/simulator/search/search.ts';
 import { isChoice } from '#src/lesson/lab-kit/action.ts';
 import { propertiesOf } from '#src/lesson/lab-kit/property.ts';
@@ -27,10 +27,12 @@ test.for(sample(LABS, { name: 'labs with single faults', oneIn: 12 }))(
     const lab = withSystemModels((await load()).default);
     const search = new CounterexampleSearch(lab, lab);
     const problemsOf = (run: AimedRun) =>
-      search.brokenBy(run).map((says) => `${run.variant}, ${run.nodes} nodes, ${JSON.stringify(run.actions)}: ${says}`);
+      search
+        .violationsOfAimedRun(run)
+        .map((says) => `${run.variant}, ${run.nodes} nodes, ${JSON.stringify(run.actions)}: ${says}`);
     const row = (table[name] = { 'safe variants: all': 0, 'other variants: tried': 0, of: 0 });
     const broken = search.calmRuns().flatMap(({ variant, nodes, faults, choices, totalMessageCount }) => {
-      const settings = { ...startingSettings(lab), ...lab.variants[variant] };
+      const settings = { ...defaultSettings(lab), ...lab.variants[variant] };
       const isSafe = propertiesOf(lab, settings).some(({ kind, isRequired }) => kind === 'always' && isRequired);
       const affordable = faults.slice(0, (isSafe ? MAX_MESSAGES_IF_SAFE : MAX_MESSAGES) / totalMessageCount);
       const tried = sample(affordable, { name: `faults of ${name}`, oneIn: 25 });

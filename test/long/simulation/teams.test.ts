@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import board from '#src/course/labs/the-shared-board/lab.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { measuredForTheory } from '#src/lesson/lab-kit/measure.ts';
 import { differsFromTheory } from '#src/simulator/rounds/lab-statistics.ts';
-import { playRound, SURPRISES } from '#src/simulator/rounds/lab-round.ts';
+import { playRound, DISRUPTIONS } from '#src/simulator/rounds/lab-round.ts';
 
 const NODES = 150;
 
@@ -14,8 +14,8 @@ test.for(LABS)(
   { timeout: 600_000 },
   async ({ load }) => {
     const lab = withSystemModels((await load()).default);
-    const settings = startingSettings(lab);
-    const played = SURPRISES.slice(0, 3).map((surprise, seed) =>
+    const settings = defaultSettings(lab);
+    const played = DISRUPTIONS.slice(0, 3).map((surprise, seed) =>
       playRound(lab, settings, seed + 1, {
         nodes: NODES,
         inTeams: true,
@@ -43,7 +43,7 @@ test.for(LABS)(
 /** The first edit opens the round. */
 test('in ‘The shared board’, each team has a board of its own', () => {
   const conditions = { nodes: 16, inTeams: true, reportLossShare: 0 };
-  const { groups } = playRound(board, startingSettings(board), 1, conditions);
+  const { groups } = playRound(board, defaultSettings(board), 1, conditions);
   expect(groups.map(({ length }) => length)).toEqual([8, 8]);
   for (const group of groups) for (const { reported } of group) expect(reported.editCount).toBe(1 + 3 * group.length);
 });

@@ -6,7 +6,7 @@ import { UNREADABLE_RESULT } from '#client/session/loading/guarded-lab.ts';
 import { LOOK_WORDS } from '#client/views/marks/node-look.ts';
 import { labNamed } from '#src/course/contents.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
-import { startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/lab.ts';
 import type { WhatIfResult } from '#src/simulator/what-if/what-if.ts';
 import { Classroom, fullMesh, withoutFrames, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf, type LessonState, playLab, playToTheEnd } from '../../support/tabs/played-lab.ts';
@@ -29,9 +29,9 @@ const AHEAD_MS = 5_000;
 const NODES_IN_A_LAB = 7;
 
 const GENERALS = (await labNamed('two-generals'))!;
-const QUESTION = GENERALS.question(startingSettings(GENERALS), NODES_IN_A_LAB);
-const RIGHT_ANSWER = textOf(QUESTION.answers.find((answer) => typeof answer !== 'string')!);
-const WRONG_ANSWER = textOf(QUESTION.answers.find((answer) => typeof answer === 'string')!);
+const QUESTION = GENERALS.question(defaultSettings(GENERALS), NODES_IN_A_LAB);
+const RIGHT_ANSWER = answerTextOf(QUESTION.answers.find((answer) => typeof answer !== 'string')!);
+const WRONG_ANSWER = answerTextOf(QUESTION.answers.find((answer) => typeof answer === 'string')!);
 
 declare global {
   interface Window {

@@ -8,7 +8,7 @@ test('reloads show nothing again', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [kind, rude] = await room.join(2);
-  await teacher.act(({ session }) => session.hide(hideWords(rude.id, 'stink')));
+  await teacher.act(({ session }) => session.changeHidden(hideWords(rude.id, 'stink')));
   for (const tab of [teacher, kind]) {
     await tab.reload();
     await tab.isInside();

@@ -115,8 +115,8 @@ describe('LEAD-3 as many play as the question says', () => {
     await room.until('a class without that student', () => teacher.stateOf(student) === undefined);
     await room.killServer();
     await teacher.press('PageDown');
-    const { size, before } = await teacher.reaches('ask');
-    expect([size, before]).toEqual([CLASS - 1, expect.stringContaining(`${CLASS - 1} of ${CLASS}`)]);
+    const { size, setup } = await teacher.reaches('ask');
+    expect([size, setup]).toEqual([CLASS - 1, expect.stringContaining(`${CLASS - 1} of ${CLASS}`)]);
   });
 });
 
@@ -127,11 +127,11 @@ test('PLAN-5 a page that is reloaded while it opens a step isn’t one step behi
   for (const kind of ['step', 'answers', 'play'] as const) await teacher.next(kind);
   teacher.line.hold();
   await teacher.press('PageDown');
-  await room.until('the second question', () => student.shows.activity?.ask === 'Second?');
+  await room.until('the second question', () => student.shows.activity?.question === 'Second?');
   teacher.line.loseHeld();
   await teacher.reload();
   await room.until('the second step', () => teacher.shows.plan?.itemIndex === 1);
-  expect(await teacher.reaches('ask')).toMatchObject({ ask: 'Second?' });
+  expect(await teacher.reaches('ask')).toMatchObject({ question: 'Second?' });
 });
 
 test('a page whose server goes just after a reload has its lesson again when the server is back', async () => {

@@ -14,7 +14,7 @@ test('a second question begins without answers, on the projector and on the phon
   await teacher.order(({ plan }) => plan({ title: 'Two questions', steps: ['First?', 'Second?'].map(questionOf) }));
   for (const question of ['First?', 'Second?']) {
     await teacher.next('step');
-    await room.until(question, () => student.shows.activity?.ask === question);
+    await room.until(question, () => student.shows.activity?.question === question);
     expect([teacher.shows.activity!.answeredCount, student.shows.activity!.chosen]).toEqual([0, null]);
     await student.act(({ session }) => session.answer('Yes'));
     await room.until('the answer', () => teacher.shows.activity!.answeredCount === 1, 2_000);
@@ -40,7 +40,7 @@ test('a window that has missed a round doesn’t take it out of the saved lesson
   await play(second, 'Second?');
   await second.reload();
   await room.until('the stored rounds', () => second.shows.rounds.length > 0);
-  expect(second.shows.rounds.map(({ ask }) => ask)).toEqual(['First?', 'Second?']);
+  expect(second.shows.rounds.map(({ question }) => question)).toEqual(['First?', 'Second?']);
 });
 
 test('a wall from a plan’s free play is gone in its next step', async () => {

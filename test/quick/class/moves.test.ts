@@ -22,7 +22,7 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     for (const _step of unfolding!.steps.slice(1)) await teacher.next('unfold');
     await teacher.next('step');
     expect(teacher.shows.activity).toMatchObject({ name: LABS[1]!.name, phase: 'ask' });
-    expect(teacher.clicker.back).toBeNull();
+    expect(teacher.clicker.backMove).toBeNull();
   });
 
   test('a plan that is chosen during a lab begins after it', async () => {
@@ -33,7 +33,7 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     await teacher.order(({ plan }) => plan({ title: 'Later', steps: [QUESTION] }));
     await teacher.skipResult();
     await teacher.next('step');
-    expect(teacher.shows).toMatchObject({ plan: { itemIndex: 0 }, activity: { ask: QUESTION.question } });
+    expect(teacher.shows).toMatchObject({ plan: { itemIndex: 0 }, activity: { question: QUESTION.question } });
   });
 
   test('a plan goes through a question, an example, a puzzle and free play, and back again', async () => {
@@ -48,11 +48,11 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
       return activity?.phase ?? exercise?.kind ?? watching;
     };
     const forwards = [];
-    await room.until('the plan', () => teacher.clicker.next);
-    while (teacher.clicker.next !== null) forwards.push(await teacher.next().then(onPhone));
+    await room.until('the plan', () => teacher.clicker.nextMove);
+    while (teacher.clicker.nextMove !== null) forwards.push(await teacher.next().then(onPhone));
     expect(forwards).toEqual(['ask', 'answers', 'result', 'example', 'merged example', 'puzzle', 'gossip', null]);
     const backwards = [];
-    while (teacher.clicker.back !== null) backwards.push(await teacher.back().then(onPhone));
+    while (teacher.clicker.backMove !== null) backwards.push(await teacher.back().then(onPhone));
     expect(backwards).toEqual(['gossip', 'puzzle', 'example', 'ask', null]);
   });
 

@@ -7,7 +7,7 @@ import { roomStateSchema } from '#src/room/room-schemas.ts';
 import { MAX_CHANGE_CHARACTERS, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import type { ServerReply } from '#src/node/wire/signaling-messages.ts';
-import { MAX_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from '#signaling/limits/limits.ts';
+import { MAX_STUDENT_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from '#signaling/limits/limits.ts';
 import { tries } from '../../support/tries.ts';
 import { anyMessage, anyOrder, argumentsOn } from '../../support/server/any-message.ts';
 import {
@@ -54,9 +54,9 @@ test('SIG-32 SIG-36 what is too large closes the socket; only a teacher’s page
   const again = tab(server);
   await again.enter(code, { role: 'observer', key });
   for (const [who, characters] of [
-    [a, MAX_MESSAGE_BYTES],
-    [b, MAX_MESSAGE_BYTES],
-    [teacher, MAX_MESSAGE_BYTES],
+    [a, MAX_STUDENT_MESSAGE_BYTES],
+    [b, MAX_STUDENT_MESSAGE_BYTES],
+    [teacher, MAX_STUDENT_MESSAGE_BYTES],
     [again, MAX_TEACHER_MESSAGE_BYTES],
   ] as const) {
     const closed = who.closed();

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { linkToServer, SignalingClient } from '#client/platform/signaling/signaling-client.ts';
-import { MAX_MESSAGE_BYTES } from '#signaling/limits/limits.ts';
+import { MAX_STUDENT_MESSAGE_BYTES } from '#signaling/limits/limits.ts';
 import { Encoder } from '#signaling/transport/packets.ts';
 import { Room } from '#signaling/rooms/room.ts';
 import { Rooms } from '#signaling/rooms/rooms.ts';
@@ -41,7 +41,7 @@ const server = await serveAll();
 
 describe('SIG-35 a connection ends, and nothing else does,', () => {
   const text = (packet: string) => frame(OPCODE.text, packet);
-  const emptyFragments = repeated(frame(OPCODE.continuation, '', false), MAX_MESSAGE_BYTES);
+  const emptyFragments = repeated(frame(OPCODE.continuation, '', false), MAX_STUDENT_MESSAGE_BYTES);
 
   test.each<[string, Buffer[]]>([
     ['if it says goodbye and connects again', [text('41'), text('40')]],
@@ -150,7 +150,7 @@ describe('SIG-30 a request that never ends is closed:', () => {
     ['an endless body', (slow) => slow.head('POST', '/rooms', { 'Content-Length': '9999' }), 'x'],
     ['a socket that never connects', (slow) => slow.head('GET', SOCKET_PATH, UPGRADE_HEADERS), ''],
   ])('%s', async (_what, beginning, drop) => {
-    const own = await serve({ limits: { requestWithinMs: 200, enterWithinMs: 200, sweepEveryMs: 50 } });
+    const own = await serve({ limits: { requestWithinMs: 200, joinWithinMs: 200, sweepEveryMs: 50 } });
     const slow = rawTab(own);
     slow.tcp.on('data', (bytes) => bytes[0] === 0x80 + OPCODE.close && slow.tcp.end());
     slow.tcp.write(beginning(slow));

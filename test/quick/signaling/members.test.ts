@@ -4,7 +4,7 @@ import { DEFAULT_ROOM_NAME } from '#signaling/rooms/stored-room.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { TicketSigner } from '#src/room/identity/tickets.ts';
 import { fromBase64 } from '#src/node/wire/base64.ts';
-import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { proofOf } from '../../support/entering.ts';
 import { classroom, openRoom, serve, serveAll, settled, tab, verdict } from '../../support/server/signaling.ts';
 
@@ -27,7 +27,7 @@ test('a tab that enters gets the roster, and the others get it as one delta', as
       code,
       name: DEFAULT_ROOM_NAME,
       locked: false,
-      capacity: MAX_CAPACITY,
+      capacity: MAX_ROOM_CAPACITY,
       godView: false,
     },
     members: [expect.objectContaining({ id: first.id, name: 'Otter' }), lynx],
@@ -82,7 +82,7 @@ test('SIG-18 a tab can check the tickets of its own room, and those of another r
 
 test('a lecture enters at once from one address, and each tab gets one delta for each that came after', async () => {
   const { code } = await openRoom(server);
-  const tabs = Array.from({ length: MAX_CAPACITY }, () => tab(server));
+  const tabs = Array.from({ length: MAX_ROOM_CAPACITY }, () => tab(server));
   const before = process.cpuUsage();
   const answers = await Promise.all(tabs.map((each) => each.enter(code)));
   await settled(...tabs);
@@ -177,7 +177,7 @@ test('SIG-30 a socket that does not enter is closed', async () => {
   const idle = tab(server);
   await settled(idle);
   const closed = idle.closed();
-  now += DEFAULT_LIMITS.enterWithinMs;
+  now += DEFAULT_LIMITS.joinWithinMs;
   server.sweep();
   await closed;
   await settled(a);

@@ -270,7 +270,7 @@ test('SIG-49 a connection is closed if it floods, sends anything but TURN, or ne
   for (let i = 0; i <= MAX_PACKETS_WITHOUT_ALLOCATION; i++) void asker.settled();
   await Promise.all([flooder.closed, babbler.closed, asker.closed]);
 
-  const impatient = await serve({ limits: { enterWithinMs: 50 } });
+  const impatient = await serve({ limits: { joinWithinMs: 50 } });
   const idler = clientOf(impatient, flooder.login);
   await idler.settled();
   await idler.closed;

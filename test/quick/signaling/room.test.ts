@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { LinkAttempts } from '#signaling/rooms/link-attempts.ts';
 import { DEFAULT_LIMITS } from '#signaling/limits/limits.ts';
 import { type SeatRequest, Room } from '#signaling/rooms/room.ts';
-import { afterRestart, newRoom, type StoredRoom } from '#signaling/rooms/stored-room.ts';
+import { roomAfterRestart, newRoom, type StoredRoom } from '#signaling/rooms/stored-room.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import { MAX_STUDENT_OBSERVERS, MAX_TEACHERS } from '#src/node/wire/signaling-limits.ts';
 import { testNodeId } from '../../support/node-ids.ts';
@@ -34,7 +34,7 @@ function makeRoom(stored: StoredRoom = newRoom('ACDEFG' as RoomCode, '0'.repeat(
   const lose = (index: number, at = 0) => room.markDisconnected(testNodeId(index), `s${index}`, at);
   const leave = (index: number) => room.leave(testNodeId(index));
   /** Only the record survives. */
-  const restart = (at = 0) => makeRoom(afterRestart(structuredClone(room.toStored().record), at));
+  const restart = (at = 0) => makeRoom(roomAfterRestart(structuredClone(room.toStored().record), at));
   return { room, enter, lose, leave, restart };
 }
 
@@ -245,9 +245,9 @@ describe('who comes in', () => {
 describe('SIG-20 signals of one attempt', () => {
   const [low, high] = [testNodeId(1), testNodeId(2)];
   const call = (attempts: LinkAttempts, nonce: string, type: 'offer' | 'candidate') =>
-    attempts.isCurrent(low, high, nonce, type);
+    attempts.admitSignal(low, high, nonce, type);
   const reply = (attempts: LinkAttempts, nonce: string, type: 'answer' | 'candidate' | 'knock' | 'never-mind') =>
-    attempts.isCurrent(high, low, nonce, type);
+    attempts.admitSignal(high, low, nonce, type);
 
   test('an offer begins it, and others are stale; a knock makes none so', () => {
     const attempts = new LinkAttempts();
@@ -270,7 +270,7 @@ describe('SIG-20 signals of one attempt', () => {
     const attempts = new LinkAttempts();
     const ids = Array.from({ length: 10 }, (_, i) => testNodeId(i));
     for (const a of ids)
-      for (const b of ids) for (const nonce of ['1', '2']) if (a !== b) attempts.isCurrent(a, b, nonce, 'offer');
+      for (const b of ids) for (const nonce of ['1', '2']) if (a !== b) attempts.admitSignal(a, b, nonce, 'offer');
     expect(attempts.size).toBe((10 * 9) / 2);
     for (const id of ids.slice(1)) attempts.forget(id);
     expect(attempts.size).toBe(0);

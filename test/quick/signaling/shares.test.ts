@@ -3,7 +3,7 @@ import { ipPrefixOf } from '#signaling/http/addresses.ts';
 import { roomToEnd, type RoomUsage } from '#signaling/rooms/eviction.ts';
 import { SharedRate, FairShares } from '#signaling/limits/shares.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
-import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { until } from '../../support/until.ts';
 import {
   intruder,
@@ -82,12 +82,12 @@ describe('SIG-37 sockets', () => {
   });
 
   test('of a school with 160 phones behind one address all get a seat, on a server that another has filled', async () => {
-    const server = await serve({ behindProxy: true, limits: { connections: 2 * MAX_CAPACITY } });
+    const server = await serve({ behindProxy: true, limits: { connections: 2 * MAX_ROOM_CAPACITY } });
     const enter = (code: RoomCode, address: string) =>
-      Promise.all(Array.from({ length: MAX_CAPACITY }, () => intruder(server, code, {}, address)));
+      Promise.all(Array.from({ length: MAX_ROOM_CAPACITY }, () => intruder(server, code, {}, address)));
     for (let i = 0; i < 2; i++) await enter((await openRoom(server)).code, '192.0.2.66');
     const phones = await enter((await openRoom(server)).code, '192.0.2.1');
-    await until(() => server.liveCounts().nodes === 2 * MAX_CAPACITY, { what: 'the others to make way' });
+    await until(() => server.liveCounts().nodes === 2 * MAX_ROOM_CAPACITY, { what: 'the others to make way' });
     expect(phones.filter(({ tcp }) => tcp.destroyed)).toEqual([]);
   });
 

@@ -45,3 +45,18 @@ test('every path that a README names is in the repository', () => {
   );
   expect(stale).toEqual([]);
 });
+
+/** A line of a walk through the code: a name such as `Outbox.send`, and its file. */
+const STOP = /^ {4}([\w.]+) +((?:client|signaling|src)\/\S+\.\w+) /gm;
+
+test('each name on the architecture’s walks through the code is declared in its file', () => {
+  const stops = [...textOf('docs/architecture.md').matchAll(STOP)];
+  const isDeclared = (name: string, file: string) =>
+    file.endsWith(`/${name}.svelte`) ||
+    new RegExp(`(\\b(class|interface|type|function|const) |^  (async |private |readonly )*)${name}\\b`, 'm').test(
+      textOf(file),
+    );
+  const stale = stops.filter(([, names, file]) => !names!.split('.').every((name) => isDeclared(name, file!)));
+  expect(stops.length).toBeGreaterThan(0);
+  expect(stale.map(([stop]) => stop.trim())).toEqual([]);
+});

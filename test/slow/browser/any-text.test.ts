@@ -123,7 +123,7 @@ describe('any text on the board is only text', () => {
       const { name } = await writer.call('self');
       await writer.page.goto('about:blank');
       // The words of somebody who has left are grey.
-      await projector.locator('.part[style*="--ink-2"]', { hasText: 'Rude' }).first().waitFor();
+      await projector.locator('.part[style*="--text-muted"]', { hasText: 'Rude' }).first().waitFor();
       const [late] = (await classroom.join(1)) as [Student];
       expect(await authorOf(projector, 'Rude')).toBe(name);
       expect(await authorOf(late.page, 'Rude')).toBe(name);

@@ -58,7 +58,7 @@ describe('a class of four with a teacher, and a student who has the developer to
       configuration: { epoch, by, lineage, hash },
       diskIncarnation: 1,
       incarnation: 1,
-      maySuspend: false,
+      mayStop: false,
       next,
     };
     for (let i = 0; i < 20; i++)

@@ -79,7 +79,7 @@ describe('pages without a class', () => {
     ['/plan', BROKEN.plans, 'main', 'input[type=file]'],
     ['/puzzles#two-generals', BROKEN.puzzle, 'main', 'figure'],
     ['/merge', BROKEN.copies, 'main', 'textarea'],
-    ['/write/build-raft', BROKEN.results, 'section.found', 'span.number'],
+    ['/write/build-raft', BROKEN.results, 'section.test-results', 'span.number'],
   ])('PAGE-1 at %s, a notice replaces %s, and the error is reported', async (path, name, place, selector) => {
     const { page, errors } = await open(path, selector);
     await noticeIn(page.locator(place)).waitFor();

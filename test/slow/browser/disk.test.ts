@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { DISK_WORDS } from '#client/pages/student/disk-words.ts';
+import { DISK_PROBLEM_TEXTS } from '#client/pages/student/disk-words.ts';
 import { MAX_KEPT_DISKS } from '#client/platform/storage/tab-disk.ts';
 import { diskCompliance } from '../../compliance/disk.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
@@ -33,7 +33,7 @@ describe('a node whose browser keeps nothing', () => {
     await student.is('joined');
     await fullMesh([witness, student]);
     expect(await student.call('disk')).toEqual({ state: 'none', trouble: 'refused' });
-    await words(student.page, DISK_WORDS.refused).waitFor();
+    await words(student.page, DISK_PROBLEM_TEXTS.refused).waitFor();
     const sent = await student.call('broadcast', 'heard');
     await witness.hasDelivered(sent.id);
     await student.page.context().close();
@@ -90,7 +90,7 @@ describe('a node whose browser keeps nothing', () => {
       ['start', 2],
     ]);
     expect((await student.call('self')).incarnation).toBe(2);
-    await words(student.page, DISK_WORDS.full).waitFor();
+    await words(student.page, DISK_PROBLEM_TEXTS.full).waitFor();
     const sent = await student.call('broadcast', 'heard again');
     await witness.hasDelivered(sent.id);
     await student.page.context().close();

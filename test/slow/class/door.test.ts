@@ -10,14 +10,14 @@ test('a locked room lets nobody new in, and a student who is inside comes back a
   const room = await openClass();
   const [inside] = await room.join(1);
   const { id } = inside;
-  await room.teacher.act(({ session }) => session.setRoom({ locked: true }));
+  await room.teacher.act(({ session }) => session.changeSettings({ locked: true }));
   const outside = room.scan();
   await outside.isRefused('room-locked');
   await inside.reload();
   await inside.isInside();
   expect(inside.id).toBe(id);
 
-  await room.teacher.act(({ session }) => session.setRoom({ locked: false }));
+  await room.teacher.act(({ session }) => session.changeSettings({ locked: false }));
   await outside.act(({ session }) => session.retry());
   await room.isFullMesh();
 });
@@ -26,13 +26,13 @@ test('a full room takes neither a student nor a simulated one, until the teacher
   const room = await openClass();
   const { teacher } = room;
   await room.join(1);
-  await teacher.act(({ session }) => session.setRoom({ capacity: 1 }));
+  await teacher.act(({ session }) => session.changeSettings({ capacity: 1 }));
   const outside = room.scan();
   await outside.isRefused('room-full');
   await expect(teacher.order(({ classmates }) => classmates(1))).rejects.toThrow(/^room-full: /);
   await expect(teacher.order(({ classmates }) => classmates(101))).rejects.toThrow(/\b100\b/);
 
-  await teacher.act(({ session }) => session.setRoom({ capacity: 12 }));
+  await teacher.act(({ session }) => session.changeSettings({ capacity: 12 }));
   await outside.act(({ session }) => session.retry());
   await outside.isInside();
   expect(teacher.shows.room!.capacity).toBe(12);
@@ -81,6 +81,6 @@ test('a second tab of the same node sends the first one out, if that doesn’t a
 test('a room that the teacher ends has ended for everybody, for good', async () => {
   const room = await openClass();
   const [student] = await room.join(1);
-  await room.teacher.act(({ session }) => session.end());
+  await room.teacher.act(({ session }) => session.endRoom());
   for (const tab of [student, room.teacher, room.scan()]) await tab.isRefused('room-ended');
 });

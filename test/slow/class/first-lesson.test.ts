@@ -37,9 +37,9 @@ test('28 students get through the first lesson with one key, while another third
       expect(asleep.filter(({ id }) => players.flat().includes(id))).toEqual([]);
       for (const student of awake) await student.reaches('result');
     }
-    while (!['step', undefined].includes(teacher.clicker.next?.kind)) {
+    while (!['step', undefined].includes(teacher.clicker.nextMove?.kind)) {
       const { boardScene } = teacher.shows.roomState.choices;
-      if (teacher.clicker.next!.kind === 'scene' && (boardScene!.wall || boardScene!.step === 0))
+      if (teacher.clicker.nextMove!.kind === 'scene' && (boardScene!.wall || boardScene!.step === 0))
         await room.pass(WRITING_MS);
       await teacher.next();
     }

@@ -106,6 +106,6 @@ test('PLAN-5 one key plays two labs and the board, and a reload in a round goes 
   expect(room.server.roomState.choices.boardScene!.outcomes.split!.things.length).toBeGreaterThan(1);
   await teacher.next('step');
   await room.until('a phone without the board', () => student.shows.watching === null);
-  expect([teacher.shows.plan!.itemIndex, teacher.clicker.next]).toEqual([steps.length, null]);
+  expect([teacher.shows.plan!.itemIndex, teacher.clicker.nextMove]).toEqual([steps.length, null]);
   expect(teacher.shows.rounds.map(({ name }) => name)).toEqual(['did-it-arrive', 'two-generals']);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CHAPTERS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playAfterAttack } from '../../support/attacks/attacked-lab.ts';
 import { sample } from '../../support/matrix.ts';
 
@@ -18,7 +18,7 @@ test.each(CHAPTERS.flatMap(({ labs }) => labs))(
       oneIn: 12,
       foldersOf: () => [`src/course/labs/${name}`],
     })) {
-      const { stuckStep, groups } = playAfterAttack(lab, { ...startingSettings(lab), ...variant }, place);
+      const { stuckStep, groups } = playAfterAttack(lab, { ...defaultSettings(lab), ...variant }, place);
       expect(stuckStep, `${JSON.stringify(variant)}, place ${place}`).toBeNull();
       expect(groups).not.toEqual([]);
     }

@@ -6,7 +6,7 @@ import { compareRound, editsOfTeam } from '#client/views/board/round-board.ts';
 import { replayFor } from '#src/protocols/merge/comparison/aligned-replay.ts';
 import { splitKey } from '#src/lesson/lab-kit/board-round.ts';
 import goals from '#src/course/labs/count-the-goals/lab.ts';
-import { type AnyLab, type AnyLabTypes, type Group, startingSettings, sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, type AnyLabTypes, type PlayerGroup, defaultSettings, sumOf } from '#src/lesson/lab-kit/lab.ts';
 import typo from '#src/course/labs/mend-the-typo/lab.ts';
 import { newestFirst } from '#src/course/labs/mend-the-typo/mending.ts';
 import oneStory from '#src/course/labs/one-story/lab.ts';
@@ -31,8 +31,8 @@ const SEEDS = [...new Set([...Array.from({ length: tries(8, 60) }, (_, nth) => n
 
 /** Returns the round of each team. */
 function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<RoundConditions> = {}) {
-  const settings = { ...startingSettings(lab), ...variant };
-  const focus = lab.focus!(settings);
+  const settings = { ...defaultSettings(lab), ...variant };
+  const focus = lab.boardFocus!(settings);
   const boards = new WatchedBoards();
   const { groups, stuckStep } = playRound(lab, settings, seed, {
     nodes: 4 + (seed % 5),
@@ -45,7 +45,7 @@ function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Ro
   return groups.map((all) => {
     const known = editsOfTeam(boards, all[0].group, Infinity);
     const opener = all[0].id;
-    const merged = focus.rows.map(({ engine }) => {
+    const merged = focus.comparedEngines.map(({ engine }) => {
       const played = replayFor(EVERY_ENGINE[engine], engine);
       for (const edit of known) played.add(edit);
       return played.read();
@@ -54,7 +54,7 @@ function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Ro
     const { fields } = compareRound({ edits: known, opener, focus }, merged, order, { shouldFold: false });
     const { tag } = splitKey(known.findLast(({ author }) => author.node === opener)!.action.key);
     const own = known.filter(({ action }) => action.key.endsWith(tag));
-    const [opening, edits] = [own.slice(0, focus.openingEdits), own.slice(focus.openingEdits)];
+    const [opening, edits] = [own.slice(0, focus.setupEditCount), own.slice(focus.setupEditCount)];
     const picture = fields[0]!.results.map(({ versions, total, verdict }) => {
       const parts = versions[0] as ComparedPart[];
       const textsOf = (isLost: boolean) =>
@@ -164,7 +164,7 @@ describe.each(SEEDS)('with seed %i', (seed) => {
     expect([reported['seatsLeft'], ...picture.map(({ total }) => total)]).toEqual([left, left, 0]);
     expect(new Set(all.map((each) => each.reported['owner'])).size).toBe(1);
     const waited = all.filter((each) => each.reported['raftWaitMs'] > 4_000);
-    expect(waited).toEqual(all.filter(({ place }) => isCutOff(place, all.length)));
+    expect(waited).toEqual(all.filter(({ indexInGroup }) => isCutOff(indexInGroup, all.length)));
   });
 });
 
@@ -203,17 +203,17 @@ test.each([
 });
 
 test('Raft doesn’t sell the seat again if its owner’s node is down while others still ask', () => {
-  const ownerIn = (all: Group<AnyLabTypes>) => all.find(({ id, reported }) => reported['owner'] === id);
+  const ownerIn = (all: PlayerGroup<AnyLabTypes>) => all.find(({ id, reported }) => reported['owner'] === id);
   const crashing: AnyLab = {
     ...(seat as AnyLab),
     script: () => [
       { label: 'Somebody gets the seat', until: (all) => ownerIn(all) !== undefined },
       {
         label: 'Its node crashes',
-        does: (room, all) => room.crash(ownerIn(all)!.id, 8_000, { keepDisk: true }),
+        onStart: (room, all) => room.crash(ownerIn(all)!.id, 8_000, { keepDisk: true }),
         until: () => true,
       },
-      ...(seat as AnyLab).script(startingSettings(seat)),
+      ...(seat as AnyLab).script(defaultSettings(seat)),
     ],
   };
   const { all } = play(crashing, {}, 4)[0]!;

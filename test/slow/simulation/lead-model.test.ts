@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { hasFinished } from '#src/lesson/lab-kit/director.ts';
-import { anyOf } from '#src/lesson/lab-kit/lab.ts';
+import { pickRandom } from '#src/lesson/lab-kit/lab.ts';
 import { MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { sample } from '../../support/matrix.ts';
@@ -84,7 +84,7 @@ function overdueIn(room: LedClass, roundBeganAt: Milliseconds): string | null {
 function teachLab(room: LedClass, seen: Seen): void {
   const { random, time } = room;
   const page = room.pages[0]!;
-  const lab = anyOf(Object.values(MODEL_LABS), random.next);
+  const lab = pickRandom(Object.values(MODEL_LABS), random.next);
   const { number: before } = room.activity;
   const deadline = time.now() + MAX_LAB_MS;
   while (room.activity.number === before || room.activity.phase !== 'result') {

@@ -2,8 +2,8 @@ import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
-import { type Diagram, WITH_VERDICT } from '#src/room/activity/diagram.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type Diagram, VERDICT_MOMENT } from '#src/room/activity/diagram.ts';
 import { timelineSchema, type Timeline } from '#src/room/activity/timeline.ts';
 import { playClass } from '#src/simulator/rounds/lab-statistics.ts';
 import { sample } from '../../support/matrix.ts';
@@ -33,29 +33,32 @@ const numbersIn = (text: string) => [
 ];
 
 function textsIn(diagram: Diagram): readonly string[] {
-  if (diagram.kind === 'ring') return [diagram.before, diagram.after, diagram.verdict];
+  if (diagram.kind === 'ring') return [diagram.captionBefore, diagram.captionAfter, diagram.verdict];
   if (diagram.kind === 'clocks')
     return [...diagram.readings.flatMap(({ event, note }) => [event, note]), diagram.verdict];
-  return diagram.panels.flatMap(({ title, columns, rows, totals = [], verdict }) => [
+  return diagram.tables.flatMap(({ title, columns, rows, totals = [], verdict }) => [
     title,
     ...columns,
-    ...rows.flatMap(({ name, cells }) => [name, ...cells.flat().map(({ says }) => says)]),
+    ...rows.flatMap(({ name, cells }) => [name, ...cells.flat().map(({ text }) => text)]),
     ...totals,
     verdict,
   ]);
 }
 
 /** What the projector shows: the diagram if there is one, and otherwise the timeline. */
-function pictureTextOf({ diagram, rows, arrows, moments, leavesOut = '' }: Timeline): string {
-  const timeline = [...rows.flatMap(({ states }) => states.map(({ is }) => is)), ...arrows.map(({ says }) => says)];
-  return [...(diagram ? textsIn(diagram) : timeline), ...moments.map(({ says }) => says), leavesOut].join('\n');
+function pictureTextOf({ diagram, rows, arrows, moments, footnote = '' }: Timeline): string {
+  const timeline = [
+    ...rows.flatMap(({ states }) => states.map(({ value }) => value)),
+    ...arrows.map(({ label }) => label),
+  ];
+  return [...(diagram ? textsIn(diagram) : timeline), ...moments.map(({ says }) => says), footnote].join('\n');
 }
 
 /** When each part of a diagram appears. A part of a panel never appears before the panel. */
 function momentsIn(diagram: Diagram): readonly number[] {
   if (diagram.kind === 'ring') return [];
   if (diagram.kind === 'clocks') return diagram.readings.flatMap(({ moment }) => moment ?? []);
-  return diagram.panels.flatMap(({ rows, moment: first = -1 }) =>
+  return diagram.tables.flatMap(({ rows, moment: first = -1 }) =>
     rows
       .flatMap(({ cells }) => cells.flat())
       .map(({ moment = -1 }) => Math.max(first, moment))
@@ -75,7 +78,7 @@ test.for(PLAYED)(
     const lab = withSystemModels((await load()).default);
     const endings = CLASSES.flatMap(({ nodes, seeds }) =>
       Array.from({ length: seeds }, (_, i) => {
-        const ending = playClass(lab, startingSettings(lab), nodes, i + 1);
+        const ending = playClass(lab, defaultSettings(lab), nodes, i + 1);
         if (!ending?.story || typeof ending.story === 'string') return [];
         return {
           where: `${nodes} nodes, seed ${i + 1}: ${ending.result}`,
@@ -93,9 +96,9 @@ test.for(PLAYED)(
 
       if (story.diagram === undefined) continue;
       const told = [...story.moments.keys()];
-      const named = [...new Set(momentsIn(story.diagram))].filter((moment) => moment !== WITH_VERDICT).sort();
+      const named = [...new Set(momentsIn(story.diagram))].filter((moment) => moment !== VERDICT_MOMENT).sort();
       // Two clock readings have nothing to add when a third moment compares them.
-      expect(named, where).toEqual(story.diagram.kind === 'holdings' ? told : told.slice(0, 2));
+      expect(named, where).toEqual(story.diagram.kind === 'tables' ? told : told.slice(0, 2));
     }
   },
 );

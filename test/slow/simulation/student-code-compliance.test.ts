@@ -35,11 +35,14 @@ describe('in the page, in the grader and in a live class', () => {
   async function generals(start: string, answer = 'answer({ number: number + 1 })') {
     const usual = (await labNamed('two-generals'))!;
     const fields = { number: v.number() };
-    const lab: AnyLab = { ...usual, protocol: { ...usual.protocol, messages: { plan: [fields, fields] } } };
+    const lab: AnyLab = {
+      ...usual,
+      protocol: { ...usual.protocol, messages: { plan: { body: fields, answer: fields } } },
+    };
     const code = `import * as v from 'valibot'; let shared = 0; export const RIDE_MS = 600;
       const start = (host, other) => { ${start} }, reply = (number, answer) => ${answer};
       export const generals = {
-        messages: { plan: [{ number: v.number() }, { number: v.number() }] },
+        messages: { plan: { body: { number: v.number() }, answer: { number: v.number() } } },
         create: (host) => ({
           start: () => host.self === host.group[0] && start(host, host.others[0]),
           plan: (from, { number }, answer) => (host.report({ lastReceived: number + shared }), reply(number, answer)),

@@ -164,7 +164,8 @@ export class AttackedClass {
   reloadLeader(): void {
     const { members, time } = this.cluster;
     const leader = members.findIndex(
-      ({ alive, protocols }) => alive && protocols.consensus.elections.state().role === 'leader',
+      ({ isRunningOrPaused, protocols }) =>
+        isRunningOrPaused && protocols.consensus.elections.state().role === 'leader',
     );
     const index = Math.max(1, leader);
     members[index]!.crash();

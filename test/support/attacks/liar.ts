@@ -97,14 +97,14 @@ export class Liar {
     const { self, incarnation, sign } = this.#host;
     const said = message as {
       next?: Configuration;
-      reply?: { configuration?: Configuration | null };
+      answer?: { configuration?: Configuration | null };
       broadcasts?: WireBroadcast[];
     };
     const asNext = (configuration: Configuration) =>
       withHash(field.endsWith('.epoch') ? configuration : { ...configuration, epoch: nextEpoch(configuration.epoch) });
     if (said.next) return { ...said, next: asNext(said.next) };
-    if (said.reply?.configuration)
-      return { ...said, reply: { ...said.reply, configuration: asNext(said.reply.configuration) } };
+    if (said.answer?.configuration)
+      return { ...said, answer: { ...said.answer, configuration: asNext(said.answer.configuration) } };
     if (!said.broadcasts) return null;
     const asOwn = (broadcast: WireBroadcast) => {
       const own = {

@@ -9,7 +9,7 @@ import type { Protocol, ProtocolDefinition } from '#src/node/runtime/protocol.ts
 import { simulatedSigner } from '#src/simulator/signer.ts';
 import { Recorder } from '#src/node/trace/recorder.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import type { RoomMember, RelayRequest } from '#src/node/wire/signaling-messages.ts';
+import type { RoomMember, ForwardSignalRequest } from '#src/node/wire/signaling-messages.ts';
 import { TEST_ROOM } from '../node-ids.ts';
 
 /**
@@ -139,7 +139,7 @@ class Keeper {
 declare global {
   interface Window {
     /** Provided by the test: carries a signal to the other page. */
-    carry?: (from: NodeId, relay: RelayRequest) => Promise<void>;
+    carry?: (from: NodeId, relay: ForwardSignalRequest) => Promise<void>;
     makeKeeper?: (self: RoomMember) => void;
     keeper?: Keeper;
   }

@@ -10,7 +10,7 @@ import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { ticksOf } from '#client/views/spacetime/time-axis.ts';
 import type { RoundProgress } from '#src/lesson/lab-kit/director.ts';
-import { type AnyLab, startingSettings, sumOf, textOf } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings, sumOf, answerTextOf } from '#src/lesson/lab-kit/lab.ts';
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 import { type Round, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { type AppliedRules, storyOf } from '#src/lesson/lab-kit/story.ts';
@@ -114,7 +114,7 @@ interface Played {
 }
 
 function record(lab: AnyLab, { variant, seed, nodes, ...plan }: Plan): Played {
-  const settings = { ...startingSettings(lab), ...lab.variants[variant] };
+  const settings = { ...defaultSettings(lab), ...lab.variants[variant] };
   const events: TraceEvent[] = [];
   const looks: Moment[] = [];
   let round!: Round;
@@ -266,7 +266,7 @@ class Page {
     const { round } = this.#played;
     const { progress } = this.#moment;
     const size = round.groups[0]!.length;
-    const { setup: before, question: ask, answers } = this.#lab.question(round.settings, size);
+    const { setup, question: text, answers } = this.#lab.question(round.settings, size);
     return {
       ...NO_ACTIVITY,
       ...round,
@@ -275,7 +275,7 @@ class Page {
       phase: 'play',
       settings: round.settings as { [name: string]: Json },
       size,
-      question: { title: this.#lab.title, before, ask, answers: answers.map(textOf) },
+      question: { title: this.#lab.title, setup, text, answers: answers.map(answerTextOf) },
       gone: [...new Set([...progress.gone, ...leavers])],
     };
   }
@@ -312,9 +312,9 @@ function problemsOfPicture(story: Timeline): string[] {
     const keys = {
       rows: [story.rows.map(({ id }) => id)],
       ticks: [ticksOf(layout, 0).map(({ label }) => label)],
-      splits: [story.splits.map(({ is, from }) => `${is} ${from}`)],
+      splits: [story.splits.map(({ value, from }) => `${value} ${from}`)],
       states: story.rows.map(({ states }) => states.map(({ from }) => from)),
-      rests: story.rows.map(({ rests }) => rests.map(({ from }) => from)),
+      outages: story.rows.map(({ outages }) => outages.map(({ from }) => from)),
       labels: story.rows.map((_row, row) => layout.stateLabelsOf(row).map(({ x }) => x)),
     };
     const twice = Object.entries(keys).filter(([, lists]) =>

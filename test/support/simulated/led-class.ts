@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { AnyLab, AnyLabTypes, Group } from '#src/lesson/lab-kit/lab.ts';
+import type { AnyLab, AnyLabTypes, PlayerGroup } from '#src/lesson/lab-kit/lab.ts';
 import { REPORT_KIND } from '#src/lesson/lab-kit/report.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import { update } from '#src/lesson/lead/lead.ts';
@@ -33,7 +33,8 @@ const REFUSED: Refusal = { code: 'unknown-node', message: 'The node couldn’t d
 
 /** Everybody chooses, the script pauses the first node of each group, and then everybody hears from that node. */
 function modelLab(name: string, fields: Partial<AnyLab>): AnyLab {
-  const allHave = (field: string) => (group: Group<AnyLabTypes>) => group.every(({ reported }) => reported[field]);
+  const allHave = (field: string) => (group: PlayerGroup<AnyLabTypes>) =>
+    group.every(({ reported }) => reported[field]);
   return {
     ...(ownQuestion as AnyLab),
     name,
@@ -43,7 +44,7 @@ function modelLab(name: string, fields: Partial<AnyLab>): AnyLab {
     choices: { side: { label: String, simulatedChoice: () => 'left' } },
     script: () => [
       { label: 'Everybody chooses', until: allHave('hasChosen') },
-      { label: 'The first is paused', does: (room, [first]) => room.pause(first.id, 1), until: allHave('hasHeard') },
+      { label: 'The first is paused', onStart: (room, [first]) => room.pause(first.id, 1), until: allHave('hasHeard') },
     ],
     ...fields,
   };

@@ -69,7 +69,7 @@ export function membershipCluster(nodes: number, options: MembershipClusterOptio
   const state = (by: number, of: number): MemberState | undefined => view(by, of)?.state;
   /** What all other running nodes think of this one. */
   const states = (of: number): (MemberState | undefined)[] =>
-    cluster.members.flatMap((member, by) => (by === of || !member.responsive ? [] : [state(by, of)]));
+    cluster.members.flatMap((member, by) => (by === of || !member.isRunning ? [] : [state(by, of)]));
   /** A node's verdict events, in order. */
   const annotations = (by: number): { peer: number; verdict: Verdict; reason: string; by: number }[] =>
     recorded.flatMap(({ by: index, detail }) => {

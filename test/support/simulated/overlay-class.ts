@@ -19,7 +19,7 @@ export interface OverlayClassOptions extends OverlayOptions {
 /** Nodes in virtual time that choose their links, and notice who has died. */
 export class OverlayClass {
   readonly cluster: Cluster<Overlay>;
-  readonly dead = new Set<number>();
+  readonly crashedForGood = new Set<number>();
   /** Nodes that are still in the room, but that nobody can link to. */
   readonly unplugged = new Set<NodeId>();
 
@@ -49,7 +49,7 @@ export class OverlayClass {
   }
 
   kill(index: number): void {
-    this.dead.add(index);
+    this.crashedForGood.add(index);
     this.cluster.members[index]!.crash();
   }
 

@@ -49,7 +49,7 @@ function strike(cluster: Cluster<Flood>, random: Random, value: number): void {
   const machine = members[index]!;
   const other = (index + 1 + random.below(members.length - 1)) % members.length;
   const chance = random.next();
-  if (!machine.responsive) {
+  if (!machine.isRunning) {
     machine.resume();
     if (chance < 0.7) cluster.restart(index, random.next() < 0.5);
   } else if (chance < 0.4) machine.protocols.broadcast(value);

@@ -20,7 +20,7 @@ export function recordRound(
   const { groups } = playRound(lab, settings, seed, {
     nodes,
     reportLossShare: 0,
-    isBrief: !lab.uses?.simulator && !lab.briefly,
+    isBrief: !lab.uses?.simulator && !lab.shortRoundSettings,
     loss: 0.05,
     ...conditions,
     onEvent: (event) => {

@@ -61,7 +61,7 @@ export class StoreClass extends RankedClass<RaftStore & { readonly lock: Lock }>
   }
 
   get living(): number[] {
-    return this.ranks.filter((rank) => this.machine(rank).responsive);
+    return this.ranks.filter((rank) => this.machine(rank).isRunning);
   }
 
   /** The members of the configuration that this node is in. */

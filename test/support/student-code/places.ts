@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
-import { openLab } from '#cli/grader/student-lab.ts';
-import { openRaft } from '#cli/grader/student-raft.ts';
+import { loadStudentLab } from '#cli/grader/student-lab.ts';
+import { loadStudentRaft } from '#cli/grader/student-raft.ts';
 import type { QuickJsSandbox } from '#cli/grader/sandbox/sandbox.ts';
 import { compileLab, compileRaft, problemOf } from '#client/sandbox/compile.ts';
 import { playInClass } from '#client/sandbox/guest/port-transport.ts';
@@ -10,7 +10,7 @@ import type { CodeRunner } from '#client/sandbox/port-transport.ts';
 import type { CodeProblem, ProtocolCode } from '#client/sandbox/requests.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { protocolDefinitionOf, type LabEnvironment, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
-import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { assignmentOf, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
 import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
@@ -48,7 +48,7 @@ function beginRound(lab: AnyLab, environmentOf: (node: Node) => LabEnvironment =
     protocols: (node) => node.add(protocolDefinitionOf(lab, environmentOf(node))),
   });
   const ids = pair.ranks.map((rank) => pair.id(rank));
-  const round = newRound(lab, 1, startingSettings(lab), [ids], () => 0);
+  const round = newRound(lab, 1, defaultSettings(lab), [ids], () => 0);
   pair.runFor(100);
   for (const [rank, id] of ids.entries()) pair.step(rank, (labNode) => labNode.assign(assignmentOf(round, id)));
   const reports = () => {
@@ -87,11 +87,11 @@ const page: Place = {
 
 const grader: Place = {
   raft: (code) =>
-    openRaft('raft.ts', code)
+    loadStudentRaft('raft.ts', code)
       .then(({ raft, sandbox }) => inSandbox(sandbox, () => playRaft(raft)))
       .catch(problemOf),
   lab: (builtIn, changed) =>
-    openLab(builtIn, changed)
+    loadStudentLab(builtIn, changed)
       .then(({ lab, sandbox }) => inSandbox(sandbox, () => playLab(lab)))
       .catch(problemOf),
 };

@@ -4,7 +4,10 @@ import { type RaftFinding, findViolation } from '#src/workshop/projects/build-ra
 
 /** What students get wrong when they build Raft. Each bug replaces a text of the class's own, which must be there once. */
 
-export const MODEL = readFileSync(new URL('../../../src/protocols/raft/raft.ts', import.meta.url), 'utf8');
+export const MODEL = readFileSync(
+  new URL('../../../src/protocols/raft/election-and-replication.ts', import.meta.url),
+  'utf8',
+);
 
 export const BUGS: { readonly [name: string]: readonly [was: string, is: string] } = {
   'a vote isn’t saved': ['votedFor = candidateId;\n        save();', 'votedFor = candidateId;'],

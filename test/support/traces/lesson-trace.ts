@@ -69,7 +69,7 @@ export class Lesson {
       if (time.now() + gap > end) break;
       time.runFor(gap);
       const speaker = members[this.chance.below(members.length)]!;
-      if (speaker.responsive) speaker.protocols.broadcast(`news ${++this.said}`);
+      if (speaker.isRunning) speaker.protocols.broadcast(`news ${++this.said}`);
     }
     time.runUntil(end);
     return this;
@@ -85,11 +85,11 @@ export class Lesson {
   order(title: string, rules: readonly LinkRule[]): this {
     this.version += 1;
     this.cluster.setRules(rules);
-    for (const { node, id, responsive } of this.members) {
+    for (const { node, id, isRunning } of this.members) {
       const links = rules
         .filter(({ from }) => from === id)
         .map(({ from: _, to, ...rule }) => ({ to, rule }) as ActiveFaults['links'][number]);
-      if (responsive) node.recordOrder({ title, version: this.version, under: { links, node: {} } });
+      if (isRunning) node.recordOrder({ title, version: this.version, under: { links, node: {} } });
     }
     return this;
   }

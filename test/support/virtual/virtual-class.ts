@@ -388,8 +388,8 @@ export class TeacherWindow extends Tab<TeacherPage> {
 
   offers(kind?: NextMove['kind']): Promise<NextMove> {
     return this.room.until(`‘Next’ to offer ${kind ?? 'something'}`, () => {
-      const { next, isBusy } = this.clicker;
-      return !isBusy && (kind === undefined || next?.kind === kind) && next;
+      const { nextMove, isBusy } = this.clicker;
+      return !isBusy && (kind === undefined || nextMove?.kind === kind) && nextMove;
     });
   }
 

@@ -68,8 +68,8 @@ export class World {
   noteDelivery(content: string | Uint8Array): void {
     const text = typeof content === 'string' ? content : Buffer.from(content).toString('latin1');
     const microseconds = Math.round(this.now * 1_000);
-    this.#hash.text(`${microseconds} ${text}`);
-    this.#timingHash.text(`${microseconds} `);
+    this.#hash.addText(`${microseconds} ${text}`);
+    this.#timingHash.addText(`${microseconds} `);
   }
 
   /** Events that are due at the same time run in the order in which they were set. */

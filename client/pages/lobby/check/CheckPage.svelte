@@ -18,7 +18,8 @@
 
   const lines = $derived(checkLinesOf(findings));
   const verdict = $derived(overallVerdictOf(findings, lines));
-  /** The server may have several addresses. Empty until the user picks one. */
+  const hasOtherDevices = $derived(findings.paths.length > 0);
+  /** Empty until the user picks one of the server's addresses. */
   let selectedUrl = $state('');
   const url = $derived(selectedUrl || findings.urls[0]);
 </script>
@@ -33,7 +34,7 @@
           <span class="mono" aria-hidden="true">{mark}</span>
           <p>
             {text}
-            {#if advice !== verdict.advice}<span class="dim">{advice}</span>{/if}
+            {#if advice !== verdict.advice}<span class="muted">{advice}</span>{/if}
           </p>
         </li>
       {/each}
@@ -42,10 +43,10 @@
           <div class="qr"><QrCode text={url} label="QR code of {url}" /></div>
           <div>
             <p>
-              Scan this with {findings.paths.length > 0 ? 'another' : 'a second'} device, or open
+              Scan this with {hasOtherDevices ? 'another' : 'a second'} device, or open
             </p>
             <p data-testid="check-address" class="mono">{new URL(url).host}<wbr />{new URL(url).pathname}</p>
-            <p class="dim small">Each device tries the way to every other one.</p>
+            <p class="muted small">Each device tries the way to every other one.</p>
             <OtherAddresses
               joinUrls={findings.urls}
               joinUrl={url}
@@ -70,12 +71,12 @@
     flex-wrap: wrap;
     gap: var(--gap-3);
     padding-block: var(--gap-3);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   li > :last-child {
     flex: 1 0 12rem;
-    color: var(--ink);
+    color: var(--text);
   }
 
   li > span {

@@ -43,6 +43,6 @@
   }
 
   dd {
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 </style>

@@ -2,9 +2,12 @@ import { relayPlaceOf } from '../../../session/connection/relay-place.ts';
 import { relaySentence } from '../../../views/words/relay-words.ts';
 import type { CheckFindings } from './connection-check.svelte.ts';
 
-/** Turns the findings of the connection check into a line of text for each test, and an overall verdict. */
+/**
+ * Turns the findings of the connection check into a line of text for each test, and an overall verdict. `paths` says
+ * for each other device how this one reaches it (null while it's trying), and `ice` lists the STUN and TURN servers.
+ */
 
-/** ✓ passed, ! works through a detour, ✕ stops a class from working, – failed but doesn't matter, … still running. */
+/** A test has passed (✓), needs the TURN relay (!), rules out a class (✕), failed harmlessly (–), or is running (…). */
 type CheckMark = '✓' | '!' | '✕' | '–' | '…';
 
 export interface CheckLine {
@@ -38,14 +41,15 @@ export function checkLinesOf(findings: CheckFindings): readonly CheckLine[] {
 function serverLine({ server, ice, urls }: CheckFindings): CheckLine {
   if (server === 'connecting') return line('…', 'Does the server answer?');
   const wifiAdvice = 'Bring this computer into the Wi-Fi of the class, and start Netsplit again.';
+  // `urls` are where other devices can open this page. They arrive together with `ice`.
   if (ice && urls.length === 0) return line('✕', 'Only this computer reaches the server.', wifiAdvice);
   if (server === 'connected') return line('✓', 'The connection to the server holds.');
   const advice = 'Does Netsplit still run? Then let WebSockets pass the web filter or proxy.';
   return line('✕', 'The connection to the server does not hold.', advice);
 }
 
-/** Whether all other devices are reached without a relay. 'host' and 'srflx' are ICE candidate types. */
-const isDirect = ({ paths }: CheckFindings) =>
+/** 'host' and 'srflx' are the ICE candidate types that need no relay. */
+const areAllPathsDirect = ({ paths }: CheckFindings) =>
   paths.length > 0 && paths.every((path) => path === 'host' || path === 'srflx');
 
 function udpLine(findings: CheckFindings): CheckLine {
@@ -59,7 +63,7 @@ function udpLine(findings: CheckFindings): CheckLine {
     : 'UDP port 3478 must be free when Netsplit starts.';
   const text = 'UDP does not reach the server.';
   // If the relay doesn't answer either, the advice is in the relay's own line.
-  if (isDirect(findings) || relay === 'silent') return line('–', text, fix);
+  if (areAllPathsDirect(findings) || relay === 'silent') return line('–', text, fix);
   if (relay === 'missing') return line('✕', text, fix);
   return line('!', text, `Every lab works like that. For direct links, ${fix}`);
 }
@@ -76,7 +80,8 @@ function relayLine(findings: CheckFindings): CheckLine {
       `There is no relay to help ${condition}`,
       'Start Netsplit without NO_RELAY, or name a relay in ICE_SERVERS.',
     );
-  const mark = udp || isDirect(findings) ? '–' : '✕';
+  const mark = udp || areAllPathsDirect(findings) ? '–' : '✕';
+  // The relay doesn't answer. `ice.relay` is set if the relay is the one built into Netsplit's server.
   if (!ice?.relay)
     return line(mark, 'The relay in ICE_SERVERS doesn’t answer.', 'Check its address, its ports and its credentials.');
   const port = ice.stunPort === null ? 'a UDP port' : `UDP port ${ice.stunPort}`;

@@ -2,7 +2,7 @@ import type { RoomCode } from '#src/node/vocabulary.ts';
 import type { LinkPath } from '#src/node/wire/link-messages.ts';
 import type { IceAdvice } from '#src/node/wire/signaling-messages.ts';
 import { findsAddress } from '../../../platform/webrtc/find-address.ts';
-import { iceSetupFor, isTurn, serverAddress } from '../../../platform/webrtc/ice.ts';
+import { iceSetupFor, isTurnServer, serverAddress } from '../../../platform/webrtc/ice.ts';
 import { lobby } from '../../../session/connection/lobby.ts';
 import { tabDevice } from '../../../session/connection/device.ts';
 import { RoomConnection, type ServerStatus } from '../../../session/connection/room-connection.ts';
@@ -22,13 +22,13 @@ export interface CheckFindings {
   readonly udp?: boolean;
   /** How the TURN relay answers. 'silent': it doesn't answer. 'missing': there is none. */
   readonly relay?: 'by-udp' | 'by-tcp' | 'silent' | 'missing';
-  /** One for each other device that has the check open. */
+  /** One result for each other device that has the check open. */
   readonly paths: readonly PathResult[];
   /** Where other devices can open this check. Empty if only this computer can reach the server. */
   readonly urls: readonly string[];
 }
 
-/** Devices only join a room with this name, so a check never disturbs a class. */
+/** A check gives its room this name, and refuses to join any other, so it never disturbs a class. */
 const ROOM_NAME = 'Connection check';
 
 /**
@@ -51,12 +51,12 @@ export class ConnectionCheck {
     if ('key' in room.value) history.replaceState(null, '', `/check/${room.value.code}#${room.value.key}`);
     else if (room.value.name !== ROOM_NAME)
       return this.#update({ problem: 'This code is of a class, and a check would disturb it.' });
-    const key = location.hash.slice(1);
+    const teacherKey = location.hash.slice(1);
     const connection = new RoomConnection({
       room: room.value.code,
       kind: 'node',
-      device: tabDevice(room.value.code, 'node'),
-      ...(key && { key }),
+      device: tabDevice(room.value.code, /* storageName */ 'node'),
+      ...(teacherKey && { key: teacherKey }),
       name: () => ROOM_NAME,
       changed: () => this.#updatePaths(connection),
       onAdmitted: () => void this.#probeServers(connection),
@@ -80,6 +80,7 @@ export class ConnectionCheck {
   }
 
   async #probeServers({ signaling, admission }: RoomConnection): Promise<void> {
+    // `admission` is the server's answer to joining the room.
     const { ice, joinUrls } = admission!;
     // Only the page that created the room has the teacher's key in its hash. Others can join once it has set this name.
     if (location.hash !== '') await signaling.settings({ name: ROOM_NAME });
@@ -87,18 +88,19 @@ export class ConnectionCheck {
     // A student's address, /r/CODE, becomes the check's.
     this.#update({ ice, urls: publicUrls.map((url) => url.replace('/r/', '/check/')) });
     const { direct, relayed } = iceSetupFor(ice, serverAddress(location, joinUrls));
-    const relays = relayed?.iceServers?.filter(isTurn) ?? [];
+    const relays = relayed?.iceServers?.filter(isTurnServer) ?? [];
     const tcpRelays = relays.filter(({ urls }) => /^turns|=tcp/.test(String(urls)));
     const udpRelays = relays.filter((relay) => !tcpRelays.includes(relay));
-    const [stunAnswers, udpRelayAnswers, tcpRelayAnswers] = await Promise.all([
+    // A server works if ICE gathers a candidate of this type from it.
+    const [stunWorks, udpRelayWorks, tcpRelayWorks] = await Promise.all([
       findsAddress('srflx', direct.iceServers ?? []),
       findsAddress('relay', udpRelays),
       findsAddress('relay', tcpRelays),
     ]);
     const relayFailure = relays.length > 0 ? 'silent' : 'missing';
     this.#update({
-      udp: stunAnswers || udpRelayAnswers,
-      relay: udpRelayAnswers ? 'by-udp' : tcpRelayAnswers ? 'by-tcp' : relayFailure,
+      udp: stunWorks || udpRelayWorks,
+      relay: udpRelayWorks ? 'by-udp' : tcpRelayWorks ? 'by-tcp' : relayFailure,
     });
   }
 

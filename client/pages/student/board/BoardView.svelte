@@ -11,10 +11,10 @@
   import {
     MAX_FIELDS_PER_AUTHOR,
     MAX_FIELDS_SHOWN,
-    sharingSentence,
+    teammatesSentence,
     type BoardActions,
     type OpenBoard,
-  } from './picture.ts';
+  } from './view-model.ts';
 
   /**
    * One node's replica of the class's shared board: the fields to write in, and a comparison of how each merge engine
@@ -23,14 +23,15 @@
   interface Props {
     view: OpenBoard;
     actions: BoardActions;
+    /** Downloads the engines' code on demand. */
     engines: EngineLoader;
-    /** Goes below the fields. */
+    /** Content to show below the fields. */
     children?: Snippet;
   }
   const { view, actions, engines, children }: Props = $props();
-  /** `comparer` works out that comparison. It's null until two people have written. */
+  /** `comparer` compares the engines' results. It's null until two people have written. */
   const { fields, comparer } = $derived(view);
-  /** The keys that fields of more than one kind use. */
+  /** The keys (names) that fields of more than one kind use, such as a text and a counter. */
   const ambiguousKeys = $derived(
     new Set(fields.map(({ key }) => key).filter((key, nth, all) => all.indexOf(key) !== nth)),
   );
@@ -60,12 +61,13 @@
     <!-- Each wipe of the board begins a new edition, which gets fresh inputs. -->
     {#key view.edition}
       {#each fields as field (fieldId(field))}
-        {@const caption = field.key === view.team?.key ? sharingSentence(view.team) : ''}
+        <!-- A large class is divided into teams, each with a text of its own. -->
+        {@const caption = field.key === view.team?.key ? teammatesSentence(view.team) : ''}
         <Field {field} edition={view.edition} {actions} hasAmbiguousName={ambiguousKeys.has(field.key)} {caption} />
       {/each}
     {/key}
     {#if view.omittedFieldCount > 0}
-      <p data-testid="hidden-fields" class="small dim">
+      <p data-testid="hidden-fields" class="small muted">
         {view.omittedFieldCount === 1
           ? 'One more field isn’t'
           : `${view.omittedFieldCount.toLocaleString('en')} more fields aren’t`} shown. There’s room for {MAX_FIELDS_PER_AUTHOR}
@@ -79,7 +81,7 @@
     {@render children?.()}
   </div>
   <div class="stack merged" bind:this={mergeSection}>
-    {#each view.engineProblems as sentence (sentence)}<p class="small dim" role="status">{sentence}</p>{/each}
+    {#each view.engineProblems as sentence (sentence)}<p class="small muted" role="status">{sentence}</p>{/each}
     <h2>How the edits that I have were merged</h2>
     <div class="stack" {@attach inSight((isSeen) => (isMergeInSight = isSeen))}>
       {#if comparedView?.comparer}
@@ -90,9 +92,9 @@
           authorOf={comparedView.authorOf}
         />
       {:else if comparer}
-        <p class="dim">Merging…</p>
+        <p class="muted">Merging…</p>
       {:else}
-        <p class="dim">There’s nothing to merge until two of you have written.</p>
+        <p class="muted">There’s nothing to merge until two of you have written.</p>
       {/if}
       <details bind:open={isLedgerOpen}>
         <summary>What became of each edit</summary>

@@ -1,32 +1,33 @@
 <script lang="ts">
   import type { BoardAction } from '#src/protocols/merge/edit.ts';
-  import type { FieldPicture } from './picture.ts';
+  import type { ShownField } from './view-model.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import { EDIT_BAR_KINDS } from './editing.svelte.ts';
 
-  /** A form that edits any field of the shared board by its kind and name. That's also how a student adds a field. */
+  /** A form that edits any field of the shared board by its kind and key (name). It's also how a field is added. */
   interface Props {
-    fields: readonly FieldPicture[];
+    fields: readonly ShownField[];
     /** Returns why the edit was refused, or null. */
     onedit: (action: BoardAction) => string | null;
   }
   const { fields, onedit }: Props = $props();
-  const listId = $props.id();
+  const datalistId = $props.id();
 
   let chosenKind = $state(EDIT_BAR_KINDS[0]!.value);
   let key = $state('');
   let text = $state('');
   let refusal = $state<string | null>(null);
   const kind = $derived(EDIT_BAR_KINDS.find(({ value }) => value === chosenKind)!);
+  /** `kind.actions` maps each button's label to a function that makes its edit. */
   const buttonLabels = $derived(Object.keys(kind.actions));
   const existingFields = $derived(fields.filter((field) => field.kind === chosenKind));
 
   function applyEdit(label: string): void {
-    const name = key.trim() || kind.exampleKey;
-    refusal = onedit(kind.actions[label]!(name, text));
+    const editedKey = key.trim() || kind.exampleKey;
+    refusal = onedit(kind.actions[label]!(editedKey, text));
     if (refusal !== null) return;
-    key = name;
+    key = editedKey;
     text = '';
   }
 
@@ -36,7 +37,7 @@
   }
 </script>
 
-<form class="beside wrap" onsubmit={submit} aria-label="Edit the board in all engines">
+<form class="flex-row wrap" onsubmit={submit} aria-label="Edit the board in all engines">
   <Choice
     label="Kind of field"
     options={EDIT_BAR_KINDS}
@@ -52,11 +53,11 @@
     type="text"
     aria-label="Field"
     placeholder={kind.exampleKey}
-    list={listId}
+    list={datalistId}
     autocomplete="off"
     bind:value={key}
   />
-  <datalist id={listId}>
+  <datalist id={datalistId}>
     {#each existingFields as field (field.key)}<option value={field.key}></option>{/each}
   </datalist>
   {#if kind.inputLabel !== null}
@@ -69,7 +70,7 @@
       bind:value={text}
     />
   {/if}
-  <span class="beside">
+  <span class="flex-row">
     {#each buttonLabels as label, n (label)}
       <Button type={n === 0 ? 'submit' : 'button'} onclick={n === 0 ? null : () => applyEdit(label)}>{label}</Button>
     {/each}
@@ -85,11 +86,11 @@
 
   input {
     min-width: 0;
-    min-height: max(36px, var(--finger));
+    min-height: max(36px, var(--min-control-size));
     padding: 0 var(--gap-3);
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
   }
 
   .key {

@@ -3,15 +3,15 @@
   import { splitKey } from '#src/lesson/lab-kit/board-round.ts';
   import type { BoardAction } from '#src/protocols/merge/edit.ts';
   import Button from '../../../ui/Button.svelte';
-  import { legible } from '../../../views/board/drawn-text.ts';
+  import { safeToDraw } from '../../../views/board/drawn-text.ts';
   import InPlace from './InPlace.svelte';
   import Items from './Items.svelte';
-  import type { BoardActions, FieldPicture } from './picture.ts';
+  import type { BoardActions, ShownField } from './view-model.ts';
   import TextInPlace from './TextInPlace.svelte';
 
   /** An editable field of the class's shared board: a value, a counter, a text, a list or a set. */
   interface Props {
-    field: FieldPicture;
+    field: ShownField;
     /** Identifies the board. It goes up each time that the teacher wipes the board. */
     edition: number;
     actions: BoardActions;
@@ -26,6 +26,7 @@
    * replaced it, and that edit must not land on the new board.
    */
   const initialEdition = untrack(() => edition);
+  /** `key` is the field's name. `omittedCount` counts the values, or a text's letters, that are too many to draw. */
   const { kind, key, values, omittedCount } = $derived(field);
   /** Siblings are concurrent writes to one value, of which the CRDT keeps all. */
   const hasSiblings = $derived(kind === 'value' && values.length > 1);
@@ -37,10 +38,13 @@
 </script>
 
 <div class="field">
-  <h3 class="small dim clip" title={key}>{legible(splitKey(key).name)}{hasAmbiguousName ? ` · ${kind}` : ''}</h3>
+  <!-- `splitKey` drops the tag that a lab adds to a key. `safeToDraw` tames endless words and piles of accents. -->
+  <h3 class="small muted truncate" title={key}>
+    {safeToDraw(splitKey(key).name)}{hasAmbiguousName ? ` · ${kind}` : ''}
+  </h3>
   {#if kind === 'value'}
     <div class="stack">
-      {#each values as sibling, n (n)}
+      {#each values as sibling, nth (nth)}
         <InPlace
           value={sibling}
           label={key}
@@ -49,10 +53,10 @@
         />
       {/each}
     </div>
-    {#if omittedCount > 0}<p class="tiny dim">and {omittedCount} more</p>{/if}
-    {#if hasSiblings}<p class="small dim">These were written at the same time. Press one to choose it.</p>{/if}
+    {#if omittedCount > 0}<p class="tiny muted">and {omittedCount} more</p>{/if}
+    {#if hasSiblings}<p class="small muted">These were written at the same time. Press one to choose it.</p>{/if}
   {:else if kind === 'counter'}
-    <div class="beside">
+    <div class="flex-row">
       {#each [-1, 1] as delta (delta)}
         {@const label = delta > 0 ? '+1' : '−1'}
         <Button aria-label="{label} {key}" onclick={() => (refusal = edit({ do: 'increment', key, by: delta }))}
@@ -63,8 +67,12 @@
       <b>{values[0]}</b>
     </div>
   {:else if kind === 'text'}
+    <!--
+      Atoms are the CRDT's ids of the letters. A large class is divided into teams with a text each, and `pinTeam` keeps
+      a student who begins to write from being moved to another.
+    -->
     <TextInPlace
-      board={{
+      boardText={{
         key,
         read: () => actions.currentText(key),
         atoms: () => actions.currentAtoms(key),
@@ -75,7 +83,7 @@
       onfocus={() => actions.pinTeam(key, initialEdition)}
     />
     {#if omittedCount > 0}
-      <p class="tiny dim rest">
+      <p class="tiny muted rest">
         Only the beginning is shown. This text has {omittedCount.toLocaleString('en')} more letters.
       </p>
     {/if}
@@ -100,9 +108,9 @@
     display: block;
     width: 100%;
     padding: var(--gap-2) var(--gap-3);
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
     text-align: start;
     overflow: hidden auto;
     overflow-wrap: anywhere;

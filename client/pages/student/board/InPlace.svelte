@@ -15,8 +15,9 @@
     onsave: (value: Scalar) => string | null;
   }
   const { value, label, isSibling = false, onsave }: Props = $props();
-  const text = $derived(drawnItem(String(value)));
+  const shortenedText = $derived(drawnItem(String(value)));
 
+  /** Holds the input's text (`draft`), which is null unless the value is being edited. */
   const editor = new ValueEditor((changed) => onsave(changed));
   let openButton = $state<HTMLButtonElement>();
 
@@ -41,9 +42,9 @@
     class="in-place"
     bind:this={openButton}
     title={isSibling ? `Choose this ${label}, or write another` : `Change ${label}`}
-    aria-label="{text || 'Write a name…'}: change {label}"
+    aria-label="{shortenedText || 'Write a name…'}: change {label}"
     onclick={() => editor.open(value, isSibling)}
-    >{#if text === ''}<span class="dim">Write a name…</span>{:else}{text}{/if}</button
+    >{#if shortenedText === ''}<span class="muted">Write a name…</span>{:else}{shortenedText}{/if}</button
   >
 {:else}
   <input

@@ -2,11 +2,11 @@
   import { MAX_POSITION, type BoardAction } from '#src/protocols/merge/edit.ts';
   import Button from '../../../ui/Button.svelte';
   import { drawnItem } from '../../../views/board/drawn-text.ts';
-  import type { FieldPicture } from './picture.ts';
+  import type { ShownField } from './view-model.ts';
 
   /** The items of a set or a list on the shared board. A student can add and remove them, and move those of a list. */
   interface Props {
-    field: FieldPicture;
+    field: ShownField;
     /** Returns why the edit was refused, or null. */
     onedit: (action: BoardAction) => string | null;
   }
@@ -20,7 +20,6 @@
   /** Whether the student has added an item that isn't drawn yet. */
   let awaitsOwnItem = false;
 
-  // Whenever the items change, scrolls to the end if the student has just appended one.
   $effect(() => {
     void items;
     if (awaitsOwnItem) scrollBox.scrollTop = scrollBox.scrollHeight;
@@ -44,7 +43,7 @@
 </script>
 
 <!-- The input comes first and the items scroll in a box, so that others' items move nothing on the page. -->
-<form class="beside" onsubmit={add}>
+<form class="flex-row" onsubmit={add}>
   <input class="in-place" aria-label="Add to {key}" placeholder="Another item…" autocomplete="off" bind:value={draft} />
   <Button type="submit">Add</Button>
 </form>
@@ -72,8 +71,8 @@
       </li>
     {/each}
   </ul>
-  {#if field.omittedCount > 0}<p class="tiny dim">and {field.omittedCount} more</p>{/if}
-  {#if items.length === 0}<p class="small dim">There’s nothing here yet.</p>{/if}
+  {#if field.omittedCount > 0}<p class="tiny muted">and {field.omittedCount} more</p>{/if}
+  {#if items.length === 0}<p class="small muted">There’s nothing here yet.</p>{/if}
 </div>
 
 <style>
@@ -112,7 +111,7 @@
 
   .list li > span:first-child::before {
     content: counter(place) '. ';
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .do {
@@ -123,11 +122,11 @@
   button {
     width: 24px;
     height: 28px;
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   button:hover {
-    color: var(--ink);
+    color: var(--text);
   }
 
   @media (hover: hover) {

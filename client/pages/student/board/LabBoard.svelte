@@ -3,29 +3,28 @@
   import type { StudentActivityView } from '../../../session/student/snapshot/activity-view.ts';
   import LazyComponent from '../../../ui/LazyComponent.svelte';
   import Field from './Field.svelte';
-  import type { BoardActions, OpenBoard } from './picture.ts';
+  import type { BoardActions, OpenBoard } from './view-model.ts';
 
   /**
    * The shared board during a lab that compares only certain fields and merge engines (its `focus`). While the round
    * runs, it shows the one text that the student's role types in. Afterwards, it compares how the engines merged it.
    */
   interface Props {
+    /** A snapshot of this node's replica of the board. */
     view: OpenBoard;
     actions: BoardActions;
     activity: StudentActivityView;
   }
   const { view, actions, activity }: Props = $props();
+  /** Goes up with each wipe of the board. */
   const { edition } = $derived(view);
-  /** `opener` is the first node of the student's group. It's null before the round, and for students who watch. */
+  /** `opener` is the node that writes the group's starting text. It's null before the round, and for spectators. */
   const { opener, phase } = $derived(activity);
 
-  const textKey = $derived(phase === 'play' ? activity.role?.typesIn : undefined);
+  const textKey = $derived(phase === 'play' ? activity.role?.editableTextKey : undefined);
   const field = $derived(view.fields.find((each) => each.kind === 'text' && each.key === textKey));
 
-  /**
-   * `focus` is only read again when `round` changes. `activity` is replaced several times a second, but its focus stays
-   * the same within a round.
-   */
+  /** `activity` is replaced several times a second, so its `focus` is only read again when the round changes. */
   const round = $derived(activity.round);
   const focus = $derived.by(() => {
     void round;

@@ -6,25 +6,25 @@
   import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
   import { EDIT_FATES, type EditFate } from '#src/protocols/merge/comparison/ledger.ts';
   import Choice from '../../../ui/Choice.svelte';
-  import { legible } from '../../../views/board/drawn-text.ts';
-  import type { LedgerFilter, LedgerPicture, OpenBoard } from './picture.ts';
+  import { safeToDraw } from '../../../views/board/drawn-text.ts';
+  import type { LedgerFilter, ShownLedger, OpenBoard } from './view-model.ts';
 
   /**
    * The ledger of the shared board: a sentence for each edit about its fate (lost, replaced, still visible and so on)
-   * under one merge engine. The student chooses the engine and the fate. It begins with what last write wins ('lww')
-   * lost.
+   * under one merge engine. The student chooses both, and at first sees what last write wins ('lww') lost.
    */
   const { view, engines }: { view: OpenBoard; engines: EngineLoader } = $props();
   let filter = $state.raw<LedgerFilter>({ engine: 'lww', fate: 'lost' });
+  /** Null while the ledger is being worked out. `counts` has the number of edits with each fate. */
   const ledger = $derived(view.ledgerOf(filter));
-  const { counts, lines = [], omittedCount = 0 } = $derived<Partial<LedgerPicture>>(ledger ?? {});
+  const { counts, lines = [], omittedCount = 0 } = $derived<Partial<ShownLedger>>(ledger ?? {});
   const fateOptions = $derived(
     EDIT_FATES.filter((fate) => fate === 'lost' || fate === filter.fate || (counts?.[fate] ?? 0) > 0).map((value) => ({
       value,
       name: `${FATE_WORDS[value].name} ${counts?.[value] ?? '…'}`,
     })),
   );
-  const missingEngine = $derived(engines.whyMissing(filter.engine));
+  const loadStatus = $derived(engines.whyMissing(filter.engine));
   $effect(() => {
     const engineNames = [filter.engine];
     untrack(() => engines.loadInBackground(engineNames));
@@ -32,9 +32,9 @@
 </script>
 
 <section aria-label="Ledger of edits">
-  <header class="beside wrap">
+  <header class="flex-row wrap">
     <label class="small">
-      <span class="dim">Under</span>
+      <span class="muted">Under</span>
       <select
         value={filter.engine}
         onchange={(event) => (filter = { ...filter, engine: event.currentTarget.value as LedgerFilter['engine'] })}
@@ -51,21 +51,21 @@
       onchoose={(fate: EditFate) => (filter = { ...filter, fate })}
     />
   </header>
-  <p class="small dim">{FATE_WORDS[filter.fate].explanation}</p>
+  <p class="small muted">{FATE_WORDS[filter.fate].explanation}</p>
   <ol>
     {#each lines as line (line.editId)}
       <li data-testid="ledger-entry">
-        <span class="tiny dim key">{legible(line.key)}{line.isOwnEdit ? ' · mine' : ''}</span>
-        {legible(line.sentence)}
+        <span class="tiny muted key">{safeToDraw(line.key)}{line.isOwnEdit ? ' · mine' : ''}</span>
+        {safeToDraw(line.sentence)}
       </li>
     {/each}
   </ol>
-  {#if 'failed' in missingEngine}
-    <p class="small" role="alert">{ENGINE_WORDS[filter.engine].name} couldn’t be loaded: {missingEngine.failed}.</p>
+  {#if 'failed' in loadStatus}
+    <p class="small" role="alert">{ENGINE_WORDS[filter.engine].name} couldn’t be loaded: {loadStatus.failed}.</p>
   {:else if lines.length === 0}<p data-testid="ledger-{ledger ? 'empty' : 'loading'}" class="small">
       {ledger ? 'None.' : 'Reading the edits…'}
     </p>{/if}
-  {#if omittedCount > 0}<p class="small dim">and {omittedCount} earlier ones</p>{/if}
+  {#if omittedCount > 0}<p class="small muted">and {omittedCount} earlier ones</p>{/if}
 </section>
 
 <style>
@@ -74,7 +74,7 @@
   }
 
   select {
-    min-height: max(30px, var(--finger));
+    min-height: max(30px, var(--min-control-size));
     max-width: 14rem;
     font: inherit;
   }
@@ -88,7 +88,7 @@
 
   li {
     padding-block: var(--gap-1);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
     overflow-y: clip;
   }
 

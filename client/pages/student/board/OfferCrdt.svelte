@@ -15,9 +15,10 @@
   const { studentNode }: { studentNode: StudentNode } = $props();
   const { self } = untrack(() => studentNode.roomConnection.mesh);
 
-  /** The student's source text. Null if they haven't changed the project's starter. */
+  /** The student's source text. Null if they haven't changed the code that the project starts with. */
   const readCode = () => loadOwnCode(CRDT_PROJECT)?.changed[CRDT_FILE] ?? null;
   let savedCode = $state(readCode());
+  /** The source text that the teacher has been offered. Null if there's none. */
   let offeredCode = $state(offeredCrdt(self));
   const isTooLong = $derived(new Blob([savedCode ?? '']).size > MAX_OFFER_BYTES);
 
@@ -48,7 +49,7 @@
     {#if isTooLong}
       <p class="small alarm">Your file is too long to offer. Shorten it to {MAX_OFFER_BYTES / 1_000} KB.</p>
     {/if}
-    <p class="beside wrap">
+    <p class="flex-row wrap">
       {#if savedCode !== null && savedCode !== offeredCode && !isTooLong}
         <Button onclick={() => offer(savedCode)}
           >{offeredCode === null ? 'Offer my CRDT' : 'Offer my new version'}</Button

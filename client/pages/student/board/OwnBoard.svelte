@@ -16,10 +16,10 @@
    */
   const props: { studentNode: StudentNode; snapshot: StudentSnapshot; actions: StudentActions } = $props();
   const session = untrack(() => new BoardSession(props.studentNode));
+  /** A snapshot of the replica if its status is 'open', and otherwise why there's none. */
   const { state: board } = $derived(session);
   const { snapshot, actions } = $derived(props);
   const { activity, scene } = $derived(snapshot);
-  // Tells the components below which names and words the teacher has hidden.
   setHidden(() => session.hidden);
 
   onMount(() => {
@@ -31,8 +31,9 @@
 {#if scene}
   <!-- A scene begins on a wiped board, which is a new edition. This node may still have the one before. -->
   {@const view = board.status === 'open' && board.edition === scene.edition ? board : null}
-  <OwnScene {scene} {snapshot} {actions} {view} board={session} />
+  <OwnScene {scene} {snapshot} {actions} {view} boardActions={session} />
 {:else if board.status === 'open' && activity?.focus}
+  <!-- A lab with a `focus` compares only certain fields and merge engines. -->
   <LabBoard view={board} actions={session} {activity} />
 {:else if board.status === 'open'}
   <BoardView view={board} actions={session} engines={session.comparisons}

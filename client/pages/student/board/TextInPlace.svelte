@@ -8,7 +8,7 @@
   /** A textarea for a text of the shared board. Other people's typing appears while you type. */
   interface Props {
     /** Reads and edits the text. The editor keeps the first value of this prop. */
-    board: BoardText;
+    boardText: BoardText;
     /**
      * A new object means that the board has changed. The text itself wouldn't do as a signal: it's the same as before
      * if somebody has erased what was just typed.
@@ -26,9 +26,10 @@
   const refusal = $derived(editor?.refusal ?? null);
 
   onMount(() => {
-    editor = new TextEditor(props.board, new TextareaInput(textarea));
+    editor = new TextEditor(props.boardText, new TextareaInput(textarea));
     return () => editor?.close();
   });
+  // Shows others' typing whenever the board has changed.
   $effect(() => {
     void [changeToken, editor];
     untrack(() => editor?.receive());
@@ -61,7 +62,7 @@
 <textarea
   bind:this={textarea}
   class="in-place"
-  aria-label={props.board.key}
+  aria-label={props.boardText.key}
   aria-invalid={refusal !== null}
   placeholder="Write something…"
   spellcheck="false"
@@ -72,8 +73,8 @@
   oncompositionend={() => editor?.onCompositionEnd()}
   onfocus={props.onfocus}
   onblur={() => editor?.onBlur()}></textarea>
-<div class="beside">
-  <p data-testid="teammates" class="small dim caption">{caption}</p>
+<div class="flex-row">
+  <p data-testid="teammates" class="small muted caption">{caption}</p>
   <Button look="plain" disabled={!editor?.canUndo} onclick={undoByButton}>Undo</Button>
 </div>
 {#if refusal !== null}<p class="small alarm" role="alert">{refusal}</p>{/if}
@@ -89,7 +90,7 @@
     overflow-anchor: none;
   }
 
-  .beside {
+  .flex-row {
     height: 2.75rem;
     margin-top: var(--gap-1);
     font-size: var(--size-text);

@@ -12,15 +12,15 @@ import type { AuthorOf } from '../../../views/board/authors.ts';
 import { WorkerComparisons } from './comparing/worker-comparisons.svelte.ts';
 import { loadExtrasSoon } from './extras.ts';
 import { snapshotBoard } from './open-board.ts';
-import type { BoardActions, BoardState } from './picture.ts';
+import type { BoardActions, BoardState } from './view-model.ts';
 import { redactedText } from './shown-board.ts';
 
 const CRASHED_TEXT = 'Your node has crashed, and its board with it. Restart it to get back what was stored.';
 const PAUSED_TEXT = 'Your node is paused. You can write again when it goes on.';
 
 /**
- * How often to publish without a reason. An open board reports its changes, so this only retries a snapshot that has
- * failed. A download's progress is polled more often.
+ * How often to update `state` when no change was reported. A loaded board reports all changes, so this only retries
+ * after an error. While the board's code downloads, its progress is polled more often.
  */
 const OPEN_BOARD_REFRESH_MS: Milliseconds = 3_000;
 
@@ -32,25 +32,28 @@ export class BoardSession implements BoardActions {
   state: BoardState = $state.raw({ status: 'fetching', progress: null });
   /** The names and words that the teacher had hidden when `state` was made. */
   hidden = $state.raw(NOTHING_HIDDEN);
+  /** Compares how several merge engines (last write wins, and CRDTs) merge the board's edits. */
   readonly comparisons = new WorkerComparisons();
 
   #studentNode: StudentNode;
+  /** Throttles the updates of `state`, so that they take only a share of the thread's time. */
   #publisher = new Publisher(() => this.#publishState(), {
     maxTimeShare: NODE_TIME_SHARE,
     staleInMs: () => (this.state.status === 'open' ? OPEN_BOARD_REFRESH_MS : REFRESH_EVERY_MS),
   });
-  #unsubscribe: Cancel = () => {};
-  /** The board whose changes this session listens to. */
+  #unsubscribeFromNode: Cancel = () => {};
   #followedBoard: Board | null = null;
   #stopFollowing: Cancel = () => {};
   /** Cancels the background download of the comparisons' worker and of faster signing. Null until it's scheduled. */
   #cancelExtras: Cancel | null = null;
-  /** Whether `state` is out of date. */
-  #isStale = true;
+  #isStateStale = true;
   #loadProblem: string | null = null;
   /** The nodes and their names in the latest snapshot, as JSON. */
   #publishedNames = '';
-  /** The team's text that the student has put the caret in. The edition goes up with each wipe of the board. */
+  /**
+   * The text that the student has put the caret in. In a large class, each team has its own text, and the student stays
+   * in this one's team. The edition goes up with each wipe of the board.
+   */
   #startedText: { readonly key: string; readonly edition: number } | null = null;
 
   constructor(studentNode: StudentNode) {
@@ -58,13 +61,13 @@ export class BoardSession implements BoardActions {
   }
 
   start(): void {
-    this.#unsubscribe = this.#studentNode.subscribe(() => this.#publisher.publishSoon());
+    this.#unsubscribeFromNode = this.#studentNode.subscribe(() => this.#publisher.publishSoon());
     this.#publisher.start();
     this.retry();
   }
 
   stop(): void {
-    this.#unsubscribe();
+    this.#unsubscribeFromNode();
     this.#publisher.stop();
     this.comparisons.stop();
     this.#cancelExtras?.();
@@ -73,7 +76,7 @@ export class BoardSession implements BoardActions {
 
   retry(): void {
     this.#loadProblem = null;
-    if (!this.#studentNode.board) void this.#open();
+    if (!this.#studentNode.board) void this.#loadBoard();
     this.#publisher.publishNextFrame();
   }
 
@@ -112,7 +115,7 @@ export class BoardSession implements BoardActions {
     return board?.engine(tabBoard!.crdt)?.engine;
   }
 
-  async #open(): Promise<void> {
+  async #loadBoard(): Promise<void> {
     try {
       await this.#studentNode.openBoard();
     } catch {
@@ -125,19 +128,20 @@ export class BoardSession implements BoardActions {
     const { board } = this.#studentNode;
     if (board !== this.#followedBoard) this.#follow(board);
     if (!board) return void (this.state = this.#stateWithoutBoard());
+    // `choices` holds the options that the teacher has set for the room.
     const { hidden } = this.#studentNode.choices;
     // Each new room state brings a new object, so the contents are compared too.
     if (hidden !== this.hidden && JSON.stringify(hidden) !== JSON.stringify(this.hidden)) {
       this.hidden = hidden;
-      this.#isStale = true;
+      this.#isStateStale = true;
     }
     const { nameOf, roomConnection, tabBoard } = this.#studentNode;
     const { self } = roomConnection.mesh;
     const nodeIds = roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
     const names = new Map([self, ...nodeIds].map((id) => [id, nameOf(id)]));
     const namesJson = JSON.stringify([...names]);
-    if (!this.#isStale && namesJson === this.#publishedNames) return;
-    this.#isStale = false;
+    if (!this.#isStateStale && namesJson === this.#publishedNames) return;
+    this.#isStateStale = false;
     this.#publishedNames = namesJson;
     const openBoard = snapshotBoard(board, {
       self,
@@ -171,9 +175,9 @@ export class BoardSession implements BoardActions {
   #follow(board: Board | null): void {
     this.#stopFollowing();
     this.#followedBoard = board;
-    this.#isStale = true;
+    this.#isStateStale = true;
     const onChange = (): void => {
-      this.#isStale = true;
+      this.#isStateStale = true;
       this.#publisher.publishSoon();
     };
     this.#stopFollowing = board?.onChange(onChange) ?? (() => {});

@@ -8,7 +8,7 @@ import { diffToActions } from '../../../views/board/text-edits.ts';
 export interface BoardText {
   readonly key: string;
   read(): string;
-  /** The atom (the CRDT's unique id) of each UTF-16 code unit of the text. */
+  /** The CRDT's id (atom) for each UTF-16 code unit: the `edit` that added it, and its `index` within that edit. */
   atoms(): readonly Atom[];
   /** Returns why the edit was refused, or null. */
   edit(action: BoardAction): string | null;
@@ -60,10 +60,7 @@ export class TextDraft {
   readonly #knownEdits = new Set<EditId>();
   readonly #undoSteps: UndoStep[] = [];
   #redoSteps: UndoStep[] = [];
-  /**
-   * The latest change, as long as the next one may join its undo step. `lastLetter` is the letter before the caret
-   * after that change.
-   */
+  /** The latest change, while the next may still join its undo step. It left the caret after `lastLetter`. */
   #openChange: { readonly lastLetter: Letter | undefined; readonly isErasure: boolean } | null = null;
   /** After an undo or a redo, the caret goes after this letter. */
   #caretAfterUndo: Letter | undefined;
@@ -87,6 +84,7 @@ export class TextDraft {
    * cut in two.
    */
   receive(): void {
+    // `drawnText` cuts off a very long text, but moves no letter.
     // A textarea would make one line break of '\r\n', and so shift all later positions.
     const text = drawnText(this.#board.read()).replaceAll('\r', '\n');
     const atoms = this.#board.atoms().slice(0, text.length);
@@ -134,11 +132,11 @@ export class TextDraft {
 
     const removed = this.#inputLetters.slice(index, index + remove);
     for (const letter of removed.filter(isVisible)) {
-      if (!step.has(letter)) step.set(letter, false);
+      if (!step.has(letter)) step.set(letter, /* wasErased */ false);
       letter.isErased = true;
     }
     const typed = insert.split('').map((codeUnit): Letter => ({ codeUnit, atom: null, isErased: false }));
-    for (const letter of typed) step.set(letter, true);
+    for (const letter of typed) step.set(letter, /* wasErased */ true);
 
     const insertIndex = removed[0]
       ? this.#letters.indexOf(removed[0])
@@ -218,9 +216,7 @@ export class TextDraft {
     }
   }
 
-  /**
-   * Sends the span of letters that begins with `first` and satisfies `needsSending`, or as much as fits in one edit.
-   */
+  /** Sends the span of letters that begins with `first` and satisfies `needsSending`, or what fits in one edit. */
   #sendSpan(first: Letter, needsSending: (letter: Letter) => boolean): string | null {
     const start = this.#letters.indexOf(first);
     const rest = this.#letters.slice(start);
@@ -230,9 +226,10 @@ export class TextDraft {
     const change = letters[0]!.isErased
       ? { remove: letters.length, insert: '' }
       : { remove: 0, insert: textOf(letters) };
+    // A long change makes several actions. The caller's loop comes back for the rest.
     const action = diffToActions(this.#board.key, { index, ...change })[0]!;
 
-    // Every merge engine gets this edit, and their texts may differ in length. `MAX_POSITION` means the end in all.
+    // Every merge engine gets this edit, and their texts may differ in length. `MAX_POSITION` means the end of each.
     const appends = action.do === 'type' && index === this.#board.atoms().length;
     const refusal = this.#board.edit(appends ? { ...action, position: MAX_POSITION } : action);
     if (refusal !== null) return refusal;

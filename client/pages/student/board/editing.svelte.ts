@@ -4,6 +4,7 @@ import { type BoardAction, type FieldKind, MAX_POSITION, type Scalar } from '#sr
 
 /** A kind of field, as `EditBar` offers it. */
 interface EditBarKind {
+  /** The kind itself, and its name on the page. */
   readonly value: FieldKind;
   readonly name: string;
   /** The field's name if the student types none. */
@@ -86,10 +87,7 @@ export class ValueEditor {
     this.#save = save;
   }
 
-  /**
-   * Starts editing. A sibling is one of several concurrent values. Saving it unchanged is a write too, which replaces
-   * the others.
-   */
+  /** A sibling is one of several concurrent values. Saving it unchanged is a write too, which replaces the others. */
   open(value: Scalar, isSibling: boolean): void {
     this.#original = { value, isSibling };
     this.draft = String(value);

@@ -3,19 +3,19 @@ import { portableEd25519 } from '#src/node/runtime/key-pair.ts';
 import { staggerDelayMs } from '../../../platform/download.ts';
 import { WorkerComparisons } from './comparing/worker-comparisons.svelte.ts';
 
-/** Background downloads that the shared board can start without: the comparisons' worker, and faster signing. */
+/** Downloads that the shared board can start without: the worker that compares merges, and faster signing. */
 
 /** Set once the loading has begun, so that a page only does it once. */
 let fastSignaturesLoad: Promise<void> | null = null;
 
-/** Loads them after a random delay, so that a class doesn't download all at once. Failures are ignored. */
+/** Waits a random time first, so that a class doesn't download all at once. Failures are ignored. */
 export function loadExtrasSoon(classSize: number): Cancel {
   const timer = setTimeout(() => void loadExtras(), staggerDelayMs(classSize));
   return () => clearTimeout(timer);
 }
 
 async function loadExtras(): Promise<void> {
-  await WorkerComparisons.fetchAhead().catch(() => {});
+  await WorkerComparisons.prefetchWorker().catch(() => {});
   fastSignaturesLoad ??= useFastSignatures().catch(() => {});
 }
 

@@ -12,13 +12,13 @@ import { authorClockOffsetsOf } from '../../../session/student/board/author-cloc
 import { classAuthors } from '../../../views/board/authors.ts';
 import type { Comparisons } from './comparing/requests.ts';
 import {
-  fieldPicturesOf,
-  ledgerPicture,
+  shownFieldsOf,
+  shownLedgerOf,
   MAX_LEDGER_LINES,
   shownFieldIds,
   type OpenBoard,
-  type TeamPicture,
-} from './picture.ts';
+  type OwnTeam,
+} from './view-model.ts';
 import { fieldsWithHiddenNames, redactedEdit, redactedBoard } from './shown-board.ts';
 
 /** What a snapshot of the class's shared board needs, besides the node's replica. */
@@ -30,10 +30,7 @@ export interface BoardContext {
   readonly formerNameOf: (node: NodeId) => string | undefined;
   /** The names and words that the teacher has hidden. By default, none. */
   readonly hidden?: Hidden;
-  /**
-   * In a large class, each team has its own text. This is the key of the one that the student has begun to write in,
-   * even if nothing has been sent yet.
-   */
+  /** In a large class, each team has a text. The student has begun this one, even if nothing is sent yet. */
   readonly startedTextKey?: string | undefined;
   /** The CRDT whose result students see and edit. By default 'crdt', which is Netsplit's own. */
   readonly crdt?: BoardCrdt;
@@ -51,6 +48,7 @@ export function snapshotBoard(board: Board, context: BoardContext): OpenBoard {
   const claimedNameOf = claimedNameLookup(board, [...names.values()], hidden);
   const authorOf = classAuthors(names, (node) => formerNameOf(node) ?? claimedNameOf(node));
   const team = teamOf(board, context);
+  // `records` is the log of all edits. `firstRecords` has only each node's first edit of each field.
   const omittedFieldIds = fieldsWithHiddenNames(hidden, board.firstRecords);
   const visibleFieldIds = new Set(
     [...shownFieldIds(board.firstRecords, team.key)].filter((field) => !omittedFieldIds.has(field)),
@@ -73,8 +71,9 @@ export function snapshotBoard(board: Board, context: BoardContext): OpenBoard {
   };
   return {
     status: 'open',
+    // The edition goes up with each wipe of the board.
     edition: board.edition,
-    ...fieldPicturesOf(
+    ...shownFieldsOf(
       redactedBoard(hidden, board.engine(crdt)!.engine, board.records, omittedFieldIds),
       visibleFieldIds,
       team.key,
@@ -82,7 +81,7 @@ export function snapshotBoard(board: Board, context: BoardContext): OpenBoard {
     // A team that is the whole class isn't shown.
     team: team.teammateNames.length === names.size - 1 ? null : team,
     crdt,
-    // There's nothing to compare until two nodes have written.
+    // There's nothing to compare until two nodes have written. `seen` is the board's version vector.
     comparer: board.seen.size > 1 ? comparer : null,
     authorOf,
     edits: () => board.records.map(({ edit }) => edit),
@@ -94,6 +93,7 @@ export function snapshotBoard(board: Board, context: BoardContext): OpenBoard {
         limit: MAX_LEDGER_LINES,
       });
       if (excerpt === null) return null;
+      // How far off the clock of an edit's author was, which can explain why last write wins lost the edit.
       const { offsetOf } = authorClockOffsetsOf(board);
       // In an entry, `cause` is the other edit that caused its fate, for example by overwriting it.
       const entries = excerpt.entries
@@ -106,13 +106,13 @@ export function snapshotBoard(board: Board, context: BoardContext): OpenBoard {
           cause: cause && redactedEdit(hidden, cause),
           causeClockOffsetMs: cause && offsetOf(cause),
         }));
-      return ledgerPicture({ ...excerpt, entries }, self, (node) => authorOf(node)!.name);
+      return shownLedgerOf({ ...excerpt, entries }, self, (node) => authorOf(node)!.name);
     },
     engineProblems: [...missingEngines, ...runningEngines.flatMap(failureSentencesOf)],
   };
 }
 
-function teamOf(board: Board, { self, names, startedTextKey }: BoardContext): TeamPicture {
+function teamOf(board: Board, { self, names, startedTextKey }: BoardContext): OwnTeam {
   const textKeyByAuthor = textsWrittenIn(board.firstRecords);
   if (startedTextKey !== undefined) textKeyByAuthor.set(self, startedTextKey);
   const textKeyByNode = teamTextsOf([...names.keys()], textKeyByAuthor);

@@ -19,15 +19,15 @@ export function redactedText(hidden: Hidden, crdt: MergeEngine, key: string): st
   const { contents, atoms } = crdt.read(fieldId({ kind: 'text', key }), 'text');
   const text = contents.join('');
   if (!hidesAnyWords(hidden)) return text;
-  const spans: { readonly author: NodeId; readonly start: number }[] = [];
-  // An atom is a letter's id. It names the edit that typed the letter, and an edit's id begins with its author's.
+  const authorSpans: { readonly author: NodeId; readonly start: number }[] = [];
+  // Each letter's atom names the edit that typed it, and an edit's id begins with its author's id.
   atoms.forEach(({ edit }, start) => {
     if (edit === atoms[start - 1]?.edit) return;
     const author = edit.slice(0, NODE_ID_LENGTH) as NodeId;
-    if (spans.at(-1)?.author !== author) spans.push({ author, start });
+    if (authorSpans.at(-1)?.author !== author) authorSpans.push({ author, start });
   });
-  return spans
-    .map(({ author, start }, nth) => shownLetters(hidden, author, text.slice(start, spans[nth + 1]?.start)))
+  return authorSpans
+    .map(({ author, start }, nth) => shownLetters(hidden, author, text.slice(start, authorSpans[nth + 1]?.start)))
     .join('');
 }
 
@@ -47,22 +47,22 @@ export function redactedBoard(
       action.do === 'set' ? action.value : action.do === 'add' || action.do === 'insert' ? action.item : null;
     if (text !== null && !isHidden(hidden, author.node, String(text))) allowedItems.add(`${fieldIdOf(action)} ${text}`);
   }
-  const redactItems = <Item extends Scalar>(field: string, items: readonly Item[]) =>
-    items.map((item) => (item === null || allowedItems.has(`${field} ${item}`) ? item : PLACEHOLDER));
+  const redactItems = <Item extends Scalar>(id: string, items: readonly Item[]) =>
+    items.map((item) => (item === null || allowedItems.has(`${id} ${item}`) ? item : PLACEHOLDER));
   function mapFields<From, To>(
     kind: FieldKind,
     fields: ReadonlyMap<string, From>,
-    mapContent: (content: From, field: string, key: string) => To,
+    mapContent: (content: From, id: string, key: string) => To,
   ): Map<string, To> {
     const remaining = [...fields].filter(([key]) => !omittedFieldIds.has(fieldId({ kind, key })));
     return new Map(remaining.map(([key, content]) => [key, mapContent(content, fieldId({ kind, key }), key)]));
   }
   return {
     counter: mapFields('counter', board.counter, (count) => count),
-    text: mapFields('text', board.text, (_text, _field, key) => redactedText(hidden, crdt, key)),
-    list: mapFields('list', board.list, (items, field) => redactItems(field, items)),
-    set: mapFields('set', board.set, (items, field) => [...new Set(redactItems(field, items))]),
-    value: mapFields('value', board.value, (values, field) => redactItems<Scalar>(field, [values].flat())),
+    text: mapFields('text', board.text, (_text, _id, key) => redactedText(hidden, crdt, key)),
+    list: mapFields('list', board.list, (items, id) => redactItems(id, items)),
+    set: mapFields('set', board.set, (items, id) => [...new Set(redactItems(id, items))]),
+    value: mapFields('value', board.value, (values, id) => redactItems<Scalar>(id, [values].flat())),
   };
 }
 
@@ -73,10 +73,10 @@ export function fieldsWithHiddenNames(hidden: Hidden, records: readonly EditReco
     if (!firstEdits.has(fieldIdOf(edit.action))) firstEdits.set(fieldIdOf(edit.action), edit);
   const hasHiddenName = ({ action, author }: Edit) => {
     const { name, tag } = splitKey(action.key);
-    // A lab's fields have a tag in their key. Their names come from the lab, and not from their first writer.
+    // Only a name that a student has made up can be hidden. A key with a tag, as in 'goals #k3x9', comes from a lab.
     return tag === '' && isCustomKey(name) && isHidden(hidden, author.node, name);
   };
-  return new Set([...firstEdits].flatMap(([field, edit]) => (hasHiddenName(edit) ? field : [])));
+  return new Set([...firstEdits].flatMap(([id, edit]) => (hasHiddenName(edit) ? id : [])));
 }
 
 /** A copy of the edit that is safe to quote. */

@@ -49,6 +49,7 @@ export class TextEditor {
   refusal = $state<string | null>(null);
   canUndo = $state(false);
 
+  /** The working copy between the input and the board. Its `receive` merges in others' typing, and `send` ours. */
   readonly #draft: TextDraft;
   readonly #input: TextInput;
   /** The input's text, as the draft knows it. */
@@ -60,12 +61,9 @@ export class TextEditor {
   #pauseTimer: TimerHandle;
   /** Set while others' words wait for a pause. */
   #receiveTimer: TimerHandle;
-  /** Enforces `MAX_SEND_DELAY_MS`. */
-  #sendTimer: TimerHandle;
-  /** Makes the pending write just after a composition has ended. */
-  #writeTimer: TimerHandle;
-  /** Enforces `MAX_IDLE_COMPOSITION_MS`. */
-  #idleTimer: TimerHandle;
+  #sendDeadlineTimer: TimerHandle;
+  #pendingWriteTimer: TimerHandle;
+  #idleCompositionTimer: TimerHandle;
 
   /** @param input must be empty. The first `receive` fills it */
   constructor(board: BoardText, input: TextInput) {
@@ -90,7 +88,7 @@ export class TextEditor {
     this.#cancelIdleTimer();
     clearTimeout(this.#pauseTimer);
     this.#pauseTimer = setTimeout(() => this.#onTypingPause(), TYPING_PAUSE_MS);
-    this.#sendTimer ??= setTimeout(() => this.#send(), MAX_SEND_DELAY_MS);
+    this.#sendDeadlineTimer ??= setTimeout(() => this.#send(), MAX_SEND_DELAY_MS);
   }
 
   onCompositionStart(): void {
@@ -102,8 +100,8 @@ export class TextEditor {
     this.#isComposing = false;
     this.#cancelIdleTimer();
     // The write waits for the next task, because the same keystroke may go on to begin another composition.
-    clearTimeout(this.#writeTimer);
-    if (this.#isWritePending) this.#writeTimer = setTimeout(() => this.#receiveNow());
+    clearTimeout(this.#pendingWriteTimer);
+    if (this.#isWritePending) this.#pendingWriteTimer = setTimeout(() => this.#receiveNow());
   }
 
   /** Losing the focus also ends a composition. */
@@ -120,10 +118,10 @@ export class TextEditor {
     this.#revert(() => this.#draft.redo());
   }
 
-  /** Drops unsent typing. The field has gone, and the typing mustn't land on a board that was wiped meanwhile. */
+  /** Drops unsent typing. The input has gone, and the typing mustn't land on a board that was wiped meanwhile. */
   close(): void {
-    for (const timer of [this.#pauseTimer, this.#receiveTimer, this.#sendTimer, this.#writeTimer, this.#idleTimer])
-      clearTimeout(timer);
+    const typingTimers = [this.#pauseTimer, this.#sendDeadlineTimer, this.#idleCompositionTimer];
+    for (const timer of [...typingTimers, this.#receiveTimer, this.#pendingWriteTimer]) clearTimeout(timer);
   }
 
   #revert(revertDraft: () => void): void {
@@ -139,7 +137,7 @@ export class TextEditor {
   #onTypingPause(): void {
     this.#pauseTimer = undefined;
     this.#send();
-    // Only if others' words are waiting, because a slow typist pauses after every key.
+    // Receiving is slow, and a slow typist pauses after every key. So it's only done if others' words are waiting.
     if (this.#receiveTimer !== undefined || this.#isWritePending) this.#receiveNow();
   }
 
@@ -151,20 +149,21 @@ export class TextEditor {
   }
 
   #send(): void {
-    clearTimeout(this.#sendTimer);
-    this.#sendTimer = undefined;
+    clearTimeout(this.#sendDeadlineTimer);
+    this.#sendDeadlineTimer = undefined;
     this.refusal = this.#draft.send();
   }
 
   #writeInput(): void {
-    clearTimeout(this.#writeTimer);
+    clearTimeout(this.#pendingWriteTimer);
     const { text } = this.#draft;
     this.#isWritePending = this.#isComposing;
     if (this.#isComposing) {
       if (text !== this.#inputText && this.#input.hasTouchKeyboard)
-        this.#idleTimer ??= setTimeout(() => this.#endIdleComposition(), MAX_IDLE_COMPOSITION_MS);
+        this.#idleCompositionTimer ??= setTimeout(() => this.#endIdleComposition(), MAX_IDLE_COMPOSITION_MS);
       return;
     }
+    // The new selection is around the same letters as the old one.
     const selection = this.#draft.syncInput(this.#input.selection);
     if (text !== this.#inputText) this.#input.write(text, selection);
     this.#inputText = text;
@@ -178,8 +177,8 @@ export class TextEditor {
   }
 
   #cancelIdleTimer(): void {
-    clearTimeout(this.#idleTimer);
-    this.#idleTimer = undefined;
+    clearTimeout(this.#idleCompositionTimer);
+    this.#idleCompositionTimer = undefined;
   }
 }
 

@@ -17,9 +17,7 @@ const LAYOUT_STYLES = [
   'overflow-wrap',
 ];
 
-/**
- * How much text after the caret is measured. It's more than a line, so the word at the caret wraps as it really does.
- */
+/** More than a line is measured after the caret, so that the word at the caret wraps as it really does. */
 const LETTERS_AFTER_CARET = 200;
 
 /**
@@ -57,7 +55,7 @@ export class TextareaInput implements TextInput {
     textarea.scrollTop = Math.min(top, Math.max(textarea.scrollTop, bottom - textarea.clientHeight));
   }
 
-  /** Browsers have no call for this, but they all end a composition when its field loses the focus. */
+  /** Browsers have no call to end an input method's composition, but all do so when the field loses the focus. */
   endComposition(): void {
     if (!this.#hasFocus) return;
     this.#textarea.blur();
@@ -70,7 +68,7 @@ export class TextareaInput implements TextInput {
 
   /**
    * How many pixels lower the caret is in the new text. Layout is slow, so only changed paragraphs are measured. If all
-   * changes are above the caret's paragraph, none is: the caret then moves by as much as the text's height changes.
+   * changes are above the caret's paragraph, the caret moves by as much as the text's height changes.
    */
   #caretShift(text: string, caret: number): number | 'height change' {
     const { value, selectionEnd } = this.#textarea;

@@ -13,7 +13,7 @@
   const { activity }: { activity: StudentActivityView } = $props();
   let isWhatIfOpen = $state(false);
   let arePuzzlesOpen = $state(false);
-  /** On /learn, the guide bar already leads to the puzzle, so no button for it is shown here. */
+  /** The page for learning alone has its own button for the puzzles, so none is shown here. */
   const isOnLearnPage = isLearningAlone();
 
   // These load on a tap, because they're large, and a whole class gets its result at the same moment.
@@ -22,8 +22,9 @@
 </script>
 
 {#if whyNoWhatIf(activity.name) !== undefined}
-  <p class="dim">{whyNoWhatIf(activity.name)}</p>
+  <p class="muted">{whyNoWhatIf(activity.name)}</p>
 {:else if isWhatIfOpen}
+  <!-- `outcome` is the answer that the round bore out, and `recorded` has the data to replay the round. -->
   {@const { settings, names, outcome, recorded } = activity}
   <!-- `hasMarks` marks the messages that decide the outcome, which would give an open puzzle away. -->
   {#key activity.round}

@@ -3,10 +3,7 @@
   import { trueTime } from '../../../platform/time/true-time.ts';
   import { timeLeftText } from './own-result.ts';
 
-  /**
-   * Counts down the time that a student has left for a choice in a lab. `endsAt` is in true time, which the faults that
-   * a teacher gives to a node's clock don't affect.
-   */
+  /** Counts down a student's time for a choice in a lab. `endsAt` is in true time, which clock faults don't affect. */
   const { endsAt }: { endsAt: Milliseconds } = $props();
 
   const TICK_MS: Milliseconds = 250;
@@ -18,7 +15,7 @@
   });
 </script>
 
-<p class="dim" role="timer">{timeLeftText(endsAt - now)}</p>
+<p class="muted" role="timer">{timeLeftText(endsAt - now)}</p>
 
 <style>
   p {

@@ -14,7 +14,7 @@
 
   /**
    * The open activity (a lab, or a question of the teacher's own) on a student's page. First the student predicts the
-   * outcome. Then the page shows their role and choices in the round, and at last the result, with its explanation.
+   * outcome. In a lab, their role and choices in the round (a run of the protocol) follow. Last comes the result.
    */
   interface Props {
     activity: StudentActivityView;
@@ -22,6 +22,9 @@
     server: ServerStatus;
   }
   const { activity, actions, server }: Props = $props();
+  const { setup: scenario, question: questionText, chosen: ownAnswer } = $derived(activity);
+  /** `activity.result` is a sentence about the team or the class, and `ownResult` one about this student. */
+  const { own: ownResult, why: explanation, broken: brokenProperties } = $derived(activity);
 
   const isOnLearnPage = isLearningAlone();
 
@@ -31,18 +34,18 @@
 </script>
 
 <section class="lesson" aria-labelledby="lesson">
-  <p class="title dim">
-    {activity.hasProtocol || isQuestionShown ? activity.title : activity.ask}
+  <p class="title muted">
+    {activity.isLab || isQuestionShown ? activity.title : questionText}
     {#if activity.team !== null}<b>{activity.team}</b>{/if}
   </p>
   {#if isQuestionShown}
-    <p>{activity.before}</p>
-    <h2 id="lesson">{activity.ask}</h2>
+    <p>{scenario}</p>
+    <h2 id="lesson">{questionText}</h2>
     <div class="answers">
       {#each activity.answers as text, i (text)}
         <button
           type="button"
-          aria-pressed={text === activity.chosen}
+          aria-pressed={text === ownAnswer}
           disabled={activity.phase !== 'ask'}
           onclick={() => actions.answer(text)}
         >
@@ -50,41 +53,43 @@
         </button>
       {/each}
     </div>
-    <p class="dim" role="status" hidden={isOnLearnPage}>
+    <p class="muted" role="status" hidden={isOnLearnPage}>
       {activity.phase === 'ask'
-        ? activity.chosen === null
+        ? ownAnswer === null
           ? 'Choose one. Nobody else sees it.'
           : 'You can change it until your teacher shows the answers.'
         : 'The answers are on the board.'}
     </p>
   {:else}
-    {#if activity.result === null && activity.role !== null}<p data-testid="own-role" class="dim">You are</p>{/if}
+    {#if activity.result === null && activity.role !== null}<p data-testid="own-role" class="muted">You are</p>{/if}
     <h2 id="lesson">
-      {activity.own ?? activity.result ?? activity.role?.title ?? 'You look on in this round.'}
+      {ownResult ?? activity.result ?? activity.role?.title ?? 'You look on in this round.'}
     </h2>
     {#if activity.result === null && activity.role !== null}
       <p class="role">{activity.role.text}</p>
     {/if}
     {#if activity.hasSimulatorFailed}<SimulatorFailed />{/if}
+    <!-- `ownCode` is set if code that the student wrote runs in place of the lab's protocol. -->
     {#if activity.ownCode?.problem}
       <p class="alarm"><b>Your code stopped.</b> {activity.ownCode.problem}</p>
     {:else if activity.ownCode}
       <p><b>Your own code {activity.result === null ? 'plays' : 'played'}.</b></p>
     {/if}
     {#if activity.result !== null}
-      {#if activity.own !== null}<p data-testid="result-of-{activity.isInTeam ? 'team' : 'class'}">
+      {#if ownResult !== null}<p data-testid="result-of-{activity.isInTeam ? 'team' : 'class'}">
           <b>{activity.isInTeam ? 'Your team' : 'The whole class'}:</b>
           {activity.result}
         </p>{/if}
-      {#if teamHint}<p class="note dim">{teamHint}</p>{/if}
-      <BrokenProperties names={activity.broken} />
-      {#if activity.chosen !== null}
-        {@const isRight = activity.rightAnswers.includes(activity.chosen)}
+      {#if teamHint}<p class="note muted">{teamHint}</p>{/if}
+      <BrokenProperties names={brokenProperties} />
+      {#if ownAnswer !== null}
+        {@const isRight = activity.rightAnswers.includes(ownAnswer)}
         <!-- After a question of the teacher's own, the heading has named the right answer, so it isn't repeated. -->
-        <p data-testid="own-answer" class={isRight ? 'good' : 'dim'}>
-          {answerFeedback(isRight || activity.hasProtocol ? activity : { ...activity, rightAnswers: [] })}
+        <p data-testid="own-answer" class={isRight ? 'good' : 'muted'}>
+          {answerFeedback(isRight || activity.isLab ? activity : { ...activity, rightAnswers: [] })}
         </p>
       {/if}
+      <!-- The story is a timeline of the round's messages, or a sentence that says why there is none. -->
       <Boundary what="the story">
         {#if typeof activity.story === 'string'}
           <p>{activity.story}</p>
@@ -100,22 +105,24 @@
       </Boundary>
       {#if activity.concept}
         <p>
-          This is called <b>{activity.concept.name}</b>{activity.concept.more ? `; ${activity.concept.more}` : ''}.
+          This is called <b>{activity.concept.name}</b>{activity.concept.definition
+            ? `; ${activity.concept.definition}`
+            : ''}.
         </p>
       {/if}
-      {#if activity.hasProtocol}
-        <p>{activity.why}</p>
+      {#if activity.isLab}
+        <p>{explanation}</p>
         {#await import('./AfterRound.svelte') then { default: AfterRound }}
           <Boundary what="‘What if?’">
             <AfterRound {activity} />
           </Boundary>
         {:catch}
-          <p class="dim">‘What if?’ and the puzzles couldn’t be loaded, because the server is away.</p>
+          <p class="muted">‘What if?’ and the puzzles couldn’t be loaded, because the server is away.</p>
         {/await}
         <WriteLink lab={activity.name} {server} />
       {/if}
     {:else}
-      {#if teamHint}<p class="note dim">{teamHint}</p>{/if}
+      {#if teamHint}<p class="note muted">{teamHint}</p>{/if}
       <div class="turn stack">
         {#if activity.choicesEndAt !== null}<Countdown endsAt={activity.choicesEndAt} />{/if}
         <div class="answers choices">
@@ -151,7 +158,7 @@
 
   .title b {
     flex: none;
-    color: var(--ink);
+    color: var(--text);
   }
 
   .note {
@@ -163,7 +170,7 @@
     font-weight: 700;
     line-height: 1.2;
     letter-spacing: -0.01em;
-    color: var(--ink);
+    color: var(--text);
   }
 
   /** Some roles have several lines, such as a chat or two clocks. */
@@ -195,9 +202,9 @@
   button {
     min-height: 58px;
     padding: var(--gap-2) var(--gap-4);
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius-large);
-    background: var(--raised);
+    background: var(--surface-raised);
     text-align: start;
   }
 
@@ -207,13 +214,13 @@
   }
 
   button[aria-pressed='true'] {
-    border-color: var(--ink);
-    background: var(--ink);
+    border-color: var(--text);
+    background: var(--text);
     color: var(--surface);
   }
 
   button:disabled:not([aria-pressed='true']) {
-    color: var(--ink-2);
+    color: var(--text-muted);
     background: none;
   }
 

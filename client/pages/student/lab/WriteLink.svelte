@@ -3,15 +3,15 @@
   import type { ServerStatus } from '../../../session/connection/room-connection.ts';
 
   /**
-   * Links to the editor in which a student writes a lab's protocol, and after two labs to a related project: Raft after
-   * leader election ('two-kings'), and a CRDT after the shared board. The editor loads from the server, so there's no
-   * link while that's down.
+   * Links to the editor in which a student writes a lab's protocol, and to a larger project if the lab has one: Raft
+   * for the lab on leader election ('two-kings'), and a CRDT for the one on the shared board. The editor loads from the
+   * server, so there's no link while that's down.
    */
   const { lab, server }: { lab: string; server: ServerStatus } = $props();
 </script>
 
 {#if server === 'gone'}
-  <p data-testid="editor-needs-server" class="dim">When the server is back, you can write this protocol yourself.</p>
+  <p data-testid="editor-needs-server" class="muted">When the server is back, you can write this protocol yourself.</p>
 {:else}
   <p><a href={site.write(lab)} target="_blank">Write this protocol yourself</a></p>
   {#if lab === 'two-kings'}

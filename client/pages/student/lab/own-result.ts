@@ -33,7 +33,6 @@ export function answerFeedback({
   ].join(' ');
 }
 
-/** Marks the student's own row. */
 export const withOwnRowMarked = (timeline: Timeline, self: NodeId): Timeline => ({
   ...timeline,
   rows: timeline.rows.map((row) => (row.id === self ? { ...row, name: `${row.name} (you)` } : row)),
@@ -44,7 +43,10 @@ export function timeLeftText(leftMs: Milliseconds): string {
   return `You have ${seconds} ${seconds === 1 ? 'second' : 'seconds'} left.`;
 }
 
-/** Says why the numbers on this phone may differ from those on the projector. Null if there's no reason. */
+/**
+ * Says why the numbers on this phone may differ from the projector's, or null. `team` is a name such as 'Team 2'.
+ * `result` is null until the round is over, and `isInTeam` says whether the result is about that team alone.
+ */
 export function teamScopeHint({
   team,
   result,

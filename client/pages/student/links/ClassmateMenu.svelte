@@ -14,7 +14,7 @@
   const { label, classmates, chosenId, onchoose, children }: Props = $props();
 </script>
 
-<div class="beside">
+<div class="flex-row">
   <select aria-label={label} bind:value={() => chosenId ?? '', onchoose}>
     <option value="" disabled>{label}?</option>
     {#each classmates as { id, name } (id)}<option value={id}>{name}</option>{/each}

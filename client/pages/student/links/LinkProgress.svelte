@@ -34,7 +34,7 @@
     position: relative;
     padding-top: 17px;
     font-size: 0.75rem;
-    color: var(--ink-2);
+    color: var(--text-muted);
     white-space: nowrap;
   }
 
@@ -46,7 +46,7 @@
     left: 0;
     width: 11px;
     height: 11px;
-    border: 1.5px solid var(--mark);
+    border: 1.5px solid var(--border-strong);
     border-radius: 50%;
     background: var(--surface);
   }
@@ -57,25 +57,25 @@
     top: 6px;
     left: 11px;
     right: 0;
-    border-top: 1.5px dotted var(--mark);
+    border-top: 1.5px dotted var(--border-strong);
   }
 
   .done::before {
-    border-color: var(--node);
-    background: var(--node);
+    border-color: var(--node-color);
+    background: var(--node-color);
   }
 
   .done::after {
-    border-top: 1.5px solid var(--node) !important;
+    border-top: 1.5px solid var(--node-color) !important;
   }
 
   .now {
-    color: var(--ink);
+    color: var(--text);
     font-weight: 600;
   }
 
   .now::before {
-    border: 3.5px solid var(--node);
+    border: 3.5px solid var(--node-color);
   }
 
   .stuck .now::before {

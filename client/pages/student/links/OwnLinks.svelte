@@ -18,19 +18,17 @@
   type Props = {
     snapshot: StudentSnapshot;
     actions: StudentActions;
-    /**
-     * True below a service's view, such as gossip's, which needs the space and already says who has unplugged this
-     * node.
-     */
+    /** True below another view, such as gossip's. It leaves out the legend, and who has unplugged this node. */
     isSmall?: boolean;
   };
   const { snapshot, actions, isSmall = false }: Props = $props();
+  /** `activity` is the open lab or question, if any. Links can't be cut meanwhile. */
   const { self, peers, isPartial, imposedFaults, activity } = $derived(snapshot);
 
   let showsAll = $state(false);
   /**
-   * A large class has a partial mesh. At first, only linked peers are shown there: a finger couldn't hit one of so
-   * many.
+   * In a large class, the mesh is partial: a node only links to a few others. At first only those are shown, because
+   * the whole class would be too crowded to tap.
    */
   const shownPeers = $derived(isPartial && !showsAll ? peers.filter(({ link }) => link !== 'closed') : peers);
   const mesh = $derived(studentMesh({ self, peers: shownPeers, isPartial }));
@@ -43,10 +41,9 @@
       : null,
   );
 
-  /** With more links than this, the student chooses from a menu. It's the size of the largest default full mesh. */
-  const MAX_TAPPED_LINKS = 24;
-  const hasMenu = $derived(activity === null && shownPeers.length > MAX_TAPPED_LINKS);
-  /** With more peers than this, the small picture gets more height. */
+  /** With more links than this, the student chooses from a menu. By default, no larger class has a full mesh. */
+  const MAX_TAPPABLE_LINKS = 24;
+  const hasMenu = $derived(activity === null && shownPeers.length > MAX_TAPPABLE_LINKS);
   const MAX_UNCROWDED_PEERS = 8;
   let chosenId = $state('');
   const chosenPeer = $derived(shownPeers.find(({ id }) => id === chosenId));
@@ -86,7 +83,7 @@
 {/snippet}
 
 <div class="links" class:isSmall class:crowded={shownPeers.length > MAX_UNCROWDED_PEERS}>
-  <p class="small" class:dim={problem === null} class:alarm={problem !== null} role="status">{problem ?? status}</p>
+  <p class="small" class:muted={problem === null} class:alarm={problem !== null} role="status">{problem ?? status}</p>
   <MeshPicture label="Me and my links" nodes={mesh.nodes} links={mesh.links} centreId={self.id} {overlay} {taps} />
   <div class="below">
     {#if !isSmall}
@@ -105,7 +102,7 @@
         >
       </ClassmateMenu>
     {/if}
-    <!-- The leader's view already has this control at its top. -->
+    <!-- If the class is watching the leader election, the view above already has this control. -->
     {#if snapshot.mayUnplug && !(isSmall && snapshot.watching === 'leader')}<PullPlug {snapshot} {actions} />{/if}
   </div>
 </div>

@@ -21,17 +21,17 @@
     <li>
       <div class="line">
         <NodeDisc look={lookOfPeer(peer, partial)} />
-        <b class="clip" title={peer.name}>{peer.name}</b>
-        <span class="small dim belief" title={peer.path && PATH_WORDS[peer.path].explanation}>
+        <b class="truncate" title={peer.name}>{peer.name}</b>
+        <span class="small muted belief" title={peer.path && PATH_WORDS[peer.path].explanation}>
           {describePeer(peer, partial)}
         </span>
       </div>
-      {#if explanation !== ''}<p class="tiny dim more">{explanation}</p>{/if}
+      {#if explanation !== ''}<p class="tiny muted more">{explanation}</p>{/if}
       {#if isConnecting}
         <div class="more">
           <LinkProgress connectionStage={peer.connectionStage} stuck={peer.linkProblem !== null} />
           {#if peer.linkProblem === null}
-            <p class="tiny dim">{CONNECTION_STAGE_WORDS[peer.connectionStage]}</p>
+            <p class="tiny muted">{CONNECTION_STAGE_WORDS[peer.connectionStage]}</p>
           {/if}
         </div>
       {/if}

@@ -51,7 +51,7 @@
       onclick={() => targetPeer && void pull(targetPeer)}>Pull the plug</Button
     >
   </ClassmateMenu>
-  <p class="small" class:dim={problem === null} class:alarm={problem !== null} role="status">
+  <p class="small" class:muted={problem === null} class:alarm={problem !== null} role="status">
     {#if problem !== null}
       {problem}
     {:else if unpluggedPeer && isStillUnplugged}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { scrollable } from '../../../ui/dom/scrollable.ts';
   import type { ClocksView } from '../../../session/student/snapshot/student-snapshot.ts';
-  import { minuteOfDay, secondOfDay } from '../../../views/words/time-words.ts';
+  import { timeToTheMinute, timeToTheSecond } from '../../../views/words/time-words.ts';
 
   /**
    * This node's wall clock, Lamport clock and vector clock. The logical clocks only count notes, which are the messages
@@ -14,7 +14,7 @@
   <div>
     <dt>Time of day</dt>
     <dd class="mono strong">
-      {clocks.isIdle ? minuteOfDay(clocks.wallClockMs) : secondOfDay(clocks.wallClockMs)}
+      {clocks.isIdle ? timeToTheMinute(clocks.wallClockMs) : timeToTheSecond(clocks.wallClockMs)}
     </dd>
   </div>
   <div>
@@ -22,11 +22,12 @@
     <dd class="mono strong">{clocks.lamport ?? '–'}</dd>
   </div>
   <div class="vector">
-    <dt>Vector clock <span class="small dim">how many notes of each I know of</span></dt>
+    <dt>Vector clock <span class="small muted">how many notes of each I know of</span></dt>
     <dd {@attach scrollable}>
       {#each clocks.vector as entry, i (entry.id)}
-        <span class:strong={i === 0}
-          ><span class="clip" title={entry.name}>{entry.name}</span>
+        {@const isOwnEntry = i === 0}
+        <span class:strong={isOwnEntry}
+          ><span class="truncate" title={entry.name}>{entry.name}</span>
           <span class="mono">{entry.count}</span></span
         >
       {:else}–{/each}

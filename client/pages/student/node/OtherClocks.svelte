@@ -14,16 +14,16 @@
       <tbody>
         {#each clocks as clock (clock.id)}
           <tr>
-            <th scope="row" class="clip" title={clock.name}>{clock.name}</th>
+            <th scope="row" class="truncate" title={clock.name}>{clock.name}</th>
             <td>
               <span>{offsetWords(clock)}</span>
-              <span class="dim">{driftWords(clock)}</span>
+              <span class="muted">{driftWords(clock)}</span>
             </td>
           </tr>
         {/each}
       </tbody>
     </table>
-    <p class="tiny dim">
+    <p class="tiny muted">
       I ask each what time it is: once a second until I know its clock, then now and then. Half of what the answer takes
       is the error. A drift takes minutes to show: the longer I watch, the surer I am.
     </p>

@@ -24,7 +24,7 @@
   const { snapshot, actions, pageState, badge }: Props = $props();
   const status = $derived(ownStatus(snapshot));
   let renameProblem = $state<string | null>(null);
-  /** Whether the teacher has injected faults into this node or its links. The list of them only loads then. */
+  /** Whether the teacher has injected faults into this node or its links. Their list only loads if so. */
   const hasTeacherChanges = $derived(
     Object.values(snapshot.imposedFaults).some(Boolean) || snapshot.peers.some(({ cutBy }) => cutBy === 'teacher'),
   );
@@ -45,21 +45,21 @@
       <div role="alert">
         {#if renameProblem}<p class="alarm small">{renameProblem}</p>{/if}
       </div>
-      <p class="dim" role="status">
+      <p class="muted" role="status">
         {status.plain}
         {#if status.alarm}<span class="alarm">{status.alarm}</span>{/if}
       </p>
     </div>
   </div>
   {#if snapshot.self.state === 'crashed'}
-    <div class="restart beside wrap">
-      <!-- The argument says whether the node keeps its disk. -->
-      <Button look="main" onclick={() => actions.restart(true)}>Restart</Button>
+    <div class="restart flex-row wrap">
+      <Button look="main" onclick={() => actions.restart(/* keepDisk */ true)}>Restart</Button>
       {#if snapshot.diskProblem === null}
-        <Button onclick={() => actions.restart(false)}>Restart with an empty disk</Button>
+        <Button onclick={() => actions.restart(/* keepDisk */ false)}>Restart with an empty disk</Button>
       {/if}
     </div>
   {:else}
+    <!-- If the teacher or a classmate has pulled the plug, it's held: the student can't put it back. -->
     <Plug
       plugged={pageState.plugged}
       isHeld={snapshot.imposedFaults.unplugged}
@@ -82,7 +82,7 @@
   }
 
   h2 {
-    color: var(--ink);
+    color: var(--text);
     font-weight: 700;
     font-size: var(--size-title);
     letter-spacing: -0.02em;

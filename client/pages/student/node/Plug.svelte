@@ -28,9 +28,9 @@
   </svg>
   <span class="words" aria-hidden="true">
     <b>{labels.state}</b>
-    <span class="small dim">{labels.hint}</span>
+    <span class="small muted">{labels.hint}</span>
   </span>
-  {#if !isHeld}<kbd class="dim" aria-hidden="true">P</kbd>{/if}
+  {#if !isHeld}<kbd class="muted" aria-hidden="true">P</kbd>{/if}
 </button>
 
 <style>
@@ -41,11 +41,11 @@
     width: 100%;
     min-height: 72px;
     padding: 12px 16px;
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius-large);
-    background: var(--raised);
+    background: var(--surface-raised);
     text-align: start;
-    transition: background var(--swift);
+    transition: background var(--duration-fast);
   }
 
   [aria-disabled='true'] {
@@ -53,7 +53,7 @@
   }
 
   button:not([aria-disabled='true']):hover {
-    background: var(--sunk);
+    background: var(--surface-sunken);
   }
 
   [aria-checked='false'] {
@@ -68,14 +68,14 @@
   svg {
     flex: none;
     fill: none;
-    stroke: var(--ink);
+    stroke: var(--text);
     stroke-width: 2.2;
     stroke-linecap: round;
     stroke-linejoin: round;
   }
 
   .plug {
-    transition: transform var(--calm) ease-out;
+    transition: transform var(--duration-slow) ease-out;
   }
 
   .pulled {

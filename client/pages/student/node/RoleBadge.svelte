@@ -4,8 +4,8 @@
   import type { DrawnNode } from '../../../views/mesh/drawn-parts.ts';
 
   /**
-   * Marks a node's symbol with its role in Raft, as far as the student's node knows: for itself, its role, term and
-   * election timeout, and for the node that it takes for the leader, that role. Other nodes get no mark.
+   * Marks a node's symbol with its role in Raft, as far as the student's node knows it: only that node itself and the
+   * one that it believes to lead get a mark.
    */
   interface Props {
     snapshot: StudentSnapshot;
@@ -14,16 +14,17 @@
     radius: number;
   }
   const { snapshot, node, radius }: Props = $props();
-  const election = $derived(snapshot.election);
-  const isRunning = $derived(snapshot.self.state === 'joined');
+  const ownRaftState = $derived(snapshot.election);
+  /** False while the node is paused, crashed, unplugged or without links. */
+  const isTakingPart = $derived(snapshot.self.state === 'joined');
 </script>
 
-{#if election && node.id === snapshot.self.id}
+{#if ownRaftState && node.id === snapshot.self.id}
   <RoleMark
-    look={{ ...election, timeoutShareLeft: isRunning ? (election.timer?.share ?? null) : null }}
+    look={{ ...ownRaftState, timeoutShareLeft: isTakingPart ? (ownRaftState.timer?.share ?? null) : null }}
     {radius}
-    withTerm={isRunning}
+    withTerm={isTakingPart}
   />
-{:else if election && node.id === election.leader}
-  <RoleMark look={{ role: 'leader', term: election.term, timeoutShareLeft: null }} {radius} />
+{:else if ownRaftState && node.id === ownRaftState.leader}
+  <RoleMark look={{ role: 'leader', term: ownRaftState.term, timeoutShareLeft: null }} {radius} />
 {/if}

@@ -17,6 +17,6 @@
   ul {
     margin: var(--gap-4) 0 0;
     padding-inline-start: var(--gap-4);
-    border-inline-start: 3px solid var(--ink);
+    border-inline-start: 3px solid var(--text);
   }
 </style>

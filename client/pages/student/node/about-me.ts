@@ -6,13 +6,15 @@ import { shortNameList } from '../../../views/words/sentences.ts';
 /** The sentences in which a student's node describes itself: its state, its links, and who it believes leads. */
 
 /** A node's status in the first person: ordinary text, and perhaps a warning that is highlighted after it. */
-export interface OwnStatus {
+export interface OwnStatusText {
   readonly plain: string;
   readonly alarm: string | null;
 }
 
-export function ownStatus(snapshot: StudentSnapshot): OwnStatus {
-  const { self, peers, room, imposedFaults, isPartial } = snapshot;
+export function ownStatus(snapshot: StudentSnapshot): OwnStatusText {
+  const { self, peers, room, imposedFaults, isPartial: isPartialMesh } = snapshot;
+  // `imposedFaults` are those that the teacher or a classmate has caused. An unplugged node is off the network, and an
+  // isolated one is on it, but has no open link.
   switch (self.state) {
     case 'unplugged':
       return {
@@ -49,7 +51,7 @@ export function ownStatus(snapshot: StudentSnapshot): OwnStatus {
   }
   const openCount = peers.filter((peer) => peer.link === 'open').length;
   // In a partial mesh, a node only links to a few neighbours, so closed links are normal.
-  const isIndirect = isPartial && openCount > 0 && openCount < peers.length;
+  const isIndirect = isPartialMesh && openCount > 0 && openCount < peers.length;
   const linkSentence = `${linkCountText(openCount, peers.length)}${isIndirect ? ', and through them to the rest' : ''}.`;
   if (self.state === 'isolated' && peers.every(({ link, plugged }) => link === 'cut' || !plugged))
     return { plain: linkSentence, alarm: 'I reach nobody.' };
@@ -64,8 +66,8 @@ export function ownStatus(snapshot: StudentSnapshot): OwnStatus {
       alarm: 'Most nodes have declared me dead. Until they hear from me again, I can’t lead or write.',
     };
   const connectingNames = peers.filter((peer) => peer.link === 'connecting').map((peer) => peer.name);
-  const unreachablePeers = isPartial ? [] : peers.filter((peer) => peer.plugged && peer.link === 'closed');
-  // A partition that drops all messages leaves the links open. Only the failure detector notices it.
+  const unreachablePeers = isPartialMesh ? [] : peers.filter((peer) => peer.plugged && peer.link === 'closed');
+  // A partition that drops all messages leaves the links open. Only the failure detector's verdict shows it.
   const silentPeers = peers.filter((peer) => peer.link === 'open' && peer.verdict === 'dead');
   const [verb, affectedPeers] =
     unreachablePeers.length > 0 ? ['cannot reach', unreachablePeers] : ['hear nothing from', silentPeers];
@@ -83,18 +85,19 @@ function remainingTimeClause(ms: Milliseconds | null): string {
 }
 
 export function leaderSentence({
-  election,
+  election: raftState,
   self,
   peers,
 }: Pick<StudentSnapshot, 'election' | 'peers'> & {
   readonly self: Pick<StudentSnapshot['self'], 'id'>;
 }): string {
-  if (election === null) return '';
-  const { role, leader, term } = election;
+  if (raftState === null) return '';
+  const { role, leader, term } = raftState;
   const inTerm = term === 0 ? '' : ` in term ${term}`;
   if (leader === self.id) return `I lead${inTerm}.`;
   if (role === 'candidate') return `I want to lead${inTerm}.`;
   if (leader === null) return 'I know of no leader.';
   const name = peers.find(({ id }) => id === leader)?.name ?? 'Somebody I don’t know';
+  // A learner is a member of Raft's cluster without a vote.
   return role === 'learner' ? `${name} leads${inTerm}. I learn from it, and have no vote.` : `${name} leads${inTerm}.`;
 }

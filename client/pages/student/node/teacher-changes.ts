@@ -3,18 +3,17 @@ import { listOf } from '../../../ui/list.ts';
 import { roundedDuration } from '../../../views/words/time-words.ts';
 import { shortNameList } from '../../../views/words/sentences.ts';
 
-/** Up to this many peers are named. More are only counted. */
-const MAX_NAMES = 2;
+const MAX_NAMED_PEERS = 2;
 
 /**
- * A sentence for each fault that the teacher has injected into this node. A crash, a pause and a pulled plug are shown
- * elsewhere.
+ * A sentence for each fault that the teacher has injected into this node. A crash, a pause and being taken off the
+ * network are shown elsewhere.
  */
 export function teacherChanges({ imposedFaults, peers, self }: StudentSnapshot): readonly string[] {
   const sentences: string[] = [];
   const cutPeerNames = peers.filter((peer) => peer.cutBy === 'teacher').map(({ name }) => name);
   const { clockAheadMs, driftPpm, slowMs, sendOmission, receiveOmission } = imposedFaults;
-  if (cutPeerNames.length > MAX_NAMES) sentences.push(`Your teacher has cut ${cutPeerNames.length} of my links.`);
+  if (cutPeerNames.length > MAX_NAMED_PEERS) sentences.push(`Your teacher has cut ${cutPeerNames.length} of my links.`);
   else if (cutPeerNames.length > 0)
     sentences.push(
       `Your teacher has cut my ${cutPeerNames.length === 1 ? 'link' : 'links'} to ${shortNameList(cutPeerNames)}.`,

@@ -19,14 +19,11 @@
   const latestNotes = $derived(deliveries.slice(-MAX_NOTES_SHOWN).reverse());
   const nameOf = (id: string) => (id === self.id ? 'You' : (peers.find((peer) => peer.id === id)?.name ?? 'Somebody'));
   const ownNoteCount = $derived(clocks.vector.find(({ id }) => id === self.id)?.count ?? 0);
-  /** Is sent if the student types nothing. The Lamport clock only serves to vary it. */
+  /** An example from `NOTES`, which is sent if the student types nothing. The Lamport clock only serves to vary it. */
   const suggestion = $derived(NOTES[(clocks.lamport ?? 0) % NOTES.length]!);
   let draft = $state('');
-  /**
-   * Null until the student chooses. The default is the last node that wrote to this one, or else the next name in the
-   * alphabet.
-   */
   let chosenRecipient = $state<NodeId | 'everybody' | null>(null);
+  /** The last node that wrote to this one, or else the next name in the alphabet. */
   const defaultRecipient = $derived(
     deliveries.findLast(({ from, to }) => to === self.id && from !== self.id)?.from ??
       (peers.find(({ name }) => name > self.name) ?? peers[0])?.id,
@@ -48,7 +45,7 @@
 
 <section class="stack" aria-label="Notes">
   <form class="stack" onsubmit={send}>
-    <div class="beside">
+    <div class="flex-row">
       <input
         type="text"
         aria-label="Your note"
@@ -65,7 +62,7 @@
     <Button type="submit" look="main" disabled={self.state === 'crashed'}>Send the note</Button>
   </form>
   {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
-  <p class="small dim">Your vector clock counts the notes that you know of.</p>
+  <p class="small muted">Your vector clock counts the notes that you know of.</p>
   <dl aria-label="Your vector clock">
     <div>
       <dt>You</dt>
@@ -78,12 +75,13 @@
       </div>
     {/each}
   </dl>
+  <!-- `shownWords` gives a placeholder if the teacher has hidden the text or its author. -->
   <ol aria-label="The latest notes">
     {#each latestNotes as note (note.id)}
       <li>
         <b>{nameOf(note.from)}</b> to {note.to === null ? 'everybody' : note.to === self.id ? 'you' : nameOf(note.to)}:
         ‘{shownWords(snapshot.hidden, note.from, payloadText(note.payload))}’
-        <span class="small dim">{vectorText(note.vector)}</span>
+        <span class="small muted">{vectorText(note.vector)}</span>
       </li>
     {/each}
   </ol>
@@ -98,7 +96,7 @@
   select {
     flex: 1;
     min-width: 0;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
     padding: 0 var(--gap-3);
     font: inherit;
   }
@@ -118,7 +116,7 @@
 
   li {
     padding-block: var(--gap-1);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   li span {

@@ -8,14 +8,17 @@
   import { isLearningAlone } from '../learning-alone.ts';
   import type { OwnServiceViewProps } from './own-service-view.ts';
 
-  /** A student's view of gossip: a form to start a rumour, the rumour that this node has heard, and how it got here. */
+  /**
+   * A student's view of gossip: a form to start a rumour, the rumour that this node has heard, and how it got here.
+   * `shownWords` gives a placeholder for a text that the teacher has hidden.
+   */
   const { snapshot, actions }: OwnServiceViewProps = $props();
   const { rumour: knownRumour, queuedRumour, peers, self } = $derived(snapshot);
   const isOnLearnPage = isLearningAlone();
-  /** Rumours usually wait in a queue until the teacher picks one. Without a teacher or a server, nobody could. */
+  /** A rumour usually waits in a queue until the teacher picks it, but that needs a teacher and a server. */
   const startsAtOnce = $derived(isOnLearnPage || snapshot.server !== 'connected');
   const nameOf = (id: string) => peers.find((peer) => peer.id === id)?.name ?? 'somebody';
-  /** Is sent if the student types nothing. It changes with each rumour. */
+  /** An example from `RUMOURS`, which is sent if the student types nothing. It changes with each rumour. */
   const suggestion = $derived(RUMOURS[(knownRumour?.rumour.number ?? 0) % RUMOURS.length]!);
   /** Keeps the sentence about the queue to two lines. */
   const MAX_QUOTED_LENGTH = 24;
@@ -43,7 +46,7 @@
 </script>
 
 <section class="stack" aria-label="The rumour">
-  <form class="beside" onsubmit={start}>
+  <form class="flex-row" onsubmit={start}>
     <input
       type="text"
       aria-label="A new rumour"
@@ -52,6 +55,7 @@
       maxlength={MAX_SHORT_TEXT_LENGTH}
       bind:value={draft}
     />
+    <!-- The gossip protocol's code must have loaded, and the last rumour mustn't be too recent. -->
     <Button
       type="submit"
       look="main"
@@ -62,7 +66,7 @@
   {#if problem}
     <p class="queue alarm" role="alert">{problem}</p>
   {:else if !isOnLearnPage}
-    <p class="queue dim" role="status">
+    <p class="queue muted" role="status">
       {#if queuedRumour !== null}
         Your ‘{shortened(shownWords(snapshot.hidden, self.id, queuedRumour), MAX_QUOTED_LENGTH)}’ is in the queue, until
         your teacher picks it.
@@ -78,7 +82,7 @@
       </p>
       <p data-testid="rumour-route">{routeText}</p>
     {:else}
-      <p data-testid="no-rumour" class="rumour dim">You haven’t heard a rumour.</p>
+      <p data-testid="no-rumour" class="rumour muted">You haven’t heard a rumour.</p>
     {/if}
   </div>
 </section>
@@ -98,7 +102,7 @@
     font-weight: 700;
   }
 
-  .rumour:not(.dim) {
+  .rumour:not(.muted) {
     color: var(--accent);
   }
 
@@ -109,10 +113,10 @@
   input {
     flex: 1;
     min-width: 0;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
     padding: 0 var(--gap-3);
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
   }
 </style>

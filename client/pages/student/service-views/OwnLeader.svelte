@@ -3,7 +3,7 @@
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
   import PullPlug from '../links/PullPlug.svelte';
   import RoleBadge from '../node/RoleBadge.svelte';
-  import { electionSentences, ownPlugTask } from './own-election.ts';
+  import { electionSentences, ownPlugSuggestion } from './own-election.ts';
   import type { OwnServiceViewProps } from './own-service-view.ts';
 
   /**
@@ -12,27 +12,28 @@
    */
   const { snapshot, actions }: OwnServiceViewProps = $props();
   const { belief, vote } = $derived(electionSentences(snapshot));
-  /** What to try with this node's own plug. Null if the student should unplug the leader instead. */
-  const plugTask = $derived(ownPlugTask(snapshot));
+  /** Null if the student is to unplug the leader instead of this node. */
+  const plugSuggestion = $derived(ownPlugSuggestion(snapshot));
 </script>
 
 {#snippet roleBadge(radius: number)}<RoleBadge {snapshot} node={snapshot.self} {radius} />{/snippet}
 
 <section class="stack" aria-label="My part in the election">
   <div class="task stack">
-    {#if plugTask === null}
+    {#if plugSuggestion === null}
       <PullPlug {snapshot} {actions} isMain />
     {:else}
       {@const { plugged } = snapshot.self}
+      <!-- The button is disabled while the teacher or a classmate keeps this node unplugged. -->
       <Button
         look="main"
         disabled={snapshot.imposedFaults.unplugged}
         onclick={() => (plugged ? actions.unplug() : actions.plug())}>{plugged ? 'Pull my plug' : 'Plug me in'}</Button
       >
-      <p class="dim">{plugTask}</p>
+      <p class="muted">{plugSuggestion}</p>
     {/if}
   </div>
-  <div class="me beside">
+  <div class="me flex-row">
     <NodeDisc look={snapshot.self.state} size={68} overlay={roleBadge} />
     <div>
       <p class="belief" role="status">{belief}</p>

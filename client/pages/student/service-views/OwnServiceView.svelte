@@ -2,7 +2,7 @@
   import { isLearningAlone } from '../learning-alone.ts';
   import Button from '../../../ui/Button.svelte';
   import OwnLinks from '../links/OwnLinks.svelte';
-  import { ownPlugTask } from './own-election.ts';
+  import { ownPlugSuggestion } from './own-election.ts';
   import type { OwnServiceViewProps } from './own-service-view.ts';
   import OwnClocks from './OwnClocks.svelte';
   import OwnGossip from './OwnGossip.svelte';
@@ -23,12 +23,12 @@
   };
   const { title, Panel } = $derived(SERVICE_PANELS[watching ?? 'board']);
 
-  /** On /learn, the picture of the class follows below and must be in sight, so the links start folded. */
+  /** The page for learning alone draws the whole class below this view. To keep it in sight, links start folded. */
   const isOnLearnPage = isLearningAlone();
-  /** Derived, so that a new snapshot doesn't undo the student's folding. */
+  /** Folded links keep the board in sight. This is derived, so that a new snapshot doesn't undo a student's click. */
   const areLinksUnfolded = $derived(!isOnLearnPage && watching !== 'board');
   /** Whether the leader's panel shows its own button to unplug this node, so that a second one isn't needed. */
-  const hasPlugButtonBelow = $derived(watching === 'leader' && ownPlugTask(snapshot) !== null);
+  const hasPlugButtonBelow = $derived(watching === 'leader' && ownPlugSuggestion(snapshot) !== null);
 
   const reachableCount = $derived(peers.filter(({ link, verdict }) => link === 'open' && verdict !== 'dead').length);
   const status = $derived.by(() => {
@@ -44,12 +44,12 @@
   });
 </script>
 
-<section class="beside">
+<section class="flex-row">
   <div>
     <h2>{title}</h2>
     <p
       data-testid="own-reach"
-      class="dim"
+      class="muted"
       class:tall={watching === 'board'}
       class:steady={watching !== 'board'}
       role="status"
@@ -65,7 +65,6 @@
 </section>
 {#if Panel}<Panel {snapshot} {actions} />{/if}
 {#if peers.length > 0 && self.state !== 'crashed'}
-  <!-- This starts folded above the board, so that the board's fields are in sight. -->
   <details open={areLinksUnfolded}>
     <summary>My links</summary>
     <OwnLinks {snapshot} {actions} isSmall />
@@ -73,14 +72,14 @@
 {/if}
 
 <style>
-  section.beside {
+  section.flex-row {
     align-items: start;
     justify-content: space-between;
     padding-bottom: 0;
   }
 
   h2 {
-    color: var(--ink);
+    color: var(--text);
     font-size: var(--size-large);
   }
 
@@ -91,7 +90,7 @@
 
   summary {
     align-content: center;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
     font-weight: 600;
     cursor: pointer;
   }

@@ -10,18 +10,18 @@ interface ElectionSentences {
 }
 
 export function electionSentences(snapshot: Pick<StudentSnapshot, 'election' | 'self' | 'peers'>): ElectionSentences {
-  const { election, self, peers } = snapshot;
-  if (election === null || self.state === 'crashed')
+  const { election: raftState, self, peers } = snapshot;
+  if (raftState === null || self.state === 'crashed')
     return { belief: self.state === 'crashed' ? 'I have crashed.' : 'I haven’t heard of an election yet.', vote: '' };
-  const { role, term, votedFor } = election;
+  const { role, term, votedFor } = raftState;
   const candidateName =
     votedFor === self.id ? 'myself' : (peers.find(({ id }) => id === votedFor)?.name ?? 'a node that has left');
   const voteSentence =
     votedFor === null ? `I haven’t voted in term ${term}.` : `I voted for ${candidateName} in term ${term}.`;
   return {
     belief: leaderSentence(snapshot),
-    // A learner is a node without a vote. If it knows a leader, `belief` says that already.
-    vote: role !== 'learner' ? voteSentence : election.leader === null ? 'I have no vote.' : '',
+    // A learner is a node without a vote. If it knows a leader, `belief` already says that it has no vote.
+    vote: role !== 'learner' ? voteSentence : raftState.leader === null ? 'I have no vote.' : '',
   };
 }
 
@@ -29,9 +29,10 @@ type PlugFacts = Pick<StudentSnapshot, 'election' | 'self' | 'imposedFaults' | '
 
 /**
  * Suggests an experiment with this node's plug, which takes it off the network. Null if the student should unplug the
- * leader instead.
+ * leader instead. `imposedFaults.unplugged` means that somebody else has pulled this node's plug, and `mayUnplug` that
+ * this student may pull a classmate's.
  */
-export function ownPlugTask({ election, self, imposedFaults, mayUnplug }: PlugFacts): string | null {
+export function ownPlugSuggestion({ election, self, imposedFaults, mayUnplug }: PlugFacts): string | null {
   if (imposedFaults.unplugged) return 'Wait for your plug. What will your node have missed?';
   if (!self.plugged) return 'Plug yourself in again. What has your node missed?';
   if (election?.role === 'leader') return 'You lead. How long will the class be without a leader?';

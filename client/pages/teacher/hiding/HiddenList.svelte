@@ -13,7 +13,7 @@
   interface Props {
     hidden: Hidden;
     nameOf: (id: NodeId) => string | undefined;
-    actions: Pick<TeacherActions, 'hide'>;
+    actions: Pick<TeacherActions, 'changeHidden'>;
   }
   const { hidden, nameOf, actions }: Props = $props();
   let problem = $state<string | null>(null);
@@ -21,23 +21,21 @@
   const possessiveName = (id: NodeId) => `${nameOf(id) ?? 'Somebody'}’s`;
 
   function maskedHint(text: string): string {
-    const [first = ''] = text;
-    return `‘${first}${masked(text.slice(first.length))}’`;
+    const [firstLetter = ''] = text;
+    return `‘${firstLetter}${masked(text.slice(firstLetter.length))}’`;
   }
 
-  /** An author who is hidden altogether has one row, which stands for their name and all their phrases. */
+  /** An author whose name and words are all hidden gets a single row, so their other entries are left out. */
   const hasVisibleAuthor = ({ by }: { by: NodeId }) => !hidden.authors.includes(by);
   const rows = $derived([
     ...hidden.authors.map((id) => ({ label: `All of ${possessiveName(id)} words`, unhide: showAuthor(id) })),
     ...hidden.names
       .filter(hasVisibleAuthor)
       .map(({ by }) => ({ label: `${possessiveName(by)} name`, unhide: showName(by) })),
-    ...hidden.words
-      .filter(hasVisibleAuthor)
-      .map((phrase) => ({
-        label: `${possessiveName(phrase.by)} ${maskedHint(phrase.text)}`,
-        unhide: showWords([phrase]),
-      })),
+    ...hidden.words.filter(hasVisibleAuthor).map((phrase) => ({
+      label: `${possessiveName(phrase.by)} ${maskedHint(phrase.text)}`,
+      unhide: showWords([phrase]),
+    })),
   ]);
 </script>
 
@@ -46,12 +44,12 @@
     <h2 id="hidden-words">Hidden</h2>
     <ul>
       {#each rows as { label, unhide }, index (index)}
-        <li class="beside">
-          <span class="clip">{label}</span>
+        <li class="flex-row">
+          <span class="truncate">{label}</span>
           <Button
             look="plain"
             aria-label="Show again: {label}"
-            onclick={async () => (problem = await actions.hide(unhide))}>Show again</Button
+            onclick={async () => (problem = await actions.changeHidden(unhide))}>Show again</Button
           >
         </li>
       {/each}

@@ -1,7 +1,15 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Hidden } from '#src/room/hidden.ts';
-  import { hideAuthor, hideName, hideWords, showAuthor, showName, showWords, type Hiding } from '#src/room/hiding.ts';
+  import {
+    hideAuthor,
+    hideName,
+    hideWords,
+    showAuthor,
+    showName,
+    showWords,
+    type HiddenChange,
+  } from '#src/room/hiding.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
   import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
@@ -16,20 +24,21 @@
   interface Props {
     hidden: Hidden;
     nameOf: (id: NodeId) => string | undefined;
-    /** The original writer of words that were erased from the board, if `author` has only restored them. */
-    firstWriterOf: (author: NodeId, words: string) => NodeId | undefined;
-    actions: Pick<TeacherActions, 'hide'>;
-    /** False while clicks in the picture belong to a network tool, such as the one that draws a partition. */
-    takesClicks: boolean;
+    /** The original writer of words that were erased from the shared text board, if `author` has only restored them. */
+    originalWriterOf: (author: NodeId, words: string) => NodeId | undefined;
+    actions: Pick<TeacherActions, 'changeHidden'>;
+    /** False while clicks in the picture of the mesh belong to a tool, such as the one that draws a partition. */
+    opensOnMeshClicks: boolean;
   }
-  const { hidden, nameOf, firstWriterOf, actions, takesClicks }: Props = $props();
+  const { hidden, nameOf, originalWriterOf, actions, opensOnMeshClicks }: Props = $props();
 
   /** The gap between the menu and the words, and between the menu and the window's edge. */
   const GAP_PX = 8;
 
-  /** A pointer that has moved further has dragged something. */
+  /** A pointer that moves further than this between press and release has dragged, not clicked. */
   const MAX_CLICK_PX = 5;
 
+  /** The words or name for which the menu is open. Null while it's closed. */
   let target = $state.raw<{ readonly element: Element; readonly clicked: ClickedWords } | null>(null);
   let menu = $state<HTMLDialogElement>();
   let position = $state.raw({ left: 0, top: 0 });
@@ -41,7 +50,7 @@
 
   async function open(element: Element, pointer?: MouseEvent): Promise<void> {
     const clicked = clickedWords(element, hidden);
-    // A puzzle has fictional names, which belong to no student.
+    // Some names on the page are fictional, and belong to no student.
     if (clicked === null || (clicked.words === null && nameOf(clicked.author) === undefined)) return;
     if (target === null) previousFocus = document.activeElement;
     target = { element, clicked };
@@ -52,7 +61,7 @@
     menu.querySelector('button')?.focus({ preventScroll: true });
   }
 
-  /** The menu's position: below the words if there's room, and otherwise above them. */
+  /** The menu goes below the words if there's room, and otherwise above them. */
   function positionBeside(element: Element, { width, height }: DOMRect, pointer?: MouseEvent) {
     const wordsRect = element.getBoundingClientRect();
     const left = Math.min(pointer ? pointer.clientX - width / 2 : wordsRect.left, innerWidth - width - GAP_PX);
@@ -70,15 +79,15 @@
   }
 
   function onClick(event: MouseEvent): void {
-    // The picture of the class captures the pointer, so only the pointerdown event has the real target. `detail` is 0
+    // The picture of the mesh captures the pointer, so only the pointerdown event has the real target. `detail` is 0
     // for a click from the keyboard, which has no pointerdown.
-    const press = event.detail > 0 ? (lastPointerDown ?? event) : event;
-    if (!(press.target instanceof Element) || event.composedPath().some((each) => each === menu)) return;
-    const isDrag = Math.hypot(event.clientX - press.clientX, event.clientY - press.clientY) > MAX_CLICK_PX;
-    const element = press.target.closest(WORDS_SELECTOR);
-    const isForTool = !takesClicks && element instanceof SVGElement;
+    const pressEvent = event.detail > 0 ? (lastPointerDown ?? event) : event;
+    if (!(pressEvent.target instanceof Element) || event.composedPath().some((each) => each === menu)) return;
+    const isDrag = Math.hypot(event.clientX - pressEvent.clientX, event.clientY - pressEvent.clientY) > MAX_CLICK_PX;
+    const element = pressEvent.target.closest(WORDS_SELECTOR);
+    const isForTool = !opensOnMeshClicks && element instanceof SVGElement;
     if (!element || isDrag || isForTool) return close();
-    // Some words are inside a button, as in the diagram of notes. The click mustn't also press that button.
+    // Some words are inside a button. The click mustn't also press that button.
     if (element.parentElement?.closest('button')) event.stopPropagation();
     void open(element, event.detail > 0 ? event : undefined);
   }
@@ -86,6 +95,7 @@
   /** Opens the menu for the next or the previous visible words. Names come after all other words. */
   function openAdjacent(offset: 1 | -1): void {
     const visible = [...document.querySelectorAll(WORDS_SELECTOR)].filter((each) => each.getClientRects().length > 0);
+    // Only the elements that show a name lack `data-words`.
     const inOrder = [true, false].flatMap((hasWords) =>
       visible.filter((each) => each.hasAttribute('data-words') === hasWords),
     );
@@ -106,8 +116,8 @@
     event.preventDefault();
   }
 
-  async function applyHiding(hiding: Hiding): Promise<void> {
-    problem = await actions.hide(hiding);
+  async function changeHidden(change: HiddenChange): Promise<void> {
+    problem = await actions.changeHidden(change);
     if (problem === null) close();
   }
 
@@ -125,33 +135,33 @@
 />
 
 {#if target}
-  {@const { author, words, phrases } = target.clicked}
+  {@const { author, words, hiddenPhrases } = target.clicked}
   {@const name = nameOrSomebody(author)}
-  {@const firstWriter = words === null ? undefined : firstWriterOf(author, words)}
+  {@const originalWriter = words === null ? undefined : originalWriterOf(author, words)}
   <dialog open aria-label="Who wrote this" bind:this={menu} style:left="{position.left}px" style:top="{position.top}px">
     <p role="status">
       {#if words === null}This is <b>{name}</b>.
-      {:else if firstWriter}<b>{nameOrSomebody(firstWriter)}</b> wrote this, and {name}’s node restored it.
-      {:else}<b>{name}</b> wrote this.<span class="unseen">{target.element.textContent}</span>{/if}
+      {:else if originalWriter}<b>{nameOrSomebody(originalWriter)}</b> wrote this, and {name}’s node restored it.
+      {:else}<b>{name}</b> wrote this.<span class="visually-hidden">{target.element.textContent}</span>{/if}
     </p>
     {#if hidden.authors.includes(author)}
-      <Button onclick={() => applyHiding(showAuthor(author))}>Show all that {name} wrote</Button>
+      <Button onclick={() => changeHidden(showAuthor(author))}>Show all that {name} wrote</Button>
     {:else}
       {#if words === null && hidden.names.some((each) => each.by === author)}
-        <Button onclick={() => applyHiding(showName(author))}>Show the name again</Button>
+        <Button onclick={() => changeHidden(showName(author))}>Show the name again</Button>
       {:else if words === null}
-        <Button onclick={() => applyHiding(hideName(author, name))}>Hide this name</Button>
-      {:else if phrases.length > 0}
-        <Button onclick={() => applyHiding(showWords(phrases))}>Show these words again</Button>
+        <Button onclick={() => changeHidden(hideName(author, name))}>Hide this name</Button>
+      {:else if hiddenPhrases.length > 0}
+        <Button onclick={() => changeHidden(showWords(hiddenPhrases))}>Show these words again</Button>
       {:else}
-        <Button onclick={() => applyHiding(hideWords(author, words))}>Hide these words</Button>
+        <Button onclick={() => changeHidden(hideWords(author, words))}>Hide these words</Button>
       {/if}
-      {#if !firstWriter}
-        <Button onclick={() => applyHiding(hideAuthor(author, nameOf(author)))}>Hide all that {name} writes</Button>
+      {#if !originalWriter}
+        <Button onclick={() => changeHidden(hideAuthor(author, nameOf(author)))}>Hide all that {name} writes</Button>
       {/if}
     {/if}
     {#if problem}<p class="alarm small" role="alert">{problem}</p>{/if}
-    <p class="dim small">← → other words · Esc closes</p>
+    <p class="muted small">← → other words · Esc closes</p>
   </dialog>
 {/if}
 
@@ -166,22 +176,22 @@
     max-width: min(26rem, 100 * var(--vw) - 16px);
     margin: 0;
     padding: var(--gap-3) var(--gap-4);
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius-large);
-    background: var(--raised);
-    color: var(--ink);
+    background: var(--surface-raised);
+    color: var(--text);
   }
 
   [role='status'] {
     font-size: var(--size-large);
   }
 
-  /* Words can be anywhere on the page, also in the picture of the class, whose names otherwise let clicks through. */
-  :global(.staged [data-by]) {
+  /* Words can be anywhere on the page, also in the picture of the mesh, whose names otherwise let clicks through. */
+  :global(.stage-layout [data-by]) {
     cursor: pointer;
   }
 
-  :global(.staged text[data-by][data-by]) {
+  :global(.stage-layout text[data-by][data-by]) {
     pointer-events: auto;
   }
 

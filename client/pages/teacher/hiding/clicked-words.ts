@@ -1,4 +1,4 @@
-import { PLACEHOLDER, type Hidden, type Phrase } from '#src/room/hidden.ts';
+import { PLACEHOLDER, type Hidden, type AuthoredText } from '#src/room/hidden.ts';
 import { parseNodeId, type NodeId } from '#src/node/vocabulary.ts';
 import { hiddenPhrasesIn } from '../../../views/hidden-words.ts';
 
@@ -16,20 +16,20 @@ export interface ClickedWords {
   /** Null if the element shows the author's name. */
   readonly words: string | null;
   /** The entries of the room's list of hidden phrases that match these words. Empty if the words aren't hidden. */
-  readonly phrases: readonly Phrase[];
+  readonly hiddenPhrases: readonly AuthoredText[];
 }
 
 export function clickedWords(element: Pick<Element, 'getAttribute'>, hidden: Hidden): ClickedWords | null {
   const author = parseNodeId(element.getAttribute('data-by') ?? '');
   if (author === undefined) return null;
   const words = element.getAttribute('data-words');
-  if (words === null) return { author, words, phrases: [] };
-  if (words !== PLACEHOLDER) return { author, words, phrases: hiddenPhrasesIn(hidden, author, words) };
+  if (words === null) return { author, words, hiddenPhrases: [] };
+  if (words !== PLACEHOLDER) return { author, words, hiddenPhrases: hiddenPhrasesIn(hidden, author, words) };
   // The element shows a placeholder for hidden words. `data-hidden` lists their indexes in `hidden.words`. Without it,
   // the placeholder may stand for any of its author's phrases.
   const indexes = element.getAttribute('data-hidden')?.split(' ');
-  const phrases = hidden.words.filter(
+  const hiddenPhrases = hidden.words.filter(
     (phrase, index) => phrase.by === author && (indexes?.includes(String(index)) ?? true),
   );
-  return { author, words, phrases };
+  return { author, words, hiddenPhrases };
 }

@@ -11,10 +11,13 @@
   import Question from './Question.svelte';
   import TeamCards from './TeamCards.svelte';
 
-  /** The slide that covers the picture of the mesh during a lab: its question, its teams, or its result. */
+  /**
+   * The slide that covers the picture of the mesh during an activity (a lab, or a question of the teacher's own): its
+   * question, its teams, or its result. A result is explained step by step if the activity has an `unfolding`.
+   */
   interface Props {
     activity: TeacherActivityView;
-    /** Its `detour` says whether the teacher has left the result's steps for the details or for ‘What if?’. */
+    /** Its `detour` is set if the teacher has left the steps for the details, or for a simulated rerun (‘What if?’). */
     cover: Cover;
     classSnapshot: ClassSnapshot;
     /** Opens this lab with other settings. Null in a recording. */
@@ -25,12 +28,13 @@
   const loadTeamBoard = () => import('../../../views/board/TeamBoard.svelte');
 </script>
 
-{#snippet sharedBoards(team: number)}
+<!-- For a lab on the shared text board. `players` has each team's ids, and `focus` the merge algorithms to compare. -->
+{#snippet sharedBoards(teamIndex: number)}
   {#if activity.focus || activity.players.length > 1}
     <LazyComponent
       what="the boards"
       from={loadTeamBoard}
-      props={{ classSnapshot, team: activity.players[team] ?? [], focus: activity.focus }}
+      props={{ classSnapshot, team: activity.players[teamIndex] ?? [], focus: activity.focus }}
     />
   {:else}
     <LazyComponent what="the boards" from={loadBoard} props={{ classSnapshot, edition: null, isLabResult: true }} />
@@ -46,9 +50,9 @@
 {:else}
   <Result
     {activity}
-    roundOf={(team) => classRoundOf(activity, team)}
+    roundOf={(teamIndex) => classRoundOf(activity, teamIndex)}
     picture={activity.usesBoard ? sharedBoards : undefined}
-    bind:asksWhatIf={() => cover.detour === 'what if', (asks) => cover.openDetour(asks ? 'what if' : 'details')}
+    bind:isWhatIfOpen={() => cover.detour === 'what if', (isOpen) => cover.openDetour(isOpen ? 'what if' : 'details')}
   >
     {#if activity.table}
       <details>

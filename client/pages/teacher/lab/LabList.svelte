@@ -7,18 +7,20 @@
   import LessonDownloads from '../saved-lesson/LessonDownloads.svelte';
   import UnplugSwitch from '../network/UnplugSwitch.svelte';
 
-  /** The side panel while no lab is open. It lists the course's labs, and the services that a class can play freely. */
+  /** The side panel while no lab is open. It lists the course's labs, and the services to play with outside a lab. */
   interface Props {
     snapshot: TeacherSnapshot;
     classSnapshot: ClassSnapshot;
     actions: TeacherActions;
     offline: boolean;
+    /** Opens a service, such as gossip, on the projector and the phones. */
     onservice: (name: Service) => void;
+    /** Opens the panel of lesson plans. */
     onplan: () => void;
   }
   const { snapshot, classSnapshot, actions, offline, onservice, onplan }: Props = $props();
 
-  const FREE_PLAY = [
+  const SERVICE_BUTTONS = [
     ['board', 'Open the board'],
     ['gossip', 'Spread a rumour'],
     ['clocks', 'Pass notes'],
@@ -29,6 +31,8 @@
   let problem = $state<string | null>(null);
   const playedLabNames = $derived(new Set(snapshot.rounds.map(({ name }) => name)));
   const nextLab = $derived(LABS.find(({ name }) => !playedLabNames.has(name)) ?? LABS[0]!);
+  /** Whether the class has got a result in the guided exercise on the shared text board, which isn't a lab. */
+  const hasBoardResult = $derived(snapshot.roomState.choices.boardScene?.outcomes.split !== undefined);
   const disabled = $derived(offline || openingLabName !== null);
 
   async function openLab(name: string): Promise<void> {
@@ -40,34 +44,31 @@
 
 <section class="stack" aria-labelledby="today">
   <h2 id="today">What shall we break today?</h2>
-  <p class="dim">
+  <p class="muted">
     Every lab asks first, then breaks something, then shows whether you were right. If too few of you are here,
     simulated students join.
   </p>
-  <p class="beside wrap">
+  <p class="flex-row wrap">
     <Button look="main" {disabled} onclick={() => void openLab(nextLab.name)}
       >{playedLabNames.size > 0 ? 'Go on' : 'Start'} with ‘{nextLab.title}’</Button
     >
     <Button onclick={onplan}>{snapshot.plan ? 'Show the plan' : 'Plan a lesson'}</Button>
   </p>
-  {#if offline}<p data-testid="labs-need-server" class="dim">
+  {#if offline}<p data-testid="labs-need-server" class="muted">
       Labs are loaded from the server, so you can’t open one until it’s back.
     </p>{/if}
   {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
 </section>
 <section class="stack" aria-label="Free play">
-  <p class="dim">Or play freely, while students pull plugs and cut links. The phones follow.</p>
-  <p class="beside wrap">
-    {#each FREE_PLAY as [name, label] (name)}
-      <Button disabled={disabled || snapshot.nodes.length === 0} onclick={() => onservice(name)}>{label}</Button>
+  <p class="muted">Or play freely, while students pull plugs and cut links. The phones follow.</p>
+  <p class="flex-row wrap">
+    {#each SERVICE_BUTTONS as [service, label] (service)}
+      <Button disabled={disabled || snapshot.nodes.length === 0} onclick={() => onservice(service)}>{label}</Button>
     {/each}
   </p>
   <UnplugSwitch {snapshot} {actions} />
 </section>
-{#if snapshot.rounds.length > 0 || snapshot.roomState.choices.boardScene?.outcomes.split}<LessonDownloads
-    {snapshot}
-    {classSnapshot}
-  />{/if}
+{#if snapshot.rounds.length > 0 || hasBoardResult}<LessonDownloads {snapshot} {classSnapshot} />{/if}
 <nav aria-label="Labs">
   {#each CHAPTERS as { title, labs } (title)}
     <h3>{title}</h3>
@@ -90,7 +91,7 @@
     font-size: 1.6rem;
     line-height: 1.15;
     letter-spacing: -0.02em;
-    color: var(--ink);
+    color: var(--text);
   }
 
   section :global(button.main) {
@@ -104,12 +105,12 @@
 
   h3 {
     padding-block: var(--gap-4) var(--gap-1);
-    border-bottom: 1.5px solid var(--ink);
+    border-bottom: 1.5px solid var(--text);
     font-size: var(--size-text);
   }
 
   li {
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   button {
@@ -118,7 +119,7 @@
     align-items: baseline;
     gap: 0 var(--gap-2);
     width: 100%;
-    min-height: max(52px, var(--finger));
+    min-height: max(52px, var(--min-control-size));
     padding: 7px 0;
     text-align: start;
   }
@@ -129,7 +130,7 @@
 
   .teaser {
     flex: 1 0 100%;
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .played {

@@ -27,7 +27,6 @@
   }
   const { activity, actions, offline = false, children }: Props = $props();
 
-  /** The label of the button that goes back from each phase. */
   const BACK_LABELS = {
     answers: 'Ask again',
     play: 'Back to the answers',
@@ -38,9 +37,12 @@
   const request = new ActivityRequest(() => [activity?.round, activity?.phase]);
   const isBusy = $derived(request.isPending);
 
+  /** A question of the teacher's own has no round to play. */
   const isQuestion = $derived(activity.name === OWN_QUESTION);
   /** The students who run their own code in place of the lab's protocol. */
-  const authorNames = $derived(activity.authors.map(({ name }) => name));
+  const codeAuthorNames = $derived(activity.authors.map(({ name }) => name));
+  /** The name of the student whose code all nodes run, if any. */
+  const sharedCodeAuthor = $derived(activity.sharedBy);
   const maxVoteCount = $derived(Math.max(1, ...activity.answers.map(({ count }) => count)));
   const topAnswer = $derived(activity.answers.find(({ count }) => count === maxVoteCount));
   const currentStepIndex = $derived(activity.steps.findIndex(({ isDone }) => !isDone));
@@ -51,9 +53,9 @@
   {#if activity.variant}<p>{activity.variant}</p>{/if}
   {#if activity.phase === 'ask' || activity.phase === 'answers'}
     {#if activity.phase === 'answers'}
-      <p class="dim">Let neighbours argue. Then ask again, or {isQuestion ? 'show the solution' : 'play'}.</p>
+      <p class="muted">Let neighbours argue. Then ask again, or {isQuestion ? 'show the solution' : 'play'}.</p>
     {/if}
-    {#if activity.expectedCount > 0 && activity.quietSimulatedCount > 0}<p class="dim">
+    {#if activity.expectedCount > 0 && activity.quietSimulatedCount > 0}<p class="muted">
         The simulated students keep quiet.
       </p>{/if}
   {:else if activity.phase === 'play'}
@@ -63,25 +65,25 @@
       progress={activity.steps[currentStepIndex]?.progress ?? null}
     />
     {#if activity.isDisturbed}
-      <p data-testid="disturbed" class="dim">You changed the network, so this round won’t count in the plots.</p>
+      <p data-testid="disturbed" class="muted">You changed the network, so this round won’t count in the plots.</p>
     {/if}
-    {#if activity.sharedBy}
-      <p>Everybody plays {activity.sharedBy}’s code.</p>
-    {:else if authorNames.length > 0}
-      <p class="dim">
-        {shortNameList(authorNames)}
-        {authorNames.length === 1 ? 'uses' : 'use'} their own code.
+    {#if sharedCodeAuthor}
+      <p>Everybody plays {sharedCodeAuthor}’s code.</p>
+    {:else if codeAuthorNames.length > 0}
+      <p class="muted">
+        {shortNameList(codeAuthorNames)}
+        {codeAuthorNames.length === 1 ? 'uses' : 'use'} their own code.
       </p>
     {/if}
     {#if topAnswer && topAnswer.count > 0}
-      <p class="dim">{topAnswer.count} of {activity.answeredCount} said ‘{topAnswer.text}’.</p>
+      <p class="muted">{topAnswer.count} of {activity.answeredCount} said ‘{topAnswer.text}’.</p>
     {/if}
   {:else if !isQuestion}
     {#if activity.isDisturbed}
-      <p class="dim">You changed the network or ended this round early, so it isn’t in the plots.</p>
+      <p class="muted">You changed the network or ended this round early, so it isn’t in the plots.</p>
     {/if}
-    {#if activity.sharedBy}
-      <p>You all played {activity.sharedBy}’s code, so this round isn’t in the plots.</p>
+    {#if sharedCodeAuthor}
+      <p>You all played {sharedCodeAuthor}’s code, so this round isn’t in the plots.</p>
       {#if actions}
         <p>
           <Button disabled={isBusy} onclick={() => void request.track(actions.playCodeOf(null))}
@@ -89,9 +91,9 @@
           >
         </p>
       {/if}
-    {:else if authorNames.length > 0}
-      <p data-testid="authors" class="dim">
-        {shortNameList(authorNames)} used their own code, so this round isn’t in the plots.
+    {:else if codeAuthorNames.length > 0}
+      <p data-testid="authors" class="muted">
+        {shortNameList(codeAuthorNames)} used their own code, so this round isn’t in the plots.
       </p>
       {#if actions}
         {#each activity.authors as { id, name } (id)}
@@ -103,18 +105,19 @@
         {/each}
       {/if}
     {/if}
-    <p>{activity.ask}</p>
+    <p>{activity.question}</p>
     {#if activity.answeredCount > 0}
-      <p data-testid="right-answers" class="dim">
+      <p data-testid="right-answers" class="muted">
         {rightAnswerCount(activity.answers)} of {activity.answeredCount} of you were right.
       </p>
     {/if}
     <ul>
       {#each activity.answers as { text, count, isRight } (text)}
-        <li class="beside" class:isRight>
+        <li class="flex-row" class:isRight>
           <span class="sign">{isRight ? '✓' : ''}</span><span>{text}</span>
-          {#if !isRight && text === activity.outcome}<span class="dim small">this round</span>{/if}
-          {#if activity.answeredCount > 0}<span class="dim votes">{count}</span>{/if}
+          <!-- `outcome` is the answer that came true in this round. -->
+          {#if !isRight && text === activity.outcome}<span class="muted small">this round</span>{/if}
+          {#if activity.answeredCount > 0}<span class="muted votes">{count}</span>{/if}
         </li>
       {/each}
     </ul>
@@ -133,7 +136,7 @@
       <table class="ruled" hidden={activity.measures.length === 0}>
         <thead>
           <tr>
-            <th scope="col"><span class="unseen">What was measured</span></th>
+            <th scope="col"><span class="visually-hidden">What was measured</span></th>
             <th scope="col">This class</th>
             <th scope="col">Theory</th>
           </tr>
@@ -178,7 +181,7 @@
     <Button look="plain" disabled={isBusy} onclick={() => void request.track(actions.close())}
       >Close the {isQuestion ? 'question' : 'lab'}</Button
     >
-    {#if offline}<p class="dim small">Once you close this lab, you need the server to open one.</p>{/if}
+    {#if offline}<p class="muted small">Once you close this lab, you need the server to open one.</p>{/if}
     {#if request.problem}<p class="alarm" role="alert">{request.problem}</p>{/if}
   </section>
 {/if}
@@ -215,7 +218,7 @@
   }
 
   thead th {
-    color: var(--ink-2);
+    color: var(--text-muted);
     font-size: var(--size-small);
   }
 

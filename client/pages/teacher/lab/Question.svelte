@@ -3,23 +3,29 @@
   import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import Fitted from '../../../ui/Fitted.svelte';
 
-  /** The slide with the question that the class is asked to predict. After the vote, each answer gets a bar. */
+  /**
+   * The slide with a question whose answer the class predicts: the setup, the question itself, and the answers. After
+   * the vote, each answer gets a bar.
+   */
   const { activity }: { activity: TeacherActivityView } = $props();
 
-  /** Whether to show the solution beside the votes. Only for a teacher's own question, which has no round to show. */
+  /**
+   * A question of the teacher's own isn't played as a lab, so its solution appears here: `outcome` is the right answer
+   * (null if it has none), `result` states it, and `story` explains it.
+   */
   const showsSolution = $derived(activity.name === OWN_QUESTION && activity.phase === 'result');
   const maxVoteCount = $derived(Math.max(1, ...activity.answers.map(({ count }) => count)));
 </script>
 
 <section class="slide" aria-labelledby="question">
-  <Fitted maxPx={27}>
+  <Fitted maxFontPx={27}>
     {#if activity.variant}<p><b>Variant: {activity.variant}</b></p>{/if}
-    <p>{activity.before}</p>
-    <h2 id="question">{activity.ask}</h2>
+    <p>{activity.setup}</p>
+    <h2 id="question">{activity.question}</h2>
     <ol>
       {#each activity.answers as { text, count, isRight }, i (text)}
         <li class:right={showsSolution && isRight} class:wrong={showsSolution && !isRight && activity.outcome !== null}>
-          <span class="letter dim" aria-hidden="true">{showsSolution && isRight ? '✓' : 'ABCDEFGH'[i]}</span>
+          <span class="letter muted" aria-hidden="true">{showsSolution && isRight ? '✓' : 'ABCDEFGH'[i]}</span>
           <span>{text}</span>
           {#if activity.phase !== 'ask'}
             <span class="bar"><span style:width="{(100 * count) / maxVoteCount}%"></span></span>
@@ -42,7 +48,7 @@
     font-size: 1.5em;
     line-height: 1.15;
     letter-spacing: -0.02em;
-    color: var(--ink);
+    color: var(--text);
     font-weight: 700;
   }
 
@@ -52,7 +58,7 @@
     align-items: center;
     gap: var(--gap-3);
     min-height: 2.2em;
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
     line-height: 1.2;
   }
 
@@ -78,11 +84,11 @@
   }
 
   .wrong {
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .wrong .bar span {
-    background: var(--mark);
+    background: var(--border-strong);
   }
 
   .solution {

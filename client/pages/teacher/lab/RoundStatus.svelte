@@ -5,21 +5,24 @@
   import { shortNameList } from '../../../views/words/sentences.ts';
 
   /**
-   * The status line below the stage during a lab: how far the round is, and whom it waits for. A student is ‘asleep’ if
-   * their phone has suspended the tab.
+   * The projector's status line during a lab or a question of the teacher's own: how far it is, and whom it waits for.
+   * A round is one run of the lab. `sleeperNames` are its players whose phones sleep; other sleepers aren't playing.
    */
   interface Props {
     activity: TeacherActivityView;
-    /** Whether the stage shows `TeamCards`, which already give the current step and whom each team waits for. */
-    hasCards?: boolean;
+    /** The teams' cards already give the current step and whom each team waits for. */
+    areTeamCardsShown?: boolean;
   }
-  const { activity, hasCards = false }: Props = $props();
+  const { activity, areTeamCardsShown = false }: Props = $props();
   const { phase, sleeperNames, otherSleeperNames, dropoutNames, startedOverWithout, awaitedNames } = $derived(activity);
 
+  /** The class votes in the phase 'ask', and sees everybody's votes in 'answers'. */
   const isAsking = $derived(phase === 'ask' || phase === 'answers');
   const currentStep = $derived(activity.steps.find(({ isDone }) => !isDone));
-  /** The lab's running measurement, if the class plays as one team: a value and its label. */
-  const liveValue = $derived(activity.cards.length === 1 ? activity.cards[0]!.live : null);
+  /** Each team has a card, so a single card means that the class plays as one team. */
+  const progress = $derived(activity.cards.length === 1 ? activity.cards[0]!.live : null);
+  /** A result is explained in steps. Students who dropped out are only mentioned in the first. */
+  const isPastFirstResultStep = $derived((activity.unfolding?.index ?? 0) > 0);
 
   function answerStatusText(): string {
     if (activity.expectedCount === 0)
@@ -37,9 +40,9 @@
     {#if activity.expectedCount > 0}<p class="count" data-testid="answered">
         <b>{activity.answeredCount}</b> of {activity.expectedCount} answered
       </p>{/if}
-    <p data-testid="missing-answers" class="dim">{answerStatusText()}</p>
+    <p data-testid="missing-answers" class="muted">{answerStatusText()}</p>
     {#if activity.teamCount > 1 && phase === 'answers'}
-      <p class="dim">You play in {activity.teamCount} teams, all at the same time.</p>
+      <p class="muted">You play in {activity.teamCount} teams, all at the same time.</p>
     {/if}
   {:else if activity.name === OWN_QUESTION}
     {#if activity.answeredCount > 0 && activity.outcome !== null}
@@ -49,9 +52,12 @@
     <p role="status"><b>This round can’t finish</b></p>
     <p>Somebody it needs has left, fallen asleep or reloaded their page. Start over with everybody who is here.</p>
   {:else if phase === 'play'}
-    {#if !hasCards}
+    {#if !areTeamCardsShown}
       <p class="count"><b>{currentStep?.label}</b></p>
-      {#if liveValue}<p class="count"><b>{liveValue[0]}</b> {liveValue[1]}</p>{/if}
+      {#if progress}
+        {@const [value, label] = progress}
+        <p class="count"><b>{value}</b> {label}</p>
+      {/if}
       {#if awaitedNames.length > 0}<p>Waiting for {shortNameList(awaitedNames)} to choose.</p>{/if}
     {/if}
     {#if sleeperNames.length > 0}
@@ -61,15 +67,15 @@
       </p>
     {/if}
   {/if}
-  {#if dropoutNames.length > 0 && !isAsking && !activity.unfolding?.index}
-    <p data-testid="dropouts" class="dim">The round went on without {shortNameList(dropoutNames)}.</p>
+  {#if dropoutNames.length > 0 && !isAsking && !isPastFirstResultStep}
+    <p data-testid="dropouts" class="muted">The round went on without {shortNameList(dropoutNames)}.</p>
   {/if}
   {#if phase !== 'result'}
     {#if startedOverWithout.length > 0}
       <p role="status">The round needed {shortNameList(startedOverWithout)}, so it has started over.</p>
     {/if}
     {#if otherSleeperNames.length > 0}
-      <p data-testid="sleepers" class="dim">
+      <p data-testid="sleepers" class="muted">
         Asleep: {shortNameList(otherSleeperNames)}. Wake your phone to {isAsking ? 'take part' : 'play the next round'}.
       </p>
     {/if}

@@ -4,8 +4,8 @@
   import { shortNameList } from '../../../views/words/sentences.ts';
 
   /**
-   * The slide while a large class plays a round. Each team has a card with the lab's running measurement (`live`, a
-   * value and its label) and the players that the team waits for.
+   * The slide while a large class plays a round. Each team has a card with a number that shows its progress (`live`,
+   * a pair of the value and its label) and the players that the team waits for.
    */
   const { activity }: { activity: TeacherActivityView } = $props();
   const { cards } = $derived(activity);
@@ -34,13 +34,13 @@
   <header>
     <h2>{currentStep?.label}</h2>
     {#if !isLarge}
-      <p class="dim">
+      <p class="muted">
         {cards[0]?.live ? `Each number says how many ${cards[0].live[1]}.` : ''}
         {visibleCards.length < cards.length ? `${cards.length - visibleCards.length} more aren’t shown.` : ''}
       </p>
     {/if}
   </header>
-  <Fitted maxPx={isLarge ? 34 : 26}>
+  <Fitted maxFontPx={isLarge ? 34 : 26}>
     <ul style:--columns={Math.min(columnCount, MAX_COLUMNS)}>
       {#each visibleCards as { name, live, awaitedNames, isDone, members } (name)}
         <li class:waits={awaitedNames.length > 0}>
@@ -53,7 +53,7 @@
               {isDone ? '✓ Done with this step' : 'Playing'}
             {/if}
           </p>
-          {#if isLarge}<p class="members dim">{members.join(', ')}</p>{/if}
+          {#if isLarge}<p class="members muted">{members.join(', ')}</p>{/if}
         </li>
       {/each}
     </ul>
@@ -68,7 +68,7 @@
   }
 
   h2 {
-    color: var(--ink);
+    color: var(--text);
     font-size: 2.35rem;
     font-weight: 700;
     line-height: 1.12;
@@ -88,7 +88,7 @@
 
   li {
     padding-top: 0.35em;
-    border-top: 2px solid var(--line);
+    border-top: 2px solid var(--border-subtle);
   }
 
   h3 {
@@ -102,7 +102,7 @@
   }
 
   .state {
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .waits {

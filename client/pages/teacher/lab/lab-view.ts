@@ -3,10 +3,7 @@ import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.
 import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
 import type { Selection } from '../../../views/stage/stage-state.svelte.ts';
 
-/**
- * The props of a view that a lab brings for the projector, in `NAME/ClassView.svelte` beside this file. Such a view
- * also works when its lab isn't open.
- */
+/** The props of a lab's own projector view, `NAME/ClassView.svelte`, which also works while the lab isn't open. */
 export type ClassViewProps = {
   readonly classSnapshot: ClassSnapshot;
   readonly snapshot: TeacherSnapshot;

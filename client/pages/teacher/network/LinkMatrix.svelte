@@ -29,11 +29,13 @@
     lossy: '⌁',
     slow: '⋯',
     garbled: '≈',
+    // In a partial mesh, most pairs of nodes have no link.
     'no neighbours': '',
   };
   const { selection } = $derived(networkTools);
   const nodes = $derived(nodesForTable(classMoment.nodes, selection.nodes));
   const selectedKeys = $derived(new Set(selection.directions.map(directionKey)));
+  /** Each direction's state as its sender reports it (`ends`), or `relayed` if the link goes through the server. */
   const linkStatesByKey = $derived(
     new Map(
       drawnMesh(classMoment).links.flatMap(({ a, b, ends, look }) => [
@@ -52,10 +54,10 @@
         const direction = { from: from.id, to: to.id };
         const rule = networkTools.ruleOf(direction);
         const look = lookOfDirection(rule);
-        const sign = look === 'clear' ? (linkStatesByKey.get(directionKey(direction)) ?? 'no neighbours') : look;
-        const words = look === 'clear' ? sign : ruleWords(rule);
+        const symbolName = look === 'clear' ? (linkStatesByKey.get(directionKey(direction)) ?? 'no neighbours') : look;
+        const words = look === 'clear' ? symbolName : ruleWords(rule);
         const label = `${from.name} to ${to.name}: ${words}`;
-        return { look, sign, words, label, isSelected: selectedKeys.has(directionKey(direction)) };
+        return { look, symbolName, words, label, isSelected: selectedKeys.has(directionKey(direction)) };
       }),
     })),
   );
@@ -79,7 +81,7 @@
 </script>
 
 <section>
-  <p class="tiny dim marks">
+  <p class="tiny muted legend-items">
     <span>Rows send, columns receive. Choose a cell, or a name for all of its ways.</span>
     <span>● open</span> <span>◇ relayed by the server</span> <span>◌ connecting</span>
     <span>– closed</span> <span>× cut</span>
@@ -97,10 +99,10 @@
       cellKind="nodes"
       onchoose={selectCells}
     >
-      {#snippet mark({ look, sign, words }, isRoomy)}
-        <span class={look}>{SYMBOLS[sign]}</span>
+      {#snippet mark({ look, symbolName, words }, isRoomy)}
+        <span class={look}>{SYMBOLS[symbolName]}</span>
         {#if isRoomy && look !== 'clear' && look !== 'cut'}
-          <span class="tiny clip {look}">{words}</span>
+          <span class="tiny truncate {look}">{words}</span>
         {/if}
       {/snippet}
     </Grid>
@@ -108,12 +110,12 @@
 </section>
 
 <style>
-  .clip {
+  .truncate {
     display: block;
   }
 
   .clear {
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .cut,

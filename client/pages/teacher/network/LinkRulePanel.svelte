@@ -22,9 +22,9 @@
     { value: 'normal', name: 'bell' },
     { value: 'long-tailed', name: 'long tail' },
   ] as const;
-  /** The first direction's values. `PendingChanges` only sends changed ones, which then apply to all directions. */
+  /** The form shows the first direction's rule. Only the fields that the teacher changes are set on all directions. */
   const confirmedRule = $derived<LinkFaults>(directions[0] === undefined ? {} : networkTools.ruleOf(directions[0]));
-  const edits = new PendingChanges<LinkFaults>(() => confirmedRule, send);
+  const edits = new PendingChanges<LinkFaults>(() => confirmedRule, sendChanges);
   const rule = $derived(edits.current);
   const onlyDirection = $derived(directions.length === 1 ? directions[0] : undefined);
   const reverse = $derived(onlyDirection === undefined ? null : { from: onlyDirection.to, to: onlyDirection.from });
@@ -39,7 +39,7 @@
     edits.discard();
   });
 
-  function send(changed: LinkFaults): Promise<string | null> {
+  function sendChanges(changed: LinkFaults): Promise<string | null> {
     const rules = directions.map((direction) => ({
       ...withoutUnmetDependencies({ ...networkTools.ruleOf(direction), ...changed }),
       ...direction,
@@ -61,6 +61,7 @@
       void networkTools.sendAndReport([{ do: 'links', rules: [{ ...withoutUnmetDependencies(rule), ...reverse }] }]);
   }
 
+  /** A rule that only names its direction has no faults, and replaces the previous one. */
   function clearRules(): void {
     edits.discard();
     void networkTools.sendAndReport([{ do: 'links', rules: directions.map((direction) => ({ ...direction })) }]);

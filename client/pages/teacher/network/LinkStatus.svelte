@@ -5,7 +5,8 @@
   import { PATH_WORDS } from '../../../views/words/peer-words.ts';
 
   /**
-   * One line about the selected link: the state that each of its two ends reports, its path, and its round-trip time.
+   * One line about the selected link: the states that its ends `a` and `b` report (`fromA`, `fromB`), its path (such as
+   * direct or relayed), and its round-trip time.
    */
   interface Props {
     link: Pick<ObservedLink, 'a' | 'b' | 'fromA' | 'fromB' | 'path' | 'rttMs'>;
@@ -18,7 +19,7 @@
 
 <p class="small">
   <b>{nameOf(link.a)} – {nameOf(link.b)}</b>
-  <span class="dim">
+  <span class="muted">
     {#if endsAgree}
       Both say {stateText(link.fromA)}.
     {:else}

@@ -22,7 +22,7 @@
   );
 </script>
 
-<p class="small dim">
+<p class="small muted">
   Life {node.incarnation}{#if links.length > 0}; by its own account:{/if}
 </p>
 <ul>
@@ -42,8 +42,8 @@
         onblur={() => (pageState.hoveredLinkKey = null)}
         onpointerleave={() => (pageState.hoveredLinkKey = null)}
       >
-        <span class="clip">to {peerName}</span>
-        <span class="dim">
+        <span class="truncate">to {peerName}</span>
+        <span class="muted">
           {(link.a === node.id ? link.fromA : link.fromB) ?? 'nothing said'}{#if link.path !== null},
             {PATH_WORDS[link.path].word}{/if}{#if link.rttMs !== null},
             <span class="mono">{roundedDuration(link.rttMs)}</span>{/if}

@@ -8,12 +8,12 @@
   import type { NodeFaults } from '../../../views/words/rule-words.ts';
   import { PendingChanges } from '../pending-changes.svelte.ts';
   import type { NetworkTools } from './network-tools.svelte.ts';
-  import { cutLinks, directionsTouching } from './network-changes.ts';
+  import { changeToSetCut, directionsTouching } from './network-changes.ts';
   import { CONDITION_FIELDS, CLOCK_JUMP_FIELD, PAUSE_FIELD } from './rule-fields.ts';
 
   /**
-   * Injects faults into the selected nodes. A condition (`NodeFaults`) lasts (unplugged, clock offset, drift, omissions), while a
-   * `NodeOrder` happens once (pause, clock jump, crash, restart).
+   * Injects faults into the selected nodes. A node's condition is its lasting faults: unplugged, clock offset, drift,
+   * omissions. An order, sent as an `act`, happens once: pause, clock jump, crash, restart.
    */
   interface Props {
     nodes: readonly MomentNode[];
@@ -23,9 +23,9 @@
   const { nodes, networkTools, disabled }: Props = $props();
 
   const ids = $derived(nodes.map(({ id }) => id));
-  /** The first node's values. Changes apply to all selected nodes. */
+  /** The first node's condition is shown, but changes apply to all selected nodes. */
   const confirmedCondition = $derived<NodeFaults>(nodes[0]?.condition ?? {});
-  const edits = new PendingChanges<NodeFaults>(() => confirmedCondition, send);
+  const edits = new PendingChanges<NodeFaults>(() => confirmedCondition, sendCondition);
   const directions = $derived(directionsTouching(ids, networkTools.nodeIds));
   const areAllLinksCut = $derived(
     directions.length > 0 && directions.every((direction) => networkTools.ruleOf(direction).cut === true),
@@ -42,7 +42,7 @@
   });
 
   /** Sends undefined values as 0, which clears the fault. */
-  function send(changed: NodeFaults): Promise<string | null> {
+  function sendCondition(changed: NodeFaults): Promise<string | null> {
     const fields = Object.fromEntries(Object.entries(changed).map(([field, value]) => [field, value ?? 0]));
     return networkTools.send(ids.map((id) => ({ do: 'node', condition: { ...fields, id } })));
   }
@@ -80,7 +80,7 @@
   <Button
     {disabled}
     aria-pressed={areAllLinksCut}
-    onclick={() => void networkTools.sendAndReport([cutLinks(directions, networkTools.ruleOf, !areAllLinksCut)])}
+    onclick={() => void networkTools.sendAndReport([changeToSetCut(directions, networkTools.ruleOf, !areAllLinksCut)])}
   >
     {areAllLinksCut ? 'Heal its links' : 'Cut its links'}
   </Button>

@@ -4,13 +4,17 @@
   import PresetPicture from './PresetPicture.svelte';
   import { NEED_HINTS, canApply, type Preset, PRESETS } from './presets.ts';
 
-  /** A menu of ready-made faults, such as a partition or flaky Wi-Fi. The key R finds its button by `data-presets`. */
+  /**
+   * A menu of ready-made faults, such as a partition or flaky Wi-Fi. The page's handler for the key R finds the menu's
+   * button by `data-presets`.
+   */
   interface Props {
     networkTools: NetworkTools;
     offline: boolean;
   }
   const { networkTools, offline }: Props = $props();
   const id = $props.id();
+  /** The nodes and the link that a preset would be applied to. */
   const target = $derived(networkTools.presetTarget);
   let menu = $state<HTMLElement>();
 
@@ -30,7 +34,7 @@
           <PresetPicture id={preset.id} />
           <span>
             <b>{preset.name}</b>
-            <span class="small dim what">{preset.description}</span>
+            <span class="small muted what">{preset.description}</span>
             {#if !isApplicable}<span class="small ask">{NEED_HINTS[preset.needs]}</span>{/if}
           </span>
         </button>
@@ -71,7 +75,7 @@
   }
 
   li button:hover:not(:disabled) {
-    background: var(--sunk);
+    background: var(--surface-sunken);
   }
 
   b,

@@ -42,12 +42,12 @@
   circle,
   path {
     fill: none;
-    stroke: var(--mark);
+    stroke: var(--border-strong);
     stroke-width: 1.5;
   }
 
   .wall {
-    stroke: var(--ink);
+    stroke: var(--text);
     stroke-width: 2;
     stroke-dasharray: 5 4;
   }
@@ -58,7 +58,7 @@
   }
 
   .solid {
-    fill: var(--ink-2);
+    fill: var(--text-muted);
     stroke: none;
   }
 

@@ -13,10 +13,7 @@
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
   import LinkRulePanel from './LinkRulePanel.svelte';
 
-  /**
-   * The side panel for what the teacher has selected: some nodes, one link, or several directions of links (`ways`, a
-   * row or a column of the table of links).
-   */
+  /** The side panel for what the teacher has selected: some nodes, one link, or all links from or to one node. */
   interface Props {
     classSnapshot: ClassSnapshot;
     pageState: TeacherPageState;
@@ -46,7 +43,7 @@
       return { value: from, name: `${nameOf(from)} → ${nameOf(to)}` };
     }),
   );
-  const title = $derived(nodes.length === 1 ? nodes[0]!.name : shortNameList(nodes.map(({ name }) => name)));
+  const nodeNames = $derived(nodes.length === 1 ? nodes[0]!.name : shortNameList(nodes.map(({ name }) => name)));
   /** The selected node as a player of the open lab, whose code is then shown. */
   const player = $derived(
     nodes.length === 1 ? activity?.groups.flat().find(({ id }) => id === nodes[0]!.id) : undefined,
@@ -56,10 +53,10 @@
 
 {#if selected.kind !== 'nothing'}
   <section aria-labelledby="selected">
-    <header class="beside">
+    <header class="flex-row">
       <h2 id="selected">
         {#if selected.kind === 'nodes'}
-          {nodes.length === 1 ? 'Node' : `${nodes.length} nodes`} <b>{title}</b>
+          {nodes.length === 1 ? 'Node' : `${nodes.length} nodes`} <b>{nodeNames}</b>
         {:else if selected.kind === 'directions'}
           {selected.title}
         {:else}
@@ -81,6 +78,7 @@
       {#if nodes.length === 1}
         <div class="more">
           <NodeLinks node={nodes[0]!} {classMoment} {pageState} {nameOf} />
+          <!-- A click on any element with `data-by` opens the menu for hiding that student's words. -->
           <p><Button data-by={nodes[0]!.id}>Hide its name or words…</Button></p>
           <ConfirmButton
             label="Remove"
@@ -108,7 +106,7 @@
   }
 
   h2 b {
-    color: var(--ink);
+    color: var(--text);
   }
 
   .more {
@@ -123,7 +121,7 @@
   }
 
   section :global(:is(.acts, .field, header) button) {
-    min-height: max(28px, var(--finger));
+    min-height: max(28px, var(--min-control-size));
     padding-inline: 8px;
     font-size: var(--size-small);
   }

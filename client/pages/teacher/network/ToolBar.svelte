@@ -4,16 +4,12 @@
   import { type NetworkTools, TOOLS } from './network-tools.svelte.ts';
   import PresetMenu from './PresetMenu.svelte';
 
-  /**
-   * The buttons of the tools that break the network, and a hint for the active one. Wall and lasso draw a partition.
-   */
+  /** The buttons of the tools that break the network, and a hint for the active one. */
   interface Props {
     networkTools: NetworkTools;
     canUndo: boolean;
     offline: boolean;
-    /**
-     * Whether the picture of the mesh is shown. The tools that need a click on a node or a link are hidden without it.
-     */
+    /** Without the picture of the mesh, the tools that need a click on a node or a link are hidden. */
     isMeshShown: boolean;
   }
   const { networkTools, canUndo, offline, isMeshShown }: Props = $props();
@@ -23,12 +19,12 @@
     { value: 'blackhole', name: 'black hole' },
   ] as const;
   const activeTool = $derived(TOOLS.find(({ tool }) => tool === networkTools.tool)!);
-  const isSplitTool = $derived(networkTools.tool === 'wall' || networkTools.tool === 'lasso');
+  const toolDrawsPartition = $derived(networkTools.tool === 'wall' || networkTools.tool === 'lasso');
 </script>
 
-<div class="bar beside wrap tool" role="toolbar" aria-label="Tools">
+<div class="bar flex-row wrap tool" role="toolbar" aria-label="Tools">
   {#if isMeshShown}
-    <div class="group beside wrap">
+    <div class="group flex-row wrap">
       {#each TOOLS as { tool, name, key } (tool)}
         <Button
           aria-pressed={networkTools.tool === tool}
@@ -39,7 +35,7 @@
       {/each}
     </div>
   {/if}
-  <div class="group beside wrap">
+  <div class="group flex-row wrap">
     <PresetMenu {networkTools} {offline} />
     <Button look="plain" title="Undo (Ctrl+Z)" disabled={!canUndo || offline} onclick={() => void networkTools.undo()}
       >Undo</Button
@@ -53,10 +49,10 @@
   </div>
 </div>
 {#if offline}
-  <p class="hint small dim">Until the server is back, you can watch the network, but not change it.</p>
+  <p class="hint small muted">Until the server is back, you can watch the network, but not change it.</p>
 {:else if isMeshShown && activeTool.hint !== ''}
-  <div class="hint small beside wrap">
-    {#if isSplitTool}
+  <div class="hint small flex-row wrap">
+    {#if toolDrawsPartition}
       <Choice
         label="How the sides are parted"
         options={PARTITION_STYLES}
@@ -69,11 +65,11 @@
         >
       {/if}
     {/if}
-    <span class="dim words">{activeTool.hint}</span>
+    <span class="muted words">{activeTool.hint}</span>
   </div>
 {/if}
 <div role="alert">
-  {#if networkTools.problem}<p class="hint alarm small beside wrap">{networkTools.problem}</p>{/if}
+  {#if networkTools.problem}<p class="hint alarm small flex-row wrap">{networkTools.problem}</p>{/if}
 </div>
 
 <style>
@@ -97,7 +93,7 @@
     background: var(--surface);
   }
 
-  /* Fits on one row, even on a laptop with the panel open. */
+  /* The bar fits on one row, even on a laptop with the panel open. */
   @media (min-width: 600px) {
     .bar :global(.plain) {
       padding-inline: var(--gap-3);

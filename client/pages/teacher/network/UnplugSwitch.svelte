@@ -9,12 +9,13 @@
    */
   const { snapshot, actions }: { snapshot: TeacherSnapshot; actions: Pick<TeacherActions, 'change'> } = $props();
 
-  const edits = new PendingChanges<{ studentsMayUnplug: boolean }>(
+  /** The room's `choices` are the options that the teacher sets, and the change `choose` sets some of them. */
+  const pending = new PendingChanges<{ studentsMayUnplug: boolean }>(
     () => ({ studentsMayUnplug: snapshot.roomState.choices.studentsMayUnplug }),
     (choices) => actions.change({ do: 'choose', choices }),
   );
   /** If the server rejects the change, the switch goes back to the confirmed value. */
-  const displayedOptions = $derived(edits.problem === null ? edits.current : snapshot.roomState.choices);
+  const displayedOptions = $derived(pending.problem === null ? pending.current : snapshot.roomState.choices);
 </script>
 
 {#if snapshot.activity === null}
@@ -23,8 +24,8 @@
       on={displayedOptions.studentsMayUnplug}
       label="Students may unplug each other"
       disabled={snapshot.server !== 'connected'}
-      onchange={(studentsMayUnplug) => void edits.set({ studentsMayUnplug })}
+      onchange={(studentsMayUnplug) => void pending.set({ studentsMayUnplug })}
     />
-    {#if edits.problem}<p class="alarm small" role="alert">{edits.problem}</p>{/if}
+    {#if pending.problem}<p class="alarm small" role="alert">{pending.problem}</p>{/if}
   </div>
 {/if}

@@ -10,6 +10,7 @@ import type { LinkDirection } from '../../../views/stage/stage-state.svelte.ts';
 /** Looks up the current rule (latency, loss, cut and so on) of one direction of a link. */
 export type RuleLookup = (direction: LinkDirection) => LinkFaults;
 
+/** `act` carries an order to one node, such as to crash. */
 export type ChangeOrOrder = RoomChange | { readonly do: 'act'; readonly act: NodeOrder };
 
 export type LinksChange = Extract<ChangeOrOrder, { do: 'links' }>;
@@ -35,16 +36,20 @@ export function directionsTouching(ids: readonly NodeId[], allIds: readonly Node
   );
 }
 
-/** The change that adds `rule` to what each of these directions already has. */
-export function applyRule(directions: readonly LinkDirection[], ruleOf: RuleLookup, rule: LinkFaults): LinksChange {
+/** The change that adds the faults in `rule` to those that each direction already has. */
+export function changeToAddRule(
+  directions: readonly LinkDirection[],
+  ruleOf: RuleLookup,
+  rule: LinkFaults,
+): LinksChange {
   return { do: 'links', rules: directions.map((direction) => ({ ...ruleOf(direction), ...rule, ...direction })) };
 }
 
 /** The change that cuts these directions. If `cut` is false, it removes their cuts and black holes instead. */
-export function cutLinks(directions: readonly LinkDirection[], ruleOf: RuleLookup, cut: boolean): LinksChange {
+export function changeToSetCut(directions: readonly LinkDirection[], ruleOf: RuleLookup, cut: boolean): LinksChange {
   const rules = directions.map((direction) => {
-    const { cut: _cut, blackhole: _blackhole, ...rest } = ruleOf(direction);
-    return cut ? { ...ruleOf(direction), cut, ...direction } : { ...rest, ...direction };
+    const { cut: _cut, blackhole: _blackhole, ...otherFaults } = ruleOf(direction);
+    return cut ? { ...ruleOf(direction), cut, ...direction } : { ...otherFaults, ...direction };
   });
   return { do: 'links', rules };
 }

@@ -11,8 +11,8 @@ import { splitByStroke, splitGroups } from '../../../views/mesh/wall.ts';
 import {
   bothDirections,
   sendInOrder,
-  cutLinks,
-  applyRule,
+  changeToSetCut,
+  changeToAddRule,
   type RoomActions,
   type RuleLookup,
   type ChangeOrOrder,
@@ -43,7 +43,7 @@ export const TOOLS = [
 export type Tool = (typeof TOOLS)[number]['tool'];
 type Sides = ReadonlyMap<NodeId, 'one' | 'other'>;
 
-/** How long the tool pauses a node: others suspect it, but don't declare it dead yet. */
+/** During a pause of this length, the others suspect a node, but don't declare it dead yet. */
 const PAUSE_MS = 4_000;
 
 export class NetworkTools implements StageTools {
@@ -52,14 +52,13 @@ export class NetworkTools implements StageTools {
   partitionStyle = $state<PartitionStyle>('cut');
   /** The side that each node would be on, while the teacher prepares a split. */
   sides = $state.raw<Sides | null>(null);
-  /** The line that is being drawn. */
   stroke = $state.raw<readonly Point[]>([]);
   /** Why the latest change has failed. It's shown next to the tools. */
   problem = $state<string | null>(null);
   readonly selection: Selection;
   readonly #roomState: () => VersionedRules;
   readonly #actions: () => RoomActions;
-  /** Called when the server has accepted a wall that the teacher has drawn. */
+  /** Called when the server has accepted a partition that the teacher has drawn. */
   readonly #onSplit: () => void;
 
   /** The ids of all nodes, sorted by the nodes' names. */
@@ -96,7 +95,7 @@ export class NetworkTools implements StageTools {
 
   get presetTarget(): PresetTarget {
     const { nodes, direction } = this.selection;
-    return { ids: this.nodeIds, nodes, direction, ruleOf: this.ruleOf };
+    return { allIds: this.nodeIds, selectedIds: nodes, direction, ruleOf: this.ruleOf };
   }
 
   /** Sends the changes to the server. Returns why one was rejected, or null. The caller has to show that reason. */
@@ -132,9 +131,9 @@ export class NetworkTools implements StageTools {
     const directions = directionsTouching([id], this.nodeIds);
     switch (this.tool) {
       case 'cut':
-        return void this.sendAndReport([cutLinks(directions, this.ruleOf, !this.#areAllCut(directions))]);
+        return void this.sendAndReport([changeToSetCut(directions, this.ruleOf, !this.#areAllCut(directions))]);
       case 'slow':
-        return void this.sendAndReport([applyRule(directions, this.ruleOf, SLOW_RULE)]);
+        return void this.sendAndReport([changeToAddRule(directions, this.ruleOf, SLOW_RULE)]);
       case 'pause':
         return void this.sendAndReport([{ do: 'act', act: { do: 'pause', id, ms: PAUSE_MS } }]);
       default:
@@ -144,14 +143,16 @@ export class NetworkTools implements StageTools {
 
   clickLink(a: NodeId, b: NodeId): void {
     const directions = bothDirections(a, b);
-    if (this.tool === 'cut') void this.sendAndReport([cutLinks(directions, this.ruleOf, !this.#areAllCut(directions))]);
-    else if (this.tool === 'slow') void this.sendAndReport([applyRule(directions, this.ruleOf, SLOW_RULE)]);
+    if (this.tool === 'cut')
+      void this.sendAndReport([changeToSetCut(directions, this.ruleOf, !this.#areAllCut(directions))]);
+    else if (this.tool === 'slow') void this.sendAndReport([changeToAddRule(directions, this.ruleOf, SLOW_RULE)]);
     else this.selection.selectLink({ from: a, to: b });
   }
 
-  /** Previews the partition while the teacher draws. Once the stroke `isFinished`, it asks the server for it. */
+  /** Previews the partition while the teacher draws, and requests it once `isFinished`. `box` is the picture's area. */
   draw(stroke: readonly Point[], nodePositions: ReadonlyMap<string, Point>, box: Box, isFinished: boolean): void {
-    const split = splitByStroke(stroke, nodePositions, box, this.tool === 'lasso');
+    const isLasso = this.tool === 'lasso';
+    const split = splitByStroke(stroke, nodePositions, box, isLasso);
     const firstSideIds = new Set(split?.one);
     this.stroke = stroke;
     this.sides =
@@ -164,7 +165,7 @@ export class NetworkTools implements StageTools {
 
   /** Moves a node to the other side. With the keyboard, `toggleSide` and `split` replace drawing a line. */
   toggleSide(id: NodeId): void {
-    const sides = this.sides ?? new Map(this.nodeIds.map((each) => [each, 'other' as const]));
+    const sides = this.sides ?? new Map(this.nodeIds.map((nodeId) => [nodeId, 'other' as const]));
     this.sides = new Map([...sides, [id, sides.get(id) === 'one' ? 'other' : 'one']]);
   }
 
@@ -185,13 +186,13 @@ export class NetworkTools implements StageTools {
       other,
     }) as NodeId[][];
     const problem = await this.sendAndReport([{ do: 'partition', groups, style: this.partitionStyle }]);
-    // If it was rejected, the teacher can retry without drawing the line again.
+    // If the partition was rejected, the teacher can retry without drawing the line again.
     if (problem !== null && this.sides === null) this.sides = sides;
     if (problem === null) this.#onSplit();
   }
 
   /** Handles a key press on a focused node. Returns false if the key does nothing there. */
-  nodeKey(key: string, id: NodeId): boolean {
+  pressKeyOnNode(key: string, id: NodeId): boolean {
     if (this.tool !== 'wall' && this.tool !== 'lasso') return false;
     if (key === ' ') this.toggleSide(id);
     else if (key === 'Enter') void this.split();
@@ -199,6 +200,7 @@ export class NetworkTools implements StageTools {
     return true;
   }
 
+  /** Goes back to the tool `select` or, if that is active already, clears the selection. */
   cancel(): void {
     if (this.tool !== 'select') this.selectTool('select');
     else this.selection.clear();

@@ -3,7 +3,7 @@ import type { LinkFaults } from '#src/node/network/link-rule.ts';
 import { halves } from '../../../session/teacher/halves.ts';
 import {
   bothDirections,
-  applyRule,
+  changeToAddRule,
   directionsTouching,
   type RuleLookup,
   type ChangeOrOrder,
@@ -14,10 +14,9 @@ import type { LinkDirection } from '../../../views/stage/stage-state.svelte.ts';
 
 /** What a preset is applied to: the class, and what the teacher has selected. */
 export interface PresetTarget {
-  /** All nodes, sorted by name. */
-  readonly ids: readonly NodeId[];
-  /** The selected nodes. */
-  readonly nodes: readonly NodeId[];
+  /** Sorted by the nodes' names. */
+  readonly allIds: readonly NodeId[];
+  readonly selectedIds: readonly NodeId[];
   /** The selected link, in the direction that is being edited. */
   readonly direction: LinkDirection | null;
   readonly ruleOf: RuleLookup;
@@ -35,7 +34,7 @@ export interface Preset {
 export type PresetId =
   'clean-cut' | 'one-way' | 'bridge' | 'minority' | 'flaky' | 'slow' | 'clock-ahead' | 'long-pause';
 
-/** Noticeable in every protocol here, but too little for a node to be declared dead. */
+/** This delay is noticeable in every protocol, but too little for a node to be declared dead. */
 export const SLOW_RULE: LinkFaults = { latencyMs: 200, jitterMs: 50 };
 
 /** Like Wi-Fi in the last row: one frame in seven is lost, in bursts of four, and some are very late. */
@@ -69,7 +68,7 @@ export const PRESETS: readonly Preset[] = [
     name: 'Clean cut',
     description: 'Half of the class on each side; every connection between them is closed.',
     needs: 'nothing',
-    changesFor: ({ ids }) => [{ do: 'partition', groups: halves(ids), style: 'cut' }],
+    changesFor: ({ allIds }) => [{ do: 'partition', groups: halves(allIds), style: 'cut' }],
   },
   {
     id: 'one-way',
@@ -78,7 +77,7 @@ export const PRESETS: readonly Preset[] = [
     needs: 'link',
     changesFor: ({ direction, ruleOf }) => {
       const reverse = { from: direction!.to, to: direction!.from };
-      return [applyRule([reverse], ruleOf, { blackhole: true })];
+      return [changeToAddRule([reverse], ruleOf, { blackhole: true })];
     },
   },
   {
@@ -86,9 +85,9 @@ export const PRESETS: readonly Preset[] = [
     name: 'Bridge',
     description: 'The class is split, and only the selected node sees both sides.',
     needs: 'node',
-    changesFor: ({ ids, nodes }) => {
-      const bridge = nodes[0]!;
-      const sides = halves(ids.filter((id) => id !== bridge));
+    changesFor: ({ allIds, selectedIds }) => {
+      const bridge = selectedIds[0]!;
+      const sides = halves(allIds.filter((id) => id !== bridge));
       const groups = sides.map((side) => [...side, bridge]);
       return [{ do: 'partition', groups, style: 'cut' }];
     },
@@ -98,11 +97,11 @@ export const PRESETS: readonly Preset[] = [
     name: 'Minority with the leader',
     description: 'The selected node keeps one neighbour; all others are on the other side.',
     needs: 'node',
-    changesFor: ({ ids, nodes }) => {
-      const leader = nodes[0]!;
-      const neighbour = nodes[1] ?? ids.find((id) => id !== leader);
+    changesFor: ({ allIds, selectedIds }) => {
+      const leader = selectedIds[0]!;
+      const neighbour = selectedIds[1] ?? allIds.find((id) => id !== leader);
       const minority = neighbour === undefined ? [leader] : [leader, neighbour];
-      const rest = ids.filter((id) => !minority.includes(id));
+      const rest = allIds.filter((id) => !minority.includes(id));
       return [{ do: 'partition', groups: [minority, rest], style: 'cut' }];
     },
   },
@@ -111,7 +110,9 @@ export const PRESETS: readonly Preset[] = [
     name: 'Flaky Wi-Fi',
     description: 'All links of the selected nodes lose frames in bursts, and some come very late.',
     needs: 'nodes',
-    changesFor: ({ ids, nodes, ruleOf }) => [applyRule(directionsTouching(nodes, ids), ruleOf, FLAKY_RULE)],
+    changesFor: ({ allIds, selectedIds, ruleOf }) => [
+      changeToAddRule(directionsTouching(selectedIds, allIds), ruleOf, FLAKY_RULE),
+    ],
   },
   {
     id: 'slow',
@@ -119,7 +120,7 @@ export const PRESETS: readonly Preset[] = [
     description: '20 kB/s before a queue of 200 kB: nothing is lost, everything is late (bufferbloat).',
     needs: 'link',
     changesFor: ({ direction, ruleOf }) => [
-      applyRule(bothDirections(direction!.from, direction!.to), ruleOf, BUFFERBLOAT_RULE),
+      changeToAddRule(bothDirections(direction!.from, direction!.to), ruleOf, BUFFERBLOAT_RULE),
     ],
   },
   {
@@ -127,24 +128,26 @@ export const PRESETS: readonly Preset[] = [
     name: 'Clock 5 s ahead',
     description: 'The time of day of the selected nodes runs five seconds early.',
     needs: 'nodes',
-    changesFor: ({ nodes }) => nodes.map((id) => ({ do: 'node', condition: { id, wallOffsetMs: CLOCK_AHEAD_MS } })),
+    changesFor: ({ selectedIds }) =>
+      selectedIds.map((id) => ({ do: 'node', condition: { id, wallOffsetMs: CLOCK_AHEAD_MS } })),
   },
   {
     id: 'long-pause',
     name: 'Long pause',
     description: 'The selected nodes are paused for 15 s, long enough to be declared dead.',
     needs: 'nodes',
-    changesFor: ({ nodes }) => nodes.map((id) => ({ do: 'act', act: { do: 'pause', id, ms: LONG_PAUSE_MS } })),
+    changesFor: ({ selectedIds }) =>
+      selectedIds.map((id) => ({ do: 'act', act: { do: 'pause', id, ms: LONG_PAUSE_MS } })),
   },
 ];
 
-export function canApply(preset: Preset, { ids, nodes, direction }: PresetTarget): boolean {
+export function canApply(preset: Preset, { allIds, selectedIds, direction }: PresetTarget): boolean {
   switch (preset.needs) {
     case 'nothing':
-      return ids.length > 1;
+      return allIds.length > 1;
     case 'node':
     case 'nodes':
-      return nodes.length > 0;
+      return selectedIds.length > 0;
     case 'link':
       return direction !== null;
   }

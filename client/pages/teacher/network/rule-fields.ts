@@ -11,7 +11,7 @@ import { MAX_PAUSE_MS } from '#src/node/wire/signaling-limits.ts';
 import type { NumberFieldSpec } from '../../../ui/field.ts';
 import type { NodeFaults } from '../../../views/words/rule-words.ts';
 
-/** Describes the number inputs for a link's faults (its `LinkFaults`) and for a node's faults (its `NodeFaults`). */
+/** Describes the number inputs for the faults of a link (its rule) and of a node (its condition). */
 
 type NumericKey<Fields> = {
   [Name in keyof Fields]-?: Fields[Name] extends number | undefined ? Name : never;
@@ -28,7 +28,7 @@ const QUEUE_SIZES_BYTES = [0, 4, 16, 64, 128, 256, 512, 1_024, 4_096].map((kibi)
 const OFFSETS_MS = [100, 500, 1_000, 2_000, 5_000, 30_000, 300_000, 3_600_000];
 const DRIFTS_PPM = [100, 1_000, 5_000, 10_000, 50_000, 100_000];
 
-/** The fields below are built from these templates. A slider's stop of `undefined` means that the fault is off. */
+/** Templates for fields. A value is its displayed number times `scale`, and a stop of `undefined` means ‘off’. */
 const plainField = { unit: '', scale: 1, min: 0, placeholder: '0' };
 const durationField = { ...plainField, unit: 'ms', stops: [undefined, ...DURATIONS_MS] };
 const percentField = { ...plainField, unit: '%', scale: 0.01, stops: [undefined, ...PROBABILITIES], max: 1 };

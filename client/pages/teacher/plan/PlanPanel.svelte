@@ -10,8 +10,8 @@
   import Dialog from '../../../ui/Dialog.svelte';
 
   /**
-   * The side panel for lesson plans: the plans to choose from, or the items (labs, questions and so on) of the one
-   * that's being taught. `view` is null while none is.
+   * The side panel for lesson plans. It lists the items (`steps`: labs, questions and so on) of the plan that's being
+   * taught, or, while `view` is null, the plans to choose from.
    */
   const { view, actions }: { view: PlanView | null; actions: PlanActions } = $props();
 
@@ -19,6 +19,7 @@
   let draft = $state.raw<PlanDraft | null>(null);
   let problem = $state<string | null>(null);
 
+  /** While a plan is being taught, `revise` replaces it and stays at the current item. */
   async function teach(plan: Plan): Promise<void> {
     problem = await (view ? actions.revise(plan) : actions.use(plan));
     draft = null;
@@ -42,25 +43,25 @@
             disabled={view.isBusy}
             onclick={() => void goTo(index)}
           >
-            <span class="dim">{index + 1}</span>
+            <span class="muted">{index + 1}</span>
             <!-- The class may be looking, so a question isn't given away before its turn. -->
-            <span class="clip"
+            <span class="truncate"
               >{'question' in item && index > view.itemIndex
                 ? 'A question of your own'
                 : titleOf(item, CATALOGUE)}</span
             >
-            <span class="small dim"
+            <span class="small muted"
               >{'settings' in item ? 'Variant' : KIND_TITLES[kindOf(item)]}{item.notes ? ' · notes' : ''}</span
             >
           </button>
         </li>
       {/each}
     </ol>
-    <p class="small dim">
+    <p class="small muted">
       Your notes stay closed until you press N. {#if site.hasServer}To read them on your own screen, press ‘Second
         window’ at a step that has some.{/if}
     </p>
-    <p class="beside wrap">
+    <p class="flex-row wrap">
       <Button onclick={() => (draft = new PlanDraft(view.plan))}>Edit</Button>
       <Button look="plain" onclick={() => void actions.use(null)}>Choose another plan</Button>
     </p>
@@ -77,11 +78,11 @@
 <style>
   h2 {
     font-size: var(--size-text);
-    color: var(--ink);
+    color: var(--text);
   }
 
   li {
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   li button {
@@ -90,7 +91,7 @@
     align-items: center;
     gap: var(--gap-2);
     width: 100%;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
     text-align: start;
   }
 

@@ -9,7 +9,7 @@
 
   /**
    * The first and the last slide of a lesson plan: how to join while the class arrives, and what it has done once the
-   * plan is over.
+   * plan is over. A plan is a list of items (`steps`), such as labs, and `itemIndex` is -1 before the first.
    */
   interface Props {
     plan: PlanView;
@@ -27,7 +27,7 @@
   <section class="slide arrival" aria-label="How to join"><HowToJoin {snapshot} {pageState} {title} /></section>
 {:else}
   <section class="slide" aria-labelledby="plan-is-over">
-    <Fitted maxPx={30}>
+    <Fitted maxFontPx={30}>
       <h2 id="plan-is-over">That was ‘{title}’.</h2>
       <ul>
         {#each topics as topic (topic)}<li>{topic}</li>{/each}
@@ -45,13 +45,13 @@
     margin-bottom: 0.6em;
     font-size: 1.5em;
     line-height: 1.15;
-    color: var(--ink);
+    color: var(--text);
     font-weight: 700;
   }
 
   li {
     padding-block: 0.3em;
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
     line-height: 1.2;
   }
 </style>

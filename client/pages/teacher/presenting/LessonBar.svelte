@@ -9,9 +9,8 @@
   import NextButton from './NextButton.svelte';
 
   /**
-   * The bar at the bottom of the page while a lab or a lesson plan runs: the current item, how many students are here,
-   * and the ‘Next’ button. Its other buttons have the class `tool`, so they fade out while the teacher doesn't use
-   * them.
+   * The bar at the bottom of the page while a lab or a lesson plan runs: the plan's current item, the head count and
+   * ‘Next’. The other buttons have the class `tool`, so they fade out while unused, and the bar is then `quiet`.
    */
   interface Props {
     snapshot: TeacherSnapshot;
@@ -24,40 +23,41 @@
     secondWindowUrl: (() => string) | null;
   }
   const { snapshot, actions, pageState, secondWindowUrl }: Props = $props();
-  const { presenter, clicker, areToolsAway } = $derived(pageState);
+  /** The `clicker` carries out ‘Next’ and ‘Back’. A `nextMove` of kind 'step' leads to another item or lab. */
+  const { presenter, clicker, areToolsFadedOut } = $derived(pageState);
   const { activity, plan: taughtPlan, nodes } = $derived(snapshot);
   const item = $derived(currentItemOf(taughtPlan));
   const asleepCount = $derived(nodes.filter(({ state }) => state === 'asleep').length);
   const { showsSpeakerNotes } = $derived(presenter);
 </script>
 
-<section class="bar" class:quiet={areToolsAway} aria-label={taughtPlan ? 'The plan' : 'The lab'}>
+<section class="bar" class:quiet={areToolsFadedOut} aria-label={taughtPlan ? 'The plan' : 'The lab'}>
   {#if showsSpeakerNotes && taughtPlan}<p class="notes">{item?.notes ?? 'This step has no notes.'}</p>{/if}
   {#if clicker.problem}<p class="alarm" role="alert">{clicker.problem}</p>{/if}
   {#if taughtPlan?.isStored === false}<p class="alarm">
       This browser can’t store the plan, so don’t reload this page.
     </p>{/if}
-  <div class="beside line">
-    <p class="where clip" role="status" title={item && titleOf(item, CATALOGUE)}>
+  <div class="flex-row line">
+    <p class="where truncate" role="status" title={item && titleOf(item, CATALOGUE)}>
       {#if taughtPlan && item}
-        <span data-testid="plan-step" class="dim">{taughtPlan.itemIndex + 1} of {taughtPlan.plan.steps.length}</span>
+        <span data-testid="plan-step" class="muted">{taughtPlan.itemIndex + 1} of {taughtPlan.plan.steps.length}</span>
         <b>{titleOf(item, CATALOGUE)}</b>
       {:else if activity}
         <b>{activity.title}</b>
       {:else if taughtPlan}
         <b>{taughtPlan.plan.title}</b>
         {#if taughtPlan.itemIndex >= 0}
-          <span class="dim" data-testid="plan-over">is over.</span>
-        {:else if clicker.next?.kind === 'step'}
-          <span class="dim">· Press Next, → or your clicker. If you are alone, simulated students join.</span>
+          <span class="muted" data-testid="plan-over">is over.</span>
+        {:else if clicker.nextMove?.kind === 'step'}
+          <span class="muted">· Press Next, → or your clicker. If you are alone, simulated students join.</span>
         {/if}
       {/if}
     </p>
     <div class="middle">
-      <p data-testid="present" class="here dim">
+      <p data-testid="present" class="here muted">
         Room {snapshot.code} · {nodes.length - asleepCount} here{asleepCount > 0 ? `, ${asleepCount} asleep` : ''}
       </p>
-      <div class="beside buttons tool">
+      <div class="flex-row buttons tool">
         {#if taughtPlan}<Button
             look="plain"
             onclick={() => (pageState.panel = pageState.panel === 'plan' ? 'lab' : 'plan')}>All steps</Button
@@ -78,7 +78,8 @@
             >{showsSpeakerNotes ? 'Hide notes' : 'Show notes here'}</Button
           >
         {/if}
-        {#if clicker.next?.kind === 'unfold'}
+        <!-- `unfold` reveals the next part of a lab's result. -->
+        {#if clicker.nextMove?.kind === 'unfold'}
           <Button look="plain" title="The whole picture (End)" onclick={() => clicker.skipToEnd()}
             >Skip to the end</Button
           >
@@ -87,7 +88,7 @@
       </div>
     </div>
     <div class="onward">
-      {#if clicker.next}
+      {#if clicker.nextMove}
         <NextButton {clicker} />
       {:else}
         <Button onclick={() => void actions.plan.use(null)}>Put the plan away</Button>
@@ -105,13 +106,13 @@
     grid-template-columns: minmax(0, 1fr);
     gap: var(--gap-1);
     padding: 2px var(--gap-5);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
     background: var(--surface);
   }
 
   .line {
     justify-content: end;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
   }
 
   .where {
@@ -143,14 +144,14 @@
   }
 
   .quiet :is(.where, b) {
-    color: var(--ink-2);
+    color: var(--text-muted);
     font-weight: 400;
   }
 
   .quiet .onward :global(button) {
     border-color: transparent;
     background: none;
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   @media (max-width: 899px) {

@@ -2,12 +2,12 @@
   import Button from '../../../ui/Button.svelte';
   import type { Clicker } from './clicker.svelte.ts';
 
-  /** The ‘Next’ button, which does the same as Page Down on a presentation clicker. Its label says what comes next. */
+  /** The ‘Next’ button, which does the same as Page Down on a presentation clicker. */
   const { clicker }: { clicker: Clicker } = $props();
 
   const label = $derived.by(() => {
     if (clicker.isBusy) return 'One moment…';
-    if (!clicker.wouldEndRound) return `Next: ${clicker.next?.label}`;
+    if (!clicker.wouldEndRound) return `Next: ${clicker.nextMove?.label}`;
     return clicker.isConfirming ? 'Press again to end the round early' : 'The round is running…';
   });
 </script>

@@ -4,7 +4,7 @@ import { type MoveDirection, type Move, moves } from '../../../session/teacher/m
 import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
 import { ActivityRequest } from '../activity-request.svelte.ts';
 
-/** An impatient click mustn't spoil a round, so ending one early takes a second click within this time. */
+/** An impatient click mustn't spoil a lab's round, so ending one early takes a second click within this time. */
 export const CONFIRM_WITHIN_MS: Milliseconds = 3_000;
 
 /**
@@ -14,28 +14,35 @@ export const CONFIRM_WITHIN_MS: Milliseconds = 3_000;
 export const RESULT_GUARD_MS: Milliseconds = 800;
 
 /**
- * Handles ‘Next’ and ‘Back’, from a presentation clicker's keys or from the buttons. `moves()` decides what they do in
- * the lesson. This class sends the move that the page has displayed, and ignores presses that come too soon.
+ * Handles ‘Next’ and ‘Back’, from a presentation clicker's keys or from the buttons. A move is what one of them does
+ * now, such as starting a round, and `moves()` decides it. This class sends the move that the page has displayed, and
+ * ignores presses that come too soon.
  */
 export class Clicker {
   readonly #moves = $derived.by(() => moves(this.#snapshot()));
-  readonly next = $derived(this.#moves.next);
-  readonly back = $derived(this.#moves.back);
-  /** ‘Next’ would end a running round. */
-  readonly wouldEndRound = $derived(this.next?.kind === 'end early');
+  readonly nextMove = $derived(this.#moves.next);
+  readonly backMove = $derived(this.#moves.back);
+  readonly wouldEndRound = $derived(this.nextMove?.kind === 'end early');
   /** ‘Next’ has been pressed once in a running round, and a second press would end the round. */
   isConfirming = $state(false);
   /** The next move needs the server, which can't be reached. */
-  readonly lacksServer = $derived.by(() => this.next?.needsServer === true && this.#snapshot().server !== 'connected');
-  readonly #isInRound = $derived(this.wouldEndRound || this.next?.kind === 'stop waiting');
+  readonly lacksServer = $derived.by(
+    () => this.nextMove?.needsServer === true && this.#snapshot().server !== 'connected',
+  );
+  /** A round is running. With `stop waiting`, ‘Next’ would make the nodes choose for students who are late. */
+  readonly #isInRound = $derived(this.wouldEndRound || this.nextMove?.kind === 'stop waiting');
   /** Stays true for `RESULT_GUARD_MS` after a round has ended. */
   #wasInRound = $state(false);
-  readonly #isMoving = $derived.by(
+  /** A move is still under way, or a round has only just ended. */
+  readonly #mustWait = $derived.by(
     () => this.request.isPending || this.#snapshot().plan?.isBusy === true || (this.#wasInRound && !this.#isInRound),
   );
   /** ‘Next’ is ignored for now. */
-  readonly isBusy = $derived(this.#isMoving || this.#moves.awaitsResult);
-  /** The latest move. Other buttons that move the lesson on share it, so only the latest problem is shown. */
+  readonly isBusy = $derived(this.#mustWait || this.#moves.awaitsResult);
+  /**
+   * The request for the latest move. Other buttons that move the lesson on share it, so only the latest problem is
+   * shown, and only until the lab, the lesson plan or the guided exercise on the board (the scene) moves on.
+   */
   readonly request = new ActivityRequest(() => {
     const { activity, plan, roomState } = this.#snapshot();
     const scene = shownScene(roomState.choices);
@@ -51,12 +58,11 @@ export class Clicker {
     this.#beforeMove = beforeMove;
   }
 
-  /** Why the last move has failed. */
   get problem(): string | null {
     return this.request.problem;
   }
 
-  /** Call it while a component is being set up, because it has effects. */
+  /** Must be called while a component is being set up, because it creates Svelte effects. */
   start(): void {
     $effect(() => {
       if (!this.isConfirming) return;
@@ -74,24 +80,24 @@ export class Clicker {
   }
 
   press(direction: MoveDirection): void {
-    const move = direction === 'next' ? this.#confirmedNext() : this.#isMoving ? null : this.back;
-    if (move !== null) this.#track(this.#actions().move(direction, move));
+    const move = direction === 'next' ? this.#confirmedNext() : this.#mustWait ? null : this.backMove;
+    if (move !== null) this.#trackMove(this.#actions().move(direction, move));
   }
 
   /** A lab's result is revealed step by step. This goes to its last step. */
   skipToEnd(): void {
-    this.#track(this.#actions().activity.unfold(Infinity));
+    this.#trackMove(this.#actions().activity.unfold(Infinity));
   }
 
   /** The next move, or null if this press is ignored or only asks for confirmation. */
   #confirmedNext(): Move | null {
     if (this.isBusy || this.lacksServer) return null;
     this.isConfirming = this.wouldEndRound && !this.isConfirming;
-    return this.isConfirming ? null : this.next;
+    return this.isConfirming ? null : this.nextMove;
   }
 
-  #track(outcome: Promise<string | null>): void {
+  #trackMove(problem: Promise<string | null>): void {
     this.#beforeMove();
-    void this.request.track(outcome);
+    void this.request.track(problem);
   }
 }

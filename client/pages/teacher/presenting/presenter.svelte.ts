@@ -8,13 +8,12 @@ const TOOLS_TIMEOUT_MS: Milliseconds = 5_000;
 export const SECOND_WINDOW_QUERY = '?notes';
 
 /**
- * Decides whether the teacher's tools (all elements with the class `tool`) are visible while a lab or a plan is on the
- * projector. Like a video player's controls, they appear when the pointer moves, and fade out again. They are only ever
+ * Decides whether the teacher's tools (all elements with the class `tool`) are visible while the projector presents a
+ * lesson. Like a video player's controls, they appear when the pointer moves, and fade out again. They are only ever
  * made transparent, so the keyboard and screen readers reach them at any time.
  */
 export class Presenter {
   readonly isSecondWindow = location.search === SECOND_WINDOW_QUERY;
-  /** The teacher has pinned the tools, so they never fade out. */
   areToolsPinned = $state(this.isSecondWindow);
   /** Closed at first, because this page is usually on the projector. */
   showsSpeakerNotes = $state(this.isSecondWindow);
@@ -42,8 +41,8 @@ export class Presenter {
     if (hasMoved && pointerType !== 'touch') this.revealTools(buttons === 0 ? TOOLS_TIMEOUT_MS : null);
   }
 
-  onPointerDown({ pointerType }: PointerEvent, areToolsAway: boolean): void {
-    this.#isBlindTap = pointerType === 'touch' && areToolsAway;
+  onPointerDown({ pointerType }: PointerEvent, areToolsFadedOut: boolean): void {
+    this.#isBlindTap = pointerType === 'touch' && areToolsFadedOut;
   }
 
   /** A finger doesn't hover, so its first tap only brings the tools, and mustn't press one that it couldn't see. */
@@ -54,7 +53,7 @@ export class Presenter {
       event.stopPropagation();
     }
     this.#isBlindTap = false;
-    // `detail` is 0 for a click from the keyboard. That mustn't start the timer, because the tools stay for its user.
+    // `detail` is 0 for a click from the keyboard. That starts no timer, so a keyboard user keeps the tools.
     if (event.detail > 0) this.revealTools();
   }
 

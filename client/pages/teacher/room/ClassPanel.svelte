@@ -13,7 +13,7 @@
   import { countOpenLinks, statusText } from './roster.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
-  /** The side panel ‘Class’: the list of students with their links, the recording, and the room's settings. */
+  /** The side panel ‘Class’: the students and their links, the recording of their events, and the room's settings. */
   interface Props {
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
@@ -43,7 +43,7 @@
     {/if}
   </h2>
   {#if snapshot.nodes.length === 0}
-    <p class="dim">Nobody yet.</p>
+    <p class="muted">Nobody yet.</p>
   {/if}
   <ul>
     {#each snapshot.nodes as node (node.id)}
@@ -52,18 +52,18 @@
       <li class:selected>
         <button
           type="button"
-          class="node beside"
+          class="node flex-row"
           aria-pressed={selected}
           title="{node.name}: {statusText(node)}"
           onclick={(event) => pageState.selection.selectNode(node.id, event.shiftKey)}
         >
           <NodeDisc look={lookOfObserved(node)} />
-          <b class="clip">{node.name}</b>
-          <span class="clip small dim">{statusText(node)}</span>
-          <span class="small mono dim links">
+          <b class="truncate">{node.name}</b>
+          <span class="truncate small muted">{statusText(node)}</span>
+          <span class="small mono muted links">
             {#if peerCount > 0}
               <span aria-hidden="true">{openCount}/{peerCount}</span>
-              <span class="unseen">linked to {openCount} of {peerCount}</span>
+              <span class="visually-hidden">linked to {openCount} of {peerCount}</span>
             {/if}
           </span>
         </button>
@@ -111,7 +111,7 @@
 
   .node {
     width: calc(100% + 16px);
-    min-height: max(32px, var(--finger));
+    min-height: max(32px, var(--min-control-size));
     margin-inline: -8px;
     padding: 2px 8px;
     border-radius: var(--radius);
@@ -120,7 +120,7 @@
 
   .node:hover,
   .selected .node {
-    background: var(--sunk);
+    background: var(--surface-sunken);
   }
 
   b {

@@ -8,7 +8,7 @@
   import { PendingChanges } from '../pending-changes.svelte.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
-  /** The stage while nobody has joined: how to join, and a button that starts simulated students instead. */
+  /** Replaces the mesh while nobody has joined: how to join, and a button that starts simulated students instead. */
   interface Props {
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
@@ -23,18 +23,19 @@
   const areSimulatedStarting = $derived(simulatedChanges.isSaving);
 </script>
 
-<div class="empty beside wrap">
+<div class="empty flex-row wrap">
+  <!-- On a static site, which has no server, only tabs of this browser can join. -->
   {#if site.hasServer}
     <div class="qr"><QrCode text={pageState.joinUrl} label="QR code of {pageState.joinUrl}" /></div>
   {/if}
   <div class="words">
     <h2 data-testid="empty-room">Nobody is here yet.</h2>
     {#if site.hasServer}
-      <p class="dim">Open this link on a second device, or in a second tab:</p>
+      <p class="muted">Open this link on a second device, or in a second tab:</p>
       <p class="mono">
         <a href={site.student(snapshot.code)} target="_blank" rel="noopener">{pageState.joinUrl}</a>
       </p>
-      <p class="code">{snapshot.code}</p>
+      <p class="room-code">{snapshot.code}</p>
       <OtherAddresses
         joinUrls={snapshot.joinUrls}
         joinUrl={pageState.joinUrl}
@@ -44,7 +45,7 @@
       <JoinHere code={snapshot.code} />
     {/if}
     <div class="alone">
-      <p class="dim">Or rehearse with simulated students:</p>
+      <p class="muted">Or rehearse with simulated students:</p>
       <TryItAlone
         label={areSimulatedStarting ? 'They are coming…' : 'Try it alone'}
         disabled={areSimulatedStarting}
@@ -79,12 +80,12 @@
 
   .alone {
     margin-top: var(--gap-4);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   h2 {
     font-size: var(--size-title);
-    color: var(--ink);
+    color: var(--text);
     letter-spacing: -0.02em;
   }
 
@@ -95,10 +96,10 @@
   a {
     display: inline-flex;
     align-items: center;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
   }
 
-  .code {
+  .room-code {
     font-size: 3.5rem;
     line-height: 1.1;
   }

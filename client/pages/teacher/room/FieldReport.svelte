@@ -8,13 +8,13 @@
   }
   const { createReport }: Props = $props();
 
-  // The file's name doesn't have the room's code, because it's meant to be posted in public.
+  // The file is meant to be posted in public, so its name doesn't have the room's code.
   const save = () => saveFile(new Blob([createReport()], { type: 'text/plain;charset=utf-8' }), 'netsplit-report.txt');
 </script>
 
 <section class="stack" aria-labelledby="field-report">
   <h2 id="field-report">Trouble with phones?</h2>
-  <p class="dim">
+  <p class="muted">
     A report lists the class’s browsers, links, sleeps and errors, without names or addresses. Attach it when you tell
     us of a bug.
   </p>

@@ -6,7 +6,10 @@
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
-  /** The room's QR code, address and code, large enough to read and scan from the back row. */
+  /**
+   * The room's QR code, address and code, large enough to read and scan from the back row. On a site without a server,
+   * only tabs of this browser can join, which `JoinHere` offers instead.
+   */
   interface Props {
     snapshot: TeacherSnapshot;
     pageState: TeacherPageState;
@@ -19,15 +22,15 @@
   const joinedCount = $derived(snapshot.nodes.length);
 </script>
 
-<div class="show beside wrap">
+<div class="show flex-row wrap">
   {#if site.hasServer}<div class="qr"><QrCode text={joinUrl} label="QR code of {joinUrl}" /></div>{/if}
   <div class="words">
     {#if title}<h2>{title}</h2>{/if}
     {#if site.hasServer}
-      <p class="dim">Scan this, or open</p>
+      <p class="muted">Scan this, or open</p>
       <p class="mono address">{joinUrl.replace(/^https?:\/\//, '')}</p>
-      <p class="dim">The code is</p>
-      <p class="code">{code}</p>
+      <p class="muted">The code is</p>
+      <p class="room-code">{code}</p>
       <p role="status"><b>{joinedCount}</b> {joinedCount === 1 ? 'has' : 'have'} joined</p>
       <div class="others"><OtherAddresses {joinUrls} {joinUrl} onchoose={(url) => (pageState.joinUrl = url)} /></div>
     {:else}
@@ -59,7 +62,7 @@
     margin-bottom: 0.6em;
     font-size: 1.5em;
     line-height: 1.15;
-    color: var(--ink);
+    color: var(--text);
   }
 
   .address {
@@ -68,7 +71,7 @@
     margin-bottom: 1.2em;
   }
 
-  .code {
+  .room-code {
     font-size: clamp(3rem, 8 * var(--vw), 9rem);
     line-height: 1.05;
   }

@@ -4,7 +4,7 @@
   import Button from '../../../ui/Button.svelte';
   import { formatElapsed } from '../../../views/spacetime/time-axis.ts';
 
-  /** The teacher's page records the events of all nodes, for a replay. This says how much it has, and exports it. */
+  /** Shows how much of the nodes' events the teacher's page has recorded for a replay, and exports the recording. */
   interface Props {
     recording: RecordingView;
     /** Saves the recording as a file. Resolves to null, or to a sentence that says why it failed. */
@@ -14,7 +14,7 @@
   }
   const { recording, onexport, now }: Props = $props();
 
-  let problem = $state<string | null>(null);
+  let exportProblem = $state<string | null>(null);
   let isExporting = $state(false);
   const RESOLUTION_MS = 1_000;
   const durationText = $derived(recording.since === null ? null : formatElapsed(now - recording.since, RESOLUTION_MS));
@@ -27,7 +27,7 @@
 
   async function save(): Promise<void> {
     isExporting = true;
-    problem = await onexport();
+    exportProblem = await onexport();
     isExporting = false;
   }
 </script>
@@ -39,12 +39,12 @@
       The recording has not begun yet.
     {:else}
       <span class="dot" aria-hidden="true">●</span> <span class="mono">{durationText}</span>
-      <span class="dim">{summary}</span>
+      <span class="muted">{summary}</span>
     {/if}
   </p>
   {#if recording.problem !== null}<p class="alarm">{recording.problem}</p>{/if}
-  {#if problem !== null}<p class="alarm" role="alert">{problem}</p>{/if}
-  <p class="beside">
+  {#if exportProblem !== null}<p class="alarm" role="alert">{exportProblem}</p>{/if}
+  <p class="flex-row">
     <Button disabled={isExporting || durationText === null} onclick={() => void save()}>
       {isExporting ? 'Exporting…' : 'Export'}
     </Button>

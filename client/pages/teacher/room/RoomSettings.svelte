@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MAX_CAPACITY, MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
+  import { MAX_ROOM_CAPACITY, MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
   import type { RoomInfo, SettingsUpdate } from '#src/node/wire/signaling-messages.ts';
   import { type SimulatedSettings, MAX_SIMULATED_STUDENTS } from '../../../session/simulated/settings.ts';
   import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
@@ -13,7 +13,7 @@
 
   /**
    * The form for the room's settings. They have three owners, each with its own pending changes: the server's record of
-   * the room, this page's simulated students, and the options in the room state.
+   * the room, this page's simulated students, and the options (`choices`) in the state that all nodes share.
    */
   interface Props {
     room: RoomInfo;
@@ -25,9 +25,9 @@
   }
   const { room, simulatedSettings, inTeams, actions, offline }: Props = $props();
 
-  const settingChanges = new PendingChanges<SettingsUpdate>(
+  const roomChanges = new PendingChanges<SettingsUpdate>(
     () => room,
-    (settings) => actions.setRoom(settings),
+    (settings) => actions.changeSettings(settings),
   );
   const simulatedChanges = new PendingChanges(
     () => simulatedSettings,
@@ -38,10 +38,10 @@
     (choices) => actions.change({ do: 'choose', choices }),
   );
   /** `godView` lets students see the whole mesh, as the teacher does. */
-  const { locked = false, godView = false, capacity } = $derived(settingChanges.current);
-  const problem = $derived(settingChanges.problem ?? simulatedChanges.problem ?? optionChanges.problem);
+  const { locked = false, godView = false, capacity } = $derived(roomChanges.current);
+  const problem = $derived(roomChanges.problem ?? simulatedChanges.problem ?? optionChanges.problem);
   const countField = { unit: 'nodes', scale: 1, stops: [], placeholder: '' };
-  const CAPACITY_FIELD = { ...countField, name: 'capacity', label: 'Room for', min: 1, max: MAX_CAPACITY };
+  const CAPACITY_FIELD = { ...countField, name: 'capacity', label: 'Room for', min: 1, max: MAX_ROOM_CAPACITY };
   const SIMULATED_FIELD = {
     ...countField,
     name: 'here',
@@ -53,22 +53,22 @@
 
 <section aria-labelledby="room">
   <h2 id="room">
-    Room <span role="status">{settingChanges.isSaving || simulatedChanges.isSaving ? '· saving…' : ''}</span>
+    Room <span role="status">{roomChanges.isSaving || simulatedChanges.isSaving ? '· saving…' : ''}</span>
   </h2>
-  <div class="beside">
+  <div class="flex-row">
     Name
     <EditableText
       value={room.name}
       label="the room’s name"
       maxLength={MAX_NAME_LENGTH}
-      onsave={(name) => void settingChanges.set({ name })}
+      onsave={(name) => void roomChanges.set({ name })}
     />
   </div>
   <NumberField
     field={CAPACITY_FIELD}
     value={capacity}
     disabled={offline}
-    onset={(capacity = MAX_CAPACITY) => void settingChanges.set({ capacity: Math.round(capacity) })}
+    onset={(capacity = MAX_ROOM_CAPACITY) => void roomChanges.set({ capacity: Math.round(capacity) })}
   />
   <NumberField
     field={SIMULATED_FIELD}
@@ -77,6 +77,7 @@
     onset={(count = 0) => void simulatedChanges.set({ count, ...(simulatedSettings.count === 0 && { alive: true }) })}
   />
   {#if simulatedChanges.current.count > 0}
+    <!-- If `alive`, simulated students act unprompted. With `habits`, some also come late, fall asleep and so on. -->
     {@const { alive, habits } = simulatedChanges.current}
     <Switch
       on={alive}
@@ -93,13 +94,13 @@
     on={locked}
     label={locked ? 'Locked: nobody new can join' : 'Lock: nobody new can join'}
     disabled={offline}
-    onchange={(locked) => void settingChanges.set({ locked })}
+    onchange={(locked) => void roomChanges.set({ locked })}
   />
   <Switch
     on={godView}
     label={godView ? 'Students may see the room from above' : 'Let students see the room from above'}
     disabled={offline}
-    onchange={(godView) => void settingChanges.set({ godView })}
+    onchange={(godView) => void roomChanges.set({ godView })}
   />
   <Switch
     on={optionChanges.current.inTeams === true}
@@ -121,7 +122,7 @@
     question="Everyone is sent out, and the code {room.code} stops working for good."
     confirm="Yes, end it"
     disabled={offline}
-    onconfirm={() => void actions.end().then((problem) => (settingChanges.problem = problem))}
+    onconfirm={() => void actions.endRoom().then((problem) => (roomChanges.problem = problem))}
   />
   <div role="alert">
     {#if problem}<p class="alarm small">{problem}</p>{/if}
@@ -138,7 +139,7 @@
     font-weight: 400;
   }
 
-  .beside {
+  .flex-row {
     justify-content: space-between;
   }
 

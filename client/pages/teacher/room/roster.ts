@@ -3,7 +3,7 @@ import { LOOK_WORDS } from '../../../views/marks/node-look.ts';
 
 /** What the teacher's list of students says about each node. */
 
-/** How many links each node reports as open, by the node's id. */
+/** How many links each node reports as open, by the node's id. `fromA` is a link's state according to its end `a`. */
 export function countOpenLinks(links: readonly ObservedLink[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   const add = (id: string): void => void counts.set(id, (counts.get(id) ?? 0) + 1);
@@ -14,10 +14,7 @@ export function countOpenLinks(links: readonly ObservedLink[]): ReadonlyMap<stri
   return counts;
 }
 
-/**
- * A node's status in a few words. A line has little room, so a simulated student's habit, such as ‘falls asleep’, takes
- * the place of the normal state `joined`.
- */
+/** A line has little room, so a simulated student's habit, such as ‘falls asleep’, replaces the state `joined`. */
 export function statusText(node: ObservedNode): string {
   const state = stateText(node);
   if (!node.isSimulated) return state;

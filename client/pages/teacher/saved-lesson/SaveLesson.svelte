@@ -26,13 +26,14 @@
   const hasSceneResult = $derived(scene?.outcomes.split !== undefined);
   const sceneImport = $derived(hasSceneResult ? import('./SavedScene.svelte').catch(() => null) : null);
   let SavedScene = $state.raw<typeof import('./SavedScene.svelte').default | null>(null);
-  // A derived value is lazy, so this effect reads both to start the imports.
+  // A derived value is lazy, so this effect reads the two imports to start them.
   $effect(() => void [boardImport, sceneImport]);
 
   /** `renderSavedLesson` is bundled with the page, so a lesson can still be saved when the server has stopped. */
   async function save(): Promise<void> {
     const { code, room, rounds } = snapshot;
     const boardModule = await boardImport;
+    // Engines are the merge algorithms whose results the saved boards compare.
     await boardModule?.loadEngines(rounds);
     SavedBoard = boardModule?.default ?? null;
     SavedScene = (await sceneImport)?.default ?? null;

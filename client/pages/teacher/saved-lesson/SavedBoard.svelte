@@ -2,12 +2,12 @@
   import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
   import { PageEngines } from '../../../views/board/comparison/engines.svelte.ts';
 
-  /** An engine is one way to merge the edits of the shared board, such as last write wins or a CRDT. */
+  /** An engine is one way to merge the edits of the shared text board, such as last write wins or a CRDT. */
   const engines = new PageEngines();
   const DEFAULT_ENGINES = ['lww', 'siblings', 'crdt', 'yjs'] as const;
 
   /** A lab's `focus` names the engines that its result compares. */
-  const enginesOf = ({ focus }: PlayedRound) => focus?.rows.map(({ engine }) => engine) ?? DEFAULT_ENGINES;
+  const enginesOf = ({ focus }: PlayedRound) => focus?.comparedEngines.map(({ engine }) => engine) ?? DEFAULT_ENGINES;
 
   /** Loads the engines that these rounds compare. One that can't be loaded is left out of the saved lesson. */
   export async function loadEngines(rounds: readonly PlayedRound[]): Promise<void> {
@@ -23,17 +23,14 @@
   import { classAuthors } from '../../../views/board/authors.ts';
   import { boardsOf } from '#src/lesson/observer/class-boards.ts';
   import Results from '../../../views/board/comparison/Results.svelte';
-  import { compareRound, editsOfTeam, withPlainOpening } from '../../../views/board/round-board.ts';
+  import { compareRound, editsOfTeam, withoutInitialAuthor } from '../../../views/board/round-board.ts';
 
-  /**
-   * Compares what each engine made of one team's edits in a round, for the saved lesson. It's drawn once, and has
-   * nothing to click.
-   */
+  /** Shows, in a saved lesson, what each engine made of one team's edits in a round. It has nothing to click. */
   const { classSnapshot, round }: { classSnapshot: ClassSnapshot; round: PlayedRound } = $props();
 
   const comparison = $derived.by(() => {
     const { traceIndex, classMoment } = classSnapshot;
-    // Of several teams, the first one in the round's results is shown.
+    // `players` has each team's ids, and `endings` the teams' results. Only the team of the first result is shown.
     const team = round.players[round.endings[0]?.team ?? 0] ?? [];
     const edits = editsOfTeam(boardsOf(traceIndex), team, round.at, classMoment.at);
     if (edits.length === 0) return null;
@@ -41,13 +38,15 @@
       const createEngine = engines.get(name);
       return createEngine ? replayFor(createEngine, name) : [];
     });
-    for (const each of replays) for (const edit of edits) each.add(edit);
-    const orderingEngine = replay(LIGHT_ENGINES.crdt, edits).read().engine;
-    const merged = replays.map((each) => each.read());
-    const roundComparison = compareRound({ edits, opener: team[0]!, focus: round.focus }, merged, orderingEngine, {
+    for (const engineReplay of replays) for (const edit of edits) engineReplay.add(edit);
+    // The other engines' results are lined up against the letters of our own CRDT.
+    const referenceEngine = replay(LIGHT_ENGINES.crdt, edits).read().engine;
+    const merged = replays.map((engineReplay) => engineReplay.read());
+    // The opener makes the edits that set up the board, which are drawn without an author. Folding would shorten texts.
+    const roundComparison = compareRound({ edits, opener: team[0]!, focus: round.focus }, merged, referenceEngine, {
       shouldFold: false,
     });
-    for (const each of replays) each.dispose();
+    for (const engineReplay of replays) engineReplay.dispose();
     return roundComparison;
   });
   const namesById = $derived(new Map(classSnapshot.classMoment.nodes.map(({ id, name }) => [id, name])));
@@ -55,5 +54,10 @@
 </script>
 
 {#if comparison}
-  <Results {comparison} authorOf={withPlainOpening(authorOf)} large={false} labRows={round.focus?.rows} />
+  <Results
+    {comparison}
+    authorOf={withoutInitialAuthor(authorOf)}
+    large={false}
+    labRows={round.focus?.comparedEngines}
+  />
 {/if}

@@ -7,13 +7,16 @@
   import { formatMeasurement } from '../../../views/round/format-measurement.ts';
   import Result from '../../../views/round/Result.svelte';
 
-  /** The content of a saved lesson's HTML file. For each round, it says what was asked, what happened, and why. */
+  /**
+   * The content of a saved lesson's HTML file. For each round, it has the question, the votes, and what happened and
+   * why. A question of the teacher's own has its solution in `result`, and its explanation in `story`.
+   */
   interface Props {
     title: string;
     rounds: readonly PlayedRound[];
     /** Draws a round's merged text boards, if its lab was played on the shared board. */
     boards?: Snippet<[round: PlayedRound]>;
-    /** Draws the results of the board's scene (the exercise ‘Split, write, merge’), if the class has played it. */
+    /** Draws the results of the guided exercise on that board (‘Split, write, merge’), if the class has played it. */
     scene?: Snippet | null;
   }
   const { title, rounds, boards, scene }: Props = $props();
@@ -23,7 +26,7 @@
 
 <header>
   <h1>{title}</h1>
-  <p class="dim">{DATE_FORMAT.format(rounds[0]?.at)} · played with Netsplit</p>
+  <p class="muted">{DATE_FORMAT.format(rounds[0]?.at)} · played with Netsplit</p>
 </header>
 {#if scene}
   <section class="stack">
@@ -34,10 +37,10 @@
 {#each rounds as round (round.round)}
   <section class="stack">
     <h2>{round.title}{round.variant ? ` · ${round.variant}` : ''}</h2>
-    <p class="dim small">
-      {[TIME_FORMAT.format(round.at), ...round.settingTexts.map((each) => each.join(': '))].join(' · ')}
+    <p class="muted small">
+      {[TIME_FORMAT.format(round.at), ...round.settingTexts.map((setting) => setting.join(': '))].join(' · ')}
     </p>
-    <p>{round.before} <b>{round.ask}</b></p>
+    <p>{round.setup} <b>{round.question}</b></p>
     <ul>
       {#each round.answers as { text, count, isRight } (text)}
         <li data-testid="saved-answer-{isRight ? 'right' : 'wrong'}">
@@ -81,12 +84,12 @@
   section {
     margin-top: var(--gap-6);
     padding-top: var(--gap-5);
-    border-top: 2px solid var(--ink);
+    border-top: 2px solid var(--text);
     break-inside: avoid;
   }
 
   h2 {
-    color: var(--ink);
+    color: var(--text);
     font-size: 1.5rem;
   }
 

@@ -12,10 +12,10 @@
    * It covers the steps up to `scene.reached`, the furthest that the class has got to.
    */
   const { scene, nameOf }: { scene: BoardScene; nameOf: (id: NodeId) => string | undefined } = $props();
-  const hidden = getHidden();
+  const wordsHiddenByTeacher = getHidden();
   const pictures = $derived(
     STEPS.slice(0, scene.reached + 1).flatMap(
-      (_, step) => resultPictureOf({ ...scene, step }, sceneWording(hidden(), nameOf)) ?? [],
+      (_, step) => resultPictureOf({ ...scene, step }, sceneWording(wordsHiddenByTeacher(), nameOf)) ?? [],
     ),
   );
 </script>

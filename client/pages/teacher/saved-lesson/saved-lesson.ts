@@ -19,7 +19,7 @@ export async function renderSavedLesson(
   document.body.append(target);
   const component = mount(SavedLesson, { target, context, props });
   await tick();
-  // Pictures are measured in one frame, and drawn in the next.
+  // Charts and diagrams measure their size in one frame, and are drawn in the next.
   for (const _frame of ['laid out', 'drawn']) await new Promise(requestAnimationFrame);
   const titleElement = document.createElement('title');
   titleElement.textContent = props.title;

@@ -5,7 +5,7 @@
 
   /**
    * A button that shows a service (gossip, clocks, leader or board) on the students' phones, or takes it away. It's
-   * hidden during a lab.
+   * hidden during a lab. The room's option `watching` names the service that the phones show.
    */
   const { name, teacher }: { name: Service; teacher: TeacherControls } = $props();
   const { snapshot, pageState } = $derived(teacher);

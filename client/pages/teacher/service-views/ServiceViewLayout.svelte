@@ -11,8 +11,8 @@
   import type { ServiceViewProps } from './service-view.ts';
 
   /**
-   * The layout that the views of all services with a mesh share (gossip, clocks, leader): a headline, the mesh with one
-   * protocol's messages, and `children` beside it.
+   * The layout of the projector's views of gossip, vector clocks and leader election (the services): a headline, the
+   * mesh with one protocol's messages in flight, and `children` beside it.
    */
   interface Props {
     service: Service;
@@ -24,7 +24,7 @@
     protocol: string;
     /** The share of the width that the mesh gets, from 0 to 1. */
     meshShare: number;
-    /** The teacher's settings for this protocol. They're left out in a recording. */
+    /** The teacher's settings for this protocol. They're left out when a recording is replayed. */
     controls?: Snippet | undefined;
     /** Draws the mesh's legend, and is given the count of the animated messages. */
     legend?: Snippet<[FlightCounts | null]>;
@@ -35,8 +35,11 @@
   /** Up to this many nodes, there is room for names that are large enough for the back of the classroom. */
   const MAX_NODES_FOR_LARGE_NAMES = 12;
 
+  /** `teacher` has the teacher's controls, and is null when a recording is replayed. */
   const { classSnapshot, pageState, teacher } = $derived(viewProps);
-  const flightSource = $derived(viewProps.motion && flightsIn(classSnapshot.traceIndex, viewProps.motion, protocol));
+  const flightSource = $derived(
+    viewProps.animationTime && flightsIn(classSnapshot.traceIndex, viewProps.animationTime, protocol),
+  );
 </script>
 
 <div class="watch" style:--columns="minmax(0, {meshShare}fr) minmax(0, {1 - meshShare}fr)">
@@ -51,7 +54,7 @@
           isMeshShown
         />
       </div>
-      <div class="class beside wrap">
+      <div class="class flex-row wrap">
         <UnplugSwitch {snapshot} actions={teacher.actions} />
         <OnPhones name={service} {teacher} />
       </div>
@@ -69,7 +72,7 @@
     />
   </div>
   <div class="own">{@render children()}</div>
-  {#if teacher && controls}<div class="controls tool beside wrap">{@render controls()}</div>{/if}
+  {#if teacher && controls}<div class="controls tool flex-row wrap">{@render controls()}</div>{/if}
 </div>
 
 <style>
@@ -102,7 +105,7 @@
     display: grid;
     align-content: center;
     min-height: 2.24em;
-    color: var(--ink);
+    color: var(--text);
     font-size: clamp(1.3rem, 3.1cqw, 2.7rem);
     font-weight: 700;
     line-height: 1.12;
@@ -134,7 +137,7 @@
     grid-area: controls;
     gap: var(--gap-1) var(--gap-6);
     padding-top: var(--gap-1);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   @media (max-width: 899px) {

@@ -5,14 +5,13 @@ import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts'
 import type { StageState } from '../../../views/stage/stage-state.svelte.ts';
 import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
-/**
- * The props of each service's view, live or in a recording. A service is something that a class plays with outside a
- * lab: gossip, clocks, leader or board.
- */
+/** The props of a view of a service (gossip, clocks, leader or board), which a class plays with outside a lab. */
 export type ServiceViewProps = {
+  /** What the nodes have reported: their states and links at the time shown, and their trace. */
   readonly classSnapshot: ClassSnapshot;
   /** Returns the time at which messages in flight are drawn. Null turns their animation off. */
-  readonly motion: (() => Milliseconds) | null;
+  readonly animationTime: (() => Milliseconds) | null;
+  /** Which nodes, links and events are selected. */
   readonly pageState: StageState;
   /** The open lab or question, if there is one. */
   readonly activity: TeacherActivityView | null;

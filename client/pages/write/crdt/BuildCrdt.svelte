@@ -19,6 +19,7 @@
   const shownHintCounts = $state<Record<number, number>>({});
   const { resultsByStep, problem, isTrying, passedCount, triedCode, isResultStale } = $derived(workbench);
   const step = $derived(CRDT_STEPS[stepNumber - 1]!);
+  /** Its `finding` is null if the step passed, and otherwise the mistake, which `says` puts into words. */
   const result = $derived(resultsByStep.get(stepNumber));
   const hints = $derived(step.hints.slice(0, shownHintCounts[stepNumber] ?? 0));
 
@@ -37,16 +38,17 @@
     markProblemLine();
   }
 
+  /** An open step hasn't been checked in the latest attempt. */
   const stepStateOf = (number: number) =>
     !resultsByStep.has(number) ? 'open' : resultsByStep.get(number)!.finding ? 'broken' : 'passed';
-  const SIGNS = { passed: '✓', broken: '✗', open: '' };
+  const STEP_SIGNS = { passed: '✓', broken: '✗', open: '' };
 </script>
 
 {#snippet status()}
   <p
     data-testid="passed-steps"
     role="status"
-    class={passedCount === CRDT_STEPS.length && !isResultStale ? 'good' : 'dim'}
+    class={passedCount === CRDT_STEPS.length && !isResultStale ? 'good' : 'muted'}
   >
     {#if isTrying}Playing stories…
     {:else if isResultStale}You have changed the code since.
@@ -66,7 +68,7 @@
     {#each CRDT_STEPS as { title }, index (title)}
       {@const state = stepStateOf(index + 1)}
       <button type="button" aria-pressed={stepNumber === index + 1} onclick={() => showStep(index + 1)}>
-        <b class={{ good: state === 'passed', alarm: state === 'broken' }}>{SIGNS[state] || index + 1}</b>
+        <b class={{ good: state === 'passed', alarm: state === 'broken' }}>{STEP_SIGNS[state] || index + 1}</b>
         {title}
         {#if state === 'open' && workbench.stepsEverPassed.has(index + 1)}<span class="small">(passed before)</span
           >{/if}
@@ -90,10 +92,10 @@
       <p><Button onclick={() => showStep(stepNumber + 1)}>Go on to step {stepNumber + 1}</Button></p>
     {/if}
   {:else if step.requiredStep !== undefined && triedCode !== null && !isTrying}
-    <p class="dim">This step is checked once step {step.requiredStep} is passed.</p>
+    <p class="muted">This step is checked once step {step.requiredStep} is passed.</p>
   {/if}
 
-  <!-- Hints stay when a step is passed, because they may describe a smaller state than the student's. -->
+  <!-- Hints stay after a step is passed, because they may lead to a simpler solution than the student's. -->
   <section class="stack" aria-label="Hints">
     {#each hints as hint, nth (hint)}<p><b>Hint {nth + 1}.</b> <WithCode text={hint} /></p>{/each}
     {#if hints.length < step.hints.length}
@@ -152,19 +154,19 @@
   }
 
   .steps button {
-    min-height: max(36px, var(--finger));
+    min-height: max(36px, var(--min-control-size));
     border-bottom: 2px solid transparent;
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .steps [aria-pressed='true'] {
     border-bottom-color: var(--accent);
-    color: var(--ink);
+    color: var(--text);
   }
 
   .ruled {
     padding-top: var(--gap-3);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   h3 {

@@ -12,9 +12,10 @@
 
   /**
    * Shows a run that breaks a student's CRDT: its events with every state, the nodes' final values, and the broken law.
-   * The values are drawn as rows of the table in which the shared board compares its merge engines.
+   * The values are drawn by `Results`, a table that elsewhere compares merge algorithms, and here only has `rows`.
    */
   const { type, finding }: { type: CrdtType; finding: CrdtFinding } = $props();
+  /** `results` are the wrong nodes' final values, and `evidence` is a sentence about the calls that show the bug. */
   const { events, results, law, evidence, isShortest } = $derived(finding);
   const kind = $derived(FIELD_KIND_BY_TYPE[type]);
 
@@ -26,7 +27,8 @@
     results.map(({ node, result }): ResultRow => {
       const row = crdtRow(`${NODE_NAMES[node]} shows`, kind, result, authorOf);
       if (row.isHarmful) return row;
-      // Nothing is missing or doubled, so the trouble is the order, or that another node shows something else.
+      // The row would look like a success (`isKept`), because no edit is missing or doubled. So the trouble is the
+      // order, or that another node shows something else. `word` is the verdict's label.
       return {
         ...row,
         verdict: results.length > 1 ? 'diverged' : 'wrong',
@@ -41,15 +43,15 @@
 
 <div class="stack">
   {#if events.length > 0}
-    <p class="small dim">{isShortest ? 'The shortest story that shows it:' : 'A story that shows it:'}</p>
+    <p class="small muted">{isShortest ? 'The shortest story that shows it:' : 'A story that shows it:'}</p>
     <ol aria-label="The story">
-      {#each events as { says, nodes }, nth (nth)}
+      {#each events as { says: description, nodes }, nth (nth)}
         <li>
-          <span class="numbered" aria-hidden="true">{nth + 1}</span>
+          <span class="number-badge" aria-hidden="true">{nth + 1}</span>
           <div>
-            <p>{says}</p>
+            <p>{description}</p>
             {#each nodes as { node, shows, state } (node)}
-              <p class="small dim">
+              <p class="small muted">
                 <b style:color={AUTHORS[node]?.colour}>{NODE_NAMES[node]}</b> shows {shows}, and its state is
                 <code class="mono">{state}</code>
               </p>
@@ -68,7 +70,7 @@
     />
   {/if}
   {#if law}<p data-testid="broken-law"><b>This broke the law ‘{law}’.</b> <WithCode text={LAWS[law]} /> {evidence}</p>
-  {:else if evidence}<p class="small dim">{evidence}</p>{/if}
+  {:else if evidence}<p class="small muted">{evidence}</p>{/if}
 </div>
 
 <style>
@@ -84,6 +86,6 @@
   }
 
   code {
-    color: var(--ink);
+    color: var(--text);
   }
 </style>

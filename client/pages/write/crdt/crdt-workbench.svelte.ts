@@ -7,7 +7,7 @@ import { ProjectWorkbench } from '../project-workbench.svelte.ts';
 
 /** The state of the page ‘Build a CRDT’: the student's code, and how it has fared in each step. */
 export class CrdtWorkbench extends ProjectWorkbench {
-  /** By the step's number. A step that hasn't been checked is missing. */
+  /** The checked steps, by number. A `finding` is the mistake that was found, or null if the step passed. */
   resultsByStep = $state.raw<ReadonlyMap<number, CheckedStep>>(new Map());
 
   constructor() {
@@ -18,7 +18,7 @@ export class CrdtWorkbench extends ProjectWorkbench {
     return [...this.resultsByStep.values()].filter(({ finding }) => finding === null).length;
   }
 
-  get firstFinding() {
+  get firstFailure() {
     const findings = [...this.resultsByStep].flatMap(([step, { finding }]) => (finding ? { ...finding, step } : []));
     return findings[0] ?? null;
   }

@@ -7,8 +7,8 @@
   import Reference from './Reference.svelte';
 
   /**
-   * The layout of a page for writing code: the editor in one half, and the reference of types and the test results
-   * (`children`) in the other.
+   * The layout of a page for writing code: the editor in one half, and in the other the reference of types (the
+   * ‘contract’) and the test results (`children`).
    */
   interface Props {
     subtitle: string;
@@ -35,7 +35,7 @@
         <Reference {help} />
       </Boundary>
     </div>
-    <section class="found" aria-label="What happened">
+    <section class="test-results" aria-label="What happened">
       <div class="bar">{@render actions()}</div>
       <Boundary what="what happened">
         {@render children()}
@@ -58,7 +58,7 @@
   }
 
   .contract {
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   .writing {
@@ -66,7 +66,7 @@
     grid-row: span 2;
     grid-template-rows: auto minmax(0, 1fr);
     min-height: 0;
-    border-right: 1px solid var(--line);
+    border-right: 1px solid var(--border-subtle);
   }
 
   .bar {
@@ -80,7 +80,7 @@
   .writing .bar {
     justify-content: space-between;
     padding-inline: var(--gap-4);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   .editor {
@@ -88,7 +88,7 @@
     overflow: hidden;
   }
 
-  .found {
+  .test-results {
     display: flex;
     flex-direction: column;
     gap: var(--gap-3);
@@ -96,22 +96,22 @@
     overflow: auto;
   }
 
-  .found :global(h2) {
+  .test-results :global(h2) {
     font-size: 1.5rem;
     font-weight: 700;
     line-height: 1.2;
     letter-spacing: -0.01em;
   }
 
-  .found :global(.alarm) {
+  .test-results :global(.alarm) {
     color: var(--alarm);
   }
 
-  .found :global(.good) {
+  .test-results :global(.good) {
     color: var(--good);
   }
 
-  .found :global(.story) {
+  .test-results :global(.story) {
     flex: none;
   }
 
@@ -127,7 +127,7 @@
     .writing {
       grid-row: auto;
       border-right: 0;
-      border-bottom: 1px solid var(--line);
+      border-bottom: 1px solid var(--border-subtle);
     }
   }
 </style>

@@ -3,9 +3,7 @@
   import type { EditorHelp } from './editor-help.ts';
   import WithCode from '../WithCode.svelte';
 
-  /**
-   * A reference beside the editor, with the types that the student's code can use. It's only computed while it's open.
-   */
+  /** A reference beside the editor, with the types that the student's code can use. It's only computed when open. */
   const { help }: { help: EditorHelp } = $props();
   let open = $state(false);
 </script>
@@ -48,7 +46,7 @@
   }
 
   h3 {
-    color: var(--ink);
+    color: var(--text);
     font-size: var(--size-text);
     font-weight: 700;
     text-wrap: wrap;
@@ -72,6 +70,6 @@
 
   p,
   dd {
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 </style>

@@ -10,9 +10,9 @@ import type { EditorHelp } from './editor-help.ts';
 const HOST_CHAIN_PATTERN = /(?:^|[^\w$.#]|\.\.\.)(?:this\.#?)?host((?:\s*[?!]?\.[\w$]+)*)\s*[?!]?\.([\w$]*)$/;
 
 /** How far back from the cursor to look for a chain such as `host.tree.`. */
-const MAX_CHAIN_LETTERS = 200;
+const MAX_CHAIN_LENGTH = 200;
 
-const NON_CODE_NODES = ['LineComment', 'BlockComment', 'String', 'TemplateString'];
+const COMMENT_AND_STRING_NODES = ['LineComment', 'BlockComment', 'String', 'TemplateString'];
 
 /**
  * A CodeMirror source that completes the members of `host`, through which a student's code reaches its node.
@@ -21,8 +21,8 @@ const NON_CODE_NODES = ['LineComment', 'BlockComment', 'String', 'TemplateString
 export const hostCompletion =
   (hostMembers: EditorHelp['hostMembers']): CompletionSource =>
   ({ state, pos }) => {
-    if (NON_CODE_NODES.includes(syntaxTree(state).resolveInner(pos, -1).name)) return null;
-    const [, chain, prefix] = HOST_CHAIN_PATTERN.exec(state.sliceDoc(Math.max(0, pos - MAX_CHAIN_LETTERS), pos)) ?? [];
+    if (COMMENT_AND_STRING_NODES.includes(syntaxTree(state).resolveInner(pos, -1).name)) return null;
+    const [, chain, prefix] = HOST_CHAIN_PATTERN.exec(state.sliceDoc(Math.max(0, pos - MAX_CHAIN_LENGTH), pos)) ?? [];
     if (chain === undefined || prefix === undefined) return null;
     const options = hostMembers(chain.match(/[\w$]+/g) ?? []).map(completionOf);
     return { from: pos - prefix.length, options, validFor: /^[\w$]*$/ };

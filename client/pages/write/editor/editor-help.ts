@@ -20,10 +20,10 @@ export interface EditorHelp {
 
 export function raftHelp(): EditorHelp {
   const declarations = new TypeDeclarations([raftText]);
-  const names = new Set(['Host', 'Player', 'Messages', ...declarations.names]);
+  const namesByImportance = new Set(['Host', 'Player', 'Messages', ...declarations.names]);
   return {
     hostMembers: (path) => declarations.membersAt('Host', path),
-    reference: () => [...names].flatMap((name) => declarations.describe(name) ?? []),
+    reference: () => [...namesByImportance].flatMap((name) => declarations.describe(name) ?? []),
   };
 }
 
@@ -36,7 +36,7 @@ export function crdtHelp(): EditorHelp {
   };
 }
 
-/** @param protocolSources the current text of the protocol's files, which declare its settings and its services */
+/** @param protocolSources the current text of the protocol's files, which declare its types in `LabTypes` */
 export function labHelp(protocolSources: () => readonly string[]): EditorHelp {
   const labKitTypes = new TypeDeclarations([boardText, treeText, modelsText, servicesText, labText]);
   const hostMembers = (path: readonly string[]) =>
@@ -44,6 +44,7 @@ export function labHelp(protocolSources: () => readonly string[]): EditorHelp {
   const reference = () => {
     const members = hostMembers([]);
     const host = { ...labKitTypes.describe('LabHost')!, signature: 'host: LabHost<LabTypes>', members };
+    // A service is a member of `host` that has members of its own, such as `host.tree`.
     const serviceDocs = members
       .map(({ name }) => ({ name, signature: `host.${name}`, doc: '', members: hostMembers([name]) }))
       .filter(({ members: serviceMembers }) => serviceMembers.length > 0);

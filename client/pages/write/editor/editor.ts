@@ -21,7 +21,7 @@ import type { EditorHelp } from './editor-help.ts';
 /** The code editor: CodeMirror in a shadow root, where the page's Content-Security-Policy allows its styles. */
 
 const colours = HighlightStyle.define([
-  { tag: tags.comment, color: 'var(--ink-2)', fontStyle: 'italic' },
+  { tag: tags.comment, color: 'var(--text-muted)', fontStyle: 'italic' },
   { tag: [tags.keyword, tags.bool, tags.null], color: 'var(--hue-pink)' },
   { tag: [tags.string, tags.number], color: 'var(--hue-green)' },
   { tag: [tags.typeName, tags.className], color: 'var(--hue-amber)' },
@@ -29,23 +29,27 @@ const colours = HighlightStyle.define([
 ]);
 
 const theme = EditorView.theme({
-  '&': { height: '100%', color: 'var(--ink)', background: 'var(--raised)', fontSize: '0.9375rem' },
+  '&': { height: '100%', color: 'var(--text)', background: 'var(--surface-raised)', fontSize: '0.9375rem' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '1.55' },
-  '.cm-gutters': { background: 'none', color: 'var(--ink-2)', border: 'none' },
-  '.cm-activeLine': { background: 'var(--sunk)' },
-  '.cm-cursor': { borderLeftColor: 'var(--ink)', borderLeftWidth: '2px' },
+  '.cm-gutters': { background: 'none', color: 'var(--text-muted)', border: 'none' },
+  '.cm-activeLine': { background: 'var(--surface-sunken)' },
+  '.cm-cursor': { borderLeftColor: 'var(--text)', borderLeftWidth: '2px' },
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
     background: 'var(--selection)',
   },
-  '.cm-lit': {
+  '.cm-highlightedLine': {
     background: 'color-mix(in srgb, var(--accent) 22%, transparent)',
     boxShadow: 'inset 3px 0 var(--accent)',
   },
-  '.cm-tooltip': { background: 'var(--raised)', color: 'var(--ink)', border: '1px solid var(--mark)' },
+  '.cm-tooltip': {
+    background: 'var(--surface-raised)',
+    color: 'var(--text)',
+    border: '1px solid var(--border-strong)',
+  },
   '.cm-tooltip.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--font-mono)', maxWidth: 'min(24rem, 80vw)' },
-  '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: 'max(2px, var(--finger) / 5) 8px' },
-  '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--ink)', color: 'var(--surface)' },
+  '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: 'max(2px, var(--min-control-size) / 5) 8px' },
+  '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--text)', color: 'var(--surface)' },
   '.cm-completionLabel': { fontWeight: '700' },
   '.cm-completionDetail': { marginLeft: '0', fontStyle: 'normal' },
   '.cm-tooltip.cm-completionInfo': { padding: '8px 12px', whiteSpace: 'normal' },
@@ -63,15 +67,15 @@ const theme = EditorView.theme({
 });
 
 /** Highlights the line with this number, or none. */
-const highlightLine = StateEffect.define<number | null>();
-const highlightedLine = StateField.define({
+const setHighlight = StateEffect.define<number | null>();
+const highlightField = StateField.define({
   create: () => Decoration.none,
   update: (marks, { effects, changes, state }) => {
     for (const effect of effects)
-      if (effect.is(highlightLine))
+      if (effect.is(setHighlight))
         return effect.value === null
           ? Decoration.none
-          : Decoration.set(Decoration.line({ class: 'cm-lit' }).range(state.doc.line(effect.value).from));
+          : Decoration.set(Decoration.line({ class: 'cm-highlightedLine' }).range(state.doc.line(effect.value).from));
     return marks.map(changes);
   },
   provide: (field) => EditorView.decorations.from(field),
@@ -83,7 +87,10 @@ export class Editor {
   readonly #onChange: (text: string) => void;
   readonly #onTry: () => void;
 
-  /** @param onTry called when the student presses Ctrl+Enter to test the code */
+  /**
+   * @param help gives the completions for `host`, through which a student's code reaches its node
+   * @param onTry called when the student presses Ctrl+Enter to test the code
+   */
   constructor(container: HTMLElement, help: EditorHelp, onChange: (text: string) => void, onTry: () => void) {
     const root = container.shadowRoot ?? container.attachShadow({ mode: 'open' });
     this.#help = help;
@@ -93,9 +100,7 @@ export class Editor {
     copyBlockedStyles(root);
   }
 
-  /**
-   * Shows `text`, and scrolls to `position`. A different text starts a new undo history. `label` is for screen readers.
-   */
+  /** Shows `text` and scrolls to `position`. Another text starts a new undo history. `label` is for screen readers. */
   open(text: string, label: string, position: number): void {
     if (text !== this.#view.state.doc.toString()) this.#view.setState(this.#stateOf(text));
     const effects = EditorView.scrollIntoView(position, { y: 'start' });
@@ -110,7 +115,7 @@ export class Editor {
     const problems =
       docLine && message !== null ? [{ from: docLine.from, to: docLine.to, severity: 'error' as const, message }] : [];
     this.#view.dispatch(setDiagnostics(state, problems));
-    const effects: StateEffect<unknown>[] = [highlightLine.of(docLine && message === null ? docLine.number : null)];
+    const effects: StateEffect<unknown>[] = [setHighlight.of(docLine && message === null ? docLine.number : null)];
     if (docLine) effects.push(EditorView.scrollIntoView(docLine.from, { y: 'center' }));
     this.#view.dispatch({ effects });
   }
@@ -127,7 +132,7 @@ export class Editor {
     return EditorState.create({
       doc,
       extensions: [
-        // Tab takes a completion if one is offered, and otherwise indents. After Escape, it leaves the editor.
+        // Tab takes a completion if one is offered, and otherwise indents. After Escape, Tab leaves the editor.
         keymap.of([
           { key: 'Mod-Enter', run: tryCode },
           { key: 'Tab', run: acceptCompletion },
@@ -140,7 +145,7 @@ export class Editor {
         drawSelection(),
         highlightActiveLine(),
         lintGutter(),
-        highlightedLine,
+        highlightField,
         indentOnInput(),
         bracketMatching(),
         javascript({ typescript: true }),

@@ -36,10 +36,10 @@ export class ProjectEditor {
       if (code !== undefined) this.replaceCode(code);
       return workbench.code;
     };
-    // The console's interface fixes these names.
+    // How many steps have passed, what went wrong in the first that failed, and any error that stopped the whole file.
     const verdict = () => ({
       passed: workbench.passedCount,
-      broken: workbench.firstFinding,
+      broken: workbench.firstFailure,
       problem: workbench.problem,
     });
     Object.assign(window, { netsplit: { write: { source, try: () => this.tryCode().then(verdict) } } });
@@ -57,6 +57,7 @@ export class ProjectEditor {
     this.#onAttemptEnd();
   };
 
+  /** Shows the workbench's current code in the editor, with the cursor at the character offset `position`. */
   scrollTo(position: number): void {
     const { code, project } = this.workbench;
     this.#editor?.open(code, project.file, position);

@@ -2,7 +2,7 @@ import { parser } from '@lezer/javascript';
 
 /**
  * Reads the TypeScript declarations of what students' code can use, with Lezer, the editor's parser. The editor's
- * completions and the reference beside it both come from here, so neither can drift from the real types. It only
+ * completions and the reference beside it both come from this module, so neither can drift from the real types. It only
  * resolves the kinds of type that those declarations use.
  */
 
@@ -10,9 +10,9 @@ type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
 
 export interface DocEntry {
   readonly name: string;
-  /** As it's declared, on one line. */
+  /** The declaration's source, on one line. */
   readonly signature: string;
-  /** Its comment, on one line. Empty if it has none. */
+  /** The declaration's comment, on one line. Empty if it has none. */
   readonly doc: string;
 }
 
@@ -25,9 +25,7 @@ export interface DeclarationDoc extends DocEntry {
   readonly members: readonly MemberDoc[];
 }
 
-/**
- * A syntax node, with the text of its whole file. `scope` binds the type parameters that it may use to their arguments.
- */
+/** A syntax node, with the text of its whole file. `scope` binds type parameters to their arguments. */
 interface ScopedNode {
   readonly node: SyntaxNode;
   readonly text: string;

@@ -20,16 +20,15 @@
   import { writeConsole } from './write-console.ts';
 
   /**
-   * The page ‘Write it yourself’, on which a student edits one lab's protocol, and tests it in simulated classes. One
-   * such test is a trial. `workbench` holds the code and the latest trial.
+   * The page ‘Write it yourself’, on which a student edits one lab's protocol, and tests it in simulated classes. A
+   * trial is one test in many classes. `workbench` holds the code and the latest trial.
    */
   const props: { lab: string } = $props();
   const lab = untrack(() => LABS.find(({ name }) => name === props.lab));
   const workbench = lab && new LabWorkbench(lab.name);
 
-  const help = labHelp(() => workbench!.files.map((name) => workbench!.code[name]!));
+  const help = labHelp(() => workbench!.editableFileNames.map((name) => workbench!.code[name]!));
 
-  /** The versions of the protocol that a student can begin from. */
   const STARTERS: readonly (readonly [StarterKind, name: string, description: string])[] = [
     ['built-in', 'The lab’s own protocol', 'Change it. Can you break it, or make it better?'],
     ['bug', 'One with a bug', 'Somebody made a mistake. Find it.'],
@@ -45,7 +44,10 @@
   let previewMode = $state<'code' | 'puzzle'>('code');
   const trial = $derived(workbench?.trial ?? null);
   const isChanged = $derived(workbench !== undefined && Object.keys(workbench.changedFiles).length > 0);
-  /** The variants of the lab's settings that the trial has played. */
+  /**
+   * The variants of the lab's settings that the trial has played. Each has properties, which must hold, and
+   * `measures`, which are numbers that must stay within limits, such as a count of messages.
+   */
   const variants = $derived(
     trial ? [...new Set([...trial.properties, ...trial.measures].map(({ variant }) => variant))] : [],
   );
@@ -58,7 +60,8 @@
       () => void tryIt(),
     );
     void workbench!.load().then(() => {
-      openFile(workbench!.files.find((name) => protocolStartIn(workbench!.code[name]!) > 0)!);
+      openFile(workbench!.editableFileNames.find((name) => protocolStartIn(workbench!.code[name]!) > 0)!);
+      // Offers `netsplit.write` in the browser's console (docs/console.md).
       const write = writeConsole(workbench!, () => openFile(file));
       Object.assign(window, { netsplit: { write } });
     });
@@ -93,6 +96,7 @@
     return isWorseThanTheory ? 'differs' : '';
   }
 
+  /** `witnessCount` counts the classes in which a `sometimes` property held, or in which any other was broken. */
   function outcomeText(verdict: PropertyVerdict): string {
     const { kind, witnessCount, runs } = verdict;
     const classes = `${witnessCount.toLocaleString('en-GB')} of ${runs.toLocaleString('en-GB')} classes`;
@@ -119,18 +123,19 @@
   }
 
   function restore(): void {
-    workbench!.restore();
+    workbench!.restoreReplacedCode();
     openFile(file);
   }
 
-  onMount(() => () => workbench?.remove());
+  onMount(() => () => workbench?.removeSandboxes());
 </script>
 
+<!-- Replays one simulated class, in which the student can change single messages, for example lose one. -->
 {#snippet whatIf()}
-  {#key workbench?.round}
+  {#key workbench?.whatIfRound}
     <WhatIf
-      play={(changes, baselineChanges) => workbench!.playAgain(changes, baselineChanges)}
-      changes={workbench?.round?.changes}
+      play={(changes, baselineChanges) => workbench!.playWhatIf(changes, baselineChanges)}
+      changes={workbench?.whatIfRound?.changes}
     />
   {/key}
 {/snippet}
@@ -141,14 +146,14 @@
   <PageNotFound />
 {:else}
   {#snippet files()}
-    {#if workbench.files.length > 1}
+    {#if workbench.editableFileNames.length > 1}
       <Choice
         label="Files"
-        options={workbench.files.map((name) => ({ value: name, name }))}
+        options={workbench.editableFileNames.map((name) => ({ value: name, name }))}
         chosen={file}
         onchoose={openFile}
       />
-    {:else}<span class="small dim">{file}</span>{/if}
+    {:else}<span class="small muted">{file}</span>{/if}
     <Button look="plain" disabled={!isChanged} onclick={downloadHandIn}>Save it to hand in</Button>
     {#if workbench.replacedCode}
       <span class="small">Where’s my code? <Button look="plain" onclick={restore}>Bring it back</Button></span>
@@ -157,24 +162,24 @@
   {#snippet actions()}
     <Button look="main" title="Ctrl+Enter" onclick={tryIt} disabled={trial?.isOver === false}>Try it</Button>
     <Button
-      aria-pressed={workbench.isUsed}
+      aria-pressed={workbench.isUsedInClass}
       disabled={!isChanged}
       title="From the next round on"
-      onclick={() => workbench.setUsed(!workbench.isUsed)}>Use it in class</Button
+      onclick={() => workbench.setUsedInClass(!workbench.isUsedInClass)}>Use it in class</Button
     >
     {#if trial?.isOver}
       <Button look="plain" onclick={() => (workbench.trial = null)}>Start over</Button>
     {/if}
     {#if trial?.isOver === false}
-      <p class="dim" role="status">{trial.playedCount} of {trial.runs} classes…</p>
+      <p class="muted" role="status">{trial.playedCount} of {trial.runs} classes…</p>
     {/if}
   {/snippet}
   <EditorLayout subtitle="Write it yourself: {lab.title}" {files} {mountEditor} {help} {actions}>
     {#if workbench.storageProblem !== null}<p class="alarm" role="alert">{workbench.storageProblem}</p>{/if}
     {#if !isChanged}
-      <p class="small dim">This is the lab’s own protocol. Your node plays it anyway.</p>
+      <p class="small muted">This is the lab’s own protocol. Your node plays it anyway.</p>
     {/if}
-    {#if workbench.isUsed}
+    {#if workbench.isUsedInClass}
       <p>Your node plays this code from the next round on, if you joined the class in this browser.</p>
     {/if}
     {#if trial === null}
@@ -191,7 +196,7 @@
       {#if chosenStarter === 'bug'}
         <p role="status">The bug is in the code now. Press ‘Try it’ to see what it does to a class.</p>
       {/if}
-      <p class="dim">
+      <p class="muted">
         ‘Try it’ plays your code in {RANDOM_RUNS} simulated classes with random faults, and in hundreds with a fault at a
         chosen message, or a student who presses a button at the worst moment. Then it shows the shortest one that breaks
         your code.
@@ -220,7 +225,7 @@
       <div role="alert">
         <h2 class="alarm">It stopped{line === null ? '' : ` at line ${line}`}.</h2>
         <p>{message}</p>
-        {#if problemFile !== null && problemFile !== file}<p class="dim">In {problemFile}.</p>{/if}
+        {#if problemFile !== null && problemFile !== file}<p class="muted">In {problemFile}.</p>{/if}
       </div>
     {:else if trial?.isOver}
       {#if trial.shortest}
@@ -228,38 +233,44 @@
           description,
           builtInFailsToo,
           variant,
-          nodes,
+          nodes: nodeCount,
           messageCount,
           lostCount,
           actions: whatHappened,
-          story,
-          lines,
+          story: timeline,
+          lines: lineByMoment,
         } = trial.shortest}
         {#if builtInFailsToo}
-          <h2 data-testid="trial-{workbench.hadBug ? 'mended' : 'passed'}" class:good={workbench.hadBug}>
-            {workbench.hadBug ? 'You found the bug.' : 'It does what the lab’s own protocol does.'}
+          <h2
+            data-testid="trial-{workbench.startedWithBug ? 'mended' : 'passed'}"
+            class:good={workbench.startedWithBug}
+          >
+            {workbench.startedWithBug ? 'You found the bug.' : 'It does what the lab’s own protocol does.'}
           </h2>
           <p><b>The lab’s own protocol fails here, too.</b> {description} Can you do better?</p>
         {:else}
           <h2 data-testid="violation" class="alarm">{description}</h2>
         {/if}
         <p>
-          This is the shortest class that shows it: {nodes} students, {messageCount} messages{lostCount > 0
+          This is the shortest class that shows it: {nodeCount} students, {messageCount} messages{lostCount > 0
             ? `, ${lostCount} of them lost`
             : ''}. {whatHappened.join(' ')}
-          {#if variant !== 'As it is'}<span class="dim">Variant: {variant}.</span>{/if}
+          {#if variant !== 'As it is'}<span class="muted">Variant: {variant}.</span>{/if}
         </p>
-        {#if story}
+        {#if timeline}
           <div class="story">
-            <TimelinePicture timeline={story} onselectmoment={(moment) => showLine(lines[moment])} />
+            <TimelinePicture {timeline} onselectmoment={(moment) => showLine(lineByMoment[moment])} />
           </div>
-          <p class="small dim">Select a moment to see the line that ran.</p>
+          <p class="small muted">Select a moment to see the line that ran.</p>
         {/if}
         {@render whatIf()}
       {:else}
-        <h2 data-testid="trial-{workbench.hadBug ? 'mended' : 'passed'}" class="good">
-          {workbench.hadBug ? 'You found the bug. ' : ''}Nothing broke it in {trial.runs.toLocaleString('en-GB')} classes.
+        <h2 data-testid="trial-{workbench.startedWithBug ? 'mended' : 'passed'}" class="good">
+          {workbench.startedWithBug ? 'You found the bug. ' : ''}Nothing broke it in {trial.runs.toLocaleString(
+            'en-GB',
+          )} classes.
         </h2>
+        <!-- A sentence that says how many faults at chosen messages were tried. -->
         {#if trial.aimedSummary}<p>{trial.aimedSummary}.</p>{/if}
       {/if}
     {/if}
@@ -278,7 +289,7 @@
             {#if variants.length > 1}<tr><th colspan="4" class="round">{variant}</th></tr>{/if}
             {#each trial.properties.filter((candidate) => candidate.variant === variant) as verdict (verdict.name)}
               <tr class:alarm={isBroken(verdict)}>
-                <td colspan="3"><span class="dim">{PROPERTY_KIND_LABELS[verdict.kind]}:</span> {verdict.name}</td>
+                <td colspan="3"><span class="muted">{PROPERTY_KIND_LABELS[verdict.kind]}:</span> {verdict.name}</td>
                 <td>{outcomeText(verdict)}</td>
               </tr>
             {/each}
@@ -286,7 +297,7 @@
               <tr class:alarm={verdict.isBeyondLimits}>
                 <td>{verdict.label}</td>
                 <td>{formatMeasurement(verdict.value, verdict)}</td>
-                <td class="dim">{formatMeasurement(verdict.theory, verdict)}</td>
+                <td class="muted">{formatMeasurement(verdict.theory, verdict)}</td>
                 <td>{limitsText(verdict)}</td>
               </tr>
             {/each}
@@ -307,14 +318,14 @@
     display: grid;
     width: 100%;
     padding: var(--gap-3) var(--gap-4);
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
     text-align: start;
   }
 
   .starters button:is(:hover, [aria-pressed='true']) {
-    background: var(--sunk);
+    background: var(--surface-sunken);
   }
 
   table {
@@ -339,7 +350,7 @@
   }
 
   thead th {
-    color: var(--ink-2);
+    color: var(--text-muted);
     font-weight: 400;
   }
 

@@ -12,14 +12,13 @@ export type StarterKind = 'built-in' | 'bug' | 'empty';
 /** The code that a student starts from: the built-in protocol as it is, with a planted bug, or with empty functions. */
 export async function starterCodeOf(lab: string, builtIn: ProtocolCode, starter: StarterKind): Promise<ProtocolCode> {
   if (starter === 'built-in') return builtIn;
-  const { bug, empty } = await STARTER_LOADERS[`../../../../src/course/labs/${lab}/starters.ts`]!();
+  const { plantedBug, stubBodies } = await STARTER_LOADERS[`../../../../src/course/labs/${lab}/starters.ts`]!();
   if (starter === 'bug') {
-    // The bug replaces one piece of the file's text, which must occur exactly once.
-    const parts = textOf(builtIn, bug.file).split(bug.was);
-    if (parts.length !== 2) throw new Error(`${lab}: ${bug.file} has ${parts.length - 1} places for its bug`);
-    return { ...builtIn, [bug.file]: parts.join(bug.is) };
+    const parts = textOf(builtIn, plantedBug.file).split(plantedBug.original);
+    if (parts.length !== 2) throw new Error(`${lab}: ${plantedBug.file} has ${parts.length - 1} places for its bug`);
+    return { ...builtIn, [plantedBug.file]: parts.join(plantedBug.replacement) };
   }
-  const emptiedFiles = Object.entries(empty).map(([file, functions]) => {
+  const emptiedFiles = Object.entries(stubBodies).map(([file, functions]) => {
     let text = textOf(builtIn, file);
     for (const [name, body] of Object.entries(functions)) {
       const bodyRange = functionBodiesOf(text).get(name);

@@ -1,7 +1,7 @@
 import type { Counterexample, MeasureVerdict, PropertyVerdict } from '#src/simulator/search/search.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { SimulatedRound, WhatIfResult } from '#src/simulator/what-if/what-if.ts';
-import { DESCRIPTION_FILES, sourcesOf } from '../../../sandbox/sources.ts';
+import { NON_PROTOCOL_FILES, sourcesOf } from '../../../sandbox/sources.ts';
 import { type StarterKind, starterCodeOf } from './starters.ts';
 import { LAB_CODE_FORMAT, loadOwnCode, saveOwnCode } from '../../../sandbox/own-code.ts';
 import {
@@ -24,17 +24,16 @@ export const RANDOM_RUNS = 200;
 const OTHER_FORMAT_TEXT =
   'You saved your code in another version of Netsplit, so it may not fit this lab. Unless you press ‘Bring it back’, your next change replaces it.';
 
-/**
- * The progress and results of one press of ‘Try it’. `playedCount` of its `runs` simulated classes have been played.
- */
+/** One press of ‘Try it’, which plays `runs` simulated classes: its progress and its results. */
 export interface Trial {
   readonly runs: number;
   readonly playedCount: number;
   readonly isOver: boolean;
   readonly problem: CodeProblem | null;
+  /** Measured numbers, such as a count of messages, each compared with its limits and with theory. */
   readonly measures: readonly MeasureVerdict[];
   readonly properties: readonly PropertyVerdict[];
-  /** The shortest class in which the code fails. Null if none was found. */
+  /** The smallest simulated class in which the code fails. Null if none was found. */
   readonly shortest: Counterexample | null;
   /** A sentence that says how many faults at chosen messages were tried. Null if none were. */
   readonly aimedSummary: string | null;
@@ -67,22 +66,22 @@ export class LabWorkbench {
    */
   replacedCode = $state.raw<ProtocolCode | null>(null);
   /** Whether the student began with the starter that has a planted bug. */
-  hadBug = $state(false);
+  startedWithBug = $state(false);
   /** Whether the student's node runs this code in class. */
-  isUsed = $state(false);
+  isUsedInClass = $state(false);
   /** False if the browser couldn't store the code. */
   isSaved = $state(true);
   /** A warning if the stored code has another format. Null otherwise, and after the next save. */
   storageProblem = $state<string | null>(null);
   private builtInFiles: ReadonlyMap<string, string> = new Map();
-  /** Two classes run in parallel, because every device has at least two cores. */
+  /** Two simulated classes run in parallel, because every device has at least two cores. */
   private readonly sandboxes = [new Sandbox(), new Sandbox()];
   private lastTrialNumber = 0;
   /**
    * The round that the view ‘What if?’ replays with changed messages: the last trial's counterexample. Null for the
    * smallest class that the lab can have.
    */
-  readonly round = $derived<SimulatedRound | null>(this.trial?.shortest?.round ?? null);
+  readonly whatIfRound = $derived<SimulatedRound | null>(this.trial?.shortest?.round ?? null);
   /** ‘What if?’ has a sandbox of its own, so that it also works while a trial runs. */
   private whatIfSandbox: Sandbox | null = null;
 
@@ -99,25 +98,24 @@ export class LabWorkbench {
       this.storageProblem = OTHER_FORMAT_TEXT;
     }
     this.code = { ...Object.fromEntries(this.builtInFiles), ...usableCode?.changed };
-    this.hadBug = usableCode?.hadBug ?? false;
-    this.isUsed = usableCode?.isUsed ?? false;
+    this.startedWithBug = usableCode?.hadBug ?? false;
+    this.isUsedInClass = usableCode?.isUsed ?? false;
   }
 
-  /** Sets whether the student's node runs this code in class. The node's page reads that from the browser's storage. */
-  setUsed(isUsed: boolean): void {
-    this.isUsed = isUsed;
+  /** The page of the student's node reads this choice from the browser's storage. */
+  setUsedInClass(isUsed: boolean): void {
+    this.isUsedInClass = isUsed;
     this.save();
   }
 
   private save(): void {
-    const { changedFiles, hadBug, isUsed } = this;
-    this.isSaved = saveOwnCode(this.lab, { changed: changedFiles, hadBug, isUsed });
+    const { changedFiles, startedWithBug, isUsedInClass } = this;
+    this.isSaved = saveOwnCode(this.lab, { changed: changedFiles, hadBug: startedWithBug, isUsed: isUsedInClass });
     this.storageProblem = null;
   }
 
-  /** The names of the files that the student can edit. */
-  get files(): readonly string[] {
-    return Object.keys(this.code).filter((file) => !DESCRIPTION_FILES.includes(file));
+  get editableFileNames(): readonly string[] {
+    return Object.keys(this.code).filter((file) => !NON_PROTOCOL_FILES.includes(file));
   }
 
   get changedFiles(): ProtocolCode {
@@ -131,17 +129,15 @@ export class LabWorkbench {
     this.save();
   }
 
-  /** Replaces the code with a starter. */
   async startFrom(starter: StarterKind): Promise<void> {
     const previousFiles = this.changedFiles;
-    this.hadBug = starter === 'bug';
+    this.startedWithBug = starter === 'bug';
     this.replaceCode(await starterCodeOf(this.lab, Object.fromEntries(this.builtInFiles), starter));
     this.replacedCode = Object.keys(previousFiles).length > 0 ? previousFiles : null;
   }
 
-  /** Brings back `replacedCode`. */
-  restore(): void {
-    this.hadBug = false;
+  restoreReplacedCode(): void {
+    this.startedWithBug = false;
     this.replaceCode({ ...Object.fromEntries(this.builtInFiles), ...this.replacedCode });
   }
 
@@ -149,13 +145,13 @@ export class LabWorkbench {
     this.code = code;
     this.trial = null;
     this.replacedCode = null;
-    this.isUsed &&= Object.keys(this.changedFiles).length > 0;
+    this.isUsedInClass &&= Object.keys(this.changedFiles).length > 0;
     this.save();
   }
 
   /**
-   * Tests the code. If `runs` is given, plays that many classes with random faults, and none with faults at chosen
-   * messages.
+   * Tests the code. If `runs` is given, plays that many classes with random faults, and none with faults aimed at
+   * chosen messages. `firstRun` is the number, and so the seed, of the first class.
    */
   async try(runs?: number, firstRun = 0): Promise<Trial> {
     const totalRuns = runs ?? RANDOM_RUNS;
@@ -174,6 +170,7 @@ export class LabWorkbench {
       const runCount = Math.max(0, Math.min(runsPerSandbox, totalRuns - runOffset));
       updateTrial({ runs: runCount, isOver: runCount === 0 });
       if (runCount === 0) return;
+      // The sandboxes take turns with the classes that have aimed faults.
       const aimedShare = runs === undefined ? { first: i, stride: partialTrials.length } : null;
       const runRange = { runs: runCount, firstRun: firstRun + runOffset, aimedShare };
       const request = { kind: 'try', lab, code, builtInCode, ...runRange } satisfies TryLabRequest;
@@ -187,26 +184,29 @@ export class LabWorkbench {
     return mergeTrials(partialTrials);
   }
 
-  /** Replays `round` with changes to its messages, for ‘What if?’. Null if the code fails, or takes too long. */
-  async playAgain(
+  /**
+   * Replays `whatIfRound` with changes to its messages. The result is compared with that of `baselineChanges`, if there
+   * are any. Null if the code fails, or takes too long.
+   */
+  async playWhatIf(
     changes: readonly MessageAction[],
     baselineChanges: readonly MessageAction[] | null,
   ): Promise<WhatIfResult | null> {
-    const { lab, code, round } = this;
+    const { lab, code, whatIfRound } = this;
     const builtInCode = Object.fromEntries(this.builtInFiles);
     const request = {
       kind: 'what if',
       lab,
       code,
       builtInCode,
-      round,
+      round: whatIfRound,
       changes,
       baselineChanges,
     } satisfies WhatIfLabRequest;
     return (this.whatIfSandbox ??= new Sandbox()).ask(request, whatIfSchema);
   }
 
-  remove(): void {
+  removeSandboxes(): void {
     this.whatIfSandbox?.remove();
     for (const sandbox of this.sandboxes) sandbox.remove();
   }

@@ -10,19 +10,24 @@ import { isBroken, type LabWorkbench } from './workbench.svelte.ts';
  */
 export function writeConsole(workbench: LabWorkbench, onChange: () => void) {
   return {
-    source: (code?: string, file: string = workbench.files[0]!): string => {
-      if (!workbench.files.includes(file))
-        throw new Error(`There’s no ‘${file}’ here, but ${workbench.files.join(', ')}.`);
+    source: (code?: string, file: string = workbench.editableFileNames[0]!): string => {
+      if (!workbench.editableFileNames.includes(file))
+        throw new Error(`There’s no ‘${file}’ here, but ${workbench.editableFileNames.join(', ')}.`);
       if (code !== undefined) {
         workbench.setFile(file, code);
         onChange();
       }
       return workbench.code[file]!;
     },
+    /** Replaces the code with the built-in protocol, one with a planted bug, or an empty one. */
     begin: async (starter: StarterKind): Promise<void> => {
       await workbench.startFrom(starter);
       onChange();
     },
+    /**
+     * Tests the code in simulated classes, in each variant of the lab's settings. `measures` are numbers that must stay
+     * within limits, and `shortest` is the smallest counterexample.
+     */
     try: async ({ runs, seed }: { readonly runs?: number; readonly seed?: number } = {}) => {
       const { playedCount, problem, measures, properties, shortest } = await workbench.try(runs, seed);
       const holdsAllProperties = (variant: string) =>
@@ -45,15 +50,17 @@ export function writeConsole(workbench: LabWorkbench, onChange: () => void) {
         shortest: shortest && { nodes: shortest.nodes, messages: shortest.messageCount },
       };
     },
+    /** Replays the smallest counterexample, or else a small class, with changes to single messages. */
     whatIf: async (requestedChanges?: unknown) => {
-      const changes = requestedChanges ? checkedChanges(requestedChanges) : workbench.round?.changes;
-      const whatIfResult = await workbench.playAgain(changes ?? [], null);
+      const changes = requestedChanges ? checkedChanges(requestedChanges) : workbench.whatIfRound?.changes;
+      const whatIfResult = await workbench.playWhatIf(changes ?? [], /* baselineChanges */ null);
       if (whatIfResult === null) throw new Error('The code stopped. `try()` says why.');
       return { result: whatIfResult.result, messages: whatIfResult.messages };
     },
+    /** Sets whether the student's node runs this code in class. */
     use: (isUsed = true): boolean => {
-      workbench.setUsed(isUsed);
-      return workbench.isUsed;
+      workbench.setUsedInClass(isUsed);
+      return workbench.isUsedInClass;
     },
   };
 }

@@ -12,9 +12,7 @@
   import ProjectProblem from '../ProjectProblem.svelte';
   import { RaftWorkbench } from './raft-workbench.svelte.ts';
 
-  /**
-   * The page ‘Build Raft’, on which a student writes Raft in four steps. `workbench` holds the code and its results.
-   */
+  /** The page ‘Build Raft’, where a student writes Raft in four steps. `workbench` holds the code and its results. */
   const workbench = new RaftWorkbench();
   /** The failed run that the student replays with changed messages (‘What if?’). Null until they press that button. */
   let whatIfFailure = $state.raw<RaftWorkbench['failure']>(null);
@@ -32,16 +30,17 @@
     if (problem?.line) editor.markLine(problem.line, problem.message);
   });
 
+  /** Highlights a line such as 'raft.ts:57' in the editor, without an error message. */
   const showLine = (fileAndLine: string | null | undefined) =>
     editor.markLine(Number(fileAndLine?.split(':')[1] ?? 0) || null, null);
 
   /** `i` counts from 0. An open step hasn't passed or failed in the latest attempt. */
   const stepStateOf = (i: number) => (steps[i]!.hasPassed ? 'passed' : failure?.step === i + 1 ? 'broken' : 'open');
-  const SIGNS = { passed: '✓', broken: '✗', open: '' };
+  const STEP_MARKS = { passed: '✓', broken: '✗', open: '' };
 </script>
 
 {#snippet status()}
-  <p role="status" class={{ dim: isTrying, good: !isTrying && passedCount === RAFT_STEPS.length }}>
+  <p role="status" class={{ muted: isTrying, good: !isTrying && passedCount === RAFT_STEPS.length }}>
     {#if isTrying}{steps.reduce((sum, { runs }) => sum + runs, 0)} runs…
     {:else if passedCount === RAFT_STEPS.length}All four steps hold. Your class could run on this.{/if}
   </p>
@@ -55,11 +54,11 @@
         aria-current={currentStep === i + 1 ? 'step' : undefined}
         class={stepStateOf(i)}
       >
-        <span class="number" aria-hidden="true">{SIGNS[stepStateOf(i)] || i + 1}</span>
+        <span class="number" aria-hidden="true">{STEP_MARKS[stepStateOf(i)] || i + 1}</span>
         <div>
           <b>{title}</b>
-          {#if steps[i]!.hasPassed}<span class="small dim">{steps[i]!.runs} runs</span>
-          {:else if workbench.stepsEverPassed.has(i + 1)}<span class="small dim">passed before</span>{/if}
+          {#if steps[i]!.hasPassed}<span class="small muted">{steps[i]!.runs} runs</span>
+          {:else if workbench.stepsEverPassed.has(i + 1)}<span class="small muted">passed before</span>{/if}
           {#if currentStep === i + 1 && passedCount < RAFT_STEPS.length}<p>{task}</p>{/if}
         </div>
       </li>
@@ -68,15 +67,15 @@
   {#if problem}
     <ProjectProblem {problem} />
   {:else if failure}
-    {@const { rule, says, counterexample, lines } = failure.finding}
-    <h2 data-testid="raft-finding" class="alarm">{says}</h2>
+    {@const { rule, says: description, counterexample, lines: lineByMoment } = failure.finding}
+    <h2 data-testid="raft-finding" class="alarm">{description}</h2>
     {#if whatIfFailure === failure}
-      <WhatIf play={workbench.playAgain} headline={says} />
+      <WhatIf play={workbench.playWhatIf} headline={description} />
     {:else if counterexample && counterexample.arrows.length > 0}
       <div class="story">
-        <TimelinePicture timeline={counterexample} onselectmoment={(moment) => showLine(lines[moment])} />
+        <TimelinePicture timeline={counterexample} onselectmoment={(moment) => showLine(lineByMoment[moment])} />
       </div>
-      <p class="small dim">This broke the rule ‘{rule}’. Select a moment to see the line that ran.</p>
+      <p class="small muted">This broke the rule ‘{rule}’. Select a moment to see the line that ran.</p>
       <p><Button onclick={() => (whatIfFailure = failure)}>What if a message had been lost?</Button></p>
     {/if}
   {:else if workbench.isUnchanged}
@@ -106,7 +105,7 @@
   }
 
   .number {
-    color: var(--ink-2);
+    color: var(--text-muted);
     font-weight: 700;
   }
 

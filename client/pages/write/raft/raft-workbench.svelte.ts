@@ -29,7 +29,7 @@ const UNTRIED_STEPS: readonly StepState[] = RAFT_STEPS.map(() => ({ runs: 0, has
 /** The state of the page ‘Build Raft’: the student's code, and how it has fared in each step of the project. */
 export class RaftWorkbench extends ProjectWorkbench {
   steps = $state.raw(UNTRIED_STEPS);
-  /** The step that failed, with the run that shows it. */
+  /** The step that failed, counted from 1. `finding` has the broken rule, and the run that breaks it. */
   failure = $state.raw<{ readonly step: number; readonly finding: RaftFinding } | null>(null);
   private whatIfSandbox: Sandbox | null = null;
 
@@ -41,11 +41,10 @@ export class RaftWorkbench extends ProjectWorkbench {
     return this.steps.filter((step) => step.hasPassed).length;
   }
 
-  get firstFinding() {
+  get firstFailure() {
     return this.failure && { ...this.failure.finding, step: this.failure.step };
   }
 
-  /** Whether the code is still the starter. */
   get isUnchanged(): boolean {
     return this.code === starter;
   }
@@ -62,6 +61,7 @@ export class RaftWorkbench extends ProjectWorkbench {
     const { step } = report;
     const updateStep = (fields: Partial<StepState>) =>
       (this.steps = this.steps.map((state, i) => (i === step - 1 ? { ...state, ...fields } : state)));
+    // A report without `finding` only shows progress. A `finding` of null means that the step has passed.
     if (!('finding' in report)) updateStep({ runs: report.runs });
     else if (report.finding !== null) this.failure = { step, finding: report.finding };
     else {
@@ -71,7 +71,7 @@ export class RaftWorkbench extends ProjectWorkbench {
   }
 
   /** Replays the failed run with changes to single messages, for the view ‘What if?’. */
-  readonly playAgain: PlayAgain = async (changes) => {
+  readonly playWhatIf: PlayAgain = async (changes) => {
     const { code, failure } = this;
     if (failure === null) return null;
     const { step, finding } = failure;
@@ -79,8 +79,8 @@ export class RaftWorkbench extends ProjectWorkbench {
     return (this.whatIfSandbox ??= new Sandbox()).ask(request, whatIfSchema);
   };
 
-  override remove(): void {
-    super.remove();
+  override removeSandboxes(): void {
+    super.removeSandboxes();
     this.whatIfSandbox?.remove();
   }
 }

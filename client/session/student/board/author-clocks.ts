@@ -13,23 +13,22 @@ import { coalesced, type Timers } from '../../../platform/time/timers.ts';
 /** A median needs three clocks: if only two differ, nobody can say which one is wrong. */
 const MIN_CLOCKS = 3;
 
-/** Within this time, the time sync has measured a new neighbour's clock, or noticed that a clock has jumped. */
+/** Within this time, `TimeSync` has measured a new neighbour's clock, or noticed that a clock has jumped. */
 export const UPDATE_AFTER_MS: Milliseconds = 1_000;
 
 /** How far each known clock is ahead of this node's. Includes this node, with 0. */
 export type ClockOffsets = ReadonlyMap<NodeId, Milliseconds>;
 
-/** For each edit, how far its author's clock was ahead of the median clock when the edit arrived here. */
+/** For each edit, how far its author's clock was ahead of the median clock when the edit reached this node. */
 export class AuthorClockOffsets {
   private readonly offsetByEdit = new Map<EditId, Milliseconds>();
   /** By author: edits that are waiting until the author's clock is known. */
   private readonly waiting = new Map<NodeId, Edit[]>();
-  /** How many of the board's records have been looked at. */
-  private processedCount: number;
+  private processedRecordCount: number;
 
   /** @param earlierEditCount how many edits are from earlier incarnations. Their clock offsets are unknown. */
   constructor(earlierEditCount = 0) {
-    this.processedCount = earlierEditCount;
+    this.processedRecordCount = earlierEditCount;
   }
 
   get isWaiting(): boolean {
@@ -38,8 +37,8 @@ export class AuthorClockOffsets {
 
   /** @param records all edits that the node knows, in order of arrival */
   update(records: readonly EditRecord[], offsets: ClockOffsets): void {
-    for (; this.processedCount < records.length; this.processedCount++) {
-      const { edit } = records[this.processedCount]!;
+    for (; this.processedRecordCount < records.length; this.processedRecordCount++) {
+      const { edit } = records[this.processedRecordCount]!;
       const { node } = edit.author;
       const authorEdits = this.waiting.get(node);
       if (authorEdits === undefined) this.waiting.set(node, [edit]);
@@ -87,7 +86,7 @@ export function trackAuthorClocks(board: Board, offsets: () => ClockOffsets, tim
       if (edition !== board.edition) OFFSETS_BY_BOARD.set(board, (authorOffsets = new AuthorClockOffsets()));
       ({ edition } = board);
       authorOffsets.update(board.records, offsets());
-      return authorOffsets.isWaiting;
+      return authorOffsets.isWaiting; // True schedules another update.
     },
   );
   board.onChange(updateSoon);

@@ -31,7 +31,6 @@ interface LedgerEntryView {
   readonly fate: EditFate;
   /** The other edit that caused this fate, such as by overwriting this one. */
   readonly by: EditId | null;
-  /** The fate, in words. */
   readonly sentence: string;
 }
 
@@ -44,8 +43,8 @@ type LedgerViews = { [engine: string]: LedgerView };
 const MAX_EDITS_AT_ONCE = 500;
 
 /**
- * For engines that a board doesn't run: replays of its log. The key is the log, which is replaced when the board is
- * wiped.
+ * For engines that a board doesn't run: replays of its log of edits (`records`). The key is the log, which is replaced
+ * when the board is wiped.
  */
 const REPLAYS = new WeakMap<Board['records'], Map<BoardEngineName, Replay>>();
 
@@ -55,8 +54,8 @@ interface ConsoleEngine {
 }
 
 /**
- * `netsplit.board` in the browser's console. All values are JSON. It answers for all of `BOARD_ENGINES`, and replays the
- * board's edits through those that the board doesn't run.
+ * `netsplit.board` in the browser's console. All values are JSON. It answers for all of `BOARD_ENGINES`, and replays
+ * the board's edits through those that the board doesn't run.
  */
 export class BoardConsole {
   #board: Board;
@@ -75,7 +74,7 @@ export class BoardConsole {
   readonly remove = (key: string, item: string) => this.#edit({ do: 'remove', key, item });
   readonly type = (key: string, position: number, text: string) => this.#edit({ do: 'type', key, position, text });
   readonly erase = (key: string, position: number, count = 1) => this.#edit({ do: 'erase', key, position, count });
-  /** Inserts into an ordered list. `add` is for sets. */
+  /** `insert`, `drop` and `move` are for ordered lists, while `add` and `remove` are for sets. */
   readonly insert = (key: string, position: number, item: string) => this.#edit({ do: 'insert', key, position, item });
   readonly drop = (key: string, position: number) => this.#edit({ do: 'drop', key, position });
   readonly move = (key: string, from: number, to: number) => this.#edit({ do: 'move', key, from, to });
@@ -94,12 +93,10 @@ export class BoardConsole {
     return this.#read(name, (engine): readonly Conflict[] => engine.conflicts());
   }
 
-  /** What became of each edit. */
   ledger(): LedgerViews | Promise<LedgerViews> {
     return this.#run(BOARD_ENGINES, this.#board.records.length, this.#ledgerInSteps());
   }
 
-  /** What each engine costs, such as in bytes. */
   costs() {
     return this.#run(BOARD_ENGINES, this.#backlogOf(BOARD_ENGINES), this.#costsInSteps());
   }
@@ -110,7 +107,7 @@ export class BoardConsole {
     return this.#run([name], this.#backlogOf([name]), this.#readInSteps(name, read));
   }
 
-  /** Answers at once, unless a library has to be downloaded, or the work would hold up the node. */
+  /** Runs `steps` at once, unless a library has to be downloaded, or the work would hold up the node. */
   #run<Result>(names: readonly BoardEngineName[], editCount: number, steps: Generator<void, Result>) {
     const unloaded = names.filter((name) => !this.#engines.get(name) && this.#engines.failureOf(name) === null);
     if (unloaded.length === 0 && editCount <= MAX_EDITS_AT_ONCE) return runToEnd(steps);
@@ -130,7 +127,7 @@ export class BoardConsole {
   ): Generator<void, Reading> {
     const missingReason = missingEngineText(this.#engines, name);
     if (missingReason !== null) throw new Error(missingReason);
-    const { merged } = yield* this.#engine(name);
+    const { merged } = yield* this.#caughtUpEngine(name);
     const reading = read(merged.engine);
     if (merged.failure !== null) throw new Error(failureSentence(name, merged.failure));
     return reading;
@@ -139,23 +136,23 @@ export class BoardConsole {
   *#ledgerInSteps(): Generator<void, LedgerViews> {
     const views: LedgerViews = {};
     for (const name of this.engines()) {
-      const { merged } = yield* this.#engine(name);
-      const { engine, keeper } = merged;
-      while (!keeper.prepare(() => engine.fields())) yield;
-      const ledger = keeper.ledger(engine.fields());
+      const { merged } = yield* this.#caughtUpEngine(name);
+      const { engine, ledgerKeeper } = merged;
+      // Each call of `prepare` does a slice of the work, and returns true when little is left.
+      while (!ledgerKeeper.prepare(() => engine.fields())) yield;
+      const ledger = ledgerKeeper.ledger(engine.fields());
       yield;
       const entries: LedgerEntryView[] = [];
       for (const entry of ledger.entries) {
         const { edit, fate, cause } = entry;
         const { do: actionType, key } = edit.action;
-        const explanation = fateSentence(entry, this.#nameOf);
         entries.push({
           intent: editIdOf(edit),
           do: actionType,
           key,
           fate,
           by: cause && editIdOf(cause),
-          sentence: explanation,
+          sentence: fateSentence(entry, this.#nameOf),
         });
         yield;
       }
@@ -166,12 +163,12 @@ export class BoardConsole {
 
   *#costsInSteps(): Generator<void, { [engine: string]: BoardEngine['costs'] }> {
     const costs: { [engine: string]: BoardEngine['costs'] } = {};
-    for (const name of this.engines()) costs[name] = (yield* this.#engine(name)).costs();
+    for (const name of this.engines()) costs[name] = (yield* this.#caughtUpEngine(name)).costs();
     return costs;
   }
 
   /** The board's own engine, or a replay that has caught up with its log. */
-  *#engine(name: BoardEngineName): Generator<void, ConsoleEngine> {
+  *#caughtUpEngine(name: BoardEngineName): Generator<void, ConsoleEngine> {
     const { records, self } = this.#board;
     const running = this.#board.engine(name);
     if (running) return { merged: mergeResultOf(running, records), costs: () => running.costs };

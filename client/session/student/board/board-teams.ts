@@ -3,9 +3,8 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { DEFAULT_KEYS } from './default-board-fields.ts';
 
 /**
- * Assigns students to the texts of the shared board, the document that the class edits. In a large class, each team has
- * a text of its own. Every page works this out from the room's nodes and the board's edits, so it needs no messages,
- * and survives a partition or a reload.
+ * Assigns students to the texts of the shared board: in a large class, each team has its own. Every page works this out
+ * from the room's nodes and the board's edits, so it needs no messages, and survives a partition or a reload.
  */
 
 /** With more writers than this in one text, nobody finds their own words. */
@@ -16,7 +15,6 @@ const TEAM_SIZE = 4;
 /** Matches the default text's key, alone or followed by a team's number. */
 const TEAM_KEY_PATTERN = new RegExp(`^${DEFAULT_KEYS.text}( [1-9]\\d*)?$`);
 
-/** Whether this is the key of some team's text. */
 export const isTeamText = (key: string): boolean => TEAM_KEY_PATTERN.test(key);
 
 /** The first team has the default text, so a class that grows keeps what it has written. */
@@ -38,8 +36,6 @@ export function textsWrittenIn(records: readonly { readonly edit: Edit }[]): Map
 /**
  * The key of each node's text. Writers stay with theirs, and the others fill the teams in the order of their ids. So
  * nobody's team changes when a classmate begins to write.
- *
- * @param keysByWriter the keys of the texts of those who have begun to write
  */
 export function teamTextsOf(
   nodes: readonly NodeId[],
@@ -51,7 +47,7 @@ export function teamTextsOf(
   for (let teamIndex = 0; teamIndex < teamCount; teamIndex++) {
     const key = teamKeyOf(teamIndex);
     const size = Math.ceil((nodes.length - teamIndex) / teamCount);
-    const writerCount = [...keysByNode.values()].filter((text) => text === key).length;
+    const writerCount = [...keysByNode.values()].filter((nodeKey) => nodeKey === key).length;
     for (const node of unassigned.splice(0, Math.max(0, size - writerCount))) keysByNode.set(node, key);
   }
   return keysByNode;

@@ -23,6 +23,7 @@ export interface BoardTab {
   readonly roomConnection: RoomConnection;
   readonly node: Node | null;
   readonly choices: ProtocolOptions;
+  /** The open lab. Its `boardEngines` are null unless it uses the board. */
   readonly activity: { readonly boardEngines: readonly BoardEngineName[] | null } | null;
   readonly nameOf: (id: NodeId) => string;
   changed(): void;
@@ -32,7 +33,8 @@ export interface BoardTab {
  * A tab's board, through all incarnations of its node. An engine is one way to merge the board's edits. The board runs
  * last write wins (`lww`) and the CRDT that the teacher has chosen, and also any engines that the open lab compares.
  *
- * Invariant: nobody gets the board until it runs these, because an edit only has operations for its author's engines.
+ * Invariant: `current` is null until the board runs all these engines. An edit only carries operations for the engines
+ * that its author runs, so an earlier edit would be missing from the others.
  */
 export class TabBoard {
   readonly #tab: BoardTab;
@@ -57,9 +59,7 @@ export class TabBoard {
     return this.#enginesInUse === this.#wantedEngines.join() ? this.#board : null;
   }
 
-  /**
-   * The CRDT that students edit. During a lab it's always the built-in one, called `crdt`, which labs are written for.
-   */
+  /** The CRDT that students edit. A lab on the board always has the built-in one, `crdt`, which it's written for. */
   get crdt(): BoardCrdt {
     return this.#tab.activity?.boardEngines ? 'crdt' : this.#tab.choices.boardCrdt;
   }
@@ -77,7 +77,7 @@ export class TabBoard {
     return `This board merges with ${ENGINE_WORDS[this.crdt].name}, which couldn’t be loaded: ${failure.failed}. ${advice}`;
   }
 
-  /** For each further engine that the board goes without, a sentence that says why. */
+  /** For each wanted engine that the board goes without, a sentence that says why. */
   get missingEngines(): readonly string[] {
     return this.#wantedEngines.flatMap((name) => missingEngineText(this.#engines, name) ?? []);
   }
@@ -86,14 +86,15 @@ export class TabBoard {
   addTo(node: Node, { timeSync }: NodeProtocols): void {
     const { timers, mesh } = this.#tab.roomConnection;
     const board = node.extend(() => {
-      const added = node.add(boardProtocolOf([]));
-      added.advanceToEdition(this.#tab.choices.boardEdition);
-      return added;
+      // It starts without engines, and gets them in `#useEngines`.
+      const newBoard = node.add(boardProtocolOf([]));
+      newBoard.advanceToEdition(this.#tab.choices.boardEdition);
+      return newBoard;
     });
     board.ownName = () => mesh.nameOf(mesh.self);
     trackAuthorClocks(board, () => clockOffsetsOf(mesh.self, timeSync), timers);
-    const repeatEdits = reportKnownEdits(board, node, timers);
-    // A student can offer a CRDT of their own to the teacher's page, which learns of it from the node's trace.
+    const reportOwnEditsAgain = reportKnownEdits(board, node, timers);
+    // A student can offer the code of a CRDT that they've written, for the teacher to try. It's sent as a trace event.
     const repeatOffer = () => {
       const code = offeredCrdt(mesh.self);
       if (code !== null) node.dispatch(() => board.recordOffer(code));
@@ -101,7 +102,7 @@ export class TabBoard {
     // After a reload, the teacher's page may have begun to watch before the board was loaded.
     timers.after(REPORT_EDITS_EVERY_MS, repeatOffer);
     const onWatched = () => {
-      repeatEdits();
+      reportOwnEditsAgain();
       repeatOffer();
     };
     this.#running = { node, board, onWatched };
@@ -109,9 +110,7 @@ export class TabBoard {
     this.#loadEngines();
   }
 
-  /**
-   * Call it when the room's options have changed. A higher `boardEdition` means that the teacher has wiped the board.
-   */
+  /** Call it when the room's options have changed. A higher `boardEdition` means that the board has been wiped. */
   applyOptions(): void {
     const board = this.#board;
     const { boardEdition } = this.#tab.choices;
@@ -156,9 +155,7 @@ export class TabBoard {
     void this.#openWithRetries();
   }
 
-  /**
-   * Retries until the board has opened. A simulated student has no button for that, and a real one may not press it.
-   */
+  /** A simulated student has no button for trying again, and a real one may not press it. */
   async #openWithRetries(): Promise<void> {
     if (this.#isRetrying) return;
     this.#isRetrying = true;
@@ -233,6 +230,7 @@ function reportKnownEdits(board: Board, node: Pick<Node, 'dispatch'>, timers: Ti
         mustRepeatEdits = false;
         board.recordSeenEdits();
       });
+      // True would ask `coalesced` to run this again.
       return false;
     },
   );

@@ -21,7 +21,7 @@ const DEFAULT_TRACE_LIMIT = 1_000;
 export function consoleOf(studentNode: StudentNode) {
   const { roomConnection, studentFaults } = studentNode;
   const self = () => describeSelf(studentNode);
-  /** Calls the store or a lock, which are loaded together with the elections. */
+  /** Calls the Raft-replicated store or a lock in it, after downloading their code if necessary. */
   const callConsensus = async <Result = KvOutcome>(
     operation: (consensus: ConsensusProtocols, onEnd: (end: Result) => void) => void,
   ) => {
@@ -40,6 +40,7 @@ export function consoleOf(studentNode: StudentNode) {
         rttMs,
         verdict,
       })),
+    // What the membership protocol (SWIM) knows. A verdict is 'alive', 'suspect' or 'dead'.
     members: () =>
       studentNode.members().map(({ id, state, verdict, incarnation, refutations, reason, suspectedBy }) => ({
         id,
@@ -50,7 +51,7 @@ export function consoleOf(studentNode: StudentNode) {
         reason,
         suspectedBy,
       })),
-    // Takes this node off the network or, with an id, a classmate's. `cut` and `mend` do so for a single link.
+    // Takes this node off the network or, with an id, a classmate's. `cut` and `mend` act on a single link.
     unplug: (id?: NodeId) =>
       id === undefined ? studentNode.setPlugged(false) : studentFaults.unplug(id).then(throwIfRefused),
     plug: () => studentNode.setPlugged(true),
@@ -83,7 +84,7 @@ export function consoleOf(studentNode: StudentNode) {
         callConsensus(({ kv }, onEnd) => kv.tree.create(path, value, options, onEnd)),
       get: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.get(path, onEnd)),
       set: (path: string, value: Json) => callConsensus(({ kv }, onEnd) => kv.tree.set(path, value, onEnd)),
-      delete: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.remove(path, false, onEnd)),
+      delete: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.remove(path, /* deep */ false, onEnd)),
       children: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.children(path, onEnd)),
       watch: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.watchOnce(path, onEnd)),
     },
@@ -96,12 +97,13 @@ export function consoleOf(studentNode: StudentNode) {
         callConsensus<ReleaseOutcome>(({ lock }, onEnd) => lock.release(name, token, onEnd)),
       state: async (name: string) => (await studentNode.consensus()).lock.state(name),
     },
-    // The experiment that the teacher has opened: `answer` predicts its outcome, and `choose` decides during a round.
+    // The open lab: `answer` predicts its outcome, and `choose` makes a decision that it asks of the student.
     lab: {
       state: () => studentNode.activity?.state() ?? null,
       answer: (text: string) => studentNode.activity?.answer(text) ?? false,
       choose: (question: string, value: Json) => studentNode.activity?.decide(question, value) ?? false,
     },
+    // Lets Yjs and automerge-repo sync over this tab's links.
     apps: async () => (await import('../../../apps/apps.ts')).appsOf(studentNode),
     clocks: () => {
       if (!studentNode.node) return null;

@@ -48,11 +48,12 @@ export function startDeviceReports({ mesh, timers }: RoomConnection, linkedAfter
   addEventListener('unhandledrejection', ({ reason }) => countError(reason));
 
   const send = () => {
+    // `counters.lost` counts the links and attempts to connect that have failed, by reason.
     const counts = new Map([...Object.entries(mesh.counters.lost), ...errorCounts]);
     const problems = PROBLEM_KINDS.flatMap((kind) => (counts.has(kind) ? { kind, count: counts.get(kind)! } : []));
-    const teachers = mesh.members().flatMap(({ id, teaches }) => (teaches ? id : []));
+    const teacherIds = mesh.members().flatMap(({ id, teaches }) => (teaches ? id : []));
     const report: DeviceReport = { type: 'device', ...kindOfBrowser(navigator.userAgent), linkedAfterMs, problems };
-    for (const id of teachers) mesh.link(id)?.sendManagement(report);
+    for (const id of teacherIds) mesh.link(id)?.sendManagement(report);
     timers.after(SEND_EVERY_MS, send);
   };
   send();

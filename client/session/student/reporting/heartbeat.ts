@@ -3,8 +3,8 @@ import { HEARTBEAT_EVERY_MS, type Heartbeat } from '#src/node/wire/link-messages
 import type { Device } from '../../connection/device.ts';
 
 /**
- * Tells observers, such as the teacher's page, that this page runs, and whether its student can see it. When a phone
- * locks, its page usually has a moment to say that it's hidden. Otherwise observers notice the missing heartbeats.
+ * Tells observers, such as the teacher's page, that this page runs, and whether it's hidden on a phone, which may soon
+ * suspend it. When a phone locks, its page usually has a moment to say so. If not, its heartbeats just stop.
  */
 export class Heartbeats {
   readonly #device: Pick<Device, 'timers' | 'mayBeSuspended' | 'onVisibilityChange'>;

@@ -52,17 +52,17 @@ export class Reporter {
   }
 }
 
-/** @param isPartial whether the node only links to a few of the others, as in a large class */
+/** @param isPartialMesh whether the node only links to a few of the others, so that its closed links are left out */
 export function reportOf(
   state: NodeState,
   peers: readonly PeerView[],
   transport: Pick<RuledTransport, 'queuedBytes' | 'counts'>,
-  isPartial: boolean,
+  isPartialMesh: boolean,
 ): LinkReport {
-  // In a partial mesh, most links are closed, so these are left out.
   const links = peers
-    .filter(({ link }) => !isPartial || link !== 'closed')
+    .filter(({ link }) => !isPartialMesh || link !== 'closed')
     .map(({ id, link, path, rttMs }) => {
+      // How many messages were dropped because the link's queue was full.
       const { overflowed } = transport.counts(id);
       return { id, link, path, rttMs, queuedBytes: transport.queuedBytes(id), overflowed };
     });

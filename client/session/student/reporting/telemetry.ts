@@ -35,7 +35,7 @@ const BURST_SECONDS = 1;
 
 const rateOf = (perSecond: number): Rate => ({ burst: perSecond * BURST_SECONDS, perSecond });
 
-/** How many annotations are kept after the recorder has evicted them: far more than a node writes in one round. */
+/** How many annotations are kept after the recorder has evicted them: far more than one round of a lab has. */
 const MAX_OLD_ANNOTATIONS = 1_000;
 
 /** `busy`: too much is still queued. `gone`: the link is closed. */
@@ -75,10 +75,7 @@ export class Telemetry {
   #options: TelemetryOptions;
   #subscriptions = new Map<NodeId, Subscription>();
   #cancelTimer: Cancel | null = null;
-  /**
-   * The annotations of labs (the class's experiments) that the recorder's ring buffer has evicted. A teacher's page
-   * that is reloaded needs all annotations of a long round.
-   */
+  /** Lab annotations that the recorder has evicted. A reloaded teacher's page needs all those of a long round. */
   #oldAnnotations: readonly Annotation[] = [];
 
   constructor(options: TelemetryOptions) {
@@ -148,13 +145,13 @@ function withAnnotation(annotations: readonly Annotation[], annotation: Annotati
 const LAB_NAMES = new Set([...LABS.map(({ name }) => name), OWN_QUESTION]);
 
 /**
- * The larger the class, the fewer heartbeats are reported: one in eight with 60 nodes, and one in 64 with 150. The
- * share falls with the square of the class's size.
+ * At sampling level n, one in 2^n messages is reported. The largest share falls with the square of the class's size:
+ * it's one in eight with 60 nodes, and one in 64 with 150.
  */
 const minSamplingLevel = (classSize: number) =>
   Math.max(0, Math.ceil(2 * Math.log2(classSize / DEFAULT_OPTIONS.fullMeshUpTo)));
 
-/** One observer's place in the node's events, and its budget. */
+/** One observer's position in the node's events, and its budget. */
 class Subscription {
   #options: TelemetryOptions;
   /** The recorder's position of the next event to send. */
@@ -164,12 +161,11 @@ class Subscription {
   /** Annotations that are older than anything in the recorder. The first batch begins with them. */
   readonly #oldAnnotations: TraceEvent[];
   readonly budget: TokenBucket;
-  /** The sampling level: one in 2^level messages is reported. */
+  /** One in 2^level messages is reported. */
   #samplingLevel = 0;
   /** Events that were dropped before they could be sent. The next batch reports their number. */
   #lostCount = 0;
-  /** How many sending intervals have passed without a batch. */
-  #skippedCount = 0;
+  #skippedIntervals = 0;
 
   constructor(
     options: TelemetryOptions,
@@ -181,22 +177,23 @@ class Subscription {
     this.#options = options;
     this.budget = new TokenBucket(rateOf(eventsPerSecond), timers.now());
     this.#oldAnnotations = oldAnnotations.filter((annotation) => tickOf(annotation) > after);
+    // `recorder.dropped` counts the evicted events, so it's also the position of the oldest one that is left.
     const { events } = recorder.since(recorder.dropped, Infinity);
-    const seenCount = events.findLastIndex((event) => tickOf(event) <= after) + 1;
-    this.#position = recorder.dropped + seenCount;
+    const alreadySentCount = events.findLastIndex((event) => tickOf(event) <= after) + 1;
+    this.#position = recorder.dropped + alreadySentCount;
     this.#watchedFrom = after === 0 ? recorder.end : this.#position;
   }
 
   /** Whether to send a batch now. In a large class, routine events such as heartbeats wait for up to a second. */
   isDue(): boolean {
     const { recorder, classSize } = this.#options;
-    // The slowdown goes from 1 in a small class to 3 in a large one, so up to four intervals are skipped.
+    // `slowdownOf` goes from 1 in a small class to 3 in a large one, so up to four intervals are skipped.
     const isDue =
-      this.#skippedCount >= Math.floor(2 * (slowdownOf(classSize()) - 1)) ||
+      this.#skippedIntervals >= Math.floor(2 * (slowdownOf(classSize()) - 1)) ||
       !recorder
         .since(this.#position, Infinity)
         .events.every((event) => 'protocol' in event && isRoutine(event.protocol));
-    this.#skippedCount = isDue ? 0 : this.#skippedCount + 1;
+    this.#skippedIntervals = isDue ? 0 : this.#skippedIntervals + 1;
     return isDue;
   }
 
@@ -215,6 +212,7 @@ class Subscription {
     const leftOut = new Map<string, LeftOutCounts>();
     let sampled = reportable.filter((event) => {
       if (!isMessageEvent(event)) return true;
+      // An event's own level is the highest at which it's still reported.
       const isSampled = samplingLevelOfEvent(event) >= level;
       if (!isSampled) leaveOut(leftOut, event);
       return isSampled;
@@ -223,26 +221,26 @@ class Subscription {
     let unsentLeftOut: ReadonlyMap<string, LeftOutCounts> = leftOut;
     while (sampled.length > 0 || unsentLeftOut.size > 0 || this.#lostCount > 0) {
       const head = { sentAt: this.#options.trueTime(), level, lost: this.#lostCount, leftOut: unsentLeftOut };
-      const { bytes, taken, tooLarge } = encodeEventBatch(head, sampled);
-      sampled = sampled.slice(taken);
-      this.#lostCount = tooLarge;
+      const { bytes, taken: takenCount, tooLarge: tooLargeCount } = encodeEventBatch(head, sampled);
+      sampled = sampled.slice(takenCount);
+      this.#lostCount = tooLargeCount;
       unsentLeftOut = NOTHING_LEFT_OUT;
       yield bytes;
     }
   }
 
-  /** The lowest sampling level at which these events fit the budget. It falls by one level at a time. */
+  /** The lowest sampling level at which these events fit the budget. The level falls by one at a time. */
   #nextLevel(events: readonly TraceEvent[]): number {
     const allowedCount = this.budget.refill(this.#options.timers.now());
     const countByLevel = new Array<number>(MAX_SAMPLING_LEVEL + 1).fill(0);
-    let unsampledCount = 0;
+    let nonMessageCount = 0;
     for (const event of events) {
       if (isMessageEvent(event)) countByLevel[samplingLevelOfEvent(event)]! += 1;
-      else unsampledCount += 1;
+      else nonMessageCount += 1;
     }
     let level = MAX_SAMPLING_LEVEL;
     let sampledCount = countByLevel[level]!;
-    while (level > 0 && unsampledCount + sampledCount + countByLevel[level - 1]! <= allowedCount) {
+    while (level > 0 && nonMessageCount + sampledCount + countByLevel[level - 1]! <= allowedCount) {
       level -= 1;
       sampledCount += countByLevel[level]!;
     }

@@ -6,41 +6,36 @@ import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 /**
  * The open activity, as one student's page shows it. An activity is a lab (an experiment) or a question of the
  * teacher's own. Students predict the outcome, their nodes play a round, and then they see the result.
- * `TeacherActivityView` documents the fields that are picked from it.
  */
 
 export interface StudentActivityView extends Pick<
   TeacherActivityView,
   | 'name'
   | 'usesBoard'
-  | 'focus'
+  | 'focus' // The ways of merging that the result compares, in a lab on the board (the class's shared document).
   | 'round'
   | 'phase'
   | 'title'
-  | 'before'
-  | 'ask'
-  | 'result'
-  | 'outcome'
-  | 'broken'
-  | 'story'
+  | 'setup' // The sentences that lead up to the question.
+  | 'question'
+  | 'result' // A sentence about what happened.
+  | 'outcome' // The answer that the round confirmed.
+  | 'broken' // The names of the properties that the round violated.
+  | 'story' // The round's space-time diagram.
   | 'settings'
-  | 'concept'
+  | 'concept' // The idea that the lab teaches.
 > {
-  /**
-   * The round as the simulator can repeat it with changes, on the page's ‘What if?’. Null if this student's team wasn't
-   * recorded.
-   */
+  /** The recording that ‘What if?’ repeats in the simulator. Null if this student's team wasn't recorded. */
   readonly recorded: RecordedRound | null;
   readonly self: NodeId;
   /** False for a question of the teacher's own. */
-  readonly hasProtocol: boolean;
-  /** The answers to choose from. */
+  readonly isLab: boolean;
   readonly answers: readonly string[];
   /** This student's answer, or null. */
   readonly chosen: string | null;
   /** How many students chose each answer. Null until the teacher reveals that. */
   readonly answerCounts: { readonly [text: string]: number } | null;
-  /** This student's role. Null before the round, and for students who watch. */
+  /** Null before the round, and for students who watch. */
   readonly role: Role | null;
   /** The decisions that the student can make for their node now, one for each button. */
   readonly choices: readonly {
@@ -48,9 +43,7 @@ export interface StudentActivityView extends Pick<
     readonly value: Json;
     readonly label: string;
   }[];
-  /**
-   * When the first of these decisions is made automatically, by the device's real clock. Null if none has a time limit.
-   */
+  /** When the first of `choices` is made automatically, by the device's real clock. Null if none has a time limit. */
   readonly choicesEndAt: Milliseconds | null;
   /** Such as 'Team 2', as on the projector. Null if the class plays as one, and for students who watch. */
   readonly team: string | null;
@@ -59,18 +52,18 @@ export interface StudentActivityView extends Pick<
   /** The names of the players that the result is about, group by group. Empty until the round is over. */
   readonly names: readonly string[];
   /**
-   * The first node of this student's group, which makes the opening edits in a lab on the shared board. Null before the
+   * The first node of this student's group, whose edits set up the board in a lab that uses it. Null before the
    * round, and for students who watch.
    */
   readonly opener: NodeId | null;
   /** A sentence about how the round went for this student. Null if there is none. */
   readonly own: string | null;
-  /** The right answers. Empty until the round is over. */
+  /** Empty until the round is over. */
   readonly rightAnswers: readonly string[];
   /** The lab's explanation. Null until the round is over. */
   readonly why: string | null;
   /** Set if a student's code runs in place of the lab's protocol. If that code has failed, `problem` says why. */
   readonly ownCode: { readonly problem: string | null } | null;
-  /** Some labs' protocols start simulations. Whether one of these has thrown an error in this round. */
+  /** Whether a simulation that the lab's protocol has started has thrown an error in this round. */
   readonly hasSimulatorFailed: boolean;
 }

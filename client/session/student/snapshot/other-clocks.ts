@@ -9,12 +9,9 @@ export interface OtherClockView {
   readonly name: string;
   /** How far that clock is ahead of ours, give or take `errorMs`. Null until the neighbour has answered once. */
   readonly offset: { readonly ms: Milliseconds; readonly errorMs: Milliseconds } | null;
-  /**
-   * How much faster that clock runs than ours, in parts per million. Null until the estimate says something: see
-   * `knownDrift`.
-   */
+  /** How much faster that clock runs than ours, in parts per million. Null while the estimate is too vague. */
   readonly drift: { readonly ppm: number; readonly errorPpm: number } | null;
-  /** False once it certainly drifts more than the error bounds assume, so they may not hold. */
+  /** False once that clock certainly drifts more than the error bounds assume, so that they may not hold. */
   readonly isDriftWithinBounds: boolean;
 }
 

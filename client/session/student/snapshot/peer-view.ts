@@ -14,11 +14,12 @@ export interface PeerView {
   readonly link: LinkState;
   /** Who has cut the link on purpose. Null if nobody has. */
   readonly cutBy: CutBy | null;
+  /** How far WebRTC has got in setting up the link. */
   readonly connectionStage: ConnectionStage;
   /** Whether the link is direct or relayed. Null until that's known. */
   readonly path: LinkPath | null;
   readonly rttMs: Milliseconds | null;
-  /** Whether this node believes it to be alive, suspected or dead. */
+  /** Whether this node believes the peer to be alive, suspected or dead. */
   readonly verdict: Verdict;
   /** Like `verdict`, but it tells a node that has left by itself from one that was declared dead. */
   readonly state: MemberState;
@@ -26,9 +27,9 @@ export interface PeerView {
   readonly reason: string;
   /** The names of the nodes that suspect this peer, as far as this node knows. */
   readonly suspectedBy: readonly string[];
-  /** How long ago this node last heard from it. Null if it never has. */
+  /** How long ago this node last heard from the peer. Null if it never has. */
   readonly silentMs: Milliseconds | null;
-  /** False if a student or the teacher has taken it off the network. */
+  /** False if a student or the teacher has taken the peer off the network. */
   readonly plugged: boolean;
   /** Why the link isn't open, as a sentence. */
   readonly linkProblem: string | null;
@@ -68,5 +69,6 @@ function linkState(link: Link | undefined): LinkState {
   // After the tab has slept, a link may only look open. It's in doubt until it has answered a ping.
   if (link.isInDoubt) return 'connecting';
   if (link.phase !== 'waiting') return link.phase;
+  // A 'waiting' link waits for the other end to call, or for its own next attempt.
   return link.failures === 0 ? 'connecting' : 'closed';
 }

@@ -14,16 +14,13 @@ import type { StudentActivityView } from './activity-view.ts';
 import type { OtherClockView } from './other-clocks.ts';
 import type { PeerView } from './peer-view.ts';
 
-/**
- * What a student's page draws at one moment, and what it can ask of its node. A node whose plug is pulled has no links
- * to other nodes. A lab is an experiment that the teacher opens for the whole class.
- */
+/** What a student's page draws at one moment, and what it can ask of its node. */
 
 export interface SelfView {
   readonly id: NodeId;
   readonly name: string;
   readonly state: NodeState;
-  /** Whether its plug is in, even if the node is paused or has crashed. */
+  /** An unplugged node has no links to other nodes. A pause or a crash doesn't pull the plug. */
   readonly plugged: boolean;
   /** How much of the pause is left. */
   readonly pausedForMs: Milliseconds | null;
@@ -35,9 +32,7 @@ export interface ClocksView {
   /** True if nobody is using the page. The clocks are then rarely redrawn, so their seconds are hidden. */
   readonly isIdle: boolean;
   readonly wallClockMs: Milliseconds;
-  /**
-   * Both logical clocks only count notes, the messages that students write. Null while no node is running in this tab.
-   */
+  /** Both logical clocks only count notes, the messages that students write. Null while this tab runs no node. */
   readonly lamport: number | null;
   /** This node's entry first, then the others by name. */
   readonly vector: readonly {
@@ -71,6 +66,7 @@ export interface DeliveryView extends Note {
 }
 
 export interface StudentSnapshot {
+  /** How far the tab has got in joining the room. */
   readonly phase: JoinPhase;
   readonly server: ServerStatus;
   readonly room: RoomInfo | null;
@@ -82,10 +78,10 @@ export interface StudentSnapshot {
   readonly peers: readonly PeerView[];
   /** Whether this node keeps only a few neighbours, as in a large class. */
   readonly isPartial: boolean;
-  /** Null if it isn't in an election. */
+  /** Null if this node isn't in an election. */
   readonly election: ElectionView | null;
   readonly clocks: ClocksView;
-  /** Linked nodes only, by name. */
+  /** The clocks of linked nodes, sorted by name. */
   readonly otherClocks: readonly OtherClockView[];
   /** Only the latest ones, the newest last. */
   readonly deliveries: readonly DeliveryView[];
@@ -95,6 +91,7 @@ export interface StudentSnapshot {
   readonly relayPlace: RelayPlace;
   /** Why this node's data won't survive a crash. Null if it will. */
   readonly diskProblem: DiskProblem | null;
+  /** The open lab or question. */
   readonly activity: StudentActivityView | null;
   /** The demonstration that the teacher has put on the phones. An open lab hides it. */
   readonly watching: Service | null;
@@ -102,36 +99,31 @@ export interface StudentSnapshot {
   readonly exercise: Exercise | null;
   /** The guided demonstration in which the class edits a shared board through a partition. Null unless it's running. */
   readonly scene: BoardScene | null;
-  /**
-   * The students' texts that the teacher has hidden, such as rude ones. Names in this snapshot are already replaced.
-   */
+  /** The students' texts that the teacher has hidden. Hidden names are already replaced in this snapshot. */
   readonly hidden: Hidden;
-  /** A rumour is a short text that spreads by gossip. False until the code for that has been downloaded. */
+  /** A rumour is a short text that spreads by gossip. False until the code for rumours has been downloaded. */
   readonly isReadyForRumours: boolean;
   readonly rumour: KnownRumour | null;
   /** This student's own rumour, while it waits for the teacher to pick it. */
   readonly queuedRumour: string | null;
 }
 
+/** A result of the type `string | null` is a sentence that says why the action failed, or null if it succeeded. */
 export interface StudentActions {
-  /** @returns null, or a sentence that says why not */
   rename(name: string): string | null;
   unplug(): void;
   plug(): void;
-  /**
-   * Cuts or mends one of this node's own links. This and `unplugClassmate` return null, or a sentence that says why
-   * not.
-   */
+  /** Cuts or mends one of this node's own links. */
   setCut(id: NodeId, isCut: boolean): string | null;
   unplugClassmate(id: NodeId): Promise<string | null>;
   broadcast(payload: Json): void;
-  /** Both return null, or a sentence that says why not. A note to null is for everybody. */
+  /** If `to` is null, the note is for everybody. */
   sendNote(text: string, to: NodeId | null): string | null;
   startRumour(text: string, when: 'now' | 'when picked'): string | null;
   restart(keepDisk: boolean): void;
   /** Answers the open question, such as with a prediction of a lab's outcome. */
   answer(text: string): void;
-  /** Makes a choice for this node during a lab's round. */
+  /** Makes a decision that a running lab asks of this node's student. */
   decide(question: string, value: Json): void;
   /** Tries to join again after the server has refused this tab. */
   retry(): void;

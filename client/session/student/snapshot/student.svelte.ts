@@ -1,5 +1,5 @@
 // What a student's page reads and calls: turns a `StudentNode` into snapshots, and passes the student's actions on to
-// it.
+// it. `student-snapshot.ts` describes each field and action.
 
 import type { Cancel } from '#src/node/runtime/host.ts';
 import { shownScene } from '#src/room/shown-scene.ts';
@@ -26,16 +26,13 @@ import type { NodeChange, StudentNode } from '../student-node.ts';
 const CLOCKS_EVERY_MS: Milliseconds = 1_000;
 
 /**
- * A page that nobody has touched for this long only redraws when something happens: while a class joins, its tabs have
- * better things to do.
+ * A page that nobody has touched for this long is idle, and stops redrawing its clocks every second. That leaves more
+ * time for opening links while a class joins.
  */
 const IDLE_AFTER_MS: Milliseconds = 15_000;
 
-/**
- * Within this time, a node has measured the round trips of its new links. So a page redraws once more, this long after
- * a change.
- */
-const MEASURED_AFTER_MS: Milliseconds = 15_000;
+/** A page redraws once more this long after a change, when the round trips of new links have been measured. */
+const FOLLOW_UP_REDRAW_MS: Milliseconds = 15_000;
 
 const MINUTE_MS: Milliseconds = 60_000;
 
@@ -44,7 +41,6 @@ const JITTER_MS: Milliseconds = 3_000;
 
 const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'focus'] as const;
 
-/** How many of the latest broadcasts the page gets. */
 const MAX_SHOWN_DELIVERIES = 50;
 
 /**
@@ -64,22 +60,22 @@ export class StudentSession implements StudentActions {
   #deliveries: readonly DeliveryView[];
 
   #studentNode: StudentNode;
-  /** Throttles redraws, and calls this function for each. */
+  /** Throttles redraws. Its callback does one redraw. */
   #publisher = new Publisher(
     () => {
       this.#deliveries = this.#readDeliveries();
       if (this.#pendingChange !== 'deliveries' || this.#isAnimating()) this.snapshot = this.#takeSnapshot();
-      this.#isSettled = this.#pendingChange === null;
+      this.#wasRedrawPeriodic = this.#pendingChange === null;
       this.#pendingChange = null;
       // Updated in the same frame, so that the clocks don't need one of their own.
       this.#updateClocks();
     },
     { maxTimeShare: NODE_TIME_SHARE, staleInMs: () => this.#staleInMs() },
   );
-  /** What has changed since the last drawing. */
+  /** What has changed since the last drawing: only the broadcasts ('deliveries'), or anything ('all'). */
   #pendingChange: NodeChange | null = null;
-  /** Whether the last redraw was only a periodic one, without any change of the node. */
-  #isSettled = false;
+  /** Whether the node hadn't changed before the last redraw. */
+  #wasRedrawPeriodic = false;
   /** How many links were opening at the last change. */
   #openingLinkCount = 0;
   #touchedAt: Milliseconds = -Infinity;
@@ -88,7 +84,7 @@ export class StudentSession implements StudentActions {
 
   constructor(studentNode: StudentNode) {
     this.#studentNode = studentNode;
-    this.#clocks = $state.raw(this.#readClocks([], true));
+    this.#clocks = $state.raw(this.#readClocks([], /* isIdle */ true));
     this.#deliveries = $state.raw(this.#readDeliveries());
     this.snapshot = $state.raw(this.#takeSnapshot());
   }
@@ -166,7 +162,7 @@ export class StudentSession implements StudentActions {
   }
 
   retry(): void {
-    void this.#studentNode.roomConnection.enter();
+    void this.#studentNode.roomConnection.join();
   }
 
   startAnew(): void {
@@ -183,7 +179,7 @@ export class StudentSession implements StudentActions {
     if (this.#pendingChange !== 'all') this.#pendingChange = change;
     if (change === 'deliveries') return this.#publisher.publishSoon(BROADCAST_DRAW_DELAY_MS);
 
-    // Drawing that a link isn't open yet would only hold it up.
+    // Drawing takes time from a link that is opening, so the page waits as long as it may, or until the link is open.
     const previousCount = this.#openingLinkCount;
     this.#openingLinkCount = this.#studentNode.roomConnection.mesh.openingLinkCount;
     if (this.#openingLinkCount > previousCount) this.#publisher.reschedule(MAX_GAP_MS);
@@ -195,7 +191,7 @@ export class StudentSession implements StudentActions {
     const studentNode = this.#studentNode;
     const { roomConnection } = studentNode;
     const { self, admission } = roomConnection;
-    // The getters below need it, because they have a `this` of their own.
+    // The getters below have a `this` of their own.
     const session = this;
     const ice = admission?.ice;
     const peers = studentNode.peers();
@@ -265,7 +261,7 @@ export class StudentSession implements StudentActions {
   #staleInMs(): Milliseconds {
     if (this.#isAnimating()) return REFRESH_EVERY_MS;
     const nextMinuteMs = MINUTE_MS - (this.#clocks.own.wallClockMs % MINUTE_MS);
-    const staleMs = this.#isSettled ? nextMinuteMs : Math.min(nextMinuteMs, MEASURED_AFTER_MS);
+    const staleMs = this.#wasRedrawPeriodic ? nextMinuteMs : Math.min(nextMinuteMs, FOLLOW_UP_REDRAW_MS);
     return staleMs + JITTER_MS * randomUnit();
   }
 
@@ -291,6 +287,7 @@ export class StudentSession implements StudentActions {
   }
 
   #ownClocks(): Omit<ClocksView, 'isIdle'> {
+    // `noteClocks` are logical clocks that only count the messages that students write.
     const { lifecycle, node, noteClocks, nameOf } = this.#studentNode;
     if (!node || !noteClocks) return { wallClockMs: lifecycle.wallClock.now(), lamport: null, vector: [] };
     const ownId = this.#studentNode.roomConnection.self.id;
@@ -306,6 +303,7 @@ interface ClockViews {
   readonly others: readonly OtherClockView[];
 }
 
+/** `condition` has the teacher's lasting faults. `pull` is set while a classmate has this node unplugged. */
 function imposedFaultsOf({ teacherOrders, studentFaults: { pull }, choices }: StudentNode): ImposedFaultsView {
   const { condition, stoppedByTeacher, jumpedMs } = teacherOrders;
   // If both the teacher and a classmate have pulled the plug, only the teacher is named: that pull lasts longer.

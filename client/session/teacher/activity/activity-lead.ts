@@ -1,4 +1,4 @@
-import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import type { AppliedRules } from '#src/lesson/lab-kit/story.ts';
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
@@ -29,8 +29,8 @@ import { endRound, hasGroups } from '#src/lesson/observer/round-end.ts';
  * Takes a class through an activity: a lab or a question. The decisions are made by the lead, the pure state machine in
  * `src/lesson/lead/`. This file feeds it events from the real room, and carries out its effects.
  *
- * A round is one playing of a lab. ‘What if?’ is the button that repeats a finished round in the simulator, with
- * changes.
+ * A round is one playing of a lab, by groups of nodes. ‘What if?’ is the button that repeats a finished round in the
+ * simulator, with changes. The room's state holds the activity as `choices.lesson`.
  */
 
 /** A timer drives the lead, because a hidden page isn't drawn but still has to lead its class. */
@@ -39,7 +39,6 @@ const TICK_MS: Milliseconds = 200;
 /** How long to wait for the nodes' last reports of a round before the result is shown without them. */
 const LAST_REPORTS_TIMEOUT_MS: Milliseconds = 5_000;
 
-/** The lead's reply to a command. */
 interface CommandReply {
   /** Settles once the simulated students that the command added or dismissed have joined or left. */
   readonly simulatedSettled: Promise<unknown>;
@@ -62,10 +61,10 @@ export class ActivityLead {
    * the diagram takes exact ones from messages.
    */
   #ruleHistory: { readonly round: number; readonly applied: AppliedRules[] } = { round: 0, applied: [] };
-  /** The last round, cut down to the groups whose result the class sees. Null if the simulator can't play it. */
+  /** The last round, with only the groups whose result the class sees. Null if the simulator can't play it. */
   #repeatableRound: { readonly lab: AnyLab; readonly round: Activity } | null = null;
-  /** Settles once it's known whether ‘What if?’ can use that round. */
-  #whatIfOffer: Promise<unknown> = Promise.resolve();
+  /** Settles once it's known whether ‘What if?’ can use `#repeatableRound`. */
+  #whatIfCheck: Promise<unknown> = Promise.resolve();
   /** The activity's `turn`, its version number, when it was last recorded. */
   #lastRecordedTurn = -1;
   #cancelTick: Cancel | undefined;
@@ -73,12 +72,13 @@ export class ActivityLead {
   constructor(room: TaughtRoom, onChange: () => void) {
     this.#room = room;
     this.#onChange = onChange;
-    this.#playedRounds = new PlayedRounds(room.keepsRecords ? room.code : null, trueTime());
+    this.#playedRounds = new PlayedRounds(room.usesBrowserStorage ? room.code : null, trueTime());
     this.#presenter = new ResultPresenter(room, onChange);
     this.#state = newLead(randomHex(16), this.#timers.now());
   }
 
   start(): void {
+    // A round in which the teacher has added a fault is ‘disturbed’, and is left out of the plots.
     this.#room.commands.onTeacherChange = () => this.#dispatch({ type: 'disturbed' });
     this.#room.observer.setEventListener((event) => this.#roundReports?.state.add(event));
     this.#presenter.start();
@@ -108,9 +108,9 @@ export class ActivityLead {
     const lab = await this.#loadLab(name);
     if (lab === null || lab === ownQuestion) throw new Error(`unknown-lab: There is no lab ‘${name}’.`);
     for (const [setting, value] of Object.entries(settingOverrides))
-      if (!lab.settings[setting]?.of.includes(value))
+      if (!lab.settings[setting]?.values.includes(value))
         throw new Error(`bad-setting: ${name} has no setting ${setting}: ${JSON.stringify(value)}.`);
-    return this.#request({ do: 'open', lab, settings: { ...startingSettings(lab), ...settingOverrides } });
+    return this.#request({ do: 'open', lab, settings: { ...defaultSettings(lab), ...settingOverrides } });
   }
 
   /** Asks a question of the teacher's own. It needs no players, so no simulated students join. */
@@ -118,34 +118,30 @@ export class ActivityLead {
     await this.#request({ do: 'ask', item: question });
   }
 
-  /**
-   * Moves on to the next phase: question, answers, play, result. A round that has lost nodes that it needs starts over.
-   */
+  /** Moves on a phase: question, answers, play, result. A round that has lost nodes that it needs starts over. */
   next(): Promise<void> {
-    return this.#requestInLab({ do: 'next' });
+    return this.#loadLabAndRequest({ do: 'next' });
   }
 
-  /**
-   * Ends the round early. It does nothing if the round has just ended by itself, when `next` would close the result.
-   */
+  /** Ends the round early. Unlike `next`, it does nothing if the round has just ended by itself. */
   async endRound(): Promise<void> {
     if (this.#activity.phase === 'play') await this.next();
   }
 
-  /** Goes this many steps on within the result, or back if the number is negative. */
-  async unfold(stepCount: number): Promise<void> {
+  /** The projector explains a result in steps (`unfolding`). A negative `stepOffset` goes back. */
+  async unfold(stepOffset: number): Promise<void> {
     const view = this.view();
-    if (view?.unfolding) await this.#presenter.move(view, stepCount);
+    if (view?.unfolding) await this.#presenter.move(view, stepOffset);
   }
 
   /** Goes back to the phase before, from any step of a result. */
   back(): Promise<void> {
-    return this.#requestInLab({ do: 'back' });
+    return this.#loadLabAndRequest({ do: 'back' });
   }
 
-  /** Lets nodes choose for the students that the class is waiting for. */
+  /** Makes the nodes of the students that the class is waiting for decide in their place. */
   chooseForThem(): Promise<void> {
-    return this.#requestInLab({ do: 'choose for them' });
+    return this.#loadLabAndRequest({ do: 'choose for them' });
   }
 
   /** Plays the lab again, with that student's code on every node. With null, it plays the lab's own protocol. */
@@ -155,14 +151,10 @@ export class ActivityLead {
     const code = codeJson
       ? { by: this.#nameLookup()(id), changed: JSON.parse(codeJson) as SharedCode['changed'] }
       : null;
-    await this.#requestInLab({ do: 'play code', code });
+    await this.#loadLabAndRequest({ do: 'play code', code });
   }
 
-  /**
-   * Closes the activity.
-   * @param minNodes simulated students stay or join until the class has this many nodes. The next `close` dismisses
-   * them
-   */
+  /** Closes the activity. Simulated students fill the class up to `minNodes`, until the next `close`. */
   async close(minNodes = 0): Promise<void> {
     const { simulatedSettled } = await this.#request({ do: 'close', minNodes });
     await simulatedSettled;
@@ -170,7 +162,7 @@ export class ActivityLead {
 
   /** The data with which ‘What if?’ repeats the last round. Null if the simulator can't reproduce that round. */
   async whatIfRecording(): Promise<Activity['recorded']> {
-    await this.#whatIfOffer;
+    await this.#whatIfCheck;
     return this.#activity.recorded;
   }
 
@@ -192,23 +184,23 @@ export class ActivityLead {
   /** Null if no lab is open, or if it's still loading. */
   view(): TeacherActivityView | null {
     const { observer, simulatedStudents } = this.#room;
-    const open = this.#openLabWithReports();
-    if (open === null) {
+    const openLab = this.#openLabWithReports();
+    if (openLab === null) {
       // If the download fails, the next call of `view` tries again.
       if (this.#activity.lab !== null) this.loadOpenLab().then(this.#onChange, () => {});
       return null;
     }
     const view = leadView({
-      lab: open.lab,
+      lab: openLab.lab,
       activity: this.#activity,
-      roundState: open.reports,
+      roundState: openLab.reports,
       rounds: this.#playedRounds.all,
       nodes: observer.nodes(),
       formerNameOf: observer.formerNameOf,
       doSimulatedStudentsAnswer: simulatedStudents.settings.alive,
       lostPlayers: this.#state.startOvers?.lostPlayers ?? [],
     });
-    const hasResultSteps = view.phase === 'result' && open.lab !== ownQuestion && this.#room.hasProjector;
+    const hasResultSteps = view.phase === 'result' && openLab.lab !== ownQuestion && this.#room.hasProjector;
     return hasResultSteps ? { ...view, unfolding: this.#presenter.view(view) } : view;
   }
 
@@ -244,7 +236,7 @@ export class ActivityLead {
     return { lab, reports: this.#roundReports.state };
   }
 
-  async #requestInLab(command: LeadCommand): Promise<void> {
+  async #loadLabAndRequest(command: LeadCommand): Promise<void> {
     await this.loadOpenLab();
     const { simulatedSettled } = await this.#request(command);
     // Only a command that closed the lab waits for simulated students. A round waits for those that it needs by itself.
@@ -287,11 +279,13 @@ export class ActivityLead {
     let simulatedSettled: Promise<unknown> = Promise.resolve();
     for (const effect of effects)
       switch (effect.type) {
+        // Changes the activity in the room's state.
         case 'write':
           void commands
             .advanceActivity(effect.activity, effect.boardEdition)
             .then((refusal) => this.#dispatch({ type: 'written', refusal }));
           break;
+        // Tells a node to do something for the lab's script, such as to crash.
         case 'order':
           void commands
             .sendLabOrder(effect.order)
@@ -307,8 +301,9 @@ export class ActivityLead {
             .catch((error: unknown) => void reportError(error))
             .then((outcome = null) => this.#dispatch({ type: 'concluded', round: effect.round, outcome }));
           break;
+        // The class now sees the result.
         case 'shown':
-          this.#whatIfOffer = this.#offerWhatIf(effect.round).catch(reportError);
+          this.#whatIfCheck = this.#enableWhatIf(effect.round).catch(reportError);
           break;
         case 'reply': {
           const { resolve, reject } = this.#pendingRequests.get(effect.request)!;
@@ -323,10 +318,10 @@ export class ActivityLead {
   async #conclude(isEarly: boolean): Promise<RoundOutcome | null> {
     const { number } = this.#activity;
     if (!isEarly) await this.#waitForLastReports();
-    const [activity, open] = [this.#activity, this.#openLabWithReports()];
-    const groups = open?.reports.groups() ?? [];
-    if (open === null || activity.number !== number || !hasGroups(groups)) return null;
-    const { lab } = open;
+    const [activity, openLab] = [this.#activity, this.#openLabWithReports()];
+    const groups = openLab?.reports.groups() ?? [];
+    if (openLab === null || activity.number !== number || !hasGroups(groups)) return null;
+    const { lab } = openLab;
     const { outcome, typicalGroups } = await endRound({
       lab,
       activity,
@@ -357,10 +352,8 @@ export class ActivityLead {
       await new Promise<void>((resolve) => this.#timers.after(TICK_MS, resolve));
   }
 
-  /**
-   * Lets ‘What if?’ use the class's own round, but only if the simulator reaches the same outcome when it repeats it.
-   */
-  async #offerWhatIf(roundNumber: number): Promise<void> {
+  /** Lets ‘What if?’ use the class's own round, but only if a repeat in the simulator has the same outcome. */
+  async #enableWhatIf(roundNumber: number): Promise<void> {
     if (this.#repeatableRound?.round.number !== roundNumber) return;
     const { lab, round } = this.#repeatableRound;
     const recorded = extractRound(lab, round, this.#room.observer.collector.traceIndex, trueTime(), this.#nameLookup());
@@ -368,6 +361,7 @@ export class ActivityLead {
     // The server may be away, or go at any moment. That's no error: ‘What if?’ then takes a simulated round.
     const simulator = await import('../../loading/simulator.ts').catch(() => null);
     if (await simulator?.canRepeat(lab.name, recorded))
+      // 'offer' adds the recording to the round's result, which takes it to the students.
       await this.#request({ do: 'offer', round: roundNumber, recorded: recorded as unknown as Json }).catch(() => {});
   }
 

@@ -4,10 +4,7 @@ import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import type { SleepDepth } from '#src/lesson/observer/sleepers.ts';
 import type { TaughtRoom } from '../taught-room.ts';
 
-/**
- * Sums up which nodes can take part in a lab, for the state machine that leads the class through it
- * (`src/lesson/lead/`).
- */
+/** Sums up which nodes can take part in a lab, for the state machine that leads the class (`src/lesson/lead/`). */
 export function classPresence({ observer, simulatedStudents }: TaughtRoom): Presence {
   const isServerConnected = observer.roomConnection.signaling.connected;
   const nodes = observer.nodes().map((node) => ({
@@ -17,7 +14,7 @@ export function classPresence({ observer, simulatedStudents }: TaughtRoom): Pres
   }));
   const { count } = simulatedStudents.settings;
   const idsInRoom = nodes.flatMap(({ id, availability }) => (availability === 'gone' ? [] : id));
-  // `missing` simulated students are still starting, and `spare` more could join. Without the server, nobody can.
+  // `pendingCount` simulated students are still joining, and `spareCount` more could. Without the server, nobody can.
   const simulated = isServerConnected
     ? { count, pendingCount: simulatedStudents.countMissing(idsInRoom), spareCount: MAX_SIMULATED_STUDENTS - count }
     : { count, pendingCount: 0, spareCount: 0 };
@@ -33,9 +30,11 @@ export function availabilityOf(
   sleepDepth: SleepDepth | null,
   isServerConnected: boolean,
 ): Availability {
+  // A sleeping phone's page is 'hidden' (its node still runs) or 'suspended' (it's silent).
   if (sleepDepth !== null) return sleepDepth;
   if (!watched && !(present && isServerConnected)) return 'gone';
-  // While the server is up, rounds and the teacher's orders come through it, so a node isn't ready without it.
+  // While the server is up, the teacher's commands come through it, so a node isn't ready without it.
   if (state === null || state === 'joining' || (isServerConnected && !present)) return 'arriving';
+  // Any other state means that the node is paused, crashed or cut off.
   return state === 'joined' ? 'ready' : 'stopped';
 }

@@ -9,7 +9,7 @@ import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 const KEY_PREFIX = 'netsplit.rounds.';
 
 /** Raise it with every change of `PlayedRound`. Pages draw a stored round without checking it. */
-const FORMAT_VERSION = 2;
+const FORMAT_VERSION = 3;
 
 const OTHER_FORMAT_TEXT =
   'Another version of Netsplit stored this room’s rounds, so they can’t be shown. The next round replaces them.';
@@ -39,7 +39,6 @@ export class PlayedRounds {
     }
   }
 
-  /** Whether the round with this number is among them. */
   has(roundNumber: number): boolean {
     return this.all.some((each) => each.round === roundNumber);
   }

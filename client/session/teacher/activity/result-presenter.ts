@@ -12,16 +12,15 @@ import type { TaughtRoom } from '../taught-room.ts';
 import type { TeacherActivityView, Unfolding } from '#src/lesson/observer/activity-view.ts';
 
 /**
- * The projector explains a lab's result one step at a time (see `src/lesson/lead/unfolding.ts`). This file picks the
- * round to explain, and keeps track of the current step. If the class's own round missed the lab's point, it's another
- * team's round or a simulated one.
+ * The projector explains a lab's result one step at a time, which is called unfolding it. This file picks the round
+ * (one playing of the lab) to explain, and keeps track of the current step. If the class's own round didn't end as
+ * theory expects, it picks another team's round or a simulated one. A round's `story` is its space-time diagram.
  */
 
 /** If the simulator hasn't found a round after this long, the class's own round is explained. */
 const SEARCH_TIMEOUT_MS: Milliseconds = 10_000;
 
 interface ResultPosition {
-  /** See `roundKeyOf`. */
   readonly roundKey: string;
   readonly stepIndex: number;
 }
@@ -30,7 +29,7 @@ interface ResultPosition {
  * The current step of each room's result. It isn't part of the room's state, because no node needs it, and every press
  * of ‘Next’ would then send the whole result to every phone again.
  */
-const STORED_POSITIONS = new PerRoomStorage<ResultPosition>('netsplit.result-steps', 2);
+const STORED_POSITIONS = new PerRoomStorage<ResultPosition>('netsplit.result-steps', /* format */ 2);
 
 /** Identifies a round. Its number isn't enough, because a restarted server counts rounds from the beginning. */
 const roundKeyOf = ({ round, result }: TeacherActivityView) => `${round} ${result}`;
@@ -53,7 +52,7 @@ export class ResultPresenter {
   }
 
   start(): void {
-    if (!this.#room.keepsRecords) return;
+    if (!this.#room.usesBrowserStorage) return;
     this.#position = STORED_POSITIONS.load(this.#room.code);
     this.#unsubscribe = STORED_POSITIONS.subscribe(this.#room.code, (position) => {
       this.#position = position;
@@ -75,14 +74,14 @@ export class ResultPresenter {
   }
 
   /** Goes this many steps on or back, but not beyond the first or the last. */
-  async move(activity: TeacherActivityView, stepCount: number): Promise<void> {
+  async move(activity: TeacherActivityView, stepOffset: number): Promise<void> {
     await this.#selectRound(activity).searchDone;
     const { steps, index } = this.view(activity);
     this.#position = {
       roundKey: roundKeyOf(activity),
-      stepIndex: Math.max(0, Math.min(index + stepCount, steps.length - 1)),
+      stepIndex: Math.max(0, Math.min(index + stepOffset, steps.length - 1)),
     };
-    if (this.#room.keepsRecords) STORED_POSITIONS.save(this.#room.code, this.#position);
+    if (this.#room.usesBrowserStorage) STORED_POSITIONS.save(this.#room.code, this.#position);
     this.#onChange();
   }
 
@@ -103,13 +102,14 @@ export class ResultPresenter {
   }
 }
 
-/** Simulates a round with the same settings that ends as the lab meant the class's round to. Null if none is found. */
+/** Simulates a round with the same settings that ends as theory expects. Null if none is found. */
 async function simulatedRoundLike(activity: TeacherActivityView): Promise<ExplainedRound | null> {
   const { playAgain, roundToChange } = await import('../../loading/simulator.ts');
   const { name, settings, size } = activity;
   // The simulated nodes get no names, because the students didn't do what these nodes do.
   const names = Array.from({ length: size }, () => '');
   const simulated = await roundToChange(name, { settings, names, outcome: missedAnswerOf(activity), recorded: null });
+  // The round is played without changes to its messages, and without a baseline to compare it with.
   const played = simulated && !simulated.hasOtherOutcome ? await playAgain(name, simulated.round)([], null) : null;
   return played?.story ? { source: 'simulator', team: null, result: played.result, story: played.story } : null;
 }

@@ -12,8 +12,8 @@ import { unstartedPlan, TAUGHT_PLANS, type TaughtPlan } from './taught-plans.ts'
 type ActivityControls = Pick<ActivityLead, 'openWithoutWaiting' | 'ask' | 'close'>;
 
 /**
- * Free play is an item without a lab, in which the class explores a service such as gossip. It needs two nodes on each
- * side of a partition. With fewer, simulated students join, so that a teacher can rehearse a plan alone.
+ * In free play (an item with the field `watch`), the class explores a demonstration such as gossip. It needs two nodes
+ * on each side of a partition. With fewer, simulated students join, so that a teacher can rehearse a plan alone.
  */
 const MIN_NODES_FOR_FREE_PLAY = 4;
 
@@ -25,11 +25,12 @@ const MIN_NODES_FOR_FREE_PLAY = 4;
 export class PlanLead {
   readonly #room: TaughtRoom;
   readonly #activityLead: ActivityControls;
+  /** Runs the guided exercise on the board, the class's shared document. */
   readonly #sceneLead: SceneLead;
   readonly #onChange: () => void;
   #taughtPlan: TaughtPlan | null;
   #isStored = true;
-  #hadOtherFormat: boolean;
+  #isStoredPlanUnreadable: boolean;
   #unsubscribe: (() => void) | undefined;
 
   constructor(room: TaughtRoom, activityLead: ActivityControls, sceneLead: SceneLead, onChange: () => void) {
@@ -37,26 +38,24 @@ export class PlanLead {
     this.#activityLead = activityLead;
     this.#sceneLead = sceneLead;
     this.#onChange = onChange;
-    this.#taughtPlan = room.keepsRecords ? TAUGHT_PLANS.load(room.code) : null;
-    this.#hadOtherFormat = room.keepsRecords && TAUGHT_PLANS.hasOtherFormat(room.code);
+    this.#taughtPlan = room.usesBrowserStorage ? TAUGHT_PLANS.load(room.code) : null;
+    this.#isStoredPlanUnreadable = room.usesBrowserStorage && TAUGHT_PLANS.hasOtherFormat(room.code);
   }
 
   /** Follows the teacher's other tabs, such as one on the laptop's own screen that shows the speaker's notes. */
   start(): void {
-    if (this.#room.keepsRecords)
+    if (this.#room.usesBrowserStorage)
       this.#unsubscribe = TAUGHT_PLANS.subscribe(this.#room.code, (taught) => {
         this.#taughtPlan = taught;
-        this.#hadOtherFormat &&= taught === null;
+        this.#isStoredPlanUnreadable &&= taught === null;
         this.#onChange();
       });
   }
 
-  /**
-   * Opens the item that the page was opening when it was reloaded. That's safe to repeat, however far the page had got.
-   */
-  async finishEntering(): Promise<void> {
+  /** Resumes opening the item that a reload interrupted. That's safe to repeat, however far the page had got. */
+  async finishOpeningItem(): Promise<void> {
     await this.#room.observer.roomConnection.whenAdmitted;
-    if (this.#taughtPlan?.enteringIndex !== undefined) await this.enter(this.#taughtPlan.enteringIndex);
+    if (this.#taughtPlan?.enteringIndex !== undefined) await this.openItem(this.#taughtPlan.enteringIndex);
   }
 
   stop(): void {
@@ -67,9 +66,9 @@ export class PlanLead {
     return this.#taughtPlan;
   }
 
-  /** A sentence if the stored plan can't be read, until another one replaces it. */
+  /** Says that the stored plan can't be read, until another plan replaces it. */
   get storageProblem(): string | null {
-    return this.#hadOtherFormat
+    return this.#isStoredPlanUnreadable
       ? 'Another version of Netsplit stored this room’s plan, so it can’t be continued. Choose the plan again.'
       : null;
   }
@@ -79,10 +78,7 @@ export class PlanLead {
     return this.#isStored;
   }
 
-  /**
-   * Chooses the plan to teach, which begins with ‘Next’. Null removes the plan. An invalid one throws, and changes
-   * nothing.
-   */
+  /** Chooses the plan to teach, without starting it. Null removes it. An invalid plan throws, and changes nothing. */
   async use(input: unknown): Promise<void> {
     try {
       this.#setAndStore(input === null ? null : unstartedPlan(await checkedPlan(input, CATALOGUE)));
@@ -101,10 +97,11 @@ export class PlanLead {
     const isCurrent = (item: Item) =>
       titleOf(item, CATALOGUE) === titleOf(current, CATALOGUE) && kindOf(item) === kindOf(current);
     const distance = (index: number) => Math.abs(index - before.itemIndex);
-    const [nearest] = plan.steps
+    const [nearestIndex] = plan.steps
       .flatMap((item, index) => (isCurrent(item) ? index : []))
       .sort((a, b) => distance(a) - distance(b));
-    this.#setAndStore({ ...before, plan, itemIndex: nearest ?? Math.min(before.itemIndex, plan.steps.length) - 1 });
+    const itemIndex = nearestIndex ?? Math.min(before.itemIndex, plan.steps.length) - 1;
+    this.#setAndStore({ ...before, plan, itemIndex });
   }
 
   /** Merges the conflicting edits of the example that the class is looking at. */
@@ -113,11 +110,8 @@ export class PlanLead {
     if (exercise) await this.#setOptions({ exercise: { ...exercise, kind: 'merged example' } });
   }
 
-  /**
-   * Opens an item. If that fails, the plan stays where it was. Before the first item and after the last, nothing is
-   * shown.
-   */
-  async enter(index: number): Promise<void> {
+  /** Opens an item, or nothing if the index is outside the plan. If that fails, the plan stays where it was. */
+  async openItem(index: number): Promise<void> {
     if (this.#taughtPlan === null) return;
     const { plan, itemIndex } = this.#taughtPlan;
     // The intention is stored first, as in a write-ahead log, so that a reload can't leave the plan behind the class.
@@ -132,13 +126,13 @@ export class PlanLead {
       throw error;
     }
     this.#setAndStore({ plan, itemIndex: index });
-    // Clears the service and the exercise of an earlier item. The lab hides them, but closing it would show them again.
+    // An open lab only hides an earlier item's demonstration (`watching`) and exercise, so they're cleared.
     const { lesson: activity, watching, exercise } = this.#room.observer.roomState.choices;
     if (activity?.lab && (watching || exercise)) await this.#setOptions({ watching: null, exercise: null });
   }
 
   async #open(item: Item | undefined, previousItem: Item | undefined, isGoingBack: boolean): Promise<void> {
-    // A partition left over from free play (a `watch` item) would spoil the next lab.
+    // A partition left over from free play would spoil the next lab.
     if (previousItem && 'watch' in previousItem) await this.#changeRoom({ do: 'heal' });
     if (item && 'lab' in item) await this.#activityLead.openWithoutWaiting(item.lab, item.settings);
     else if (item && 'question' in item) await this.#activityLead.ask(item);
@@ -162,12 +156,13 @@ export class PlanLead {
 
   #setAndStore(taught: TaughtPlan | null): void {
     this.#taughtPlan = taught;
-    this.#hadOtherFormat = false;
-    this.#isStored = !this.#room.keepsRecords || TAUGHT_PLANS.save(this.#room.code, taught);
+    this.#isStoredPlanUnreadable = false;
+    this.#isStored = !this.#room.usesBrowserStorage || TAUGHT_PLANS.save(this.#room.code, taught);
     this.#onChange();
   }
 }
 
+/** An exercise is what each student works on alone: a puzzle, or an example of conflicting edits. */
 function exerciseOf(item: Item | undefined): Exercise | null {
   if (item && 'puzzle' in item) return { kind: 'puzzle', name: item.puzzle };
   return item && 'example' in item ? { kind: 'example', name: item.example } : null;

@@ -1,9 +1,6 @@
 import type { Plan } from '#src/lesson/plan/plan.ts';
 
-/**
- * The plan that is being taught, as the teacher's page shows and steers it. A plan is a list of items for one lesson,
- * such as labs and questions.
- */
+/** The lesson plan being taught, a list of labs, questions and so on, as the teacher's page shows and steers it. */
 
 export interface PlanView {
   readonly plan: Plan;
@@ -15,7 +12,7 @@ export interface PlanView {
   readonly isStored: boolean;
 }
 
-/** Each returns null, or a sentence that says why it failed. */
+/** Each action returns null, or a sentence that says why it failed. */
 export interface PlanActions {
   /** Chooses the plan to teach. Null removes it. */
   use(plan: Plan | null): Promise<string | null>;

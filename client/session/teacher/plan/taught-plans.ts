@@ -13,7 +13,7 @@ export interface TaughtPlan {
   readonly enteringIndex?: number;
 }
 
-export const TAUGHT_PLANS = new PerRoomStorage<TaughtPlan>('netsplit.taught-plans', 2);
+export const TAUGHT_PLANS = new PerRoomStorage<TaughtPlan>('netsplit.taught-plans', /* format */ 2);
 
 /** Null without a plan, before its first item and after its last. */
 export const currentItemOf = (taught: Pick<TaughtPlan, 'plan' | 'itemIndex'> | null): Item | null =>

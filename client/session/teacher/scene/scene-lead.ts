@@ -14,9 +14,10 @@ import { THINGS } from '../../simulated/words.ts';
 import type { SceneWatch } from '#src/lesson/observer/scene-watch.ts';
 
 /**
- * The board's scene is a guided exercise on the shared board. Students add short texts (‘things’) to a list, are split
- * into a blue and a pink side by a partition (the `wall`), and see what is left when the sides are merged. Each such
- * split is an act. `src/lesson/board-scene/README.md` has the rules.
+ * The scene is a guided exercise on the board, the class's shared document. Students add short texts (‘things’) to a
+ * list, are split into a blue and a pink side by a partition (the `wall`), and see what is left when the sides are
+ * merged. Each such split is an act, and to judge it is to work out what the merge has kept. `reached` is the furthest
+ * step so far. `src/lesson/board-scene/README.md` has the rules.
  */
 
 const TICK_MS: Milliseconds = 400;
@@ -27,7 +28,10 @@ const CONVERGE_TIMEOUT_MS: Milliseconds = 6_000;
 /** How long a page that has just been reloaded waits to receive all edits. Their authors may have left. */
 const ALL_EDITS_TIMEOUT_MS: Milliseconds = 15_000;
 
-/** How many simulated students of each side are told to add a thing in one step. The `dispute` act needs only one. */
+/**
+ * How many simulated students of each side are told to add a thing in one step. One is enough in the act `dispute`,
+ * where one side removes a thing and the other adds it again.
+ */
 const MAX_PROMPTED_PER_SIDE = 3;
 
 /**
@@ -47,7 +51,7 @@ export class SceneLead {
   #isStopped = false;
   /** The simulated students that have been told to write in the current step. */
   #prompted = { stepKey: '', ids: new Set<NodeId>() };
-  #promptCount = 0;
+  #nextThingIndex = 0;
 
   constructor(room: TaughtRoom, onChange: () => void, shouldPrompt: () => boolean) {
     this.#room = room;
@@ -98,7 +102,7 @@ export class SceneLead {
     return this.#enqueue(async (scene, watch) => {
       if (isOver(scene) && actToJudge(scene) === null) return;
       await this.#goTo(scene, forward(scene, watch.sceneClassOf(scene)));
-      await this.#conclude(watch);
+      await this.#writeDueOutcome(watch);
     });
   }
 
@@ -122,6 +126,7 @@ export class SceneLead {
     return this.#enqueue((scene) => this.#write({ ...scene, isShown: false }));
   }
 
+  /** The options that the teacher has set for the room. They include the scene. */
   get #options() {
     return this.#room.observer.roomState.choices;
   }
@@ -130,10 +135,10 @@ export class SceneLead {
     return this.#room.observer.roomConnection.timers;
   }
 
-  #enqueue(move: (scene: BoardScene, watch: SceneWatch) => Promise<void>): Promise<void> {
+  #enqueue(change: (scene: BoardScene, watch: SceneWatch) => Promise<void>): Promise<void> {
     return this.#queue.add(async () => {
       const watch = await this.#loadWatch();
-      if (this.currentScene) await move(this.currentScene, watch);
+      if (this.currentScene) await change(this.currentScene, watch);
     });
   }
 
@@ -153,14 +158,11 @@ export class SceneLead {
     if (to !== from) await this.#write(to);
   }
 
-  /**
-   * Does what needs no button. It adopts a partition that the teacher has made before the first split, gives latecomers
-   * a side, writes an outcome that is due, and prompts a simulated student.
-   */
+  /** Does what needs no button. A partition that the teacher makes before the first split counts as that split. */
   async #onTick(scene: BoardScene, watch: SceneWatch): Promise<void> {
     const { observer } = this.#room;
     const nodes = observer.nodes().map(({ id }) => id);
-    // `reached` is the furthest step so far. From the first split on, the CRDT libraries will be needed.
+    // From the first split on, the CRDT libraries will be needed.
     if (scene.reached > 0) void watch.loadLibraries();
     if (scene.reached === 0 && observer.roomState.rules.length > 0) {
       const rules = rulesOf(observer.roomState);
@@ -169,15 +171,12 @@ export class SceneLead {
     }
     const withAllNodes = withLatecomers(scene, nodes);
     if (withAllNodes !== scene) return this.#write(withAllNodes);
-    await this.#conclude(watch);
-    await this.#promptOne(scene, watch);
+    await this.#writeDueOutcome(watch);
+    await this.#promptOneStudent(scene, watch);
   }
 
-  /**
-   * After a heal, waits for the sides to exchange their edits, and writes the act's outcome. Does nothing if none is
-   * due.
-   */
-  async #conclude(watch: SceneWatch): Promise<void> {
+  /** If an act has been healed but not judged, waits for the sides to exchange their edits, and writes its outcome. */
+  async #writeDueOutcome(watch: SceneWatch): Promise<void> {
     const healedScene = this.currentScene;
     const act = healedScene && actToJudge(healedScene);
     if (!act) return;
@@ -196,25 +195,25 @@ export class SceneLead {
       await this.#write({ ...latest, outcomes: { ...latest.outcomes, ...outcomes } });
   }
 
-  /** Tells one simulated student to edit. Only one does with each tick, so that their writes don't collide. */
-  async #promptOne(scene: BoardScene, watch: SceneWatch): Promise<void> {
+  /** Tells only one simulated student to edit in each tick, so that their writes don't collide. */
+  async #promptOneStudent(scene: BoardScene, watch: SceneWatch): Promise<void> {
     const { observer, simulatedStudents, commands } = this.#room;
-    // Simulated students who are `alive` write by themselves.
-    if (!this.#shouldPrompt() || simulatedStudents.settings.alive) return;
+    const doStudentsWriteUnprompted = simulatedStudents.settings.alive;
+    if (!this.#shouldPrompt() || doStudentsWriteUnprompted) return;
     const stepKey = `${scene.edition} ${stepOf(scene).name}`;
     if (this.#prompted.stepKey !== stepKey) this.#prompted = { stepKey, ids: new Set() };
     const { ids } = this.#prompted;
     const promptsPerSide = stepOf(scene).act === 'dispute' ? 1 : MAX_PROMPTED_PER_SIDE;
-    const hasEnough = (id: NodeId) =>
+    const isSideFullyPrompted = (id: NodeId) =>
       [...ids].filter((other) => sideOf(scene, other) === sideOf(scene, id)).length >= promptsPerSide;
     for (const { id, isSimulated } of observer.nodes()) {
       const actions =
-        isSimulated && !ids.has(id) && !hasEnough(id)
-          ? watch.editsFor(scene, id, THINGS[this.#promptCount % THINGS.length]!)
+        isSimulated && !ids.has(id) && !isSideFullyPrompted(id)
+          ? watch.editsFor(scene, id, THINGS[this.#nextThingIndex % THINGS.length]!)
           : [];
       if (actions.length === 0) continue;
       ids.add(id);
-      this.#promptCount += 1;
+      this.#nextThingIndex += 1;
       await commands.sendLabOrder({ do: 'edit', id, actions });
       return;
     }

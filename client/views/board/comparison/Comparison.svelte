@@ -26,9 +26,9 @@
     crdt?: EngineName;
     /** A third engine for the first view. */
     extraEngine?: EngineName | undefined;
-    /** Makes further rows, for a CRDT that a student has written. */
+    /** Makes further rows of the results, for a CRDT that a student has written. */
     moreRows?: ((shouldFold: boolean) => MoreRows) | null;
-    /** A lab's own choice of engines and explanations for the first view. */
+    /** A lab's own engines and explanations for the first view. If `isBelowDiagram`, there's less room for them. */
     focus?: BoardFocus | null;
   }
   const { comparer, engines, authorOf, crdt = 'crdt', extraEngine, moreRows, focus = null }: Props = $props();
@@ -42,14 +42,15 @@
   /** Whether long stretches without differences are collapsed. */
   let shouldFold = $state(true);
 
-  const labRows = $derived(view === 'few' ? focus?.rows : undefined);
+  const labRows = $derived(view === 'few' ? focus?.comparedEngines : undefined);
   const wantedEngines = $derived(
     labRows?.map(({ engine }) => engine) ??
       ENGINE_ORDER.filter((name) => view !== 'few' || ['lww', crdt, extraEngine].includes(name)),
   );
   const readyEngines = $derived(wantedEngines.filter((name) => engines.isReady(name)));
   const comparison = $derived(comparer(readyEngines, { shouldFold, withCosts: view === 'costs' }));
-  const isFolded = $derived(
+  /** A part with a `count` stands for that many omitted letters or items. */
+  const hasFoldedParts = $derived(
     comparison?.fields.some(({ results }) =>
       results.some(({ versions }) => versions.flat().some((part) => 'count' in part)),
     ),
@@ -62,9 +63,10 @@
 </script>
 
 <div class="stack">
-  <div class="beside wrap tool gives-way">
+  <!-- `tool` and `gives-way`: these controls vanish, with their space, while the teacher's tools are put away. -->
+  <div class="flex-row wrap tool gives-way">
     <Choice label="What to compare" options={VIEWS} chosen={view} onchoose={(value) => (view = value)} />
-    {#if view !== 'costs' && (isFolded || !shouldFold)}
+    {#if view !== 'costs' && (hasFoldedParts || !shouldFold)}
       <Button look="plain" onclick={() => (shouldFold = !shouldFold)}
         >{shouldFold ? 'Show everything' : 'Show the differences'}</Button
       >
@@ -74,7 +76,7 @@
     <p data-testid="engine-failure-{engine}" class="alarm" role="alert">{failureSentence(engine, reason)}</p>
   {/each}
   {#if comparison === null}
-    <p class="dim" role="status">Merging…</p>
+    <p class="muted" role="status">Merging…</p>
   {:else if comparison.costs}
     <Costs costs={comparison.costs} />
   {:else}
@@ -90,12 +92,12 @@
     {@const downloadState = engines.whyMissing(engine)}
     {@const { name } = ENGINE_WORDS[engine]}
     {#if 'failed' in downloadState}
-      <p class="beside wrap" role="alert">
+      <p class="flex-row wrap" role="alert">
         {name} couldn’t be loaded: {downloadState.failed}.
         <Button onclick={() => engines.loadInBackground([engine])}>Try again</Button>
       </p>
     {:else}
-      <label class="beside dim">Loading {name}… <progress value={downloadState.share}></progress></label>
+      <label class="flex-row muted">Loading {name}… <progress value={downloadState.share}></progress></label>
     {/if}
   {/each}
 </div>

@@ -17,7 +17,7 @@
 
 <table class="ruled">
   <thead>
-    <tr class="dim">
+    <tr class="muted">
       <td></td>
       {#each COLUMNS as { name } (name)}<th scope="col">{name}</th>{/each}
     </tr>
@@ -26,15 +26,15 @@
     {#each costs as engineCosts (engineCosts.engine)}
       <tr>
         <th scope="row">{ENGINE_WORDS[engineCosts.engine].name}</th>
-        {#each COLUMNS as { name, costOf }, nth (name)}
+        {#each COLUMNS as { name, costOf }, column (name)}
           {@const count = costOf(engineCosts)}
           <td>
             <!-- An engine that keeps its whole history has no count of tombstones. -->
             {#if count === null}
-              <span class="dim">its whole history</span>
+              <span class="muted">its whole history</span>
             {:else}
               {count.toLocaleString('en')}
-              <span class="bar" style:width="{(100 * count) / columnMaxima[nth]!}%"></span>
+              <span class="bar" style:width="{(100 * count) / columnMaxima[column]!}%"></span>
             {/if}
           </td>
         {/each}
@@ -42,7 +42,7 @@
     {/each}
   </tbody>
 </table>
-<p class="dim small">
+<p class="muted small">
   A tombstone is the trace of something that was removed. It’s kept so that edits which come late still find their
   place. Yjs, Automerge and Loro store a packed document. The others store their edits as they were sent, and except for
   paragraphs, they send a change instead of the whole value.

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { FocusRow } from '#src/lesson/lab-kit/lab.ts';
+  import type { ComparedEngine } from '#src/lesson/lab-kit/lab.ts';
   import type { ComparedField, Comparison } from '#src/protocols/merge/comparison/comparison.ts';
   import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
   import type { AuthorOf } from '../authors.ts';
@@ -19,8 +19,8 @@
     large: boolean;
     /** Makes further rows, for a CRDT that a student has written. */
     moreRows?: MoreRows | undefined;
-    /** A lab's own names for engines, and its own words (`calls`) and explanations (`explains`) for verdicts. */
-    labRows?: readonly FocusRow[] | undefined;
+    /** A lab's own names for engines, and its own labels and explanations for verdicts. */
+    labRows?: readonly ComparedEngine[] | undefined;
   }
   const { comparison, authorOf, large, moreRows, labRows }: Props = $props();
   const { engines, fields } = $derived(comparison);
@@ -35,16 +35,17 @@
       if (!isWorthShowing(engine, kind)) return [];
       const { versions, total, verdict } = result;
       const defaultWords = verdictWords(engine, kind, result, authorOf);
-      const labRow = labRows?.find((each) => each.engine === engine);
+      const labRow = labRows?.find((row) => row.engine === engine);
       const name = labRow?.name ?? ENGINE_WORDS[engine].name;
-      const explanation = labRow?.explains?.[verdict] ?? defaultWords.explanation;
-      const labWord = labRow?.calls?.[verdict];
-      // No names follow a lab's own word. A lab's row without an explanation is narrow, and has no room for them.
-      const affected = labWord || (explanation === '' && labRow) ? '' : defaultWords.affected;
-      const isKept = verdict === 'kept' && !labWord;
+      const explanation = labRow?.verdictExplanations?.[verdict] ?? defaultWords.explanation;
+      const labLabel = labRow?.verdictLabels?.[verdict];
+      // `affected` says whose edits the verdict is about, as in ‘Lost: Dove’s words’. It's left out after a lab's own
+      // label, and in a lab's row without an explanation, which is too narrow for it.
+      const affected = labLabel || (explanation === '' && labRow) ? '' : defaultWords.affected;
+      const isKept = verdict === 'kept' && !labLabel;
       return {
         ...defaultWords,
-        word: labWord ?? defaultWords.word,
+        word: labLabel ?? defaultWords.word,
         affected,
         explanation,
         name,
@@ -57,7 +58,10 @@
     return [...rows, ...(moreRows?.(field) ?? [])];
   }
 
-  /** Longer results get a smaller font, so that they cover about the same area. A fold counts as a quarter line. */
+  /**
+   * Longer results get a smaller font, so that they cover about the same area. A part without text stands for omitted
+   * letters (‘… 80 more letters …’), and counts as a quarter of a line.
+   */
   function fontScaleOf({ results }: ComparedField): number {
     const letterCounts = results.map(({ versions }) =>
       versions.flat().reduce((sum, part) => sum + ('text' in part ? part.text.length : LINE_LETTERS / 4), 0),
@@ -83,11 +87,12 @@
           <p class="name">{name}</p>
           <div class="result">
             {#if problem}<p data-testid="crdt-problem" class="problem">{problem}</p>{/if}
+            <!-- An engine may keep concurrent writes as several versions. Only a counter has a `total`. -->
             {#each result.versions as parts, nth (nth)}
               <p>
                 {#if result.total !== null}<b class="total">{String(result.total).replace('-', '−')}</b>{/if}
                 {#if result.total === null || parts.length > 0}
-                  {#if result.total !== null}<span class="summands dim">=</span>{/if}
+                  {#if result.total !== null}<span class="summands muted">=</span>{/if}
                   <span class:summands={result.total !== null}>
                     <Parts {kind} {parts} {authorOf} marksCopies={result.versions.length === 1} />
                   </span>
@@ -99,7 +104,7 @@
             <b>{word}{affected && ':'}</b>
             {affected}
           </p>
-          {#if explanation}<p class="why dim">{explanation}</p>{/if}
+          {#if explanation}<p class="why muted">{explanation}</p>{/if}
         </article>
       {/each}
     </section>
@@ -130,7 +135,7 @@
     align-items: baseline;
     gap: 2px var(--gap-4);
     padding-block: var(--gap-2);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   .name {
@@ -146,7 +151,7 @@
 
   .result > p + p {
     margin-top: 0.15em;
-    border-top: 1px dashed var(--line);
+    border-top: 1px dashed var(--border-subtle);
   }
 
   p:has(> .total) {
@@ -253,7 +258,7 @@
       grid-auto-flow: column;
       grid-auto-columns: minmax(0, 1fr);
       column-gap: var(--gap-6);
-      border-top: 1px solid var(--line);
+      border-top: 1px solid var(--border-subtle);
     }
 
     .several section + section {
@@ -262,7 +267,7 @@
 
     .several h3 {
       align-self: center;
-      color: var(--ink-2);
+      color: var(--text-muted);
       font-weight: 400;
     }
 
@@ -284,10 +289,7 @@
       font-size: clamp(var(--size-small), 1.4cqw, 1.2rem);
     }
 
-    /*
-     * The field with the worst result comes first, and only that result is explained. The other explanations are under
-     * 'All ways of merging'.
-     */
+    /* Only the first field, which has the worst result, is explained. 'All ways of merging' explains the others. */
     .several section + section .why {
       display: none;
     }

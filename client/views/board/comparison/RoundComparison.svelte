@@ -5,13 +5,13 @@
   import Comparison from './Comparison.svelte';
   import { PageEngines } from './engines.svelte.ts';
   import { Replays } from './replays.ts';
-  import { compareRound, withPlainOpening, type RoundBoard } from '../round-board.ts';
+  import { compareRound, withoutInitialAuthor, type RoundToCompare } from '../round-board.ts';
 
   /**
    * Compares how the merge engines have merged one team's edits in a lab's round. A new `edits` array is replayed from
-   * the start. `RoundBoard` explains the props.
+   * the start. `opener` is the node that wrote the round's initial content, and `focus` has the lab's engines.
    */
-  const { edits, opener, focus, authorOf }: RoundBoard & { authorOf: AuthorOf } = $props();
+  const { edits, opener, focus, authorOf }: RoundToCompare & { authorOf: AuthorOf } = $props();
 
   const engines = new PageEngines();
   /** Edits are replayed in short slices of time. `comparer` reads this counter, so it runs again for the next slice. */
@@ -26,10 +26,11 @@
     if (replaysByEngine === null) return null;
     const referenceEngine = replaysByEngine.get('crdt')!.read().engine;
     const mergeResults = engineNames.map((name) => replaysByEngine.get(name)!.read());
+    // A ledger says what became of each edit in one engine. It's computed in slices, too.
     return replays.areLedgersReady(mergeResults)
       ? compareRound({ edits, opener, focus }, mergeResults, referenceEngine, options)
       : null;
   };
 </script>
 
-<Comparison {comparer} {engines} authorOf={withPlainOpening(authorOf)} {focus} />
+<Comparison {comparer} {engines} authorOf={withoutInitialAuthor(authorOf)} {focus} />

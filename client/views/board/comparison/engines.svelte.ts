@@ -4,9 +4,7 @@ import type { EngineFactory } from '#src/protocols/merge/engines.ts';
 import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
 import { EngineCache } from '../../../session/loading/engine-cache.ts';
 
-/**
- * Why a merge engine isn't ready: only a `share` of it is downloaded (0 to 1), or loading `failed` with this reason.
- */
+/** Why a merge engine isn't ready: only a `share` of it is downloaded (0 to 1), or loading `failed` for a reason. */
 export type MissingEngine = { readonly share: number } | { readonly failed: string };
 
 /** Loads merge engines where a page replays its edits: in the page itself, or in its worker. */
@@ -18,11 +16,12 @@ export interface EngineLoader {
 }
 
 /**
- * The merge engines that run in the page itself. It starts with `LIGHT_ENGINES`. The two in WebAssembly, Automerge and
- * Loro, are only downloaded when somebody wants to see them.
+ * The merge engines that run in the page itself. The small ones (`LIGHT_ENGINES`) are there from the start. The two in
+ * WebAssembly, Automerge and Loro, are only downloaded when somebody wants to see them.
  */
 export class PageEngines extends EngineCache implements EngineLoader {
   constructor() {
+    // With the cache's state in reactive maps, components update when an engine has loaded.
     super(LIGHT_ENGINES, { mapType: SvelteMap });
   }
 

@@ -5,7 +5,7 @@ import { replayFor } from '#src/protocols/merge/comparison/aligned-replay.ts';
 import type { MergeResult, Replay } from '#src/protocols/merge/comparison/replay.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
-/** How long one redraw may spend on replaying edits. A long board takes several, so the page stays responsive. */
+/** How long one redraw may spend on replaying edits. Longer work is spread out, so the page stays responsive. */
 const SLICE_MS: Milliseconds = 25;
 
 /**
@@ -15,7 +15,7 @@ const SLICE_MS: Milliseconds = 25;
 export class Replays {
   readonly #replays = new Map<EngineName, Replay>();
   readonly #onNextSlice: () => void;
-  #sourceEdits: object | null = null;
+  #previousEdits: object | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param onNextSlice is called soon after a method has run out of time, and should call that method again */
@@ -24,16 +24,16 @@ export class Replays {
   }
 
   /**
-   * Replays for one slice of time, and returns null if that wasn't enough. `edits` are in causal order; another array
-   * than last time starts the replays over.
+   * Replays for one slice of time, and returns null if that wasn't enough. `edits` are in causal order. If they're in
+   * the same array as last time, only the new ones are replayed. Otherwise, the replays start over.
    */
   catchUp<Item>(
     engines: ReadonlyMap<EngineName, EngineFactory>,
     edits: readonly Item[],
     editOf: (item: Item) => Edit,
   ): ReadonlyMap<EngineName, Replay> | null {
-    if (edits !== this.#sourceEdits) this.stop();
-    this.#sourceEdits = edits;
+    if (edits !== this.#previousEdits) this.stop();
+    this.#previousEdits = edits;
     const deadline = performance.now() + SLICE_MS;
     for (const [name, factory] of engines) {
       const replay = this.#replays.get(name) ?? replayFor(factory, name);
@@ -48,12 +48,12 @@ export class Replays {
 
   /**
    * Updates the engines' ledgers for one slice of time, and returns false if that wasn't enough. A ledger says what
-   * became of each edit in one engine, and its `keeper` computes it step by step.
+   * became of each edit in one engine, and its `ledgerKeeper` computes it step by step.
    */
-  areLedgersReady(mergeResults: readonly Pick<MergeResult, 'engine' | 'keeper'>[]): boolean {
+  areLedgersReady(mergeResults: readonly Pick<MergeResult, 'engine' | 'ledgerKeeper'>[]): boolean {
     const deadline = performance.now() + SLICE_MS;
-    for (const { engine, keeper } of mergeResults) {
-      while (!keeper.prepare(() => engine.fields())) {
+    for (const { engine, ledgerKeeper } of mergeResults) {
+      while (!ledgerKeeper.prepare(() => engine.fields())) {
         if (performance.now() < deadline) continue;
         this.#continueSoon();
         return false;

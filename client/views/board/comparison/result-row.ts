@@ -23,10 +23,14 @@ export type RowVerdict =
   // The code has run out of time.
   | 'hung';
 
-/** One row of `Results.svelte`: what a merge engine, or a student's CRDT, has made of a field of the shared board. */
+/**
+ * One row of `Results.svelte`: what a merge engine, or a student's CRDT, has made of a field of the shared board.
+ * `word` is the verdict as it's shown, `affected` names whose edits it's about, and `total` is a counter's sum.
+ */
 export interface ResultRow extends VerdictWords, Pick<FieldResult, 'total'> {
+  /** The engine's name, or that of the student's CRDT. */
   readonly name: string;
-  /** The field's concurrent versions, each as a list of parts. Most engines have only one. */
+  /** The field's concurrent versions, each as its parts (letters or items) and folds (counts of omitted ones). */
   readonly versions: readonly (readonly (ComparedPart | Fold)[])[];
   readonly verdict: RowVerdict;
   /** Whether the row is drawn as a success, because all edits were kept. */
@@ -38,7 +42,7 @@ export interface ResultRow extends VerdictWords, Pick<FieldResult, 'total'> {
 /** Makes a field's further rows, which follow the engines' rows. */
 export type MoreRows = (field: ComparedField) => readonly ResultRow[];
 
-/** The row for the result of a student's CRDT. */
+/** The row for the result of a student's CRDT. Its verdicts are worded like those of our own CRDT, 'crdt'. */
 export function crdtRow(name: string, kind: FieldKind, result: CrdtResult, authorOf: AuthorOf): ResultRow {
   const { parts, total, verdict, authors, explanation } = result;
   const versions = [parts];

@@ -20,35 +20,37 @@ const VERDICT_WORDS: { readonly [Verdict in MergeVerdict]: readonly [word: strin
   doubled: ['Doubled', true],
   resurrected: ['Undone', true],
   interleaved: ['Mixed up', true],
+  // Of two concurrent values, or two places for one item, only one can count.
   chosen: ['Chose one', false],
+  // Two people made the same edit, and both took effect. With `doubled`, the merge itself made the copy.
   repeated: ['Done twice', true],
   'all values': ['Keeps all values', false],
   kept: ['All kept', false],
 };
 
-/** The order in which pages list the engines: from last write wins (`lww`), over our own `crdt`, to the libraries. */
+/** The engines in the pages' order: from last write wins (`lww`), through our own `crdt`, to the libraries. */
 export const ENGINE_ORDER: readonly EngineName[] = [
   'lww',
+  // This uses hybrid logical clocks instead of wall clocks.
   'lww-hybrid',
+  // This lets the last write win in each paragraph of a text.
   'lww-paragraph',
+  // Keeps all concurrent versions, as Dynamo does.
   'siblings',
   'crdt',
   'yjs',
+  // Yjs, with a counter that is read and overwritten instead of incremented.
   'yjs-read-write',
   'automerge',
   'loro',
 ];
 
-/**
- * Whether this engine is worth showing for this kind of field. `lww-paragraph` and `yjs-read-write` are variants of
- * other engines, and only differ from them for texts and for counters respectively.
- */
+/** `lww-paragraph` only differs from `lww` for texts, and `yjs-read-write` from `yjs` for counters. */
 export function isWorthShowing(engine: EngineName, kind: FieldKind): boolean {
   return (engine !== 'lww-paragraph' || kind === 'text') && (engine !== 'yjs-read-write' || kind === 'counter');
 }
 
-/** With more people than this, the text gives their number instead of their names. */
-const MAX_NAMED = 3;
+const MAX_NAMES_LISTED = 3;
 
 const LIST_FORMAT = new Intl.ListFormat('en-GB');
 
@@ -73,7 +75,7 @@ function affectedText(kind: FieldKind, { verdict, authors }: FieldResult, author
   const names = authors.flatMap((id) => authorOf(id)?.name ?? []);
   if (names.length === 0) return '';
   const owners =
-    names.length > MAX_NAMED ? `${names.length} people’s` : LIST_FORMAT.format(names.map((name) => `${name}’s`));
+    names.length > MAX_NAMES_LISTED ? `${names.length} people’s` : LIST_FORMAT.format(names.map((name) => `${name}’s`));
   const plural = names.length > 1 ? 's' : '';
   if (verdict === 'resurrected') return `${owners} removal${plural}`;
   if (verdict !== 'lost') return '';

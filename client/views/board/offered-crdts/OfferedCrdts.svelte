@@ -17,11 +17,12 @@
     offers: ReadonlyMap<NodeId, string>;
     /** The edits that the comparison shows, in causal order. */
     edits: readonly Edit[];
-    /** Whether all sides of the network's split had this edit before it. Undefined if there has been no split. */
+    /** Says whether all nodes had a given edit before the network was split. Undefined if there has been no split. */
     precedesSplit: CompareOptions['precedesSplit'];
     authorOf: AuthorOf;
     /**
-     * Is called with a function that makes the chosen CRDT's rows for the comparison, or with null if none is chosen.
+     * Is called with a function that makes the chosen CRDT's rows for each field of the comparison, or with null if
+     * none is chosen. With `shouldFold`, the rows collapse long stretches without differences.
      */
     onrows: (rowsOf: ((shouldFold: boolean) => MoreRows) | null) => void;
   }
@@ -85,7 +86,7 @@
 
 <style>
   select {
-    min-height: max(36px, var(--finger));
+    min-height: max(36px, var(--min-control-size));
     padding-inline: var(--gap-2);
     font: inherit;
   }

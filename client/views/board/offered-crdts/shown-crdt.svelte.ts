@@ -9,20 +9,21 @@ import {
   type ReplayReport,
   replayReportSchema,
 } from '../../../sandbox/crdt-requests.ts';
-import { NO_ANSWER } from '../../../sandbox/requests.ts';
+import { NO_ANSWER_TEXT } from '../../../sandbox/requests.ts';
 import { Sandbox } from '../../../sandbox/sandbox.ts';
 import type { AuthorOf } from '../authors.ts';
 import { crdtRow, emptyRow, type ResultRow, type RowVerdict } from '../comparison/result-row.ts';
 
-/** Runs a CRDT that a student has written on the class's real edits, so that it can be compared with the others. */
-
 /**
- * How many fields are replayed. Each may keep the sandbox busy until its watchdog fires, and a class can add hundreds.
+ * Runs a CRDT that a student has written on the class's edits of the shared board. Its results are further rows in the
+ * table that compares how the built-in CRDTs have merged each field.
  */
+
+/** Each replayed field may keep the sandbox busy until its watchdog fires, and a class can add hundreds. */
 const MAX_FIELDS = 16;
 
 /** Every replay begins at the first edit. While the class writes, this pause leaves time for the rest of the page. */
-const PAUSE_MS: Milliseconds = 1_000;
+const REPLAY_PAUSE_MS: Milliseconds = 1_000;
 
 /** The sandbox reports once a second that it's busy. After this many reports, the code counts as too slow. */
 const MAX_BUSY_REPORTS = 30;
@@ -30,14 +31,12 @@ const MAX_BUSY_REPORTS = 30;
 /** Error messages are cut to this length, because the student's code can put anything in them. */
 const MAX_MESSAGE_LENGTH = 160;
 
-const TOO_SLOW = 'It didn’t come back. It never ends, ran out of memory, or is too slow for this many edits.';
+const TOO_SLOW_TEXT = 'It didn’t come back. It never ends, ran out of memory, or is too slow for this many edits.';
 
 /** A field of the shared board: its edits, and the data type in the student's code that is to hold it. */
 type ReplayedField = ReplayCrdtRequest['fields'][number] & { readonly id: string };
 
-/**
- * The student's CRDT that the teacher has chosen. It replays the edits in a sandbox, and makes the comparison's rows.
- */
+/** The student's CRDT that the teacher has chosen to show. Its code is untrusted, so it runs in a sandbox. */
 export class ShownCrdt {
   /** The sandbox's latest report on each field, with the edits that it's about. */
   #reportsByFieldId = $state.raw<ReadonlyMap<string, ReplayedField & { readonly report: FieldReport }>>(new Map());
@@ -66,6 +65,7 @@ export class ShownCrdt {
     this.#sandbox?.remove();
   }
 
+  /** This CRDT's row for one field. A row's `verdict` is a code, and its `word` is what the page shows for that. */
   rowOf(name: string, field: ComparedField, authorOf: AuthorOf, options: CompareOptions): ResultRow {
     const statusRow = (verdict: RowVerdict, word: string, explanation: string) =>
       emptyRow(name, verdict, { word, explanation, isHarmful: false });
@@ -78,10 +78,11 @@ export class ShownCrdt {
         ? statusRow('skipped', 'Not played', 'The code was stopped before.')
         : statusRow('pending', 'Merging…', '');
     const { type, edits, report } = replayed;
+    // The code has thrown, or the sandbox's watchdog has ended it, which is reported as `NO_ANSWER_TEXT`.
     if ('stopped' in report) {
       const { line } = report.stopped;
-      const hasHung = report.stopped.message === NO_ANSWER;
-      const message = hasHung ? TOO_SLOW : report.stopped.message;
+      const hasHung = report.stopped.message === NO_ANSWER_TEXT;
+      const message = hasHung ? TOO_SLOW_TEXT : report.stopped.message;
       const problem = `${line === null ? '' : `Line ${line}: `}${message}`.slice(0, MAX_MESSAGE_LENGTH);
 
       return {
@@ -122,7 +123,7 @@ export class ShownCrdt {
       const outdatedFields = this.#fields.filter((field) => !this.#isCurrent(field));
       if (outdatedFields.length === 0) break;
       await this.#replay(outdatedFields);
-      await new Promise((resume) => setTimeout(resume, PAUSE_MS));
+      await new Promise((resume) => setTimeout(resume, REPLAY_PAUSE_MS));
     }
     this.#isReplaying = false;
   }
@@ -135,7 +136,7 @@ export class ShownCrdt {
     // The sandbox reports on one field after the other. The callback returns true once it expects no more reports.
     await sandbox.run<ReplayReport>(request, replayReportSchema, (message) => {
       if ('isBusy' in message && ++busyReportCount <= MAX_BUSY_REPORTS) return false;
-      const answer = 'isBusy' in message ? { problem: { message: NO_ANSWER, file: null, line: null } } : message;
+      const answer = 'isBusy' in message ? { problem: { message: NO_ANSWER_TEXT, file: null, line: null } } : message;
       const isFatal = 'problem' in answer;
       const report = isFatal ? { stopped: answer.problem } : answer;
       const newReports = unansweredFields

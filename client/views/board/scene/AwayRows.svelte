@@ -4,7 +4,8 @@
 
   /**
    * A table with a row for each student or side that wrote on the shared board while cut off. A row has their names,
-   * quotes of what they wrote (`chips`), and a sentence about what the merge has kept of it (`fate`).
+   * quotes of what they wrote (`chips`), and a sentence about what the merge has kept of it (`fate`). `by` is the
+   * first author's node, and `outcome` is a code for the fate, which tests read.
    */
   const { title, rows }: { title: string; rows: readonly AwayRow[] } = $props();
 
@@ -34,7 +35,7 @@
   }
 
   caption {
-    color: var(--ink-2);
+    color: var(--text-muted);
     text-align: start;
     white-space: nowrap;
   }

@@ -8,6 +8,10 @@
    * split into two sides, and see what a merge keeps. All sizes are relative to the inherited font size.
    */
   interface Props {
+    /**
+     * The step's content. `why` explains the headline, and `answers` are those of a prediction. `lists` have their
+     * things as `chips`, with the partition drawn between them if `hasWall`. `scores` are counts in words.
+     */
     picture: ScenePicture;
     /** True on the projector, where the scene fills its box and never scrolls. Otherwise it's as tall as it needs. */
     fitsBox?: boolean;
@@ -15,15 +19,25 @@
     ownId?: string | undefined;
   }
   const { picture, fitsBox = false, ownId }: Props = $props();
-  const { headline, why, answers, lists, hasWall, decisions, scores, away, footnotes } = $derived(picture);
+  const {
+    headline,
+    why,
+    answers,
+    lists,
+    hasWall,
+    decisions,
+    scores,
+    away: unpluggedRows,
+    footnotes,
+  } = $derived(picture);
 
-  /** The font sizes to try for the things. Only if they don't fit at the smallest size, some are left out. */
+  /** These font sizes are tried in turn. Things are only left out if they don't fit at the smallest. */
   const SIZES_EM = [1.7, 1.45, 1.25, 1.05];
   /** Things only show their authors' names if they are this few and this large. */
   const AUTHOR_NAME_LIMITS = { maxThings: 6, minEm: 1.25 };
 
   const stepKey = $derived(`${headline} ${lists.length}`);
-  /** Resets at each step. Within a step it only shrinks, so that the picture doesn't flicker while the class writes. */
+  /** Resets at each step. Within a step it only shrinks, so that the scene doesn't flicker while the class writes. */
   let fontEm = $derived((void stepKey, SIZES_EM[0]!));
   const onoverflow = (overflowedEm: number) => (fontEm = SIZES_EM.find((size) => size < overflowedEm) ?? overflowedEm);
   const showsAuthors = $derived(
@@ -38,9 +52,11 @@
   {#if why}<p class="why">{why}</p>{/if}
   {#if answers.length > 0}
     <ol>
-      {#each answers as answer, nth (answer)}<li><span class="dim">{'ABCD'[nth]}</span> {answer}</li>{/each}
+      {#each answers as answer, nth (answer)}<li><span class="muted">{'ABCD'[nth]}</span> {answer}</li>{/each}
     </ol>
   {/if}
+  <!-- How each merge engine has settled two conflicts: one side removed a thing that the other added again, and each
+       side named its own team captain. `dropped` has the names that lost, and `rule` says why. -->
   {#if decisions}
     <table class="ruled">
       <thead>
@@ -54,11 +70,13 @@
         {#each decisions.rows as { engine, thing, captain } (engine)}
           <tr>
             <th scope="row">{engine}</th>
-            <td><b class:alarm={thing.result === 'gone'}>{thing.result}</b> <small class="dim">{thing.rule}</small></td>
+            <td
+              ><b class:alarm={thing.result === 'gone'}>{thing.result}</b> <small class="muted">{thing.rule}</small></td
+            >
             <td>
               <b>{captain.result}</b>
               {#if captain.dropped}<del class="alarm">{captain.dropped}</del>{/if}
-              <small class="dim">{captain.rule}</small>
+              <small class="muted">{captain.rule}</small>
             </td>
           </tr>
         {/each}
@@ -78,7 +96,9 @@
       {/each}
     </div>
   {/if}
-  {#if away.length > 0}<div class="away"><AwayRows title="Written while unplugged" rows={away} /></div>{/if}
+  {#if unpluggedRows.length > 0}<div class="away">
+      <AwayRows title="Written while unplugged" rows={unpluggedRows} />
+    </div>{/if}
   {#if scores.length > 0}
     <p class="scores" role="status">
       {#each scores as score (score)}<b data-testid="score">{score}</b>{/each}
@@ -100,7 +120,7 @@
   }
 
   h2 {
-    color: var(--ink);
+    color: var(--text);
     font-size: 1.2em;
     font-weight: 700;
     letter-spacing: -0.02em;
@@ -151,7 +171,7 @@
 
   li {
     padding-block: 0.4em;
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
     font-size: 1.4em;
   }
 
@@ -204,7 +224,7 @@
   }
 
   .fitted .wall .list + .list {
-    border-color: var(--wall);
+    border-color: var(--partition-color);
   }
 
   .fitted .things {

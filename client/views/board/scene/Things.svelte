@@ -4,8 +4,8 @@
   import { getHidden, wordsAttributes } from '../../hidden-words.ts';
 
   /**
-   * Draws the short texts (‘things’) that students have added to a list as small labels (chips). Each has the colour of
-   * its author's side of the partition.
+   * Draws the short texts (‘things’) that students have added to a list, as chips in the colour of their author's side
+   * of the partition. `by` is the author's node id, and a thing that `isGone` was removed, or lost in the merge.
    */
   interface Props {
     chips: readonly Chip[];
@@ -20,14 +20,13 @@
   }
   const { chips, autoFit = null, showsAuthors = false, ownId }: Props = $props();
 
-  /** Returns the words and names that the teacher has hidden. */
-  const hidden = getHidden();
+  const hiddenByTeacher = getHidden();
   let listElement: HTMLElement;
   let width = $state(0);
   let height = $state(0);
   let omittedCount = $state(0);
   /** Changes whenever the things have to be fitted again. */
-  const fingerprint = $derived(
+  const fitKey = $derived(
     autoFit
       ? `${autoFit.em} ${showsAuthors} ${chips.map(({ displayText, author }) => displayText + author).join()}`
       : null,
@@ -50,7 +49,7 @@
 
   $effect(() => {
     void [width, height];
-    if (fingerprint !== null && height > 0) untrack(fit);
+    if (fitKey !== null && height > 0) untrack(fit);
   });
 </script>
 
@@ -61,12 +60,13 @@
   class:fitted={autoFit !== null}
   style:font-size={autoFit && `${autoFit.em}em`}
 >
-  {#each chips as { by, text, displayText, author, side, isGone }, nth (nth)}
+  <!-- The data attributes let the teacher click a student's words to hide them. -->
+  {#each chips as { by, text, displayText, author, side, isGone }, index (index)}
     <li
       class={side}
       class:gone={isGone}
       class:marked={by === ownId}
-      {...text === '' ? { 'data-by': by } : wordsAttributes(hidden(), by, text)}
+      {...text === '' ? { 'data-by': by } : wordsAttributes(hiddenByTeacher(), by, text)}
     >
       <svelte:element this={isGone ? 'del' : 'span'}>{displayText}</svelte:element>
       {#if showsAuthors && author}<small>{author}</small>{/if}
@@ -90,7 +90,7 @@
   }
 
   li {
-    --hue: var(--ink);
+    --hue: var(--text);
     max-width: 100%;
     padding: 0.14em 0.45em;
     border: 0.08em solid transparent;
@@ -112,11 +112,11 @@
   }
 
   .marked {
-    border-color: var(--ink);
+    border-color: var(--text);
   }
 
   .gone {
-    border: 0.08em dashed var(--mark);
+    border: 0.08em dashed var(--border-strong);
     background: none;
     font-weight: 500;
   }
@@ -126,7 +126,7 @@
   }
 
   small {
-    color: var(--ink-2);
+    color: var(--text-muted);
     font-size: 0.62em;
     font-weight: 400;
   }

@@ -9,16 +9,17 @@
   /** A canvas over the picture of the class, on which messages in flight move along their links. */
   interface Props {
     layout: MeshLayout;
+    /** Gives the time to draw, and the flights: one for each message's journey over a link. */
     flightSource: FlightSource;
     /** Is called twice a second, with the counts for the legend. */
     oncount: (counts: FlightCounts) => void;
   }
   const { layout, flightSource, oncount }: Props = $props();
 
-  /** If a replay jumps forwards, messages older than this are skipped. */
+  /** If the viewer of a recording skips forwards, messages older than this aren't animated. */
   const MAX_CATCH_UP_MS = 2_000;
 
-  /** Half of a screen's frame rate: smooth enough for a mark that crosses a link in 250 ms. */
+  /** Draws every second frame of a 60 Hz screen. That's smooth enough for the quickest mark, which takes 250 ms. */
   const FRAME_MS = 30;
 
   /** Nobody can read a number that changes more often. */
@@ -30,7 +31,7 @@
     const stopWatchingColors = colors.watch(() => {});
     const painter = new FlightPainter(canvas, colors, prefersReducedMotion.current);
     const visibleFlights = new VisibleFlights();
-    const protocols = new Set<string>();
+    const protocolsDrawnSoFar = new Set<string>();
     let readUntil = flightSource.now() - MAX_CATCH_UP_MS;
     let frameRequest = 0;
     let drawnAt = -Infinity;
@@ -44,14 +45,14 @@
       readUntil = now;
       visibleFlights.add(flightSource.flightsBetween(readFrom, now), now);
       const drawnFlights = visibleFlights.flightsToDraw();
-      for (const { protocol } of drawnFlights) protocols.add(protocol);
+      for (const { protocol } of drawnFlights) protocolsDrawnSoFar.add(protocol);
       painter.draw(drawnFlights, now, layout.places);
       if (frameTime - countedAt < COUNT_EVERY_MS) return;
       countedAt = frameTime;
       oncount({
         drawnCount: drawnFlights.length,
         totalCount: visibleFlights.count,
-        protocols: inLegendOrder(protocols),
+        protocols: inLegendOrder(protocolsDrawnSoFar),
       });
     };
     // Browsers run no frames in a hidden tab, so nothing is drawn there.

@@ -16,7 +16,7 @@ const FALL_PX = 26;
 /** Nobody knows how long a lost message would have taken, so this is a typical time. */
 const LOST_TRAVEL_MS: Milliseconds = 500;
 
-/** More marks than this only blur the picture. The legend says how many there are. */
+/** More marks than this only blur the picture. The legend then says how many of the messages are drawn. */
 export const MAX_FLIGHTS_DRAWN = 300;
 
 interface FlightPosition {
@@ -27,7 +27,10 @@ interface FlightPosition {
   readonly isOver: boolean;
 }
 
-/** Without a known receipt, a message waits in the middle of its link until it's given up as lost, and then falls. */
+/**
+ * If the trace shows no arrival (`arrivesAt` is null), the message waits in the middle of its link. At `givenUpAt` it
+ * counts as lost, and falls.
+ */
 export function positionOf(flight: Flight, now: Milliseconds): FlightPosition {
   const { sentAt, arrivesAt, givenUpAt } = flight;
   const elapsedMs = now - sentAt;
@@ -94,13 +97,13 @@ export class FlightPainter {
     this.#reducedMotion = reducedMotion;
   }
 
-  draw(flights: readonly Flight[], now: Milliseconds, places: ReadonlyMap<string, Disc>): void {
+  draw(flights: readonly Flight[], now: Milliseconds, nodeDiscs: ReadonlyMap<string, Disc>): void {
     if (flights.length === 0 && this.#isBlank) return;
     clearCanvas(this.#context.canvas);
     this.#isBlank = flights.length === 0;
     for (const flight of flights) {
-      const from = places.get(flight.from);
-      const to = places.get(flight.to);
+      const from = nodeDiscs.get(flight.from);
+      const to = nodeDiscs.get(flight.to);
       if (from === undefined || to === undefined) continue;
       const position = positionOf(flight, now);
       const line = lineBetween(from, to);
@@ -152,10 +155,7 @@ export class FlightPainter {
   }
 }
 
-/**
- * A mark is at most half as large as a node's disc. Between the small discs of a large class, it would look like a
- * node.
- */
+/** A mark is at most half as large as a node's disc, so that it can't be taken for a node in a large class. */
 function scaleOf(protocol: string, { radius }: Disc): number {
   return Math.min(isBackground(protocol) ? BACKGROUND_SCALE : 1, radius / (2 * MARK_RADIUS));
 }

@@ -19,13 +19,13 @@ type PlacedNames = ReadonlyMap<string, PlacedName>;
 
 /**
  * Places the nodes' names in the picture of the class, by node id. Each name goes on a side of its node's disc where
- * it's inside the picture and covers nothing. Even small discs get the large font, if all names point outwards from
- * their ring (as rays), stay apart, and aren't truncated more often because of it.
+ * it's inside the picture and covers nothing. On a crowded ring of nodes, names are rotated to point outwards, at
+ * their `rayAngle`. If all are rotated, they get the large font, unless they'd touch or more would be cut.
  */
 export function placeNames(nodes: readonly LabelledNode[], places: NodePlaces, box: Box): PlacedNames {
   const defaultNames = placeWithFont(fontPxFor, nodes, places, box);
-  const hasRoom = [...places.values()].every(({ rayAngle, spacing }) => rayAngle !== null && spacing >= LINE_PX);
-  if (!hasRoom) return defaultNames;
+  const areSpacedRays = [...places.values()].every(({ rayAngle, spacing }) => rayAngle !== null && spacing >= LINE_PX);
+  if (!areSpacedRays) return defaultNames;
   const largeNames = placeWithFont(() => LARGE_FONT_PX, nodes, places, box);
   const truncatedCount = (names: PlacedNames) => [...names.values()].filter(({ text }) => text.endsWith('…')).length;
   return truncatedCount(largeNames) <= truncatedCount(defaultNames) ? largeNames : defaultNames;
@@ -70,7 +70,7 @@ function placeWithFont(
   return names;
 }
 
-/** The caption below a name may reach halfway to the next disc in its row, whose own caption takes the other half. */
+/** A caption, the line below a name, may reach halfway to the next disc in its row, which has a caption too. */
 function withCaptionFitted(name: PlacedName, disc: Point, places: NodePlaces): PlacedName {
   if (name.caption === null) return name;
   const row = [...places.values()].filter((other) => other !== disc && Math.abs(other.y - disc.y) < LINE_PX);
@@ -86,8 +86,8 @@ function boundsOf({ x, y, anchor, text, fontPx, caption }: PlacedName, disc: Poi
   return { left, top, right: left + width, bottom: top + fontPx * 1.2 + (caption === null ? 0 : LINE_PX) };
 }
 
-function squareAround({ x, y }: Point, half: number): Box {
-  return { left: x - half, right: x + half, top: y - half, bottom: y + half };
+function squareAround({ x, y }: Point, halfSide: number): Box {
+  return { left: x - halfSide, right: x + halfSide, top: y - halfSide, bottom: y + halfSide };
 }
 
 function overlap(a: Box, b: Box): boolean {

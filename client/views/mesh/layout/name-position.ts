@@ -41,13 +41,16 @@ export const LARGE_FONT_PX = 16;
 /** Small discs get small names. */
 export const fontPxFor = ({ radius }: NodePlace): number => (radius < 14 ? 13 : LARGE_FONT_PX);
 
-/** Places a name in a student's picture: on the outer side of its disc, off the link to the node in the middle. */
+/** For a ring of nodes around a student's own: puts a name on the outer side of its disc, where no link runs. */
 export function nameOnOuterSide(node: LabelledNode, place: NodePlace, box: Box): PlacedName {
   const sideAngle = place.rayAngle ?? (place.y < centreOf(box).y ? ABOVE : BELOW);
   return nameAt(sideAngle, node, place, box, fontPxFor(place), Math.min(MAX_WIDTH_PX, place.spacing - GAP_PX));
 }
 
-/** Places a name on the side of its disc that `sideAngle` points to, and truncates it to stay within `box`. */
+/**
+ * Places a name on the side of its disc that `sideAngle` points to, and truncates it to stay within `box`. The name is
+ * rotated as a ray if its node has a `rayAngle`, and is otherwise upright.
+ */
 export function nameAt(
   sideAngle: number,
   { name, caption, role }: LabelledNode,
@@ -58,6 +61,7 @@ export function nameAt(
 ): PlacedName {
   const [dx, dy] = [Math.cos(sideAngle), Math.sin(sideAngle)];
   const isLeft = dx < -1e-9;
+  // An upright name above or below its disc is centred, and needs room for half its height and for a crown.
   const isCentred = rayAngle === null && Math.abs(dx) < 0.5;
   const offsetPx = radius + GAP_PX + (isCentred ? fontPx * 0.4 + (dy < 0 ? CROWN_PX : 0) : 0);
   // The distances to the box's edges along the name's direction. Of two opposite edges, the one ahead is positive.
@@ -67,7 +71,7 @@ export function nameAt(
     ? 2 * Math.min(x - box.left, box.right - x)
     : Math.min(horizontalRoomPx, verticalRoomPx) - offsetPx - GAP_PX;
   const widthPx = Math.min(rayAngle === null ? maxWidthPx : MAX_RAY_WIDTH_PX, roomPx);
-  // A name that points upwards steps over the crown, into the gap at the picture's edge.
+  // A leader's ray that points upwards starts above the crown. The ray isn't shortened, but uses the margin.
   const totalOffsetPx = offsetPx + (rayAngle !== null && dy < -0.8 && role?.role === 'leader' ? CROWN_PX : 0);
   return {
     x: totalOffsetPx * dx,
@@ -89,8 +93,7 @@ export function fitText(text: string, widthPx: number, fontPx: number): string {
   const roomEms = widthPx / fontPx;
   if (textWidthPx(text, 1) <= roomEms) return text;
   let prefix = '';
-  // This starts with the width of the ellipsis.
-  let usedEms = 0.9;
+  let usedEms = 0.9; // The ellipsis is this wide.
   for (const letter of text) {
     usedEms += letterEms(letter);
     if (usedEms > roomEms) break;

@@ -16,10 +16,7 @@ const BRIDGE_SPACING_PX = 108;
 /** Bridges are shifted from the middle of the wall by this much, because other nodes' links run there. */
 const BRIDGE_OFFSET_PX = 46;
 
-/**
- * Places all nodes, with bridges on the borders between groups. Nodes in `previousPoints` move as little as possible,
- * and the others are new.
- */
+/** Places all nodes, with bridges on the groups' borders. Nodes in `previousPoints` move as little as possible. */
 export function placeNodes(
   { groups, isPartitioned }: Pick<DrawnMesh, 'groups' | 'isPartitioned'>,
   box: Box,
@@ -37,9 +34,10 @@ export function placeNodes(
   const places = new Map(placeGroups(groupAreas, wallMarginPx, previousPoints));
   // If there's no room for names anyway, tiles need no minimum width.
   if (!isPartitioned && [...places.values()][0]?.isNameless)
-    return placeGroups(tile(withoutBridges, box, 1), wallMarginPx, previousPoints);
+    return placeGroups(tile(withoutBridges, box, MIN_NAMELESS_TILE_WIDTH_PX), wallMarginPx, previousPoints);
   const radius = [...places.values()][0]?.radius ?? 0;
   for (const [i, id] of bridges.entries()) {
+    // The areas of the two groups that this bridge connects.
     const [a = box, b = box] = groupIndices
       .get(id)!
       .flatMap((groupIndex) => groupAreas.find(({ members }) => groups[groupIndex]!.includes(members[0]!))?.area ?? []);
@@ -48,6 +46,7 @@ export function placeNodes(
       ...nearestIn(box, onBorder(a, b, offsetPx), radius),
       radius,
       area: null,
+      // A bridge's name is upright, and doesn't point outwards as on a crowded ring.
       rayAngle: null,
       spacing: BRIDGE_SPACING_PX,
     });
@@ -80,14 +79,14 @@ export function withDragged(places: NodePlaces, draggedShares: ReadonlyMap<strin
   );
 }
 
-/** Each group counts as this many more nodes, so that a lone node's side of the wall isn't a slit. */
+/** Each group counts as this many more nodes, so that a side with one node doesn't get too narrow an area. */
 const EXTRA_GROUP_WEIGHT = 2;
 /** The smallest aspect ratio of a side of the wall, in either orientation. */
 const MIN_SIDE_ASPECT_RATIO = 0.7;
 
 /**
  * Divides the box among the groups, by their size. Groups stay on the side where their nodes already are, so a wall
- * stays where somebody drew it.
+ * stays roughly where the teacher drew it with the pointer.
  */
 function divide(
   groups: readonly (readonly string[])[],
@@ -117,8 +116,8 @@ function divide(
     sortedGroups.slice(sortedGroups.length / 2),
   ];
   const weight = (subset: typeof sortedGroups): number => subset.flat().length + subset.length * EXTRA_GROUP_WEIGHT;
-  const share = weight(firstHalf) / weight(sortedGroups);
-  const [x, y] = [box.left + width * share, box.top + height * share];
+  const firstShare = weight(firstHalf) / weight(sortedGroups);
+  const [x, y] = [box.left + width * firstShare, box.top + height * firstShare];
   return [
     ...divide(firstHalf, isSideBySide ? { ...box, right: x } : { ...box, bottom: y }, previousPoints),
     ...divide(secondHalf, isSideBySide ? { ...box, left: x } : { ...box, top: y }, previousPoints),
@@ -129,12 +128,13 @@ function divide(
 const TILE_ASPECT_RATIO = 1.5;
 /** Enough for two discs with their names. */
 const MIN_TILE_WIDTH_PX = 180;
+const MIN_NAMELESS_TILE_WIDTH_PX = 1;
 
 /** Lays out groups without a wall between them in a grid. */
 function tile(groups: readonly (readonly string[])[], box: Box, minWidthPx: number): GroupArea[] {
-  const columnsPerRow = widthOf(box) / heightOf(box) / TILE_ASPECT_RATIO;
+  const columnToRowRatio = widthOf(box) / heightOf(box) / TILE_ASPECT_RATIO;
   const maxColumns = Math.min(groups.length, Math.floor(widthOf(box) / minWidthPx));
-  const idealColumns = Math.max(1, Math.min(maxColumns, Math.round(Math.sqrt(groups.length * columnsPerRow))));
+  const idealColumns = Math.max(1, Math.min(maxColumns, Math.round(Math.sqrt(groups.length * columnToRowRatio))));
   const rows = Math.ceil(groups.length / idealColumns);
   // In a large class, the tiles are spread evenly over the rows, because a nearly empty last row would waste space.
   const columns = groups.flat().length > MAX_WITH_RAYS.nodes ? Math.ceil(groups.length / rows) : idealColumns;
@@ -154,9 +154,7 @@ export function nearestIn({ left, top, right, bottom }: Box, { x, y }: Point, ma
   };
 }
 
-/**
- * A point on the border between two adjacent areas, `offsetPx` along it from the point nearest to the centre of `b`.
- */
+/** A point on the border of two adjacent areas, `offsetPx` along it from the point nearest to the centre of `b`. */
 function onBorder(a: Box, b: Box, offsetPx: number): Point {
   const { x, y } = nearestIn(a, centreOf(b));
   return x === a.left || x === a.right ? { x, y: y + offsetPx } : { x: x + offsetPx, y };

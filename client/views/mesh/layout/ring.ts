@@ -1,22 +1,19 @@
 import { type Box, centreOf, type Disc, heightOf, centroidOf, type Point, widthOf } from './geometry.ts';
 
 /**
- * Places the nodes of each group on an oval, so that no link passes under a node, and decides how their names are set.
- * Names are upright if there's room. In a crowded group they're rays, which point outwards from the oval, or the nodes
- * stand in two columns with their names sideways. If that doesn't fit either, there are no names. Lengths are in
- * pixels.
+ * Lays out the picture of the mesh, in pixels. A node is a disc. Each group (a team, or a side of a partition) stands
+ * on an oval, so that no link passes under a node. Names are upright if there's room. In a crowded group they're rays,
+ * which point outwards from the oval, or the nodes stand in two columns with their names beside them (`sideways`). If
+ * that doesn't fit either, there are no names.
  */
 
 /** Where one node is drawn, and how large. */
 export interface NodePlace extends Disc {
-  /**
-   * Its group's area: a side of a partition's wall, or a team's tile. Null if its name may go anywhere, and for a node
-   * on the wall.
-   */
+  /** Its group's side of a partition, or its team's tile. Null if its name may go anywhere, or it's on the wall. */
   readonly area: Box | null;
   /** The direction in which its name points, in radians clockwise from the right. Null for an upright name. */
   readonly rayAngle: number | null;
-  /** The distance to its neighbours. */
+  /** The distance to the next disc of its group. */
   readonly spacing: number;
   /** In a large class, there may be no room for names. */
   readonly isNameless?: boolean;
@@ -35,12 +32,14 @@ const MAX_RADIUS = 24;
 const MIN_RADIUS = 9;
 /** The radius of a student's own node, in the middle of their picture. */
 const CENTRE_RADIUS = 30;
+/** The middle node is on no oval. This stands in for its spacing, which limits its name's width. */
+const CENTRE_SPACING_PX = 130;
 /** If neighbours are closer than this, their names overlap. */
 const UPRIGHT_SPACING_PX = 66;
 /** In an area narrower than this, upright names need `NARROW_SPACING_PX`, because there's no room beside the oval. */
 const NARROW_AREA_PX = 720;
 const NARROW_SPACING_PX = 80;
-/** From a group's oval to the edge of its area: half a name, a crown above, a name and a line below. */
+/** From a group's oval to the edge of its area: half a name, a leader's crown, and a name with its caption. */
 const MARGIN_PX = { beside: 62, above: 42, below: 64 };
 /** A name below its disc, and the space around it. */
 const NAME_HEIGHT_PX = 32;
@@ -65,7 +64,7 @@ const MAX_CROWDED_ASPECT_RATIO = 4;
 const MIN_PAIR_DIAMETER_PX = 130;
 /** The least distance between nodes whose names point outwards: the height of such a name. */
 const MIN_RAY_SPACING_PX = 10.5;
-/** With more nodes, and in more groups, names that point outwards would reach into other groups. */
+/** If a class exceeds both limits, names that point outwards would reach into other groups. */
 export const MAX_WITH_RAYS = { nodes: 24, groups: 4 };
 /** A team's tile needs this height for two rows of discs with their names. */
 const MIN_TEAM_HEIGHT_PX = 170;
@@ -125,17 +124,18 @@ function rayAngleOf({ x, y }: Point, oval: Oval, nameStyle: Ring['nameStyle']): 
   return nameStyle === 'rays' ? Math.atan2((y - oval.y) / oval.ry ** 2, (x - oval.x) / oval.rx ** 2) : null;
 }
 
-/** Places one node in the middle, and the others on an oval around it. */
+/** Places one node in the middle, and the others on an oval around it. Two nodes share the oval instead. */
 export function placeAround(centreId: string, ids: readonly string[], box: Box): NodePlaces {
   const others = ids.filter((id) => id !== centreId);
   const ringIds = others.length > 1 ? others : ids;
   // Names are above or below their discs, so both need the same space.
   const ringArea = { ...box, top: box.top + MARGIN_PX.below - MARGIN_PX.above };
-  const places = placeGroups([{ members: ringIds, area: ringArea }], 0, new Map(), false);
+  const [wallMarginPx, previousPoints, isProjected] = [0, new Map<string, Point>(), false];
+  const places = placeGroups([{ members: ringIds, area: ringArea }], wallMarginPx, previousPoints, isProjected);
   if (ringIds === ids) return places;
   return new Map([
     ...places,
-    [centreId, { ...centreOf(box), radius: CENTRE_RADIUS, area: null, rayAngle: null, spacing: 130 }],
+    [centreId, { ...centreOf(box), radius: CENTRE_RADIUS, area: null, rayAngle: null, spacing: CENTRE_SPACING_PX }],
   ]);
 }
 
@@ -154,7 +154,11 @@ interface Ring {
   readonly radius: number;
 }
 
-/** Lays out `count` nodes with their names, preferring upright names. Null if there's no room for names. */
+/**
+ * Lays out `count` nodes with their names, preferring upright names. Null if there's no room for names.
+ *
+ * @param isOneOfMany whether the class exceeds `MAX_WITH_RAYS`, so that this group can't have rays
+ */
 function ringIn(
   area: Box,
   count: number,
@@ -176,7 +180,6 @@ function ringIn(
   const radius = Math.min((spacing - NAME_HEIGHT_PX) / 2, maxRadiusAboveName);
   if (isTallEnough && spacing >= (widthOf(area) < NARROW_AREA_PX ? NARROW_SPACING_PX : UPRIGHT_SPACING_PX))
     return { oval: uprightOval, nameStyle: 'upright', spacing, radius };
-  // The margin for rays grows with the size of the area.
   const rayRoomPx = (sideLength: number): number =>
     Math.min(MAX_RAY_ROOM_PX, 36 + sideLength * 0.15) + wallMarginPx / 2;
   const ovalWith = (minRoomPx: number): Oval => {
@@ -185,14 +188,14 @@ function ringIn(
     );
     return ovalIn(area, marginBeside!, marginAbove!, marginAbove!, MAX_CROWDED_ASPECT_RATIO);
   };
-  const forLargeNames = ovalWith(LARGE_RAY_PX.length);
-  const hasRoom = isProjected && Math.min(forLargeNames.rx, forLargeNames.ry) >= LARGE_RAY_PX.minRadius;
-  const fitsLargeNames = hasRoom && spacingOf(forLargeNames, count) >= LARGE_RAY_PX.spacing;
+  const largeNameOval = ovalWith(LARGE_RAY_PX.length);
+  const isLargeEnough = isProjected && Math.min(largeNameOval.rx, largeNameOval.ry) >= LARGE_RAY_PX.minRadius;
+  const fitsLargeNames = isLargeEnough && spacingOf(largeNameOval, count) >= LARGE_RAY_PX.spacing;
   // In a low area, names that point upwards would be cut, but two columns may still hold large ones.
   const columns =
     isProjected && !fitsLargeNames && !isOneOfMany ? columnsIn(area, count, wallMarginPx, LARGE_RAY_PX.length) : null;
   if (columns !== null && columns.spacing >= LARGE_RAY_PX.row && columns.oval.rx >= COLUMNS_PX.between) return columns;
-  const oval = fitsLargeNames ? forLargeNames : ovalWith(0);
+  const oval = fitsLargeNames ? largeNameOval : ovalWith(0);
   const raySpacing = spacingOf(oval, count);
   if (isOneOfMany || raySpacing < MIN_RAY_SPACING_PX) return null;
   return { oval, nameStyle: 'rays', spacing: raySpacing, radius: raySpacing * CROWDED_RADIUS_SHARE };
@@ -226,10 +229,9 @@ function ovalIn(
 ): Oval {
   const rx = Math.max(1, (right - left) / 2 - beside);
   const ry = Math.max(1, (bottom - top - above - below) / 2);
-  // In a low area, the margins shrink.
-  const share = Math.min(1, (bottom - top) / (above + below));
+  const marginScale = Math.min(1, (bottom - top) / (above + below));
   return {
-    ...centreOf({ left, top: top + above * share, right, bottom: bottom - below * share }),
+    ...centreOf({ left, top: top + above * marginScale, right, bottom: bottom - below * marginScale }),
     rx: Math.min(rx, Math.max(ry * maxAspectRatio, MIN_PAIR_DIAMETER_PX / 2)),
     ry: Math.min(ry, Math.max(rx * maxAspectRatio, MIN_PAIR_DIAMETER_PX / 2)),
   };
@@ -243,6 +245,7 @@ function spacingOf({ rx, ry }: Oval, count: number): number {
 
 const WHOLE_TURN = 2 * Math.PI;
 
+/** An oval's edge is measured as a polygon with this many corners. */
 const EDGE_POINTS = 256;
 
 /**
@@ -284,7 +287,7 @@ function onOval(oval: Oval, ids: readonly string[], previousPoints: ReadonlyMap<
   const turns = new Map(ids.map((id) => [id, previousPoints.has(id) ? turnOf(previousPoints.get(id)!) : WHOLE_TURN]));
   const clockwiseIds = ids.toSorted((a, b) => turns.get(a)! - turns.get(b)! || (a < b ? -1 : 1));
   const step = WHOLE_TURN / ids.length;
-  // Each known node would stay where it is at some rotation of the ring. The ring takes their circular mean.
+  // For each earlier node, one rotation of the ring would keep it in place. The ring takes the circular mean of those.
   const rotations = clockwiseIds.flatMap((id, i) => (previousPoints.has(id) ? turns.get(id)! - i * step : []));
   let startTurn = Math.atan2(sum(rotations.map(Math.sin)), sum(rotations.map(Math.cos)));
   // Two nodes are side by side, or one above the other.

@@ -2,14 +2,17 @@
   import type { Plot } from '#src/lesson/observer/charts.ts';
   import { formatMeasurement } from '../format-measurement.ts';
 
-  /** A lab's first measure, for each value of one setting: a bar for this class's latest result, and one for theory. */
+  /**
+   * A bar chart of the first quantity that a lab measures. Each value of one of the lab's settings has a bar for the
+   * class's latest round with that value (a ‘dot’ is one round's measurement), and a bar for what theory predicts.
+   */
   const { plot }: { plot: Plot } = $props();
 
   const series = $derived(plot.lines[0]!);
   const columns = $derived(
     plot.values
-      .map((value, index) => ({
-        value,
+      .map((settingValue, index) => ({
+        settingValue,
         theory: series.theory[index] ?? null,
         measured: series.dots.findLast((dot) => dot.valueIndex === index) ?? null,
       }))
@@ -27,17 +30,17 @@
 <figure>
   <figcaption><b>{series.label}</b></figcaption>
   <div class="columns">
-    {#each columns as { value, theory, measured } (value)}
+    {#each columns as { settingValue, theory, measured } (settingValue)}
       <div class:now={measured?.isCurrent}>
         <div class="bars">
           {#if measured}{@render bar(measured.value, 'class')}{/if}
           {#if theory !== null}{@render bar(theory, 'theory')}{/if}
         </div>
-        <p class="small">{value}</p>
+        <p class="small">{settingValue}</p>
       </div>
     {/each}
   </div>
-  <p class="axis small dim">
+  <p class="axis small muted">
     <span>{plot.axis}</span>
     <span>
       {#if columns.some(({ measured }) => measured)}<i class="class"></i> your class{/if}
@@ -76,7 +79,7 @@
     height: 84px;
     padding-top: 22px;
     margin-bottom: 5px;
-    border-bottom: 2px solid var(--ink);
+    border-bottom: 2px solid var(--text);
   }
 
   .bars span {

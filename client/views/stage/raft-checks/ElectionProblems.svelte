@@ -2,18 +2,19 @@
   import type { TraceEvent } from '#src/node/trace/event.ts';
   import type { ClassMoment } from '#src/lesson/observer/class-moment.ts';
   import Button from '../../../ui/Button.svelte';
-  import { secondOfDay } from '../../words/time-words.ts';
+  import { timeToTheSecond } from '../../words/time-words.ts';
   import { MAX_LINES, problemLines } from './election-problems.ts';
   import type { ElectionWatch } from './election-watch.ts';
 
   /** Lists competing leaders and violations of Raft's invariants, as far as the events that reached this page show. */
   interface Props {
+    /** Checks Raft's invariants in the trace, and keeps the violations. */
     watch: ElectionWatch;
     /** Increases whenever the trace changes. `watch` isn't reactive, so reading this makes the list update. */
     version: number;
     /** The nodes as they are at the time that the page shows. */
     classMoment: Pick<ClassMoment, 'nodes' | 'at'>;
-    /** Shows these events, oldest first, in the space-time diagram. */
+    /** Shows a problem's events, oldest first, in the space-time diagram. */
     onshow: (events: readonly TraceEvent[]) => void;
     /** Leaves out competing leaders and the all-clear, for a view that already says who leads. */
     onlyViolations?: boolean;
@@ -23,6 +24,7 @@
 
   const namesById = $derived(new Map<string, string>(classMoment.nodes.map(({ id, name }) => [id, name])));
   const nameOf = (id: string): string => namesById.get(id) ?? 'someone who left';
+  /** A line `isAlarm` unless it's about competing leaders, which Raft allows in different terms. */
   const lines = $derived(
     version >= 0 ? problemLines(classMoment, watch, nameOf).filter(({ isAlarm }) => isAlarm || !onlyViolations) : [],
   );
@@ -30,6 +32,7 @@
   const showsAllClear = $derived(
     !onlyViolations &&
       lines.every(({ isAlarm }) => !isAlarm) &&
+      // Some node runs Raft.
       classMoment.nodes.some(({ electionState }) => electionState !== null),
   );
 </script>
@@ -41,8 +44,8 @@
       <p data-testid="election-problem-{isAlarm ? 'alarm' : 'harmless'}" class="what">{text}</p>
       <p class="small why">
         {#if rule !== null}<span data-testid="broken-raft-rule">Must never be: {rule}.</span>{/if}
-        <span class="when beside dim">
-          {#if since !== null}<span>since {secondOfDay(since)}</span>{/if}
+        <span class="when flex-row muted">
+          {#if since !== null}<span>since {timeToTheSecond(since)}</span>{/if}
           {#if events.length > 0}
             <Button look="plain" onclick={() => props.onshow(events)}>Show in time</Button>
           {/if}
@@ -50,8 +53,8 @@
       </p>
     </div>
   {/each}
-  {#if omittedCount > 0}<p class="small dim">and {omittedCount} more before</p>{/if}
-  {#if showsAllClear}<p data-testid="no-rule-broken" class="small dim">
+  {#if omittedCount > 0}<p class="small muted">and {omittedCount} more before</p>{/if}
+  {#if showsAllClear}<p data-testid="no-rule-broken" class="small muted">
       As far as this page has heard, no rule of Raft was broken.
     </p>{/if}
 </div>
@@ -71,7 +74,7 @@
 
   .line {
     padding-inline-start: var(--gap-3);
-    border-inline-start: 3px solid var(--mark);
+    border-inline-start: 3px solid var(--border-strong);
   }
 
   .line.alarm {

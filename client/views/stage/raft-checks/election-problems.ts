@@ -1,4 +1,4 @@
-import type { RaftRule } from '#src/protocols/raft/invariants.ts';
+import type { RaftInvariant } from '#src/protocols/raft/invariants.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { ClassMoment } from '#src/lesson/observer/class-moment.ts';
@@ -6,15 +6,15 @@ import { asSentence, shortNameList } from '../../words/sentences.ts';
 import type { ElectionWatch } from './election-watch.ts';
 
 /**
- * One line of `ElectionProblems.svelte`: competing leaders, a violated invariant of Raft, or a student's Raft that has
- * failed.
+ * One line of `ElectionProblems.svelte`: competing leaders, a violated invariant of Raft, or the failure of a Raft that
+ * a student has written.
  */
 export interface ProblemLine {
   readonly key: string;
   readonly text: string;
   /** False for competing leaders, which alone violate no rule of Raft. */
   readonly isAlarm: boolean;
-  /** The violated rule in words. */
+  /** The violated rule in words, if there is one. */
   readonly rule: string | null;
   /** When the problem began or became evident. Null if no event shows that. */
   readonly since: Milliseconds | null;
@@ -22,10 +22,10 @@ export interface ProblemLine {
   readonly events: readonly TraceEvent[];
 }
 
-/** More lines would cover the picture, and the newest matter most. */
+/** The lines lie over the picture of the class's nodes, and more would hide it. */
 export const MAX_LINES = 4;
 
-export const RULE_WORDS: { readonly [Rule in RaftRule]: string } = {
+export const RULE_WORDS: { readonly [Rule in RaftInvariant]: string } = {
   'one leader a term': 'a term has one leader at most',
   'terms do not fall': 'terms never go back',
   'one vote a term': 'everybody has one vote a term',
@@ -40,12 +40,13 @@ export function problemLines(
   watch: ElectionWatch,
   nameOf: (id: string) => string,
 ): ProblemLine[] {
-  const findings = watch.findingsAt(at);
+  const evidentViolations = watch.findingsAt(at);
   const leaders = nodes.filter(({ electionState }) => electionState?.role === 'leader').map(({ id }) => id);
-  const isAlreadyReported = findings.some(
+  // If the leaders share a term, that's a violation, and has a line already.
+  const isAlreadyReported = evidentViolations.some(
     ({ rule, events }) => rule === 'one leader a term' && leaders.every((id) => events.some(({ node }) => node === id)),
   );
-  const violations = findings.map(({ rule, describe, since, events }, i) => ({
+  const violationLines = evidentViolations.map(({ rule, describe, since, events }, i) => ({
     key: `${since} ${i} ${rule}`,
     // A headline has no full stop.
     text: asSentence(describe(nameOf)).slice(0, -1),
@@ -54,7 +55,7 @@ export function problemLines(
     since,
     events: events.toSorted((a, b) => a.at - b.at),
   }));
-  const crashes = watch.failuresAt(at).map(({ node, at: since, detail }, i) => ({
+  const failureLines = watch.failuresAt(at).map(({ node, at: since, detail }, i) => ({
     key: `stopped ${since} ${i}`,
     text: `The student’s Raft stopped in ${nameOf(node)}’s tab, which runs our own now. ${String(detail['problem'])}`,
     isAlarm: true,
@@ -62,7 +63,7 @@ export function problemLines(
     since,
     events: [],
   }));
-  const alarms = [...crashes, ...violations];
+  const alarms = [...failureLines, ...violationLines];
   return leaders.length < 2 || isAlreadyReported ? alarms : [competingLeaders(leaders, watch, at, nameOf), ...alarms];
 }
 

@@ -1,17 +1,17 @@
 import { ValueOverTime } from '#src/node/trace/by-time.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import { MAX_COUNTED_NODES } from '#src/node/trace/metrics.ts';
+import { MAX_TRACKED_NODES } from '#src/node/trace/metrics.ts';
 import { tickOf } from '#src/node/trace/node-history.ts';
 import type { Annotation, TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { RaftInvariants, parseRaftAnnotation, type RaftViolation } from '#src/protocols/raft/invariants.ts';
 
-/** Once a Raft is broken, every further entry violates a rule, so only the first findings are worth keeping. */
+/** Once a faulty Raft has violated an invariant, each further log entry does so again, so only the first are kept. */
 export const MAX_FINDINGS = 100;
 
 /**
- * How many of the nodes' statements (annotations about their roles, votes and logs) are kept for each configuration.
- * With their vector clocks, they take a few megabytes. A usual lesson only has a few hundred log entries.
+ * How many statements (trace events about the nodes' roles, votes and logs) are kept for each Raft configuration. With
+ * their vector clocks, they take a few megabytes. A usual lesson only has a few hundred log entries.
  */
 export const MAX_WATCHED_STATEMENTS = 5_000;
 
@@ -27,17 +27,17 @@ export interface ElectionFinding extends RaftViolation {
 }
 
 /**
- * Checks Raft's invariants while a class runs, from the annotations that the nodes' Raft records in the trace. It keeps
- * each violation with its evidence. Events that it has missed never cause a false alarm.
+ * Checks Raft's invariants while a class runs, from the events (annotations) that each node's Raft adds to the trace.
+ * It keeps each violation with its evidence. Events that it has missed never cause a false alarm.
  */
 export class ElectionWatch {
   private readonly traceIndex: TraceIndex;
   private readonly invariants = new RaftInvariants(MAX_WATCHED_STATEMENTS);
   private readonly findings: ElectionFinding[] = [];
   /** Each node's role over time. It's kept here because the trace evicts old events, and a node may lead for hours. */
-  private readonly roleEvents = new Map<NodeId, ValueOverTime<TraceEvent>>();
+  private readonly roleEventsByNode = new Map<NodeId, ValueOverTime<TraceEvent>>();
   private unsubscribe: () => void = () => {};
-  /** The annotations that say that a Raft which a student wrote has stopped on some node, and why. */
+  /** The 'gave up' annotations, which say where and why a Raft that a student wrote has failed. */
   private readonly failures: Annotation[] = [];
   private uncheckedEvents: Annotation[] = [];
 
@@ -45,12 +45,10 @@ export class ElectionWatch {
     this.traceIndex = traceIndex;
   }
 
-  /**
-   * Checks the events so far in slices, so that the page stays responsive after a long lesson, and then follows new
-   * ones.
-   */
+  /** Checks past events in slices, so that the page stays responsive after a long lesson, and follows new ones. */
   start(): void {
-    for (const [, events] of this.traceIndex.rows()) this.uncheckedEvents.push(...events.filter(isElectionAnnotation));
+    for (const [, eventsOfNode] of this.traceIndex.rows())
+      this.uncheckedEvents.push(...eventsOfNode.filter(isElectionAnnotation));
     this.unsubscribe = this.traceIndex.follow((event) => {
       if (!isElectionAnnotation(event)) return;
       this.uncheckedEvents.push(event);
@@ -81,7 +79,7 @@ export class ElectionWatch {
   }
 
   roleEventAt(node: NodeId, time: Milliseconds): TraceEvent | undefined {
-    return this.roleEvents.get(node)?.at(time);
+    return this.roleEventsByNode.get(node)?.at(time);
   }
 
   private check(event: Annotation): void {
@@ -95,10 +93,11 @@ export class ElectionWatch {
 
   private recordRole(event: Annotation): void {
     // The number of nodes is limited, because a trace is untrusted.
-    const existing = this.roleEvents.get(event.node);
-    if (existing === undefined && this.roleEvents.size >= MAX_COUNTED_NODES) return;
+    const existing = this.roleEventsByNode.get(event.node);
+    if (existing === undefined && this.roleEventsByNode.size >= MAX_TRACKED_NODES) return;
     const roleEvents = existing ?? new ValueOverTime<TraceEvent>();
+    // The tick, the node's own entry in its vector clock, orders events that have the same time.
     roleEvents.set(event.at, tickOf(event), event);
-    this.roleEvents.set(event.node, roleEvents);
+    this.roleEventsByNode.set(event.node, roleEvents);
   }
 }

@@ -5,15 +5,17 @@
 
   /**
    * Events on two time axes: above, when they really happened (`truth`), and below, when their nodes' clocks say they
-   * did (`belief`). Lines that cross are events in the wrong order. Events of moments after `currentMoment` are hidden.
+   * did (`belief`). Lines that cross are events in the wrong order, and `isWrong` marks the reading that is to blame.
+   * The projector reveals a round in numbered steps (moments): events after `currentMoment` are hidden.
    */
   const { diagram, currentMoment }: { diagram: ClocksDiagram; currentMoment: number | undefined } = $props();
+  /** The same events, sorted along each axis. Every x is a share of the width. */
   const { byTruth, byClock } = $derived(clockLayoutOf(diagram));
 
   const TRUTH_Y = 26;
   const BELIEF_Y = 146;
   const HEIGHT = 190;
-  /** A bar shows a reading's uncertainty. The bars lie below each other, this many pixels apart. */
+  /** A bar shows a reading's uncertainty (`range`). The bars lie below each other, this many pixels apart. */
   const RANGE_STEP_PX = 9;
 
   const percent = (share: number) => `${(100 * share).toFixed(2)}%`;
@@ -50,13 +52,13 @@
       </g>
     {/each}
   </svg>
-  <p class="axis second">{diagram.belief} <span aria-hidden="true">→</span></p>
+  <p class="axis second">{diagram.clockAxisLabel} <span aria-hidden="true">→</span></p>
   <ol class="belief">
     {#each byClock as { event, timeOfDay, note, isWrong, moment }, nth (nth)}
       <li class={revealClassOf(moment, currentMoment)}>
         <b style:color={colorOf(isWrong)}>{event}</b>
         <span>{timeOfDay}</span>
-        <span class="dim">{note}</span>
+        <span class="muted">{note}</span>
       </li>
     {/each}
   </ol>
@@ -69,7 +71,7 @@
   }
 
   .axis {
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 
   .belief {
@@ -127,7 +129,7 @@
   }
 
   .time {
-    stroke: var(--mark);
+    stroke: var(--border-strong);
     stroke-width: 2;
   }
 
@@ -156,7 +158,7 @@
 
     .axis {
       grid-area: first;
-      color: var(--ink);
+      color: var(--text);
       font-weight: 700;
     }
 

@@ -1,49 +1,48 @@
 <script lang="ts">
-  import { type Diagram, type HoldingsPanel, WITH_VERDICT } from '#src/room/activity/diagram.ts';
+  import { type Diagram, type DiagramTable, VERDICT_MOMENT } from '#src/room/activity/diagram.ts';
   import type { Timeline } from '#src/room/activity/timeline.ts';
   import Moments from '../Moments.svelte';
   import ClockAxes from './ClockAxes.svelte';
-  import Holdings from './Holdings.svelte';
+  import Table from './Table.svelte';
   import { revealClassOf } from './reveal.ts';
   import Ring from './Ring.svelte';
 
   /**
-   * Explains a lab's round with the picture that textbooks use for its idea: clocks on two axes, a hash ring, or tables
-   * of what each node holds. Above it are the round's decisive moments, and below it the verdict, a sentence that names
-   * the cause.
+   * Explains a lab's round with the picture that textbooks use for its idea. Above the picture are the round's decisive
+   * moments as numbered sentences, and below it the verdict, a sentence that names the cause.
    */
   interface Props {
     diagram: Diagram;
-    timeline: Pick<Timeline, 'moments' | 'leavesOut'>;
+    timeline: Pick<Timeline, 'moments' | 'footnote'>;
     /** The index of the moment up to which the picture is drawn. If it's given, the parent shows the sentences. */
     currentMoment?: number | undefined;
     /** Takes the size of its text from the page, instead of from its own width. */
     isFitted?: boolean;
   }
   const { diagram, timeline, currentMoment, isFitted = false }: Props = $props();
-  const { moments, leavesOut } = $derived(timeline);
-  const hasSentences = $derived(currentMoment === undefined);
+  const { moments, footnote } = $derived(timeline);
+  const showsSentences = $derived(currentMoment === undefined);
 
   /**
-   * The moment at which a panel appears. Verdicts are shown one after the other, from the moment `WITH_VERDICT` on, so
-   * a panel that appears with its verdict waits for those of the panels before it.
+   * The moment at which a table appears. Verdicts count as further moments, one for each, from the index
+   * `VERDICT_MOMENT` on. So a table that appears with its verdict waits for the verdicts of the tables before it.
    */
-  const momentOf = ({ moment, verdict }: HoldingsPanel, earlierPanels: readonly HoldingsPanel[]) =>
-    moment === WITH_VERDICT && verdict ? moment + earlierPanels.filter((other) => other.verdict).length : moment;
+  const momentOf = ({ moment, verdict }: DiagramTable, earlierTables: readonly DiagramTable[]) =>
+    moment === VERDICT_MOMENT && verdict ? moment + earlierTables.filter((other) => other.verdict).length : moment;
 </script>
 
 <figure>
   <div class="story" class:sized={!isFitted}>
-    {#if hasSentences}<Moments {moments} />{/if}
+    {#if showsSentences}<Moments {moments} />{/if}
     <div class="drawing">
-      {#if diagram.kind === 'holdings'}
+      {#if diagram.kind === 'tables'}
         <div class="panels">
-          {#each diagram.panels as panel, nth (nth)}
+          {#each diagram.tables as table, nth (nth)}
             {@const isToCome =
-              revealClassOf(momentOf(panel, diagram.panels.slice(0, nth)), currentMoment) === 'to-come'}
+              revealClassOf(momentOf(table, diagram.tables.slice(0, nth)), currentMoment) === 'to-come'}
             <div class="panel" class:to-come={isToCome}>
-              <Holdings {panel} currentMoment={panel.moment === undefined ? currentMoment : undefined} />
-              {#if hasSentences && panel.verdict}<p class="verdict">{panel.verdict}</p>{/if}
+              <Table {table} currentMoment={table.moment === undefined ? currentMoment : undefined} />
+              {#if showsSentences && table.verdict}<p class="verdict">{table.verdict}</p>{/if}
             </div>
           {/each}
         </div>
@@ -51,11 +50,11 @@
         {#if diagram.kind === 'clocks'}
           <ClockAxes {diagram} {currentMoment} />
         {:else}
-          <Ring {diagram} showsBoth={currentMoment === undefined || currentMoment > 0 || moments.length === 1} />
+          <Ring {diagram} showsSecondRing={currentMoment === undefined || currentMoment > 0 || moments.length === 1} />
         {/if}
-        {#if hasSentences}<p class="verdict">{diagram.verdict}</p>{/if}
+        {#if showsSentences}<p class="verdict">{diagram.verdict}</p>{/if}
       {/if}
-      {#if hasSentences && leavesOut}<p class="left-out dim">{leavesOut}</p>{/if}
+      {#if showsSentences && footnote}<p class="left-out muted">{footnote}</p>{/if}
     </div>
   </div>
 </figure>

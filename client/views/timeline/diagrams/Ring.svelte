@@ -3,18 +3,16 @@
   import { RADIUS, ringLayoutOf } from './ring-layout.ts';
 
   /**
-   * Consistent hashing: the ring before and after a node leaves. Small dots are keys, and large ones are nodes. The
-   * second ring is hidden until `showsBoth`.
+   * Draws the ring of consistent hashing before and after a node leaves. Small dots are keys, large ones are nodes, and
+   * arcs are the leaver's ranges. The first ring highlights the leaver, and the second may highlight its successors.
    */
-  const { diagram, showsBoth }: { diagram: RingDiagram; showsBoth: boolean } = $props();
+  const { diagram, showsSecondRing }: { diagram: RingDiagram; showsSecondRing: boolean } = $props();
   const rings = $derived([
-    { title: diagram.before, ...ringLayoutOf(diagram, false) },
-    { title: diagram.after, ...ringLayoutOf(diagram, true) },
+    { title: diagram.captionBefore, ...ringLayoutOf(diagram, /* hasLeft */ false) },
+    { title: diagram.captionAfter, ...ringLayoutOf(diagram, /* hasLeft */ true) },
   ]);
-  /**
-   * A place is a node's position on the ring. With virtual nodes there are several for each, so their dots are small.
-   */
-  const placeRadius = $derived(diagram.places.length > diagram.names.length ? 2.5 : 6);
+  /** A place is a node's position on the ring. With virtual nodes, a node has several, so the dots are smaller. */
+  const placeRadius = $derived(diagram.nodePositions.length > diagram.nodeNames.length ? 2.5 : 6);
   /** Half of the picture's height: enough for the ring and all names. */
   const halfHeight = $derived(
     Math.max(RADIUS + 10, ...rings.flatMap(({ names }) => names.map(({ y }) => Math.abs(y) + 10))),
@@ -23,7 +21,7 @@
 
 <div class="rings">
   {#each rings as { title, arcs, keys, places, names }, nth (nth)}
-    <div class:to-come={nth > 0 && !showsBoth}>
+    <div class:to-come={nth > 0 && !showsSecondRing}>
       <p>{title}</p>
       <svg viewBox="-200 {-halfHeight} 400 {2 * halfHeight}" aria-hidden="true">
         <circle class="circle" r={RADIUS} />
@@ -40,8 +38,8 @@
         {#each places as { x, y, isMarked }, place (place)}
           <circle class:marked={isMarked} cx={x} cy={y} r={placeRadius} />
         {/each}
-        {#each names as { x, y, says, isMarked }, name (name)}
-          <text class:marked={isMarked} text-anchor={x < 0 ? 'end' : 'start'} {x} y={y + 5}>{says}</text>
+        {#each names as { x, y, text, isMarked }, name (name)}
+          <text class:marked={isMarked} text-anchor={x < 0 ? 'end' : 'start'} {x} y={y + 5}>{text}</text>
         {/each}
       </svg>
     </div>
@@ -63,7 +61,7 @@
     display: block;
     width: 100%;
     max-height: max(14rem, 13em);
-    fill: var(--ink);
+    fill: var(--text);
   }
 
   text {
@@ -73,12 +71,12 @@
   .circle,
   .clockwise {
     fill: none;
-    stroke: var(--mark);
+    stroke: var(--border-strong);
     stroke-width: 2;
   }
 
   .middle {
-    fill: var(--ink-2);
+    fill: var(--text-muted);
     text-anchor: middle;
   }
 
@@ -89,7 +87,7 @@
   }
 
   .key {
-    fill: var(--mark);
+    fill: var(--border-strong);
   }
 
   .marked {

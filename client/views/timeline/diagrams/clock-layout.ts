@@ -14,36 +14,39 @@ const TIME_OF_DAY = new Intl.DateTimeFormat('en-GB', {
 });
 
 /**
- * Lays out events on two time axes: when they really happened (`at`, drawn at `truth`), and what their nodes' clocks
- * read (`reads`, drawn at `belief`). Every x is a share of the width. Both axes have the same scale, so the line of a
- * clock that is right goes straight down. The readings' texts stand in equal columns, in the order of their points, so
- * they never overlap.
+ * Lays out events on two time axes: when they really happened (drawn at `truth`), and what their nodes' clocks read
+ * (drawn at `belief`). Every x is a share of the width. Both axes have the same scale, so the line that joins an
+ * event's two points goes straight down if its clock is right. The readings' texts stand in equal columns (`textX`), in
+ * the order of their points, so they never overlap.
  */
 export function clockLayoutOf({ readings }: ClocksDiagram) {
-  const times = readings.flatMap(({ at, reads, uncertaintyMs = 0 }) => [
-    at,
-    reads - uncertaintyMs,
-    reads + uncertaintyMs,
+  const times = readings.flatMap(({ trueTime, clockTime, uncertaintyMs = 0 }) => [
+    trueTime,
+    clockTime - uncertaintyMs,
+    clockTime + uncertaintyMs,
   ]);
-  const [first, last] = [Math.min(...times), Math.max(...times)];
-  const xOf = (time: number) => MARGIN_SHARE + ((1 - 2 * MARGIN_SHARE) * (time - first)) / (last - first || 1);
-  const byTruth = readings.toSorted((a, b) => a.at - b.at);
-  const byClock = readings.toSorted((a, b) => a.reads - b.reads);
+  const [earliest, latest] = [Math.min(...times), Math.max(...times)];
+  const xOf = (time: number) => MARGIN_SHARE + ((1 - 2 * MARGIN_SHARE) * (time - earliest)) / (latest - earliest || 1);
+  const byTruth = readings.toSorted((a, b) => a.trueTime - b.trueTime);
+  const byClock = readings.toSorted((a, b) => a.clockTime - b.clockTime);
   const columnMiddleOf = (column: number) => (column + 0.5) / readings.length;
-  const truthXs = byTruth.map(({ at }) => xOf(at));
+  const truthXs = byTruth.map(({ trueTime }) => xOf(trueTime));
   // Spreads events that are too close. Those of wrong clocks move first, because their lines are slanted anyway.
   for (let nth = 1; nth < truthXs.length; nth++)
     if (byTruth[nth]!.isWrong) truthXs[nth] = Math.min(1, Math.max(truthXs[nth]!, truthXs[nth - 1]! + MIN_GAP_SHARE));
   for (let nth = truthXs.length - 2; nth >= 0; nth--)
     truthXs[nth] = Math.min(truthXs[nth]!, truthXs[nth + 1]! - MIN_GAP_SHARE);
   const lines = byTruth.map((reading, nth) => {
-    const { reads, uncertaintyMs } = reading;
+    const { clockTime, uncertaintyMs } = reading;
     return {
       ...reading,
       truth: { x: truthXs[nth]! },
-      belief: { x: xOf(reads), textX: columnMiddleOf(byClock.indexOf(reading)) },
-      range: uncertaintyMs === undefined ? null : { from: xOf(reads - uncertaintyMs), to: xOf(reads + uncertaintyMs) },
-      timeOfDay: TIME_OF_DAY.format(reads),
+      belief: { x: xOf(clockTime), textX: columnMiddleOf(byClock.indexOf(reading)) },
+      range:
+        uncertaintyMs === undefined
+          ? null
+          : { from: xOf(clockTime - uncertaintyMs), to: xOf(clockTime + uncertaintyMs) },
+      timeOfDay: TIME_OF_DAY.format(clockTime),
     };
   });
   return { byTruth: lines, byClock: lines.toSorted((a, b) => a.belief.textX - b.belief.textX) };

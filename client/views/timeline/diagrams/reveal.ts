@@ -1,7 +1,7 @@
 /**
- * The projector explains a round moment by moment. This gives the CSS class for a part of a diagram that appears at
- * `moment`: hidden before then, highlighted at that moment, and plain afterwards. Without `currentMoment`, all parts
- * are plain.
+ * The projector explains a lab's round in numbered steps, called moments. This gives the CSS class for a part of a
+ * diagram that appears at `moment`: `to-come` hides it before then, `pointed-at` highlights it at that moment, and
+ * afterwards it has none. Without `currentMoment`, no part has one.
  */
 export function revealClassOf(
   moment: number | undefined,

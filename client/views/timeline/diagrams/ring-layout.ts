@@ -6,51 +6,50 @@ const KEY_RADIUS = RADIUS - 15;
 const NAME_RADIUS = RADIUS + 13;
 const LINE_HEIGHT = 15;
 
-/** With more positions on the ring than this, only the node that leaves and its successors are named, if any. */
-const MAX_NAMED_PLACES = 14;
+/** With more places than this, only the leaving node and its successors get a label. With virtual nodes, none does. */
+const MAX_LABELLED_PLACES = 14;
 
-const pointAt = (share: number, radius: number) => ({
-  x: radius * Math.sin(2 * Math.PI * share),
-  y: -radius * Math.cos(2 * Math.PI * share),
+const pointAt = (position: number, radius: number) => ({
+  x: radius * Math.sin(2 * Math.PI * position),
+  y: -radius * Math.cos(2 * Math.PI * position),
 });
 
 /**
- * Lays out a consistent-hashing ring, before or after one node (`leaver`) has left. Each of `places` is a position from
- * 0 to 1 with the index of its node. With virtual nodes, there are more places than names. A key belongs to the next
- * place clockwise.
+ * Lays out a consistent-hashing ring, before or after one node has left. A place is a pair of a position on the ring,
+ * from 0 to 1, and the index of the node that owns it. `nodePositions` lists them clockwise. With virtual nodes, there
+ * are more places than nodes. A key belongs to the next place clockwise.
  */
-export function ringLayoutOf({ names, leaver, places, keys }: RingDiagram, hasLeft: boolean) {
-  const ownerOf = (key: number, candidates: typeof places) =>
-    (candidates.find(([position]) => position >= key) ?? candidates[0])?.[1];
-  const remainingPlaces = places.filter(([, owner]) => owner !== leaver);
-  const movedKeys = keys.filter((key) => ownerOf(key, places) === leaver);
+export function ringLayoutOf({ nodeNames, leaverIndex, nodePositions, keyPositions }: RingDiagram, hasLeft: boolean) {
+  const ownerOf = (keyPosition: number, places: typeof nodePositions) =>
+    (places.find(([position]) => position >= keyPosition) ?? places[0])?.[1];
+  const remainingPlaces = nodePositions.filter(([, owner]) => owner !== leaverIndex);
+  const movedKeys = keyPositions.filter((key) => ownerOf(key, nodePositions) === leaverIndex);
   const successors = new Set(movedKeys.map((key) => ownerOf(key, remainingPlaces)));
-  const currentPlaces = hasLeft ? remainingPlaces : places;
-  const isNamed = ([, owner]: (typeof places)[number]) =>
-    places.length <= MAX_NAMED_PLACES || (places.length <= names.length && (owner === leaver || successors.has(owner)));
-  /**
-   * Highlights the node that leaves and, once it has left, those that take over its keys, unless there are virtual
-   * nodes.
-   */
+  const currentPlaces = hasLeft ? remainingPlaces : nodePositions;
+  const hasLabel = ([, owner]: (typeof nodePositions)[number]) =>
+    nodePositions.length <= MAX_LABELLED_PLACES ||
+    (nodePositions.length <= nodeNames.length && (owner === leaverIndex || successors.has(owner)));
+  /** Highlights the leaver or, once it has left, those that take over its keys (unless there are virtual nodes). */
   const isMarked = (owner: number) =>
-    hasLeft ? places.length <= names.length && successors.has(owner) : owner === leaver;
+    hasLeft ? nodePositions.length <= nodeNames.length && successors.has(owner) : owner === leaverIndex;
 
   /** SVG path data for the parts of the ring that belong to the node that leaves. */
-  const arcs = places.flatMap(([position, owner], nth) => {
-    if (owner !== leaver) return [];
-    const previousPosition = places.at(nth - 1)![0];
+  const arcs = nodePositions.flatMap(([position, owner], nth) => {
+    if (owner !== leaverIndex) return [];
+    const previousPosition = nodePositions.at(nth - 1)![0];
     const [from, to] = [pointAt(previousPosition, RADIUS), pointAt(position, RADIUS)];
-    const isLarge = (position - previousPosition + 1) % 1 > 0.5;
-    return `M${from.x} ${from.y}A${RADIUS} ${RADIUS} 0 ${Number(isLarge)} 1 ${to.x} ${to.y}`;
+    const isLargeArc = (position - previousPosition + 1) % 1 > 0.5;
+    return `M${from.x} ${from.y}A${RADIUS} ${RADIUS} 0 ${Number(isLargeArc)} 1 ${to.x} ${to.y}`;
   });
-  const labels = currentPlaces.filter(isNamed).map(([position, owner]) => ({
+  /** A label has a node's name, and how many keys it owns. */
+  const labels = currentPlaces.filter(hasLabel).map(([position, owner]) => ({
     ...pointAt(position, NAME_RADIUS),
-    says: `${names[owner] ?? ''} ${keys.filter((key) => ownerOf(key, currentPlaces) === owner).length}`,
+    text: `${nodeNames[owner] ?? ''} ${keyPositions.filter((key) => ownerOf(key, currentPlaces) === owner).length}`,
     isMarked: isMarked(owner),
   }));
   return {
     arcs,
-    keys: keys.map((key) => ({ ...pointAt(key, KEY_RADIUS), isMoved: movedKeys.includes(key) })),
+    keys: keyPositions.map((key) => ({ ...pointAt(key, KEY_RADIUS), isMoved: movedKeys.includes(key) })),
     places: currentPlaces.map(([position, owner]) => ({ ...pointAt(position, RADIUS), isMarked: isMarked(owner) })),
     names: [...spreadOut(labels.filter(({ x }) => x < 0)), ...spreadOut(labels.filter(({ x }) => x >= 0))],
   };

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import {
-  messagesOf,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -9,18 +9,16 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-const messages = messagesOf({
-  prepare: [{}, { yes: v.boolean() }],
-  outcome: [{}, { commit: v.boolean() }],
+const messages = defineMessages({
+  prepare: { body: {}, answer: { yes: v.boolean() } },
+  outcome: { body: {}, answer: { commit: v.boolean() } },
 });
 
-/** A participant reports its vote, and later its outcome: true if it committed, and false if it aborted. */
+/** What a participant reports to the teacher's page. `didCommit` is false once it has aborted. */
 const reports = { votedYes: v.boolean(), didCommit: v.boolean() };
 
 export type LabTypes = {
-  /**
-   * `keepsDisk`: the coordinator's disk survives its crash. `givesUp`: the share of simulated students who back out.
-   */
+  /** With `keepsDisk`, the coordinator's disk survives a crash. A share `givesUp` of simulated students back out. */
   settings: { keepsDisk: boolean; givesUp: number; mayVoteNo: boolean };
   /** The buttons that students press: the coordinator's to start the vote, a participant's to vote or to back out. */
   choices: { begin: true; vote: boolean; giveUp: true };
@@ -34,7 +32,7 @@ type Host = LabHost<LabTypes>;
 /** The coordinator leaves this long between two replies with the outcome, so that a class can follow. */
 const OUTCOME_GAP_MS: Milliseconds = 2_000;
 
-/** A node whose student hasn't voted by then votes no, if it may. */
+/** A node whose student hasn't voted within this time votes no, if it may, and otherwise yes. */
 const VOTE_WITHIN_MS: Milliseconds = 60_000;
 
 /** How long a node waits for the outcome before its student may back out. */
@@ -42,11 +40,11 @@ const BACK_OUT_AFTER_MS: Milliseconds = 6_000;
 
 /**
  * Two-phase commit: first the participants vote, and they only commit if all have said yes. The first node of the group
- * is the coordinator. Each node is a student's device, and `host.choose` offers that student buttons.
+ * is the coordinator. `host.choose` offers a node's student a button for each value in a list.
  */
 export const commit: LabProtocol<LabTypes> = {
   lane: 'stream',
-  recovers: true,
+  resumesAfterRestart: true,
   messages,
   reports,
   create: (host) => (host.self === host.group[0] ? coordinator(host) : participant(host)),
@@ -54,7 +52,7 @@ export const commit: LabProtocol<LabTypes> = {
 
 function coordinator(host: Host): Player<LabTypes> {
   const { others, persisted } = host;
-  /** Replies to the participants that asked for the outcome before there was one. */
+  /** The reply functions of the participants that asked for the outcome before there was one. */
   const waiting: ((body: { commit: boolean }) => void)[] = [];
   /** Whether the coordinator has asked for votes since it last started. A crash resets this. */
   let hasBegun = false;
@@ -86,6 +84,7 @@ function coordinator(host: Host): Player<LabTypes> {
       cancelBeginChoice = host.choose('begin', [true], () => {
         hasBegun = true;
         host.callWithRetry(others, 'prepare', {}, (votes) => {
+          // A vote is only missing if its node has left for good.
           const haveAllVoted = votes.size === others.length;
           host.persist({ commit: haveAllVoted && [...votes.values()].every(({ yes }) => yes) });
           waiting.splice(0).forEach(sendOutcome);

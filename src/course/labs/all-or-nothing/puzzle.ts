@@ -4,7 +4,7 @@ import type { LabTypes } from './commit.ts';
 /**
  * A puzzle on two-phase commit, in which to commit is to pay. The student plays the network, and tampers with a few
  * messages of a small simulated round. The seed fixes that round, and `solution` refers to its messages by number. The
- * first player is the coordinator.
+ * first node of its one group is the coordinator.
  */
 export default {
   goal: 'Make sure that nobody pays, although everybody has voted yes.',
@@ -17,7 +17,7 @@ export default {
   nodeCount: 3,
   seed: 1,
   isSolved: ([[, ...others]]) => others.every(({ reported }) => reported.votedYes && !reported.didCommit),
-  shows: (_id, { votedYes, didCommit }) => {
+  stateLabel: (_id, { votedYes, didCommit }) => {
     if (didCommit === undefined) return votedYes ? 'promised' : null;
     return didCommit ? 'paid' : 'didn’t pay';
   },

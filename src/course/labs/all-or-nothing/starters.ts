@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write two-phase commit themselves. `bug` plants one mistake in `commit.ts` by
- * replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write two-phase commit themselves. */
 export default {
   // The coordinator decides, but doesn't save its decision, so a crash makes it forget.
-  bug: {
+  plantedBug: {
     file: 'commit.ts',
-    was: 'host.persist({ commit: haveAllVoted && [...votes.values()].every(({ yes }) => yes) });',
-    is: 'persisted.commit = haveAllVoted && [...votes.values()].every(({ yes }) => yes);',
+    original: 'host.persist({ commit: haveAllVoted && [...votes.values()].every(({ yes }) => yes) });',
+    replacement: 'persisted.commit = haveAllVoted && [...votes.values()].every(({ yes }) => yes);',
   },
-  empty: {
+  stubBodies: {
     'commit.ts': {
       coordinator: `
   const { others, persisted } = host;

@@ -1,22 +1,37 @@
-import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
-import { holdings, marked, missing, plain, row, shownAt, wrong } from '../../../lesson/lab-kit/holdings.ts';
-import type { HoldingsItem } from '../../../room/activity/diagram.ts';
+import type {
+  Concept,
+  PlayerGroup,
+  PlayerView,
+  Story,
+  StoryBuilder,
+  ArrowLabels,
+} from '../../../lesson/lab-kit/lab.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  missingEntry,
+  plainEntry,
+  tableRow,
+  shownFromMoment,
+  wrongEntry,
+} from '../../../lesson/lab-kit/table-diagram.ts';
+import type { CellEntry } from '../../../room/activity/diagram.ts';
 import { ddiaChapter } from '../../../lesson/lab-kit/sources.ts';
 import type { LabTypes } from './commit.ts';
 
 /**
  * Explains on the projector how a round of two-phase commit went. To commit is to pay. A story is a timeline with up to
- * three captioned `moments`. `holdings` makes a table, in which `shownAt(n, …)` reveals a cell at moment n. A player's
- * `at` says when it reported each field, and `downAt` and `upAt` when it crashed and came back.
+ * three `moments`, numbered from 0, each [node, time, caption]. A player's `reportedAt` says when it reported each
+ * field, and `downAt` and `upAt` when it crashed and came back.
  */
 
 /** A shorter wait after the crash doesn't count as being blocked. */
 const MIN_BLOCKED_SECONDS = 0.5;
 
 /** For each participant that had to wait: the seconds from the coordinator's crash until its own outcome. */
-export const secondsBlocked = ([{ downAt }, ...others]: Group<LabTypes>) =>
-  others
-    .map(({ at }) => ((at.didCommit ?? 0) - (downAt ?? Infinity)) / 1_000)
+export const secondsBlocked = ([{ downAt }, ...participants]: PlayerGroup<LabTypes>) =>
+  participants
+    .map(({ reportedAt }) => ((reportedAt.didCommit ?? 0) - (downAt ?? Infinity)) / 1_000)
     .filter((seconds) => seconds >= MIN_BLOCKED_SECONDS);
 
 /** One node heard the outcome before the coordinator crashed. The others had promised to wait for it. */
@@ -25,7 +40,8 @@ export const story: StoryBuilder<LabTypes> = (
   { messages, reports, nameOf },
   { keepsDisk },
 ): Story<LabTypes> | string => {
-  const [{ id: coordinator, downAt, upAt }, ...others] = players;
+  const [{ id: coordinator, downAt, upAt }, ...participants] = players;
+  // The reports in which a participant committed or aborted, earliest first.
   const decisions = reports.filter(({ reported }) => reported.didCommit !== undefined);
   const firstCommit = decisions.find(({ reported }) => reported.didCommit);
   if (!firstCommit) return 'Not everyone voted yes, so nobody had to pay. Play it again.';
@@ -36,62 +52,76 @@ export const story: StoryBuilder<LabTypes> = (
 
   const [coordinatorName, firstPayerName] = [nameOf(coordinator), nameOf(firstCommit.id)];
   // Somebody may also back out before the crash, while others are slow to vote.
-  const backedOut = decisions.findLast(({ at, reported }) => reported.votedYes && !reported.didCommit && at < upAt);
-  const waiter = decisionsAfterCrash.find(({ id }) => id !== backedOut?.id && id !== firstCommit.id) ?? lastDecision;
+  const backOutReport = decisions.findLast(({ at, reported }) => reported.votedYes && !reported.didCommit && at < upAt);
+  // One participant that had to wait stands for all of them.
+  const blockedExample =
+    decisionsAfterCrash.find(({ id }) => id !== backOutReport?.id && id !== firstCommit.id) ?? lastDecision;
   const wasPaidBeforeCrash = firstCommit.at <= downAt;
-  const quitters = others.filter(
-    ({ at, reported }) => reported.didCommit === false && (at.didCommit ?? Infinity) < upAt,
+  const backedOutPlayers = participants.filter(
+    ({ reportedAt, reported }) => reported.didCommit === false && (reportedAt.didCommit ?? Infinity) < upAt,
   );
-  const blocked = others.filter((player) => player.id !== firstCommit.id && !quitters.includes(player));
+  const blocked = participants.filter((player) => player.id !== firstCommit.id && !backedOutPlayers.includes(player));
   const blockedPayers = blocked.filter(({ reported }) => reported.didCommit);
   const namesOf = (subset: readonly PlayerView<LabTypes>[]) =>
     subset.length === 1 ? nameOf(subset[0]!.id) : `${subset.length} others`;
-  const rowUnlessEmpty = (subset: readonly PlayerView<LabTypes>[], whileDown: string, finalCell: HoldingsItem) =>
+  const rowUnlessEmpty = (subset: readonly PlayerView<LabTypes>[], whileDown: string, finalCell: CellEntry) =>
     subset.length > 0
-      ? [row(namesOf(subset), shownAt(0, plain('promised')), shownAt(1, wrong(whileDown)), shownAt(2, finalCell))]
+      ? [
+          tableRow(
+            namesOf(subset),
+            shownFromMoment(0, plainEntry('promised')),
+            shownFromMoment(1, wrongEntry(whileDown)),
+            shownFromMoment(2, finalCell),
+          ),
+        ]
       : [];
-  const diagram = holdings({
+  const diagram = tableDiagram({
     title: '',
     columns: ['Before the crash', `While ${coordinatorName} is down`, `When ${coordinatorName} is back`],
     rows: [
-      row(firstPayerName, shownAt(0, plain('promised')), shownAt(0, marked('paid')), shownAt(2, marked('paid'))),
-      ...rowUnlessEmpty(quitters, 'backed out', missing('didn’t pay')),
-      ...rowUnlessEmpty(blockedPayers, 'had to wait', marked('paid')),
+      tableRow(
+        firstPayerName,
+        shownFromMoment(0, plainEntry('promised')),
+        shownFromMoment(0, highlightedEntry('paid')),
+        shownFromMoment(2, highlightedEntry('paid')),
+      ),
+      ...rowUnlessEmpty(backedOutPlayers, 'backed out', missingEntry('didn’t pay')),
+      ...rowUnlessEmpty(blockedPayers, 'had to wait', highlightedEntry('paid')),
       ...rowUnlessEmpty(
         blocked.filter((player) => !blockedPayers.includes(player)),
         'had to wait',
-        missing('didn’t pay'),
+        missingEntry('didn’t pay'),
       ),
     ],
     verdict: 'While you wait, somebody may already have paid. If you back out, it’s no longer everyone or nobody.',
   });
-  const middleMomentAt = Math.min(lastDecision.at, Math.max(downAt, backedOut?.at ?? (downAt + upAt) / 2));
+  const middleMomentAt = Math.min(lastDecision.at, Math.max(downAt, backOutReport?.at ?? (downAt + upAt) / 2));
   return {
     diagram,
-    who: [
+    shownNodes: [
       [coordinator, 'the coordinator'],
-      ...new Set([firstCommit.id, backedOut?.id ?? waiter.id, waiter.id, lastDecision.id]),
+      ...new Set([firstCommit.id, backOutReport?.id ?? blockedExample.id, blockedExample.id, lastDecision.id]),
     ],
     messages: messages.filter(({ type }) => type === 'prepare-answer' || type === 'outcome-answer'),
     keyMessages: messages.filter(({ type }) => type === 'outcome-answer'),
-    shows: (id, { votedYes, didCommit }) => {
+    stateLabel: (id, { votedYes, didCommit }) => {
       if (didCommit === undefined) return votedYes ? 'promised, waiting' : null;
-      return didCommit ? 'paid' : id === backedOut?.id ? 'backed out' : 'didn’t pay';
+      return didCommit ? 'paid' : id === backOutReport?.id ? 'backed out' : 'didn’t pay';
     },
     moments: [
       [
         coordinator,
         downAt,
-        `All ${others.length} promised to pay. ${coordinatorName}, the coordinator, ${wasPaidBeforeCrash ? `told only ${firstPayerName} to do it` : 'decided that they must'}, then crashed.`,
+        `All ${participants.length} promised to pay. ${coordinatorName}, the coordinator, ${wasPaidBeforeCrash ? `told only ${firstPayerName} to do it` : 'decided that they must'}, then crashed.`,
       ],
-      backedOut
+      backOutReport
         ? [
-            backedOut.id,
+            backOutReport.id,
             middleMomentAt,
-            `${nameOf(backedOut.id)} had promised to pay, but got tired of waiting, and backed out.${firstCommit.at < backedOut.at ? ` ${firstPayerName} had already paid.` : ''}`,
+            `${nameOf(backOutReport.id)} had promised to pay, but got tired of waiting, and backed out.${firstCommit.at < backOutReport.at ? ` ${firstPayerName} had already paid.` : ''}`,
           ]
         : [
-            waiter.id,
+            blockedExample.id,
             middleMomentAt,
             'The others heard nothing. They couldn’t know whether everyone had promised, so they had to wait.',
           ],
@@ -108,13 +138,13 @@ export const story: StoryBuilder<LabTypes> = (
 
 export const concept = (): Concept => ({
   name: 'two-phase commit',
-  more: 'first everyone promises, and then the coordinator tells them the outcome',
-  read: 'Two-phase commit protocol',
+  definition: 'first everyone promises, and then the coordinator tells them the outcome',
+  linkTitle: 'Two-phase commit protocol',
   href: 'https://en.wikipedia.org/wiki/Two-phase_commit_protocol',
-  source: ddiaChapter(9),
+  citation: ddiaChapter(9),
 });
 
-export const labels: Labels<LabTypes> = {
+export const labels: ArrowLabels<LabTypes> = {
   prepare: 'will you pay?',
   'prepare-answer': ({ yes }) => (yes ? 'I promise' : 'no'),
   outcome: 'must I pay?',

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../node/vocabulary.ts';
-import { anyOf, type LabHost, type LabProtocol, type Player } from '../../../lesson/lab-kit/lab.ts';
+import { pickRandom, type LabHost, type LabProtocol, type Player } from '../../../lesson/lab-kit/lab.ts';
 import {
   CHOOSE_WITHIN_MS,
   clerk,
@@ -20,13 +20,13 @@ export const bakery: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
   reports,
-  recovers: true,
+  resumesAfterRestart: true,
   create: (host) => [clerk, clerk, baker][host.group.indexOf(host.self)]?.(host) ?? customer(host),
 };
 
 /**
- * Raises the price of cake until both clerks have noticed that they're cut off, and then once more. After that, the
- * baker opens the shop: it tells the customers to start asking.
+ * Raises the price of cake until both clerks have noticed that they're cut off and decided whether to answer or refuse,
+ * and then once more. After that, the baker opens the shop: it tells the customers to start asking.
  */
 function baker(host: LabHost<LabTypes>): Player<LabTypes> {
   const { persisted } = host;
@@ -56,9 +56,10 @@ function baker(host: LabHost<LabTypes>): Player<LabTypes> {
   };
 }
 
-/** Asks for both prices. If one clerk refuses, the customer asks the other. */
+/** Asks for the prices of cake and bread. If one clerk refuses, the customer asks the other. */
 function customer(host: LabHost<LabTypes>): Player<LabTypes> {
   const clerks = host.group.slice(0, 2);
+  /** The clerks' replies so far. `clerk` is 0 or 1, and a null `price` is a refusal. */
   const quotes: LabTypes['reported']['quotes'] = [];
   let isDone = false;
   /** Replies to the latest `open`, once this customer is done. A baker whose page was reloaded sends `open` again. */
@@ -74,7 +75,8 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
         host.report({ quotes });
         ask(ware, price ? [] : unaskedClerks.filter((id) => id !== clerk), onEnd);
       });
-    const anyClerk = () => anyOf(unaskedClerks, () => host.random());
+    const anyClerk = () => pickRandom(unaskedClerks, () => host.random());
+    // The customer's student picks whom to ask.
     host.choose('clerk', unaskedClerks, askClerk, { withinMs: CHOOSE_WITHIN_MS, otherwise: anyClerk });
   };
 

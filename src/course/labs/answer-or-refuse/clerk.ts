@@ -1,6 +1,12 @@
 import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
-import { messagesOf, type LabHost, type Messages, type Player, type Reported } from '../../../lesson/lab-kit/lab.ts';
+import {
+  defineMessages,
+  type LabHost,
+  type Messages,
+  type Player,
+  type Reported,
+} from '../../../lesson/lab-kit/lab.ts';
 
 /**
  * The clerk's side of a lab on the CAP theorem, and the lab's messages. Two clerks are replicas of a price list. A
@@ -10,22 +16,22 @@ import { messagesOf, type LabHost, type Messages, type Player, type Reported } f
 
 const ware = v.picklist(['cake', 'bread']);
 
-export const messages = messagesOf({
+export const messages = defineMessages({
   /** From the baker to the first clerk: a new price. */
-  raise: [{ cake: v.number() }, { isAccepted: v.boolean() }],
+  raise: { body: { cake: v.number() }, answer: { isAccepted: v.boolean() } },
   /** From one clerk to the other: its current price. */
-  copy: [{ cake: v.number() }, {}],
+  copy: { body: { cake: v.number() }, answer: {} },
   /** From the baker to a clerk, which only replies once it has a policy. */
-  decided: [{}, {}],
+  decided: { body: {}, answer: {} },
   /** From the baker to a customer: start asking for prices. */
-  open: [{}, {}],
+  open: { body: {}, answer: {} },
   /** From a customer to a clerk. The reply's price is null if the clerk refuses. */
-  price: [{ ware }, { price: v.nullable(v.number()) }],
+  price: { body: { ware }, answer: { price: v.nullable(v.number()) } },
 });
 
 export type Ware = v.InferOutput<typeof ware>;
 
-/** A clerk's behaviour while it can't reach the other one. */
+/** What a clerk does with requests while it can't reach the other clerk. */
 const policy = v.picklist(['answer', 'refuse']);
 export type Policy = v.InferOutput<typeof policy>;
 
@@ -44,11 +50,13 @@ export const reports = {
 
 export type LabTypes = {
   /**
-   * `counts`: whether a new price is replicated asynchronously or synchronously. `alone`: whether the cut-off clerks
-   * have fixed, opposite policies, or their students choose.
+   * `counts`: when a new price takes effect, that is, whether replication is asynchronous or synchronous. `alone`:
+   * whether the cut-off clerks have fixed, opposite policies, or their students choose.
    */
   settings: { counts: 'at once' | 'when both have it'; alone: 'one answers' | 'each decides' };
+  // What students decide: a clerk's policy, and which clerk a customer asks.
   choices: { policy: Policy; clerk: NodeId };
+  // `isOpen` is saved by the baker, when it lets the customers start asking.
   persisted: { cake: number; policy: Policy; isOpen: true };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -65,12 +73,10 @@ export const REPEAT_EVERY_MS: Milliseconds = 500;
 /** After this long, a student's choice is made for them. */
 export const CHOOSE_WITHIN_MS: Milliseconds = 10_000;
 
-/**
- * A clerk has one of two copies of a price list. See the CAP theorem (Gilbert and Lynch, 2002), and PACELC
- * (Abadi, 2012). Left out: how the copies sync again after the split.
- */
+/** See Gilbert and Lynch (2002) on CAP, and Abadi (2012) on PACELC. Left out: how the copies sync after the split. */
 export function clerk(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, persisted, settings } = host;
+  /** 0 for the first clerk, and 1 for the second. */
   const place = group.indexOf(host.self);
   const otherClerk = group[1 - place]!;
   /** Callbacks that run once this clerk has decided on a policy. */
@@ -116,6 +122,7 @@ export function clerk(host: LabHost<LabTypes>): Player<LabTypes> {
       /** Handles the new price without waiting for the other clerk. */
       const handleLocally = () => (persisted.policy === 'refuse' ? answer({ isAccepted: false }) : accept());
       if (persisted.policy || settings.counts === 'at once') return handleLocally();
+      // Synchronous replication: wait for the other clerk, or until this one has noticed the cut and has a policy.
       const stopAsking = host.callWithRetry([otherClerk], 'copy', { cake }, accept);
       onDecided.push(stopAsking, handleLocally);
     },

@@ -1,4 +1,11 @@
-import { anyOf, between, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import {
+  pickRandom,
+  linkRulesBetween,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+} from '../../../lesson/lab-kit/lab.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { bakery } from './bakery.ts';
 import { INITIAL_PRICE, type Policy, type LabTypes, type Ware } from './clerk.ts';
@@ -6,11 +13,10 @@ import { concept, quotesOf, story, labels } from './story.ts';
 
 /**
  * Describes the lab ‘Answer or refuse?’, on the CAP theorem. Two clerks replicate a price list, until the link between
- * them (‘the line’) is cut. Then each has a policy: to answer from its own list, or to refuse.
+ * them (‘the line’) is cut. Then each has a policy: to answer from its own list, or to refuse. The setting `alone` says
+ * who picks the policies, and `counts` whether replication is asynchronous (‘at once’) or synchronous.
  *
- * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. Places
- * 0 and 1 are the clerks, 2 is the baker, and the rest are customers. `cake` is the price of cake, and a quote is a
- * clerk's reply to a customer.
+ * Players 0 and 1 are the clerks, 2 is the baker, and the rest are customers. `reported.cake` is the price of cake.
  */
 
 /** Latency between the clerks, and between a clerk and anyone else: slow enough for a class to follow. */
@@ -22,47 +28,47 @@ const CUT_AT_PRICE = INITIAL_PRICE + 3;
 
 const WARES: readonly Ware[] = ['cake', 'bread'];
 
-const clerksOf = ([first, second]: Group<LabTypes>) => [first, second];
-const customersOf = (players: Group<LabTypes>) => players.slice(3);
+const clerksOf = ([first, second]: PlayerGroup<LabTypes>) => [first, second];
+const customersOf = (players: PlayerGroup<LabTypes>) => players.slice(3);
 /** The true price of cake, as the baker has last set it. */
-const newestPrice = (players: Group<LabTypes>) => players[2]!.reported.cake ?? INITIAL_PRICE;
+const newestPrice = (players: PlayerGroup<LabTypes>) => players[2]!.reported.cake ?? INITIAL_PRICE;
 /** Whether the line is cut. That's also so if one clerk was away for so long that the other has chosen a policy. */
-const isCut = (players: Group<LabTypes>) =>
+const isCut = (players: PlayerGroup<LabTypes>) =>
   newestPrice(players) >= CUT_AT_PRICE || clerksOf(players).some(({ reported }) => reported.policy);
 
 /** Which of the two clerks, 0 or 1, have this policy. */
-const clerkPlacesWith = (players: Group<LabTypes>, policy: Policy) =>
-  clerksOf(players).flatMap(({ reported, place }) => (reported.policy === policy ? place : []));
+const clerkIndexesWith = (players: PlayerGroup<LabTypes>, policy: Policy) =>
+  clerksOf(players).flatMap(({ reported, indexInGroup }) => (reported.policy === policy ? indexInGroup : []));
 
 /** For each customer: whether a clerk with this policy refused to name the price, or named an old one. */
-const complaints = (players: Group<LabTypes>, policy: Policy, ware: Ware) => {
-  const places = clerkPlacesWith(players, policy);
+const complaints = (players: PlayerGroup<LabTypes>, policy: Policy, ware: Ware) => {
+  const clerkIndexes = clerkIndexesWith(players, policy);
   const truePrice = ware === 'cake' ? newestPrice(players) : INITIAL_PRICE;
-  const answers = (reported: Partial<LabTypes['reported']>) =>
-    quotesOf(reported).filter((quote) => quote.ware === ware && places.includes(quote.clerk));
-  return places.length === 0
+  const relevantQuotes = (reported: Partial<LabTypes['reported']>) =>
+    quotesOf(reported).filter((quote) => quote.ware === ware && clerkIndexes.includes(quote.clerk));
+  return clerkIndexes.length === 0
     ? []
     : customersOf(players).map(({ reported }) =>
-        answers(reported).some(({ price }) => price === null || price < truePrice),
+        relevantQuotes(reported).some(({ price }) => price === null || price < truePrice),
       );
 };
 
-const complaintCount = (players: Group<LabTypes>, policy: Policy, ware: Ware) =>
+const complaintCount = (players: PlayerGroup<LabTypes>, policy: Policy, ware: Ware) =>
   complaints(players, policy, ware).filter(Boolean).length;
 
 /** The answers to the two questions that the class may be asked. The code below picks them by index. */
 const REMEDY_ANSWERS = ['Both answer', 'Both refuse', 'One answers, one refuses', 'Nothing helps'];
 const BETTER_CLERK_ANSWERS = ['The one who answers', 'The one who refuses', 'It depends on what you ask'];
 const withRightAnswer = (answers: readonly string[], rightIndex: number) =>
-  answers.map((text, i) => (i === rightIndex ? right(text) : text));
+  answers.map((text, i) => (i === rightIndex ? markedRight(text) : text));
 
 export default {
   name: 'answer-or-refuse',
   title: 'Answer or refuse?',
   protocol: bakery,
   settings: {
-    counts: oneOf('A new price counts', ['at once', 'when both have it'], 'at once'),
-    alone: oneOf('When the line is cut', ['one answers', 'each decides'], 'one answers'),
+    counts: settingWithDefault('A new price counts', ['at once', 'when both have it'], 'at once'),
+    alone: settingWithDefault('When the line is cut', ['one answers', 'each decides'], 'one answers'),
   },
   variants: {
     'A new price counts once both clerks have it': { counts: 'when both have it' },
@@ -86,21 +92,22 @@ export default {
           answers: withRightAnswer(BETTER_CLERK_ANSWERS, mayBeStale ? 2 : 0),
         };
   },
-  reservedRoles: 3,
+  // The round has no result if a clerk or the baker leaves.
+  specialRoleCount: 3,
   links: (players) => {
     const [first, second, ...others] = players;
     const lineFault = isCut(players) ? { blackhole: true } : { latencyMs: LINE_LATENCY_MS };
     const linksToClerks = others.flatMap(({ id }) =>
-      clerksOf(players).flatMap((clerk) => between(clerk.id, id, { latencyMs: TO_CLERK_LATENCY_MS })),
+      clerksOf(players).flatMap((clerk) => linkRulesBetween(clerk.id, id, { latencyMs: TO_CLERK_LATENCY_MS })),
     );
-    return [...between(first.id, second.id, lineFault), ...linksToClerks];
+    return [...linkRulesBetween(first.id, second.id, lineFault), ...linksToClerks];
   },
   choices: {
     policy: {
       label: (policy) => (policy === 'answer' ? 'Answer from my own list' : 'Refuse to answer'),
-      simulatedChoice: anyOf,
+      simulatedChoice: pickRandom,
     },
-    clerk: { label: (id, nameOf) => `Ask ${nameOf(id)}`, simulatedChoice: anyOf },
+    clerk: { label: (id, nameOf) => `Ask ${nameOf(id)}`, simulatedChoice: pickRandom },
   },
   script: () => [
     { label: 'Cake gets dearer', until: isCut },
@@ -113,19 +120,20 @@ export default {
       until: (players) => customersOf(players).every(({ reported }) => reported.isDone),
     },
   ],
+  // The number that the projector shows during the round, and its label.
   live: (players) => [
     players.flatMap(({ reported }) => reported.quotes ?? []).filter(({ price }) => price === null).length,
     'questions refused',
   ],
-  role: ({ place, group, reported }, _settings, nameOf) => {
-    const cake = `Cake costs €${reported.cake ?? INITIAL_PRICE}.`;
-    if (place === 2)
-      return { title: 'The baker', text: `You raise the price of cake and tell ${nameOf(group[0]!)}. ${cake}` };
-    if (place < 2) {
+  role: ({ indexInGroup, group, reported }, _settings, nameOf) => {
+    const cakeText = `Cake costs €${reported.cake ?? INITIAL_PRICE}.`;
+    if (indexInGroup === 2)
+      return { title: 'The baker', text: `You raise the price of cake and tell ${nameOf(group[0]!)}. ${cakeText}` };
+    if (indexInGroup < 2) {
       const cutOffText = `You can’t reach the other clerk, so you ${reported.policy === 'answer' ? 'use your own list' : 'refuse to answer'}.`;
       return {
         title: 'A clerk',
-        text: reported.policy ? cutOffText : `You have the price list. ${cake}`,
+        text: reported.policy ? cutOffText : `You have the price list. ${cakeText}`,
       };
     }
     const quoteTexts = quotesOf(reported).map(({ ware, clerk, price }) => {
@@ -142,13 +150,13 @@ export default {
     const cake = reported.cake ?? quotesOf(reported).find(({ ware, price }) => ware === 'cake' && price)?.price;
     return reported.policy === 'refuse' ? 'red' : cake ? `€${cake}` : null;
   },
-  hasResult: (players) =>
+  hasEarlyResult: (players) =>
     clerksOf(players).every(({ reported }) => reported.policy) &&
     customersOf(players).some(({ reported }) => reported.isDone),
   result: ([players]) => {
     const [answeringCount, refusingCount] = [
-      clerkPlacesWith(players, 'answer').length,
-      clerkPlacesWith(players, 'refuse').length,
+      clerkIndexesWith(players, 'answer').length,
+      clerkIndexesWith(players, 'refuse').length,
     ];
     if (answeringCount + refusingCount < 2) return 'The line between the clerks was never cut.';
     const hadStalePrice = complaintCount(players, 'answer', 'cake') > 0;
@@ -159,20 +167,21 @@ export default {
     );
     return `Both clerks ${answeringCount ? 'answered' : 'refused'}. Complaints: ${cakeComplaints} about cake, ${breadComplaints} about bread.`;
   },
+  // Which of the question's answers came true.
   outcome: ([players], { alone }) => {
     if (alone === 'one answers') return BETTER_CLERK_ANSWERS[complaintCount(players, 'answer', 'cake') > 0 ? 2 : 0]!;
     const hasNoComplaints = WARES.every(
       (ware) => complaintCount(players, 'answer', ware) + complaintCount(players, 'refuse', ware) === 0,
     );
-    // With 0, 1 or 2 clerks who answer, the remedy is that both refuse, that one does, or that both answer.
-    return REMEDY_ANSWERS[hasNoComplaints ? [1, 2, 0][clerkPlacesWith(players, 'answer').length]! : 3]!;
+    // `[1, 2, 0]` maps the number of clerks who answer to an index in REMEDY_ANSWERS: 0 to ‘Both refuse’, and so on.
+    return REMEDY_ANSWERS[hasNoComplaints ? [1, 2, 0][clerkIndexesWith(players, 'answer').length]! : 3]!;
   },
   story,
   labels,
   concept,
-  personalResult: ({ place, reported }, players) => {
-    if (place === 2) return `You raised the price of cake to €${newestPrice(players)}.`;
-    if (place < 2)
+  personalResult: ({ indexInGroup, reported }, players) => {
+    if (indexInGroup === 2) return `You raised the price of cake to €${newestPrice(players)}.`;
+    if (indexInGroup < 2)
       return `You were cut off, and ${reported.policy === 'answer' ? 'answered from your own list' : 'refused to answer'}.`;
     if (!reported.isDone) return null;
     const cake = quotesOf(reported).find(({ ware, price }) => ware === 'cake' && price)?.price;
@@ -190,8 +199,8 @@ export default {
     cake: {
       label: 'Customers who were told an old price for cake',
       theory: ({ counts, alone }) => (alone === 'one answers' ? Number(counts === 'at once') : null),
-      // With empty limits, a student's own protocol needn't match theory here.
-      limits: () => ({}),
+      // No limits: a protocol that a student has written needn't match theory here.
+      studentCodeLimits: () => ({}),
       share: (players) => complaints(players, 'answer', 'cake'),
     },
     bread: {
@@ -210,7 +219,7 @@ export default {
       theory: ({ counts }) => (2 * TO_CLERK_LATENCY_MS + (counts === 'at once' ? 0 : 2 * LINE_LATENCY_MS)) / 1_000,
       /**
        * Rounded down to half a second, because the class's own network adds a little. It's only measured if the first
-       * clerk refuses: otherwise it accepts the last price without asking the other clerk.
+       * clerk refuses: otherwise that clerk accepts the last price without asking the other clerk.
        */
       mean: (players) => {
         const isComparable =

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write the clerk themselves. `bug` plants one mistake in `clerk.ts` by replacing a
- * piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write the clerk themselves. */
 export default {
-  // A clerk who refuses to answer still accepts new prices, and the other clerk never hears of them.
-  bug: {
+  // With the bug, a clerk who refuses to answer still accepts new prices, and the other clerk never hears of them.
+  plantedBug: {
     file: 'clerk.ts',
-    was: "const handleLocally = () => (persisted.policy === 'refuse' ? answer({ isAccepted: false }) : accept());",
-    is: 'const handleLocally = () => accept();',
+    original: "const handleLocally = () => (persisted.policy === 'refuse' ? answer({ isAccepted: false }) : accept());",
+    replacement: 'const handleLocally = () => accept();',
   },
-  empty: {
+  stubBodies: {
     'clerk.ts': {
       replicate: `
     // The other clerk needs your prices.

@@ -1,24 +1,28 @@
-import type { Concept, Report, Story, StoryBuilder, Labels, PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import type { Concept, Report, Story, StoryBuilder, ArrowLabels, PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { INITIAL_PRICE, type LabTypes } from './clerk.ts';
-import { holdings, marked, missing, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
-import { type Diagram, type HoldingsItem, WITH_VERDICT } from '../../../room/activity/diagram.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  missingEntry,
+  plainEntry,
+  tableRow,
+  wrongEntry,
+  shownFromMoment,
+} from '../../../lesson/lab-kit/table-diagram.ts';
+import { type Diagram, type CellEntry, VERDICT_MOMENT } from '../../../room/activity/diagram.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 
 /**
  * Explains on the projector how a round of the CAP lab went. Two clerks replicate a price list, and are cut off from
  * each other. `cake` is the price of cake, and a quote is a clerk's reply to a customer, with a null price for a
- * refusal. A story is a timeline with up to three captioned `moments`. `holdings` makes a table, in which
- * `shownAt(n, …)` reveals a cell at moment n.
+ * refusal. A story is a timeline with up to three `moments`, numbered from 0, each [node, time, caption].
  */
 
 export const quotesOf = ({ quotes = [] }: Report<LabTypes>['reported']) => quotes;
 
 type Quote = ReturnType<typeof quotesOf>[number];
 
-/**
- * Shows the customer with the most to complain about: ideally, an old price from one clerk and a refusal from the
- * other.
- */
+/** Shows the customer with most to complain about: ideally, one clerk gave an old price and the other refused. */
 export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }): Story<LabTypes> | string => {
   const [firstClerk, secondClerk, baker, ...customers] = players;
   // A clerk only reports a policy once it has noticed that the line is cut.
@@ -40,36 +44,37 @@ export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }): Sto
   if (!cutReport) return 'The line between the clerks was never cut. Play it again.';
   if (!customer) return 'No customer had finished asking. Play it again.';
 
-  const answers = customer.shownQuotes.flatMap((each) => {
-    const quoteIndex = quotesOf(customer.reported).indexOf(each);
+  const quoteMoments = customer.shownQuotes.flatMap((quote) => {
+    const quoteIndex = quotesOf(customer.reported).indexOf(quote);
     const report = reports.find(({ id, reported }) => id === customer.id && quotesOf(reported).length > quoteIndex);
     if (report === undefined) return [];
-    const name = nameOf(firstClerk.group[each.clerk]!);
-    const answer = report.cause;
-    const caption = each.price
-      ? `${name} tells a customer that ${each.ware} costs €${each.price}${isStale(each) ? `. By now, it’s €${newestPrice}` : ', which is right'}.`
-      : `For all ${name} knows, the other clerk may have a newer price by now. So it won’t say what ${each.ware} costs.`;
+    const name = nameOf(firstClerk.group[quote.clerk]!);
+    const reply = report.cause;
+    const caption = quote.price
+      ? `${name} tells a customer that ${quote.ware} costs €${quote.price}${isStale(quote) ? `. By now, it’s €${newestPrice}` : ', which is right'}.`
+      : `For all ${name} knows, the other clerk may have a newer price by now. So it won’t say what ${quote.ware} costs.`;
     // The report was caused by the clerk's reply, and that reply by the customer's question.
-    return { at: report.at, clerk: each.clerk, caption, messages: [answer?.cause ?? [], answer ?? []].flat() };
+    return { at: report.at, clerk: quote.clerk, caption, messages: [reply?.cause ?? [], reply ?? []].flat() };
   });
   const [firstPolicyText, secondPolicyText] = [firstClerk, secondClerk].map(({ reported }) =>
     reported.policy === 'refuse' ? 'refuses to answer' : 'uses its own list',
   );
-  const momentTimes = [cutReport.at, ...answers.map(({ at }) => at)].sort((a, b) => a - b);
+  const momentTimes = [cutReport.at, ...quoteMoments.map(({ at }) => at)].sort((a, b) => a - b);
   /** The moment at which a clerk's row appears: when the customer first hears from it, or else at the very end. */
-  const momentOf = ({ place }: PlayerView<LabTypes>) => {
-    const firstAnswer = answers.find(({ clerk }) => clerk === place);
-    return firstAnswer ? momentTimes.indexOf(firstAnswer.at) : WITH_VERDICT;
+  const momentOf = ({ indexInGroup }: PlayerView<LabTypes>) => {
+    const firstAnswer = quoteMoments.find(({ clerk }) => clerk === indexInGroup);
+    return firstAnswer ? momentTimes.indexOf(firstAnswer.at) : VERDICT_MOMENT;
   };
   return {
-    who: [
+    shownNodes: [
       [firstClerk.id, 'a clerk'],
       [customer.id, 'a customer'],
       [secondClerk.id, 'a clerk'],
     ],
-    messages: answers.flatMap((each) => each.messages),
+    messages: quoteMoments.flatMap((each) => each.messages),
     diagram: pricesDiagram([firstClerk, secondClerk], newestPrice, nameOf, momentTimes.indexOf(cutReport.at), momentOf),
-    shows: (id, reported) => {
+    stateLabel: (id, reported) => {
+      // The customer's latest quote, or a clerk's price of cake. A price of null or 0 stands for a refusal.
       const { ware = 'cake', price } =
         id === customer.id
           ? (quotesOf(reported).at(-1) ?? {})
@@ -84,7 +89,7 @@ export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }): Sto
           ? `The baker tells one clerk, ${nameOf(firstClerk.id)}, that cake costs more. The line to the other clerk, ${nameOf(secondClerk.id)}, is cut.`
           : `The line between two clerks is cut. ${nameOf(firstClerk.id)} ${firstPolicyText}, ${firstPolicyText === secondPolicyText ? `and so does ${nameOf(secondClerk.id)}` : `${nameOf(secondClerk.id)} ${secondPolicyText}`}.`,
       ],
-      ...answers.map(({ at, caption }) => [customer.id, at, caption] as const),
+      ...quoteMoments.map(({ at, caption }) => [customer.id, at, caption] as const),
     ],
   };
 };
@@ -103,24 +108,24 @@ function pricesDiagram(
     .toSorted((a, b) => momentOf(a) - momentOf(b))
     .map((clerk) => {
       const { cake = INITIAL_PRICE } = clerk.reported;
-      const rowOf = (verb: string, ...items: HoldingsItem[]) =>
-        row(`${nameOf(clerk.id)} ${verb}`, ...items.map((item) => shownAt(momentOf(clerk), item)));
+      const rowOf = (verb: string, ...items: CellEntry[]) =>
+        tableRow(`${nameOf(clerk.id)} ${verb}`, ...items.map((item) => shownFromMoment(momentOf(clerk), item)));
       if (!answeringClerks.includes(clerk))
-        return rowOf('refuses', missing('no answer, so no wrong one'), missing('no answer, so no wrong one'));
-      const cakeCell = cake < newestPrice ? wrong(`€${cake}: out of date`) : marked(`€${cake}: right`);
-      return rowOf('answers', cakeCell, marked(`€${INITIAL_PRICE}: right`));
+        return rowOf('refuses', missingEntry('no answer, so no wrong one'), missingEntry('no answer, so no wrong one'));
+      const cakeCell = cake < newestPrice ? wrongEntry(`€${cake}: out of date`) : highlightedEntry(`€${cake}: right`);
+      return rowOf('answers', cakeCell, highlightedEntry(`€${INITIAL_PRICE}: right`));
     });
   const verdict = isOutOfDate
     ? 'A clerk that is cut off can’t know what has changed. It either risks a wrong price, or gives none.'
     : 'A clerk that is cut off can’t know whether a price has changed. If it refuses, it’s never wrong, and helps nobody.';
-  return holdings({
+  return tableDiagram({
     title: '',
     columns: ['What does cake cost?', 'What does bread cost?'],
     rows: [
-      row(
+      tableRow(
         'The baker’s price',
-        shownAt(cutMoment, plain(`€${newestPrice}${newestPrice > INITIAL_PRICE ? ', just raised' : ''}`)),
-        shownAt(cutMoment, plain(`€${INITIAL_PRICE}, as always`)),
+        shownFromMoment(cutMoment, plainEntry(`€${newestPrice}${newestPrice > INITIAL_PRICE ? ', just raised' : ''}`)),
+        shownFromMoment(cutMoment, plainEntry(`€${INITIAL_PRICE}, as always`)),
       ),
       ...rows,
     ],
@@ -130,12 +135,12 @@ function pricesDiagram(
 
 export const concept = (): Concept => ({
   name: 'the CAP theorem',
-  more: 'while copies are cut off from each other, they can’t both always answer and always be right',
-  read: 'Abadi, Consistency Tradeoffs in Modern Distributed Database System Design, 2012',
+  definition: 'while copies are cut off from each other, they can’t both always answer and always be right',
+  linkTitle: 'Abadi, Consistency Tradeoffs in Modern Distributed Database System Design, 2012',
   href: 'https://www.cs.umd.edu/~abadi/papers/abadi-pacelc.pdf',
 });
 
-export const labels: Labels<LabTypes> = {
+export const labels: ArrowLabels<LabTypes> = {
   raise: ({ cake }) => `cake: €${cake}`,
   copy: ({ cake }) => `cake: €${cake}`,
   price: ({ ware }) => `${ware}?`,

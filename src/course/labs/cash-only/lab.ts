@@ -1,4 +1,12 @@
-import { isComplete, between, oneOf, right, type Group, type Lab, type Question } from '../../../lesson/lab-kit/lab.ts';
+import {
+  hasAllMembers,
+  linkRulesBetween,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+  type Question,
+} from '../../../lesson/lab-kit/lab.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
 import { concept, story, labels } from './story.ts';
 import { randomPayment, CARD_SHARE, SIGN_MS, BANK_TIMEOUT_MS, TILL_COUNT, tills, type LabTypes } from './tills.ts';
@@ -7,24 +15,24 @@ import { randomPayment, CARD_SHARE, SIGN_MS, BANK_TIMEOUT_MS, TILL_COUNT, tills,
  * Describes the lab ‘Cash only’, on cascading failures (`tills.ts`). A shop's tills get stuck waiting for a silent
  * bank, unless a guard helps: a till for cards is a bulkhead, and a ‘cash only’ sign is a circuit breaker.
  *
- * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. Place
- * 0 is the shop, 1 is the bank, and the rest are customers.
+ * Player 0 is the shop, 1 is the bank, and the rest are customers. The shop reports `hasSign`, which is undefined until
+ * the sign first goes up, and `isOpen`, which turns false at closing time.
  */
 
 type Settings = LabTypes['settings'];
 
-const isNobodyServed = ([, , ...customers]: Group<LabTypes>) =>
+const isNobodyServed = ([, , ...customers]: PlayerGroup<LabTypes>) =>
   customers.every(({ reported }) => reported.isServed === false);
-const stuckTillCountOf = ([shop]: Group<LabTypes>) => shop.reported.stuckTillCount ?? 0;
+const stuckTillCountOf = ([shop]: PlayerGroup<LabTypes>) => shop.reported.stuckTillCount ?? 0;
 
 /**
  * Whether nobody has left, and somebody has paid by card since the bank went silent. Only such rounds are compared with
  * theory.
  */
-const hasTestedTills = (players: Group<LabTypes>) =>
-  isComplete(players) && (players[0].reported.stuckTillCount ?? players[0].reported.hasSign) !== undefined;
+const wasSilentBankAsked = (players: PlayerGroup<LabTypes>) =>
+  hasAllMembers(players) && (players[0].reported.stuckTillCount ?? players[0].reported.hasSign) !== undefined;
 
-/** In smaller classes, the shop may close before enough of you have paid by card. */
+/** In smaller classes, the shop may close before enough customers have paid by card. */
 const MIN_CLASS_FOR_THEORY = 6;
 
 const SETUP_OF_GUARD: { readonly [guard in Settings['guard']]: string } = {
@@ -41,12 +49,12 @@ const question = ({ guard }: Settings): Question => {
     return {
       setup: `${setup} Then the bank stops answering.`,
       question: 'What happens to those who pay cash?',
-      answers: ['Nothing', 'They wait a little', right(NOBODY_SERVED_ANSWER)],
+      answers: ['Nothing', 'They wait a little', markedRight(NOBODY_SERVED_ANSWER)],
     };
   return {
     setup,
     question: 'The bank stops answering. How many tills are stuck in the end?',
-    answers: guard === 'a sign' ? [right('None'), '1', '2', '3'] : ['None', right('1'), '2', '3'],
+    answers: guard === 'a sign' ? [markedRight('None'), '1', '2', '3'] : ['None', markedRight('1'), '2', '3'],
   };
 };
 
@@ -65,15 +73,16 @@ export default {
   title: 'Cash only',
   protocol: tills,
   settings: {
-    guard: oneOf('Against a silent bank', ['none', 'a till for cards', 'a sign'], 'none'),
+    guard: settingWithDefault('Against a silent bank', ['none', 'a till for cards', 'a sign'], 'none'),
   },
   variants: {
     'One till for cards': { guard: 'a till for cards' },
     'A sign says ‘cash only’': { guard: 'a sign' },
   },
   question,
-  reservedRoles: 2,
-  links: ([shop, bank]) => (bank.reported.isSilent ? between(shop.id, bank.id, { blackhole: true }) : []),
+  // The round has no result if the shop or the bank leaves.
+  specialRoleCount: 2,
+  links: ([shop, bank]) => (bank.reported.isSilent ? linkRulesBetween(shop.id, bank.id, { blackhole: true }) : []),
   choices: {
     pays: {
       label: (payment) => (payment === 'cash' ? 'Pay cash' : 'Pay by card'),
@@ -90,9 +99,9 @@ export default {
     },
   ],
   live: ([shop]) => [shop.reported.stuckTillCount ?? 0, 'tills stuck'],
-  role: ({ place, reported }) => {
+  role: ({ indexInGroup, reported }) => {
     const { stuckTillCount, hasSign, isSilent, isServed, purchaseCount = 0 } = reported;
-    if (place === 0) {
+    if (indexInGroup === 0) {
       const text = hasSign
         ? 'Your sign says ‘cash only’.'
         : stuckTillCount
@@ -100,7 +109,7 @@ export default {
           : `You have ${TILL_COUNT} tills. For each card, they ask the bank.`;
       return { title: 'The shop', text };
     }
-    if (place === 1)
+    if (indexInGroup === 1)
       return {
         title: 'The bank',
         text: isSilent ? 'Nobody can reach you.' : 'You say yes to every card. In a moment, you can pull your plug.',
@@ -114,7 +123,7 @@ export default {
     return { title: 'A customer', text };
   },
   badge: ({ isServed, isSilent }) => (isServed === false || isSilent ? 'red' : isServed ? 'green' : null),
-  hasResult: (players) => stuckTillCountOf(players) > 0 || players[0].reported.hasSign !== undefined,
+  hasEarlyResult: (players) => stuckTillCountOf(players) > 0 || players[0].reported.hasSign !== undefined,
   result: ([players]) => {
     const { stuckTillCount = 0, hasSign } = players[0].reported;
     if (hasSign !== undefined)
@@ -125,6 +134,7 @@ export default {
       ? `${tillsText(stuckTillCount)} got stuck, because the bank didn’t answer. The others went on serving you.`
       : 'Nobody paid by card after the bank was gone, so no till got stuck.';
   },
+  // Which of the question's answers came true.
   outcome: ([players], { guard }) => {
     if (guard !== 'none') return stuckTillCountOf(players) === 0 ? 'None' : `${stuckTillCountOf(players)}`;
     return stuckTillCountOf(players) === TILL_COUNT
@@ -134,22 +144,22 @@ export default {
         : 'Nothing';
   },
   story,
-  leavesOut: () => 'The picture doesn’t show every customer.',
+  pictureFootnote: () => 'The picture doesn’t show every customer.',
   labels,
   concept,
-  personalResult: ({ place, reported: { purchaseCount = 0, isServed, payment } }, players) => {
-    if (place === 0) return null;
-    if (place === 1) return `${tillsText(stuckTillCountOf(players))} got stuck while you were gone.`;
+  personalResult: ({ indexInGroup, reported: { purchaseCount = 0, isServed, payment } }, players) => {
+    if (indexInGroup === 0) return null;
+    if (indexInGroup === 1) return `${tillsText(stuckTillCountOf(players))} got stuck while you were gone.`;
     const failureText =
       payment === 'cash' ? 'Then nobody served you, although you had cash.' : 'Then your card didn’t work.';
     return `You bought ${thingsText(purchaseCount)}.${isServed === false ? ` ${failureText}` : ''}`;
   },
   properties: ({ guard }) => [
     guard === 'a sign'
-      ? eventually('No till is stuck', (players) => !hasTestedTills(players) || stuckTillCountOf(players) === 0)
+      ? eventually('No till is stuck', (players) => !wasSilentBankAsked(players) || stuckTillCountOf(players) === 0)
       : eventually(
           'At most one till is stuck',
-          (players) => !hasTestedTills(players) || stuckTillCountOf(players) <= 1,
+          (players) => !wasSilentBankAsked(players) || stuckTillCountOf(players) <= 1,
           {
             isRequired: guard !== 'none',
           },
@@ -163,19 +173,16 @@ export default {
         return guard === 'a sign' ? 0 : 1;
       },
       // Without a guard, a student's own protocol needn't match theory. With one, it may also do better.
-      limits: ({ guard }) => (guard === 'none' ? {} : { mayBeLower: true }),
-      covers: hasTestedTills,
+      studentCodeLimits: ({ guard }) => (guard === 'none' ? {} : { mayBeBelowTheory: true }),
+      theoryApplies: wasSilentBankAsked,
       mean: stuckTillCountOf,
     },
     sales: {
       label: 'Cash sales between the first stuck till and the last',
-      /**
-       * After the first stuck till, it takes one card to block each other till. The cash sales before each card follow
-       * a geometric distribution.
-       */
+      // Each further till takes one card to block, and the cash sales before each card follow a geometric distribution.
       theory: ({ guard }, size) =>
         guard === 'none' && size >= MIN_CLASS_FOR_THEORY ? ((TILL_COUNT - 1) * (1 - CARD_SHARE)) / CARD_SHARE : null,
-      covers: isComplete,
+      theoryApplies: hasAllMembers,
       mean: (players) => (stuckTillCountOf(players) === TILL_COUNT ? players[0].reported.cashSaleCount : undefined),
     },
   },

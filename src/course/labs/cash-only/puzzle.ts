@@ -2,9 +2,8 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './tills.ts';
 
 /**
- * A puzzle on the circuit breaker of `tills.ts`, whose first player is the shop. The student plays the network, and
- * tampers with a few messages of a small simulated round. The seed fixes that round, and `solution` refers to its
- * messages by number.
+ * A puzzle on the circuit breaker of `tills.ts`, whose first node is the shop. The student plays the network in a
+ * simulation, and `solution` numbers its messages from 0, in the order in which they’re sent.
  */
 export default {
   goal: 'Keep the shop from noticing that the bank is gone.',
@@ -16,10 +15,11 @@ export default {
   settings: { guard: 'a sign' },
   nodeCount: 3,
   seed: 50,
+  // The shop first reports `hasSign` when it puts up the sign, that is, when the circuit breaker trips.
   isSolved: ([[shop]]) => shop.reported.hasSign === undefined,
   result: ([[shop]]) =>
     shop.reported.hasSign === undefined ? 'The shop never put up its sign.' : 'The shop put up its sign.',
-  shows: (_id, { hasSign }) => (hasSign ? 'cash only' : null),
+  stateLabel: (_id, { hasSign }) => (hasSign ? 'cash only' : null),
   // The shop's question to the bank and the bank's reply get through, although their link is cut.
   solution: [
     { message: 17, do: 'deliver' },

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write the shop themselves. `bug` plants one mistake in `tills.ts` by replacing a
- * piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write the shop themselves. */
 export default {
   // A free till serves the first customer in line, even if it shouldn't take their card.
-  bug: {
+  plantedBug: {
     file: 'tills.ts',
-    was: 'const next = [...line.values()].find((customer) => accepts(till, customer));',
-    is: 'const [next] = line.values();',
+    original: 'const next = [...line.values()].find((customer) => accepts(till, customer));',
+    replacement: 'const [next] = line.values();',
   },
-  empty: {
+  stubBodies: {
     'tills.ts': {
       serve: `
     // This till is free. For now, it serves nobody.

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import {
-  messagesOf,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -12,23 +12,23 @@ import {
 const PAYMENTS = ['cash', 'card'] as const;
 type Payment = (typeof PAYMENTS)[number];
 
-const messages = messagesOf({
-  buy: [{ payment: v.picklist(PAYMENTS) }, { isSold: v.boolean(), isOpen: v.boolean() }],
-  charge: [{}, {}],
+const messages = defineMessages({
+  buy: { body: { payment: v.picklist(PAYMENTS) }, answer: { isSold: v.boolean(), isOpen: v.boolean() } },
+  // From the shop to the bank, for each payment by card.
+  charge: { body: {}, answer: {} },
 });
 
 const reports = {
-  /**
-   * Reported by the shop: how many tills are stuck waiting for the bank, and the cash sales since the first got stuck.
-   */
+  /** Reported by the shop: how many tills are stuck on the bank, and the cash sales since the first got stuck. */
   stuckTillCount: v.number(),
   cashSaleCount: v.number(),
   /** Whether the shop's sign says ‘cash only’, which means that the circuit breaker is open. */
   hasSign: v.boolean(),
+  /** False once the shop has closed, which ends the round. It has nothing to do with the circuit breaker. */
   isOpen: v.boolean(),
   /** Reported by the bank: its student has pulled the plug. `lab.ts` then cuts its link to the shop. */
   isSilent: v.boolean(),
-  /** Reported by a customer: how it pays, whether its latest attempt succeeded, and how many have. */
+  /** Reported by a customer: how it pays, whether its latest attempt succeeded, and how many purchases it made. */
   payment: v.picklist(PAYMENTS),
   isServed: v.boolean(),
   purchaseCount: v.number(),
@@ -37,6 +37,7 @@ const reports = {
 export type LabTypes = {
   /** How the shop protects itself against a bank that doesn't answer. */
   settings: { guard: 'none' | 'a till for cards' | 'a sign' };
+  // The students' buttons: how a customer pays, and whether the bank goes silent.
   choices: { pays: Payment; unplug: boolean };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -83,8 +84,8 @@ export const tills: LabProtocol<LabTypes> = {
   messages,
   reports,
   create: (host) => {
-    const place = host.group.indexOf(host.self);
-    return place === 0 ? shop(host) : place === 1 ? bank(host) : customer(host);
+    const index = host.group.indexOf(host.self);
+    return index === 0 ? shop(host) : index === 1 ? bank(host) : customer(host);
   },
 };
 
@@ -98,9 +99,7 @@ function shop(host: LabHost<LabTypes>): Player<LabTypes> {
   let [cashSaleCount, salesBeforeFirstStuck] = [0, 0];
   let [isOpen, hasSign] = [true, false];
 
-  /**
-   * Whether a till accepts this customer. If till 0 is for cards, it takes nothing else, and the others take only cash.
-   */
+  /** If till 0 is for cards, it takes nothing else, and the other tills take only cash. */
   const accepts = (till: number, { payment }: Customer) =>
     settings.guard !== 'a till for cards' || (till === 0) === (payment === 'card');
 
@@ -183,6 +182,7 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
     });
     const stopAsking = host.callWithRetry([shop], 'buy', { payment }, (answers) => {
       stopWaiting();
+      // There is no answer if the shop has left the round.
       const { isSold = false, isOpen = false } = answers.get(shop) ?? {};
       if (isSold) purchaseCount += 1;
       host.report({ purchaseCount, isServed: isSold });

@@ -3,11 +3,11 @@ import {
   boardMessages,
   boardReports,
   playOnBoard,
-  RoundFields,
+  RoundBoard,
   WRITE_WITHIN_MS,
 } from '../../../lesson/lab-kit/board-round.ts';
 import {
-  messagesOf,
+  defineMessages,
   sumOf,
   type LabHost,
   type LabProtocol,
@@ -20,14 +20,18 @@ import type { WithBoard } from '../../../lesson/lab-kit/services.ts';
 /** How many taps the whole group makes together. */
 export const TOTAL_TAPS = 30;
 
-/** How many taps the node at this index of the group makes. They're shared as evenly as possible. */
-export const tapQuotaOf = (place: number, size: number) => Math.floor((TOTAL_TAPS + place) / size);
+/** How many taps the node at this index of the group makes. The total is shared as evenly as possible. */
+export const tapQuotaOf = (index: number, size: number) => Math.floor((TOTAL_TAPS + index) / size);
 
 /** How many goals the sender has counted itself. */
 const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(TOTAL_TAPS));
 
 /** `goal` is sent once for each tap, and may be lost or duplicated. `total` is a node's final count, and is retried. */
-const messages = messagesOf({ ...boardMessages, goal: [{ count }], total: [{ count }, {}] });
+const messages = defineMessages({
+  ...boardMessages,
+  goal: { body: { count } },
+  total: { body: { count }, answer: {} },
+});
 
 const reports = {
   ...boardReports,
@@ -54,14 +58,15 @@ const reports = {
 
 export type LabTypes = {
   settings: { messages: 'are slow' | 'come twice' };
-  /** Null if the student stops tapping. */
+  /** The student's button: true for a tap, and null if none comes in time. */
   choices: { goal: true | null };
   persisted: {
     /** The id of the edit that created this round's counter on the board. */
-    opening: string;
+    setupEditId: string;
     writtenScores: number[];
     isDone: boolean;
     addOneScore: number;
+    // The grow-only counter: for each node, its highest count so far.
     entries: { [node: string]: number };
     firstDuplicateFrom: string;
   };
@@ -75,12 +80,13 @@ export type LabTypes = {
  * the same edits in several ways (engines). The board never delivers an edit twice, so to show what duplicates do,
  * nodes also count with plain messages.
  */
-export const goals: LabProtocol<LabTypes> = { lane: 'datagram', messages, reports, recovers: true, create };
+export const goals: LabProtocol<LabTypes> = { lane: 'datagram', messages, reports, resumesAfterRestart: true, create };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, others, persisted } = host;
   /** Reads and edits this round's own counter on the board. */
-  const fields = new RoundFields(host);
+  const roundBoard = new RoundBoard(host);
+  // Nodes only count with plain messages in the variant that duplicates them.
   const sendsGoals = host.settings.messages === 'come twice';
   const entries = { ...persisted.entries };
 
@@ -97,17 +103,18 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     host.report({ addOneScore, gCounterScore: sumOf(Object.values(entries)) });
   };
 
-  const scoreIn = (engine: 'lww' | 'yjs') => fields.read(engine, 'counter', 'goals') ?? 0;
+  const scoreIn = (engine: 'lww' | 'yjs') => roundBoard.read(engine, 'counter', 'goals') ?? 0;
   const ownTapCount = () => persisted.writtenScores?.length ?? 0;
 
   const reportBoard = (): void => {
-    host.report({ tapCount: fields.edits.length, lwwScore: scoreIn('lww'), crdtScore: scoreIn('yjs') });
-    host.report({ isDone: persisted.isDone ?? false, fingerprint: fields.fingerprint });
+    host.report({ tapCount: roundBoard.editsAfterSetup.length, lwwScore: scoreIn('lww'), crdtScore: scoreIn('yjs') });
+    // Nodes with equal checksums have the same edits. The round waits for that.
+    host.report({ isDone: persisted.isDone ?? false, editsChecksum: roundBoard.editsChecksum });
   };
 
   const tap = (): void => {
     const writtenScores = [...(persisted.writtenScores ?? []), scoreIn('lww') + 1];
-    fields.edit({ do: 'increment', key: 'goals', by: 1 });
+    roundBoard.edit({ do: 'increment', key: 'goals', by: 1 });
     host.persist({ writtenScores });
     host.report({ writtenScores });
     reportBoard();
@@ -124,7 +131,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     host.callWithRetry(others, 'total', { count: ownTapCount() }, () => host.report({ hasSynced: true }));
   };
 
-  /** Offers the student one tap after the other, until the quota is used up or the student stops. */
+  /** Shows the student a button for one tap after the other, until the quota is used up or the student stops. */
   const offerTap = (): void => {
     if (persisted.isDone || ownTapCount() >= tapQuotaOf(group.indexOf(self), group.length)) return finish();
     const onChoice = (goal: true | null): void => {
@@ -136,11 +143,12 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   };
 
   return {
+    // The first node creates the counter. Once all have it, it reports `hasBegun`, and tapping starts.
     ...playOnBoard(host, {
-      open: () => fields.open({ do: 'increment', key: 'goals', by: 0 }),
-      onBegun: () => host.report({ hasBegun: true }),
-      write: offerTap,
-      count: fields.ifChanged(reportBoard),
+      setUp: () => roundBoard.setUp({ do: 'increment', key: 'goals', by: 0 }),
+      onAllSetUp: () => host.report({ hasBegun: true }),
+      startWriting: offerTap,
+      reportBoard: roundBoard.onlyIfChanged(reportBoard),
     }),
     goal(from, { count }) {
       if (count === entries[from] && persisted.firstDuplicateFrom === undefined) {

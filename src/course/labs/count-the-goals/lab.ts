@@ -1,5 +1,19 @@
-import { boardScript, countText, haveMerged, linksWith, whileWriting } from '../../../lesson/lab-kit/board-lab.ts';
-import { isComplete, oneOf, right, sumOf, type BoardFocus, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import {
+  boardScript,
+  countText,
+  haveMerged,
+  linkRulesFor,
+  faultsWhileWriting,
+} from '../../../lesson/lab-kit/board-lab.ts';
+import {
+  hasAllMembers,
+  settingWithDefault,
+  markedRight,
+  sumOf,
+  type BoardFocus,
+  type PlayerGroup,
+  type Lab,
+} from '../../../lesson/lab-kit/lab.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
 import { goals, TOTAL_TAPS, tapQuotaOf, type LabTypes } from './goals.ts';
 import { concept, story } from './story.ts';
@@ -7,36 +21,33 @@ import { concept, story } from './story.ts';
 /**
  * Describes the lab ‘Count the goals’ (`goals.ts`), in which students tap to raise a shared score. With slow messages,
  * last write wins (LWW) loses updates. With duplicated messages, ‘add 1’ counts too many. A grow-only counter
- * (G-Counter) survives both.
- *
- * The lab is played on the board, the class's replicated document, and `focus` chooses which of the board's ways to
- * merge the result compares. A player's `place` is its index in the group, and `reported` has the latest values that
- * its node has reported.
+ * (G-Counter) survives both. The score is on the board, the class's replicated document. `boardFocus` chooses the ways
+ * to merge (engines) that the result compares, each in a row with a verdict.
  */
 
 type Settings = LabTypes['settings'];
 
 const LATENCY_MS = 1_000;
-/** The share of messages that come twice. */
 const DUPLICATE_SHARE = 0.5;
 
 const ANSWERS = { fewer: 'No, fewer', same: 'Yes', more: 'No, more' };
 
 const hasDuplicates = ({ messages }: Settings) => messages === 'come twice';
-const scoresOf = (players: Group<LabTypes>, field: 'addOneScore' | 'gCounterScore') =>
+const scoresOf = (players: PlayerGroup<LabTypes>, field: 'addOneScore' | 'gCounterScore') =>
   players.map(({ reported }) => reported[field] ?? 0);
-const highestAddOneScore = (players: Group<LabTypes>) => Math.max(...scoresOf(players, 'addOneScore'));
+const highestAddOneScore = (players: PlayerGroup<LabTypes>) => Math.max(...scoresOf(players, 'addOneScore'));
 
-/** Theory is about a class in which everybody taps, and nobody misses a message because of a reload. */
-const isUndisturbed = (players: Group<LabTypes>) =>
-  isComplete(players) &&
+/** Theory assumes that everybody taps, and that nobody misses a message by crashing or pausing (`downAt`). */
+const isUndisturbed = (players: PlayerGroup<LabTypes>) =>
+  hasAllMembers(players) &&
   players.every(({ downAt }) => downAt === null) &&
   sumOf(players.map(({ reported }) => reported.writtenScores?.length ?? 0)) === TOTAL_TAPS;
 
-const COUNTER_ROW: BoardFocus['rows'][number] = {
+/** The result's row for the grow-only counter, which the board keeps in Yjs. */
+const COUNTER_ROW: BoardFocus['comparedEngines'][number] = {
   engine: 'yjs',
   name: 'A count for each phone',
-  explains: { kept: 'Each of you only changes your own count. The score is their sum.' },
+  verdictExplanations: { kept: 'Each of you only changes your own count. The score is their sum.' },
 };
 
 export default {
@@ -44,25 +55,26 @@ export default {
   title: 'Count the goals',
   protocol: goals,
   uses: { board: true },
-  moreEngines: ['yjs'],
-  focus: (settings) =>
+  extraMergeEngines: ['yjs'],
+  // `setupEditCount` is the one edit that creates the counter, and isn't a tap.
+  boardFocus: (settings) =>
     hasDuplicates(settings)
-      ? { rows: [COUNTER_ROW], openingEdits: 1, isBelowDiagram: true }
+      ? { comparedEngines: [COUNTER_ROW], setupEditCount: 1, isBelowDiagram: true }
       : {
-          rows: [
+          comparedEngines: [
             {
               engine: 'lww',
               name: 'One number',
-              calls: { lost: 'Taps were lost' },
-              explains: {
+              verdictLabels: { lost: 'Taps were lost' },
+              verdictExplanations: {
                 lost: 'Each colour is one person’s taps. Those that are struck out were overwritten by somebody who hadn’t got them yet.',
               },
             },
             COUNTER_ROW,
           ],
-          openingEdits: 1,
+          setupEditCount: 1,
         },
-  settings: { messages: oneOf('Messages', ['are slow', 'come twice'], 'are slow') },
+  settings: { messages: settingWithDefault('Messages', ['are slow', 'come twice'], 'are slow') },
   variants: { 'You send ‘add 1’, and messages come twice': { messages: 'come twice' } },
   question: (settings) => {
     const rightAnswer = hasDuplicates(settings) ? ANSWERS.more : ANSWERS.fewer;
@@ -71,13 +83,15 @@ export default {
         ? `Together, you tap ${TOTAL_TAPS} times. Each tap sends a message to everybody, who adds 1 for it. Half of the messages arrive twice.`
         : `Together, you tap ${TOTAL_TAPS} times. Each tap reads the score on your phone, adds 1, and sends the new score to everybody. Messages take a second, and none is lost.`,
       question: `Will ${TOTAL_TAPS} taps make ${TOTAL_TAPS}?`,
-      answers: [ANSWERS.same, ANSWERS.fewer, ANSWERS.more].map((text) => (text === rightAnswer ? right(text) : text)),
+      answers: [ANSWERS.same, ANSWERS.fewer, ANSWERS.more].map((text) =>
+        text === rightAnswer ? markedRight(text) : text,
+      ),
     };
   },
   links: (players, settings) =>
     hasDuplicates(settings)
-      ? linksWith(players, () => ({ duplicate: DUPLICATE_SHARE }))
-      : whileWriting(players, () => ({ latencyMs: LATENCY_MS })),
+      ? linkRulesFor(players, () => ({ duplicate: DUPLICATE_SHARE }))
+      : faultsWhileWriting(players, () => ({ latencyMs: LATENCY_MS })),
   choices: { goal: { label: () => 'Goal! +1', simulatedChoice: () => true } },
   script: (settings) => [
     ...boardScript<LabTypes>('Count your goals', 'The last messages arrive'),
@@ -85,15 +99,19 @@ export default {
       ? [
           {
             label: 'You compare your counts',
-            until: (players: Group<LabTypes>) => players.every(({ reported }) => reported.hasSynced),
+            until: (players: PlayerGroup<LabTypes>) => players.every(({ reported }) => reported.hasSynced),
           },
         ]
       : []),
   ],
+  // The number that the projector shows during the round, and its label.
   live: (players) => [players.flatMap(({ reported }) => reported.writtenScores ?? []).length, 'taps so far'],
-  role: ({ place, group, reported: { writtenScores = [], lwwScore = 0, addOneScore = 0, isDone } }, settings) => ({
+  role: (
+    { indexInGroup, group, reported: { writtenScores = [], lwwScore = 0, addOneScore = 0, isDone } },
+    settings,
+  ) => ({
     title: 'A fan',
-    text: `${isDone ? 'Done. You tapped' : 'You’ve tapped'} ${writtenScores.length} of ${countText(tapQuotaOf(place, group.length), 'time')}.\nThe score on your phone: ${hasDuplicates(settings) ? addOneScore : lwwScore}`,
+    text: `${isDone ? 'Done. You tapped' : 'You’ve tapped'} ${writtenScores.length} of ${countText(tapQuotaOf(indexInGroup, group.length), 'time')}.\nThe score on your phone: ${hasDuplicates(settings) ? addOneScore : lwwScore}`,
   }),
   result: ([players], settings) => {
     const { tapCount = 0, lwwScore = 0, crdtScore = 0 } = players[0].reported;
@@ -134,13 +152,13 @@ export default {
       // A node's own taps need no message, so they are never duplicated.
       theory: (settings, size) =>
         hasDuplicates(settings) ? TOTAL_TAPS + DUPLICATE_SHARE * (TOTAL_TAPS - TOTAL_TAPS / size) : null,
-      covers: isUndisturbed,
+      theoryApplies: isUndisturbed,
       mean: (players, settings) => (hasDuplicates(settings) ? scoresOf(players, 'addOneScore') : undefined),
     },
     counter: {
       label: 'The score with a count for each phone',
       theory: () => TOTAL_TAPS,
-      covers: isUndisturbed,
+      theoryApplies: isUndisturbed,
       mean: (players, settings) =>
         hasDuplicates(settings) ? scoresOf(players, 'gCounterScore') : (players[0].reported.crdtScore ?? 0),
     },
@@ -149,7 +167,7 @@ export default {
     kind: 'bars',
     label: 'The score',
     // The keys are those of `measures`.
-    of: { overwritten: 'one number', added: '‘add 1’', counter: 'a count each' },
+    barNames: { overwritten: 'one number', added: '‘add 1’', counter: 'a count each' },
   },
   explanation:
     'If two of you read the same score and add 1, one goal is overwritten. Sending ‘add 1’ mends that, until a message comes twice. A count for each phone, a simple CRDT, survives both: nobody else writes yours, and hearing it again changes nothing.',

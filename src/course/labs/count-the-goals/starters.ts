@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write the merge of a grow-only counter themselves. `bug` plants one mistake in
- * `goals.ts` by replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write the merge of a grow-only counter themselves. */
 export default {
   // An entry grows with every message, so a repeated one counts again.
-  bug: {
+  plantedBug: {
     file: 'goals.ts',
-    was: 'Math.max(entries[node] ?? 0, count)',
-    is: 'Math.max((entries[node] ?? 0) + 1, count)',
+    original: 'Math.max(entries[node] ?? 0, count)',
+    replacement: 'Math.max((entries[node] ?? 0) + 1, count)',
   },
-  empty: {
+  stubBodies: {
     'goals.ts': {
       mergeEntry: `
     // 'node' says that it has counted 'count' goals itself. The score is the sum of all entries.

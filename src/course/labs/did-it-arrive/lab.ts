@@ -1,19 +1,23 @@
-import { anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import {
+  pickRandom,
+  linkRulesBetween,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+  type PlayerView,
+} from '../../../lesson/lab-kit/lab.ts';
 import { always, sometimes } from '../../../lesson/lab-kit/property.ts';
 import { concept, story, labels } from './story.ts';
 import { MAX_ATTEMPTS, SILENCE_CAUSES, ticketShop, type SilenceGuess, type LabTypes } from './ticket-shop.ts';
 
 /**
  * Describes the lab ‘Did it arrive?’, on retries and idempotence (`ticket-shop.ts`). Buyers ask a shop for a ticket
- * over lossy links. Two settings say whether the shop deduplicates requests (`remembers`), and whether it crashes
- * (`falls`).
- *
- * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. Place
- * 0 is the shop, and the rest are buyers.
+ * over lossy links. The shop may deduplicate requests (the setting `remembers`), and may crash (`falls`). Player 0 is
+ * the shop, and the rest are buyers. `size` counts them all.
  */
 
-/** How long the shop is down. */
-const DOWN_MS = 2_500;
+const SHOP_DOWN_MS = 2_500;
 
 /** Latency of a message: slow enough for a class to follow. */
 const LATENCY_MS = 200;
@@ -22,36 +26,37 @@ const LATENCY_MS = 200;
 const SLOW_REPLY_MS = 1_200;
 
 /**
- * In a class of seven, one round in eight would happen to sell no second ticket. So the first buyer's link loses
- * nothing and is slow instead, which makes that buyer ask exactly twice. A group of up to four has too few buyers to
- * spare one.
+ * The lab is meant to show a ticket that is sold twice, but with random loss alone, a class of seven would see none in
+ * one round out of eight. So the first buyer's link loses nothing and is slow instead, which makes that buyer ask
+ * exactly twice. A group of up to four has too few buyers to spare one.
  */
 const hasSlowLink = ({ loss, falls }: LabTypes['settings'], size: number) => loss > 0 && !falls && size > 4;
 
-const isOnSlowLink = ({ place, group }: PlayerView<LabTypes>, settings: LabTypes['settings']) =>
-  place === 1 && hasSlowLink(settings, group.length);
+const isOnSlowLink = ({ indexInGroup, group }: PlayerView<LabTypes>, settings: LabTypes['settings']) =>
+  indexInGroup === 1 && hasSlowLink(settings, group.length);
 
 /** The mean over all buyers, if one of them may be on the slow link. */
 const meanOfBuyers = (settings: LabTypes['settings'], size: number, onNormalLink: number, onSlowLink: number) =>
   hasSlowLink(settings, size) ? (onSlowLink + (size - 2) * onNormalLink) / (size - 1) : onNormalLink;
 
-const buyersOf = ([, ...buyers]: Group<LabTypes>) => buyers;
-const soldTo = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) => shop.reported.ticketsSold?.[place] ?? 0;
-const totalSold = (players: Group<LabTypes>) =>
+const buyersOf = ([, ...buyers]: PlayerGroup<LabTypes>) => buyers;
+const soldTo = ([shop]: PlayerGroup<LabTypes>, { indexInGroup }: PlayerView<LabTypes>) =>
+  shop.reported.ticketsSold?.[indexInGroup] ?? 0;
+const totalSold = (players: PlayerGroup<LabTypes>) =>
   buyersOf(players).reduce((sum, buyer) => sum + soldTo(players, buyer), 0);
 
 /** What really happened to a first request that got no reply. */
 function trueCauseOf(
-  players: Group<LabTypes>,
+  players: PlayerGroup<LabTypes>,
   buyer: PlayerView<LabTypes>,
   settings: LabTypes['settings'],
 ): SilenceGuess {
-  if (!hasFirstArrived(players, buyer)) return 'request lost';
+  if (!hasFirstRequestArrived(players, buyer)) return 'request lost';
   return isOnSlowLink(buyer, settings) ? 'answer late' : 'answer lost';
 }
 
-const hasFirstArrived = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) =>
-  shop.reported.firstRequestArrived?.[place] === true;
+const hasFirstRequestArrived = ([shop]: PlayerGroup<LabTypes>, { indexInGroup }: PlayerView<LabTypes>) =>
+  shop.reported.firstRequestArrived?.[indexInGroup] === true;
 
 const GUESS_LABELS: { readonly [guess in SilenceGuess]: string } = {
   'request lost': 'My request was lost',
@@ -65,10 +70,7 @@ const timesText = (count = 0) => (count === 1 ? 'once' : `${count} times`);
 
 const answersFor = (buyerCount: number) => [`Fewer than ${buyerCount}`, `${buyerCount}`, `More than ${buyerCount}`];
 
-/**
- * The answer that most rounds show, as an index in `answersFor`: 0 for fewer tickets than buyers, 1 for as many, and 2
- * for more.
- */
+/** The answer that most rounds show: 0 for fewer tickets than buyers, 1 for as many, and 2 for more. */
 function likeliestAnswer(settings: LabTypes['settings'], buyerCount: number): number {
   const { loss, remembers, falls } = settings;
   const probablyHitsSomebody = (chance: number) => 1 - (1 - chance) ** buyerCount > 0.5;
@@ -85,7 +87,7 @@ function likeliestAnswer(settings: LabTypes['settings'], buyerCount: number): nu
 }
 
 /** Whether every buyer has a ticket, or has made the last attempt. */
-const haveAllEnded = (players: Group<LabTypes>) =>
+const haveAllEnded = (players: PlayerGroup<LabTypes>) =>
   buyersOf(players).every(({ reported }) => reported.hasTicket !== undefined);
 
 export default {
@@ -93,9 +95,9 @@ export default {
   title: 'Did it arrive?',
   protocol: ticketShop,
   settings: {
-    loss: oneOf('Messages lost each way', [0, 0.1, 0.3, 0.5], 0.3),
-    remembers: oneOf('The shop recognises repeats', [false, true], false),
-    falls: oneOf('The shop crashes', [false, true], false),
+    loss: settingWithDefault('Messages lost each way', [0, 0.1, 0.3, 0.5], 0.3),
+    remembers: settingWithDefault('The shop recognises repeats', [false, true], false),
+    falls: settingWithDefault('The shop crashes', [false, true], false),
   },
   variants: {
     'The shop recognises repeats': { remembers: true },
@@ -104,24 +106,31 @@ export default {
   },
   question: (settings, size) => {
     const { loss, remembers, falls } = settings;
-    const crashText = ` The shop soon crashes, and is back after ${DOWN_MS / 1_000} seconds.`;
+    const crashText = ` The shop soon crashes, and is back after ${SHOP_DOWN_MS / 1_000} seconds.`;
     return {
       setup: `${size - 1} of you buy one ticket each. ${loss === 0 ? 'No messages' : `${100 * loss}% of messages`} get lost each way${hasSlowLink(settings, size) ? ', and one link is slow' : ''}. After a second without a reply, you try again, up to ${MAX_ATTEMPTS - 1} times.${falls ? crashText : ''}${remembers ? ' The shop recognises buyers who try again.' : ''}`,
       question: 'How many tickets will the shop probably sell?',
-      answers: answersFor(size - 1).map((text, i) => (i === likeliestAnswer(settings, size - 1) ? right(text) : text)),
+      answers: answersFor(size - 1).map((text, i) =>
+        i === likeliestAnswer(settings, size - 1) ? markedRight(text) : text,
+      ),
     };
   },
   links: ([shop, ...buyers], settings) =>
     buyers.flatMap((buyer) => {
       const { id } = buyer;
-      if (!isOnSlowLink(buyer, settings)) return between(shop.id, id, { latencyMs: LATENCY_MS, loss: settings.loss });
+      if (!isOnSlowLink(buyer, settings))
+        return linkRulesBetween(shop.id, id, { latencyMs: LATENCY_MS, loss: settings.loss });
       return [
         { from: id, to: shop.id, latencyMs: LATENCY_MS },
         { from: shop.id, to: id, latencyMs: SLOW_REPLY_MS },
       ];
     }),
   choices: {
-    fate: { label: (guess) => GUESS_LABELS[guess], simulatedChoice: (_from, random) => anyOf(SILENCE_CAUSES, random) },
+    // A buyer's guess at what became of its first request.
+    fate: {
+      label: (guess) => GUESS_LABELS[guess],
+      simulatedChoice: (_from, random) => pickRandom(SILENCE_CAUSES, random),
+    },
   },
   script: ({ falls }) => [
     { label: 'Everyone buys a ticket', until: (players) => totalSold(players) > 0 || haveAllEnded(players) },
@@ -129,7 +138,7 @@ export default {
       ? [
           {
             label: 'The shop crashes and restarts',
-            does: (room, [shop]) => room.crash(shop.id, DOWN_MS, { keepDisk: true }),
+            onStart: (orders, [shop]) => orders.crash(shop.id, SHOP_DOWN_MS, { keepDisk: true }),
             until: ([shop]) => shop.upAt !== null && shop.downAt !== null,
           } satisfies ReturnType<Lab<LabTypes>['script']>[number],
         ]
@@ -144,9 +153,10 @@ export default {
         buyersOf(players).every(({ reported }) => reported.attemptCount === 1 || reported.guess !== undefined),
     },
   ],
+  // The number that the projector shows during the round, and its label.
   live: ([shop]) => [(shop.reported.ticketsSold ?? []).reduce((sum, count) => sum + count, 0), 'tickets sold'],
-  role: ({ place, reported: { attemptCount = 0, hasTicket, guess } }) => {
-    if (place === 0) return { title: 'The ticket shop', text: 'You sell a ticket to everyone who asks.' };
+  role: ({ indexInGroup, reported: { attemptCount = 0, hasTicket, guess } }) => {
+    if (indexInGroup === 0) return { title: 'The ticket shop', text: 'You sell a ticket to everyone who asks.' };
     const mustGuess = hasTicket !== undefined && attemptCount > 1 && guess === undefined;
     const text = hasTicket
       ? `You have your ticket${attemptCount > 1 ? `, after you tried ${timesText(attemptCount)}` : ''}.`
@@ -154,22 +164,25 @@ export default {
     return { title: 'A buyer', text: `${text}${mustGuess ? ' What happened to your first request?' : ''}` };
   },
   badge: ({ hasTicket }) => (hasTicket === undefined ? null : hasTicket ? 'green' : 'red'),
-  hasResult: (players) => totalSold(players) > 0,
+  hasEarlyResult: (players) => totalSold(players) > 0,
   result: ([players]) =>
     players ? `${buyersOf(players).length} of you wanted one ticket each. The shop sold ${totalSold(players)}.` : '',
+  // Which of the question's answers came true.
   outcome: ([players]) =>
     answersFor(players[0].group.length - 1)[1 + Math.sign(totalSold(players) - buyersOf(players).length)]!,
   story,
-  leavesOut: ([players]) =>
+  pictureFootnote: ([players]) =>
     `The picture shows 1 of the ${buyersOf(players).length} buyers. All of them together were sold ${totalSold(players)} ${totalSold(players) === 1 ? 'ticket' : 'tickets'}.`,
   labels,
   concept,
   personalResult: (self, players) => {
-    if (self.place === 0) return `You sold ${totalSold(players)} tickets to ${buyersOf(players).length} buyers.`;
+    if (self.indexInGroup === 0) return `You sold ${totalSold(players)} tickets to ${buyersOf(players).length} buyers.`;
     const { attemptCount = 1, hasTicket, guess } = self.reported;
     const attemptsText = `You tried ${timesText(attemptCount)} and got ${hasTicket ? 'a' : 'no'} ticket.`;
     const soldText = ` The shop sold you ${soldTo(players, self)}.`;
-    const firstRequestText = hasFirstArrived(players, self) ? 'arrived, but no reply came in time' : 'never arrived';
+    const firstRequestText = hasFirstRequestArrived(players, self)
+      ? 'arrived, but no reply came in time'
+      : 'never arrived';
     const guessText =
       guess === 'nobody can know' ? 'You were right: nobody could know.' : 'You couldn’t have known that.';
     return attemptCount === 1
@@ -177,7 +190,7 @@ export default {
       : `${attemptsText}${soldText} Your first request ${firstRequestText}. ${guessText}`;
   },
   properties: () => [
-    // The lab's own shop only keeps this if it recognises repeats. A student's shop has to keep it with any settings.
+    // With the built-in shop, this only holds if it deduplicates. With a student's shop, it must hold in every variant.
     always('Nobody buys twice', (players) => buyersOf(players).every((buyer) => soldTo(players, buyer) <= 1)),
     sometimes('A buyer gets a ticket', (players) => buyersOf(players).some(({ reported }) => reported.hasTicket)),
   ],
@@ -189,7 +202,8 @@ export default {
         if (falls) return null;
         // A shop that deduplicates sells one ticket, unless every request is lost.
         if (remembers) return meanOfBuyers(settings, size, 1 - loss ** MAX_ATTEMPTS, 1);
-        // Otherwise it sells one for each request that arrives, and a buyer tries until a round trip succeeds.
+        // Otherwise it sells one for each request that arrives, and a buyer tries until a round trip succeeds. The
+        // buyer on the slow link always gets 2.
         const roundTripChance = (1 - loss) ** 2;
         return meanOfBuyers(
           settings,
@@ -198,14 +212,15 @@ export default {
           2,
         );
       },
-      limits: () => ({ mayBeLower: true }),
+      studentCodeLimits: () => ({ mayBeBelowTheory: true }),
       mean: (players) => buyersOf(players).map((buyer) => soldTo(players, buyer)),
     },
     got: {
       label: 'Buyers who got a ticket',
       theory: (settings, size) =>
         settings.falls ? null : meanOfBuyers(settings, size, 1 - (1 - (1 - settings.loss) ** 2) ** MAX_ATTEMPTS, 1),
-      limits: ({ loss, falls }) => (falls || loss > 0.3 ? {} : { minMean: 0.9 }),
+      // A student's protocol must get tickets to 90% of the buyers, except with a crash or heavy loss.
+      studentCodeLimits: ({ loss, falls }) => (falls || loss > 0.3 ? {} : { minMean: 0.9 }),
       share: (players) => buyersOf(players).flatMap(({ reported }) => reported.hasTicket ?? []),
     },
     guessed: {

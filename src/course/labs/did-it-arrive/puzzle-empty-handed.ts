@@ -2,11 +2,7 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './ticket-shop.ts';
 import { salesText, ticketStateText } from './puzzle-texts.ts';
 
-/**
- * A puzzle on the retries of `ticket-shop.ts`, whose first player is the shop. The student plays the network, and
- * tampers with a few messages of a small simulated round. The seed fixes that round, and `solution` refers to its
- * messages by number.
- */
+/** A puzzle on the retries of `ticket-shop.ts`. `solution` numbers the round's messages in the order of sending. */
 export default {
   goal: 'Make the shop sell a ticket to a buyer who goes home without one.',
   setup:
@@ -14,12 +10,14 @@ export default {
   hint: 'You haven’t got enough moves to lose five replies. What holds up all of them at once, and for long enough?',
   explanation:
     'The shop sold the ticket, but no reply reached the buyer before it gave up. Recognising repeats makes it safe to retry, but a timeout still doesn’t mean that a request has failed: its outcome is unknown.',
+  // A shop that `remembers` deduplicates requests.
   settings: { loss: 0, remembers: true },
   nodeCount: 2,
   seed: 1,
-  isSolved: ([[shop, buyer]]) => shop.reported.ticketsSold?.[buyer.place] === 1 && buyer.reported.hasTicket === false,
+  isSolved: ([[shop, buyer]]) =>
+    shop.reported.ticketsSold?.[buyer.indexInGroup] === 1 && buyer.reported.hasTicket === false,
   result: salesText,
-  shows: ticketStateText,
+  stateLabel: ticketStateText,
   solution: [
     { message: 0, do: 'pause', node: 'receiver' },
     { message: 1, do: 'pause', node: 'receiver' },

@@ -17,9 +17,9 @@ export default {
   settings: { loss: 0 },
   nodeCount: 2,
   seed: 1,
-  isSolved: ([[shop, buyer]]) => (shop.reported.ticketsSold?.[buyer.place] ?? 0) >= 6,
+  isSolved: ([[shop, buyer]]) => (shop.reported.ticketsSold?.[buyer.indexInGroup] ?? 0) >= 6,
   result: salesText,
-  shows: ticketStateText,
+  stateLabel: ticketStateText,
   solution: [
     { message: 0, do: 'delay' },
     { message: 1, do: 'pause', node: 'receiver' },

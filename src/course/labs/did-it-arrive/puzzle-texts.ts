@@ -4,7 +4,7 @@ import type { LabTypes } from './ticket-shop.ts';
 
 /**
  * Texts that the ticket shop's puzzles share. The first player is the shop, which reports the tickets that it has sold
- * to each buyer, by the buyer's `place`: its index in the group.
+ * to each buyer, by the buyer's index in the group.
  */
 
 const ticketsText = (count: number) => (count === 1 ? 'one ticket' : `${count || 'no'} tickets`);
@@ -12,14 +12,14 @@ const ticketsText = (count: number) => (count === 1 ? 'one ticket' : `${count ||
 /** The result of a round: a sentence or two for each buyer. */
 export const salesText: Required<Puzzle<LabTypes>>['result'] = ([[shop, ...buyers]], nameOf) =>
   buyers
-    .map(({ id, place, reported }) => {
-      const sentence = `The shop sold ${nameOf(id)} ${ticketsText(shop.reported.ticketsSold?.[place] ?? 0)}.`;
+    .map(({ id, indexInGroup, reported }) => {
+      const sentence = `The shop sold ${nameOf(id)} ${ticketsText(shop.reported.ticketsSold?.[indexInGroup] ?? 0)}.`;
       return reported.hasTicket ? sentence : `${sentence} ${nameOf(id)} gave up without one.`;
     })
     .join(' ');
 
 /** The label on a node's row in the timeline, from what the node has reported so far. */
-export const ticketStateText: Required<Puzzle<LabTypes>>['shows'] = (_id, { ticketsSold, hasTicket }) => {
+export const ticketStateText: Required<Puzzle<LabTypes>>['stateLabel'] = (_id, { ticketsSold, hasTicket }) => {
   if (ticketsSold) return `${sumOf(ticketsSold)} sold`;
   return hasTicket === undefined ? null : hasTicket ? 'has a ticket' : 'no ticket';
 };

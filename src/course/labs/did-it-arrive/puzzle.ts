@@ -16,8 +16,8 @@ export default {
   nodeCount: 3,
   seed: 1,
   // The goal is to violate the property of this name in `lab.ts`.
-  breaks: 'Nobody buys twice',
+  propertyToBreak: 'Nobody buys twice',
   result: salesText,
-  shows: ticketStateText,
+  stateLabel: ticketStateText,
   solution: [{ message: 2, do: 'lose' }],
 } satisfies Puzzle<LabTypes>;

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write the ticket shop themselves. `bug` plants one mistake in `ticket-shop.ts` by
- * replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write the ticket shop themselves. */
 export default {
   // Buyers don't notice that their ticket has arrived, so they keep asking.
-  bug: {
+  plantedBug: {
     file: 'ticket-shop.ts',
-    was: 'if (persisted.hasTicket === undefined) finish(true);',
-    is: 'if (persisted.hasTicket === undefined) host.report({ hasTicket: true });',
+    original: 'if (persisted.hasTicket === undefined) finish(true);',
+    replacement: 'if (persisted.hasTicket === undefined) host.report({ hasTicket: true });',
   },
-  empty: {
+  stubBodies: {
     'ticket-shop.ts': {
       sell: `
   const ticketsSold = host.group.map(() => 0);

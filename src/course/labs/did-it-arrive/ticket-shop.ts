@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import {
-  messagesOf,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -8,7 +8,7 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-const messages = messagesOf({ buy: [{ attempt: v.number() }], ticket: [{}] });
+const messages = defineMessages({ buy: { body: { attempt: v.number() } }, ticket: { body: {} } });
 
 /** The possible reasons why a request gets no reply. The buyer can't tell these apart. */
 export const SILENCE_CAUSES = ['request lost', 'shop down', 'answer lost', 'answer late'] as const;
@@ -16,10 +16,7 @@ const guess = v.picklist([...SILENCE_CAUSES, 'nobody can know']);
 export type SilenceGuess = v.InferOutput<typeof guess>;
 
 const reports = {
-  /**
-   * Reported by the shop for each buyer, by its index in the group: tickets sold, and whether its first request
-   * arrived.
-   */
+  /** The shop reports these two for each buyer, by the buyer's index in the group. */
   ticketsSold: v.array(v.number()),
   firstRequestArrived: v.array(v.boolean()),
   /** Reported by a buyer: how often it has asked so far, how that ended, and what its student thinks went wrong. */
@@ -29,7 +26,7 @@ const reports = {
 };
 
 export type LabTypes = {
-  /** `remembers`: the shop deduplicates requests. `falls`: it crashes and restarts. */
+  /** `loss` is the share of messages lost. A shop that `remembers` deduplicates, and one that `falls` crashes. */
   settings: { loss: number; remembers: boolean; falls: boolean };
   /** A buyer's student guesses why the first request got no reply. */
   choices: { fate: SilenceGuess };
@@ -48,7 +45,6 @@ export type LabTypes = {
 export const MAX_ATTEMPTS = 5;
 const TIMEOUT_MS = 1_000;
 
-/** How long it takes to print a ticket. */
 const PRINTING_MS = 100;
 
 const GUESS_WITHIN_MS = 15_000;
@@ -61,14 +57,14 @@ export const ticketShop: LabProtocol<LabTypes> = {
   lane: 'datagram',
   messages,
   reports,
-  recovers: true,
+  resumesAfterRestart: true,
   create: (host) => (host.self === host.group[0] ? sell(host) : buy(host)),
 };
 
 function sell(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, persisted, settings } = host;
-  const ticketsSold = group.map((_buyer, place) => persisted.ticketsSold?.[place] ?? 0);
-  const firstRequestArrived = group.map((_buyer, place) => persisted.firstRequestArrived?.[place] ?? false);
+  const ticketsSold = group.map((_buyer, i) => persisted.ticketsSold?.[i] ?? 0);
+  const firstRequestArrived = group.map((_buyer, i) => persisted.firstRequestArrived?.[i] ?? false);
   return {
     buy(from, { attempt }) {
       const buyer = group.indexOf(from);

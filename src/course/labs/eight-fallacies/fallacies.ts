@@ -1,9 +1,10 @@
 import * as v from 'valibot';
-import { messagesOf, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
+import { defineMessages, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
 /**
  * The messages and data of a lab on the eight fallacies of distributed computing. Customers fetch a list of items from
- * a shop eight times. Each of these rounds has another fault, which they have to guess. `shopping.ts` is the protocol.
+ * the first of two shops eight times. Each of these rounds has another fault, which they have to guess. The second shop
+ * has no faults, and runs the rounds. `shopping.ts` is the protocol.
  */
 
 /** Programmers take these for granted (Deutsch and others, 1994). In each round, another one is false. */
@@ -32,22 +33,22 @@ const itemSchema = v.object({
 });
 export type ShopItem = v.InferOutput<typeof itemSchema>;
 
-export const messages = messagesOf({
+export const messages = defineMessages({
   /** From the second shop to a customer: fetch the list, and reply with your guess. */
-  go: [{ round: v.number() }, { guess: v.picklist(FALLACIES) }],
+  go: { body: { round: v.number() }, answer: { guess: v.picklist(FALLACIES) } },
   /** From a customer to a shop: `count` items, starting at position `from`, which counts from 1. */
-  get: [{ round: v.number(), from: v.number(), count }, { things: v.pipe(v.array(itemSchema), v.minLength(1)) }],
+  get: {
+    body: { round: v.number(), from: v.number(), count },
+    answer: { things: v.pipe(v.array(itemSchema), v.minLength(1)) },
+  },
   /** From the second shop to a customer: the fallacy that this round was about. */
-  was: [{ round: v.number(), fallacy: v.picklist(FALLACIES) }, {}],
+  was: { body: { round: v.number(), fallacy: v.picklist(FALLACIES) }, answer: {} },
 });
 
 export const reports = {
   /** Reported by the second shop: how many rounds are over. */
   finishedRoundCount: v.number(),
-  /**
-   * Reported by a customer: in how many rounds it has guessed, how often rightly, the last round's fallacy, and its
-   * guess in this round.
-   */
+  /** A customer reports these four. `lastFallacy` is the previous round's, and `currentGuess` is for this round. */
   guessCount: v.number(),
   rightGuessCount: v.number(),
   lastFallacy: v.picklist(FALLACIES),
@@ -75,6 +76,7 @@ export type LabTypes = {
   settings: object;
   /** In which order the fallacies are shown. Only the two shops know it. */
   secret: { order: readonly Fallacy[] };
+  // The teacher's page chooses `begin`, with a round's number, to start that round. A student chooses `guess`.
   choices: { begin: number; guess: Fallacy };
   /** The second shop saves its current round, and the last one that has begun. A customer saves its guesses. */
   persisted: { round: number; begunRound: number; guess: Fallacy; rightGuessCount: number; guessCount: number };
@@ -94,7 +96,7 @@ const correctItem = (number: number): ShopItem => ({
   picture: 'x'.repeat(pictureBytesOf(number)),
 });
 
-/** The item at this position of the list, as the shop sends it. Some fallacies only show on the links, not here. */
+/** The item at this position of the list, as the shop sends it. The other four fallacies only affect the links. */
 export function itemAt(position: number, fallacy: Fallacy | null): ShopItem {
   const item = correctItem(position);
   switch (fallacy) {
@@ -102,8 +104,7 @@ export function itemAt(position: number, fallacy: Fallacy | null): ShopItem {
       // Somebody changes a price on the way.
       return position === 7 ? { ...item, price: 700 } : item;
     case 'administrator':
-      // One administrator sorts by price, the other one in reverse. So some
-      // items come twice, and others never.
+      // One administrator sorts by price, the other one in reverse. So some items come twice, and others never.
       return position % 2 === 0 ? correctItem(ITEM_COUNT + 1 - position) : item;
     case 'cost':
       // The same picture in a wasteful format, which takes four times as many bytes.

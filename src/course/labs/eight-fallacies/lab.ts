@@ -1,5 +1,13 @@
 import { shuffled } from '../../../node/runtime/shuffled.ts';
-import { anyOf, between, outOf, right, type Group, type Lab, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import {
+  pickRandom,
+  linkRulesBetween,
+  trueOutOf,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+  type PlayerView,
+} from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { FALLACIES, CORRECT_TOTAL, ITEM_COUNT, type Fallacy, type LabTypes } from './fallacies.ts';
 import { shopping } from './shopping.ts';
@@ -9,9 +17,8 @@ import { concept, meanSecondsOf, story, labels } from './story.ts';
  * Describes the lab ‘Eight fallacies’ (`shopping.ts`). Customers fetch a list from a shop eight times, each time with
  * another fault, and guess which it was.
  *
- * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. Place
- * 0 is the shop that has the faults, 1 is a second shop that runs the rounds, and the rest are customers. Only the
- * shops know the order of the faults, as their `secret`.
+ * Player 0 is the shop that has the faults, 1 is a second shop that begins each fetch (a round, in this file), and the
+ * rest are customers. Only the shops know the order of the faults, as their `secret`.
  */
 
 const FALLACY_LABELS: { readonly [fallacy in Fallacy]: string } = {
@@ -26,11 +33,11 @@ const FALLACY_LABELS: { readonly [fallacy in Fallacy]: string } = {
 };
 
 /** Saltzer, Reed and Clark, End-to-end arguments in system design, 1984. */
-const END_TO_END =
+const END_TO_END_TEXT =
   'Every device on the way found the message whole. Only you could see that the price was wrong. This is called the end-to-end argument.';
 
-const customers = ([, , ...others]: Group<LabTypes>) => others;
-const haveGuessed = (players: Group<LabTypes>, rounds: number) =>
+const customers = ([, , ...others]: PlayerGroup<LabTypes>) => others;
+const haveGuessed = (players: PlayerGroup<LabTypes>, rounds: number) =>
   customers(players).every(({ reported }) => (reported.guessCount ?? 0) >= rounds);
 
 const faultsText = (count: number) => `${count} ${count === 1 ? 'fault' : 'faults'}`;
@@ -60,47 +67,49 @@ export default {
   question: () => ({
     setup: `You fetch a list of ${ITEM_COUNT} items from a shop, one after the other. Each reply takes a fraction of a second.`,
     question: `How much longer do ${ITEM_COUNT} requests take than a single one for all items?`,
-    answers: [ANSWERS[0], ANSWERS[1], right(ANSWERS[2])],
+    answers: [ANSWERS[0], ANSWERS[1], markedRight(ANSWERS[2])],
   }),
-  reservedRoles: 2,
+  // There is no result if one of the two shops leaves.
+  specialRoleCount: 2,
   secrets: (group, random) => {
     const order = shuffled(FALLACIES, random);
-    return group.map((_id, place) => ({ order: place < 2 ? order : [] }));
+    return group.map((_id, index) => ({ order: index < 2 ? order : [] }));
   },
   links: (players) => {
     const [shop, secondShop] = players;
     const fallacy = shop.secret.order[secondShop.reported.finishedRoundCount ?? 0];
     // The other four faults are in the items that the first shop sends.
-    const rules = {
+    const linkFaults = {
       reliable: { loss: 0.2 },
       latency: { latencyMs: 25 },
       bandwidth: { bytesPerSecond: 15_000, burstBytes: 500 },
       topology: { blackhole: true },
     } as const;
-    const rule = rules[fallacy as keyof typeof rules];
-    return rule ? customers(players).flatMap(({ id }) => between(shop.id, id, rule)) : [];
+    const rule = linkFaults[fallacy as keyof typeof linkFaults];
+    return rule ? customers(players).flatMap(({ id }) => linkRulesBetween(shop.id, id, rule)) : [];
   },
   choices: {
     begin: { label: (round) => `Begin round ${round + 1}` },
     guess: {
       label: (fallacy) => FALLACY_LABELS[fallacy],
-      simulatedChoice: (from, random) => anyOf(from, random),
+      simulatedChoice: (from, random) => pickRandom(from, random),
     },
   },
   script: () =>
     FALLACIES.map((_fallacy, round) => ({
       label: `Fault ${round + 1} of ${FALLACIES.length}: what is wrong?`,
-      // The links already have the fault of this round.
-      does: (room, [, secondShop]) => room.choose(secondShop.id, 'begin', round),
+      // The teacher's page makes this choice for the second shop. By then, `links` has switched to this round's fault.
+      onStart: (orders, [, secondShop]) => orders.choose(secondShop.id, 'begin', round),
       until: (players) => haveGuessed(players, round + 1) && (players[1].reported.finishedRoundCount ?? 0) > round,
     })),
+  // The number that the projector shows while the class plays, and its label.
   live: (players) => [totalReported(players, 'rightGuessCount'), 'fallacies named'],
   role: (self, _settings, nameOf) => {
-    const { place, reported } = self;
-    if (place < 2) return { title: 'A shop', text: `You have a list of ${ITEM_COUNT} items.` };
+    const { indexInGroup, reported } = self;
+    if (indexInGroup < 2) return { title: 'A shop', text: `You have a list of ${ITEM_COUNT} items.` };
     const lastFaultText =
       reported.lastFallacy !== undefined && `Last time: ${FALLACY_LABELS[reported.lastFallacy].toLowerCase()}.`;
-    const moral = reported.lastFallacy === 'secure' && END_TO_END;
+    const moral = reported.lastFallacy === 'secure' && END_TO_END_TEXT;
     const fetchingText = (reported.guessCount ?? 0) < FALLACIES.length && 'You are fetching the list.';
     if (reported.currentGuess)
       return {
@@ -114,7 +123,7 @@ export default {
         : joinSentences([lastFaultText, moral, fetchingText]),
     };
   },
-  hasResult: (players) => customers(players).some(({ reported }) => reported.guessCount),
+  hasEarlyResult: (players) => customers(players).some(({ reported }) => reported.guessCount),
   result: ([players]) => {
     const [oneByOneSeconds, singleSeconds] = [
       meanSecondsOf(players, 'highLatencySeconds'),
@@ -126,12 +135,13 @@ export default {
     const faultCount = Math.max(...customers(players).map(({ reported }) => reported.guessCount ?? 0));
     return `The best of you spotted ${bestScore} of ${faultsText(faultCount)}.`;
   },
+  // Which of the question's answers came true.
   outcome: ([players]) => {
     const slowdown = meanSecondsOf(players, 'highLatencySeconds') / meanSecondsOf(players, 'singleCallSeconds');
     return ANSWERS[slowdown < 1.5 ? 0 : slowdown < 3 ? 1 : 2];
   },
   story,
-  leavesOut: () => 'The times are averages of all customers.',
+  pictureFootnote: () => 'The times are averages of all customers.',
   labels,
   concept,
   personalResult: ({ reported: { rightGuessCount = 0, guessCount } }) =>
@@ -141,7 +151,9 @@ export default {
       label: 'Faults spotted',
       theory: () => 1 / FALLACIES.length,
       share: (players) =>
-        customers(players).flatMap(({ reported }) => outOf(reported.rightGuessCount ?? 0, reported.guessCount ?? 0)),
+        customers(players).flatMap(({ reported }) =>
+          trueOutOf(reported.rightGuessCount ?? 0, reported.guessCount ?? 0),
+        ),
     },
     latency: {
       label: `Seconds for ${ITEM_COUNT} requests, if each takes time`,

@@ -1,5 +1,5 @@
 import type { Milliseconds } from '../../../node/vocabulary.ts';
-import { anyOf, type LabHost, type LabProtocol, type Player } from '../../../lesson/lab-kit/lab.ts';
+import { pickRandom, type LabHost, type LabProtocol, type Player } from '../../../lesson/lab-kit/lab.ts';
 import {
   FALLACIES,
   messages,
@@ -22,16 +22,21 @@ const GUESS_WITHIN_MS: Milliseconds = 25_000;
 /**
  * A lab on the eight fallacies of distributed computing. The first two nodes are shops, and the others are customers.
  * In each of eight rounds, customers fetch the same list, one item at a time, and their students guess what was wrong.
+ * A round has three messages: `go` starts it and is answered with the guess, `get` fetches items, and `was` reveals the
+ * fallacy.
  */
 export const shopping: LabProtocol<LabTypes> = {
   lane: 'datagram',
   messages,
   reports,
-  recovers: true,
+  resumesAfterRestart: true,
   create: (host) => (host.group.indexOf(host.self) < 2 ? shop(host) : customer(host)),
 };
 
-/** Only the first shop and its links have faults. The second one has the same list, and runs the rounds. */
+/**
+ * Only the first shop and its links have faults. The second one has the same list, and runs the rounds. `secret.order`
+ * has each round's fallacy, and only the shops know it.
+ */
 function shop(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, persisted, secret } = host;
   const customers = group.slice(2);
@@ -50,8 +55,8 @@ function shop(host: LabHost<LabTypes>): Player<LabTypes> {
       host.persist({ begunRound: round });
       host.after(PREPARE_MS, collectGuesses);
     };
-    // The lab's script makes the choice `begin` once for each round, so after a reload the shop mustn't wait for it
-    // again.
+    // The teacher's page starts each round by making the choice `begin`. It does that only once, so after a reload the
+    // shop mustn't wait for it again.
     if (persisted.begunRound === round) begin();
     else host.choose('begin', [round], begin);
   };
@@ -71,14 +76,14 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
   let round = -1;
   /** Replies to `go` that wait for this round's guess. There are two if the shop has restarted and asked again. */
   const pendingReplies: ((body: { guess: Fallacy }) => void)[] = [];
-  /** How long the latest list took. */
+  /** How long it took to fetch the latest list. */
   let seconds = 0;
-  /** Which shop to ask: 0 or 1, by its place in the group. */
+  /** Which shop to ask: 0 or 1, by its index in the group. */
   let shopIndex = 0;
 
   const fetchItems = (from: number, count: number, onEnd: (items: readonly ShopItem[]) => void): void => {
-    const askShop = (place: number) => {
-      const shop = group[place]!;
+    const askShop = (index: number) => {
+      const shop = group[index]!;
       return host.callWithRetry([shop], 'get', { round, from, count }, (answers) => {
         stopWaiting();
         const items = answers.get(shop)?.things;
@@ -116,6 +121,7 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
 
   return {
     go(_from, body, answer) {
+      // The shop has restarted and asks again, but this customer has already guessed.
       if (body.round === round && pendingReplies.length === 0) return answer({ guess: persisted.guess! });
       pendingReplies.push(answer);
       if (pendingReplies.length > 1) return;
@@ -132,7 +138,7 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
           },
           {
             withinMs: GUESS_WITHIN_MS,
-            otherwise: () => anyOf(FALLACIES, () => host.random()),
+            otherwise: () => pickRandom(FALLACIES, () => host.random()),
           },
         ),
       );

@@ -1,18 +1,15 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write the customer themselves. `bug` plants one mistake in `shopping.ts` by
- * replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write the customer themselves. */
 export default {
   // Customers don't save their guess, so no guess is ever right.
-  bug: {
+  plantedBug: {
     file: 'shopping.ts',
-    was: `host.persist({ guess });
+    original: `host.persist({ guess });
             host.report({ currentGuess: guess });`,
-    is: 'host.report({ currentGuess: guess });',
+    replacement: 'host.report({ currentGuess: guess });',
   },
-  empty: {
+  stubBodies: {
     'shopping.ts': {
       fetchItems: `
     // You need some items from the list: 'count' of them, beginning with number 'from'.

@@ -1,31 +1,39 @@
-import type { Concept, Group, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
-import { holdings, marked, plain, row, shownAt, withBar, wrong } from '../../../lesson/lab-kit/holdings.ts';
+import type { Concept, PlayerGroup, Story, StoryBuilder, ArrowLabels } from '../../../lesson/lab-kit/lab.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  plainEntry,
+  tableRow,
+  shownFromMoment,
+  withBar,
+  wrongEntry,
+} from '../../../lesson/lab-kit/table-diagram.ts';
 import { ITEM_COUNT, type LabTypes } from './fallacies.ts';
 
 /**
  * Explains on the projector why fetching a list item by item is slow. The first two players are shops, and the rest are
- * customers. A story is a timeline with up to three captioned `moments`. `holdings` makes a table, in which
- * `shownAt(n, …)` reveals a cell at moment n.
+ * customers. A story is a timeline with up to three `moments`, numbered from 0, each [node, time, caption].
  */
 
 /** The customers' mean time for the list, fetched item by item or in a single call. NaN if none has finished. */
-export const meanSecondsOf = (players: Group<LabTypes>, field: 'highLatencySeconds' | 'singleCallSeconds') => {
+export const meanSecondsOf = (players: PlayerGroup<LabTypes>, field: 'highLatencySeconds' | 'singleCallSeconds') => {
   const times = players.slice(2).flatMap(({ reported }) => reported[field] ?? []);
   return times.reduce((sum, seconds) => sum + seconds, 0) / times.length;
 };
 
-/** How many requests are drawn. After three, everyone knows how it goes on. */
+/** After three requests, everyone knows how it goes on. */
 const DRAWN_REQUEST_COUNT = 3;
 
-/** Shows a customer that only asks for the next item when the last one is there, in the round with high latency. */
+/** Shows a customer that only asks for the next item when the last one is there, while latency is high. */
 export const story: StoryBuilder<LabTypes> = (players, { messages, reports }): Story<LabTypes> | string => {
   const [shop, , ...customers] = players;
   const customer = customers.find(({ reported }) => reported.highLatencySeconds && reported.singleCallSeconds);
-  const latencyRoundEndAt =
+  const highLatencyEndAt =
     reports.find(({ id, reported }) => id === customer?.id && reported.lastFallacy === 'latency')?.at ?? -Infinity;
   const requests = messages.filter(
-    ({ type, from, sentAt }) => type === 'get' && from === customer?.id && sentAt < latencyRoundEndAt,
+    ({ type, from, sentAt }) => type === 'get' && from === customer?.id && sentAt < highLatencyEndAt,
   );
+  // The first few requests for the slow list, with their replies. A reply's `cause` is its request.
   const roundTrips = requests
     .slice(-ITEM_COUNT)
     .slice(0, DRAWN_REQUEST_COUNT)
@@ -42,24 +50,28 @@ export const story: StoryBuilder<LabTypes> = (players, { messages, reports }): S
     meanSecondsOf(players, 'singleCallSeconds'),
   ];
   return {
-    who: [
+    shownNodes: [
       [id, 'a customer'],
       [shop.id, 'the shop'],
     ],
     messages: roundTrips.flatMap(({ get, reply }) => [get, reply]),
-    diagram: holdings({
+    // `withBar` takes an entry, its amount, and the amount that fills a whole bar.
+    diagram: tableDiagram({
       title: '',
       columns: ['Waits for a reply', 'Time in all'],
       rows: [
-        row(
+        tableRow(
           `${ITEM_COUNT} small requests`,
-          shownAt(0, plain(`${ITEM_COUNT} times`)),
-          shownAt(0, withBar(wrong(`${oneByOneSeconds.toFixed(1)} s`), oneByOneSeconds, oneByOneSeconds)),
+          shownFromMoment(0, plainEntry(`${ITEM_COUNT} times`)),
+          shownFromMoment(0, withBar(wrongEntry(`${oneByOneSeconds.toFixed(1)} s`), oneByOneSeconds, oneByOneSeconds)),
         ),
-        row(
+        tableRow(
           'One large request',
-          shownAt(1, plain('once')),
-          shownAt(1, withBar(marked(`${singleSeconds.toFixed(1)} s`), singleSeconds, oneByOneSeconds)),
+          shownFromMoment(1, plainEntry('once')),
+          shownFromMoment(
+            1,
+            withBar(highlightedEntry(`${singleSeconds.toFixed(1)} s`), singleSeconds, oneByOneSeconds),
+          ),
         ),
       ],
       verdict: 'Every request has to travel to the shop and back, however little it asks for. These waits add up.',
@@ -77,12 +89,12 @@ export const story: StoryBuilder<LabTypes> = (players, { messages, reports }): S
 
 export const concept = (): Concept => ({
   name: 'latency',
-  more: 'it’s the time that a message takes to arrive, however small it is',
-  read: 'Fallacies of distributed computing',
+  definition: 'it’s the time that a message takes to arrive, however small it is',
+  linkTitle: 'Fallacies of distributed computing',
   href: 'https://en.wikipedia.org/wiki/Fallacies_of_distributed_computing',
 });
 
-export const labels: Labels<LabTypes> = {
+export const labels: ArrowLabels<LabTypes> = {
   get: ({ from, count }) => (count === 1 ? `item ${from}?` : 'all items?'),
   'get-answer': 'here it is',
 };

@@ -13,6 +13,7 @@ export default {
   hint: 'Euros are missed if they have left the other node before it’s counted, and reach the inspector after it has counted itself. Make that stretch of time long.',
   explanation:
     'Euros on their way are in nobody’s pocket. One late message also holds up all that follow it on the same link.',
+  // How the inspector counts.
   settings: { count: 'all at once' },
   nodeCount: 2,
   seed: 23,

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import {
-  anyOf,
-  messagesOf,
+  pickRandom,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -10,15 +10,15 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-const messages = messagesOf({
+const messages = defineMessages({
   /** A payment. `isCounted` says whether its sender has recorded its cash. It's only there to report double counts. */
-  euro: [{ isCounted: v.boolean() }],
+  euro: { body: { isCounted: v.boolean() } },
   /** From the inspector: record your cash now. */
-  count: [{}, {}],
+  count: { body: {}, answer: {} },
   /** Chandy and Lamport's marker: its sender has recorded its cash. */
-  mark: [{}, {}],
+  mark: { body: {}, answer: {} },
   /** To the inspector: a node's recorded cash, plus the euros that were in flight to it. */
-  sum: [{ euros: v.number() }, {}],
+  sum: { body: { euros: v.number() }, answer: {} },
 });
 
 /** Whom a student's node pays: anyone, or only the first or the second half of the group. */
@@ -42,6 +42,7 @@ const reports = {
 export type LabTypes = {
   /** How the inspector counts. */
   settings: { count: 'one by one' | 'all at once' | 'with marks' };
+  // The students' buttons: whom to pay, and the inspector's to start counting.
   choices: { pays: PayeeChoice; count: true };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -82,7 +83,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   let [sumCount, total] = [0, 0];
 
   const pay = (): void => {
-    const payee = anyOf(payees, () => host.random());
+    const payee = pickRandom(payees, () => host.random());
     if (cash > 0 && payee) {
       cash -= 1;
       host.send(payee, 'euro', { isCounted: recordedCash !== null });
@@ -123,7 +124,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
 
   const inspect = (): void => {
     recordState();
-    // Marks reach everyone by themselves.
+    // The marks that `recordState` has sent make all others record their cash, so nobody has to be asked.
     if (settings.count === 'with marks') return;
     const gapMs = settings.count === 'one by one' ? ONE_BY_ONE_MS / others.length : 0;
     for (const [i, id] of others.entries())

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write the Chandy–Lamport snapshot themselves. `bug` plants one mistake in
- * `snapshot.ts` by replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write the Chandy–Lamport snapshot themselves. */
 export default {
-  // Marks leave a second late, so euros that were paid after the count still come ahead of them.
-  bug: {
+  // The markers leave a second late, so euros that a node pays after it has been counted arrive ahead of them.
+  plantedBug: {
     file: 'snapshot.ts',
-    was: "host.callWithRetry(others, 'mark', {}, sendSum);",
-    is: "host.after(1_000, () => host.callWithRetry(others, 'mark', {}, sendSum));",
+    original: "host.callWithRetry(others, 'mark', {}, sendSum);",
+    replacement: "host.after(1_000, () => host.callWithRetry(others, 'mark', {}, sendSum));",
   },
-  empty: {
+  stubBodies: {
     'snapshot.ts': {
       euro: `
       // Somebody paid you a euro. Until you're counted, it's simply yours.

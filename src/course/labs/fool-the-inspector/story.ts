@@ -1,57 +1,62 @@
 import type { NodeId } from '../../../node/vocabulary.ts';
 import {
   type Concept,
-  type Group,
+  type PlayerGroup,
   type Story,
   type StoryBuilder,
-  type Labels,
+  type ArrowLabels,
   type Message,
   type Report,
-  isComplete,
+  hasAllMembers,
 } from '../../../lesson/lab-kit/lab.ts';
-import { holdings, marked, plain, row, shownAt, wrong } from '../../../lesson/lab-kit/holdings.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  plainEntry,
+  tableRow,
+  shownFromMoment,
+  wrongEntry,
+} from '../../../lesson/lab-kit/table-diagram.ts';
 import { type LabTypes, INITIAL_CASH } from './snapshot.ts';
 
 /**
  * Explains on the projector why an inspector's sum of moving money was wrong, or right with marks (the markers of
- * Chandy and Lamport). The first player is the inspector. A story is a timeline with up to three captioned `moments`.
- * Its `cut` is a line through the times at which the nodes were counted. `holdings` makes a table, in which
- * `shownAt(n, …)` reveals a cell at moment n.
+ * Chandy and Lamport). The first player is the inspector. A story is a timeline with up to three `moments`, numbered
+ * from 0, each [node, time, caption]. Its `cut` is a line through the times at which the nodes were counted.
  */
 
-export const sumOfField = (players: Group<LabTypes>, field: 'doubleCountedEuros' | 'inFlightEuros') =>
+export const sumOfField = (players: PlayerGroup<LabTypes>, field: 'doubleCountedEuros' | 'inFlightEuros') =>
   players.reduce((sum, { reported }) => sum + (reported[field] ?? 0), 0);
 
-export const trueTotalOf = (players: Group<LabTypes>) => INITIAL_CASH * players[0].group.length;
-export const countedTotalOf = ([inspector]: Group<LabTypes>) => inspector.reported.total ?? 0;
-/**
- * At least the inspector's surplus, because students' own protocols may not report every euro that is counted twice.
- */
-export const eurosCountedTwice = (players: Group<LabTypes>) =>
+export const trueTotalOf = (players: PlayerGroup<LabTypes>) => INITIAL_CASH * players[0].group.length;
+export const countedTotalOf = ([inspector]: PlayerGroup<LabTypes>) => inspector.reported.total ?? 0;
+/** At least the surplus in the inspector's total, because a student's protocol may not report every such euro. */
+export const eurosCountedTwice = (players: PlayerGroup<LabTypes>) =>
   Math.max(sumOfField(players, 'doubleCountedEuros'), countedTotalOf(players) - trueTotalOf(players));
-export const eurosMissed = (players: Group<LabTypes>) =>
+export const eurosMissed = (players: PlayerGroup<LabTypes>) =>
   trueTotalOf(players) + eurosCountedTwice(players) - countedTotalOf(players);
 
 const CUT_LABEL = 'when each was counted';
 
-const shows: NonNullable<Story<LabTypes>['shows']> = (_id, { recordedCash }) =>
+const stateLabel: NonNullable<Story<LabTypes>['stateLabel']> = (_id, { recordedCash }) =>
   recordedCash === undefined ? null : 'count is done';
 
 /** Shows a euro that was counted twice and one that was missed, or else the one kind that there was. */
-export const story: StoryBuilder<LabTypes> = (players, past, { count }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (players, history, { count }): Story<LabTypes> | string => {
   const [{ id: inspector, group, reported }] = players;
-  const { messages, reports, nameOf } = past;
+  const { messages, reports, nameOf } = history;
   const countReportOf = (id: NodeId) =>
     reports.find((each) => each.id === id && each.reported.recordedCash !== undefined);
   // The euros that crossed the cut, in either direction.
   const crossings = messages.flatMap((euro) => {
     const { type, from, to, sentAt, arrivesAt } = euro;
     if (type !== 'euro' || arrivesAt === null) return [];
+    // `payer.at` and `payee.at` are the times at which the two were counted.
     const [payer, payee] = [countReportOf(from), countReportOf(to)];
     if (!payer || !payee) return [];
     const isCountedTwice = payer.at < sentAt && arrivesAt < payee.at;
     const isMissed = sentAt < payer.at && payee.at < arrivesAt;
-    // The lower this is, the clearer the picture: the two counts are close, and the euro travels midway between them.
+    // The lower this is, the clearer the timeline: the two counts are close, and the euro travels midway between them.
     const spreadMs = Math.abs(payer.at - payee.at) + Math.abs(payer.at + payee.at - sentAt - arrivesAt);
     return isCountedTwice || isMissed ? [{ euro, arrivesAt, payer, payee, isCountedTwice, spreadMs }] : [];
   });
@@ -104,18 +109,19 @@ export const story: StoryBuilder<LabTypes> = (players, past, { count }): Story<L
         ];
   };
   return {
-    who: [from, to].map((id) => (id === inspector ? [id, 'the inspector'] : id)),
+    shownNodes: [from, to].map((id) => (id === inspector ? [id, 'the inspector'] : id)),
     messages: mark ? [euro, mark] : [euro],
+    // The euro is drawn bold and, without marks, as the message that did the harm.
     keyMessages: [euro],
     wrongMessages: hasMarks ? [] : [euro],
     cut: {
-      says: CUT_LABEL,
+      label: CUT_LABEL,
       at: [
         [from, payer.at],
         [to, payee.at],
       ],
     },
-    shows,
+    stateLabel,
     moments: moments(),
   };
 };
@@ -130,7 +136,7 @@ interface Crossing {
 
 /** Two euros that were paid between two counts: one is in the sum twice, and the other not at all. */
 function missAndDoubleStory(
-  players: Group<LabTypes>,
+  players: PlayerGroup<LabTypes>,
   crossings: readonly Crossing[],
   nameOf: (id: NodeId) => string,
 ): Story<LabTypes> | null {
@@ -148,29 +154,29 @@ function missAndDoubleStory(
   const marginMs = (to - from) / 5;
   const rows = examples.map(({ euro, isCountedTwice }, moment) => {
     const [payer, payee] = [nameOf(euro.from), nameOf(euro.to)];
-    const countedCell = (name: string) => plain(`${name} is counted ${isCountedTwice ? 'with' : 'without'} it`);
+    const countedCell = (name: string) => plainEntry(`${name} is counted ${isCountedTwice ? 'with' : 'without'} it`);
     const cells = [
       countedCell(isCountedTwice ? payer : payee),
-      marked(`${payer} pays it to ${payee}`),
+      highlightedEntry(`${payer} pays it to ${payee}`),
       countedCell(isCountedTwice ? payee : payer),
-      wrong(isCountedTwice ? 'counted twice' : 'missed'),
+      wrongEntry(isCountedTwice ? 'counted twice' : 'missed'),
     ];
-    return row(moment === 0 ? 'One euro' : 'Another', ...cells.map((cell) => shownAt(moment, cell)));
+    return tableRow(moment === 0 ? 'One euro' : 'Another', ...cells.map((cell) => shownFromMoment(moment, cell)));
   });
   const sumText = ` In all, €${trueTotalOf(players)} − €${eurosMissed(players)} missed + €${eurosCountedTwice(players)} counted twice = €${countedTotalOf(players)}.`;
   return {
-    who: countReports.map(({ id }) => (id === players[0].id ? [id, 'the inspector'] : id)),
+    shownNodes: countReports.map(({ id }) => (id === players[0].id ? [id, 'the inspector'] : id)),
     messages: examples.map(({ euro }) => euro),
     wrongMessages: examples.map(({ euro }) => euro),
-    cut: { says: CUT_LABEL, at: countReports.map(({ id, at }) => [id, at]) },
-    span: { from: from - marginMs, to: to + marginMs },
-    diagram: holdings({
+    cut: { label: CUT_LABEL, at: countReports.map(({ id, at }) => [id, at]) },
+    timeRange: { from: from - marginMs, to: to + marginMs },
+    diagram: tableDiagram({
       title: '',
       columns: ['First', 'Then', 'Later', 'So it’s'],
       rows,
-      verdict: `Money moved while the inspector counted.${isComplete(players) ? sumText : ''}`,
+      verdict: `Money moved while the inspector counted.${hasAllMembers(players) ? sumText : ''}`,
     }),
-    shows,
+    stateLabel,
     moments: examples.map(({ euro, isCountedTwice }) => {
       const [payer, payee] = [nameOf(euro.from), nameOf(euro.to)];
       return [
@@ -185,7 +191,7 @@ function missAndDoubleStory(
 }
 
 const FURTHER_READING = {
-  read: 'Chandy and Lamport, Distributed Snapshots, 1985',
+  linkTitle: 'Chandy and Lamport, Distributed Snapshots, 1985',
   href: 'https://lamport.azurewebsites.net/pubs/chandy.pdf',
 };
 
@@ -194,8 +200,8 @@ export const concept = ({ count }: LabTypes['settings']): Concept =>
     ? { name: 'a consistent snapshot', ...FURTHER_READING }
     : {
         name: 'an inconsistent cut',
-        more: 'the answers don’t fit together, so their sum describes a state that never existed',
+        definition: 'the answers don’t fit together, so their sum describes a state that never existed',
         ...FURTHER_READING,
       };
 
-export const labels: Labels<LabTypes> = { euro: '€1', count: 'how much?', sum: ({ euros }) => `I have €${euros}` };
+export const labels: ArrowLabels<LabTypes> = { euro: '€1', count: 'how much?', sum: ({ euros }) => `I have €${euros}` };

@@ -25,7 +25,6 @@ export abstract class LearningDetector {
   /** Whether a silence is so long that the other node has probably crashed. */
   abstract isTooLong(silenceMs: Milliseconds): boolean;
 
-  /** Records a heartbeat that has just arrived. */
   beat(now: Milliseconds): void {
     const gapMs = now - (this.lastBeatAt ?? now);
     // Don't learn from an outage. If it counted as normal, the next one would go unnoticed.
@@ -75,13 +74,16 @@ export class AdaptiveDetector extends LearningDetector {
   }
 }
 
-/** Going by the gaps so far, a living node is only this silent once in 10⁸ gaps. Akka uses 8, too. */
+/** A phi of 8 means that, going by the gaps so far, only one gap in 10⁸ is this long. It's Akka's default, too. */
 export const PHI_THRESHOLD = 8;
 
 /** Three heartbeats in a row may get lost by bad luck, or be late because the other page is busy. */
 const ACCEPTABLE_PAUSE_BEATS = 3;
 
-/** On a calm link, all gaps are alike. Without this, even a tiny delay would seem impossible. */
+/**
+ * On a calm link, all gaps are alike. Without a lower limit on their standard deviation, even a tiny delay would seem
+ * impossible.
+ */
 const MIN_DEVIATION_BEATS = 0.25;
 
 /**
@@ -111,8 +113,8 @@ export class PhiDetector extends LearningDetector {
 const MAX_EXPONENT = 40;
 
 /**
- * Approximates the normal distribution by a logistic one, like Akka: `-log10(e / (1 + e))` with `e =
- * exp(-x)`. That's log10(1 + exp(x)), written so that it stays finite in long silences.
+ * Approximates the normal distribution by a logistic one, like Akka: phi is `-log10(e / (1 + e))` with `e = exp(-x)`.
+ * That's `log10(1 + exp(x))`, written so that it stays finite in long silences.
  */
 export function phiOf(silenceMs: Milliseconds, meanMs: Milliseconds, deviationMs: Milliseconds): number {
   const y = (silenceMs - meanMs) / deviationMs;

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { shuffled } from '../../../node/runtime/shuffled.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import {
-  messagesOf,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -11,7 +11,8 @@ import {
 } from '../../../lesson/lab-kit/lab.ts';
 import { AdaptiveDetector, PhiDetector } from './detectors.ts';
 
-const messages = messagesOf({ ready: [{}, {}], beat: [{}] });
+// The sender only starts to `beat` when all watchers have answered `ready`.
+const messages = defineMessages({ ready: { body: {}, answer: {} }, beat: { body: {} } });
 
 /**
  * The sender reports that its pauses are over. A watcher reports its detector (such as '2 s' for a fixed timeout, or
@@ -53,14 +54,14 @@ const CHECK_EVERY_MS = 40;
 export const LEARNING_WATCHER_COUNT = 2;
 
 /**
- * Failure detection with timeouts. The first node sends heartbeats, pauses a few times, and is crashed by the lab's
- * script. The others are watchers, and report when they think that it has crashed.
+ * Failure detection with timeouts. The first node sends heartbeats, pauses a few times, and is then crashed by
+ * `lab.ts`. The others are watchers, and report when they think that it has crashed.
  */
 export const heartbeats: LabProtocol<LabTypes> = {
   lane: 'datagram',
   messages,
   reports,
-  recovers: true,
+  resumesAfterRestart: true,
   create: (host) => (host.self === host.group[0] ? sender(host) : watcher(host)),
 };
 
@@ -91,13 +92,13 @@ function sender(host: LabHost<LabTypes>): Player<LabTypes> {
 
 function watcher(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, self } = host;
-  const place = group.indexOf(self);
+  const indexInGroup = group.indexOf(self);
   let lastBeatAt: Milliseconds | null = null;
   let suspects = false;
   let falseAlarmCount = 0;
 
   /** The first two watchers learn their timeouts. For the others, this is undefined. */
-  const learningDetector = [new AdaptiveDetector(HEARTBEAT_MS), new PhiDetector(HEARTBEAT_MS)][place - 1];
+  const learningDetector = [new AdaptiveDetector(HEARTBEAT_MS), new PhiDetector(HEARTBEAT_MS)][indexInGroup - 1];
 
   const keepChecking = (isSilent: (now: Milliseconds) => boolean): void => {
     if (!suspects && lastBeatAt !== null && isSilent(host.monotonic())) {

@@ -1,14 +1,14 @@
 import {
   meanOf,
-  anyOf,
-  between,
-  oneOf,
-  right,
-  type Group,
+  pickRandom,
+  linkRulesBetween,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
   type Lab,
   type PlayerView,
 } from '../../../lesson/lab-kit/lab.ts';
-import { haveReported } from '../../../lesson/lab-kit/live.ts';
+import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import {
   HEARTBEAT_MS,
   heartbeats,
@@ -22,26 +22,25 @@ import { concept, detectionSeconds, QUICK_SECONDS, story, timeoutTextOf, labels,
 /**
  * Describes the lab ‘How long do you wait?’, on timeouts in failure detection (`heartbeats.ts`).
  *
- * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. `at`
- * says when it reported each. Place 0 sends heartbeats, and the rest are watchers. The first watchers learn their
- * timeouts, and students choose those of the others.
+ * Player 0 sends heartbeats, and the rest are watchers. The first watchers learn their timeouts, and students choose
+ * those of the others. A watcher's `detectorName` is undefined until it has a timeout.
  */
 
 /** How long the sender is down: longer than any timeout. */
 const DOWN_MS = 8_000;
 
-/** A heartbeat's mean latency over a congested link. It varies by as much. */
+/** A heartbeat's mean latency over a congested link. Its jitter is just as large. */
 const CONGESTED_LATENCY_MS = 300;
 
-const watchers = ([, ...others]: Group<LabTypes>) => others;
+const watchers = ([, ...others]: PlayerGroup<LabTypes>) => others;
 /** The watchers whose timeout was chosen, not learnt. */
-const fixedTimeoutWatchers = (players: Group<LabTypes>) =>
+const fixedTimeoutWatchers = (players: PlayerGroup<LabTypes>) =>
   watchers(players).filter(
-    ({ place, reported }) => place > LEARNING_WATCHER_COUNT && reported.detectorName !== undefined,
+    ({ indexInGroup, reported }) => indexInGroup > LEARNING_WATCHER_COUNT && reported.detectorName !== undefined,
   );
 
-/** For each of these watchers that has detected the crash: after how many seconds. */
-const detectionTimes = (players: Group<LabTypes>, subset: readonly PlayerView<LabTypes>[] = watchers(players)) =>
+/** How many seconds each watcher in `subset` took to detect the crash. Those that haven't yet are left out. */
+const detectionTimes = (players: PlayerGroup<LabTypes>, subset: readonly PlayerView<LabTypes>[] = watchers(players)) =>
   subset.flatMap((self) => detectionSeconds(players[0], self) ?? []);
 
 const falseAlarmsOf = ({ reported: { falseAlarmCount = 0 } }: PlayerView<LabTypes>) => falseAlarmCount;
@@ -50,7 +49,7 @@ const falseAlarmsText = (count: number) => `${count} false ${count === 1 ? 'alar
 const NONE_ANSWER = 'None of them';
 
 /** A watcher whose chosen timeout detected the crash quickly, without a false alarm. */
-const quickAndRightWatcher = (players: Group<LabTypes>) =>
+const quickAndRightWatcher = (players: PlayerGroup<LabTypes>) =>
   fixedTimeoutWatchers(players).find(
     (self) => falseAlarmsOf(self) === 0 && (detectionSeconds(players[0], self) ?? Infinity) <= QUICK_SECONDS,
   );
@@ -59,23 +58,23 @@ export default {
   name: 'how-long',
   title: 'How long do you wait?',
   protocol: heartbeats,
-  settings: { link: oneOf('Link', ['calm', 'congested'], 'calm') },
+  settings: { link: settingWithDefault('Link', ['calm', 'congested'], 'calm') },
   variants: { 'Over a congested link': { link: 'congested' } },
   question: ({ link }) => ({
     setup: `A node sends ${1_000 / HEARTBEAT_MS} heartbeats (‘I’m alive’) a second. ${link === 'calm' ? '' : `Each takes up to ${(2 * CONGESTED_LATENCY_MS) / 1_000} seconds to arrive. `}Sometimes the node stalls for up to ${Math.max(...PAUSES_MS) / 1_000} seconds. Finally, it crashes. After a silence as long as your timeout, you declare it dead.`,
     question: 'Which timeout detects the crash within a second, without false alarms?',
-    answers: [...TIMEOUTS_MS.map((ms) => `${ms / 1_000} s`), right(NONE_ANSWER)],
+    answers: [...TIMEOUTS_MS.map((ms) => `${ms / 1_000} s`), markedRight(NONE_ANSWER)],
   }),
   links: ([sender, ...others], { link }) =>
     link === 'calm'
       ? []
       : others.flatMap(({ id }) =>
-          between(sender.id, id, { latencyMs: CONGESTED_LATENCY_MS, jitterMs: CONGESTED_LATENCY_MS }),
+          linkRulesBetween(sender.id, id, { latencyMs: CONGESTED_LATENCY_MS, jitterMs: CONGESTED_LATENCY_MS }),
         ),
   choices: {
     timeout: {
       label: (ms) => `Wait ${ms / 1_000} s`,
-      simulatedChoice: (from, random) => anyOf(from, random),
+      simulatedChoice: (options, random) => pickRandom(options, random),
     },
   },
   script: () => [
@@ -85,18 +84,20 @@ export default {
     },
     {
       label: 'The node crashes',
-      does: (room, [sender]) => room.crash(sender.id, DOWN_MS, { keepDisk: true }),
-      // An earlier reload of its page isn't this crash.
-      until: ([sender]) => sender.downAt !== null && sender.downAt >= (sender.at.hasFinishedPauses ?? 0),
+      onStart: (orders, [sender]) => orders.crash(sender.id, DOWN_MS, { keepDisk: true }),
+      // A reload of the sender's page also sets `downAt`, so only a time after the pauses counts.
+      until: ([sender]) => sender.downAt !== null && sender.downAt >= (sender.reportedAt.hasFinishedPauses ?? 0),
     },
     {
       label: 'Everyone notices, sooner or later',
       until: (players) => players[0].isUp || detectionTimes(players).length === watchers(players).length,
     },
   ],
-  live: (players) => [haveReported(players.slice(1), 'suspects'), 'suspect a crash'],
+  // The number that the projector shows during the round, and its label.
+  live: (players) => [reportedCountText(players.slice(1), 'suspects'), 'suspect a crash'],
   role: (self) => {
-    if (self.place === 0) return { title: 'The heartbeat sender', text: 'The others watch whether you are alive.' };
+    if (self.indexInGroup === 0)
+      return { title: 'The heartbeat sender', text: 'The others watch whether you are alive.' };
     const belief = `You ${self.reported.suspects ? 'have declared the sender dead' : 'think that the sender is alive'}`;
     return {
       title: 'A watcher',
@@ -107,18 +108,19 @@ export default {
     };
   },
   badge: ({ suspects }) => (suspects ? 'red' : null),
-  hasResult: (players) => detectionTimes(players).length > 0,
+  hasEarlyResult: (players) => detectionTimes(players).length > 0,
   result: ([players]) => {
     if (detectionTimes(players).length === 0) return 'Nobody detected the crash.';
     const best = quickAndRightWatcher(players);
     return best ? `This time, ${timeoutTextOf(best)} was quick and right.` : 'No timeout was both quick and right.';
   },
+  // Which of the question's answers came true.
   outcome: ([players]) => {
     const best = quickAndRightWatcher(players);
     return best ? timeoutTextOf(best) : NONE_ANSWER;
   },
   story,
-  leavesOut: ([players]) => {
+  pictureFootnote: ([players]) => {
     const unused = TIMEOUTS_MS.filter((ms) => watchersWith(players, ms).length === 0).map((ms) => `${ms / 1_000} s`);
     return unused.length > 0
       ? `Nobody chose ${unused.join(' or ')}, so the table shows what would have happened.`
@@ -127,7 +129,7 @@ export default {
   labels,
   concept,
   personalResult: (self, players) => {
-    if (self.place === 0) return 'You stalled a few times, and then you crashed.';
+    if (self.indexInGroup === 0) return 'You stalled a few times, and then you crashed.';
     const seconds = detectionSeconds(players[0], self);
     return seconds === null
       ? null
@@ -154,11 +156,11 @@ export default {
   },
   chart: {
     kind: 'dots',
-    x: 'false alarms',
-    y: 'seconds until the crash was detected',
-    of: (self, players) => {
-      const y = self.place === 0 ? null : detectionSeconds(players[0], self);
-      return y === null ? null : { x: falseAlarmsOf(self), y, says: timeoutTextOf(self) };
+    xLabel: 'false alarms',
+    yLabel: 'seconds until the crash was detected',
+    dotOf: (self, players) => {
+      const y = self.indexInGroup === 0 ? null : detectionSeconds(players[0], self);
+      return y === null ? null : { x: falseAlarmsOf(self), y, category: timeoutTextOf(self) };
     },
   },
   explanation:

@@ -19,7 +19,7 @@ export default {
   // A watcher reports no count before its first false alarm.
   isSolved: ([[, watcher]]) => watcher.reported.falseAlarmCount === undefined,
   result: ([[, watcher]]) => `False alarms: ${watcher.reported.falseAlarmCount ?? 0}.`,
-  shows: (_id, { falseAlarmCount }) => (falseAlarmCount ? `false alarms: ${falseAlarmCount}` : null),
+  stateLabel: (_id, { falseAlarmCount }) => (falseAlarmCount ? `false alarms: ${falseAlarmCount}` : null),
   solution: [
     { message: 12, do: 'delay' },
     { message: 27, do: 'delay' },

@@ -1,18 +1,15 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write the failure detector themselves. `bug` plants one mistake in `heartbeats.ts`
- * by replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write the failure detector themselves. */
 export default {
   // After one false alarm, a watcher never trusts the sender again, so every heartbeat counts as a false alarm.
-  bug: {
+  plantedBug: {
     file: 'heartbeats.ts',
-    was: `suspects = false;
+    original: `suspects = false;
       host.report({ suspects, falseAlarmCount: ++falseAlarmCount });`,
-    is: 'host.report({ suspects, falseAlarmCount: ++falseAlarmCount });',
+    replacement: 'host.report({ suspects, falseAlarmCount: ++falseAlarmCount });',
   },
-  empty: {
+  stubBodies: {
     'heartbeats.ts': {
       watcher: `
   const watch = (timeoutMs: Milliseconds): void => {

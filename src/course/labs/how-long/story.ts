@@ -1,15 +1,27 @@
-import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
+import type {
+  Concept,
+  PlayerGroup,
+  PlayerView,
+  Story,
+  StoryBuilder,
+  ArrowLabels,
+} from '../../../lesson/lab-kit/lab.ts';
 import { ddiaChapter } from '../../../lesson/lab-kit/sources.ts';
-import { holdings, marked, row, shownAt, wrong } from '../../../lesson/lab-kit/holdings.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  tableRow,
+  shownFromMoment,
+  wrongEntry,
+} from '../../../lesson/lab-kit/table-diagram.ts';
 import type { Diagram } from '../../../room/activity/diagram.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import { type LabTypes, PAUSES_MS, TIMEOUTS_MS } from './heartbeats.ts';
 
 /**
  * Explains on the projector that short timeouts raise false alarms, and long ones are slow. The first player sends
- * heartbeats, and the others watch them. A player's `at` says when it reported each field, and `downAt` when it
- * crashed. A story is a timeline with up to three captioned `moments`. `holdings` makes a table, in which
- * `shownAt(n, …)` reveals a cell at moment n.
+ * heartbeats, and the others watch them. A player's `reportedAt` says when it reported each field, and `downAt` when it
+ * crashed. A story is a timeline with up to three `moments`, numbered from 0, each [node, time, caption].
  */
 
 /** Detecting a crash within this time would be quick. */
@@ -17,16 +29,17 @@ export const QUICK_SECONDS = 1;
 
 const LONGEST_PAUSE_MS = Math.max(...PAUSES_MS);
 
-export const watchersWith = (players: Group<LabTypes>, timeoutMs: Milliseconds) =>
+/** The watchers with this fixed timeout. They report it as their `detectorName`, such as '2 s'. */
+export const watchersWith = (players: PlayerGroup<LabTypes>, timeoutMs: Milliseconds) =>
   players.filter(({ reported }) => reported.detectorName === `${timeoutMs / 1_000} s`);
 
 /** Seconds from the crash until this node declared the sender dead; null while it has not noticed. */
 export const detectionSeconds = (
   sender: PlayerView<LabTypes>,
-  { reported, at }: PlayerView<LabTypes>,
+  { reported, reportedAt }: PlayerView<LabTypes>,
 ): number | null =>
-  reported.suspects && sender.downAt !== null && at.suspects! >= sender.downAt
-    ? (at.suspects! - sender.downAt) / 1_000
+  reported.suspects && sender.downAt !== null && reportedAt.suspects! >= sender.downAt
+    ? (reportedAt.suspects! - sender.downAt) / 1_000
     : null;
 
 const LEARNING_DETECTOR_LABELS: { readonly [detectorName: string]: string } = {
@@ -49,20 +62,22 @@ export const story: StoryBuilder<LabTypes> = (players, { messages, reports, name
 
   const senderName = nameOf(sender.id);
   const hastyReports = reports.filter(({ id, at }) => id === hasty.id && at < sender.downAt!);
+  // A false alarm lasts until the watcher's next report.
   const [longestAlarm] = hastyReports
     .flatMap(({ at, reported }, i) =>
       reported.suspects ? { at, durationMs: (hastyReports[i + 1]?.at ?? at) - at } : [],
     )
     .sort((a, b) => b.durationMs - a.durationMs);
   return {
-    who: [
+    shownNodes: [
       [hasty.id, `timeout: ${timeoutTextOf(hasty)}`],
       [sender.id, 'sends heartbeats'],
       [patient.id, `timeout: ${timeoutTextOf(patient)}`],
     ],
     messages: messages.filter(({ type }) => type === 'beat'),
-    shows: (id, { detectorName, suspects }) =>
+    stateLabel: (id, { detectorName, suspects }) =>
       id === sender.id || detectorName === undefined ? null : `${senderName} is ${suspects ? 'dead' : 'alive'}`,
+    // The crash is moment 1 if a false alarm comes before it, and otherwise moment 0.
     diagram: timeoutsDiagram(players, senderName, longestAlarm ? 1 : 0),
     moments: [
       ...(longestAlarm
@@ -76,7 +91,7 @@ export const story: StoryBuilder<LabTypes> = (players, { messages, reports, name
         : []),
       [
         patient.id,
-        patient.at.suspects!,
+        patient.reportedAt.suspects!,
         `${longestAlarm ? 'Then ' : ''}${senderName} really crashed. Long timeouts are slow to notice that.`,
       ],
     ],
@@ -84,20 +99,24 @@ export const story: StoryBuilder<LabTypes> = (players, { messages, reports, name
 };
 
 /** What each timeout makes of the longest pause, and of the crash. */
-function timeoutsDiagram(players: Group<LabTypes>, senderName: string, crashMoment: number): Diagram {
+function timeoutsDiagram(players: PlayerGroup<LabTypes>, senderName: string, crashMoment: number): Diagram {
   const rows = TIMEOUTS_MS.map((ms) => {
     const watchers = watchersWith(players, ms);
+    // If nobody had this timeout, the row shows what would have happened.
     const hasFalseAlarm =
       watchers.length > 0 ? watchers.some(({ reported }) => reported.falseAlarmCount) : ms < LONGEST_PAUSE_MS;
     const seconds = ms / 1_000;
     const noticedText = `noticed after ${seconds} s`;
-    return row(
+    return tableRow(
       `Timeout: ${seconds} s`,
-      shownAt(0, hasFalseAlarm ? wrong('false alarm') : marked('no false alarm')),
-      shownAt(crashMoment, seconds > QUICK_SECONDS ? wrong(`${noticedText}: too slow`) : marked(noticedText)),
+      shownFromMoment(0, hasFalseAlarm ? wrongEntry('false alarm') : highlightedEntry('no false alarm')),
+      shownFromMoment(
+        crashMoment,
+        seconds > QUICK_SECONDS ? wrongEntry(`${noticedText}: too slow`) : highlightedEntry(noticedText),
+      ),
     );
   });
-  return holdings({
+  return tableDiagram({
     title: '',
     columns: [`${senderName} stalls for ${LONGEST_PAUSE_MS / 1_000} s`, `${senderName} crashes`],
     rows,
@@ -107,10 +126,10 @@ function timeoutsDiagram(players: Group<LabTypes>, senderName: string, crashMome
 
 export const concept = (): Concept => ({
   name: 'a failure detector',
-  more: 'it guesses from silence that a node has crashed, so it can be wrong',
-  read: 'Failure detector',
+  definition: 'it guesses from silence that a node has crashed, so it can be wrong',
+  linkTitle: 'Failure detector',
   href: 'https://en.wikipedia.org/wiki/Failure_detector',
-  source: ddiaChapter(8),
+  citation: ddiaChapter(8),
 });
 
-export const labels: Labels<LabTypes> = { beat: 'heartbeat' };
+export const labels: ArrowLabels<LabTypes> = { beat: 'heartbeat' };

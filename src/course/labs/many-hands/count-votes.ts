@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { Cancel } from '../../../node/runtime/host.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import {
-  messagesOf,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -10,13 +10,14 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-const messages = messagesOf({
-  ready: [{}, {}],
-  count: [{ box: v.number() }, { votes: v.number() }],
+const messages = defineMessages({
+  // From the office, which starts its clock when all have answered.
+  ready: { body: {}, answer: {} },
+  count: { body: { box: v.number() }, answer: { votes: v.number() } },
   /** From the office: there's no box for you. */
-  done: [{}],
+  done: { body: {} },
   /** From an idle node: give me a box, even one that somebody else is counting. */
-  help: [{}],
+  help: { body: {} },
 });
 
 const reports = {
@@ -34,6 +35,7 @@ export type LabTypes = {
   settings: { gives: 'equal shares' | 'one at a time' | 'the last ones twice' };
   /** One node is a straggler, and no other node knows which. */
   secret: { isSlow: boolean };
+  // An idle node's student can press a button that sends `help`.
   choices: { help: boolean };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -52,8 +54,8 @@ const HELP_AFTER_MS = 17_000;
 
 /**
  * MapReduce (Dean and Ghemawat, 2004), for counting ballot boxes. The first node is the election office, which gives
- * out boxes. The others map each box to its votes, and the office reduces these to a sum. 'The last ones twice' is what
- * the paper calls backup tasks. Left out: nobody replaces the office if it crashes.
+ * out boxes. The others map each box to its votes, and the office reduces these to a sum. The setting 'the last ones
+ * twice' is what the paper calls backup tasks. Left out: nobody replaces the office if it crashes.
  */
 export const countVotes: LabProtocol<LabTypes> = {
   lane: 'stream',
@@ -91,6 +93,7 @@ function office(host: LabHost<LabTypes>): Player<LabTypes> {
     unassigned.delete(box);
     inProgress.add(box);
     host.callWithRetry([id], 'count', { box }, (answers) => {
+      // There is no answer if the node has left for good.
       const answer = answers.get(id);
       if (!answer) return takeBack(id, box);
       addVotes(box, answer.votes);

@@ -1,15 +1,18 @@
-import { isComplete, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import {
+  hasAllMembers,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+} from '../../../lesson/lab-kit/lab.ts';
 import { always, eventually } from '../../../lesson/lab-kit/property.ts';
 import { BOXES_PER_NODE, countVotes, SLOW_BOX_MS, VOTES_PER_BOX, type LabTypes } from './count-votes.ts';
 import { boxCountFor, totalBoxesOf, concept, totalSecondsOf, story, labels } from './story.ts';
 
 /**
  * Describes the lab ‘Many hands’, on stragglers in MapReduce (`count-votes.ts`). An office gives out boxes of votes, as
- * the setting `gives` says, and one of the nodes that count them is secretly slow.
- *
- * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. `at`
- * says when it reported each. Place 0 is the office. `box` is the box that a node is counting, or null if none is left
- * for it.
+ * the setting `gives` says, and one of the nodes that count them is secretly slow. Player 0 is the office. The others
+ * report the `box` that they're counting, or null if none is left for them.
  */
 
 type Settings = LabTypes['settings'];
@@ -17,7 +20,7 @@ type Settings = LabTypes['settings'];
 const SLOW_BOX_SECONDS = SLOW_BOX_MS / 1_000;
 
 /** How many whole seconds a class of this size takes, if a node counts a box in one second. */
-function secondsFor({ gives }: Settings, size: number): number {
+function expectedSeconds({ gives }: Settings, size: number): number {
   if (gives === 'equal shares' || size === 2) return BOXES_PER_NODE * SLOW_BOX_SECONDS;
   // The slow node has one box, and the others share the rest.
   const boxesPerFastNode = (boxCountFor(size) - 1) / (size - 2);
@@ -30,10 +33,9 @@ function secondsFor({ gives }: Settings, size: number): number {
 const MAX_SECONDS = { 'equal shares': 31, 'one at a time': 11, 'the last ones twice': 7 };
 
 /** Nobody has left or crashed, and there's somebody who isn't slow. */
-const isUndisturbed = (players: Group<LabTypes>) =>
-  isComplete(players) && players.length > 2 && players.every(({ downAt }) => downAt === null);
+const isUndisturbed = (players: PlayerGroup<LabTypes>) =>
+  hasAllMembers(players) && players.length > 2 && players.every(({ downAt }) => downAt === null);
 
-/** Each answer, and the most seconds for which it is right. */
 const MAX_SECONDS_BY_ANSWER = { 'Less than 6 s': 5, '6 to 9 s': 9, '10 to 20 s': 20, 'More than 20 s': Infinity };
 const answerFor = (seconds: number) =>
   Object.entries(MAX_SECONDS_BY_ANSWER).find(([, maxSeconds]) => seconds <= maxSeconds)![0];
@@ -52,7 +54,11 @@ export default {
   title: 'Many hands',
   protocol: countVotes,
   settings: {
-    gives: oneOf('How boxes are given out', ['equal shares', 'one at a time', 'the last ones twice'], 'equal shares'),
+    gives: settingWithDefault(
+      'How boxes are given out',
+      ['equal shares', 'one at a time', 'the last ones twice'],
+      'equal shares',
+    ),
   },
   variants: {
     'Take one box at a time': { gives: 'one at a time' },
@@ -62,26 +68,27 @@ export default {
     setup: `It takes you a second to count a box of votes. ${SETUPS[settings.gives]} One phone, nobody knows whose, is ten times as slow.`,
     question: `How long do the ${size - 1} of you need for all ${boxCountFor(size)} boxes?`,
     answers: Object.keys(MAX_SECONDS_BY_ANSWER).map((text) =>
-      text === answerFor(secondsFor(settings, size)) ? right(text) : text,
+      text === answerFor(expectedSeconds(settings, size)) ? markedRight(text) : text,
     ),
   }),
+  // One node is told that it's slow. It's never the office, at index 0.
   secrets: (group, random) => {
-    const slowPlace = 1 + Math.floor((group.length - 1) * random());
-    return group.map((_id, place) => ({ isSlow: place === slowPlace }));
+    const slowIndex = 1 + Math.floor((group.length - 1) * random());
+    return group.map((_id, index) => ({ isSlow: index === slowIndex }));
   },
-  reveals: ({ isSlow }) => (isSlow ? 'the slow phone' : null),
+  describeSecret: ({ isSlow }) => (isSlow ? 'the slow phone' : null),
   choices: { help: { label: () => 'Help with the last boxes' } },
   needsEverybody: true,
   script: () => [
     {
       label: 'Everyone counts votes',
       until: (players) => players[0].reported.countedBoxes === totalBoxesOf(players),
-      howFar: (players) => (players[0].reported.countedBoxes ?? 0) / totalBoxesOf(players),
+      progress: (players) => (players[0].reported.countedBoxes ?? 0) / totalBoxesOf(players),
     },
   ],
   live: ([office]) => [office.reported.countedBoxes ?? 0, 'boxes counted'],
-  role: ({ place, group, reported: { countedBoxes = 0, box } }) => {
-    if (place === 0)
+  role: ({ indexInGroup, group, reported: { countedBoxes = 0, box } }) => {
+    if (indexInGroup === 0)
       return {
         title: 'The office',
         text: `You hand out the boxes, and add up the votes. ${countedBoxes} of ${boxCountFor(group.length)} boxes are counted.`,
@@ -95,7 +102,7 @@ export default {
     return { title: 'A counter', text };
   },
   badge: ({ box, countedBoxes = 0 }) => (box === undefined ? null : `${countedBoxes}`),
-  hasResult: ([office]) => (office.reported.countedBoxes ?? 0) > 0,
+  hasEarlyResult: ([office]) => (office.reported.countedBoxes ?? 0) > 0,
   result: ([players]) => {
     const [seconds, counted, total] = [
       totalSecondsOf(players),
@@ -108,14 +115,15 @@ export default {
   },
   outcome: ([players]) => answerFor(players[0].reported.seconds ?? Infinity),
   story,
-  leavesOut: ([players]) =>
+  pictureFootnote: ([players]) =>
     `In all, ${players.length - 1} phones counted ${totalBoxesOf(players)} boxes in ${totalSecondsOf(players)} seconds.`,
   labels,
   concept,
-  personalResult: ({ place, secret, reported: { countedBoxes = 0, box }, at }, players) => {
-    if (place === 0) return null;
+  personalResult: ({ indexInGroup, secret, reported: { countedBoxes = 0, box }, reportedAt }, players) => {
+    if (indexInGroup === 0) return null;
     if (secret.isSlow) return `Your phone was the slow one. You counted ${boxesText(countedBoxes)}.`;
-    const waitedSeconds = box === null ? Math.round((players[0].at.countedBoxes! - at.box!) / 1_000) : 0;
+    const waitedSeconds =
+      box === null ? Math.round((players[0].reportedAt.countedBoxes! - reportedAt.box!) / 1_000) : 0;
     return `You counted ${boxesText(countedBoxes)}${waitedSeconds > 1 ? `, and then waited ${waitedSeconds} seconds` : ''}.`;
   },
   properties: ({ gives }) => [
@@ -135,15 +143,15 @@ export default {
   measures: {
     seconds: {
       label: 'Seconds until all votes were counted',
-      theory: secondsFor,
-      limits: () => ({ mayBeLower: true }),
-      covers: isUndisturbed,
+      theory: expectedSeconds,
+      studentCodeLimits: () => ({ mayBeBelowTheory: true }),
+      theoryApplies: isUndisturbed,
       mean: totalSecondsOf,
     },
     votes: {
       label: 'Votes for each box',
       theory: () => VOTES_PER_BOX,
-      limits: () => ({ minMean: VOTES_PER_BOX }),
+      studentCodeLimits: () => ({ minMean: VOTES_PER_BOX }),
       mean: ([{ reported }]) => reported.votes && reported.votes / reported.countedBoxes!,
     },
   },

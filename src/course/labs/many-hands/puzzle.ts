@@ -2,9 +2,8 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './count-votes.ts';
 
 /**
- * A puzzle on the straggler of `count-votes.ts`. The first player is the office, which gives out boxes, and a player's
- * `secret` says whether it's the slow one. The student plays the network, and tampers with a few messages of a small
- * simulated round. The seed fixes that round, and `solution` refers to its messages by number.
+ * A puzzle on the straggler of `count-votes.ts`, whose first player is the office. `solution` refers to the messages of
+ * the seed's round by their numbers, in the order of sending.
  */
 export default {
   goal: 'Make the slow phone count a second box.',

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write the election office themselves. `bug` plants one mistake in `count-votes.ts`
- * by replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write the election office, which hands out ballot boxes to count. */
 export default {
   // The office looks into the wrong list, so the votes of a box that two nodes have counted are added twice.
-  bug: {
+  plantedBug: {
     file: 'count-votes.ts',
-    was: 'if (finished.has(box)) return;',
-    is: 'if (unassigned.has(box)) return;',
+    original: 'if (finished.has(box)) return;',
+    replacement: 'if (unassigned.has(box)) return;',
   },
-  empty: {
+  stubBodies: {
     'count-votes.ts': {
       assignBox: `
     // This node has nothing to do. Give it a box from 'unassigned', and put the box into 'inProgress'.

@@ -1,20 +1,34 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
-import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
-import { holdings, marked, plain, row, shownAt, withBar, wrong } from '../../../lesson/lab-kit/holdings.ts';
+import type {
+  Concept,
+  PlayerGroup,
+  PlayerView,
+  Story,
+  StoryBuilder,
+  ArrowLabels,
+} from '../../../lesson/lab-kit/lab.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  plainEntry,
+  tableRow,
+  shownFromMoment,
+  withBar,
+  wrongEntry,
+} from '../../../lesson/lab-kit/table-diagram.ts';
 import { BOXES_PER_NODE, SLOW_BOX_MS, type LabTypes } from './count-votes.ts';
 
 /**
  * Explains on the projector how one slow node held up the counting of votes. The first player is the office, which
- * gives out boxes. The others report the `box` that they're counting, or null if none is left for them. A story is a
- * timeline with up to three captioned `moments`. `holdings` makes a table, in which `shownAt(n, …)` reveals a cell at
- * moment n.
+ * gives out boxes as the setting `gives` says. The others report the `box` that they're counting, or null if none is
+ * left for them. A story is a timeline with up to three `moments`, numbered from 0, each [node, time, caption].
  */
 
-export const boxCountFor = (size: number) => BOXES_PER_NODE * (size - 1);
-export const totalBoxesOf = ([office]: Group<LabTypes>) => boxCountFor(office.group.length);
+export const boxCountFor = (groupSize: number) => BOXES_PER_NODE * (groupSize - 1);
+export const totalBoxesOf = ([office]: PlayerGroup<LabTypes>) => boxCountFor(office.group.length);
 
 /** How long it took to count all boxes. Undefined until then, although the office already reports the time so far. */
-export const totalSecondsOf = (players: Group<LabTypes>) =>
+export const totalSecondsOf = (players: PlayerGroup<LabTypes>) =>
   players[0].reported.countedBoxes === totalBoxesOf(players) ? players[0].reported.seconds : undefined;
 
 const secondsText = (ms: Milliseconds) => {
@@ -39,17 +53,18 @@ export const story: StoryBuilder<LabTypes> = (
     return 'The slow phone left before you could see its effect. Play it again.';
 
   const slowName = nameOf(slowNode.id);
-  // The office asks again and again until a box is counted. Only the first time made a node begin.
+  // The office retries `count` until the box is counted. These are the requests that started the work: only they are
+  // the `cause` of a report.
   const assignments = reports.flatMap(({ cause }) => (cause?.type === 'count' ? cause : []));
-  const timelineWith = (fast: NodeId) => ({
-    who: [[office.id, 'the election office'] as const, fast, slowNode.id],
+  const timelineWith = (fastId: NodeId) => ({
+    shownNodes: [[office.id, 'the election office'] as const, fastId, slowNode.id],
     messages: messages.filter(
       (message) =>
         assignments.includes(message) ||
         assignments.some((request) => message.type === 'count-answer' && request === message.cause),
     ),
     keyMessages: messages.filter(({ from, type }) => from === slowNode.id && type === 'count-answer'),
-    shows: (_id: string, { box }: Partial<LabTypes['reported']>) =>
+    stateLabel: (_id: string, { box }: Partial<LabTypes['reported']>) =>
       box === undefined ? null : box === null ? 'no box left' : 'counting',
   });
 
@@ -65,19 +80,19 @@ export const story: StoryBuilder<LabTypes> = (
       at > backupStart.at,
   );
   if (gives === 'the last ones twice' && backupStart && backupEnd) {
-    const fast = nameOf(backupStart.id);
+    const fastName = nameOf(backupStart.id);
     return {
       ...timelineWith(backupStart.id),
       moments: [
         [
           backupStart.id,
           backupStart.at,
-          `All boxes were given out. So ${fast} got a copy of the box that ${slowName} was counting.`,
+          `All boxes were given out. So ${fastName} got a copy of the box that ${slowName} was counting.`,
         ],
         [
           backupStart.id,
           backupEnd.at,
-          `${fast} counted it in a second. ${slowName} would have needed ${secondsText(slowStart.at + SLOW_BOX_MS - backupEnd.at)} more.`,
+          `${fastName} counted it in a second. ${slowName} would have needed ${secondsText(slowStart.at + SLOW_BOX_MS - backupEnd.at)} more.`,
         ],
       ],
     };
@@ -87,29 +102,29 @@ export const story: StoryBuilder<LabTypes> = (
   const endOfWait = backupStart ?? finalReport;
   // The last fast node to run out of boxes, if it then waited for more than a second.
   const lastIdle = fastNodeReports.findLast(({ reported, at }) => reported.box === null && at < endOfWait.at - 1_000);
-  const firstSlowBox = slowNodeReports.find(({ reported }) => reported.countedBoxes === 1);
+  const firstSlowBoxDone = slowNodeReports.find(({ reported }) => reported.countedBoxes === 1);
   if (!lastIdle) return 'Nobody had to wait this time. Play it again.';
   const [fastSeconds, totalSeconds] = [Math.round((lastIdle.at - slowStart.at) / 1_000), totalSecondsOf(players)!];
-  const diagram = holdings({
+  const diagram = tableDiagram({
     title: '',
     columns: ['One box', `All ${BOXES_PER_NODE} boxes`],
     rows: [
-      row(
+      tableRow(
         'Each of the others',
-        shownAt(0, plain('1 s')),
-        shownAt(0, withBar(marked(`${fastSeconds} s`), fastSeconds, totalSeconds)),
+        shownFromMoment(0, plainEntry('1 s')),
+        shownFromMoment(0, withBar(highlightedEntry(`${fastSeconds} s`), fastSeconds, totalSeconds)),
       ),
-      row(
+      tableRow(
         slowName,
-        shownAt(1, wrong(`${SLOW_BOX_MS / 1_000} s`)),
-        shownAt(2, withBar(wrong(`${totalSeconds} s`), totalSeconds, totalSeconds)),
+        shownFromMoment(1, wrongEntry(`${SLOW_BOX_MS / 1_000} s`)),
+        shownFromMoment(2, withBar(wrongEntry(`${totalSeconds} s`), totalSeconds, totalSeconds)),
       ),
     ],
     verdict:
       'The count is only done when the last box is. With equal shares, the slowest phone decides how long it takes.',
   });
   return {
-    diagram: gives === 'equal shares' && firstSlowBox && !backupStart ? diagram : undefined,
+    diagram: gives === 'equal shares' && firstSlowBoxDone && !backupStart ? diagram : undefined,
     ...timelineWith(backupStart?.id ?? lastIdle.id),
     moments: [
       [
@@ -117,11 +132,11 @@ export const story: StoryBuilder<LabTypes> = (
         lastIdle.at,
         `${gives === 'equal shares' ? `You got ${BOXES_PER_NODE} boxes each. ` : ''}After ${secondsText(lastIdle.at - slowStart.at)}, all of you were done, except ${slowName}.`,
       ],
-      ...(gives === 'equal shares' && firstSlowBox
+      ...(gives === 'equal shares' && firstSlowBoxDone
         ? [
             [
               slowNode.id,
-              firstSlowBox.at,
+              firstSlowBoxDone.at,
               `${slowName}’s phone took ${secondsText(SLOW_BOX_MS)} for its first box, and had two more.`,
             ] as const,
           ]
@@ -135,19 +150,19 @@ export const story: StoryBuilder<LabTypes> = (
   };
 };
 
-const CONCEPTS: { readonly [gives in LabTypes['settings']['gives']]: Pick<Concept, 'name' | 'more'> } = {
-  'equal shares': { name: 'a straggler', more: 'it’s the one slow worker that everybody else has to wait for' },
+const CONCEPTS: { readonly [gives in LabTypes['settings']['gives']]: Pick<Concept, 'name' | 'definition'> } = {
+  'equal shares': { name: 'a straggler', definition: 'it’s the one slow worker that everybody else has to wait for' },
   'one at a time': { name: 'dynamic load balancing' },
   'the last ones twice': {
     name: 'speculative execution',
-    more: 'in MapReduce, the copies are called backup tasks',
+    definition: 'in MapReduce, the copies are called backup tasks',
   },
 };
 
 export const concept = ({ gives }: LabTypes['settings']): Concept => ({
   ...CONCEPTS[gives],
-  read: `Dean and Ghemawat, MapReduce, section ${gives === 'one at a time' ? '3.5' : '3.6'}, 2004`,
+  linkTitle: `Dean and Ghemawat, MapReduce, section ${gives === 'one at a time' ? '3.5' : '3.6'}, 2004`,
   href: 'https://research.google/pubs/mapreduce-simplified-data-processing-on-large-clusters/',
 });
 
-export const labels: Labels<LabTypes> = { count: ({ box }) => `box ${box + 1}`, 'count-answer': 'done' };
+export const labels: ArrowLabels<LabTypes> = { count: ({ box }) => `box ${box + 1}`, 'count-answer': 'done' };

@@ -1,5 +1,11 @@
-import { ALL_APART, boardScript, countText, whileWriting } from '../../../lesson/lab-kit/board-lab.ts';
-import { anyOf, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import { ALL_ISOLATED, boardScript, countText, faultsWhileWriting } from '../../../lesson/lab-kit/board-lab.ts';
+import {
+  pickRandom,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+} from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
 import { mending, pairOf, TYPO, type LabTypes } from './mending.ts';
@@ -9,43 +15,41 @@ import { concept, story, MENDED } from './story.ts';
  * Describes the lab ‘Mend the typo’ (`mending.ts`), on what CRDTs don't promise. Cut off from each other, students all
  * fix the same typo, or each add a pair of words to a list. A pair is torn if the merge interleaves other words.
  *
- * The lab is played on the board, the class's replicated document, and `focus` chooses which of the board's ways to
- * merge (engines) the result compares. A player's `place` is its index in the group, and `reported` has the latest
- * values that its node has reported.
+ * The lab is played on the board, the class's replicated document, and `boardFocus` chooses which of the board's ways
+ * to merge (engines) the result compares. Each engine gets a verdict, such as `kept` or `repeated`.
  */
 
-/** Answers that the class can choose: one for the typo, and three for whether pairs stay together. */
 const TOO_MANY_LS = 'Helllo, or worse';
 const PAIR_ANSWERS = { always: 'Yes, in every CRDT', depends: 'Only in some CRDTs', never: 'No, in none' };
 
 const isTypoTask = ({ task }: LabTypes['settings']) => task === 'mend a typo';
 const countOfLs = (text = '') => text.split('l').length - 1;
 
-/** Theory is about a class in which everybody made this many edits, and no others are on the board. */
-const haveAllMade = (players: Group<LabTypes>, edits: number) =>
-  players.every(({ reported }) => reported.ownEditCount === edits) &&
-  players[0].reported.editCount === edits * players.length;
+/** Theory assumes that each player has made this many edits, and that the board has no other edits. */
+const haveAllMadeEdits = (players: PlayerGroup<LabTypes>, editsEach: number) =>
+  players.every(({ reported }) => reported.ownEditCount === editsEach) &&
+  players[0].reported.editCount === editsEach * players.length;
 
 export default {
   name: 'mend-the-typo',
   title: 'Mend the typo',
   protocol: mending,
   uses: { board: true },
-  moreEngines: ['automerge'],
-  focus: (settings) => ({
-    rows: isTypoTask(settings)
+  extraMergeEngines: ['automerge'],
+  boardFocus: (settings) => ({
+    comparedEngines: isTypoTask(settings)
       ? [
           {
             engine: 'crdt',
             name: 'A CRDT, which merges every edit',
-            explains: {
+            verdictExplanations: {
               repeated: 'Each colour is somebody’s l. It keeps them all, and can’t know that you meant the same.',
             },
           },
           {
             engine: 'lww',
-            calls: { kept: 'Keeps one version' },
-            explains: { kept: 'Only the latest version stays, and everybody’s version was the same.' },
+            verdictLabels: { kept: 'Keeps one version' },
+            verdictExplanations: { kept: 'Only the latest version stays, and everybody’s version was the same.' },
           },
         ]
       : [
@@ -53,43 +57,47 @@ export default {
           {
             engine: 'crdt',
             name: 'Fugue, our CRDT',
-            explains: { kept: 'It ties a new item to the one that it was put in front of, so a pair stays together.' },
+            verdictExplanations: {
+              kept: 'It ties a new item to the one that it was put in front of, so a pair stays together.',
+            },
           },
         ],
-    openingEdits: 1,
+    // The edit that creates the text or the list, and isn't a student's.
+    setupEditCount: 1,
   }),
-  settings: { task: oneOf('What you all do', ['mend a typo', 'add to a list'], 'mend a typo') },
+  settings: { task: settingWithDefault('What you all do', ['mend a typo', 'add to a list'], 'mend a typo') },
   variants: { 'Everybody adds to the top of a list': { task: 'add to a list' } },
   question: (settings) =>
     isTypoTask(settings)
       ? {
           setup: `The board says ‘${TYPO}’. You’re all cut off from each other, and each of you adds the missing l. Then your boards merge as a CRDT: a data type that keeps every edit.`,
           question: 'What does the board say then?',
-          answers: [TYPO, MENDED, right(TOO_MANY_LS)],
+          answers: [TYPO, MENDED, markedRight(TOO_MANY_LS)],
         }
       : {
           setup:
             'You’re all cut off from each other. Each of you adds two words to the top of a list: first ‘apples’, say, and then ‘red’ above it. Then your lists merge as CRDTs: data types that keep every edit.',
           question: 'Do your two words still stand together?',
-          answers: [PAIR_ANSWERS.always, right(PAIR_ANSWERS.depends), PAIR_ANSWERS.never],
+          answers: [PAIR_ANSWERS.always, markedRight(PAIR_ANSWERS.depends), PAIR_ANSWERS.never],
         },
-  links: (players) => whileWriting(players, ALL_APART),
+  links: (players) => faultsWhileWriting(players, ALL_ISOLATED),
   choices: {
     mend: { label: () => 'Add the missing l', simulatedChoice: () => true },
-    word: { label: (word) => `Put ‘${word}’ on top`, simulatedChoice: anyOf },
+    word: { label: (word) => `Put ‘${word}’ on top`, simulatedChoice: pickRandom },
   },
   script: (settings) =>
     boardScript(
       `You can’t hear each other. ${isTypoTask(settings) ? 'Mend the typo' : 'Add your two words'}`,
       'You’re connected again, and the boards merge',
     ),
+  // The number that the projector shows during the round, and its label.
   live: (players) => [totalReported(players, 'ownEditCount'), 'edits made'],
-  role: ({ place, reported: { crdtText = TYPO, listTop = [] } }, settings) =>
+  role: ({ indexInGroup, reported: { crdtText = TYPO, listTop = [] } }, settings) =>
     isTypoTask(settings)
       ? { title: 'A proofreader', text: `Your board says ‘${crdtText}’.` }
       : {
           title: 'A shopper',
-          text: `You need ${pairOf(place).join(' ')}.\nThe top of your list:\n${listTop.join('\n')}`,
+          text: `You need ${pairOf(indexInGroup).join(' ')}.\nThe top of your list:\n${listTop.join('\n')}`,
         },
   result: ([[{ reported }]], settings) => {
     const { editCount = 0, crdtText = TYPO, pairCount = 0, tornInAutomerge = 0, tornInFugue = 0 } = reported;
@@ -99,6 +107,7 @@ export default {
     if (pairCount === 0) return 'Nobody added both words.';
     return `Automerge kept every word, but tore ${tornInAutomerge} of ${countText(pairCount, 'pair')} apart. Fugue tore ${tornInFugue || 'none'} apart.`;
   },
+  // Which of the question's answers came true.
   outcome: ([[{ reported }]], settings) => {
     const { crdtText = TYPO, tornInAutomerge = 0, tornInFugue = 0 } = reported;
     if (isTypoTask(settings)) return crdtText === TYPO || crdtText === MENDED ? crdtText : TOO_MANY_LS;
@@ -128,7 +137,7 @@ export default {
       label: 'How many l’s the CRDT has',
       // The typo has one l, and each player adds another.
       theory: (settings, size) => (isTypoTask(settings) ? 1 + size : null),
-      covers: (players) => haveAllMade(players, 1),
+      theoryApplies: (players) => haveAllMadeEdits(players, 1),
       mean: ([{ reported }], settings) => (isTypoTask(settings) ? countOfLs(reported.crdtText) : undefined),
     },
     right: {
@@ -139,13 +148,13 @@ export default {
     torn: {
       label: 'Pairs that Automerge tore apart',
       theory: (settings, size) => (isTypoTask(settings) ? null : size),
-      covers: (players) => haveAllMade(players, 2) && players.every(({ downAt }) => downAt === null),
+      theoryApplies: (players) => haveAllMadeEdits(players, 2) && players.every(({ downAt }) => downAt === null),
       mean: ([{ reported }]) => reported.tornInAutomerge,
     },
     tornInFugue: {
       label: 'Pairs that Fugue tore apart',
       theory: (settings) => (isTypoTask(settings) ? null : 0),
-      covers: (players) => players.every(({ downAt }) => downAt === null),
+      theoryApplies: (players) => players.every(({ downAt }) => downAt === null),
       mean: ([{ reported }]) => reported.tornInFugue,
     },
   },

@@ -4,7 +4,7 @@ import {
   boardMessages as messages,
   boardReports,
   playOnBoard,
-  RoundFields,
+  RoundBoard,
   WRITE_WITHIN_MS,
 } from '../../../lesson/lab-kit/board-round.ts';
 import type { LabHost, LabProtocol, Messages, Player, Reported } from '../../../lesson/lab-kit/lab.ts';
@@ -20,9 +20,7 @@ const reports = {
   lwwText: v.string(),
   /** The first items of the list, in Fugue. */
   listTop: v.array(v.string()),
-  /**
-   * How many pairs of words the list has, and how many of them have other words in between: in Automerge, and in Fugue.
-   */
+  /** How many pairs of words the list has, and how many are torn (have other words in between) in each CRDT. */
   pairCount: v.number(),
   tornInAutomerge: v.number(),
   tornInFugue: v.number(),
@@ -32,8 +30,8 @@ export type LabTypes = {
   settings: { task: 'mend a typo' | 'add to a list' };
   /** Null if the student doesn't press the button in time. */
   choices: { mend: true | null; word: string | null };
-  /** `opening` is the id of the edit that created this round's text or list. */
-  persisted: { opening: string; isDone: boolean };
+  /** `setupEditId` is the id of the edit that created this round's text or list. */
+  persisted: { setupEditId: string; isDone: boolean };
   services: WithBoard;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -49,49 +47,49 @@ const PAIRS =
     .split(/,\s+/)
     .map((pair) => pair.split(' ') as [string, string]);
 
-export const pairOf = (place: number) => PAIRS[place % PAIRS.length]!;
+export const pairOf = (indexInGroup: number) => PAIRS[indexInGroup % PAIRS.length]!;
 
-/** Longer than a class can make the word. */
+/** A limit on the text in a report. A full class that adds an l each stays far below it. */
 const MAX_REPORTED_LETTERS = 200;
 
 /**
  * While they're cut off from each other, students all fix the same typo, or each add a pair of words to a list. They
  * edit the board, the class's replicated document, which merges the same edits in several ways (engines). This protocol
- * offers the buttons, and reports what each engine made of the edits.
+ * shows the buttons, and reports what each engine made of the edits.
  */
-export const mending: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, recovers: true, create };
+export const mending: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, resumesAfterRestart: true, create };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, persisted } = host;
   /** Reads and edits this round's own text or list on the board. */
-  const fields = new RoundFields(host);
+  const roundBoard = new RoundBoard(host);
   const isTypoTask = host.settings.task === 'mend a typo';
   const textIn = (engine: 'crdt' | 'lww') =>
-    (fields.read(engine, 'text', 'greeting') ?? '').slice(0, MAX_REPORTED_LETTERS);
+    (roundBoard.read(engine, 'text', 'greeting') ?? '').slice(0, MAX_REPORTED_LETTERS);
 
   /** Adds the missing l, unless this node's board no longer shows the typo. */
   const mend = (): void => {
-    if (textIn('crdt') === TYPO) fields.edit({ do: 'type', key: 'greeting', position: 3, text: 'l' });
+    if (textIn('crdt') === TYPO) roundBoard.edit({ do: 'type', key: 'greeting', position: 3, text: 'l' });
   };
 
   const reportPairs = (): void => {
-    const list = fields.read('crdt', 'list', 'shopping') ?? [];
+    const list = roundBoard.read('crdt', 'list', 'shopping') ?? [];
     const addedPairs = PAIRS.filter((pair) => pair.every((word) => list.includes(word)));
     const tornIn = (items: readonly string[]) =>
       addedPairs.filter(
         ([first, second]) => !items.some((item, index) => item === first && items[index + 1] === second),
       ).length;
-    const inAutomerge = fields.read('automerge', 'list', 'shopping') ?? newestFirst(fields.allEdits);
+    const inAutomerge = roundBoard.read('automerge', 'list', 'shopping') ?? newestFirst(roundBoard.allEdits);
     const [pairCount, listTop] = [addedPairs.length, list.slice(0, 3)];
     host.report({ pairCount, tornInAutomerge: tornIn(inAutomerge), tornInFugue: tornIn(list), listTop });
   };
 
-  /** Reports what the board has now. */
   const reportBoard = (): void => {
     if (isTypoTask) host.report({ crdtText: textIn('crdt'), lwwText: textIn('lww') });
     else reportPairs();
-    host.report({ ownEditCount: fields.ownEdits.length, editCount: fields.edits.length });
-    host.report({ isDone: persisted.isDone ?? false, fingerprint: fields.fingerprint });
+    host.report({ ownEditCount: roundBoard.ownEdits.length, editCount: roundBoard.editsAfterSetup.length });
+    // Nodes with equal checksums have the same edits. The round waits for that.
+    host.report({ isDone: persisted.isDone ?? false, editsChecksum: roundBoard.editsChecksum });
   };
 
   const finish = (): void => {
@@ -101,13 +99,13 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
 
   const deadline = { withinMs: WRITE_WITHIN_MS, otherwise: () => null };
 
-  /** Offers the student each word of the pair. The second is added first, so that the pair reads from the top down. */
+  /** Offers a button for each word of the pair in turn. The second is added first, as each goes to the top. */
   const addWords = (): void => {
-    const word = pairOf(group.indexOf(self)).toReversed()[fields.ownEdits.length];
+    const word = pairOf(group.indexOf(self)).toReversed()[roundBoard.ownEdits.length];
     if (word === undefined) return finish();
     const onChoice = (item: string | null): void => {
       if (item === null) return finish();
-      fields.edit({ do: 'insert', key: 'shopping', position: 0, item });
+      roundBoard.edit({ do: 'insert', key: 'shopping', position: 0, item });
       reportBoard();
       addWords();
     };
@@ -124,16 +122,17 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     host.choose('mend', [true], onChoice, deadline);
   };
 
+  // The first node creates the text or list. Once all have that, it reports `hasBegun`, and the links are cut.
   return playOnBoard(host, {
-    open: () =>
-      fields.open(
+    setUp: () =>
+      roundBoard.setUp(
         isTypoTask
           ? { do: 'type', key: 'greeting', position: 0, text: TYPO }
           : { do: 'insert', key: 'shopping', position: 0, item: 'milk' },
       ),
-    onBegun: () => host.report({ hasBegun: true }),
-    write: offerEdit,
-    count: fields.ifChanged(reportBoard),
+    onAllSetUp: () => host.report({ hasBegun: true }),
+    startWriting: offerEdit,
+    reportBoard: roundBoard.onlyIfChanged(reportBoard),
   });
 }
 

@@ -1,4 +1,11 @@
-import { isComplete, oneOf, right, type Group, type Lab, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import {
+  hasAllMembers,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+  type PlayerView,
+} from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
 import { BARISTA_COUNT, queue, type LabTypes } from './queue.ts';
@@ -6,25 +13,24 @@ import { concept, story } from './story.ts';
 
 /**
  * Describes the lab ‘One lock for all’, on ZooKeeper's recipes and the thundering herd (`queue.ts`). The setting
- * `about` picks a lock, leader election, or service discovery, in which customers watch a list of baristas. The leader
- * and the baristas have a serving role.
- *
- * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. If
- * there are baristas, they have the first places.
+ * `about` picks a lock, leader election, or service discovery, in which customers watch a list of baristas. `watches`
+ * says whether waiting nodes all watch the lock, or each its predecessor. The leader and the baristas report
+ * `hasServingRole`, and also `holdsLock` until they crash. Baristas are the first players of the group.
  */
 
-/** How long a crashed node is down: long enough to lose its place in the queue. */
+/** A crashed node is down for long enough to lose its place in the queue. */
 const DOWN_MS = 4_500;
 
-const totalNotifications = (players: Group<LabTypes>) =>
+const totalNotifications = (players: PlayerGroup<LabTypes>) =>
   players.reduce((sum, { reported }) => sum + (reported.notificationCount ?? 0), 0);
 const timesText = (count = 0) => (count === 0 ? 'never' : count === 1 ? 'once' : `${count} times`);
 const isDone = ({ reported }: PlayerView<LabTypes>) => reported.hasHadLock === true || reported.hasRestarted === true;
-const holders = (players: Group<LabTypes>) => players.filter(({ reported, isUp }) => reported.holdsLock && isUp);
-const customers = (players: Group<LabTypes>) => players.filter(({ place }) => place >= BARISTA_COUNT);
+const holders = (players: PlayerGroup<LabTypes>) => players.filter(({ reported, isUp }) => reported.holdsLock && isUp);
+const customers = (players: PlayerGroup<LabTypes>) =>
+  players.filter(({ indexInGroup }) => indexInGroup >= BARISTA_COUNT);
 
 /** How many nodes were notified of a crash, and how many there were to notify. */
-const notifiedCounts = (players: Group<LabTypes>, { about }: LabTypes['settings']) => {
+const notifiedCounts = (players: PlayerGroup<LabTypes>, { about }: LabTypes['settings']) => {
   if (about === 'a leader')
     return [players.filter(({ reported }) => reported.notificationCount).length, players.length - 1];
   const watchers = customers(players);
@@ -35,33 +41,33 @@ const notifiedCounts = (players: Group<LabTypes>, { about }: LabTypes['settings'
 const isRestartedServer = ({ reported }: PlayerView<LabTypes>) =>
   reported.hasRestarted === true && reported.hasServingRole === true;
 
-/** How many nodes lead or make coffee in the end. Undefined unless the scripted crash was all that happened. */
-const holdersAfterCrash = (players: Group<LabTypes>) =>
-  isComplete(players) && players.some(isRestartedServer) && players.filter(({ downAt }) => downAt !== null).length === 1
+/** How many nodes lead or make coffee in the end. Undefined unless the crash in `script` was all that happened. */
+const holdersAfterCrash = (players: PlayerGroup<LabTypes>) =>
+  hasAllMembers(players) &&
+  players.some(isRestartedServer) &&
+  players.filter(({ downAt }) => downAt !== null).length === 1
     ? holders(players).length
     : undefined;
 
-/**
- * The answers to choose from: the number of notifications if only the next in line is told, if everybody is, and two
- * wrong ones.
- */
+/** The numbers of notifications if only the next in line is told, and if everybody is, among two wrong answers. */
 const answerOptions = (size: number) =>
-  [...new Set([size - 1, 2 * size, herdSize(size), size * (size - 1)])].sort((a, b) => a - b);
+  [...new Set([size - 1, 2 * size, herdNotificationCount(size), size * (size - 1)])].sort((a, b) => a - b);
 /** The notifications of a thundering herd: each release wakes all who still wait. */
-const herdSize = (size: number) => (size * (size - 1)) / 2;
+const herdNotificationCount = (size: number) => (size * (size - 1)) / 2;
 
 /** If somebody has left or restarted, the number of notifications changes, so theory doesn't apply. */
-const isUndisturbed = (players: Group<LabTypes>) =>
-  isComplete(players) && players.every(({ reported }) => !reported.hasRestarted);
+const isUndisturbed = (players: PlayerGroup<LabTypes>) =>
+  hasAllMembers(players) && players.every(({ reported }) => !reported.hasRestarted);
 
 export default {
   name: 'one-lock-for-all',
   title: 'One lock for all',
   protocol: queue,
+  // The nodes share a tree of names, as in ZooKeeper.
   uses: { tree: true },
   settings: {
-    watches: oneOf('What you watch while you wait', ['the lock', 'the one before'], 'the lock'),
-    about: oneOf('What you wait for', ['one lock', 'a leader', 'baristas'], 'one lock'),
+    watches: settingWithDefault('What you watch while you wait', ['the lock', 'the one before'], 'the lock'),
+    about: settingWithDefault('What you wait for', ['one lock', 'a leader', 'baristas'], 'one lock'),
   },
   variants: {
     'Only the next in line is notified': { watches: 'the one before' },
@@ -78,18 +84,19 @@ export default {
           ? `You wait in line, and the first one leads. ${isHerd ? 'You all watch the leader' : 'Each of you watches only the one before'}. Then the leader crashes.`
           : `${BARISTA_COUNT} of you make coffee. The others are customers, and watch the list of baristas. Then a barista crashes.`,
         question: isElection ? 'How many of you are notified?' : 'How many customers are notified?',
-        answers: ['1', 'Half', 'All'].map((text) => (text === rightAnswer ? right(text) : text)),
+        answers: ['1', 'Half', 'All'].map((text) => (text === rightAnswer ? markedRight(text) : text)),
       };
     }
-    const rightAnswer = isHerd ? herdSize(size) : size - 1;
+    const rightAnswer = isHerd ? herdNotificationCount(size) : size - 1;
     return {
       setup: `${size} of you take turns with one lock. Each time it is released, ${isHerd ? 'everyone still waiting' : 'only the next in line'} is notified.`,
       question: 'How many notifications are sent in total?',
-      answers: answerOptions(size).map((count) => (count === rightAnswer ? right(`${count}`) : `${count}`)),
+      answers: answerOptions(size).map((count) => (count === rightAnswer ? markedRight(`${count}`) : `${count}`)),
     };
   },
+  // The round starts over if a player leaves, or `hasDroppedOut`.
   needsEverybody: true,
-  // The script only crashes the leader or a barista. Any other node that restarts before its turn has dropped out.
+  // The lab only crashes the leader or a barista. Any other node that restarts before its turn has dropped out.
   hasDroppedOut: ({ reported }) => reported.hasRestarted === true && !reported.hasServingRole && !reported.hasHadLock,
   script: ({ about }) => {
     if (about === 'one lock')
@@ -114,10 +121,12 @@ export default {
       },
       {
         label: isElection ? 'The leader crashes' : 'A barista crashes',
-        does: (room, players) => {
+        onStart: (orders, players) => {
           // The leader may have just left, and baristas may not have reported yet.
-          const serving = isElection ? holders(players) : players.filter(({ place }) => place < BARISTA_COUNT);
-          room.crash((serving.at(-1) ?? players.at(-1)!).id, DOWN_MS, { keepDisk: true });
+          const serving = isElection
+            ? holders(players)
+            : players.filter(({ indexInGroup }) => indexInGroup < BARISTA_COUNT);
+          orders.crash((serving.at(-1) ?? players.at(-1)!).id, DOWN_MS, { keepDisk: true });
         },
         until: (players) => players.some(isRestartedServer) || players.length < players[0].group.length,
       },
@@ -132,9 +141,10 @@ export default {
       },
     ];
   },
+  // The number that the projector shows during the round, and its label.
   live: (players) => [totalReported(players, 'notificationCount'), 'notifications'],
-  role: ({ reported, place }, { about }) => ({
-    title: about === 'baristas' ? (place < BARISTA_COUNT ? 'A barista' : 'A customer') : 'One of the queue',
+  role: ({ reported, indexInGroup }, { about }) => ({
+    title: about === 'baristas' ? (indexInGroup < BARISTA_COUNT ? 'A barista' : 'A customer') : 'One of the queue',
     text: reported.holdsLock
       ? { 'one lock': 'You have the lock.', 'a leader': 'You lead.', baristas: 'You make coffee.' }[about]
       : `You’ve been notified ${timesText(reported.notificationCount)}.`,
@@ -144,18 +154,19 @@ export default {
     const count = totalNotifications(players);
     if (settings.about === 'one lock')
       return `It took ${count} ${count === 1 ? 'notification' : 'notifications'} to pass one lock around ${players.length} of you.`;
-    const [notifiedCount, candidateCount] = notifiedCounts(players, settings);
+    const [notifiedCount, notifiableCount] = notifiedCounts(players, settings);
     const isElection = settings.about === 'a leader';
-    if (candidateCount === 0) return 'All customers had left, so there was nobody to notify.';
-    return `${isElection ? 'The leader' : 'A barista'} crashed. ${notifiedCount} of ${candidateCount} ${isElection ? 'others' : 'customers'} ${notifiedCount === 1 ? 'was' : 'were'} notified${isElection && notifiedCount === 1 ? ' and took over' : ''}.`;
+    if (notifiableCount === 0) return 'All customers had left, so there was nobody to notify.';
+    return `${isElection ? 'The leader' : 'A barista'} crashed. ${notifiedCount} of ${notifiableCount} ${isElection ? 'others' : 'customers'} ${notifiedCount === 1 ? 'was' : 'were'} notified${isElection && notifiedCount === 1 ? ' and took over' : ''}.`;
   },
+  // Which of the question's answers came true.
   outcome: ([players], settings) => {
     // The nearest answer counts, because somebody may miss a notification if the lock is passed on quickly.
     const distanceTo = (guess: number) => Math.abs(guess - totalNotifications(players));
     if (settings.about === 'one lock')
       return `${answerOptions(players[0].group.length).sort((a, b) => distanceTo(a) - distanceTo(b))[0]}`;
-    const [notifiedCount, candidateCount] = notifiedCounts(players, settings);
-    return notifiedCount === candidateCount ? 'All' : notifiedCount === 1 ? '1' : 'Half';
+    const [notifiedCount, notifiableCount] = notifiedCounts(players, settings);
+    return notifiedCount === notifiableCount ? 'All' : notifiedCount === 1 ? '1' : 'Half';
   },
   story,
   concept,
@@ -176,13 +187,13 @@ export default {
         if (about !== 'one lock') return null;
         return watches === 'the lock' ? (size * (size - 1)) / 2 : size - 1;
       },
-      covers: isUndisturbed,
+      theoryApplies: isUndisturbed,
       mean: totalNotifications,
     },
     holders: {
       label: 'Nodes that serve the others in the end',
       theory: ({ about }) => ({ 'one lock': null, 'a leader': 1, baristas: BARISTA_COUNT - 1 })[about],
-      limits: ({ about }) => (about === 'a leader' ? { mayBeLower: true } : {}),
+      studentCodeLimits: ({ about }) => (about === 'a leader' ? { mayBeBelowTheory: true } : {}),
       mean: holdersAfterCrash,
     },
   },

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import {
-  messagesOf,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -8,21 +8,18 @@ import {
 } from '../../../lesson/lab-kit/lab.ts';
 import type { WithTree } from '../../../lesson/lab-kit/services.ts';
 
-const messages = messagesOf({});
+const messages = defineMessages({});
 
 const reports = {
   /** How often one of this node's watches has fired. */
   notificationCount: v.number(),
-  /**
-   * Whether this node has the lock now (or leads, or is a barista), and whether it has had the lock and released it.
-   */
+  /** Whether this node has the lock now (or leads, or is a barista), and whether it has had and released the lock. */
   holdsLock: v.boolean(),
   hasHadLock: v.boolean(),
   /** This node has become the leader or a barista, which it is until it crashes. */
   hasServingRole: v.boolean(),
   /** How many baristas a customer knows of. */
   baristaCount: v.number(),
-  /** This node has crashed and restarted. */
   hasRestarted: v.boolean(),
 };
 
@@ -32,39 +29,39 @@ export type LabTypes = {
    * `watches` says whether waiting nodes all watch the lock, or each its predecessor in a queue.
    */
   settings: { about: 'one lock' | 'a leader' | 'baristas'; watches: 'the lock' | 'the one before' };
+  // If a node finds this on its disk when it starts, it has restarted.
   persisted: { hasBegun: boolean };
   services: WithTree;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
-/** How long each node keeps the lock, at least. */
 const MIN_HOLD_MS = 600;
 
 /**
- * In a very large class, the shared list answers slowly. A node keeps the lock for this many round trips, so that the
- * others have time to watch it again.
+ * In a very large class, the coordination service answers slowly. A node keeps the lock for this many round trips, so
+ * that the others have time to watch the lock again.
  */
 const HOLD_ROUND_TRIPS = 4;
 const MAX_HOLD_MS = 8_000;
 
-/** How long nodes wait for each other at the start. Anyone who isn't here by then won't come. */
+/** How long nodes wait for each other at the start. Anyone who hasn't arrived by then won't come. */
 const BARRIER_TIMEOUT_MS = 6_000;
 
-/** How many nodes make coffee. */
 export const BARISTA_COUNT = 3;
 
 /**
  * Recipes from the ZooKeeper paper (Hunt et al., 2010, section 2.4). Nodes send each other no messages: they only share
  * `tree`, a list of names like ephemeral znodes. `tree.look` reads all names, and the version of one name, which is 0
  * if it doesn't exist. The name '' stands for the whole list. `tree.watch` fires once, when a version changes.
+ * `tree.create` calls back with the name, or null if it's taken, and `numbered` makes it a sequential znode.
  */
 export const queue: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
   reports,
 
-  recovers: true,
+  resumesAfterRestart: true,
   create: (host) => ({
     start() {
       // This node has restarted, so its names are gone, and so is its place in the queue.

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write ZooKeeper's lock without the herd effect themselves. `bug` plants one mistake
- * in `queue.ts` by replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write ZooKeeper's lock without the herd effect themselves. */
 export default {
-  // Everyone watches the first in the queue, not their predecessor, so all are notified each time.
-  bug: {
+  // Everyone watches the first in the queue, not their predecessor, so each release notifies all who wait.
+  plantedBug: {
     file: 'queue.ts',
-    was: 'const predecessor = waiting[waiting.indexOf(name) - 1];',
-    is: 'const predecessor = waiting.slice(0, waiting.indexOf(name))[0];',
+    original: 'const predecessor = waiting[waiting.indexOf(name) - 1];',
+    replacement: 'const predecessor = waiting.slice(0, waiting.indexOf(name))[0];',
   },
-  empty: {
+  stubBodies: {
     'queue.ts': {
       queueUp: `
   const { tree } = host;

@@ -1,42 +1,51 @@
 import {
   type Concept,
-  type Group,
-  type Past,
+  type PlayerGroup,
+  type GroupHistory,
   type Story,
   type StoryBuilder,
   sumOf,
 } from '../../../lesson/lab-kit/lab.ts';
-import { holdings, marked, missing, row, withBar, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
-import { type Diagram, MAX_PANEL_ROWS } from '../../../room/activity/diagram.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  missingEntry,
+  tableRow,
+  withBar,
+  wrongEntry,
+  shownFromMoment,
+} from '../../../lesson/lab-kit/table-diagram.ts';
+import { type Diagram, MAX_TABLE_ROWS } from '../../../room/activity/diagram.ts';
 import type { LabTypes } from './queue.ts';
 
 /**
  * Explains on the projector who was notified in a round of ZooKeeper's recipes: a lock, leader election, or service
- * discovery, in which customers watch a list of baristas. A story is a timeline with up to three captioned `moments`.
- * `holdings` makes a table, in which `shownAt(n, …)` reveals a cell at moment n.
+ * discovery, in which customers watch a list of baristas. The setting `about` picks the recipe. A node reports
+ * `hasHadLock` when it releases the lock, and `hasServingRole` if it's the leader or a barista. A story is a timeline
+ * with up to three `moments`, numbered from 0, each [node, time, caption].
  */
 
 type Settings = LabTypes['settings'];
 
 const SOMEBODY_LEFT = 'Somebody who was next in line has left the class. Play it again.';
 
-/** Shows which nodes are notified when a lock is released, or when somebody crashes. */
-export const story: StoryBuilder<LabTypes> = (players, past, settings): Story<LabTypes> | string =>
-  settings.about === 'one lock' ? handOverStory(players, past, settings) : crashStory(players, past, settings);
+export const story: StoryBuilder<LabTypes> = (players, history, settings): Story<LabTypes> | string =>
+  settings.about === 'one lock' ? handOverStory(players, history, settings) : crashStory(players, history, settings);
 
 /** Shows how the lock passes from the first node to the second, while others wait. */
 function handOverStory(
-  players: Group<LabTypes>,
-  past: Past<LabTypes>,
+  players: PlayerGroup<LabTypes>,
+  history: GroupHistory<LabTypes>,
   { watches }: Settings,
 ): Story<LabTypes> | string {
-  const { reports, nameOf } = past;
+  const { reports, nameOf } = history;
   const [firstRelease, secondRelease] = reports.filter(({ reported }) => reported.hasHadLock);
   if (!firstRelease || !secondRelease) return 'The round ended before two of you had had the lock. Play it again.';
   const secondAcquire = reports.find(({ id, reported }) => reported.holdsLock && id === secondRelease.id);
   const laterNotifications = reports.filter(
     ({ id, at, reported }) => reported.notificationCount && id !== secondRelease.id && at > firstRelease.at,
   );
+  // In a thundering herd, all who wait watch the lock itself. In a queue, each watches its predecessor.
   const isHerd = watches === 'the lock';
   const wokenIds = [...new Set(laterNotifications.flatMap(({ id, at }) => (at < secondRelease.at ? id : [])))];
   // The first notification of a third node: in a herd at the first release, and in a queue at the second.
@@ -44,10 +53,10 @@ function handOverStory(
   if (!secondAcquire || !thirdNotified) return SOMEBODY_LEFT;
   const [firstName, secondName, thirdName] = [firstRelease, secondAcquire, thirdNotified].map(({ id }) => nameOf(id));
   return {
-    who: [...new Set([firstRelease.id, secondAcquire.id, thirdNotified.id, ...wokenIds.slice(0, 3)])],
+    shownNodes: [...new Set([firstRelease.id, secondAcquire.id, thirdNotified.id, ...wokenIds.slice(0, 3)])],
     messages: [],
-    diagram: wakeUpsDiagram(players, past, isHerd),
-    shows: (_id, { holdsLock, hasHadLock, notificationCount }) =>
+    diagram: wakeUpsDiagram(players, history, isHerd),
+    stateLabel: (_id, { holdsLock, hasHadLock, notificationCount }) =>
       holdsLock ? 'has the lock' : hasHadLock ? 'done' : notificationCount ? 'notified' : null,
     moments: isHerd
       ? [
@@ -79,7 +88,8 @@ function handOverStory(
 const FIRST_RELEASES = 4;
 
 /** For each release of the lock: how many were notified, and how many of them for nothing. */
-function wakeUpsDiagram(players: Group<LabTypes>, { reports }: Past<LabTypes>, isHerd: boolean): Diagram {
+function wakeUpsDiagram(players: PlayerGroup<LabTypes>, { reports }: GroupHistory<LabTypes>, isHerd: boolean): Diagram {
+  // Each node's first report with `hasHadLock`. Its later reports still have that field.
   const releases = reports.filter(
     (report) => report === reports.find(({ id, reported }) => id === report.id && reported.hasHadLock),
   );
@@ -90,28 +100,29 @@ function wakeUpsDiagram(players: Group<LabTypes>, { reports }: Past<LabTypes>, i
       ),
     );
   const total = sumOf(players.map(({ reported }) => reported.notificationCount ?? 0));
-  const ownRowCount = releases.length - 1 < MAX_PANEL_ROWS ? releases.length - 1 : FIRST_RELEASES;
-  const wastedCell = (count: number) => (count > 0 ? wrong(`${count}`) : missing('none'));
-  const rows = releases.slice(1, ownRowCount + 1).map((nextRelease, nth) => {
+  const releasesWithOwnRow = releases.length - 1 < MAX_TABLE_ROWS ? releases.length - 1 : FIRST_RELEASES;
+  const wastedWakeUpsCell = (count: number) => (count > 0 ? wrongEntry(`${count}`) : missingEntry('none'));
+  // The first release's row appears at moments 0 and 1, and all others at moment 2.
+  const rows = releases.slice(1, releasesWithOwnRow + 1).map((nextRelease, nth) => {
     const count = notifiedBefore(nextRelease.at) - (nth === 0 ? 0 : notifiedBefore(releases[nth]!.at));
-    return row(
+    return tableRow(
       `Release ${nth + 1}`,
-      shownAt(nth === 0 ? 0 : 2, withBar(marked(`${count}`), count, players.length)),
-      shownAt(nth === 0 ? 1 : 2, wastedCell(count - 1)),
+      shownFromMoment(nth === 0 ? 0 : 2, withBar(highlightedEntry(`${count}`), count, players.length)),
+      shownFromMoment(nth === 0 ? 1 : 2, wastedWakeUpsCell(count - 1)),
     );
   });
-  const laterReleaseCount = releases.length - 1 - ownRowCount;
+  const laterReleaseCount = releases.length - 1 - releasesWithOwnRow;
   if (laterReleaseCount > 0) {
-    const count = total - notifiedBefore(releases[ownRowCount]!.at);
+    const count = total - notifiedBefore(releases[releasesWithOwnRow]!.at);
     rows.push(
-      row(
+      tableRow(
         `${laterReleaseCount} more releases, together`,
-        shownAt(2, marked(`${count}`)),
-        shownAt(2, wastedCell(count - laterReleaseCount)),
+        shownFromMoment(2, highlightedEntry(`${count}`)),
+        shownFromMoment(2, wastedWakeUpsCell(count - laterReleaseCount)),
       ),
     );
   }
-  return holdings({
+  return tableDiagram({
     title: '',
     columns: ['Notified', 'Woke up for nothing'],
     rows,
@@ -124,8 +135,8 @@ function wakeUpsDiagram(players: Group<LabTypes>, { reports }: Past<LabTypes>, i
 
 /** Shows who is notified when the leader crashes, or one of several baristas. */
 function crashStory(
-  players: Group<LabTypes>,
-  { reports, nameOf }: Past<LabTypes>,
+  players: PlayerGroup<LabTypes>,
+  { reports, nameOf }: GroupHistory<LabTypes>,
   { about }: Settings,
 ): Story<LabTypes> | string {
   const crashedNode = players.find(({ reported, downAt }) => reported.hasServingRole && downAt !== null);
@@ -140,14 +151,14 @@ function crashStory(
   const unnotifiedIds = players.flatMap(({ id }) => (id === crashedNode.id || wokenIds.includes(id) ? [] : id));
   const isElection = about === 'a leader';
   return {
-    who: [
+    shownNodes: [
       crashedNode.id,
       ...(isElection ? [] : unnotifiedIds.slice(0, 1)),
       ...wokenIds.slice(0, 3),
       ...(isElection ? unnotifiedIds.slice(0, 2) : []),
     ],
     messages: [],
-    shows: (_id, { holdsLock, baristaCount }) =>
+    stateLabel: (_id, { holdsLock, baristaCount }) =>
       baristaCount ? `${baristaCount} baristas` : holdsLock ? (isElection ? 'leads' : 'makes coffee') : null,
     moments: [
       [crashedNode.id, crashedNode.downAt!, `${crashedName} ${isElection ? 'leads' : 'makes coffee'}, then crashes.`],
@@ -163,10 +174,16 @@ function crashStory(
 }
 
 export const concept = ({ about, watches }: Settings): Concept => {
-  const read = 'Hunt et al., ZooKeeper: Wait-free Coordination for Internet-scale Systems, 2010';
+  const linkTitle = 'Hunt et al., ZooKeeper: Wait-free Coordination for Internet-scale Systems, 2010';
   const href = 'https://www.usenix.org/legacy/event/atc10/tech/full_papers/Hunt.pdf';
-  if (about !== 'one lock') return { name: about === 'a leader' ? 'leader election' : 'service discovery', read, href };
+  if (about !== 'one lock')
+    return { name: about === 'a leader' ? 'leader election' : 'service discovery', linkTitle, href };
   return watches === 'the lock'
-    ? { name: 'the thundering herd', more: 'a whole crowd is woken for something that only one can have', read, href }
-    : { name: 'a queue', more: 'it avoids the thundering herd', read, href };
+    ? {
+        name: 'the thundering herd',
+        definition: 'a whole crowd is woken for something that only one can have',
+        linkTitle,
+        href,
+      }
+    : { name: 'a queue', definition: 'it avoids the thundering herd', linkTitle, href };
 };

@@ -1,19 +1,15 @@
 import * as v from 'valibot';
-import { messagesOf, type LabProtocol, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
+import { defineMessages, type LabProtocol, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
-const messages = messagesOf({ question: [{}, {}] });
+const messages = defineMessages({ question: { body: {}, answer: {} } });
 
-/**
- * The asker reports its finished requests, and how many were slow. The others report how many of their replies were.
- */
+/** The asker reports its finished requests, and how many were slow. The others report their slow replies. */
 const reports = { requestCount: v.number(), slowRequestCount: v.number(), slowReplyCount: v.number() };
 
 export type LabTypes = {
-  /**
-   * `slow` is the share of replies that are slow. `copies` is how often each node is asked: 2 makes hedged requests.
-   */
+  /** `slow` is the share of replies that are slow. `copies` is how often a node is asked: 2 makes hedged requests. */
   settings: { slow: number; copies: number };
-  /** Which of a node's replies are slow, counted from 0. */
+  /** Which of a node's replies are slow, counted from 0. `lab.ts` draws them, and only tells that node. */
   secret: { slowReplies: readonly number[] };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;

@@ -1,17 +1,21 @@
-import { oneOf, right, textOf, type Group, type Lab, type Question } from '../../../lesson/lab-kit/lab.ts';
+import {
+  settingWithDefault,
+  markedRight,
+  answerTextOf,
+  type PlayerGroup,
+  type Lab,
+  type Question,
+} from '../../../lesson/lab-kit/lab.ts';
 import { shuffled } from '../../../node/runtime/shuffled.ts';
 import { askAll, TOTAL_REQUESTS, type LabTypes } from './ask-all.ts';
 import { concept, story, labels, oddsText, roundedPercent, waitChance } from './story.ts';
 
 /**
  * Describes the lab ‘One slow in twenty’, on tail latency (`ask-all.ts`). The setting `slow` is the share of replies
- * that are slow, and `copies` is how often each node is asked.
- *
- * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. Place
- * 0 is the asker.
+ * that are slow, and `copies` is how often each node is asked. Player 0 is the asker.
  */
 
-const slowRequestsText = ([{ reported }]: Group<LabTypes>) =>
+const slowRequestsText = ([{ reported }]: PlayerGroup<LabTypes>) =>
   `${reported.slowRequestCount ?? 0} of ${reported.requestCount ?? 0} requests`;
 
 function question(settings: LabTypes['settings'], size: number): Question {
@@ -19,14 +23,14 @@ function question(settings: LabTypes['settings'], size: number): Question {
   const rightPercent = roundedPercent(waitChance(settings, size));
   // Ten requests aren't enough to tell close answers apart. So a wrong answer has to be off by half of the right one,
   // but by at least 6 and at most 25 percentage points.
-  const isFar = (other: number) => Math.abs(other - rightPercent) > Math.max(6, Math.min(25, rightPercent / 2));
+  const isFar = (percent: number) => Math.abs(percent - rightPercent) > Math.max(6, Math.min(25, rightPercent / 2));
   const wrongPercents = new Set([slow, 0.2, 0.5, 0.9].map(roundedPercent).filter(isFar));
   return {
     setup: `One of you sends each request to ${size === 2 ? 'the other' : `all ${size - 1} others`}, and needs every reply. ${roundedPercent(slow)}% of replies take a second.${copies > 1 ? ' You are each asked twice; the faster reply counts.' : ''}`,
     question: 'How often does the asker wait a second?',
     answers: [...wrongPercents, rightPercent]
       .sort((a, b) => a - b)
-      .map((each) => (each === rightPercent ? right(`${each}%`) : `${each}%`)),
+      .map((percent) => (percent === rightPercent ? markedRight(`${percent}%`) : `${percent}%`)),
   };
 }
 
@@ -35,15 +39,15 @@ export default {
   title: 'One slow in twenty',
   protocol: askAll,
   settings: {
-    slow: oneOf('Slow replies', [0.01, 0.05, 0.2], 0.05),
-    copies: oneOf('How often each is asked', [1, 2], 1),
+    slow: settingWithDefault('Slow replies', [0.01, 0.05, 0.2], 0.05),
+    copies: settingWithDefault('How often each is asked', [1, 2], 1),
   },
   variants: { 'Ask everyone twice, and use the faster reply': { copies: 2 } },
   question,
 
   /**
-   * The slow replies are drawn in advance, like cards. With a die for each reply, a small class would often see too few
-   * or too many.
+   * Tells each node which of its replies are slow. A fixed share of all replies is drawn in advance: if chance decided
+   * each reply on its own, a small class would often see too few or too many.
    */
   secrets: (group, random, { slow, copies }) => {
     const repliesEach = TOTAL_REQUESTS * copies;
@@ -53,7 +57,7 @@ export default {
     return group.map((id) => ({ slowReplies: slowOnes.flatMap((reply) => (reply.id === id ? reply.nth : [])) }));
   },
 
-  // A request that waits for somebody who has left would count as slow.
+  // The round starts over if somebody leaves, because a request that waits for them would count as slow.
   needsEverybody: true,
 
   script: () => [
@@ -62,12 +66,13 @@ export default {
       until: ([asker]) => asker.reported.requestCount === TOTAL_REQUESTS,
     },
   ],
+  // The number that the projector shows during the round, and its label.
   live: ([{ reported }]) => [reported.slowRequestCount ?? 0, 'requests were slow'],
-  role: ({ place }) =>
-    place === 0
+  role: ({ indexInGroup }) =>
+    indexInGroup === 0
       ? { title: 'The asker', text: 'You ask everyone, and need every reply.' }
       : { title: 'A replier', text: 'You reply whenever you are asked, sometimes slowly.' },
-  hasResult: ([asker]) => (asker.reported.requestCount ?? 0) > 0,
+  hasEarlyResult: ([asker]) => (asker.reported.requestCount ?? 0) > 0,
   result: ([players], settings) => {
     const { requestCount = 0, slowRequestCount = 0 } = players[0].reported;
     if (requestCount === 0) return 'The first request was still waiting for replies.';
@@ -78,19 +83,21 @@ export default {
       ? `${slowText}, although only ${roundedPercent(settings.slow)}% of replies were slow.`
       : `${slowText}.`;
   },
+  // Which of the question's answers came true.
   outcome: ([players], settings) => {
     const distance = (answer: Question['answers'][number]) =>
-      Math.abs(parseInt(textOf(answer)) - (100 * players[0].reported.slowRequestCount!) / TOTAL_REQUESTS);
+      Math.abs(parseInt(answerTextOf(answer)) - (100 * players[0].reported.slowRequestCount!) / TOTAL_REQUESTS);
+    // Only the right answer is an object: see `markedRight`.
     const isWrong = (answer: Question['answers'][number]) => Number(typeof answer === 'string');
     // The nearest answer counts. If two are equally near, the one that is marked right wins.
-    return textOf(
+    return answerTextOf(
       question(settings, players[0].group.length).answers.toSorted(
         (a, b) => distance(a) - distance(b) || isWrong(a) - isWrong(b),
       )[0]!,
     );
   },
   story,
-  leavesOut: ([
+  pictureFootnote: ([
     [
       {
         reported: { requestCount = 0, slowRequestCount = 0 },
@@ -99,8 +106,8 @@ export default {
   ]) => `The picture shows one request. In all, ${slowRequestCount} of ${requestCount} were slow.`,
   labels,
   concept,
-  personalResult: ({ place, reported: { slowReplyCount = 0 } }, players) => {
-    if (place === 0) return `You waited a second in ${slowRequestsText(players)}.`;
+  personalResult: ({ indexInGroup, reported: { slowReplyCount = 0 } }, players) => {
+    if (indexInGroup === 0) return `You waited a second in ${slowRequestsText(players)}.`;
     return `You were slow ${slowReplyCount === 1 ? 'once' : `${slowReplyCount} times`}. ${slowRequestsText(players)} had to wait for somebody.`;
   },
   measures: {

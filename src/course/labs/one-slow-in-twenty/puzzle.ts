@@ -2,9 +2,8 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './ask-all.ts';
 
 /**
- * A puzzle on hedged requests (`ask-all.ts`), whose first player is the asker. The student plays the network, and
- * tampers with a few messages of a small simulated round. The seed fixes that round, and `solution` refers to its
- * messages by number.
+ * A puzzle on hedged requests (`ask-all.ts`): the student tampers with the messages of a simulated round, whose first
+ * node is the asker. The seed fixes that round, and `solution` refers to its messages by number.
  */
 export default {
   goal: 'Make the asker wait, although it asks everything twice.',
@@ -19,7 +18,6 @@ export default {
   seed: 1,
   isSolved: ([[asker]]) => asker.reported.slowRequestCount! > 0,
   result: ([[asker]]) => `${asker.reported.slowRequestCount} of ${asker.reported.requestCount} requests were slow.`,
-  // The timeline shows no state on the nodes' rows.
-  shows: () => null,
+  stateLabel: () => null,
   solution: [{ message: 0, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

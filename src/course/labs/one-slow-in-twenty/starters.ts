@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write the asker themselves. `bug` plants one mistake in `ask-all.ts` by replacing a
- * piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write the asker themselves. */
 export default {
   // The asker goes on when one reply is still missing.
-  bug: {
+  plantedBug: {
     file: 'ask-all.ts',
-    was: "host.callWithRetry(recipients, 'question', {}, () => {",
-    is: "host.callUntil(({ size }) => size >= host.others.length - 1, recipients, 'question', {}, () => {",
+    original: "host.callWithRetry(recipients, 'question', {}, () => {",
+    replacement: "host.callUntil(({ size }) => size >= host.others.length - 1, recipients, 'question', {}, () => {",
   },
-  empty: {
+  stubBodies: {
     'ask-all.ts': {
       ask: `
       // You need a reply from everyone, TOTAL_REQUESTS times. The first time, 'requestNumber' is 1.

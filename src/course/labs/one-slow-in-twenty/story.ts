@@ -1,11 +1,19 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
-import { holdings, marked, plain, row, shownAt, withBar, wrong } from '../../../lesson/lab-kit/holdings.ts';
+import type { Concept, Story, StoryBuilder, ArrowLabels } from '../../../lesson/lab-kit/lab.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  plainEntry,
+  tableRow,
+  shownFromMoment,
+  withBar,
+  wrongEntry,
+} from '../../../lesson/lab-kit/table-diagram.ts';
 import { SLOW_MS, type LabTypes } from './ask-all.ts';
 
 /**
  * Explains tail latency on the projector. The first player, the asker, needs a reply from all others. The setting
  * `slow` is the share of replies that are slow, and `copies` is how often each node is asked. A story is a timeline
- * with up to three captioned `moments`. `holdings` makes a table, in which `shownAt(n, …)` reveals a cell at moment n.
+ * with up to three `moments`, numbered from 0, each [node, time, caption].
  */
 
 /** Rounds to 5%, except near 0% and 100%: nobody guesses 69 rather than 70. */
@@ -16,15 +24,15 @@ export function roundedPercent(share: number): number {
 
 /** The same rounded share as a fraction in its lowest terms, such as ‘1 in 4’. */
 export function oddsText(share: number): string {
-  const divisor = [100, 50, 25, 20, 10, 5, 4, 2].find((each) => roundedPercent(share) % each === 0) ?? 1;
+  const divisor = [100, 50, 25, 20, 10, 5, 4, 2].find((factor) => roundedPercent(share) % factor === 0) ?? 1;
   return `${roundedPercent(share) / divisor} in ${100 / divisor}`;
 }
 
-/** The probability that a request has to wait for a slow reply. */
+/** The probability that a request has to wait for a slow reply. `size` includes the asker. */
 export const waitChance = ({ slow, copies }: LabTypes['settings'], size: number) =>
   1 - (1 - slow ** copies) ** (size - 1);
 
-/** This long after a request began, all quick replies have arrived, and nobody has been asked again. */
+/** This long after a request began, all quick replies have arrived, and the asker hasn't retried yet. */
 const QUICK_WINDOW_MS = 0.4 * SLOW_MS;
 
 /** Shows a slow reply that the asker had to wait for, or else a node that was asked twice and only slow once. */
@@ -62,23 +70,24 @@ export const story: StoryBuilder<LabTypes> = (
   const otherSlowCount = others.length - quickRepliers.length - 1;
   const slowNames = otherSlowCount > 0 ? `${slowName} and ${otherSlowCount} more` : slowName;
   const oddsCaption = `Each reply has a ${roundedPercent(slowShare)}% chance of being slow. The more replies you need, the likelier it is that one is.`;
-  const requestPanel = {
+  const requestTable = {
     title: 'One request',
     columns: ['Time'],
     rows: [
-      row(`${quickRepliers.length} of you`, shownAt(0, plain('replied at once'))),
-      row(slowNames, shownAt(1, wrong('took a second'))),
-      row(`${askerName}, the asker`, shownAt(1, wrong('waited a second'))),
+      tableRow(`${quickRepliers.length} of you`, shownFromMoment(0, plainEntry('replied at once'))),
+      tableRow(slowNames, shownFromMoment(1, wrongEntry('took a second'))),
+      tableRow(`${askerName}, the asker`, shownFromMoment(1, wrongEntry('waited a second'))),
     ],
     verdict: '',
   };
   return {
-    who: [asker.id, ...quickRepliers.slice(0, reply ? 3 : 0).map(({ id }) => id), slowId],
+    shownNodes: [asker.id, ...quickRepliers.slice(0, reply ? 3 : 0).map(({ id }) => id), slowId],
     messages: reply ? [...earlyMessages, reply] : earlyMessages,
-    diagram: reply && copies === 1 ? holdings(requestPanel, oddsPanel(slowShare, asker.group.length - 1)) : undefined,
+    diagram:
+      reply && copies === 1 ? tableDiagram(requestTable, oddsTable(slowShare, asker.group.length - 1)) : undefined,
     keyMessages: reply ? [reply] : [],
     // The asker only counts a request when all replies have arrived.
-    shows: (id, { requestCount }) =>
+    stateLabel: (id, { requestCount }) =>
       id === asker.id && requestCount === (endReport.reported.requestCount ?? 0) - 1 ? 'waits for replies' : null,
     moments: reply
       ? [
@@ -101,17 +110,20 @@ export const story: StoryBuilder<LabTypes> = (
   };
 };
 
-/** How the chance of a slow request grows with the number of replies. */
-function oddsPanel(slowShare: number, replyCount: number) {
+/** A table of how the chance of a slow request grows with the number of replies. It appears at the last moment. */
+function oddsTable(slowShare: number, replyCount: number) {
   const chanceWith = (count: number) => Math.round(100 * waitChance({ slow: slowShare, copies: 1 }, count + 1));
   const [waitPercent, quickPercent] = [chanceWith(replyCount), 100 - roundedPercent(slowShare)];
-  return shownAt(2, {
+  return shownFromMoment(2, {
     title: 'The chance of waiting',
     columns: ['On average'],
     rows: [...new Set([1, Math.ceil(replyCount / 2), replyCount])].map((count) => {
-      const cellStyle = count === replyCount ? marked : plain;
+      const cellStyle = count === replyCount ? highlightedEntry : plainEntry;
       const chance = chanceWith(count);
-      return row(count === 1 ? '1 reply' : `${count} replies`, withBar(cellStyle(`${chance}%`), chance, waitPercent));
+      return tableRow(
+        count === 1 ? '1 reply' : `${count} replies`,
+        withBar(cellStyle(`${chance}%`), chance, waitPercent),
+      );
     }),
     verdict:
       replyCount === 1
@@ -122,9 +134,9 @@ function oddsPanel(slowShare: number, replyCount: number) {
 
 export const concept = ({ copies }: LabTypes['settings']): Concept => ({
   name: 'tail latency',
-  more: copies > 1 ? 'asking twice is one cure' : 'the rare, slowest replies decide how long you wait',
-  read: 'Dean and Barroso, The Tail at Scale, 2013',
+  definition: copies > 1 ? 'asking twice is one cure' : 'the rare, slowest replies decide how long you wait',
+  linkTitle: 'Dean and Barroso, The Tail at Scale, 2013',
   href: 'https://research.google/pubs/the-tail-at-scale/',
 });
 
-export const labels: Labels<LabTypes> = { 'question-answer': 'reply' };
+export const labels: ArrowLabels<LabTypes> = { 'question-answer': 'reply' };

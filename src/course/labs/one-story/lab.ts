@@ -1,5 +1,12 @@
-import { boardScript, countText, whileWriting } from '../../../lesson/lab-kit/board-lab.ts';
-import { anyOf, oneOf, right, sumOf, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import { boardScript, countText, faultsWhileWriting } from '../../../lesson/lab-kit/board-lab.ts';
+import {
+  pickRandom,
+  settingWithDefault,
+  markedRight,
+  sumOf,
+  type PlayerGroup,
+  type Lab,
+} from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
 import { concept, percentText, shareLost, story, UNIT_NAMES } from './story.ts';
@@ -8,64 +15,66 @@ import { beginningOf, typing, type LabTypes } from './typing.ts';
 /**
  * Describes the lab ‘One story’ (`typing.ts`), on the granularity of conflicts. Students type in one text at once, and
  * the lab counts the letters that are lost if a write replaces the whole text, a paragraph, or (in a CRDT) a letter.
- *
- * The lab is played on the board, the class's replicated document, and `focus` chooses which of the board's ways to
- * merge (engines) the result compares. A player's `place` is its index in the group, and `reported` has the latest
- * values that its node has reported. The first player reports the totals of the whole group.
+ * The text is on the board, the class's replicated document. The first player reports the totals of the whole group.
  */
 
 const ANSWERS = { nothing: 'Nothing', little: 'Up to 10%', much: 'More than 10%' };
 const MAX_LITTLE_SHARE = 0.1;
 
-const lostInCrdt = (players: Group<LabTypes>) => sumOf(players.map(({ reported }) => reported.ownLostInCrdt ?? 0));
+const lostInCrdt = (players: PlayerGroup<LabTypes>) =>
+  sumOf(players.map(({ reported }) => reported.ownLostInCrdt ?? 0));
 
 export default {
   name: 'one-story',
   title: 'One story',
   protocol: typing,
   uses: { board: true },
-  moreEngines: [],
-  focus: () => ({
-    // The empty texts leave out the usual explanation below each row.
-    rows: [
-      { engine: 'lww', name: UNIT_NAMES.text, explains: { lost: '', kept: '' } },
-      { engine: 'lww-paragraph', name: UNIT_NAMES.paragraph, explains: { lost: '', kept: '' } },
-      { engine: 'crdt', name: UNIT_NAMES.letter, explains: { kept: '' } },
+  // Last write wins and our own CRDT, which every board runs, are enough.
+  extraMergeEngines: [],
+  boardFocus: () => ({
+    // The result has a row for each merge engine. An empty text leaves out the usual explanation of a verdict.
+    comparedEngines: [
+      { engine: 'lww', name: UNIT_NAMES.text, verdictExplanations: { lost: '', kept: '' } },
+      { engine: 'lww-paragraph', name: UNIT_NAMES.paragraph, verdictExplanations: { lost: '', kept: '' } },
+      { engine: 'crdt', name: UNIT_NAMES.letter, verdictExplanations: { kept: '' } },
     ],
-    openingEdits: 1,
+    // The edit that creates the text, and isn't a student's.
+    setupEditCount: 1,
     isBelowDiagram: true,
   }),
   settings: {
-    delayS: oneOf('Seconds that a message takes', [1, 5], 1),
-    writeS: oneOf('Seconds to write', [10, 60], 60),
+    delayS: settingWithDefault('Seconds that a message takes', [1, 5], 1),
+    writeS: settingWithDefault('Seconds to write', [10, 60], 60),
   },
-  briefly: { writeS: 10 },
+  shortRoundSettings: { writeS: 10 },
   variants: { 'Messages take 5 seconds': { delayS: 5 } },
   question: ({ delayS, writeS }) => ({
     setup: `You all type one story for ${writeS} seconds. Each edit saves the whole text, and the last write wins. Nobody is cut off and no message is lost, but each takes ${delayS === 1 ? 'a second' : `${delayS} seconds`}.`,
     question: 'How much of what you type will vanish?',
-    answers: [ANSWERS.nothing, ANSWERS.little, right(ANSWERS.much)],
+    answers: [ANSWERS.nothing, ANSWERS.little, markedRight(ANSWERS.much)],
   }),
-  links: (players, { delayS }) => whileWriting(players, () => ({ latencyMs: 1_000 * delayS })),
-  choices: { words: { label: (words) => `Add ‘${words}’`, simulatedChoice: anyOf } },
+  links: (players, { delayS }) => faultsWhileWriting(players, () => ({ latencyMs: 1_000 * delayS })),
+  choices: { words: { label: (words) => `Add ‘${words}’`, simulatedChoice: pickRandom } },
   script: ({ writeS }) =>
     boardScript<LabTypes>(
       'Write your story',
       'The last words arrive',
+      // The progress of the writing step, from 0 to 1.
       ([{ reported }]) => 1 - (reported.secondsLeft ?? writeS) / writeS,
     ),
   live: (players) => [totalReported(players, 'ownLetterCount'), 'letters typed'],
-  role: ({ place, reported: { key, secondsLeft } }) => {
+  role: ({ indexInGroup, reported: { key, secondsLeft } }) => {
     const title = 'An author';
     if (secondsLeft === undefined) return { title, text: 'The story begins in a moment.' };
     if (secondsLeft === 0) return { title, text: 'Time is up.' };
     return {
       title,
-      text: `Type below, in the paragraph ‘${beginningOf(place)} …’.\n${secondsLeft} seconds left.`,
-      typesIn: key,
+      text: `Type below, in the paragraph ‘${beginningOf(indexInGroup)} …’.\n${secondsLeft} seconds left.`,
+      // The student's page lets them type in the board's text with this key.
+      editableTextKey: key,
     };
   },
-  hasResult: ([{ reported }]) => (reported.letterCount ?? 0) > 0,
+  hasEarlyResult: ([{ reported }]) => (reported.letterCount ?? 0) > 0,
   result: ([players]) => {
     const { letterCount = 0 } = players[0].reported;
     if (letterCount === 0) return 'Nobody typed anything.';
@@ -100,7 +109,11 @@ export default {
       mean: (players) => (100 * lostInCrdt(players)) / Math.max(1, players[0].reported.letterCount ?? 0),
     },
   },
-  chart: { kind: 'bars', label: 'Per cent lost', of: { text: 'whole text', paragraph: 'paragraph', letter: 'letter' } },
+  chart: {
+    kind: 'bars',
+    label: 'Per cent lost',
+    barNames: { text: 'whole text', paragraph: 'paragraph', letter: 'letter' },
+  },
   explanation:
     'A write replaces its whole value, along with what others have just put there. The smaller the value, the rarer that is. Two real authors seldom write in one paragraph at once, so many apps get away with that.',
 } satisfies Lab<LabTypes>;

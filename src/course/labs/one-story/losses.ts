@@ -6,26 +6,26 @@ import { LastWriteWinsByParagraph } from '../../../protocols/merge/paragraphs.ts
 import { Replay } from '../../../protocols/merge/comparison/replay.ts';
 import { encodedBytes } from '../../../node/wire/frame.ts';
 
-/** The granularities that the lab compares: how much of a shared text one write replaces. */
+/** The units that the lab compares: how much of a shared text one write replaces. */
 export const UNITS = ['text', 'paragraph', 'letter'] as const;
 export type WriteUnit = (typeof UNITS)[number];
 
-/** What one granularity costs: the letters that were lost, and the bytes of a write. */
 export interface UnitCost {
   readonly lostLetterCount: number;
   readonly meanWriteBytes: number;
 }
 
 /**
- * Counts the letters that concurrent edits of one text lose with each granularity: last write wins for the whole text,
+ * Counts the letters that concurrent edits of one text lose with each unit: last write wins for the whole text,
  * the same for each paragraph, and a CRDT of letters. It replays the edits in merge engines of its own, because a
  * node's board (its replica of the class's document) has none for paragraphs.
  */
 export class LossCounter {
-  private readonly text = new AlignedReplay((world) => new LastWriteWins('lww', world));
-  private readonly paragraph = new AlignedReplay((world) => new LastWriteWinsByParagraph(world));
+  // One replay for each unit. An `AlignedReplay` also shifts the edits' positions to allow for lost letters.
+  private readonly text = new AlignedReplay((context) => new LastWriteWins('lww', context));
+  private readonly paragraph = new AlignedReplay((context) => new LastWriteWinsByParagraph(context));
   private readonly letter = new Replay(() => new CrdtEngine());
-  /** The sum of the sizes of all writes. The CRDT's replay counts its own. */
+  /** The total size of all writes, by unit. For `letter`, the CRDT's replay counts the bytes itself. */
   private readonly bytes = { text: 0, paragraph: 0 };
 
   get editCount(): number {

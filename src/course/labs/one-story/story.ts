@@ -1,21 +1,27 @@
 import { collisionStory } from '../../../lesson/lab-kit/board-lab.ts';
-import { holdings, marked, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
-import type { Concept, Group, Report, Story, StoryBuilder } from '../../../lesson/lab-kit/lab.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  plainEntry,
+  tableRow,
+  wrongEntry,
+  shownFromMoment,
+} from '../../../lesson/lab-kit/table-diagram.ts';
+import type { Concept, PlayerGroup, Report, Story, StoryBuilder } from '../../../lesson/lab-kit/lab.ts';
 import { shortened } from '../../../lesson/lab-kit/label.ts';
-import { WITH_VERDICT } from '../../../room/activity/diagram.ts';
+import { VERDICT_MOMENT } from '../../../room/activity/diagram.ts';
 import { UNITS, type WriteUnit } from './losses.ts';
 import type { LabTypes } from './typing.ts';
 
 /**
- * Explains on the projector how students who typed in one text at once lost words. The first player reports the totals
- * of the whole group. `collisionStory` has three moments: the first edit, a concurrent one, and the merge. `holdings`
- * makes a table, in which `shownAt(n, …)` reveals a cell at moment n.
+ * Explains on the projector how students who typed in one text at once lost words. The first player reports the whole
+ * group's totals. The timeline has three captioned moments: 0 is the first edit, 1 a concurrent one, and 2 the merge.
  */
 
 export const UNIT_NAMES = { text: 'The whole text', paragraph: 'Each paragraph', letter: 'Each letter' };
 
 /** The share of all typed letters that are lost, if one write replaces this unit of the text. */
-export function shareLost([{ reported }]: Group<LabTypes>, unit: WriteUnit): number {
+export function shareLost([{ reported }]: PlayerGroup<LabTypes>, unit: WriteUnit): number {
   const { letterCount = 0, losses } = reported;
   return letterCount > 0 ? (losses?.[unit].lostLetterCount ?? 0) / letterCount : 0;
 }
@@ -27,52 +33,55 @@ export function percentText(share: number): string {
 }
 
 /**
- * Shows an author who lost words, and a rival who wrote at the same time. It prefers the first paragraph's authors,
- * because the page shows the beginning of the text.
+ * Shows an author who lost words under last write wins (LWW), and a rival who wrote at the same time. A node's
+ * `firstLoss` names both edits: its `own`, and the `rival`. The earliest player who has one is taken: the first players
+ * write the first paragraph, and the page shows the beginning of the text.
  */
-export const story: StoryBuilder<LabTypes> = (players, past, { delayS }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (players, history, { delayS }): Story<LabTypes> | string => {
   const [pair] = players.flatMap((loser) => {
     const { firstLoss } = loser.reported;
     const rival = players.find(({ id }) => id === firstLoss?.rival.node && id !== loser.id);
     return firstLoss && rival ? { loser, rival, firstLoss } : [];
   });
   if (!pair) return 'No two of you who are still here typed at the same time. Play it again.';
-  const [loser, rival] = [past.nameOf(pair.loser.id), past.nameOf(pair.rival.id)];
+  const [loserName, rivalName] = [history.nameOf(pair.loser.id), history.nameOf(pair.rival.id)];
   const { firstLoss } = pair;
-  /** Whether a report shows that its node has made this edit, which is known by the letters typed up to and with it. */
+  /** Whether a report's node has made an edit, which is marked by its author and their count of letters after it. */
   const hasTyped = ({ id, reported }: Report<LabTypes>, editMark: typeof firstLoss.own) =>
     id === editMark.node && (reported.ownLetterCount ?? 0) >= editMark.letterCount;
-  const typedAt = past.reports.find((report) => hasTyped(report, firstLoss.own))?.at ?? Infinity;
+  const typedAt = history.reports.find((report) => hasTyped(report, firstLoss.own))?.at ?? Infinity;
+  const delayText = delayS === 1 ? 'a second' : `${delayS} seconds`;
   const rows = UNITS.map((unit) => {
     const share = shareLost(players, unit);
-    return row(UNIT_NAMES[unit], (share > 0 ? wrong : marked)(percentText(share)));
+    return tableRow(UNIT_NAMES[unit], (share > 0 ? wrongEntry : highlightedEntry)(percentText(share)));
   });
-  return collisionStory(past, {
+  return collisionStory(history, {
     writers: [pair.loser, pair.rival],
-    // Nodes only count once a second, so the rival's report may be the earlier one. Then its next one is taken.
+    // Nodes report only once a second, so the rival's edit may be reported first. The captions need it second, so the
+    // rival's reports before `typedAt` are skipped.
     hasWritten: (report) =>
       hasTyped(report, firstLoss.own) || (hasTyped(report, firstLoss.rival) && report.at >= typedAt),
-    shows: (_id, { ownLetterCount, ownLostInLww }) =>
+    stateLabel: (_id, { ownLetterCount, ownLostInLww }) =>
       ownLostInLww ? `${ownLostInLww} lost` : ownLetterCount ? `${ownLetterCount} typed` : null,
     sentences: () => [
-      `${loser} typed ‘${firstLoss.words}’, which took ${delayS === 1 ? 'a second' : `${delayS} seconds`} to arrive.`,
-      `${rival} didn’t have those words yet, and saved the whole text without them.`,
-      `Only the last version of the text stayed, so ${loser}’s words vanished.`,
+      `${loserName} typed ‘${firstLoss.words}’, which took ${delayText} to arrive.`,
+      `${rivalName} didn’t have those words yet, and saved the whole text without them.`,
+      `Only the last version of the text stayed, so ${loserName}’s words vanished.`,
     ],
     diagramOf: () => {
       const words = `‘${shortened(firstLoss.words)}’`;
-      return holdings(
+      return tableDiagram(
         {
           title: '',
           columns: ['The whole text'],
           rows: [
-            row(`${loser} saves`, shownAt(0, marked(`with ${words}`))),
-            row(`${rival} saves`, shownAt(1, plain(`without ${words}`))),
-            row('The last write wins', shownAt(2, wrong(`${words} is gone`))),
+            tableRow(`${loserName} saves`, shownFromMoment(0, highlightedEntry(`with ${words}`))),
+            tableRow(`${rivalName} saves`, shownFromMoment(1, plainEntry(`without ${words}`))),
+            tableRow('The last write wins', shownFromMoment(2, wrongEntry(`${words} is gone`))),
           ],
           verdict: '',
         },
-        shownAt(WITH_VERDICT, {
+        shownFromMoment(VERDICT_MOMENT, {
           title: 'What one write replaces',
           columns: [`Lost of your ${players[0].reported.letterCount ?? 0} letters`],
           rows,
@@ -85,7 +94,7 @@ export const story: StoryBuilder<LabTypes> = (players, past, { delayS }): Story<
 
 export const concept = (): Concept => ({
   name: 'the granularity of conflicts',
-  more: 'it says how much one write replaces',
-  read: 'Optimistic replication',
+  definition: 'it says how much one write replaces',
+  linkTitle: 'Optimistic replication',
   href: 'https://en.wikipedia.org/wiki/Optimistic_replication',
 });

@@ -5,10 +5,10 @@ import {
   boardMessages as messages,
   boardReports,
   playOnBoard,
-  RoundFields,
+  RoundBoard,
 } from '../../../lesson/lab-kit/board-round.ts';
 import {
-  anyOf,
+  pickRandom,
   sumOf,
   type LabHost,
   type LabProtocol,
@@ -21,7 +21,7 @@ import { LossCounter } from './losses.ts';
 
 const unitCostSchema = v.object({ lostLetterCount: v.number(), meanWriteBytes: v.number() });
 
-/** Identifies an edit in a node's reports: its author, and how many letters that node had typed up to and with it. */
+/** Identifies an edit in a node's reports: its author, and how many letters that node had typed once it was made. */
 const editMarkSchema = v.object({ node: v.string(), letterCount: v.number() });
 
 const reports = {
@@ -29,18 +29,13 @@ const reports = {
   /** The key under which the board holds this round's text. */
   key: v.string(),
   secondsLeft: v.number(),
-  /**
-   * The letters that this node has typed, and how many of them are lost: if the last write of the whole text wins
-   * (LWW), and in the CRDT.
-   */
+  /** The letters that this node has typed, and how many are lost with last write wins (LWW), and in the CRDT. */
   ownLetterCount: v.number(),
   ownLostInLww: v.number(),
   ownLostInCrdt: v.number(),
   /** This node's first edit that LWW has lost, with its words, and a rival: an edit that is concurrent with it. */
   firstLoss: v.nullable(v.object({ words: v.string(), own: editMarkSchema, rival: editMarkSchema })),
-  /**
-   * Only the first node reports these, for the whole group: all letters typed, and the losses with each granularity.
-   */
+  /** Only the first node reports these: all letters typed, and the losses by how much text one write replaces. */
   letterCount: v.number(),
   losses: v.object({ text: unitCostSchema, paragraph: unitCostSchema, letter: unitCostSchema }),
 };
@@ -48,9 +43,10 @@ const reports = {
 export type LabTypes = {
   /** In seconds: the latency of each message, and how long students write. */
   settings: { delayS: number; writeS: number };
+  // A button that adds a suggested phrase.
   choices: { words: string };
-  /** `opening` is the id of the edit that created this round's text. */
-  persisted: { opening: string; secondsLeft: number };
+  /** `setupEditId` is the id of the edit that created this round's text. */
+  persisted: { setupEditId: string; secondsLeft: number };
   services: WithBoard;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -74,14 +70,14 @@ const BEGINNINGS = [
   'Next day,',
   'At last,',
 ];
-const paragraphOf = (place: number) => Math.floor(place / 2) % BEGINNINGS.length;
-export const beginningOf = (place: number) => BEGINNINGS[paragraphOf(place)]!;
+const paragraphOf = (indexInGroup: number) => Math.floor(indexInGroup / 2) % BEGINNINGS.length;
+export const beginningOf = (indexInGroup: number) => BEGINNINGS[paragraphOf(indexInGroup)]!;
 
 /** Phrases for simulated students, and for people who would rather tap than type. */
 const SUBJECTS = ['a fox', 'the king', 'an owl', 'a robot', 'the cook', 'a ghost', 'my aunt', 'a whale'];
 const VERBS = ['sneezed', 'sang', 'ran off', 'woke up', 'fell over', 'danced', 'hid', 'waved'];
 
-/** The longest pause before the next words are offered. The shortest is half as long. */
+/** The longest pause before a button suggests the next phrase. The shortest is half as long. */
 const MAX_PAUSE_MS: Milliseconds = 16_000;
 
 /** The most edits that are replayed without a break, so that a phone stays responsive. */
@@ -100,19 +96,19 @@ const wordsOf = ({ action }: Edit) =>
  * Students write one story together on the board, the class's replicated document, which merges the same edits in
  * several ways (engines). They type there directly. This protocol keeps the time, and counts the letters that are lost.
  */
-export const typing: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, recovers: true, create };
+export const typing: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, resumesAfterRestart: true, create };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { board, self, group, persisted } = host;
   /** Reads and edits this round's own text on the board. */
-  const fields = new RoundFields(host);
+  const roundBoard = new RoundBoard(host);
   const isDone = () => persisted.secondsLeft === 0;
 
   /** This node's edits of the story that are gone in this engine, although nobody erased them. */
   const ownLostIn = (engine: 'lww' | 'crdt'): Edit[] => {
     const { entries } = board.ledger().get(engine)!;
     const lost = entries.filter(({ fate }) => fate === 'lost').map(({ edit }) => edit);
-    return lost.filter(({ author, action }) => author.node === self && action.key === fields.keyOf('story'));
+    return lost.filter(({ author, action }) => author.node === self && action.key === roundBoard.keyOf('story'));
   };
 
   const editMarkOf = (edit: Edit) => {
@@ -120,21 +116,18 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     return {
       node,
       letterCount: letterCountOf(
-        fields.edits.filter((each) => each.author.node === node && hasSeenEdit(edit.seen, each)),
+        roundBoard.editsAfterSetup.filter((each) => each.author.node === node && hasSeenEdit(edit.seen, each)),
       ),
     };
   };
 
   const firstLossOf = (lost: readonly Edit[]) => {
     const own = lost.find((edit) => wordsOf(edit) !== '');
-    const rival = own && fields.edits.findLast((other) => areConcurrent(own, other));
+    const rival = own && roundBoard.editsAfterSetup.findLast((other) => areConcurrent(own, other));
     return rival ? { words: wordsOf(own), own: editMarkOf(own), rival: editMarkOf(rival) } : null;
   };
 
-  /**
-   * A ledger, an engine's list of what became of each edit, is slow to make. So this only runs at each tick, and when
-   * the time is up.
-   */
+  /** A ledger (what became of each edit) is slow to make, so this only runs at each tick and when the time is up. */
   const reportOwnLosses = (): void => {
     const lost = ownLostIn('lww');
     host.report({ ownLostInLww: letterCountOf(lost), firstLoss: firstLossOf(lost) });
@@ -146,31 +139,33 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const reportBoard = (): void => {
     cancelReport();
     if (lossCounter) {
-      const allEdits = fields.allEdits;
+      const allEdits = roundBoard.allEdits;
       for (const edit of allEdits.slice(lossCounter.editCount, lossCounter.editCount + MAX_EDITS_PER_REPLAY))
         lossCounter.add(edit);
       if (lossCounter.editCount < allEdits.length) return void (cancelReport = host.after(0, reportBoard));
-      host.report({ letterCount: letterCountOf(fields.edits), losses: lossCounter.read() });
+      host.report({ letterCount: letterCountOf(roundBoard.editsAfterSetup), losses: lossCounter.read() });
     }
     if (isDone()) reportOwnLosses();
-    host.report({ ownLetterCount: letterCountOf(fields.ownEdits) });
-    host.report({ isDone: isDone(), fingerprint: fields.fingerprint });
+    host.report({ ownLetterCount: letterCountOf(roundBoard.ownEdits) });
+    // Nodes with equal checksums have the same edits. The round waits for that.
+    host.report({ isDone: isDone(), editsChecksum: roundBoard.editsChecksum });
   };
 
   let cancelOffer = () => {};
+  /** Suggests a phrase. If the student takes it, it's added to the end of this node's paragraph. */
   const offerWords = (): void => {
     const random = () => host.random();
-    cancelOffer = host.choose('words', [`${anyOf(SUBJECTS, random)} ${anyOf(VERBS, random)}`], (words) => {
-      const paragraphs = (fields.read('crdt', 'text', 'story') ?? '').split('\n');
+    cancelOffer = host.choose('words', [`${pickRandom(SUBJECTS, random)} ${pickRandom(VERBS, random)}`], (words) => {
+      const paragraphs = (roundBoard.read('crdt', 'text', 'story') ?? '').split('\n');
       const position = paragraphs.slice(0, paragraphOf(group.indexOf(self)) + 1).join('\n').length;
-      fields.edit({ do: 'type', key: 'story', position, text: ` ${words},` });
+      roundBoard.edit({ do: 'type', key: 'story', position, text: ` ${words},` });
       cancelOffer = host.after((MAX_PAUSE_MS * (1 + random())) / 2, offerWords);
     });
   };
 
   const tick = (secondsLeft: number): void => {
     host.persist({ secondsLeft });
-    host.report({ secondsLeft, key: fields.keyOf('story') });
+    host.report({ secondsLeft, key: roundBoard.keyOf('story') });
     if (secondsLeft === 0) {
       cancelOffer();
       return reportBoard();
@@ -180,13 +175,14 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   };
 
   const text = BEGINNINGS.slice(0, Math.ceil(group.length / 2)).join('\n');
+  // The first node creates the text. Once all have it, it reports `hasBegun`, which slows the links down.
   return playOnBoard(host, {
-    open: () => fields.open({ do: 'type', key: 'story', position: 0, text }),
-    onBegun: () => host.report({ hasBegun: true }),
-    write() {
+    setUp: () => roundBoard.setUp({ do: 'type', key: 'story', position: 0, text }),
+    onAllSetUp: () => host.report({ hasBegun: true }),
+    startWriting() {
       if (!isDone()) offerWords();
       tick(persisted.secondsLeft ?? host.settings.writeS);
     },
-    count: fields.ifChanged(reportBoard),
+    reportBoard: roundBoard.onlyIfChanged(reportBoard),
   });
 }

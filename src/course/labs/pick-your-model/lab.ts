@@ -1,4 +1,4 @@
-import { oneOf, outOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import { settingWithDefault, trueOutOf, markedRight, type PlayerGroup, type Lab } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import {
   ALGORITHMS,
@@ -11,16 +11,20 @@ import {
 } from '../../../lesson/lab-kit/system-models.ts';
 import { concept, story } from './story.ts';
 import { TOTAL_RUNS, trials, type LabTypes } from './trials.ts';
-import { holdings, marked, row, withBar, wrong } from '../../../lesson/lab-kit/holdings.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  tableRow,
+  withBar,
+  wrongEntry,
+} from '../../../lesson/lab-kit/table-diagram.ts';
 import type { Diagram } from '../../../room/activity/diagram.ts';
 
 /**
  * Describes the lab ‘Pick your model’, on safety and liveness. The settings are an algorithm and a system model, and
- * the class's devices share many simulated runs of it (`trials.ts`). `isSafe` and `isLive` say what theory guarantees.
- *
- * `GUARANTEE_TEXTS` has four texts for each algorithm: [0] is what must never happen, [1] what must happen in the end, and [3]
- * says that it never did. A player's `place` is its index in the group, and `reported` has the latest values that its
- * node has reported.
+ * the class's devices (`players`) share many simulated runs of it (`trials.ts`), which pages call ‘simulated classes’.
+ * `isSafe` and `isLive` say what theory guarantees. In `GUARANTEE_TEXTS`, [0] is what must never happen, [1] what must
+ * happen in the end, and [3] says that the latter never did.
  */
 
 const DELAY_TEXTS: { readonly [name in Assumptions['delays']]: string } = {
@@ -51,8 +55,8 @@ const violationTextOf = ({ algorithm }: Assumptions) =>
   algorithm === 'Raft' ? 'two winners of one election' : GUARANTEE_TEXTS[algorithm][0];
 
 /**
- * Says that a run didn't finish. Raft has its own words, because in the run that is shown it may have had no leader at
- * all.
+ * Says that a run didn't finish. The usual text, ‘never got a lasting leader’, suggests that there were leaders, but a
+ * run of Raft may have had none.
  */
 const stuckTextOf = ({ algorithm }: Assumptions) =>
   algorithm === 'Raft' ? 'never settled on a leader' : GUARANTEE_TEXTS[algorithm][3];
@@ -66,17 +70,18 @@ const answersFor = (assumptions: Assumptions) => [
 const answerFor = (assumptions: Assumptions, safe: boolean, live: boolean) =>
   answersFor(assumptions)[safe ? (live ? 2 : 0) : live ? 1 : 3]!;
 
-const totalOf = (players: Group<LabTypes>, field: 'runCount' | 'safeRunCount' | 'liveRunCount') =>
+const totalOf = (players: PlayerGroup<LabTypes>, field: 'runCount' | 'safeRunCount' | 'liveRunCount') =>
   players.reduce((total, { reported }) => total + (reported[field] ?? 0), 0);
 
 /** One value for each run: whether it was safe, or finished. */
-const shareOf = (field: 'safeRunCount' | 'liveRunCount') => (players: Group<LabTypes>) =>
-  outOf(totalOf(players, field), totalOf(players, 'runCount'));
+const runFlagsOf = (field: 'safeRunCount' | 'liveRunCount') => (players: PlayerGroup<LabTypes>) =>
+  trueOutOf(totalOf(players, field), totalOf(players, 'runCount'));
 
-/** How many of the runs the node at this place plays. */
-const runQuotaOf = (place: number, size: number) => Math.max(0, Math.ceil((TOTAL_RUNS - place) / size));
+/** How many of the runs fall to the node with this index, in a group of `size` nodes. */
+const runQuotaOf = (index: number, size: number) => Math.max(0, Math.ceil((TOTAL_RUNS - index) / size));
 
-function runToShow(players: Group<LabTypes>) {
+/** The number of the run to replay for the class: the one that violated safety soonest, or else an unfinished one. */
+function runToShow(players: PlayerGroup<LabTypes>) {
   const [soonest] = players
     .filter(({ reported }) => reported.unsafeRun !== undefined)
     .sort((a, b) => a.reported.unsafeAtMs! - b.reported.unsafeAtMs!);
@@ -86,10 +91,10 @@ function runToShow(players: Group<LabTypes>) {
 }
 
 /** A table of the algorithm's safety and liveness, and in how many runs it broke each. */
-function summary(players: Group<LabTypes>, assumptions: Assumptions): Diagram {
+function summary(players: PlayerGroup<LabTypes>, assumptions: Assumptions): Diagram {
   const runCount = totalOf(players, 'runCount');
   const brokenCell = (count: number) =>
-    withBar((count > 0 ? wrong : marked)(`${count} of ${runCount}`), count, runCount);
+    withBar((count > 0 ? wrongEntry : highlightedEntry)(`${count} of ${runCount}`), count, runCount);
   // Delays are to blame if theory guarantees the broken property with bounded delays and the same failures.
   const blamesDelays = (totalOf(players, 'safeRunCount') < runCount ? isSafe : isLive)({
     ...assumptions,
@@ -99,15 +104,15 @@ function summary(players: Group<LabTypes>, assumptions: Assumptions): Diagram {
   const delayVerdict = isStuckRaft
     ? 'Two can’t both get a majority. But the simulator made messages slower than nodes wait, so often nobody got one.'
     : `${DELAY_TEXTS[assumptions.delays]} So nobody can tell a slow node from a dead one.`;
-  return holdings({
+  return tableDiagram({
     title: 'All simulated classes',
     columns: [''],
     rows: [
-      row(
+      tableRow(
         `Had ${isStuckRaft ? violationTextOf(assumptions) : GUARANTEE_TEXTS[assumptions.algorithm][0]}`,
         brokenCell(runCount - totalOf(players, 'safeRunCount')),
       ),
-      row(
+      tableRow(
         stuckTextOf(assumptions).replace(/^./, (letter) => letter.toUpperCase()),
         brokenCell(runCount - totalOf(players, 'liveRunCount')),
       ),
@@ -122,9 +127,9 @@ export default {
   protocol: trials,
   uses: { simulator: { runToShow, summary } },
   settings: {
-    algorithm: oneOf('Algorithm', ALGORITHMS, 'Raft'),
-    delays: oneOf('Delays are', DELAYS, 'not bounded'),
-    failures: oneOf('Nodes that fail', FAILURES, 'stop'),
+    algorithm: settingWithDefault('Algorithm', ALGORITHMS, 'Raft'),
+    delays: settingWithDefault('Delays are', DELAYS, 'not bounded'),
+    failures: settingWithDefault('Nodes that fail', FAILURES, 'stop'),
   },
   variants: {
     'Two-phase commit': { algorithm: 'Two-phase commit' },
@@ -147,24 +152,27 @@ export default {
     return {
       setup: `${assumptions.algorithm} is ${PURPOSES[assumptions.algorithm]}. ${DELAY_TEXTS[assumptions.delays]} ${FAILURE_TEXTS[assumptions.failures]} Your devices try it in ${TOTAL_RUNS} simulated classes.`,
       question: 'What does the algorithm guarantee?',
-      answers: answersFor(assumptions).map((text) => (text === rightAnswer ? right(text) : text)),
+      answers: answersFor(assumptions).map((text) => (text === rightAnswer ? markedRight(text) : text)),
     };
   },
   script: () => [
     {
       label: `Your devices simulate ${TOTAL_RUNS} classes`,
-      howFar: (players) => totalOf(players, 'runCount') / TOTAL_RUNS,
+      progress: (players) => totalOf(players, 'runCount') / TOTAL_RUNS,
       until: (players) =>
-        players.every(({ reported, place, group }) => (reported.runCount ?? 0) >= runQuotaOf(place, group.length)),
+        players.every(
+          ({ reported, indexInGroup, group }) => (reported.runCount ?? 0) >= runQuotaOf(indexInGroup, group.length),
+        ),
     },
   ],
+  // The number that the projector shows during the round, and its label. It has nothing to do with liveness.
   live: (players) => [totalReported(players, 'runCount'), 'classes simulated'],
-  role: ({ reported, place, group }) => ({
+  role: ({ reported, indexInGroup, group }) => ({
     title: 'A simulator',
-    text: `Your device has simulated ${reported.runCount ?? 0} of its ${runQuotaOf(place, group.length)} classes.`,
+    text: `Your device has simulated ${reported.runCount ?? 0} of its ${runQuotaOf(indexInGroup, group.length)} classes.`,
   }),
   badge: ({ runCount }) => (runCount === undefined ? null : String(runCount)),
-  hasResult: (players) => totalOf(players, 'runCount') > 0,
+  hasEarlyResult: (players) => totalOf(players, 'runCount') > 0,
   result: ([players], assumptions) => {
     const [runCount, safeRunCount, liveRunCount] = [
       totalOf(players, 'runCount'),
@@ -181,7 +189,7 @@ export default {
     const caveat = isSafe(assumptions) ? '' : ' That’s no proof: others could go wrong.';
     return `${algorithm} finished in all ${classesText}, and never did anything wrong.${caveat}`;
   },
-  /** Runs can refute a guarantee, but never prove one. */
+  /** Runs can refute a guarantee but never prove one, so theory has to agree before a guarantee counts as shown. */
   outcome: ([players], assumptions) => {
     const heldInAllRuns = (field: 'safeRunCount' | 'liveRunCount') =>
       totalOf(players, field) === totalOf(players, 'runCount');
@@ -201,17 +209,17 @@ export default {
     safe: {
       label: 'Runs that stayed safe',
       theory: (assumptions) => (isSafe(assumptions) ? 1 : null),
-      limits: (assumptions) => (isSafe(assumptions) ? { minMean: 1 } : {}),
-      share: shareOf('safeRunCount'),
+      studentCodeLimits: (assumptions) => (isSafe(assumptions) ? { minMean: 1 } : {}),
+      share: runFlagsOf('safeRunCount'),
     },
     live: {
       label: 'Runs that finished in time',
       theory: (assumptions) => (isLive(assumptions) ? 1 : null),
-      limits: (assumptions) => (isLive(assumptions) ? { minMean: 1 } : {}),
-      share: shareOf('liveRunCount'),
+      studentCodeLimits: (assumptions) => (isLive(assumptions) ? { minMean: 1 } : {}),
+      share: runFlagsOf('liveRunCount'),
     },
   },
-  chart: { kind: 'table', rows: 'algorithm', columns: ['delays', 'failures'] },
+  chart: { kind: 'table', rowSetting: 'algorithm', columnSettings: ['delays', 'failures'] },
 
   explanation:
     'Safety means that nothing bad ever happens, and liveness that something good finally does. What an algorithm guarantees depends on what you assume, the system model. If messages may take any time, a node that works can seem dead, so the others may start over for ever.',

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write the loop over simulated runs themselves. `bug` plants one mistake in
- * `trials.ts` by replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write the loop over simulated runs themselves. */
 export default {
   // A run that didn't finish isn't counted as safe, although nothing went wrong in it.
-  bug: {
+  plantedBug: {
     file: 'trials.ts',
-    was: 'if (unsafeAt === null) safeRunCount += 1;',
-    is: 'if (unsafeAt === null && doneAt !== null) safeRunCount += 1;',
+    original: 'if (unsafeAt === null) safeRunCount += 1;',
+    replacement: 'if (unsafeAt === null && doneAt !== null) safeRunCount += 1;',
   },
-  empty: {
+  stubBodies: {
     'trials.ts': {
       playFrom: `
       // Your device plays a run of the simulator: simulate(settings, run, ({ unsafeAt, doneAt }) => …).

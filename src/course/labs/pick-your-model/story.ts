@@ -3,23 +3,22 @@ import { type Assumptions, isLive, isSafe, GUARANTEE_TEXTS } from '../../../less
 import { ddiaChapter } from '../../../lesson/lab-kit/sources.ts';
 import type { LabTypes } from './trials.ts';
 
-/**
- * What the projector says after the class has simulated an algorithm under a system model, and the idea that this
- * teaches. `GUARANTEE_TEXTS` has texts for each algorithm, the second of which is its liveness goal.
- */
+/** What the projector says after the class has simulated an algorithm under a system model, and what that teaches. */
 
-/** Only used if every run went well. Otherwise, the story of a run that went wrong is shown in its place. */
-export const story: StoryBuilder<LabTypes> = (_all, _past, { algorithm }): Story<LabTypes> | string =>
-  `Every run reached its goal: ${GUARANTEE_TEXTS[algorithm][1]}.`;
+/** Only used if every run went well. Otherwise, the projector shows the timeline of a run that went wrong. */
+export const story: StoryBuilder<LabTypes> = (_players, _history, { algorithm }): Story<LabTypes> | string => {
+  const [, livenessGoal] = GUARANTEE_TEXTS[algorithm];
+  return `Every run reached its goal: ${livenessGoal}.`;
+};
 
 export const concept = (assumptions: Assumptions): Concept => ({
   ...(isSafe(assumptions) && !isLive(assumptions)
-    ? { name: 'safety without liveness', more: 'nothing bad ever happens, but the goal may never be reached' }
+    ? { name: 'safety without liveness', definition: 'nothing bad ever happens, but the goal may never be reached' }
     : {
         name: 'a system model',
-        more: 'it’s the delays and failures that you assume, and guarantees only hold within it',
+        definition: 'it’s the delays and failures that you assume, and guarantees only hold within it',
       }),
-  read: 'Safety and liveness properties',
+  linkTitle: 'Safety and liveness properties',
   href: 'https://en.wikipedia.org/wiki/Safety_and_liveness_properties',
-  source: ddiaChapter(8),
+  citation: ddiaChapter(8),
 });

@@ -15,13 +15,14 @@ const reports = {
 };
 
 export type LabTypes = {
+  // An algorithm, and the delays and failures of the system model.
   settings: Assumptions;
   services: WithSimulator<Assumptions, RunEnding>;
   reported: Reported<typeof reports>;
   messages: Record<never, never>;
 };
 
-/** How many runs there are. They're the same for every class, so there are no surprises. */
+/** The settings and a run's number determine all that happens in the run, so every class gets the same results. */
 export const TOTAL_RUNS = 200;
 
 /**
@@ -30,7 +31,7 @@ export const TOTAL_RUNS = 200;
  */
 export const trials: LabProtocol<LabTypes> = {
   lane: 'stream',
-  recovers: true,
+  resumesAfterRestart: true,
 
   messages: {},
   reports,
@@ -39,6 +40,7 @@ export const trials: LabProtocol<LabTypes> = {
 
     const playFrom = (run: number) => {
       if (run > TOTAL_RUNS) return;
+      // `unsafeAt` is when safety was violated, and `doneAt` when the goal was reached. Null means never.
       simulate(settings, run, ({ unsafeAt, doneAt }) => {
         runCount += 1;
         if (unsafeAt === null) safeRunCount += 1;

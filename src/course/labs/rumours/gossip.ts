@@ -2,8 +2,8 @@ import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import {
-  anyOf,
-  messagesOf,
+  pickRandom,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -15,11 +15,11 @@ import {
  * The first node waits until all are `ready`, and tells them to `begin` counting rounds. In each round, a node can make
  * one call: `tell` pushes the rumour, and `ask` pulls it.
  */
-const messages = messagesOf({
-  ready: [{}, {}],
-  begin: [{}, {}],
-  tell: [{ rumour: v.string(), round: v.number() }],
-  ask: [{ round: v.number() }],
+const messages = defineMessages({
+  ready: { body: {}, answer: {} },
+  begin: { body: {}, answer: {} },
+  tell: { body: { rumour: v.string(), round: v.number() } },
+  ask: { body: { round: v.number() } },
 });
 
 const reports = {
@@ -29,7 +29,7 @@ const reports = {
   /** The round in which this node heard the rumour. The first node has known it since round 0. */
   heardInRound: v.nullable(v.number()),
   currentRound: v.number(),
-  /** How often this node has called somebody, and in which round it last did. */
+  /** A call is a `tell` or an `ask` that this node has sent unprompted. */
   callCount: v.number(),
   lastCallRound: v.number(),
 };
@@ -40,6 +40,7 @@ export type LabTypes = {
    * along a binomial tree.
    */
   settings: { loss: number; way: 'tell' | 'tell twice' | 'compare' | 'tree' };
+  // The first node's student picks the rumour.
   choices: { rumour: string };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -55,9 +56,9 @@ const ROUND_MS: Milliseconds = 1_000;
 const COUNTDOWN_MS: Milliseconds = 3_000;
 
 /**
- * For how many rounds a node spreads the rumour. It has to stop at some point, because it can't see
- * whether everyone knows. After 20 calls each, nobody is left out, even if half of them get lost. A
- * tree of 6 rounds reaches 64 nodes.
+ * For how many rounds a node spreads the rumour. It has to stop at some point, because it can't see whether everyone
+ * knows. After 20 calls each, it's very unlikely that anybody is left out, even if half of them get lost. A tree of 6
+ * rounds reaches 64 nodes.
  */
 export const SPREAD_ROUNDS = { tell: 20, 'tell twice': 2, compare: 20, tree: 6 };
 /** Nodes stop counting rounds after this one, so that no timer runs for ever. */
@@ -71,7 +72,7 @@ export const gossip: LabProtocol<LabTypes> = { lane: 'stream', messages, reports
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, others, settings } = host;
-  const randomPeer = () => anyOf(others, () => host.random());
+  const randomPeer = () => pickRandom(others, () => host.random());
   let rumour = '';
   let heardInRound: number | null = null;
   let callCount = 0;
@@ -82,13 +83,14 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
 
   const whomToTell = (round: number): NodeId | undefined => {
     if (round > heardInRound! + SPREAD_ROUNDS[settings.way]) return undefined;
-    // The first 1, 2, 4, 8 … nodes of the group know it, and each tells one of those after them.
+    // The first 1, 2, 4, 8 … nodes of the group know the rumour, and each tells one of those after them.
     if (settings.way === 'tree') return group[group.indexOf(self) + 2 ** (round - 1)];
     return randomPeer();
   };
 
   const call = (round: number): void => {
     const knowsRumour = knowsBefore(round);
+    // A node that doesn't know the rumour only calls with 'compare', to pull it.
     const to = knowsRumour ? whomToTell(round) : settings.way === 'compare' ? randomPeer() : undefined;
     if (to === undefined) return;
     callCount += 1;
@@ -97,7 +99,6 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     else host.send(to, 'ask', { round });
   };
 
-  /** Starts counting rounds, and makes a call in each. */
   const startRounds = (): void => {
     const beganAt = host.monotonic() + COUNTDOWN_MS;
     const scheduleRound = (round: number): void => {
@@ -124,7 +125,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   return {
     start() {
       if (self !== group[0]) return;
-      const otherwise = () => anyOf(RUMOURS, () => host.random());
+      const otherwise = () => pickRandom(RUMOURS, () => host.random());
       host.choose('rumour', RUMOURS, startRumour, { withinMs: CHOOSE_WITHIN_MS, otherwise });
     },
     ready: (_from, _body, answer) => answer({}),

@@ -1,15 +1,15 @@
 import {
-  isComplete,
-  anyOf,
-  between,
-  oneOf,
-  right,
-  textOf,
-  type Group,
+  hasAllMembers,
+  pickRandom,
+  linkRulesBetween,
+  settingWithDefault,
+  markedRight,
+  answerTextOf,
+  type PlayerGroup,
   type Lab,
   type Question,
 } from '../../../lesson/lab-kit/lab.ts';
-import { haveReported } from '../../../lesson/lab-kit/live.ts';
+import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
 import { SPREAD_ROUNDS, gossip, type LabTypes } from './gossip.ts';
 import {
@@ -26,22 +26,20 @@ import {
 /**
  * Describes the lab ‘Rumours’, on gossip (`gossip.ts`), and works out what theory predicts. The setting `way` says how
  * the rumour spreads: by push (‘tell’), by push that stops after two calls, by push and pull (‘compare’), or along a
- * binomial tree.
- *
- * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. Place
- * 0 starts the rumour.
+ * binomial tree. Player 0 starts the rumour. A call is one message that tells the rumour or asks for it.
  */
 
 type Settings = LabTypes['settings'];
 
-const uninformedCount = (players: Group<LabTypes>) => players.length - informedCountBy(players, lastNewRound(players));
+const uninformedCount = (players: PlayerGroup<LabTypes>) =>
+  players.length - informedCountBy(players, lastNewRound(players));
 
 /** If somebody has left or crashed, some calls reached nobody, so theory doesn't apply. */
-const isUndisturbed = (players: Group<LabTypes>) =>
-  isComplete(players) && players.every(({ downAt }) => downAt === null);
+const isUndisturbed = (players: PlayerGroup<LabTypes>) =>
+  hasAllMembers(players) && players.every(({ downAt }) => downAt === null);
 
 /** Rounds until everyone knows the rumour, if the number who know it doubles each time: log2(size), rounded up. */
-const doublings = (size: number) => (size - 1).toString(2).length;
+const doublingRounds = (size: number) => (size - 1).toString(2).length;
 
 /**
  * For each number of nodes, the probability that exactly that number is informed (knows the rumour) after these calls.
@@ -62,7 +60,7 @@ function chancesAfter(
 
 /**
  * The expected cost until everyone knows the rumour. It solves a Markov chain over the number of informed nodes,
- * backwards from the state in which all are informed.
+ * backwards from the state in which all are informed. With a `roundCost` of 1, the result is the number of rounds.
  */
 function expectedCost({ way, loss }: Settings, size: number, roundCost: (informedAtStart: number) => number) {
   const remainingCost = Array<number>(size + 1).fill(0);
@@ -80,10 +78,7 @@ function expectedCost({ way, loss }: Settings, size: number, roundCost: (informe
   return remainingCost[1]!;
 }
 
-/**
- * For each number of nodes, the probability that exactly that number is informed in the end, if calls go to random
- * nodes.
- */
+/** By number of nodes: the probability that exactly so many are informed in the end, if calls go to random nodes. */
 const finalChances = ({ way, loss }: Settings, size: number) =>
   chancesAfter(SPREAD_ROUNDS[way] * size, [1, size], (informed, call) =>
     call < SPREAD_ROUNDS[way] * informed ? ((1 - loss) * (size - informed)) / (size - 1) : 0,
@@ -102,8 +97,8 @@ function expectedLeftOut(settings: Settings, size: number): number {
   if (way === 'compare') return 0;
   const chances = finalChances(settings, size);
   if (way !== 'tree') return chances.reduce((sum, chance, informed) => sum + chance * (size - informed), 0);
-  // In binary, a node's place in the group has as many ones as there are calls between it and the first node.
-  const pathLengths = Array.from({ length: size }, (_, place) => place.toString(2).split('1').length - 1);
+  // In binary, a node's index in the group has as many ones as there are calls between it and the first node.
+  const pathLengths = Array.from({ length: size }, (_, index) => index.toString(2).split('1').length - 1);
   return pathLengths.reduce((sum, calls) => sum + 1 - (1 - loss) ** calls, 0);
 }
 
@@ -118,12 +113,12 @@ function question(settings: Settings, size: number): Question {
   const { way, loss } = settings;
   const setup = `One of you knows a rumour. ${SETUPS[way]}${loss > 0 ? ` ${100 * loss}% of messages get lost.` : ''}`;
   const withRightAnswer = (texts: readonly string[], rightIndex: number) =>
-    texts.map((text, i) => (i === rightIndex ? right(text) : text));
+    texts.map((text, i) => (i === rightIndex ? markedRight(text) : text));
   if (loss > 0 || way === 'tell twice') {
     const answers = withRightAnswer(['Yes', 'No'], reachesAll(settings, size) ? 0 : 1);
     return { setup, question: `Will all ${size} of you hear the rumour?`, answers };
   }
-  const { quick, slow } = boundsOf(settings, size);
+  const { quick, slow } = answerBoundsOf(settings, size);
   const slowAnswers = slow < size - 2 ? [`${slow}–${size - 2}`, `${size - 1} or more`] : [`${slow} or more`];
   const answers = withRightAnswer(
     [`At most ${quick}`, `${quick + 1}–${slow - 1}`, ...slowAnswers],
@@ -136,8 +131,8 @@ function question(settings: Settings, size: number): Question {
  * The limits between the question's answers, in rounds. `quick` is what doubling takes, and one more with 'compare'.
  * `slow` is three more than the average with 'tell', so it rarely takes that long.
  */
-const boundsOf = ({ way, loss }: Settings, size: number) => ({
-  quick: doublings(size) + (way === 'compare' ? 1 : 0),
+const answerBoundsOf = ({ way, loss }: Settings, size: number) => ({
+  quick: doublingRounds(size) + (way === 'compare' ? 1 : 0),
   slow: Math.floor(expectedCost({ way: 'tell', loss }, size, () => 1)) + 3,
 });
 
@@ -146,8 +141,8 @@ export default {
   title: 'Rumours',
   protocol: gossip,
   settings: {
-    loss: oneOf('Messages lost', [0, 0.5], 0),
-    way: oneOf('How the rumour spreads', ['tell', 'tell twice', 'compare', 'tree'], 'tell'),
+    loss: settingWithDefault('Messages lost', [0, 0.5], 0),
+    way: settingWithDefault('How the rumour spreads', ['tell', 'tell twice', 'compare', 'tree'], 'tell'),
   },
   variants: {
     'Half of the messages get lost': { loss: 0.5 },
@@ -157,29 +152,34 @@ export default {
     'A plan, but half of the messages get lost': { way: 'tree', loss: 0.5 },
   },
   question,
+  // Loss only sets in once all nodes have begun, which is when the first one reports the rumour.
   links: (players, { loss }) =>
     loss === 0 || players[0].reported.rumour === undefined
       ? []
-      : players.flatMap((a, i) => players.slice(i + 1).flatMap((b) => between(a.id, b.id, { loss }))),
-  choices: { rumour: { label: (rumour) => rumour, simulatedChoice: anyOf } },
+      : players.flatMap((a, i) => players.slice(i + 1).flatMap((b) => linkRulesBetween(a.id, b.id, { loss }))),
+  choices: { rumour: { label: (rumour) => rumour, simulatedChoice: pickRandom } },
   script: ({ way }) => [
     { label: 'One of you knows a rumour', until: ([first]) => first.reported.rumour !== undefined },
     {
       label: 'The rumour spreads',
       until: (players) => uninformedCount(players) === 0 || hasDiedOut(players, way),
-      howFar: (players) => 1 - uninformedCount(players) / players.length,
+      progress: (players) => 1 - uninformedCount(players) / players.length,
     },
   ],
-  live: (players) => [haveReported(players, 'heardInRound'), 'know the rumour'],
-  role: ({ place, reported: { rumour, heardInRound, heardFrom } }, _settings, nameOf) => {
-    const title = place === 0 ? 'The first to know' : rumour ? 'In the know' : 'Not in the know';
+  // The number that the projector shows during the round, and its label.
+  live: (players) => [reportedCountText(players, 'heardInRound'), 'know the rumour'],
+  role: ({ indexInGroup, reported: { rumour, heardInRound, heardFrom } }, _settings, nameOf) => {
+    const title = indexInGroup === 0 ? 'The first to know' : rumour ? 'In the know' : 'Not in the know';
     if (rumour === undefined)
-      return { title, text: place === 0 ? 'Which rumour do you spread?' : 'Nobody has told you the rumour yet.' };
+      return {
+        title,
+        text: indexInGroup === 0 ? 'Which rumour do you spread?' : 'Nobody has told you the rumour yet.',
+      };
     const sourceText = heardFrom ? `${nameOf(heardFrom)} told you in round ${heardInRound}` : 'You tell the others';
     return { title, text: `${sourceText}: ‘${rumour}’.` };
   },
   badge: ({ heardInRound }) => (typeof heardInRound === 'number' ? `${heardInRound}` : null),
-  hasResult: (players) => informedCountBy(players, lastNewRound(players)) > 1,
+  hasEarlyResult: (players) => informedCountBy(players, lastNewRound(players)) > 1,
   result: ([players], { way }) => {
     if (uninformedCount(players) === 0)
       return `All ${players.length} of you knew the rumour after ${lastNewRound(players)} rounds and ${callsUntilLastHeard(players)} calls.`;
@@ -189,10 +189,10 @@ export default {
   },
   outcome: ([players], settings) => {
     const size = players[0].group.length;
-    const [firstAnswer, secondAnswer, thirdAnswer, fourthAnswer] = question(settings, size).answers.map(textOf);
+    const [firstAnswer, secondAnswer, thirdAnswer, fourthAnswer] = question(settings, size).answers.map(answerTextOf);
     // A question with only two answers is ‘Yes’ or ‘No’.
     if (thirdAnswer === undefined) return uninformedCount(players) === 0 ? firstAnswer! : secondAnswer!;
-    const { quick, slow } = boundsOf(settings, size);
+    const { quick, slow } = answerBoundsOf(settings, size);
     const roundsNeeded = uninformedCount(players) === 0 ? lastNewRound(players) : Infinity;
     return roundsNeeded <= quick
       ? firstAnswer!
@@ -203,7 +203,7 @@ export default {
           : fourthAnswer;
   },
   story,
-  leavesOut: ([players], shown, { way }) => {
+  pictureFootnote: ([players], shown, { way }) => {
     if (way === 'tell' && uninformedCount(players) === 0)
       return shown.length < players.length ? `The numbers count all ${players.length} of you.` : null;
     return `The picture shows ${shown.length} of the ${players.length} of you, and those of the ${callsUntilLastHeard(players)} calls that went between them.`;
@@ -211,7 +211,7 @@ export default {
   labels,
   concept,
   personalResult: (self, players) => {
-    if (self.place === 0) return 'You started the rumour.';
+    if (self.indexInGroup === 0) return 'You started the rumour.';
     if (heardInRound(self) === Infinity) return 'The rumour didn’t reach you.';
     return `You heard the rumour in round ${heardInRound(self)}. ${informedCountBy(players, heardInRound(self) - 1)} of you knew it before you.`;
   },
@@ -226,17 +226,17 @@ export default {
       theory: (settings, size) => {
         if (settings.way === 'tell twice') return null;
         if (settings.way !== 'tree') return expectedCost(settings, size, () => 1);
-        return settings.loss > 0 ? null : doublings(size);
+        return settings.loss > 0 ? null : doublingRounds(size);
       },
-      covers: isUndisturbed,
+      theoryApplies: isUndisturbed,
       mean: (players) => (uninformedCount(players) === 0 ? lastNewRound(players) : undefined),
     },
     leftOut: {
       label: 'Students who never heard it',
       theory: expectedLeftOut,
-      // With empty limits, a student's own protocol needn't match theory here.
-      limits: () => ({}),
-      covers: isUndisturbed,
+      // No limits: a protocol that a student has written needn't match theory here.
+      studentCodeLimits: () => ({}),
+      theoryApplies: isUndisturbed,
       mean: uninformedCount,
     },
     calls: {
@@ -248,19 +248,23 @@ export default {
         const roundCost = (informedAtStart: number) => (way === 'compare' ? size : informedAtStart);
         return expectedCost(settings, size, roundCost) / (size - 1);
       },
-      covers: isUndisturbed,
+      theoryApplies: isUndisturbed,
       mean: (players) =>
         uninformedCount(players) === 0 ? callsUntilLastHeard(players) / (players.length - 1) : undefined,
     },
   },
   chart: {
     kind: 'dots',
-    x: 'the round in which a node heard it',
-    y: 'nodes that didn’t know yet',
-    of: (self, players) =>
+    xLabel: 'the round in which a node heard it',
+    yLabel: 'nodes that didn’t know yet',
+    dotOf: (self, players) =>
       heardInRound(self) === Infinity
         ? null
-        : { x: heardInRound(self), y: players.length - informedCountBy(players, heardInRound(self)), says: 'a node' },
+        : {
+            x: heardInRound(self),
+            y: players.length - informedCountBy(players, heardInRound(self)),
+            category: 'a node',
+          },
   },
   explanation:
     'At first, the number who know doubles each round. Later, most calls reach people who already know. These spare calls make up for lost ones; a fixed plan has none.',

@@ -15,13 +15,14 @@ export default {
   settings: { way: 'tree' },
   nodeCount: 4,
   seed: 1,
-  // The only move allowed.
   allowedMoves: ['delay'],
-  // The players are Cleo, Ada, Ben and Dan, in this order. `at.rumour` is when a player reported the rumour.
+  // The players are Cleo, Ada, Ben and Dan, in this order. `reportedAt.rumour` is when a player reported the rumour.
   isSolved: ([players]) =>
-    players.every(({ reported }) => reported.rumour) && players[1].at.rumour! > players[2]!.at.rumour!,
+    players.every(({ reported }) => reported.rumour) && players[1].reportedAt.rumour! > players[2]!.reportedAt.rumour!,
   result: ([[, ...others]], nameOf) => {
-    const informed = others.filter(({ reported }) => reported.rumour).sort((a, b) => a.at.rumour! - b.at.rumour!);
+    const informed = others
+      .filter(({ reported }) => reported.rumour)
+      .sort((a, b) => a.reportedAt.rumour! - b.reportedAt.rumour!);
     const missedTexts = others
       .filter((player) => !informed.includes(player))
       .map(({ id }) => ` ${nameOf(id)} never heard it.`);

@@ -15,7 +15,6 @@ export default {
   settings: { way: 'tree' },
   nodeCount: 4,
   seed: 1,
-  // The goal is to violate the property of this name in `lab.ts`.
-  breaks: 'Everybody hears the rumour',
+  propertyToBreak: 'Everybody hears the rumour',
   solution: [{ message: 12, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

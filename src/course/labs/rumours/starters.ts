@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write gossip themselves. `bug` plants one mistake in `gossip.ts` by replacing a
- * piece of its text. `empty` replaces the bodies of the named functions with stubs.
- */
+/** Starting points for students who write gossip themselves. */
 export default {
-  // The plan is off by one, so some are never told.
-  bug: {
+  // In the broadcast tree, the exponent is off by one, so some nodes are never told.
+  plantedBug: {
     file: 'gossip.ts',
-    was: 'return group[group.indexOf(self) + 2 ** (round - 1)];',
-    is: 'return group[group.indexOf(self) + 2 ** round];',
+    original: 'return group[group.indexOf(self) + 2 ** (round - 1)];',
+    replacement: 'return group[group.indexOf(self) + 2 ** round];',
   },
-  empty: {
+  stubBodies: {
     'gossip.ts': {
       whomToTell: `
     // You know the rumour, and 'round' is the number of this round. Whom do you tell? If nobody, return undefined.

@@ -1,39 +1,49 @@
 import {
   type Concept,
-  type Group,
+  type PlayerGroup,
   type PlayerView,
   type Story,
   type StoryBuilder,
-  type Labels,
+  type ArrowLabels,
   sumOf,
 } from '../../../lesson/lab-kit/lab.ts';
-import { holdings, marked, missing, plain, row, shownAt, withBar, wrong } from '../../../lesson/lab-kit/holdings.ts';
-import { MAX_PANEL_ROWS } from '../../../room/activity/diagram.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  missingEntry,
+  plainEntry,
+  tableRow,
+  shownFromMoment,
+  withBar,
+  wrongEntry,
+} from '../../../lesson/lab-kit/table-diagram.ts';
+import { MAX_TABLE_ROWS } from '../../../room/activity/diagram.ts';
 import { SPREAD_ROUNDS, type LabTypes } from './gossip.ts';
 
 /**
  * Explains on the projector how a rumour spread by gossip, in rounds. A call is a message that tells the rumour or asks
- * for it, and the setting `way` says whom nodes call. A story is a timeline with up to three captioned `moments`.
- * `holdings` makes a table, in which `shownAt(n, …)` reveals a cell at moment n.
+ * for it, and the setting `way` says whom nodes call: see WAY_TEXTS. A story is a timeline with up to three `moments`,
+ * each [node, time, caption].
  */
 
 /** Infinity if the player hasn't heard the rumour. */
 export const heardInRound = ({ reported }: PlayerView<LabTypes>) => reported.heardInRound ?? Infinity;
 /** How many players knew the rumour at the end of this round. */
-export const informedCountBy = (players: Group<LabTypes>, round: number) =>
+export const informedCountBy = (players: PlayerGroup<LabTypes>, round: number) =>
   players.filter((self) => heardInRound(self) <= round).length;
 /** The last round in which anybody new heard the rumour. */
-export const lastNewRound = (players: Group<LabTypes>) =>
+export const lastNewRound = (players: PlayerGroup<LabTypes>) =>
   Math.max(...players.map(({ reported }) => reported.heardInRound ?? 0));
 
 /** Whether everyone who knows the rumour has stopped passing it on. */
-export const hasDiedOut = (players: Group<LabTypes>, way: LabTypes['settings']['way']) =>
+export const hasDiedOut = (players: PlayerGroup<LabTypes>, way: LabTypes['settings']['way']) =>
   players.every(({ reported }) => (reported.currentRound ?? 0) > lastNewRound(players) + SPREAD_ROUNDS[way]);
 
 /**
- * The calls of all players. Nodes go on calling after the last one has heard the rumour, and those calls don't count.
+ * How many calls were made until the last node heard the rumour. A node calls once a round, so one call is subtracted
+ * for each later round in which it still called.
  */
-export const callsUntilLastHeard = (players: Group<LabTypes>) =>
+export const callsUntilLastHeard = (players: PlayerGroup<LabTypes>) =>
   players
     .map(
       ({ reported: { callCount = 0, lastCallRound = 0 } }) =>
@@ -65,16 +75,16 @@ export const story: StoryBuilder<LabTypes> = (
     return 'The rumour was still spreading. Play it again to see how it ends.';
   const lastCall = calls.at(-1);
   if (!lastCall) return 'No call was recorded, so nobody knows how the rumour spread. Play it again.';
-  // The middle moment's node: the first one by whose round half of the class knew, if that round has a row in the
-  // table. A picture has at most MAX_PANEL_ROWS rows.
+  // The middle moment is about the first round after which half of the class knew, and `halfway` heard in that round.
+  // There's none unless the round lies between those of `second` and `last`, and has a table row of its own.
   const halfway = inHearingOrder.find(
     (player) =>
       heardInRound(player) > heardInRound(second) &&
-      heardInRound(player) < Math.min(heardInRound(last), MAX_PANEL_ROWS) &&
+      heardInRound(player) < Math.min(heardInRound(last), MAX_TABLE_ROWS) &&
       2 * informedCountBy(players, heardInRound(player)) >= players.length,
   );
 
-  const shows = (_id: string, { heardInRound: round, currentRound }: Partial<LabTypes['reported']>) =>
+  const stateLabel = (_id: string, { heardInRound: round, currentRound }: Partial<LabTypes['reported']>) =>
     typeof round === 'number' ? 'knows it' : currentRound ? 'no idea' : null;
 
   const lostCall = calls.find(({ arrivesAt }) => arrivesAt === null);
@@ -82,9 +92,9 @@ export const story: StoryBuilder<LabTypes> = (
     const [from, to] = [nameOf(lostCall.from), nameOf(lostCall.to)];
     const others = inHearingOrder.filter(({ id }) => id !== lostCall.from && id !== lostCall.to).slice(-2);
     return {
-      who: [lostCall.from, lostCall.to, ...others.map(({ id }) => id)],
+      shownNodes: [lostCall.from, lostCall.to, ...others.map(({ id }) => id)],
       messages: calls,
-      shows,
+      stateLabel,
       moments: [
         [lostCall.from, lostCall.sentAt, `${from} knew the rumour and called ${to}, but the call got lost.`],
         [
@@ -98,16 +108,16 @@ export const story: StoryBuilder<LabTypes> = (
 
   const endAt = heardAt(last) ?? lastCall.sentAt;
   /** The last node, the one that told it, and so on back to the first. */
-  const chain = [last];
+  const tellerChain = [last];
   for (
     let teller = last.reported.heardFrom;
-    teller && chain.length < players.length;
-    teller = chain.at(-1)!.reported.heardFrom
+    teller && tellerChain.length < players.length;
+    teller = tellerChain.at(-1)!.reported.heardFrom
   )
-    chain.push(players.find(({ id }) => id === teller) ?? first);
-  const shownPlayers = [...new Set([last, first, second, halfway ?? last, ...chain, ...inHearingOrder])].slice(
+    tellerChain.push(players.find(({ id }) => id === teller) ?? first);
+  const shownPlayers = [...new Set([last, first, second, halfway ?? last, ...tellerChain, ...inHearingOrder])].slice(
     0,
-    MAX_PANEL_ROWS,
+    MAX_TABLE_ROWS,
   );
   const lastName = nameOf(last.id);
   const wastedCalls = callsUntilLastHeard(players) - (players.length - 1);
@@ -121,10 +131,11 @@ export const story: StoryBuilder<LabTypes> = (
   const momentRounds = [...(hasSecond ? [second] : []), ...(halfway ? [halfway] : []), last].map(heardInRound);
   return {
     diagram: way === 'tell' && uninformedCount === 0 ? roundsDiagram(players, momentRounds) : undefined,
-    who: inHearingOrder.filter((player) => shownPlayers.includes(player)).map(({ id }) => id),
+    shownNodes: inHearingOrder.filter((player) => shownPlayers.includes(player)).map(({ id }) => id),
     messages: calls.filter(({ sentAt }) => sentAt <= endAt),
+    // The calls by which nodes first heard the rumour are drawn bold.
     keyMessages: players.flatMap((player) => firstReportOf(player)?.cause ?? []),
-    shows,
+    stateLabel,
     moments: [
       ...(!hasSecond
         ? []
@@ -159,9 +170,9 @@ export const story: StoryBuilder<LabTypes> = (
  * A table of each round's calls, if everyone who knows the rumour makes one. The last row sums up the rounds that don't
  * fit. `momentRounds` has the round that each moment of the story is about.
  */
-function roundsDiagram(players: Group<LabTypes>, momentRounds: readonly number[]) {
+function roundsDiagram(players: PlayerGroup<LabTypes>, momentRounds: readonly number[]) {
   const lastRound = lastNewRound(players);
-  const rowCount = Math.max(1, Math.min(MAX_PANEL_ROWS, Math.floor(lastRound)));
+  const rowCount = Math.max(1, Math.min(MAX_TABLE_ROWS, Math.floor(lastRound)));
   const rows = Array.from({ length: rowCount }, (_, previousRound) => {
     const round = previousRound + 1 === rowCount ? lastRound : previousRound + 1;
     const calls = sumOf(players.map((player) => Math.max(0, round - Math.max(previousRound, heardInRound(player)))));
@@ -172,16 +183,16 @@ function roundsDiagram(players: Group<LabTypes>, momentRounds: readonly number[]
         ? momentRounds.length - 1
         : Math.max(
             0,
-            momentRounds.findIndex((each) => each >= round),
+            momentRounds.findIndex((momentRound) => momentRound >= round),
           );
-    return row(
+    return tableRow(
       round > previousRound + 1 ? `Rounds ${previousRound + 1}–${round}` : `Round ${round}`,
-      shownAt(moment, plain(`${calls}`)),
-      shownAt(moment, wastedCalls > 0 ? wrong(`${wastedCalls}`) : missing('0')),
-      shownAt(moment, withBar(marked(`${informedCount}`), informedCount, players.length)),
+      shownFromMoment(moment, plainEntry(`${calls}`)),
+      shownFromMoment(moment, wastedCalls > 0 ? wrongEntry(`${wastedCalls}`) : missingEntry('0')),
+      shownFromMoment(moment, withBar(highlightedEntry(`${informedCount}`), informedCount, players.length)),
     );
   });
-  return holdings({
+  return tableDiagram({
     title: '',
     columns: ['Calls', 'Of these, wasted', 'Know the rumour'],
     rows,
@@ -194,18 +205,18 @@ function roundsDiagram(players: Group<LabTypes>, momentRounds: readonly number[]
   });
 }
 
-const CONCEPTS: { readonly [way in LabTypes['settings']['way']]: Pick<Concept, 'name' | 'more'> } = {
-  tell: { name: 'gossip', more: 'news reaches everyone through random calls, without any plan' },
-  'tell twice': { name: 'rumour mongering', more: 'it’s cheap, but may miss somebody' },
-  compare: { name: 'anti-entropy', more: 'nodes keep comparing what they know, and fill each other’s gaps' },
-  tree: { name: 'a broadcast tree', more: 'it’s fast, but one lost message cuts off a branch' },
+const CONCEPTS: { readonly [way in LabTypes['settings']['way']]: Pick<Concept, 'name' | 'definition'> } = {
+  tell: { name: 'gossip', definition: 'news reaches everyone through random calls, without any plan' },
+  'tell twice': { name: 'rumour mongering', definition: 'it’s cheap, but may miss somebody' },
+  compare: { name: 'anti-entropy', definition: 'nodes keep comparing what they know, and fill each other’s gaps' },
+  tree: { name: 'a broadcast tree', definition: 'it’s fast, but one lost message cuts off a branch' },
 };
 
 export const concept = ({ way }: LabTypes['settings']): Concept => ({
   ...CONCEPTS[way],
-  read: 'Gossip protocol',
+  linkTitle: 'Gossip protocol',
   href: 'https://en.wikipedia.org/wiki/Gossip_protocol',
-  source: 'Demers et al., Epidemic Algorithms for Replicated Database Maintenance, 1987',
+  citation: 'Demers et al., Epidemic Algorithms for Replicated Database Maintenance, 1987',
 });
 
-export const labels: Labels<LabTypes> = { ask: 'any news?', tell: 'the rumour' };
+export const labels: ArrowLabels<LabTypes> = { ask: 'any news?', tell: 'the rumour' };

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import {
-  messagesOf,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -17,14 +17,13 @@ import type { WithTree } from '../../../lesson/lab-kit/services.ts';
  * share, from which a name vanishes if its node is silent for too long.
  */
 
-const messages = messagesOf({ write: [{ token: v.number() }, {}] });
+const messages = defineMessages({ write: { body: { token: v.number() }, answer: {} } });
 
 const reports = {
   /** Reported by a worker: the fencing token of its lock. */
   token: v.number(),
   holdsLock: v.boolean(),
   hasWritten: v.boolean(),
-  /** The worker has crashed and restarted. */
   hasRestarted: v.boolean(),
   /**
    * Reported by the storage, for the file that doesn't check tokens and for the one that does: who wrote last, and how
@@ -37,8 +36,9 @@ const reports = {
 };
 
 export type LabTypes = {
+  /** For how many seconds the lab pauses the first holder of the lock. */
   settings: { sleepS: number };
-  persisted: { hasQueued: boolean; files: readonly [StoredFile, StoredFile] };
+  persisted: { hasQueued: boolean; files: readonly [unchecked: StoredFile, checked: StoredFile] };
   services: WithTree;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -61,7 +61,7 @@ export const fencing: LabProtocol<LabTypes> = {
   messages,
   reports,
 
-  recovers: true,
+  resumesAfterRestart: true,
   create: (host) => (host.self === host.group[0] ? storage(host) : worker(host)),
 };
 
@@ -89,11 +89,13 @@ function storage(host: Host): Player<LabTypes> {
 function worker(host: Host): Player<LabTypes> {
   const { tree, group } = host;
 
+  /** Adds a name such as 'n-3' to the list, with a higher number than any before. A null `name` means failure. */
   const joinQueue = (): void =>
     tree.create('n-', { numbered: true }, (name) => (name === null ? joinQueue() : waitForLock(name)));
 
   /** The node with the lowest number has the lock. Each of the others watches its predecessor. */
   const waitForLock = (name: string): void =>
+    // `look` gives all names, sorted, and the version of one name, which this call doesn't need.
     tree.look('', (names) => {
       // This node was silent for too long, and has lost its place in the queue.
       if (!names.includes(name)) return joinQueue();
@@ -109,8 +111,8 @@ function worker(host: Host): Player<LabTypes> {
   const work = (name: string) => {
     const token = 1 + Number(name.slice('n-'.length));
     host.report({ token, holdsLock: true });
-    // The first holder is the one that gets paused, and it works for at least as long as that pause. A large class
-    // plays in teams, which are all paused together, so the other teams need that time to get their locks.
+    // The first holder must still be working when the lab pauses it. In a large class, the pause only comes once
+    // every team has a holder, so the first holder works for longer.
     const workMs = token === 1 ? Math.max(WORK_MS, 1_000 * host.settings.sleepS) : WORK_MS;
     // If the node is paused while it works, it goes on here, and can't know whether it still has the lock.
     host.after(workMs, () =>

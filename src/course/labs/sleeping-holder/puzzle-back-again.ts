@@ -2,8 +2,9 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './fencing.ts';
 
 /**
- * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
- * moves name messages by the order in which they leave. A group's first player is the storage.
+ * A puzzle on retries and fencing tokens. The student plays the network in one simulated round, and `solution` numbers
+ * that round’s messages in the order in which they leave, from 0. The first player is the storage. It reports who last
+ * wrote each of its two files: the `checked` one, which checks lock numbers, and the `unchecked` one.
  */
 export default {
   goal: 'Let the stale write overwrite the newer one, and then bring the newer one back.',
@@ -15,7 +16,8 @@ export default {
   settings: { sleepS: 14 },
   nodeCount: 3,
   seed: 7,
-  playsOn: true,
+  // The newer write only comes back after the lab's last step, so the nodes keep running.
+  runsPastScript: true,
   // The file that checks lock numbers always ends with the newer write.
   isSolved: ([[{ reported }]]) =>
     reported.uncheckedStaleCount! > 0 && reported.uncheckedAuthor === reported.checkedAuthor,
@@ -24,10 +26,11 @@ export default {
     const isNewerWriteBack = reported.uncheckedAuthor === reported.checkedAuthor;
     return `Write 1 overwrote write 2, ${isNewerWriteBack ? 'and then write 2 came back' : 'and stayed in the file'}.`;
   },
-  shows: (_id, { holdsLock, uncheckedAuthor, checkedAuthor }) => {
+  stateLabel: (_id, { holdsLock, uncheckedAuthor, checkedAuthor }) => {
     if (uncheckedAuthor) return uncheckedAuthor === checkedAuthor ? 'newest write' : 'overwritten';
     return holdsLock ? 'thinks it has the lock' : null;
   },
+  // ‘Done’ for write 2 is delayed, the storage crashes at the first repeat, and the writer is paused at a later one.
   solution: [
     { message: 1, do: 'delay' },
     { message: 2, do: 'crash', node: 'receiver' },

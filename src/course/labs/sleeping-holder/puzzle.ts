@@ -2,8 +2,8 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './fencing.ts';
 
 /**
- * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
- * moves name messages by the order in which they leave.
+ * A puzzle on fencing tokens. The student plays the network in one simulated round, and `solution` numbers that round’s
+ * messages in the order in which they leave, from 0. The first player is the storage.
  */
 export default {
   goal: 'Let the sleeper write in time, although somebody else already has the lock.',
@@ -14,8 +14,10 @@ export default {
   settings: { sleepS: 12 },
   nodeCount: 3,
   seed: 7,
+  // `uncheckedStaleCount` counts the writes that arrived after one with a higher token.
   isSolved: ([[storage, ...workers]]) =>
     storage.reported.uncheckedStaleCount === 0 &&
     workers.some(({ reported }) => reported.token === 1 && reported.hasWritten),
+  // The write with lock number 2 is delayed.
   solution: [{ message: 0, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
- * `empty` has unfinished bodies for the functions that it names.
- */
+/** What students start from if they write this lab's protocol themselves. */
 export default {
-  // The storage compares a write with the wrong file, so late writes get through.
-  bug: {
+  // The storage compares a token with that of the file that accepts every write, so late writes get through.
+  plantedBug: {
     file: 'fencing.ts',
-    was: 'if (token >= checked.token)',
-    is: 'if (token >= unchecked.token)',
+    original: 'if (token >= checked.token)',
+    replacement: 'if (token >= unchecked.token)',
   },
-  empty: {
+  stubBodies: {
     'fencing.ts': {
       storage: `
   let unchecked: StoredFile = { token: 0, author: null, staleCount: 0 };

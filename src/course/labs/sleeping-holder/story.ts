@@ -1,12 +1,30 @@
-import type { Concept, Message, Story, StoryBuilder, Labels, PlayerView, Report } from '../../../lesson/lab-kit/lab.ts';
+import type {
+  Concept,
+  Message,
+  Story,
+  StoryBuilder,
+  ArrowLabels,
+  PlayerView,
+  Report,
+} from '../../../lesson/lab-kit/lab.ts';
 import type { LabTypes } from './fencing.ts';
-import { holdings, marked, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  plainEntry,
+  tableRow,
+  wrongEntry,
+  shownFromMoment,
+} from '../../../lesson/lab-kit/table-diagram.ts';
 import type { Diagram } from '../../../room/activity/diagram.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 
-/** Explains a finished round of ‘Asleep with the lock’ on the projector: a timeline with three moments, and a table. */
+/**
+ * Explains a finished round of ‘Asleep with the lock’ on the projector. The storage saves each write in two files, and
+ * only the ‘checked’ one rejects old lock numbers (fencing tokens).
+ */
 
-/** How many seconds a node can be silent without losing its lock: the session timeout of the shared tree. */
+/** How many seconds a node can be silent without losing its lock: the lock service's session timeout. */
 export const SESSION_TIMEOUT_S = 3;
 
 /** Shows the holder that fell asleep, the next holder if there was one, and the storage that both wrote to. */
@@ -22,28 +40,31 @@ export const story: StoryBuilder<LabTypes> = (
   );
   const isAfterWaking = ({ from, sentAt }: Message<LabTypes>) =>
     workers.some(({ id, upAt }) => id === from && upAt !== null && sentAt >= upAt);
-  const write = staleWriteReport?.cause ?? writes.find(isAfterWaking);
-  const sleeper = workers.find(({ id }) => id === write?.from);
-  if (!write || !sleeper) return 'Somebody left, or reloaded their page. Play it again.';
+  // A report's `cause` is the message that led to it.
+  const sleeperWrite = staleWriteReport?.cause ?? writes.find(isAfterWaking);
+  const sleeper = workers.find(({ id }) => id === sleeperWrite?.from);
+  if (!sleeperWrite || !sleeper) return 'Somebody left, or reloaded their page. Play it again.';
   const { id, downAt, upAt, reported } = sleeper;
-  // If a phone fell asleep by itself and not by the script, nobody knows when.
-  const isSleepTimeKnown = downAt !== null && downAt < write.sentAt;
-  const asleepAt = isSleepTimeKnown ? downAt : sleeper.at.token;
+  const wroteAt = sleeperWrite.sentAt;
+  // `downAt` and `upAt` are when the pause began and ended. If a phone fell asleep by itself, its beginning is unknown,
+  // and the time at which the node reported its token is used.
+  const isSleepTimeKnown = downAt !== null && downAt < wroteAt;
+  const asleepAt = isSleepTimeKnown ? downAt : sleeper.reportedAt.token;
   if (asleepAt === undefined) return 'Some reports got lost, so nobody knows who held the lock. Play it again.';
   const nextHolder = reports.find(
-    (report) => report.reported.holdsLock && report.id !== id && report.at > asleepAt && report.at < write.sentAt,
+    (report) => report.reported.holdsLock && report.id !== id && report.at > asleepAt && report.at < wroteAt,
   );
   const name = nameOf(id);
   return {
-    who: [
+    shownNodes: [
       [id, `lock number ${reported.token}`],
       ...(nextHolder ? ([[nextHolder.id, `lock number ${nextHolder.reported.token}`]] as const) : []),
       [storage.id, 'the storage'],
     ],
-    messages: writes.filter(({ from, sentAt }) => from === id || (from === nextHolder?.id && sentAt < write.sentAt)),
-    wrongMessages: nextHolder ? [write] : [],
+    messages: writes.filter(({ from, sentAt }) => from === id || (from === nextHolder?.id && sentAt < wroteAt)),
+    wrongMessages: nextHolder ? [sleeperWrite] : [],
     diagram: nextHolder && filesDiagram(storage, sleeper, nextHolder, nameOf),
-    shows: (rowId, { holdsLock, checkedAuthor, uncheckedStaleCount = 0, checkedStaleCount = 0 }) => {
+    stateLabel: (rowId, { holdsLock, checkedAuthor, uncheckedStaleCount = 0, checkedStaleCount = 0 }) => {
       if (rowId !== storage.id) return holdsLock ? 'has the lock' : null;
       return uncheckedStaleCount > checkedStaleCount
         ? 'one file overwritten'
@@ -65,12 +86,12 @@ export const story: StoryBuilder<LabTypes> = (
           ]
         : [
             id,
-            upAt ?? write.sentAt,
+            upAt ?? wroteAt,
             `${name} woke up in time: only ${SESSION_TIMEOUT_S} s of silence would have cost the lock.`,
           ],
       [
         storage.id,
-        write.arrivesAt!,
+        sleeperWrite.arrivesAt!,
         nextHolder
           ? `${name} woke up and wrote with the old number. One file didn’t check it, and was overwritten.`
           : `So ${name}’s write was saved.`,
@@ -79,10 +100,7 @@ export const story: StoryBuilder<LabTypes> = (
   };
 };
 
-/**
- * A table of both files, after the newer write and after the late one. Undefined unless the sleeper's write was late.
- * The number in `shownAt` is the moment of the story at which a cell appears.
- */
+/** A table of both files, after the newer write and after the sleeper's. Undefined unless the latter was stale. */
 function filesDiagram(
   { reported: { uncheckedStaleCount, checkedStaleCount } }: PlayerView<LabTypes>,
   sleeper: PlayerView<LabTypes>,
@@ -92,23 +110,25 @@ function filesDiagram(
   if (!uncheckedStaleCount) return undefined;
   const [oldToken, newToken] = [sleeper.reported.token, nextHolder.reported.token];
   const [name, nextHolderName] = [nameOf(sleeper.id), nameOf(nextHolder.id)];
-  const overwritten = wrong(`accepted: ${nextHolderName}’s work is lost`);
-  return holdings({
+  const overwritten = wrongEntry(`accepted: ${nextHolderName}’s work is lost`);
+  return tableDiagram({
     title: '',
     columns: ['', 'A file that accepts any write', 'A file that checks lock numbers'],
     rows: [
-      row(name, shownAt(0, plain(`falls asleep with number ${oldToken}`)), null, null),
-      row(
+      tableRow(name, shownFromMoment(0, plainEntry(`falls asleep with number ${oldToken}`)), null, null),
+      tableRow(
         nextHolderName,
-        ...[plain(`writes with number ${newToken}`), plain('saved'), plain('saved')].map((item) => shownAt(1, item)),
+        ...[plainEntry(`writes with number ${newToken}`), plainEntry('saved'), plainEntry('saved')].map((item) =>
+          shownFromMoment(1, item),
+        ),
       ),
-      row(
+      tableRow(
         name,
         ...[
-          plain(`wakes up, writes with number ${oldToken}`),
+          plainEntry(`wakes up, writes with number ${oldToken}`),
           overwritten,
-          checkedStaleCount ? overwritten : marked(`rejected: ${oldToken} is lower than ${newToken}`),
-        ].map((item) => shownAt(2, item)),
+          checkedStaleCount ? overwritten : highlightedEntry(`rejected: ${oldToken} is lower than ${newToken}`),
+        ].map((item) => shownFromMoment(2, item)),
       ),
     ],
     verdict: `${name} couldn’t know that its lock was gone. Only the file can notice that a number is too old.`,
@@ -116,7 +136,7 @@ function filesDiagram(
 }
 
 const FURTHER_READING = {
-  read: 'Kleppmann, How to do distributed locking, 2016',
+  linkTitle: 'Kleppmann, How to do distributed locking, 2016',
   href: 'https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html',
 };
 
@@ -124,13 +144,16 @@ export const concept = ({ sleepS }: LabTypes['settings']): Concept =>
   sleepS > SESSION_TIMEOUT_S
     ? {
         name: 'a stale write',
-        more: 'storage that checks the lock’s number, a fencing token, rejects it',
+        definition: 'storage that checks the lock’s number, a fencing token, rejects it',
         ...FURTHER_READING,
       }
     : {
         name: 'a lease',
-        more: 'a lock that expires if its holder is silent for too long',
+        definition: 'a lock that expires if its holder is silent for too long',
         ...FURTHER_READING,
       };
 
-export const labels: Labels<LabTypes> = { write: ({ token }) => `write, lock number ${token}`, 'write-answer': 'done' };
+export const labels: ArrowLabels<LabTypes> = {
+  write: ({ token }) => `write, lock number ${token}`,
+  'write-answer': 'done',
+};

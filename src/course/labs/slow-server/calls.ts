@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { naturalLog } from '../../../node/network/distribution.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
-import { type LabHost, type Messages, type Reported, messagesOf } from '../../../lesson/lab-kit/lab.ts';
+import { type LabHost, type Messages, type Reported, defineMessages } from '../../../lesson/lab-kit/lab.ts';
 
 /**
  * The messages, reports and constants of the lab ‘The slow server’, in which many callers load one server. `queues.ts`
@@ -11,11 +11,12 @@ import { type LabHost, type Messages, type Reported, messagesOf } from '../../..
 /** Each caller numbers its own calls. A reply or a refusal repeats the number. */
 const call = { number: v.number() };
 
-export const messages = messagesOf({
-  begin: [{}, {}],
-  call: [call],
-  answer: [call],
-  refusal: [call],
+export const messages = defineMessages({
+  // With `begin`, the server tells everybody to start calling.
+  begin: { body: {}, answer: {} },
+  call: { body: call },
+  answer: { body: call },
+  refusal: { body: call },
 });
 
 export const reports = {
@@ -39,16 +40,22 @@ export const reports = {
 };
 
 export type LabTypes = {
-  /** `load` is the server's utilisation, from 0 to 1. With `refuses`, it sheds calls when a queue is full. */
+  /**
+   * `load` is the server's utilisation, from 0 to 1, and `callers` names their retry policy. With `refuses`, the server
+   * sheds calls when a queue is full.
+   */
   settings: { load: number; callers: keyof typeof RETRY_POLICIES; refuses: boolean };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
-/** How much work a call is, on average. Some take no time at all, and others ten times as long. */
+/** How long a worker needs for a call, on average. Some calls take no time at all, and others ten times as long. */
 export const MEAN_WORK_MS = 200;
 
-/** Each worker has its own queue. One queue can be short or long for minutes, but ten show what's normal. */
+/**
+ * How many workers the server has, each with its own queue. One queue can stay short or long for minutes by chance, so
+ * it takes ten to measure a fair average.
+ */
 export const WORKERS = 10;
 
 /** How many calls fit into each queue, if the server refuses calls. */
@@ -68,17 +75,14 @@ export const RETRY_POLICIES = {
   'seldom ask again': { maxAttempts: 4, backoffMs: 1_000, retriesPerCall: 0.1 },
 } as const;
 
-/** How long a round lasts. */
 export const ROUND_SECONDS = 30;
 
 /** A load spike: calls come `factor` times as often. Rounds in which callers wait for ever have none. */
 export const SPIKE = { factor: 4, startS: 3, endS: 7 };
 
-/**
- * A random duration with an exponential distribution, as the M/M/1 model assumes for work and for gaps between calls.
- */
+/** An exponentially distributed duration, as the M/M/1 model assumes for work and for the gaps between calls. */
 export const exponentialMs = ({ random }: LabHost<LabTypes>, meanMs: Milliseconds): Milliseconds =>
   -meanMs * naturalLog(1 - random());
 
-/** The average time between two calls, counting all callers together, that keeps the server this busy. */
+/** The average time between two calls, counting all callers together, at which the server's utilisation is `load`. */
 export const meanGapMs = (load: number): Milliseconds => MEAN_WORK_MS / WORKERS / load;

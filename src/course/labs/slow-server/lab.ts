@@ -1,11 +1,11 @@
 import {
-  isComplete,
+  hasAllMembers,
   sumOf,
-  oneOf,
-  outOf,
-  right,
-  textOf,
-  type Group,
+  settingWithDefault,
+  trueOutOf,
+  markedRight,
+  answerTextOf,
+  type PlayerGroup,
   type Lab,
   type Question,
 } from '../../../lesson/lab-kit/lab.ts';
@@ -24,7 +24,8 @@ import { concept, story, replySecondsOf, labels, LOADS, unlimitedQueueSeconds } 
 
 /**
  * The lab ‘The slow server’: how waiting grows with load, and how retries keep a server overloaded after a load spike.
- * A group's first player is the server, and the others are callers. `queues.ts` has the protocol.
+ * A group's first player is the server, and the others are callers. `queues.ts` has the protocol. The setting `callers`
+ * is their retry policy: with 'wait', nobody times out, and there's no spike. With `refuses`, the server sheds load.
  */
 
 type Settings = LabTypes['settings'];
@@ -36,10 +37,11 @@ const RECOVERS_SOON = 'After some seconds';
 const secondsText = (seconds: number) => `${Number(seconds.toFixed(1))} s`;
 const percent = (share: number) => `${Math.round(100 * share)}%`;
 
-const meanReplySeconds = ([server]: Group<LabTypes>) => sumOf(replySecondsOf(server)) / WORKERS;
-const refusedShareOf = ([{ reported }]: Group<LabTypes>) =>
+const meanReplySeconds = ([server]: PlayerGroup<LabTypes>) => sumOf(replySecondsOf(server)) / WORKERS;
+const refusedShareOf = ([{ reported }]: PlayerGroup<LabTypes>) =>
   reported.refusedCount ? reported.refusedCount / (reported.refusedCount + reported.servedCount!) : 0;
-const lateShareOf = ([{ reported }]: Group<LabTypes>) =>
+/** The share of the replies in the round's last seconds that came after their callers' timeout. */
+const lateShareOf = ([{ reported }]: PlayerGroup<LabTypes>) =>
   reported.finalReplyCount ? reported.lateReplyCount! / reported.finalReplyCount : 0;
 /** How likely a call is to find 0, 1, 2 … others in its queue, compared with finding none. */
 const queueLengthWeights = (load: number, maxLength: number) =>
@@ -55,7 +57,7 @@ const expectedReplySeconds = ({ load, refuses }: Settings) => {
 const expectedRefusedShare = (load: number) => load ** QUEUE_CAPACITY / sumOf(queueLengthWeights(load, QUEUE_CAPACITY));
 
 /** Whether retries alone are enough to keep the server too busy, so that every reply comes too late. */
-const staysBusy = ({ load, callers, refuses }: Settings) =>
+const staysOverloaded = ({ load, callers, refuses }: Settings) =>
   !refuses && (1 + RETRY_POLICIES[callers].retriesPerCall) * load > 1;
 
 const retriesText = (callers: Settings['callers']) => `up to ${RETRY_POLICIES[callers].maxAttempts - 1} times`;
@@ -71,21 +73,21 @@ const question = (settings: Settings): Question => {
   const { load, callers, refuses } = settings;
   const refusal = `The server refuses a call if ${QUEUE_CAPACITY} others are already in its queue.`;
   const markRight = (correct: string, ...answers: readonly string[]) =>
-    answers.map((text) => (text === correct ? right(text) : text));
+    answers.map((text) => (text === correct ? markedRight(text) : text));
   if (callers !== 'wait') {
     const spike = `For ${SPIKE.endS - SPIKE.startS} seconds, you all call ${SPIKE.factor} times as often, and then as before.`;
     const retryRule = `If you get no reply within ${TIMEOUT_MS / 1_000} seconds, you ${RETRY_TEXTS[callers]}.`;
     return {
       setup: [`The server is ${percent(load)} busy.`, spike, retryRule, ...(refuses ? [refusal] : [])].join(' '),
       question: 'When are replies quick again?',
-      answers: markRight(staysBusy(settings) ? 'Never' : RECOVERS_SOON, 'At once', RECOVERS_SOON, 'Never'),
+      answers: markRight(staysOverloaded(settings) ? 'Never' : RECOVERS_SOON, 'At once', RECOVERS_SOON, 'Never'),
     };
   }
   if (refuses)
     return {
       setup: `You all call one server, which is ${percent(load)} busy. To keep waiting short, it has a limit now. ${refusal}`,
       question: 'How many calls does it refuse?',
-      answers: [right(percent(expectedRefusedShare(load))), '25%', '50%', '75%'],
+      answers: [markedRight(percent(expectedRefusedShare(load))), '25%', '50%', '75%'],
     };
   return {
     setup: `You all call one server. ${load === 0.5 ? `Each call is ${MEAN_WORK_S} seconds of work.` : `When it is 50% busy, a reply takes ${2 * MEAN_WORK_S} seconds on average.`}`,
@@ -94,10 +96,9 @@ const question = (settings: Settings): Question => {
   };
 };
 
-/** Makes a test of whether the server has reached this second of the round. */
 const hasReachedSecond =
   (second: number) =>
-  ([server]: Group<LabTypes>) =>
+  ([server]: PlayerGroup<LabTypes>) =>
     (server.reported.elapsedS ?? 0) >= second;
 
 export default {
@@ -105,13 +106,13 @@ export default {
   title: 'The slow server',
   protocol: queues,
   settings: {
-    load: oneOf('How busy the server is', LOADS, 0.95),
-    callers: oneOf(
+    load: settingWithDefault('How busy the server is', LOADS, 0.95),
+    callers: settingWithDefault(
       'Callers without a reply',
       ['wait', 'ask again at once', 'ask again later', 'seldom ask again'],
       'wait',
     ),
-    refuses: oneOf('The server refuses calls when queues are full', [false, true], false),
+    refuses: settingWithDefault('The server refuses calls when queues are full', [false, true], false),
   },
   variants: {
     '80% busy': { load: 0.8 },
@@ -123,7 +124,7 @@ export default {
   },
   question,
 
-  // With fewer callers, the server is less busy than the question says.
+  // The round starts over if a caller leaves, because the server would be less busy than the question says.
   needsEverybody: true,
 
   script: ({ callers }) => [
@@ -135,20 +136,24 @@ export default {
         ]),
     {
       label: callers === 'wait' ? 'Everyone calls the server' : 'Everyone calls as often as before',
+      // The server only reports `servedCount` when the round is over.
       until: ([server]) => server.reported.servedCount !== undefined,
-      howFar: ([server]) => (server.reported.elapsedS ?? 0) / ROUND_SECONDS,
+      progress: ([server]) => (server.reported.elapsedS ?? 0) / ROUND_SECONDS,
     },
   ],
   live: ([server]) => [server.reported.pendingCount ?? 0, 'calls at the server'],
-  role: ({ place, reported }) => {
+  role: ({ indexInGroup, reported }) => {
+    // `lastReplyMs` is 0 before the first reply, and null if the last call timed out or was refused.
     const { pendingCount = 0, lastReplyMs = 0 } = reported;
-    if (place === 0) return { title: 'The server', text: `Your ${WORKERS} workers have ${pendingCount} calls to do.` };
+    if (indexInGroup === 0)
+      return { title: 'The server', text: `Your ${WORKERS} workers have ${pendingCount} calls to do.` };
     const lastReplyText =
       lastReplyMs === null
         ? 'Your last call got no reply in time'
         : `Your last reply took ${secondsText(lastReplyMs / 1_000)}`;
     return { title: 'A caller', text: lastReplyMs === 0 ? 'You keep calling the server.' : `${lastReplyText}.` };
   },
+  // What the projector draws on a node: a short text, or a red dot.
   badge: ({ pendingCount, lastReplyMs }) => {
     if (lastReplyMs === undefined) return pendingCount === undefined ? null : `${pendingCount}`;
     if (lastReplyMs === 0) return null;
@@ -163,19 +168,20 @@ export default {
     const theory = refuses ? '' : ` Theory says ${Number(unlimitedQueueSeconds(load).toFixed(1))}.`;
     return `In this round, a reply took ${meanReplySeconds(players).toFixed(1)} seconds on average.${theory}${refusals}`;
   },
+  // Which of the question's answers came true. If they're numbers, it's the nearest to what was measured.
   outcome: ([players], settings) => {
     if (settings.callers !== 'wait') return lateShareOf(players) > 0.5 ? 'Never' : RECOVERS_SOON;
     const measured = settings.refuses ? 100 * refusedShareOf(players) : meanReplySeconds(players);
     const distance = (text: string) => Math.abs(parseFloat(text) - measured);
     return question(settings)
-      .answers.map(textOf)
+      .answers.map(answerTextOf)
       .sort((a, b) => distance(a) - distance(b))[0]!;
   },
   story,
   labels,
   concept,
-  personalResult: ({ place, reported: { callCount = 0, replyCount = 0, servedCount = 0, refusedCount = 0 } }) =>
-    place === 0
+  personalResult: ({ indexInGroup, reported: { callCount = 0, replyCount = 0, servedCount = 0, refusedCount = 0 } }) =>
+    indexInGroup === 0
       ? `You accepted ${servedCount} calls${refusedCount > 0 ? `, and refused ${refusedCount}` : ''}.`
       : `You called ${callCount} times, and got ${replyCount} replies.`,
   measures: {
@@ -183,19 +189,21 @@ export default {
       label: 'Seconds until a reply',
       theory: (settings) => (settings.callers === 'wait' ? expectedReplySeconds(settings) : null),
       // If somebody has left, there are fewer calls.
-      covers: isComplete,
+      theoryApplies: hasAllMembers,
       mean: ([server]) => replySecondsOf(server),
     },
     refused: {
       label: 'Refused calls',
       share: ([{ reported }]) =>
-        reported.refusedCount ? outOf(reported.refusedCount, reported.refusedCount + reported.servedCount!) : undefined,
+        reported.refusedCount
+          ? trueOutOf(reported.refusedCount, reported.refusedCount + reported.servedCount!)
+          : undefined,
     },
     inVain: {
       label: 'Replies that came too late, at the end',
-      theory: (settings) => (staysBusy(settings) ? 1 : null),
-      covers: isComplete,
-      share: ([{ reported }]) => outOf(reported.lateReplyCount ?? 0, reported.finalReplyCount ?? 0),
+      theory: (settings) => (staysOverloaded(settings) ? 1 : null),
+      theoryApplies: hasAllMembers,
+      share: ([{ reported }]) => trueOutOf(reported.lateReplyCount ?? 0, reported.finalReplyCount ?? 0),
     },
   },
   explanation:

@@ -20,8 +20,9 @@ import {
 export const FINAL_SECONDS = 5;
 
 /**
- * The protocol of the lab ‘The slow server’. The group's first node is the server, and all others call it. Calls come
- * at random moments and take a random time, so each of the server's workers has an M/M/1 queue.
+ * The protocol of the lab ‘The slow server’. The first node is the server, and all others call it. Calls come at random
+ * moments and take a random time, so each of its ten workers has an M/M/1 queue. The setting `callers` names a retry
+ * policy: with 'wait', callers never time out. With `refuses`, the server sheds calls when a queue is full.
  */
 export const queues: LabProtocol<LabTypes> = {
   lane: 'stream',
@@ -63,6 +64,7 @@ function server(host: LabHost<LabTypes>): Player<LabTypes> {
     const pendingCount = queues.flat().filter((doneAt) => doneAt > now).length;
     host.report({ elapsedS, pendingCount });
     if (elapsedS < ROUND_SECONDS) return void host.after(1_000, () => (elapsedS++, reportEachSecond()));
+    // Each worker's mean reply time, as if all workers had served equally many calls.
     const replySeconds = servedCount === 0 ? [] : totalMs.map((ms) => Math.round((ms * WORKERS) / servedCount) / 1_000);
     host.report({ servedCount, refusedCount, replySeconds, finalReplyCount, lateReplyCount });
   };
@@ -103,7 +105,7 @@ function server(host: LabHost<LabTypes>): Player<LabTypes> {
 function caller(host: LabHost<LabTypes>): Player<LabTypes> {
   const { load, callers } = host.settings;
   const { maxAttempts, backoffMs, retriesPerCall } = RETRY_POLICIES[callers];
-  /** Calls without a reply. */
+  /** The attempts that have no reply yet, by their message's number. */
   const unanswered = new Map<number, { readonly sentAt: Milliseconds; readonly attempt: number }>();
   let [sentCount, callCount, replyCount, retryBudget] = [0, 0, 0, 0];
   let lastReplyMs: Milliseconds | null = 0;
@@ -116,20 +118,20 @@ function caller(host: LabHost<LabTypes>): Player<LabTypes> {
     if (callers !== 'wait') host.after(TIMEOUT_MS, () => giveUp(number));
   };
 
+  /** Gives up on one attempt, and retries the call if the policy allows it. */
   const giveUp = (number: number): void => {
     const call = unanswered.get(number);
     if (!unanswered.delete(number)) return;
     lastReplyMs = null;
     if (call!.attempt === maxAttempts || retryBudget < 1) return;
     retryBudget -= 1;
-    // Exponential backoff with jitter: wait longer each time, and at random, so that
-    // callers don't all come back together.
+    // Exponential backoff with jitter: the wait grows, and is random, so that callers don't all come back together.
     host.after(backoffMs * 2 ** (call!.attempt - 1) * host.random(), () => sendCall(call!.attempt + 1));
   };
 
   /**
-   * Keeps calling, at this node's share of the rate for this load. Timers can be late, so each gap begins when the last
-   * one should have ended.
+   * Keeps calling, so that all callers together cause this load. Timers can be late, so each gap between calls begins
+   * when the last call was due.
    */
   const keepCalling = (load: number, since = host.monotonic()): void => {
     stopCalling();

@@ -1,13 +1,10 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
- * `empty` has unfinished bodies for the functions that it names.
- */
+/** What students start from if they write this lab's protocol themselves. */
 export default {
   // Callers forget that the server has ten workers, so they call too rarely.
-  bug: { file: 'calls.ts', was: 'MEAN_WORK_MS / WORKERS / load', is: 'MEAN_WORK_MS / load' },
-  empty: {
+  plantedBug: { file: 'calls.ts', original: 'MEAN_WORK_MS / WORKERS / load', replacement: 'MEAN_WORK_MS / load' },
+  stubBodies: {
     'queues.ts': {
       enqueue: `
     // You're a worker of the server. A new call comes at the time 'arrivedAt'. When will you be done?

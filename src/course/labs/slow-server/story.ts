@@ -1,19 +1,27 @@
 import {
   type Concept,
-  type Group,
-  type Past,
+  type PlayerGroup,
+  type GroupHistory,
   type PlayerView,
   type Story,
   type StoryBuilder,
-  type Labels,
+  type ArrowLabels,
   meanOf,
 } from '../../../lesson/lab-kit/lab.ts';
 import { SPIKE, type LabTypes, WORKERS, MEAN_WORK_MS } from './calls.ts';
-import { holdings, plain, row, withBar, shownAt, wrong } from '../../../lesson/lab-kit/holdings.ts';
-import { type Diagram, WITH_VERDICT } from '../../../room/activity/diagram.ts';
+import {
+  tableDiagram,
+  plainEntry,
+  tableRow,
+  withBar,
+  shownFromMoment,
+  wrongEntry,
+} from '../../../lesson/lab-kit/table-diagram.ts';
+import { type Diagram, VERDICT_MOMENT } from '../../../room/activity/diagram.ts';
 
 /**
- * Explains a finished round of ‘The slow server’ on the projector: a timeline with up to three moments, and a table.
+ * Explains a finished round of ‘The slow server’ on the projector. The setting `callers` is a retry policy, and only
+ * with 'wait' is there no load spike. `load` is the server's utilisation, and `refuses` makes it shed load.
  */
 
 type Settings = LabTypes['settings'];
@@ -24,17 +32,17 @@ export const replySecondsOf = ({ reported }: PlayerView<LabTypes>) => reported.r
 /** More calls than this don’t come together by chance while the server has time to spare. */
 const LONG_QUEUE = 50;
 
-export const story: StoryBuilder<LabTypes> = (players, past, settings): Story<LabTypes> | string =>
-  (settings.callers === 'wait' ? replyStory : spikeStory)(players, past, settings);
+export const story: StoryBuilder<LabTypes> = (players, history, settings): Story<LabTypes> | string =>
+  (settings.callers === 'wait' ? replyStory : spikeStory)(players, history, settings);
 
 /** Shows a reply that took about the average time. If the server sheds load, it also shows a call that was refused. */
-function replyStory([server]: Group<LabTypes>, past: Past<LabTypes>, { load, refuses }: Settings) {
-  const { messages, reports, nameOf } = past;
-  const times = replySecondsOf(server);
-  const meanMs = (1_000 * times.reduce((sum, seconds) => sum + seconds, 0)) / times.length;
-  const distance = (ms: number | null | undefined) => (ms ? Math.abs(ms - meanMs) : Infinity);
+function replyStory([server]: PlayerGroup<LabTypes>, history: GroupHistory<LabTypes>, { load, refuses }: Settings) {
+  const { messages, reports, nameOf } = history;
+  const replySeconds = replySecondsOf(server);
+  const meanMs = (1_000 * replySeconds.reduce((sum, seconds) => sum + seconds, 0)) / replySeconds.length;
+  const distanceFromMean = (ms: number | null | undefined) => (ms ? Math.abs(ms - meanMs) : Infinity);
   const [typicalReport] = reports.toSorted(
-    (a, b) => distance(a.reported.lastReplyMs) - distance(b.reported.lastReplyMs),
+    (a, b) => distanceFromMean(a.reported.lastReplyMs) - distanceFromMean(b.reported.lastReplyMs),
   );
   const reply = messages.findLast(
     ({ type, to, arrivesAt }) =>
@@ -42,6 +50,7 @@ function replyStory([server]: Group<LabTypes>, past: Past<LabTypes>, { load, ref
   );
   if (!typicalReport?.reported.lastReplyMs || !reply) return 'The server answered nobody. Play it again.';
 
+  // A message's `cause` is the one that led to it.
   const call = reply.cause;
   if (!call) return 'Some messages weren’t recorded, so nobody knows how long a call waited.';
   const calledAt = call.sentAt;
@@ -52,11 +61,11 @@ function replyStory([server]: Group<LabTypes>, past: Past<LabTypes>, { load, ref
     ? messages.find(({ type, to, sentAt }) => type === 'refusal' && to !== typicalReport.id && sentAt > calledAt)
     : undefined;
   const refusedCall = refusal?.cause;
-  const replyPicture: Story<LabTypes> = {
-    who: [typicalReport.id, [server.id, 'the server'], ...(refusal ? [refusal.to] : [])],
+  const storyWithoutRefusal: Story<LabTypes> = {
+    shownNodes: [typicalReport.id, [server.id, 'the server'], ...(refusal ? [refusal.to] : [])],
     messages: [call, reply, ...(refusal && refusedCall ? [refusedCall, refusal] : [])],
     diagram: refuses ? undefined : queuesDiagram(load, meanQueueLength, meanMs / 1_000),
-    shows: (_id, reported) => (reported.pendingCount === undefined ? null : `${reported.pendingCount} calls`),
+    stateLabel: (_id, reported) => (reported.pendingCount === undefined ? null : `${reported.pendingCount} calls`),
     moments: [
       [
         typicalReport.id,
@@ -77,7 +86,9 @@ function replyStory([server]: Group<LabTypes>, past: Past<LabTypes>, { load, ref
       refusal.arrivesAt ?? refusal.sentAt,
       `${nameOf(refusal.to)} met a full queue, so the server refused the call.`,
     ] as const);
-  return refusalMoment ? { ...replyPicture, moments: [...replyPicture.moments, refusalMoment] } : replyPicture;
+  return refusalMoment
+    ? { ...storyWithoutRefusal, moments: [...storyWithoutRefusal.moments, refusalMoment] }
+    : storyWithoutRefusal;
 }
 
 /** The utilisations that the teacher can choose from. */
@@ -88,29 +99,27 @@ export const unlimitedQueueSeconds = (load: number) => MEAN_WORK_MS / 1_000 / (1
 
 const callsText = (count: number) => (Math.round(count) === 1 ? '1 call' : `${Math.round(count)} calls`);
 
-/**
- * A table of a worker's queue in this round, and what theory says for this load and for the lowest one. The first
- * argument of `shownAt` is the moment of the story at which a cell appears.
- */
-function queuesDiagram(load: number, meanQueueLength: number, seconds: number): Diagram {
-  const longest = Math.max(seconds, ...LOADS.map(unlimitedQueueSeconds));
-  const queueCell = (count: number, style: typeof plain) => style(callsText(count));
-  const timeCell = (amount: number, style: typeof plain) =>
-    withBar(style(`${Number(amount.toFixed(1))} s`), amount, longest);
+/** A table of a worker's queue in this round, and what theory says for this load and for the lowest one. */
+function queuesDiagram(load: number, meanQueueLength: number, replySeconds: number): Diagram {
+  const longestSeconds = Math.max(replySeconds, ...LOADS.map(unlimitedQueueSeconds));
+  const queueCell = (count: number, style: typeof plainEntry) => style(callsText(count));
+  const timeCell = (seconds: number, style: typeof plainEntry) =>
+    withBar(style(`${Number(seconds.toFixed(1))} s`), seconds, longestSeconds);
+  // These rows appear last, together with the table's conclusion (its verdict).
   const theoryRow = (utilisation: number) =>
-    row(
+    tableRow(
       `${100 * utilisation}% busy, in theory`,
-      shownAt(WITH_VERDICT, queueCell(utilisation / (1 - utilisation), plain)),
-      shownAt(WITH_VERDICT, timeCell(unlimitedQueueSeconds(utilisation), plain)),
+      shownFromMoment(VERDICT_MOMENT, queueCell(utilisation / (1 - utilisation), plainEntry)),
+      shownFromMoment(VERDICT_MOMENT, timeCell(unlimitedQueueSeconds(utilisation), plainEntry)),
     );
-  return holdings({
+  return tableDiagram({
     title: '',
     columns: ['Calls ahead in the queue', 'A reply takes'],
     rows: [
-      row(
+      tableRow(
         `${100 * load}% busy, this round`,
-        shownAt(0, queueCell(meanQueueLength, wrong)),
-        shownAt(1, timeCell(seconds, wrong)),
+        shownFromMoment(0, queueCell(meanQueueLength, wrongEntry)),
+        shownFromMoment(1, timeCell(replySeconds, wrongEntry)),
       ),
       ...[...new Set([load, LOADS[0]])].map(theoryRow),
     ],
@@ -119,10 +128,11 @@ function queuesDiagram(load: number, meanQueueLength: number, seconds: number): 
 }
 
 /** Shows a load spike, a caller without a reply, and what became of the queue. */
-function spikeStory([server]: Group<LabTypes>, past: Past<LabTypes>, { callers, refuses }: Settings) {
-  const { reports, nameOf } = past;
+function spikeStory([server]: PlayerGroup<LabTypes>, history: GroupHistory<LabTypes>, { callers, refuses }: Settings) {
+  const { reports, nameOf } = history;
   const serverReports = reports.filter(({ id }) => id === server.id);
   const spikeStart = serverReports.find(({ reported }) => reported.elapsedS === SPIKE.startS);
+  // A caller reports null if its last call timed out or was refused.
   const firstTimeout = reports.find(
     ({ at, reported }) => reported.lastReplyMs === null && at > (spikeStart?.at ?? Infinity),
   );
@@ -132,9 +142,9 @@ function spikeStory([server]: Group<LabTypes>, past: Past<LabTypes>, { callers, 
 
   const recovery = serverReports[lastLongQueueIndex + 1];
   return {
-    who: [[server.id, 'the server'], firstTimeout.id],
+    shownNodes: [[server.id, 'the server'], firstTimeout.id],
     messages: [],
-    shows: (_id, { pendingCount, lastReplyMs }) => {
+    stateLabel: (_id, { pendingCount, lastReplyMs }) => {
       if (pendingCount === undefined)
         return lastReplyMs === null ? 'no reply in time' : lastReplyMs ? 'gets replies' : null;
       const threshold = [1_000, 100, LONG_QUEUE].find((count) => pendingCount >= count);
@@ -163,22 +173,22 @@ function spikeStory([server]: Group<LabTypes>, past: Past<LabTypes>, { callers, 
 }
 
 export const concept = ({ callers, refuses }: Settings): Concept => {
-  const read = 'Site Reliability Engineering, chapter 21, 2016';
+  const linkTitle = 'Site Reliability Engineering, chapter 21, 2016';
   const href = 'https://sre.google/sre-book/handling-overload/';
-  if (refuses) return { name: 'load shedding', read, href };
-  if (callers === 'seldom ask again') return { name: 'a retry budget', read, href };
+  if (refuses) return { name: 'load shedding', linkTitle, href };
+  if (callers === 'seldom ask again') return { name: 'a retry budget', linkTitle, href };
   return callers === 'wait'
     ? {
         name: 'queueing',
-        more: 'the closer a server gets to 100% busy, the faster the wait grows',
-        read: 'Queueing theory',
+        definition: 'the closer a server gets to 100% busy, the faster the wait grows',
+        linkTitle: 'Queueing theory',
         href: 'https://en.wikipedia.org/wiki/Queueing_theory',
       }
     : {
         name: 'a metastable failure',
-        read: 'Bronson et al., Metastable Failures in Distributed Systems, 2021',
+        linkTitle: 'Bronson et al., Metastable Failures in Distributed Systems, 2021',
         href: 'https://sigops.org/s/conferences/hotos/2021/papers/hotos21-s11-bronson.pdf',
       };
 };
 
-export const labels: Labels<LabTypes> = { answer: 'reply', refusal: 'refused' };
+export const labels: ArrowLabels<LabTypes> = { answer: 'reply', refusal: 'refused' };

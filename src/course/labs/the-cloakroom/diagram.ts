@@ -1,19 +1,27 @@
 import { type Diagram, MAX_RING_POINTS } from '../../../room/activity/diagram.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import { holdings, marked, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
-import type { Group, PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  plainEntry,
+  tableRow,
+  wrongEntry,
+  shownFromMoment,
+} from '../../../lesson/lab-kit/table-diagram.ts';
+import type { PlayerGroup, PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { type LabTypes, RING_SIZE } from './hashing.ts';
 
 /**
  * The pictures of the lab ‘The cloakroom’, in which coats are keys and tickets are their hashes: a table for hashing
- * modulo the number of nodes, and a ring for consistent hashing. The leaver is the node that went home.
+ * modulo the number of nodes, and a ring for consistent hashing. The leaver is the node that went home. The projector
+ * explains a result in three steps, and `shownFromMoment` says at which one a cell appears.
  */
 
-type Attendant = PlayerView<LabTypes>;
+type NodeView = PlayerView<LabTypes>;
 
 const SAMPLE_COATS = 4;
 
-const ticketsOf = (players: Group<LabTypes>) =>
+const ticketsOf = (players: PlayerGroup<LabTypes>) =>
   players
     .flatMap(({ reported }) => reported.tickets ?? [])
     .filter((ticket) => Number.isInteger(ticket) && isOnRing(ticket));
@@ -21,14 +29,15 @@ const ticketsOf = (players: Group<LabTypes>) =>
 const isOnRing = (position: number) => position >= 0 && position <= RING_SIZE;
 
 /**
- * A table of coats and their keepers before and after the leaver went. Its numbers are made up to be easy to check by
- * hand, because most real tickets have four digits. The number in `shownAt` is the moment at which a cell appears.
+ * A table of coats and their keepers before and after the leaver went. Its tickets are made up to be easy to divide by
+ * hand, because most real ones have four digits.
  */
-export function remaindersDiagram(leaver: Attendant, nameOf: (id: NodeId) => string): Diagram | undefined {
+export function remaindersDiagram(leaver: NodeView, nameOf: (id: NodeId) => string): Diagram | undefined {
   const before = leaver.group;
   const after = before.filter((id) => id !== leaver.id);
   if (after.length === 0) return undefined;
-  // The first example is one of the leaver's coats. The others move needlessly, each between other people.
+  // The first example is one of the leaver's coats. The others move needlessly, and no two of them have the same old
+  // or new keeper.
   const tickets = [before.length + before.indexOf(leaver.id)];
   for (let ticket = before.length; ticket < before.length ** 2 && tickets.length < SAMPLE_COATS; ticket++) {
     const [oldIndex, newIndex] = [ticket % before.length, ticket % after.length];
@@ -39,15 +48,15 @@ export function remaindersDiagram(leaver: Attendant, nameOf: (id: NodeId) => str
   }
   const rows = tickets.map((ticket) => {
     const [oldKeeper, newKeeper] = [before[ticket % before.length]!, after[ticket % after.length]!];
-    const verdictCell = oldKeeper === leaver.id ? marked('had to move') : wrong('moved needlessly');
-    return row(
+    const verdictCell = oldKeeper === leaver.id ? highlightedEntry('had to move') : wrongEntry('moved needlessly');
+    return tableRow(
       `Coat ${ticket}`,
-      shownAt(0, plain(`${ticket % before.length}: ${nameOf(oldKeeper)}`)),
-      shownAt(1, plain(`${ticket % after.length}: ${nameOf(newKeeper)}`)),
-      shownAt(2, verdictCell),
+      shownFromMoment(0, plainEntry(`${ticket % before.length}: ${nameOf(oldKeeper)}`)),
+      shownFromMoment(1, plainEntry(`${ticket % after.length}: ${nameOf(newKeeper)}`)),
+      shownFromMoment(2, verdictCell),
     );
   });
-  return holdings({
+  return tableDiagram({
     title: 'Who keeps a coat: some examples',
     columns: [`Remainder of ÷ ${before.length}`, `Remainder of ÷ ${after.length}`, ''],
     rows,
@@ -57,8 +66,8 @@ export function remaindersDiagram(leaver: Attendant, nameOf: (id: NodeId) => str
 
 /** The hash ring, with every node's positions and every coat. Undefined if there are none, or too many to draw. */
 export function ringDiagram(
-  players: Group<LabTypes>,
-  leaver: Attendant,
+  players: PlayerGroup<LabTypes>,
+  leaver: NodeView,
   nameOf: (id: NodeId) => string,
 ): Diagram | undefined {
   const positions = players
@@ -72,18 +81,15 @@ export function ringDiagram(
   const name = nameOf(leaver.id);
   return {
     kind: 'ring',
-    before: `Before: ${name}’s coats are orange`,
-    after: `After ${name} went home`,
-    names: players.map(({ id }) => nameOf(id)),
-    leaver: players.indexOf(leaver),
-    places: positions.map(([position, owner]) => [rounded(position), owner]),
-    keys: keys.map(rounded),
+    captionBefore: `Before: ${name}’s coats are orange`,
+    captionAfter: `After ${name} went home`,
+    nodeNames: players.map(({ id }) => nameOf(id)),
+    leaverIndex: players.indexOf(leaver),
+    nodePositions: positions.map(([position, owner]) => [rounded(position), owner]),
+    keyPositions: keys.map(rounded),
     verdict: `Each coat, a small dot, belongs to the next person clockwise. So only ${name}’s coats got a new keeper.`,
   };
 }
 
-/**
- * Keeps enough digits for coats and positions to stay in order, and few enough for the room state, which is sent to
- * all.
- */
+/** Keeps enough digits for coats and positions to stay in order, but no more: the diagram is sent to every page. */
 const rounded = (share: number) => Number(share.toFixed(6));

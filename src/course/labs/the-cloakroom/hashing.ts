@@ -4,8 +4,8 @@ import { shuffled } from '../../../node/runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import {
-  anyOf,
-  messagesOf,
+  pickRandom,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -23,25 +23,25 @@ import {
 const ringPoint = v.object({ id: nodeIdSchema, position: v.number() });
 type RingPoint = v.InferOutput<typeof ringPoint>;
 
-const messages = messagesOf({
+const messages = defineMessages({
   /** The first node asks where a node stands. */
-  stand: [{}, { positions: v.array(v.number()) }],
+  stand: { body: {}, answer: { positions: v.array(v.number()) } },
   /** The first node tells everybody the whole ring, in order, and all tickets. */
-  open: [{ ring: v.array(ringPoint), tickets: v.array(v.number()) }, {}],
+  open: { body: { ring: v.array(ringPoint), tickets: v.array(v.number()) }, answer: {} },
   /** A node asks the first node whether it may go home. */
-  leave: [{}],
+  leave: { body: {} },
   /** The first node announces who goes home. */
-  gone: [{ leaver: nodeIdSchema }, {}],
+  gone: { body: { leaver: nodeIdSchema }, answer: {} },
   /** Hands one coat to its new keeper. */
-  take: [{ ticket: v.number() }, {}],
+  take: { body: { ticket: v.number() }, answer: {} },
 });
 
 const reports = {
   /** This node's positions on the ring, or its index in the group if a remainder decides. */
   positions: v.array(v.number()),
-  /** The numbers of the coats that it had at first. */
+  /** The tickets of the coats that this node had at first. */
   tickets: v.array(v.number()),
-  /** How many coats it had at first, and how many it has now. */
+  /** How many coats this node had at first, and how many it has now. */
   initialCount: v.number(),
   coatCount: v.number(),
   /** Once somebody has gone home: how many coats this node gives away, and how many of those haven't arrived yet. */
@@ -51,6 +51,7 @@ const reports = {
 };
 
 export type LabTypes = {
+  /** Hashing modulo the number of nodes, consistent hashing, or the latter with virtual nodes. */
   settings: { rule: 'remainder' | 'clock' | 'clock, 20 places each' };
   /** A student chooses the hour of the clock face to stand at, and when to go home. */
   choices: { hour: number; home: 'now' };
@@ -62,13 +63,13 @@ export const COATS_EACH = 10;
 /** How many virtual nodes each node has with the rule 'clock, 20 places each'. */
 export const PLACES_EACH = 20;
 
-/** Tickets have numbers from 0 up to this one. On the clock, there are a thousand for each hour. */
+/** Tickets and positions run from 0 to just below this. On the clock, there are a thousand for each hour. */
 export const RING_SIZE = 12_000;
 const HOURS = [12, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
 
 const CHOOSE_WITHIN_MS: Milliseconds = 15_000;
 
-/** Students may only go home after this, so that they can first see who has how many coats. */
+/** Students may only go home after this delay, so that they can first see who has how many coats. */
 const LEAVE_AFTER_MS: Milliseconds = 3_000;
 
 /**
@@ -101,6 +102,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     host.report({ positions, tickets: [...coats], initialCount: coats.size, coatCount: coats.size });
     cancelChoice = host.after(LEAVE_AFTER_MS, () => {
       const goHome = () => (self === coordinator ? allowLeaving(self) : host.send(coordinator, 'leave', {}));
+      // The student gets one button. If it isn't pressed in time, the node asks to go home anyway.
       cancelChoice = host.choose('home', ['now'], goHome, {
         withinMs: CHOOSE_WITHIN_MS,
         otherwise: () => 'now',
@@ -129,7 +131,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     host.report({ hasLeft: leaver === self, movedCount: moving.length, inFlightCount, coatCount: coats.size });
   };
 
-  /** Draws this node's positions on the ring. With a remainder, only the order of all nodes matters. */
+  /** Picks this node's positions on the ring. With a remainder, only the order of all nodes matters. */
   const drawPositions = (): number[] => {
     if (settings.rule === 'remainder') return [group.indexOf(self)];
     const count = settings.rule === 'clock' ? 1 : PLACES_EACH;
@@ -152,9 +154,9 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     },
     stand(_from, _body, answer) {
       if (settings.rule !== 'clock') return answer({ positions: drawPositions() });
-      const choose = (hour: number) => answer({ positions: [1_000 * ((hour % 12) + random())] });
-      const otherwise = () => anyOf(HOURS, random);
-      host.choose('hour', HOURS, choose, { withinMs: CHOOSE_WITHIN_MS, otherwise });
+      const standAt = (hour: number) => answer({ positions: [1_000 * ((hour % 12) + random())] });
+      const otherwise = () => pickRandom(HOURS, random);
+      host.choose('hour', HOURS, standAt, { withinMs: CHOOSE_WITHIN_MS, otherwise });
     },
     open(_from, { ring: sortedPoints, tickets }, answer) {
       takeCoats(sortedPoints, tickets);

@@ -1,11 +1,11 @@
 import {
-  isComplete,
+  hasAllMembers,
   sumOf,
-  anyOf,
-  oneOf,
-  right,
-  textOf,
-  type Group,
+  pickRandom,
+  settingWithDefault,
+  markedRight,
+  answerTextOf,
+  type PlayerGroup,
   type Lab,
   type Question,
 } from '../../../lesson/lab-kit/lab.ts';
@@ -16,20 +16,21 @@ import { coatsText, concept, story, labels } from './story.ts';
 
 /**
  * The lab ‘The cloakroom’: how many keys move when a node leaves, with hashing modulo the number of nodes, and with
- * consistent hashing. Coats are the keys, and the ‘clock’ is the hash ring. `hashing.ts` has the protocol.
+ * consistent hashing. Coats are the keys, the ‘clock’ is the hash ring, and a node's ‘places’ are its virtual
+ * nodes. `hashing.ts` has the protocol.
  */
 
 type Settings = LabTypes['settings'];
 
-const initialCoatCounts = (players: Group<LabTypes>) => players.map(({ reported }) => reported.initialCount ?? 0);
-const totalMoved = (players: Group<LabTypes>) => sumOf(players.map(({ reported }) => reported.movedCount ?? 0));
+const initialCoatCounts = (players: PlayerGroup<LabTypes>) => players.map(({ reported }) => reported.initialCount ?? 0);
+const totalMoved = (players: PlayerGroup<LabTypes>) => sumOf(players.map(({ reported }) => reported.movedCount ?? 0));
 
 /** How many coats the person who went home had. Only these had to move. */
-const leaverCoatCount = (players: Group<LabTypes>) =>
+const leaverCoatCount = (players: PlayerGroup<LabTypes>) =>
   players.find(({ reported }) => reported.hasLeft)?.reported.initialCount;
 
 /** The length of the ring that each node owns, where 1 is an equal share. */
-function ringSharesOf(players: Group<LabTypes>): readonly number[] {
+function ringSharesOf(players: PlayerGroup<LabTypes>): readonly number[] {
   const ring = players
     .flatMap(({ id, reported }) => (reported.positions ?? []).map((position) => ({ id, position })))
     .sort((a, b) => a.position - b.position);
@@ -51,6 +52,7 @@ function expectedLargestShare(size: number, placesEach: number): number {
   let mean = 0;
   // After this time, the chance that somebody is still waiting is negligible.
   for (let time = step / 2; time < 60; time += step) {
+    // `chance` is the Poisson probability of exactly `events` − 1 events by this time.
     let [chance, waitingChance] = [Math.E ** -time, 0];
     for (let events = 1; events <= placesEach; events++) {
       waitingChance += chance;
@@ -68,24 +70,24 @@ const ONLY_LEAVERS_COATS = 'Only that person’s';
 
 function question({ rule }: Settings, size: number): Question {
   const coats = COATS_EACH * size;
-  const clock = `${coats} coats hang around a large clock. The next person clockwise looks after each of them.`;
+  const clockText = `${coats} coats hang around a large clock. The next person clockwise looks after each of them.`;
   if (rule === 'clock, 20 places each')
     return {
-      setup: `${clock} You each stand in ${PLACES_EACH} places, drawn at random.`,
+      setup: `${clockText} You each stand in ${PLACES_EACH} places, drawn at random.`,
       question: `If an equal share is ${COATS_EACH} coats, how many does the person with the most have?`,
-      answers: [`${COATS_EACH}`, right(`${COATS_EACH + 1}–${MAX_FAIR_COATS}`), `More than ${MAX_FAIR_COATS}`],
+      answers: [`${COATS_EACH}`, markedRight(`${COATS_EACH + 1}–${MAX_FAIR_COATS}`), `More than ${MAX_FAIR_COATS}`],
     };
-  const nearlyAll = `About ${coats - COATS_EACH}`;
+  const nearlyAllText = `About ${coats - COATS_EACH}`;
   const isClock = rule === 'clock';
   return {
     setup: isClock
-      ? `${clock} Then one of you goes home.`
+      ? `${clockText} Then one of you goes home.`
       : `You look after ${coats} coats with random numbers. Divide a coat’s number by ${size}: the remainder says which of you has it. Then one of you goes home, so you divide by ${size - 1}.`,
     question: `How many of the ${coats} coats change hands?`,
     answers: [
-      isClock ? right(ONLY_LEAVERS_COATS) : ONLY_LEAVERS_COATS,
+      isClock ? markedRight(ONLY_LEAVERS_COATS) : ONLY_LEAVERS_COATS,
       `About ${coats / 2}`,
-      isClock ? nearlyAll : right(nearlyAll),
+      isClock ? nearlyAllText : markedRight(nearlyAllText),
     ],
   };
 }
@@ -95,7 +97,7 @@ export default {
   title: 'The cloakroom',
   protocol: cloakroom,
   settings: {
-    rule: oneOf('Who keeps a coat', ['remainder', 'clock', 'clock, 20 places each'], 'remainder'),
+    rule: settingWithDefault('Who keeps a coat', ['remainder', 'clock', 'clock, 20 places each'], 'remainder'),
   },
   variants: {
     'Stand around a clock': { rule: 'clock' },
@@ -103,8 +105,8 @@ export default {
   },
   question,
   choices: {
-    hour: { label: (hour) => `${hour} o’clock`, simulatedChoice: anyOf },
-    home: { label: () => 'I’m going home', simulatedChoice: anyOf },
+    hour: { label: (hour) => `${hour} o’clock`, simulatedChoice: pickRandom },
+    home: { label: () => 'I’m going home', simulatedChoice: pickRandom },
   },
   script: ({ rule }) => [
     {
@@ -120,8 +122,9 @@ export default {
       until: (players) => players.every(({ reported }) => reported.inFlightCount === 0),
     },
   ],
+  // The number that the projector shows during the round, and its caption.
   live: (players) => [totalReported(players, 'movedCount'), 'coats handed on'],
-  role: ({ place, group, reported: { initialCount, coatCount = 0, movedCount, hasLeft } }, { rule }) => {
+  role: ({ indexInGroup, group, reported: { initialCount, coatCount = 0, movedCount, hasLeft } }, { rule }) => {
     const title = hasLeft ? 'Gone home' : 'An attendant';
     if (hasLeft) return { title, text: 'You’ve gone home. The others have your coats now.' };
     if (movedCount !== undefined)
@@ -134,7 +137,8 @@ export default {
             ? 'You take a place at the clock. You’ll have the coats just before it.'
             : 'You’re waiting for your coats.',
       };
-    const reason = rule === 'remainder' ? `: all whose numbers leave ${place} when divided by ${group.length}` : '';
+    const reason =
+      rule === 'remainder' ? `: all whose numbers leave ${indexInGroup} when divided by ${group.length}` : '';
     return { title, text: `You have ${coatsText(initialCount)}${reason}. Do you want to go home?` };
   },
   badge: ({ coatCount, hasLeft }) => (coatCount === undefined || hasLeft ? null : `${coatCount}`),
@@ -151,8 +155,9 @@ export default {
       ? `One of you went home, and only ${movedText}. But somebody had ${maxCount} coats, and somebody else ${minCount || 'none'}.`
       : `Nobody had more than ${maxCount} coats. One of you went home, and only ${movedText}.`;
   },
+  // Which of the question's three answers came true.
   outcome: ([players], settings) => {
-    const [lowAnswer, middleAnswer, highAnswer] = question(settings, players[0].group.length).answers.map(textOf);
+    const [lowAnswer, middleAnswer, highAnswer] = question(settings, players[0].group.length).answers.map(answerTextOf);
     if (settings.rule === 'clock, 20 places each') {
       const maxCount = Math.max(...initialCoatCounts(players));
       return maxCount <= COATS_EACH ? lowAnswer! : maxCount <= MAX_FAIR_COATS ? middleAnswer! : highAnswer!;
@@ -162,7 +167,7 @@ export default {
     return movedCount - coats / 2 < coats - COATS_EACH - movedCount ? middleAnswer! : highAnswer!;
   },
   story,
-  leavesOut: ([players], _shown, { rule }) =>
+  pictureFootnote: ([players], _shown, { rule }) =>
     rule === 'remainder'
       ? `These are examples with small numbers. Of your ${sumOf(initialCoatCounts(players))} real coats, ${totalMoved(players)} moved.`
       : null,
@@ -177,53 +182,54 @@ export default {
   properties: ({ rule }) => [
     always(
       'Only the coats of the person who leaves change hands',
-      (players) => !isComplete(players) || totalMoved(players) <= (leaverCoatCount(players) ?? 0),
+      (players) => !hasAllMembers(players) || totalMoved(players) <= (leaverCoatCount(players) ?? 0),
       { isRequired: rule !== 'remainder' },
     ),
   ],
+  // With empty `studentCodeLimits`, a student’s own protocol needn’t match `theory`.
   measures: {
     moved: {
       label: 'Coats that changed hands',
-      // On a ring, it depends on who goes home. Students decide that, so theory can't predict it.
+      // On a ring, the count depends on who goes home. Students decide that, so theory can't predict it.
       theory: ({ rule }, size) => (rule === 'remainder' ? COATS_EACH * (size - 1) : null),
-      limits: () => ({}),
+      studentCodeLimits: () => ({}),
       // A student who has closed the page has taken some coats along.
-      covers: isComplete,
+      theoryApplies: hasAllMembers,
       mean: totalMoved,
     },
     needless: {
       label: 'Coats that changed hands, although their attendant stayed',
       theory: ({ rule }, size) => (rule === 'remainder' ? COATS_EACH * (size - 2) : 0),
-      limits: () => ({}),
-      covers: isComplete,
+      studentCodeLimits: () => ({}),
+      theoryApplies: hasAllMembers,
       mean: (players) => totalMoved(players) - (leaverCoatCount(players) ?? 0),
     },
     found: {
       label: 'Coats that are still there',
       theory: () => 1,
-      limits: () => ({ minMean: 1 }),
+      studentCodeLimits: () => ({ minMean: 1 }),
       share: (players) => {
         const remainingCount = sumOf(players.map(({ reported }) => (reported.hasLeft ? 0 : (reported.coatCount ?? 0))));
-        return isComplete(players)
+        return hasAllMembers(players)
           ? Array.from({ length: COATS_EACH * players.length }, (_, i) => i < remainingCount)
           : undefined;
       },
     },
     most: {
       label: 'Largest share, in coats',
-      limits: ({ rule }) => (rule === 'clock' ? {} : { maxMean: MAX_FAIR_COATS }),
-      covers: isComplete,
+      studentCodeLimits: ({ rule }) => (rule === 'clock' ? {} : { maxMean: MAX_FAIR_COATS }),
+      theoryApplies: hasAllMembers,
       mean: (players) => Math.max(...initialCoatCounts(players)),
     },
     part: {
       label: 'Largest part of the clock, compared with an equal one',
       theory: ({ rule }, size) =>
         rule === 'remainder' ? null : expectedLargestShare(size, rule === 'clock' ? 1 : PLACES_EACH),
-      limits: () => ({}),
+      studentCodeLimits: () => ({}),
       mean: (players) => {
         // With a remainder, a node's only position is its index in the group, and there is no ring.
-        const isClock = players.some(({ reported, place }) => reported.positions?.[0] !== place);
-        return isComplete(players) && isClock ? Math.max(...ringSharesOf(players)) : undefined;
+        const isClock = players.some(({ reported, indexInGroup }) => reported.positions?.[0] !== indexInGroup);
+        return hasAllMembers(players) && isClock ? Math.max(...ringSharesOf(players)) : undefined;
       },
     },
   },

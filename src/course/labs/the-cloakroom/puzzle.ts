@@ -3,8 +3,8 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './hashing.ts';
 
 /**
- * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
- * moves name messages by the order in which they leave.
+ * A puzzle on consistent hashing, in which coats are keys. The student plays the network in one simulated round, and
+ * `solution` numbers that round’s messages in the order in which they leave, from 0.
  */
 export default {
   goal: 'Let somebody go home without a single coat changing hands.',
@@ -15,11 +15,13 @@ export default {
   settings: { rule: 'clock' },
   nodeCount: 3,
   seed: 28,
+  // `movedCount` is how many coats a node has given away.
   isSolved: ([players]) => players.every(({ reported }) => reported.movedCount === 0),
   result: ([players]) => `Coats that changed hands: ${sumOf(players.map(({ reported }) => reported.movedCount ?? 0))}.`,
-  shows: (_id, { coatCount, hasLeft }) => {
+  stateLabel: (_id, { coatCount, hasLeft }) => {
     if (hasLeft) return 'went home';
     return coatCount === undefined ? null : `${coatCount || 'no'} ${coatCount === 1 ? 'coat' : 'coats'}`;
   },
+  // The first node is paused when a reply reaches it, so another one asks to go home sooner.
   solution: [{ message: 8, do: 'pause', node: 'receiver' }],
 } satisfies Puzzle<LabTypes>;

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
- * `empty` has unfinished bodies for the functions that it names.
- */
+/** What students start from if they write this lab's protocol themselves. */
 export default {
-  // The person who goes home takes the coats along.
-  bug: {
+  // The node that leaves (‘goes home’) doesn't hand its keys (‘coats’) over.
+  plantedBug: {
     file: 'hashing.ts',
-    was: '[...coats].filter((ticket) => keeperOf(ticket) !== self)',
-    is: 'leaver === self ? [] : [...coats].filter((ticket) => keeperOf(ticket) !== self)',
+    original: '[...coats].filter((ticket) => keeperOf(ticket) !== self)',
+    replacement: 'leaver === self ? [] : [...coats].filter((ticket) => keeperOf(ticket) !== self)',
   },
-  empty: {
+  stubBodies: {
     'hashing.ts': {
       keeperOf: `
     // Who keeps the coat with this ticket? All of you must come to the same answer. For now, it's

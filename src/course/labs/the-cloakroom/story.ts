@@ -1,16 +1,15 @@
 import type { NodeId } from '../../../node/vocabulary.ts';
-import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder, ArrowLabels } from '../../../lesson/lab-kit/lab.ts';
 import type { LabTypes } from './hashing.ts';
 import { remaindersDiagram, ringDiagram } from './diagram.ts';
 
 /**
  * Explains a finished round of ‘The cloakroom’ on the projector. Coats are keys, the ‘clock’ is a hash ring, and a node
- * that goes home leaves the cluster.
+ * that goes home leaves the cluster. A moment is `[node, time, caption]`.
  */
 
 export const coatsText = (count = 0) => (count === 0 ? 'no coats' : `${count} ${count === 1 ? 'coat' : 'coats'}`);
 
-/** The player that has reported the highest value in this field. */
 const playerWithMost = (players: readonly PlayerView<LabTypes>[], field: 'initialCount' | 'movedCount') =>
   players.reduce((a, b) => ((b.reported[field] ?? 0) > (a.reported[field] ?? 0) ? b : a));
 
@@ -21,6 +20,7 @@ const MOMENT_GAP_MS = 50;
 export const story: StoryBuilder<LabTypes> = (players, { messages, nameOf }, { rule }): Story<LabTypes> | string => {
   const leaver = players.find(({ reported }) => reported.hasLeft);
   const others = players.filter((player) => player !== leaver);
+  // A node asks to 'leave', and the first node announces who is 'gone'. Each 'take' hands over one coat.
   const leaveMessage = messages.find(({ type }) => type === 'leave' || type === 'gone');
   if (!leaver || !leaveMessage) return 'The person who went home has left the class. Play it again.';
 
@@ -30,30 +30,30 @@ export const story: StoryBuilder<LabTypes> = (players, { messages, nameOf }, { r
   const endedAt = Math.max(leaveMessage.sentAt + MOMENT_GAP_MS, ...handovers.map(({ arrivesAt }) => arrivesAt ?? 0));
   const name = nameOf(leaver.id);
   const size = leaver.group.length;
-  const opening =
+  const firstCaption =
     rule === 'remainder'
       ? `You were numbered 0 to ${size - 1}. You divided each coat’s number by ${size}, and the remainder said who kept it.`
       : `${name} had ${coatsText(leaver.reported.initialCount)}, and went home.`;
-  const storyWith = (otherRows: readonly NodeId[], ...laterMoments: Story<LabTypes>['moments']): Story<LabTypes> => ({
-    who: [leaver.id, ...otherRows],
+  const storyWith = (otherNodes: readonly NodeId[], ...laterMoments: Story<LabTypes>['moments']): Story<LabTypes> => ({
+    shownNodes: [leaver.id, ...otherNodes],
     messages: handovers,
     diagram: rule === 'remainder' ? remaindersDiagram(leaver, nameOf) : ringDiagram(players, leaver, nameOf),
-    shows: (_id, { initialCount, coatCount, movedCount }) => {
+    stateLabel: (_id, { initialCount, coatCount, movedCount }) => {
       if (initialCount === undefined) return null;
       // With a remainder, the count changes too quickly to be read, so this shows how many coats stayed.
       if (rule === 'remainder')
         return movedCount === undefined ? coatsText(initialCount) : `${initialCount - movedCount || 'none'} kept`;
       return coatsText(coatCount);
     },
-    moments: [[leaver.id, leaveMessage.sentAt, opening], ...laterMoments],
+    moments: [[leaver.id, leaveMessage.sentAt, firstCaption], ...laterMoments],
   });
 
   if (rule === 'remainder') {
     const giver = playerWithMost(others, 'movedCount');
 
     const gaveAt = handovers.find(({ from }) => from === giver.id)?.sentAt ?? endedAt;
-    const total = players.reduce((sum, { reported }) => sum + (reported.movedCount ?? 0), 0);
-    const needlessCount = total - (leaver.reported.initialCount ?? 0);
+    const totalMoved = players.reduce((sum, { reported }) => sum + (reported.movedCount ?? 0), 0);
+    const needlessCount = totalMoved - (leaver.reported.initialCount ?? 0);
     return storyWith(
       [giver.id, ...takersFrom(giver).slice(0, 3)],
       [
@@ -90,24 +90,24 @@ export const story: StoryBuilder<LabTypes> = (players, { messages, nameOf }, { r
 };
 
 const FURTHER_READING = {
-  read: 'Consistent hashing',
+  linkTitle: 'Consistent hashing',
   href: 'https://en.wikipedia.org/wiki/Consistent_hashing',
-  source: 'Karger et al., Consistent Hashing and Random Trees, 1997',
+  citation: 'Karger et al., Consistent Hashing and Random Trees, 1997',
 };
 
 export const concept = ({ rule }: LabTypes['settings']): Concept =>
   ({
     remainder: {
       name: 'rebalancing',
-      more: 'when somebody leaves or joins, the data (here, the coats) is shared out again',
+      definition: 'when somebody leaves or joins, the data (here, the coats) is shared out again',
       ...FURTHER_READING,
     },
     clock: {
       name: 'consistent hashing',
-      more: 'people and coats share one ring, so when somebody leaves, only that person’s coats move',
+      definition: 'people and coats share one ring, so when somebody leaves, only that person’s coats move',
       ...FURTHER_READING,
     },
     'clock, 20 places each': { name: 'consistent hashing with virtual nodes', ...FURTHER_READING },
   })[rule];
 
-export const labels: Labels<LabTypes> = { take: ({ ticket }) => `coat ${ticket}` };
+export const labels: ArrowLabels<LabTypes> = { take: ({ ticket }) => `coat ${ticket}` };

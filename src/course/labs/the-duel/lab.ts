@@ -1,5 +1,12 @@
 import type { NodeId } from '../../../node/vocabulary.ts';
-import { anyOf, between, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import {
+  pickRandom,
+  linkRulesBetween,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+} from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always, sometimes } from '../../../lesson/lab-kit/property.ts';
 import { paxos, PROPOSERS, type LabTypes } from './paxos.ts';
@@ -16,13 +23,11 @@ const SLOW_LINK = { latencyMs: 400, jitterMs: 400 };
 /** The latency on the links of a node that a saboteur delays. */
 const SABOTAGED_LATENCY_MS = 3_000;
 
-/** How long an acceptor is down. */
-const DOWNTIME_MS = 2_000;
+const ACCEPTOR_DOWNTIME_MS = 2_000;
 
-const chosenColours = (players: Group<LabTypes>) =>
+const chosenColours = (players: PlayerGroup<LabTypes>) =>
   new Set(players.flatMap(({ reported }) => reported.chosenColour ?? []));
-/** How many ballots have failed, of both proposers together. */
-const totalFailedBallots = (players: Group<LabTypes>) =>
+const totalFailedBallots = (players: PlayerGroup<LabTypes>) =>
   players.reduce((sum, { reported }) => sum + (reported.failedBallots ?? 0), 0);
 const ballotsText = (count: number) => `${count || 'No'} ${count === 1 ? 'ballot' : 'ballots'}`;
 
@@ -31,9 +36,9 @@ export default {
   title: 'The duel',
   protocol: paxos,
   settings: {
-    retry: oneOf('A refused proposer tries again', ['at once', 'after a while'], 'at once'),
-    loss: oneOf('Lost messages', [0, 0.1, 0.3], 0),
-    saboteurs: oneOf('Saboteurs', [0, 1, 3], 0),
+    retry: settingWithDefault('A refused proposer tries again', ['at once', 'after a while'], 'at once'),
+    loss: settingWithDefault('Lost messages', [0, 0.1, 0.3], 0),
+    saboteurs: settingWithDefault('Saboteurs', [0, 1, 3], 0),
   },
   variants: {
     'A refused proposer waits for a random time': { retry: 'after a while' },
@@ -43,7 +48,8 @@ export default {
   question: ({ retry, loss, saboteurs }, size) => {
     const setup =
       'Two of you want different colours. A colour is chosen once a majority accepts it. Before you propose, you must ask a majority what they have accepted. If you hear of a colour, you must propose that one. Once a node has answered you, it refuses earlier askers.';
-    if (retry === 'at once') return { setup, question: 'Can two colours be chosen?', answers: ['Yes', right('No')] };
+    if (retry === 'at once')
+      return { setup, question: 'Can two colours be chosen?', answers: ['Yes', markedRight('No')] };
     const conditions = [
       'A refused proposer waits for a random time before it tries again.',
       ...(loss > 0 ? [`${100 * loss}% of messages get lost.`] : []),
@@ -53,43 +59,48 @@ export default {
     return {
       setup: [setup, ...conditions].join(' '),
       question: 'How many colours are chosen in the end?',
-      answers: ['0', '1', '2'].map((answer) => (answer === rightAnswer ? right(answer) : answer)),
+      answers: ['0', '1', '2'].map((answer) => (answer === rightAnswer ? markedRight(answer) : answer)),
     };
   },
-  reservedRoles: PROPOSERS,
+  // If one of the proposers leaves, the round has no result.
+  specialRoleCount: PROPOSERS,
   links: (players, { loss, saboteurs }) => {
-    const delayed = players.flatMap(({ reported }) => reported.delayedNode ?? []);
+    const delayedIds = players.flatMap(({ reported }) => reported.delayedNode ?? []);
     const linksBetween = (a: NodeId, b: NodeId) => {
-      const isDelayed = delayed.includes(a) || delayed.includes(b);
-      return between(a, b, { ...SLOW_LINK, loss, ...(isDelayed && { latencyMs: SABOTAGED_LATENCY_MS }) });
+      const isDelayed = delayedIds.includes(a) || delayedIds.includes(b);
+      return linkRulesBetween(a, b, { ...SLOW_LINK, loss, ...(isDelayed && { latencyMs: SABOTAGED_LATENCY_MS }) });
     };
-    const proposers = players.filter(({ place }) => place < PROPOSERS);
-    const acceptors = players.filter(({ place }) => place >= PROPOSERS + saboteurs);
+    const proposers = players.filter(({ indexInGroup }) => indexInGroup < PROPOSERS);
+    const acceptors = players.filter(({ indexInGroup }) => indexInGroup >= PROPOSERS + saboteurs);
     return proposers.flatMap((proposer) => acceptors.flatMap(({ id }) => linksBetween(proposer.id, id)));
   },
   choices: {
-    colour: { label: (colour) => `Propose ${colour}`, simulatedChoice: anyOf },
-    delay: { label: (id, nameOf) => `Delay ${nameOf(id)}`, simulatedChoice: anyOf },
+    colour: { label: (colour) => `Propose ${colour}`, simulatedChoice: pickRandom },
+    delay: { label: (id, nameOf) => `Delay ${nameOf(id)}`, simulatedChoice: pickRandom },
   },
   script: ({ saboteurs }) => [
     {
       label: 'Two propose a colour. Acceptors crash and restart with their disks',
-      does: (room, players) => {
-        for (const { id, place } of players)
-          if (place >= PROPOSERS + saboteurs) room.crash(id, DOWNTIME_MS, { keepDisk: true, onceAnswered: 'accept' });
+      onStart: (actions, players) => {
+        // Each acceptor crashes a second after it has answered an 'accept'.
+        for (const { id, indexInGroup } of players)
+          if (indexInGroup >= PROPOSERS + saboteurs)
+            actions.crash(id, ACCEPTOR_DOWNTIME_MS, { keepDisk: true, onceAnswered: 'accept' });
       },
       until: (players) =>
-        players.every(({ place, reported }) => place >= PROPOSERS || reported.chosenColour || reported.gaveUp),
+        players.every(
+          ({ indexInGroup, reported }) => indexInGroup >= PROPOSERS || reported.chosenColour || reported.gaveUp,
+        ),
     },
   ],
   live: (players) => [totalReported(players, 'failedBallots'), 'failed ballots'],
-  role: ({ place, reported }, { saboteurs }, nameOf) => {
-    if (place >= PROPOSERS + saboteurs)
+  role: ({ indexInGroup, reported }, { saboteurs }, nameOf) => {
+    if (indexInGroup >= PROPOSERS + saboteurs)
       return {
         title: 'An acceptor',
         text: 'You accept a colour, unless you have promised somebody a higher ballot.',
       };
-    if (place >= PROPOSERS)
+    if (indexInGroup >= PROPOSERS)
       return {
         title: 'A saboteur',
         text: `Keep them from agreeing. ${reported.delayedNode === undefined ? 'Which node do you delay?' : `You are delaying ${nameOf(reported.delayedNode)}.`}`,
@@ -103,7 +114,8 @@ export default {
     };
   },
   badge: ({ chosenColour }) => chosenColour ?? null,
-  hasResult: (players) => chosenColours(players).size > 0,
+  // Whether the round has a result if the teacher ends it now.
+  hasEarlyResult: (players) => chosenColours(players).size > 0,
   result: ([players]) => {
     const colours = [...chosenColours(players)];
     if (colours.length === 0)
@@ -112,24 +124,27 @@ export default {
         : 'No colour was chosen in time.';
     return `Two of you proposed a colour, and ${colours.length === 1 ? 'only one was' : 'both were'} chosen: ${colours.join(' and ')}.`;
   },
+  // Which of the question's answers came true.
   outcome: ([players], { retry }) =>
     retry === 'at once' ? (chosenColours(players).size > 1 ? 'Yes' : 'No') : `${chosenColours(players).size}`,
   story,
-  leavesOut: ([players]) =>
+  pictureFootnote: ([players]) =>
     chosenColours(players).size === 0
       ? `The picture shows 3 of the ${totalFailedBallots(players)} times that one outbid the other.`
       : null,
   labels,
   concept,
-  personalResult: ({ place, reported, downAt }) => {
-    if (place < PROPOSERS)
+  personalResult: ({ indexInGroup, reported, downAt }) => {
+    if (indexInGroup < PROPOSERS)
       return `${ballotsText(reported.failedBallots ?? 0)} of yours failed. ${reported.chosenColour ? `Then you agreed on ${reported.chosenColour}` : reported.gaveUp ? 'You ran out of time' : 'You were still trying when the round ended'}.`;
+    // Only a saboteur reports a `delayedNode`, and `downAt` is null for a node that never crashed.
     if (reported.delayedNode)
       return 'You delayed messages. That can prevent agreement, but it can’t cause two colours.';
     return downAt === null ? null : 'You crashed, but your disk kept what you had promised and accepted.';
   },
   properties: ({ retry, loss, saboteurs }) => [
     always('At most one colour is chosen', (players) => chosenColours(players).size <= 1),
+    // At least some rounds must choose a colour. A student's own protocol must only do so under good conditions.
     sometimes('A colour is chosen', (players) => chosenColours(players).size > 0, {
       isRequired: retry === 'after a while' && loss === 0 && saboteurs === 0,
     }),

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import {
-  messagesOf,
+  defineMessages,
   type Answers,
   type LabHost,
   type LabProtocol,
@@ -19,9 +19,9 @@ const accepted = v.nullable(v.object({ ballot: v.number(), colour: v.string() })
  */
 const acceptorState = { promised: v.number(), accepted };
 
-const messages = messagesOf({
-  prepare: [{ ballot: v.number() }, acceptorState],
-  accept: [{ ballot: v.number(), colour: v.string() }, acceptorState],
+const messages = defineMessages({
+  prepare: { body: { ballot: v.number() }, answer: acceptorState },
+  accept: { body: { ballot: v.number(), colour: v.string() }, answer: acceptorState },
 });
 
 const reports = {
@@ -39,6 +39,7 @@ const reports = {
 };
 
 export type LabTypes = {
+  /** When a refused proposer retries, the share of messages that are lost, and how many saboteurs there are. */
   settings: { retry: 'at once' | 'after a while'; loss: number; saboteurs: number };
   choices: { colour: string; delay: NodeId };
   /** A proposer saves its own colour and its latest ballot, and an acceptor saves its state. */
@@ -49,7 +50,7 @@ export type LabTypes = {
 type Host = LabHost<LabTypes>;
 type AcceptorStates = Answers<LabTypes, 'prepare'>;
 
-/** The first two nodes are proposers, then come the saboteurs, and all others are acceptors. */
+/** The first two nodes are proposers. Then come the saboteurs, who delay messages, and all others are acceptors. */
 export const PROPOSERS = 2;
 
 /** Each proposer chooses from colours of its own, so the two always disagree. */
@@ -61,7 +62,7 @@ const COLOURS = [
 /** Proposers give up after this: Paxos may go on for ever, but a lesson can't. */
 const GIVE_UP_AFTER_MS: Milliseconds = 20_000;
 
-/** After this, a node chooses for its student, so that there's time left for a duel. */
+/** After this, a proposer picks a colour for its student, so that there's time left for the two to compete. */
 const CHOOSE_WITHIN_MS: Milliseconds = 8_000;
 
 /** The longest random wait before a refused proposer tries again. */
@@ -72,13 +73,13 @@ const MAX_BACKOFF_MS: Milliseconds = 5_000;
  */
 export const paxos: LabProtocol<LabTypes> = {
   lane: 'datagram',
-  recovers: true,
+  resumesAfterRestart: true,
   messages,
   reports,
   create: (host) => {
-    const place = host.group.indexOf(host.self);
-    if (place < PROPOSERS) return proposer(host);
-    return place < PROPOSERS + host.settings.saboteurs ? saboteur(host) : acceptor(host);
+    const indexInGroup = host.group.indexOf(host.self);
+    if (indexInGroup < PROPOSERS) return proposer(host);
+    return indexInGroup < PROPOSERS + host.settings.saboteurs ? saboteur(host) : acceptor(host);
   },
 };
 
@@ -97,6 +98,7 @@ function proposer(host: Host): Player<LabTypes> {
     const hasEnoughReplies = (states: AcceptorStates) => states.size > acceptors.length / 2 || isRefused(states);
 
     host.persist({ colour, ballot });
+    // `callUntil` repeats a request to all acceptors until the replies so far are enough.
     cancelWait = host.callUntil(hasEnoughReplies, acceptors, 'prepare', { ballot }, (promises) => {
       if (isRefused(promises)) return retry(colour, promises);
       const acceptedBefore = [...promises.values()].flatMap(({ accepted }) => accepted ?? []);

@@ -1,11 +1,11 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './paxos.ts';
-import { showsColour, whatWasChosen } from './puzzle-texts.ts';
+import { chosenColourText, colourLabel } from './puzzle-texts.ts';
 
 /**
- * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
- * moves name messages by the order in which they leave. With this seed, the first proposer wants green, and the second
- * blue.
+ * A puzzle on Paxos. The student plays the network in one simulated round, and `solution` numbers that round’s messages
+ * in the order in which they leave, from 0. With this seed, the first proposer is Cleo, who wants green, and the second
+ * is Ada, who wants blue.
  */
 export default {
   goal: 'Make green win, and let Ada, who wants blue, be the first proposer to know.',
@@ -20,9 +20,10 @@ export default {
   allowedMoves: ['lose', 'delay'],
   isSolved: ([[greenProposer, blueProposer]]) =>
     blueProposer.reported.chosenColour === 'green' &&
-    blueProposer.at.chosenColour! < (greenProposer.at.chosenColour ?? Infinity),
-  result: whatWasChosen,
-  shows: showsColour,
+    blueProposer.reportedAt.chosenColour! < (greenProposer.reportedAt.chosenColour ?? Infinity),
+  result: chosenColourText,
+  stateLabel: colourLabel,
+  // Ada's first ‘prepare’ is lost, and so is the acceptor's ‘accepted’ to Cleo.
   solution: [
     { message: 2, do: 'lose' },
     { message: 7, do: 'lose' },

@@ -3,17 +3,17 @@ import type { LabTypes } from './paxos.ts';
 
 /** The texts that both puzzles of the Paxos lab use to describe a round. */
 
-/** The round's result. `at` holds the time at which a player reported each field. */
-export const whatWasChosen: Required<Puzzle<LabTypes>>['result'] = ([players], nameOf) => {
+/** The round's result. A proposer reports a `chosenColour` once it knows the colour, and `reportedAt` says when. */
+export const chosenColourText: Required<Puzzle<LabTypes>>['result'] = ([players], nameOf) => {
   const [first] = players
     .filter(({ reported }) => reported.chosenColour)
-    .sort((a, b) => a.at.chosenColour! - b.at.chosenColour!);
+    .sort((a, b) => a.reportedAt.chosenColour! - b.reportedAt.chosenColour!);
   if (first === undefined) return 'No colour was chosen in time.';
   return `The chosen colour is ${first.reported.chosenColour}, and ${nameOf(first.id)} was the first proposer to know.`;
 };
 
 /** What is written on a node's row of the timeline. */
-export const showsColour: Required<Puzzle<LabTypes>>['shows'] = (
+export const colourLabel: Required<Puzzle<LabTypes>>['stateLabel'] = (
   _id,
   { wantedColour, chosenColour, acceptedColour },
 ) => {

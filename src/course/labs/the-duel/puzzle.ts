@@ -1,10 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './paxos.ts';
-import { showsColour, whatWasChosen } from './puzzle-texts.ts';
+import { chosenColourText, colourLabel } from './puzzle-texts.ts';
 
 /**
- * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
- * moves name messages by the order in which they leave.
+ * A puzzle on Paxos. The student plays the network in one simulated round, and `solution` numbers that round’s messages
+ * in the order in which they leave, from 0. The first player is the proposer that wants green.
  */
 export default {
   goal: 'Make green win instead of blue.',
@@ -17,7 +17,8 @@ export default {
   nodeCount: 3,
   seed: 10,
   isSolved: ([[proposer]]) => proposer.reported.chosenColour === 'green',
-  result: whatWasChosen,
-  shows: showsColour,
+  result: chosenColourText,
+  stateLabel: colourLabel,
+  // The blue proposer's first ‘prepare’ is lost.
   solution: [{ message: 2, do: 'lose' }],
 } satisfies Puzzle<LabTypes>;

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
- * `empty` has unfinished bodies for the functions that it names.
- */
+/** What students start from if they write this lab's protocol themselves. */
 export default {
   // An acceptor accepts a colour even if it has promised somebody a higher ballot.
-  bug: {
+  plantedBug: {
     file: 'paxos.ts',
-    was: 'if (ballot >= state().promised) {',
-    is: 'if (ballot >= (persisted.accepted?.ballot ?? 0)) {',
+    original: 'if (ballot >= state().promised) {',
+    replacement: 'if (ballot >= (persisted.accepted?.ballot ?? 0)) {',
   },
-  empty: {
+  stubBodies: {
     'paxos.ts': {
       acceptor: `
   return {

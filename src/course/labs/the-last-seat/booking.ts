@@ -4,7 +4,7 @@ import {
   boardMessages as messages,
   boardReports,
   playOnBoard,
-  RoundFields,
+  RoundBoard,
   WRITE_WITHIN_MS,
 } from '../../../lesson/lab-kit/board-round.ts';
 import type { LabHost, LabProtocol, Messages, Player, Reported } from '../../../lesson/lab-kit/lab.ts';
@@ -28,33 +28,39 @@ const reports = {
 };
 
 export type LabTypes = {
+  /** `apart` says who is cut off during the split. */
   settings: { apart: 'a third of you' | 'everybody' };
   choices: { book: true };
-  /** `opening` is the id of the edit that opened the round. `isDone` means that this node won't edit any more. */
-  persisted: { opening: string; hasTriedBooking: boolean; hasRaftAnswer: boolean; isDone: boolean };
+  /** `setupEditId` is the id of the edit that set up the round. `isDone` means that this node won't edit any more. */
+  persisted: { setupEditId: string; hasTriedBooking: boolean; hasRaftAnswer: boolean; isDone: boolean };
   services: WithBoard & WithTree;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
-/** The split goes on for this long after the last tap: time for a majority to elect a leader, and to answer. */
+/**
+ * A node only says that it's done this long after booking, and the split lasts until all are done. That gives a
+ * majority time to elect a leader, and to answer.
+ */
 export const SPLIT_LINGERS_MS: Milliseconds = 4_000;
 
-export const booking: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, recovers: true, create };
+export const booking: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, resumesAfterRestart: true, create };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, tree, persisted } = host;
-  const fields = new RoundFields(host);
-  const seatsLeft = () => fields.read('crdt', 'counter', 'seats left') ?? 0;
+  // This round's fields of the board. The first node sets them up with one edit: a counter of seats, at 1.
+  const roundBoard = new RoundBoard(host);
+  const seatsLeft = () => roundBoard.read('crdt', 'counter', 'seats left') ?? 0;
 
   /** Takes the seat on this node's own board, unless that board already says that it's gone. */
   const bookOnBoard = (): void => {
-    if (seatsLeft() > 0) fields.edit({ do: 'increment', key: 'seats left', by: -1 });
-    host.report({ gotSeatFromBoard: fields.ownEdits.length > 0 });
+    if (seatsLeft() > 0) roundBoard.edit({ do: 'increment', key: 'seats left', by: -1 });
+    host.report({ gotSeatFromBoard: roundBoard.ownEdits.length > 0 });
   };
 
   /** Raft numbers all requests in one order, and the lowest number has the seat. So asking again does no harm. */
   const bookThroughRaft = (onOwner: (owner: string) => void): void => {
+    // Raft appends a number to the name. A `lasting` name stays even if its node is cut off, and `look` lists them all.
     tree.create(`${self}-`, { numbered: true, lasting: true }, () =>
       tree.look('', (names) => {
         const requests = names.map((name) => name.split('-') as [node: string, number: string]);
@@ -74,10 +80,10 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     });
   };
 
-  /** Reports what the board has now. */
+  /** Reports what the board has now. Nodes with the same `editsChecksum` have the same edits. */
   const reportBoard = (): void => {
-    host.report({ seatsLeft: seatsLeft(), bookingCount: fields.edits.length });
-    host.report({ isDone: persisted.isDone ?? false, fingerprint: fields.fingerprint });
+    host.report({ seatsLeft: seatsLeft(), bookingCount: roundBoard.editsAfterSetup.length });
+    host.report({ isDone: persisted.isDone ?? false, editsChecksum: roundBoard.editsChecksum });
   };
 
   const finish = (): void => {
@@ -85,29 +91,29 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     reportBoard();
   };
 
-  const waitForRaft = (): void => {
+  const askRaftAndFinishLater = (): void => {
     if (!persisted.hasRaftAnswer) askRaft();
     host.after(SPLIT_LINGERS_MS, finish);
   };
 
   /** Lets the student book. After a restart, it goes on from where the node was. */
-  const write = (): void => {
-    if (persisted.hasTriedBooking) return waitForRaft();
+  const startWriting = (): void => {
+    if (persisted.hasTriedBooking) return askRaftAndFinishLater();
 
     const book = (): void => {
       host.persist({ hasTriedBooking: true });
       bookOnBoard();
       reportBoard();
-      waitForRaft();
+      askRaftAndFinishLater();
     };
     // A node also books for a student who doesn't tap, so that both sides of a split always book.
     host.choose('book', [true], book, { withinMs: WRITE_WITHIN_MS, otherwise: () => true });
   };
 
   return playOnBoard(host, {
-    open: () => fields.open({ do: 'increment', key: 'seats left', by: 1 }),
-    onBegun: () => host.report({ hasBegun: true }),
-    write,
-    count: fields.ifChanged(reportBoard),
+    setUp: () => roundBoard.setUp({ do: 'increment', key: 'seats left', by: 1 }),
+    onAllSetUp: () => host.report({ hasBegun: true }),
+    startWriting,
+    reportBoard: roundBoard.onlyIfChanged(reportBoard),
   });
 }

@@ -1,13 +1,10 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
- * `empty` has unfinished bodies for the functions that it names.
- */
+/** What students start from if they write this lab's protocol themselves. */
 export default {
   // The latest request counts instead of the earliest, so most nodes believe that the seat is theirs.
-  bug: { file: 'booking.ts', was: 'Number(a) - Number(b)', is: 'Number(b) - Number(a)' },
-  empty: {
+  plantedBug: { file: 'booking.ts', original: 'Number(a) - Number(b)', replacement: 'Number(b) - Number(a)' },
+  stubBodies: {
     'booking.ts': {
       bookThroughRaft: `
     // 1. tree.create(self + '-', { numbered: true, lasting: true }, () => …) stores a request. Raft puts a

@@ -1,25 +1,32 @@
 import { collisionStory, timesText } from '../../../lesson/lab-kit/board-lab.ts';
-import { holdings, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
-import type { Concept, Group, Story, StoryBuilder, PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import {
+  tableDiagram,
+  plainEntry,
+  tableRow,
+  wrongEntry,
+  shownFromMoment,
+} from '../../../lesson/lab-kit/table-diagram.ts';
+import type { Concept, PlayerGroup, Story, StoryBuilder, PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { SPLIT_LINGERS_MS, type LabTypes } from './booking.ts';
 
 /**
  * Explains a finished round of ‘The last seat’ on the projector. The board is the class's shared CRDT, of which each
- * node has a copy. The number in `shownAt` is the moment of the story at which a cell of the table appears.
+ * node has a copy. The story has three moments: the first booking (0), the second (1), and the merge (2). A table’s
+ * cell appears at the moment whose index `shownFromMoment` gives.
  */
 
-/** Whether the node with this index is cut off. The last third of a group is, so that the others are a majority. */
-export const isCutOff = (place: number, size: number): boolean => place >= size - Math.max(1, Math.floor(size / 3));
+/** The last third of a team of `size` nodes is cut off, so that the others are a majority. */
+export const isCutOff = (index: number, size: number): boolean => index >= size - Math.max(1, Math.floor(size / 3));
 
 /** The nodes that have the seat according to Raft's answers. There should be one. */
-export const ownersOf = (players: Group<LabTypes>): string[] => [
+export const ownersOf = (players: PlayerGroup<LabTypes>): string[] => [
   ...new Set(players.flatMap(({ reported }) => reported.owner ?? [])),
 ];
 
 export const secondsText = (ms: number): string => (ms / 1_000).toFixed(ms < 100 ? 2 : 1);
 
 /** Shows two nodes that got the seat from their boards, if possible on different sides of the split. */
-export const story: StoryBuilder<LabTypes> = (players, past, { apart }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (players, history, { apart }): Story<LabTypes> | string => {
   const buyers = players.filter(({ reported }) => reported.gotSeatFromBoard);
   const [firstBuyer, lastBuyer] = [buyers[0], buyers.at(-1)];
   if (!firstBuyer || !lastBuyer || firstBuyer === lastBuyer)
@@ -27,33 +34,33 @@ export const story: StoryBuilder<LabTypes> = (players, past, { apart }): Story<L
   const { bookingCount = 0, seatsLeft = 0 } = players[0].reported;
   const otherBuyerCount = bookingCount - 2;
   const seatsLeftText = `${String(seatsLeft).replace('-', '−')} seats left`;
-  // A large class plays in teams, and only links within a team are cut. So a cut-off node may still reach Raft's
-  // majority, and it's only called cut off if it really had to wait.
-  const rowNameOf = ({ id, place, group, reported: { raftWaitMs = 0 } }: PlayerView<LabTypes>) =>
-    `${past.nameOf(id)}${(apart === 'everybody' || isCutOff(place, group.length)) && raftWaitMs >= SPLIT_LINGERS_MS ? ', cut off' : ''}`;
+  // The setting `apart` says who is cut off, but only from their own team, so they may still reach Raft's majority.
+  // A row therefore only says ‘cut off’ if Raft's answer took as long as the split.
+  const rowNameOf = ({ id, indexInGroup, group, reported: { raftWaitMs = 0 } }: PlayerView<LabTypes>) =>
+    `${history.nameOf(id)}${(apart === 'everybody' || isCutOff(indexInGroup, group.length)) && raftWaitMs >= SPLIT_LINGERS_MS ? ', cut off' : ''}`;
   const bookingRow = (name: string, moment: number) =>
-    row(name, shownAt(moment, plain('1 seat left')), shownAt(moment, plain('booked')));
-  return collisionStory(past, {
+    tableRow(name, shownFromMoment(moment, plainEntry('1 seat left')), shownFromMoment(moment, plainEntry('booked')));
+  return collisionStory(history, {
     writers: [firstBuyer, lastBuyer],
     hasWritten: ({ reported }) => reported.gotSeatFromBoard === true,
-    shows: (_id, reported) => (reported.seatsLeft === undefined ? null : `${reported.seatsLeft} left`),
+    stateLabel: (_id, reported) => (reported.seatsLeft === undefined ? null : `${reported.seatsLeft} left`),
     sentences: (first, second) => [
       `The class was split. ${first}’s copy of the board had 1 seat left, so ${first} booked it.`,
       `${second}’s board hadn’t heard of that, so ${second} booked it, too.${otherBuyerCount > 0 ? ` So did ${otherBuyerCount} more.` : ''}`,
       `The boards merged and kept every booking. Now they all say: ${seatsLeftText}.`,
     ],
     diagramOf: (first, second) =>
-      holdings({
+      tableDiagram({
         title: '',
         columns: ['The board says', 'The seat is'],
         rows: [
           bookingRow(rowNameOf(first), 0),
           bookingRow(rowNameOf(second), 1),
           ...(otherBuyerCount > 0 ? [bookingRow(`${otherBuyerCount} more`, 1)] : []),
-          row(
+          tableRow(
             `All ${players.length} boards, merged`,
-            shownAt(2, wrong(seatsLeftText)),
-            shownAt(2, wrong(`sold ${timesText(bookingCount)}`)),
+            shownFromMoment(2, wrongEntry(seatsLeftText)),
+            shownFromMoment(2, wrongEntry(`sold ${timesText(bookingCount)}`)),
           ),
         ],
         verdict: 'No merge can take back a ‘yes’. To sell a seat only once, you must ask a majority first, and wait.',
@@ -63,7 +70,7 @@ export const story: StoryBuilder<LabTypes> = (players, past, { apart }): Story<L
 
 export const concept = (): Concept => ({
   name: 'a broken invariant',
-  more: 'a rule such as ‘at most one’ needs coordination',
-  read: 'Bailis et al., Coordination Avoidance in Database Systems, 2014',
+  definition: 'a rule such as ‘at most one’ needs coordination',
+  linkTitle: 'Bailis et al., Coordination Avoidance in Database Systems, 2014',
   href: 'https://arxiv.org/abs/1402.2237',
 });

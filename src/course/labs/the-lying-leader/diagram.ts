@@ -1,32 +1,34 @@
-import type { HoldingsItem, HoldingsPanel } from '../../../room/activity/diagram.ts';
-import { marked, row, withBar, shownAt } from '../../../lesson/lab-kit/holdings.ts';
+import type { CellEntry, DiagramTable } from '../../../room/activity/diagram.ts';
+import { highlightedEntry, tableRow, withBar, shownFromMoment } from '../../../lesson/lab-kit/table-diagram.ts';
 import { shortened } from '../../../lesson/lab-kit/label.ts';
-import { bodyOf, type Message } from '../../../lesson/lab-kit/lab.ts';
+import { bodyIfType, type Message } from '../../../lesson/lab-kit/lab.ts';
 import { dishesOf, type LabTypes } from './messages.ts';
 
 /**
  * The tables of the PBFT lab, for a group of four: what an order of food costs in each of the three phases, and what
- * happened in them when the leader lied. The number in `shownAt` is the moment of the story at which a cell appears.
+ * happened in them when the leader lied. The projector explains one phase at each step, and `shownFromMoment` says at
+ * which step a cell appears.
  */
 
 type MessageList = readonly Message<LabTypes>[];
 type MessagesByPhase = readonly [proposed: MessageList, prepared: MessageList, committed: MessageList];
 
-/** The dish of an order, short enough to be drawn. An order that can't be read is called nonsense. */
+/** The dish in a signed order, short enough to be drawn. An order that can't be read is called nonsense. */
 export const dishOf = (order: string) => shortened(dishesOf([order])[0]?.dish || 'nonsense');
 
 /** The messages for the first order, which is agreed while everybody is still honest. */
-export function phasesOf(messages: MessageList): MessagesByPhase {
-  const order = bodyOf(
+export function firstOrderPhases(messages: MessageList): MessagesByPhase {
+  const order = bodyIfType(
     messages.find(({ type }) => type === 'propose'),
     'propose',
   )?.order;
   const firstOrderMessages = (phase: 'propose' | 'prepare' | 'commit') => {
-    // Later, a liar may send nonsense with the same view and number, or repeat these messages.
+    // Later, a liar may send nonsense with the same view and sequence number, or repeat these messages.
     const matching = messages.filter((message) => {
-      const body = bodyOf(message, phase);
+      const body = bodyIfType(message, phase);
       return body?.view === 0 && body.number === 1 && body.order === order;
     });
+    // Only the first message between each two nodes counts.
     return matching.filter(
       (message) => message === matching.find(({ from, to }) => from === message.from && to === message.to),
     );
@@ -34,7 +36,7 @@ export function phasesOf(messages: MessageList): MessagesByPhase {
   return [firstOrderMessages('propose'), firstOrderMessages('prepare'), firstOrderMessages('commit')];
 }
 
-/** In each phase, this many nodes send a message to the three others. */
+/** In the phases propose, prepare and commit, this many nodes send a message to the three others. */
 const SENDERS_PER_PHASE = [1, 3, 4];
 
 /** The number of messages in each phase, as a product such as ‘3 × 3 = 9’ if none is missing. */
@@ -52,30 +54,33 @@ const phaseNames = (leader: string) => [
   'All 4 confirm to each other',
 ];
 
-export function costPanel(phases: MessagesByPhase): HoldingsPanel {
+export function costTable(phases: MessagesByPhase): DiagramTable {
   const largest = Math.max(...phases.map(({ length }) => length));
   return {
     title: 'What one order costs',
     columns: ['Messages'],
     rows: countTextsOf(phases).map((count, phase) =>
-      row(phaseNames('The leader')[phase]!, shownAt(phase, withBar(marked(count), phases[phase]!.length, largest))),
+      tableRow(
+        phaseNames('The leader')[phase]!,
+        shownFromMoment(phase, withBar(highlightedEntry(count), phases[phase]!.length, largest)),
+      ),
     ),
     verdict: `${sumTextOf(phases)}, because nobody takes the leader’s word for it.`,
   };
 }
 
-/**
- * A row for each honest node, with what it saw in each phase once the leader lied. Below are the phases' normal costs.
- */
-export function liePanel(
+/** A row for each honest node, with what it saw in each phase once the leader lied, above the phases' normal costs. */
+export function lieTable(
   leader: string,
   phases: MessagesByPhase,
-  honestRows: readonly (readonly [string, ...HoldingsItem[]])[],
-): HoldingsPanel {
+  honestRows: readonly (readonly [string, ...CellEntry[]])[],
+): DiagramTable {
   return {
     title: '',
     columns: phaseNames(leader),
-    rows: honestRows.map(([name, ...items]) => row(name, ...items.map((item, phase) => shownAt(phase, item)))),
+    rows: honestRows.map(([name, ...cells]) =>
+      tableRow(name, ...cells.map((cell, phase) => shownFromMoment(phase, cell))),
+    ),
     totals: countTextsOf(phases).map((count, phase) => (phase === 0 ? `Normally ${count} messages` : `and ${count}`)),
     verdict: `Every order is checked in these three steps, even if nobody lies. That costs ${sumTextOf(phases)}.`,
   };

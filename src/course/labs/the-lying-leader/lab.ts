@@ -1,4 +1,11 @@
-import { anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import {
+  pickRandom,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+  type PlayerView,
+} from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { honestReplicas, haveListsDiverged, listOf } from './lists.ts';
@@ -16,11 +23,10 @@ const GROUP_SIZE = 4;
 /** Everyone but the first leader places an order. */
 const ORDERS_WANTED = GROUP_SIZE - 1;
 
-/**
- * The messages for one order: the leader tells the others, each of those tells everyone, and then all tell everyone.
- */
+/** The messages for one order: the leader's pre-prepares, the others' prepares, and everybody's commits. */
 const expectedMessages = (size: number) => size - 1 + (size - 1) ** 2 + size * (size - 1);
 
+/** The buttons with which the leader's student chooses how to cheat. To ‘tell two stories’ is to equivocate. */
 const LIE_LABELS: { readonly [lie in Lie]: string } = {
   nothing: 'Say nothing',
   'two stories': 'Tell two stories',
@@ -31,31 +37,33 @@ const LIE_LABELS: { readonly [lie in Lie]: string } = {
 
 const dishNamesOf = (self: PlayerView<LabTypes>) => listOf(self).map(({ dish }) => dish);
 /** How many orders are on this player's list, apart from the first leader's own. */
-const servedCount = (players: Group<LabTypes>, self: PlayerView<LabTypes>) =>
+const servedCount = (players: PlayerGroup<LabTypes>, self: PlayerView<LabTypes>) =>
   listOf(self).filter(({ customer }) => customer !== players[0].id).length;
 
-const isLeaderReplaced = (players: Group<LabTypes>) =>
+const isLeaderReplaced = (players: PlayerGroup<LabTypes>) =>
   honestReplicas(players).some(({ reported }) => (reported.view ?? 0) > 0);
 
 /** How many messages the first order took, while everyone was honest. */
-const firstOrderCost = (players: Group<LabTypes>) =>
+const firstOrderCost = (players: PlayerGroup<LabTypes>) =>
   players.reduce((sum, { reported }) => sum + (reported.firstOrderMessages ?? 0), 0);
 
 export default {
   name: 'the-lying-leader',
   title: 'The lying leader',
   protocol: pbft,
-  settings: { leader: oneOf('The first leader', ['tells two stories', 'lies', 'is honest'], 'tells two stories') },
+  settings: {
+    leader: settingWithDefault('The first leader', ['tells two stories', 'lies', 'is honest'], 'tells two stories'),
+  },
   variants: { 'An honest leader': { leader: 'is honest' }, 'The leader chooses how to lie': { leader: 'lies' } },
   question: () => ({
     setup: `Four of you keep one list of food orders. If you could trust each other, an order would take ${2 * (GROUP_SIZE - 1)} messages: the leader tells the others, and they reply.`,
     question: 'How many messages does an order take if one of you may lie?',
-    answers: ['6', '12', right(`${expectedMessages(GROUP_SIZE)}`), '48'],
+    answers: ['6', '12', markedRight(`${expectedMessages(GROUP_SIZE)}`), '48'],
   }),
   groups: () => [GROUP_SIZE],
   choices: {
-    order: { label: (dish) => `Order ${dish}`, simulatedChoice: (from, random) => anyOf(from, random) },
-    lie: { label: (lie) => LIE_LABELS[lie], simulatedChoice: (from, random) => anyOf(from, random) },
+    order: { label: (dish) => `Order ${dish}`, simulatedChoice: (from, random) => pickRandom(from, random) },
+    lie: { label: (lie) => LIE_LABELS[lie], simulatedChoice: (from, random) => pickRandom(from, random) },
   },
   script: ({ leader }) => [
     {
@@ -69,34 +77,36 @@ export default {
   ],
   live: (players) => [totalReported(players, 'firstOrderMessages'), 'messages for the first order'],
   role: (self, { leader }, nameOf) => {
-    const { place, group, reported } = self;
+    const { indexInGroup, group, reported } = self;
     const listText = `Your list: ${dishNamesOf(self).join(', ') || 'nothing yet'}.`;
-    if (place === 0 && leader !== 'is honest' && listOf(self).length > 0)
+    if (indexInGroup === 0 && leader !== 'is honest' && listOf(self).length > 0)
       return {
         title: 'The lying leader',
         text: `${leader === 'lies' ? 'Can you make the others’ lists differ?' : 'You tell one of the others the true order, and two of them ‘cake’.'} ${listText}`,
       };
     const leaderName = nameOf(group[(reported.view ?? 0) % GROUP_SIZE]!);
-    return place === 0
+    return indexInGroup === 0
       ? { title: 'The first leader', text: listText }
       : { title: 'One of the group', text: `${leaderName} leads. ${listText}` };
   },
+  // The projector draws a green dot on a node that has moved on to a later PBFT view, and so to a new leader.
   badge: ({ view }) => (view ? 'green' : null),
   result: (groups, { leader }) => {
-    const splitCount = groups.filter(haveListsDiverged).length;
+    const divergedCount = groups.filter(haveListsDiverged).length;
     const costText = `Checking an order took ${Math.max(...groups.map(firstOrderCost))} messages`;
-    if (splitCount > 0) return `${costText}, but lists differ in ${splitCount} of ${groups.length} groups.`;
+    if (divergedCount > 0) return `${costText}, but lists differ in ${divergedCount} of ${groups.length} groups.`;
     return `${costText}. In return, all honest lists are the same${leader !== 'is honest' ? ', although the leader cheated' : ''}.`;
   },
+  // Which of the question's answers came true.
   outcome: (groups) => `${firstOrderCost(groups[0])}`,
   story,
-  leavesOut: (groups) => (groups.length > 1 ? `The picture shows 1 of the ${groups.length} groups.` : null),
+  pictureFootnote: (groups) => (groups.length > 1 ? `The picture shows 1 of the ${groups.length} groups.` : null),
   labels,
   concept,
   personalResult: (self, players) => {
-    const { place, id, reported } = self;
+    const { indexInGroup, id, reported } = self;
     const endText = haveListsDiverged(players) ? 'the others’ lists differ' : 'the others’ lists are the same';
-    if (place === 0) return reported.lie ? `Your lie was ‘${LIE_LABELS[reported.lie]}’, and ${endText}.` : null;
+    if (indexInGroup === 0) return reported.lie ? `Your lie was ‘${LIE_LABELS[reported.lie]}’, and ${endText}.` : null;
     const dish = listOf(self).find(({ customer }) => customer === id)?.dish;
     return dish ? `You ordered ${dish}, and it’s on your list.` : null;
   },

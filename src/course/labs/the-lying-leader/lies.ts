@@ -1,15 +1,16 @@
 import type { Json, Milliseconds } from '../../../node/vocabulary.ts';
-import { anyOf, type LabHost } from '../../../lesson/lab-kit/lab.ts';
+import { pickRandom, type LabHost } from '../../../lesson/lab-kit/lab.ts';
 import { LIES, signedOrder, prepareText, type Lie, type Proposal, type LabTypes } from './messages.ts';
 
-/** Makes a PBFT replica Byzantine without changing its code: it gets a host whose `send` tampers with its messages. */
+/**
+ * Makes a PBFT replica Byzantine without changing its code: it gets a host whose `send` tampers with its messages. An
+ * order is a client's request for a dish, and the list is the log of the orders that were served.
+ */
 
 /** How long the lie 'all too late' holds each message back. */
 const HOLD_BACK_MS: Milliseconds = 4_000;
 
-/**
- * Longer than the others wait before they suspect the leader. Until its student chooses a lie, the leader is silent.
- */
+/** Until its student has chosen a lie, the leader is silent, so the others may replace it first. */
 const CHOOSE_WITHIN_MS = 15_000;
 
 /**
@@ -17,8 +18,9 @@ const CHOOSE_WITHIN_MS = 15_000;
  * as its student chooses.
  */
 export function lyingHost(host: LabHost<LabTypes>): LabHost<LabTypes> {
+  /** Null while the leader is honest. The lie 'nothing' is to say nothing. */
   let lie: Lie | null = null;
-  /** Functions that each send one of its earlier messages again. */
+  /** Each of these sends one of the leader's earlier messages again, for the lie 'old news'. */
   const replays: (() => void)[] = [];
 
   const beginLying = (): void => {
@@ -42,7 +44,7 @@ export function lyingHost(host: LabHost<LabTypes>): LabHost<LabTypes> {
         return host.group.indexOf(to) % 2 === 0 ? sendTruth() : host.send(to, type, withOtherOrder(body));
       case 'old news':
         sendTruth();
-        return anyOf(replays, () => host.random())();
+        return pickRandom(replays, () => host.random())();
       case 'all too late':
         return void host.after(HOLD_BACK_MS, sendTruth);
       case 'nonsense':

@@ -1,14 +1,20 @@
-import type { Group, PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import type { PlayerGroup, PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import type { LabTypes } from './messages.ts';
 
-/** Reads the lists of served orders that the replicas of the PBFT lab have reported. */
+/**
+ * Reads the logs that the replicas of the PBFT lab have reported. A log is a `list` of orders for food, each with its
+ * customer and dish.
+ */
 
 /** All replicas but the first, which is the only one that may lie. */
-export const honestReplicas = ([, ...others]: Group<LabTypes>) => others;
+export const honestReplicas = ([, ...others]: PlayerGroup<LabTypes>) => others;
 export const listOf = ({ reported }: PlayerView<LabTypes>) => reported.list ?? [];
 
-/** Whether two honest nodes have, or once had, different orders at the same index of their lists. */
-export const haveListsDiverged = (players: Group<LabTypes>) =>
+/**
+ * Whether two honest nodes have, or once had, different food orders at the same index of their lists. A node that
+ * `hasRolledBack` had to replace one on its list.
+ */
+export const haveListsDiverged = (players: PlayerGroup<LabTypes>) =>
   honestReplicas(players).some(({ reported }) => reported.hasRolledBack) ||
   honestReplicas(players).some((a) =>
     honestReplicas(players).some((b) => {

@@ -1,13 +1,13 @@
 import * as v from 'valibot';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import { messagesOf, type LabHost, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
+import { defineMessages, type LabHost, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
 /**
  * The messages and reports of the PBFT lab, and the texts that replicas sign. An order is a client's request for a
  * dish, and the list is the log of orders. `pbft.ts` has the protocol.
  */
 
-/** How a Byzantine leader can cheat. */
+/** How a Byzantine leader can cheat: it's silent, equivocates, replays old messages, delays all, or garbles them. */
 export const LIES = ['nothing', 'two stories', 'old news', 'all too late', 'nonsense'] as const;
 export type Lie = (typeof LIES)[number];
 
@@ -19,8 +19,8 @@ export type Proposal = { readonly view: number; readonly number: number; readonl
 const signatures = v.record(v.string(), v.string());
 
 /**
- * A view change asks for a new leader. `list` is its sender's stable checkpoint, which a quorum has signed with
- * `signatures`, and `prepared` has the certificates of what was prepared after it.
+ * A view change asks for a new leader. `list` is its sender's stable checkpoint, and `signatures` are a quorum's for
+ * that list. `prepared` has the certificates of what was prepared after the checkpoint.
  */
 const viewChange = v.object({
   view: v.number(),
@@ -32,15 +32,15 @@ export type ViewChange = v.InferOutput<typeof viewChange>;
 const signedViewChange = { change: viewChange, signature: v.string() };
 export type SignedViewChange = { readonly change: ViewChange; readonly signature: string };
 
-/** The paper calls them request, pre-prepare, prepare, commit, checkpoint, view-change and new-view. */
-export const messages = messagesOf({
-  request: [{ order: v.string() }],
-  propose: [{ ...proposal, signature: v.string() }],
-  prepare: [{ ...proposal, signature: v.string() }],
-  commit: [proposal],
-  checkpoint: [{ list: v.array(v.string()), signature: v.string() }],
-  change: [signedViewChange],
-  lead: [{ changes: v.array(v.object({ from: v.string(), ...signedViewChange })) }],
+/** In the PBFT paper, these are request, pre-prepare, prepare, commit, checkpoint, view-change and new-view. */
+export const messages = defineMessages({
+  request: { body: { order: v.string() } },
+  propose: { body: { ...proposal, signature: v.string() } },
+  prepare: { body: { ...proposal, signature: v.string() } },
+  commit: { body: proposal },
+  checkpoint: { body: { list: v.array(v.string()), signature: v.string() } },
+  change: { body: signedViewChange },
+  lead: { body: { changes: v.array(v.object({ from: v.string(), ...signedViewChange })) } },
 });
 
 export const reports = {
@@ -48,8 +48,9 @@ export const reports = {
   list: v.array(v.object({ customer: v.string(), dish: v.string() })),
   /** Whether this replica had to take back an order that it had already served. */
   hasRolledBack: v.boolean(),
-  /** How many messages it has sent for the first order. */
+  /** How many messages this replica has sent for the first order. */
   firstOrderMessages: v.number(),
+  // The view that this replica has entered last, and, for a Byzantine leader, how it cheats.
   view: v.number(),
   lie: v.picklist(LIES),
 };
@@ -79,10 +80,7 @@ export function isValidOrder({ group, hasSigned }: LabHost<LabTypes>, order: str
   return group.includes(customer as NodeId) && hasSigned(customer as NodeId, `order ${dish}`, signature);
 }
 
-/**
- * The customers and dishes of a list. It leaves out repeated orders, and the empty strings that fill gaps in the
- * numbers.
- */
+/** Leaves out repeated orders, and the empty strings that fill gaps in the sequence numbers. */
 export const dishesOf = (list: readonly string[]): LabTypes['reported']['list'] =>
   [...new Set(list)]
     .filter((order) => order !== '')

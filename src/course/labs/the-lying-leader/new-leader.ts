@@ -11,7 +11,8 @@ import {
 
 /**
  * PBFT's quorums, and the rules of its view change: which orders a new leader inherits. Every replica works them out
- * from the same proofs, so the new leader can't cheat.
+ * from the same proofs, so the new leader can't cheat. An order is a client's request, and a view change's `list` is
+ * its sender's log up to the stable checkpoint.
  */
 
 /** How many nodes of this group may be Byzantine: fewer than a third. */
@@ -20,7 +21,7 @@ export const maxFaulty = ({ group }: LabHost<LabTypes>) => Math.floor((group.len
 /** Any two quorums have an honest node in common. */
 export const quorum = (host: LabHost<LabTypes>) => host.group.length - maxFaulty(host);
 
-function isProven(host: LabHost<LabTypes>, text: string, signatures: ViewChange['signatures']): boolean {
+function isSignedByQuorum(host: LabHost<LabTypes>, text: string, signatures: ViewChange['signatures']): boolean {
   const signers = host.group.filter((id) => host.hasSigned(id, text, signatures[id] ?? ''));
   return signers.length >= quorum(host);
 }
@@ -32,9 +33,10 @@ export const isValidViewChange = (
   { change, signature }: SignedViewChange,
 ): boolean =>
   host.hasSigned(from, changeText(change), signature) &&
-  (change.list.length === 0 || isProven(host, listText(change.list), change.signatures)) &&
+  (change.list.length === 0 || isSignedByQuorum(host, listText(change.list), change.signatures)) &&
   change.prepared.every(
-    (certificate) => certificate.view < change.view && isProven(host, prepareText(certificate), certificate.signatures),
+    (certificate) =>
+      certificate.view < change.view && isSignedByQuorum(host, prepareText(certificate), certificate.signatures),
   );
 
 /**

@@ -40,12 +40,11 @@ function replica(host: LabHost<m.LabTypes>): Player<m.LabTypes> {
   /** For the text of each list that was sent as a checkpoint: who has signed it, with the signatures. */
   const checkpointSignatures = new Map<string, Map<NodeId, string>>();
   let list: readonly string[] = [];
-  /**
-   * The stable checkpoint, which is the longest list that a quorum has signed, and the orders that this view inherited.
-   */
+  /** The stable checkpoint (the longest list that a quorum has signed), and the orders that this view inherited. */
   let stable = inheritedState([{ view: 0, list: [], signatures: {}, prepared: [] }]);
   let cancelTimer: Cancel = () => {};
 
+  // `Phases` runs pre-prepare, prepare and commit, and calls back when an order is committed.
   const phases = new Phases(host, () => {
     for (let nextOrder; (nextOrder = phases.committed.get(list.length + 1)) !== undefined;) {
       serve([...list, nextOrder]);
@@ -61,8 +60,7 @@ function replica(host: LabHost<m.LabTypes>): Player<m.LabTypes> {
     list = longerList;
     for (const order of list) pendingOrders.delete(order);
     host.report({ list: m.dishesOf(list) });
-    // Node 1 places the first order, and the nodes after it order once that is served. Node 0, the first leader, never
-    // does.
+    // Node 1 places the first order, and later nodes order once that is served. Node 0, the first leader, places none.
     if (isFirstOrder && group.indexOf(self) > 1) placeOrder();
     restartTimer();
   };
@@ -102,7 +100,7 @@ function replica(host: LabHost<m.LabTypes>): Player<m.LabTypes> {
 
   /** Gives up on the leader, and asks everybody to move to this view. */
   const startViewChange = (view: number): void => {
-    phases.setView(view, true);
+    phases.setView(view, /* isChangingView */ true);
     const { list, signatures } = stable;
     const change = { view, list, signatures, prepared: [...phases.prepared.values()] };
     const ownChange = { change, signature: host.sign(m.changeText(change)) };
@@ -130,7 +128,7 @@ function replica(host: LabHost<m.LabTypes>): Player<m.LabTypes> {
   /** Enters the view that these view changes ask for. Its leader proposes again what was prepared. */
   const enterView = (quorumChanges: readonly m.ViewChange[]): void => {
     const { view } = quorumChanges[0]!;
-    phases.setView(view, false);
+    phases.setView(view, /* isChangingView */ false);
     host.report({ view });
     stable = inheritedState(quorumChanges);
     if (stable.list.length > list.length) serve(stable.list);
@@ -159,10 +157,7 @@ function replica(host: LabHost<m.LabTypes>): Player<m.LabTypes> {
     checkpointSignatures.clear();
   };
 
-  /**
-   * Whether this node may accept a proposal: the order that was inherited for that number, or else a new one with a
-   * valid signature.
-   */
+  /** A proposal must have the order that was inherited for its number, or else a new one with a valid signature. */
   const isAcceptable = ({ number, order }: m.Proposal): boolean => {
     const inheritedOrder = stable.orders.get(number);
     if (inheritedOrder !== undefined) return inheritedOrder === order;
@@ -172,8 +167,9 @@ function replica(host: LabHost<m.LabTypes>): Player<m.LabTypes> {
   return {
     start: () => void (group.indexOf(self) === 1 && placeOrder()),
     request: (_from, { order }) => addPending(order),
+    // The paper's pre-prepare. It also counts as the leader's prepare.
     propose(from, { signature, ...proposal }) {
-      if (from !== phases.leader || !phases.isFree(proposal) || !isAcceptable(proposal)) return;
+      if (from !== phases.leader || !phases.isNumberUnused(proposal) || !isAcceptable(proposal)) return;
       if (!host.hasSigned(from, m.prepareText(proposal), signature)) return;
       phases.addVote(proposal, m.prepareText(proposal), from, signature);
       addPending(proposal.order);

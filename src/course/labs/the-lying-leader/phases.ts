@@ -9,7 +9,7 @@ import { quorum } from './new-leader.ts';
  */
 export class Phases {
   view = 0;
-  /** True during a view change. Until the next leader starts, nothing is agreed. */
+  /** During a view change, nothing is agreed until the next leader starts. */
   isChangingView = false;
   /** Orders that a quorum has accepted. No other order can get that number in this view. */
   readonly prepared = new Map<number, ViewChange['prepared'][number]>();
@@ -53,7 +53,7 @@ export class Phases {
   }
 
   /** Whether the proposal is for the running view, and its sequence number hasn't been given to any order. */
-  isFree({ view, number }: Proposal): boolean {
+  isNumberUnused({ view, number }: Proposal): boolean {
     return view === this.view && !this.isChangingView && !this.accepted.has(number);
   }
 
@@ -66,7 +66,10 @@ export class Phases {
     this.addVote(proposal, prepareText(proposal), host.self, signature);
   }
 
-  /** Counts a prepare or a commit. `text` says which it is. Only prepares are signed. */
+  /**
+   * Counts a prepare or a commit. `text` is its `prepareText` or `commitText`, which is equal for matching votes. Only
+   * prepares are signed.
+   */
   addVote(proposal: Proposal, text: string, from: NodeId, signature = ''): void {
     const votesByText = this.votes.get(proposal.number) ?? new Map<string, Map<NodeId, string>>();
     const voters = votesByText.get(text) ?? new Map<NodeId, string>();
@@ -74,13 +77,13 @@ export class Phases {
     this.advance(proposal);
   }
 
-  /** A quorum has signed the list up to this number, so the messages that led to it can go. */
+  /** A quorum has signed a checkpoint of the log up to this number, so the messages that led to it can go. */
   forgetUpTo(lastNumber: number): void {
     for (const map of [this.votes, this.accepted, this.prepared, this.committed])
       for (const number of map.keys()) if (number <= lastNumber) map.delete(number);
   }
 
-  /** Moves an order on to prepared, and then to committed, as soon as a quorum has voted for each. */
+  /** Moves an order on to prepared, and then to committed, as soon as a quorum has voted in that phase. */
   private advance(proposal: Proposal): void {
     const { number, order, view } = proposal;
     if (this.isChangingView || view !== this.view || this.accepted.get(number) !== order) return;

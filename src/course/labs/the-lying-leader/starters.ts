@@ -1,13 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
- * `empty` has unfinished bodies for the functions that it names.
- */
+/** What students start from if they write this lab's protocol themselves. */
 export default {
-  // Two of four are enough to agree on an order, so a liar can make your lists differ.
-  bug: { file: 'new-leader.ts', was: 'host.group.length - maxFaulty(host)', is: 'maxFaulty(host) + 1' },
-  empty: {
+  // A quorum is only two of four, so a Byzantine leader can make the replicas' logs differ.
+  plantedBug: {
+    file: 'new-leader.ts',
+    original: 'host.group.length - maxFaulty(host)',
+    replacement: 'maxFaulty(host) + 1',
+  },
+  stubBodies: {
     'phases.ts': {
       accept: `
     const { host } = this;

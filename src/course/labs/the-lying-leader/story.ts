@@ -1,18 +1,24 @@
-import { bodyOf, type Concept, type Story, type StoryBuilder, type Labels } from '../../../lesson/lab-kit/lab.ts';
+import {
+  bodyIfType,
+  type Concept,
+  type Story,
+  type StoryBuilder,
+  type ArrowLabels,
+} from '../../../lesson/lab-kit/lab.ts';
 import type { Lie, LabTypes } from './messages.ts';
-import { dishOf, liePanel, costPanel, phasesOf } from './diagram.ts';
-import { holdings, marked, plain, wrong } from '../../../lesson/lab-kit/holdings.ts';
+import { dishOf, lieTable, costTable, firstOrderPhases } from './diagram.ts';
+import { tableDiagram, highlightedEntry, plainEntry, wrongEntry } from '../../../lesson/lab-kit/table-diagram.ts';
 import { haveListsDiverged } from './lists.ts';
 
 /**
- * Explains a finished round of the PBFT lab on the projector. The replicas keep a list of orders for food, and the
- * group's first player is the first leader. A moment is a node, a time and a sentence.
+ * Explains a finished round of the PBFT lab on the projector. The replicas' log is a list of orders for food, and
+ * `players[0]` is the first leader. Each of a story's `moments` is [node, time, caption].
  */
 
 interface LieTexts {
   /** What the leader does, as the rest of a sentence. */
   readonly cheating: string;
-  /** What an honest replica gets, for a cell of the table. Without it, the cell names the dish. */
+  /** What an honest replica gets, for a cell of the table. By default, the cell names the dish. */
   readonly receivedCell?: string;
   /** How the others notice the lie, as a sentence and for a cell of the table. */
   readonly detection: string;
@@ -54,19 +60,19 @@ const LIE_TEXTS: { readonly [lie in Lie]: LieTexts } = {
 export const story: StoryBuilder<LabTypes> = (players, { messages, reports, nameOf }): Story<LabTypes> | string => {
   const [{ id: leader }, ...others] = players;
   const name = nameOf(leader);
-  const firstServings = players.flatMap(
+  const firstListedReports = players.flatMap(
     ({ id }) => reports.find((report) => report.id === id && report.reported.list?.length) ?? [],
   );
-  const [lastServing] = firstServings.sort((a, b) => b.at - a.at);
+  const [lastToList] = firstListedReports.sort((a, b) => b.at - a.at);
   const proposal = messages.find(({ type }) => type === 'propose');
-  if (!lastServing || !proposal) return 'Nobody ordered anything this time. Play it again.';
-  const shows: Story<LabTypes>['shows'] = (_id, { list }) => {
+  if (!lastToList || !proposal) return 'Nobody ordered anything this time. Play it again.';
+  const stateLabel: Story<LabTypes>['stateLabel'] = (_id, { list }) => {
     const count = list?.length ?? 0;
     return count === 0 ? null : `${count} on the list`;
   };
 
-  const phases = phasesOf(messages);
-  const [proposed, prepared, committed] = phases;
+  const phases = firstOrderPhases(messages);
+  const [proposals, prepares, commits] = phases;
   const lieReport = reports.find(({ reported }) => reported.lie);
   if (lieReport?.reported.lie) {
     const lies = messages.filter(
@@ -85,45 +91,47 @@ export const story: StoryBuilder<LabTypes> = (players, { messages, reports, name
 
     const { cheating, receivedCell, detection, detectionCell } = LIE_TEXTS[lie];
     const receivedDishes = others.map(({ id }) => {
-      const order = bodyOf(
+      const order = bodyIfType(
         lies.find(({ to }) => to === id),
         'propose',
       )?.order;
       return { name: nameOf(id), dish: order === undefined ? 'nothing' : `‘${dishOf(order)}’` };
     });
-    const versions = [...new Set(receivedDishes.map(({ dish }) => dish))].map(
+    const whoHeardWhat = [...new Set(receivedDishes.map(({ dish }) => dish))].map(
       (dish) =>
         `${receivedDishes.flatMap((replica) => (replica.dish === dish ? replica.name : [])).join(' and ')} ${dish}`,
     );
-    const cheatText = lie === 'two stories' && versions.length === 2 ? `tells ${versions.join(', but ')}` : cheating;
+    const cheatText =
+      lie === 'two stories' && whoHeardWhat.length === 2 ? `tells ${whoHeardWhat.join(', but ')}` : cheating;
     const reaction =
       lie === 'two stories'
         ? `Neither gets more than 2, so they replace ${name}`
         : newLeader
           ? 'They get those with a new leader'
           : 'Repeats don’t count';
-    const liedAt = Math.min(lies[0]?.sentAt ?? lastServing.at, finalReport.at);
+    const liedAt = Math.min(lies[0]?.sentAt ?? lastToList.at, finalReport.at);
+    // The first sign of the others comparing what they heard, or asking for a view change ('change').
     const firstCheck = messages.find(
       ({ type, from, sentAt }) => (type === 'prepare' || type === 'change') && from !== leader && sentAt > liedAt,
     );
-    const listCell = listsDiffer ? wrong('the lists differ') : marked('ends with the same list');
+    const listCell = listsDiffer ? wrongEntry('the lists differ') : highlightedEntry('ends with the same list');
     return {
-      who: [[leader, 'the liar'], ...others.map(({ id }) => id)],
+      shownNodes: [[leader, 'the liar'], ...others.map(({ id }) => id)],
       messages: messages.filter((message) => message.type === 'lead' || lies.includes(message)),
       wrongMessages: lies,
-      diagram: holdings(
-        liePanel(
+      diagram: tableDiagram(
+        lieTable(
           name,
           phases,
           receivedDishes.map((replica) => [
             replica.name,
-            wrong(`hears ${receivedCell ?? replica.dish}`),
-            plain(detectionCell),
+            wrongEntry(`hears ${receivedCell ?? replica.dish}`),
+            plainEntry(detectionCell),
             listCell,
           ]),
         ),
       ),
-      shows,
+      stateLabel,
       moments: [
         [leader, liedAt, `${name}, the leader, cheats: it ${cheatText}.`],
         [firstCheck?.from ?? finalReport.id, Math.min(firstCheck?.sentAt ?? finalReport.at, finalReport.at), detection],
@@ -138,33 +146,33 @@ export const story: StoryBuilder<LabTypes> = (players, { messages, reports, name
     };
   }
 
-  const [firstPrepare] = prepared;
+  const [firstPrepare] = prepares;
   if (!firstPrepare) return 'The messages of the first order weren’t recorded. Play it again.';
   return {
-    who: [[leader, 'the leader'], ...others.map(({ id }) => id)],
+    shownNodes: [[leader, 'the leader'], ...others.map(({ id }) => id)],
     messages: phases.flat(),
-    diagram: holdings(costPanel(phases)),
-    shows,
+    diagram: tableDiagram(costTable(phases)),
+    stateLabel,
     moments: [
-      [leader, proposal.sentAt, `${name} tells the others about an order: ${proposed.length} messages.`],
+      [leader, proposal.sentAt, `${name} tells the others about an order: ${proposals.length} messages.`],
       [
         firstPrepare.from,
         firstPrepare.sentAt,
-        `Each of them tells everyone what ${name} said: ${prepared.length} messages.`,
+        `Each of them tells everyone what ${name} said: ${prepares.length} messages.`,
       ],
-      [lastServing.id, lastServing.at, `Everyone confirms that it’s the same: ${committed.length} messages.`],
+      [lastToList.id, lastToList.at, `Everyone confirms that it’s the same: ${commits.length} messages.`],
     ],
   };
 };
 
 export const concept = (): Concept => ({
   name: 'Byzantine fault tolerance',
-  more: 'the honest members still agree, even if one member lies',
-  read: 'Castro and Liskov, Practical Byzantine Fault Tolerance, 1999',
+  definition: 'the honest members still agree, even if one member lies',
+  linkTitle: 'Castro and Liskov, Practical Byzantine Fault Tolerance, 1999',
   href: 'https://pmg.csail.mit.edu/papers/osdi99.pdf',
 });
 
-export const labels: Labels<LabTypes> = {
+export const labels: ArrowLabels<LabTypes> = {
   request: ({ order }) => `I want ${dishOf(order)}`,
   propose: ({ order }) => `next: ${dishOf(order)}`,
   prepare: ({ order }) => `I heard ${dishOf(order)}`,

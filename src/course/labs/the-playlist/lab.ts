@@ -1,6 +1,18 @@
-import { ALL_APART, boardScript, timesText, TWO_SIDES, whileWriting } from '../../../lesson/lab-kit/board-lab.ts';
-import { anyOf, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
-import { haveReported } from '../../../lesson/lab-kit/live.ts';
+import {
+  ALL_ISOLATED,
+  boardScript,
+  timesText,
+  SPLIT_IN_TWO,
+  faultsWhileWriting,
+} from '../../../lesson/lab-kit/board-lab.ts';
+import {
+  pickRandom,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+} from '../../../lesson/lab-kit/lab.ts';
+import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
 import { FOLDERS, moves, otherFolder, ROOT, MOVED_SONG, SONGS, type LabTypes } from './moves.ts';
 import { concept, isCycle, ORDINALS, story } from './story.ts';
@@ -19,9 +31,10 @@ const FOLDER_ANSWERS = {
 };
 
 const movesSong = ({ moved }: LabTypes['settings']) => moved === 'a song';
-const haveAllMoved = (players: Group<LabTypes>) =>
+/** Whether everybody has made a move, and the first player's board has them all. */
+const haveAllMoved = (players: PlayerGroup<LabTypes>) =>
   players.every(({ reported }) => reported.hasMoved) && players[0].reported.editCount === players.length;
-const movedFolder = ([{ reported }]: Group<LabTypes>) =>
+const movedFolder = ([{ reported }]: PlayerGroup<LabTypes>) =>
   FOLDERS.find((folder) => (reported.parents?.[folder] ?? ROOT) !== ROOT);
 
 export default {
@@ -29,60 +42,65 @@ export default {
   title: 'The playlist',
   protocol: moves,
   uses: { board: true },
-  moreEngines: ['yjs'],
-  /** The engines whose merges the result compares, with this lab's own words for their verdicts. */
-  focus: (settings) =>
+  // Every node runs Yjs, and also our own CRDT, whose list can move an item. `movableCopies` counts the song in ours.
+  extraMergeEngines: ['yjs'],
+  /** The result compares these engines' merges, with this lab's own words for some verdicts, such as `doubled`. */
+  boardFocus: (settings) =>
     movesSong(settings)
       ? {
-          rows: [
+          comparedEngines: [
             {
               engine: 'yjs',
-              calls: { doubled: 'Made copies' },
-              explains: {
+              verdictLabels: { doubled: 'Made copies' },
+              verdictExplanations: {
                 doubled:
                   'This library for merging can’t move an item, so each of you deleted the song and inserted a copy.',
               },
             },
             {
               engine: 'loro',
-              explains: {
+              verdictExplanations: {
                 chosen:
                   'This library can move an item, which then has one place. Moves to other places are struck out.',
               },
             },
           ],
-          openingEdits: SONGS.length,
+          setupEditCount: SONGS.length,
         }
       : {
-          rows: [{ engine: 'yjs', explains: { kept: 'Only one side changed it.' } }],
-          openingEdits: FOLDERS.length,
+          comparedEngines: [{ engine: 'yjs', verdictExplanations: { kept: 'Only one side changed it.' } }],
+          setupEditCount: FOLDERS.length,
           isBelowDiagram: true,
         },
-  settings: { moved: oneOf('What you move', ['a song', 'folders'], 'a song') },
+  settings: { moved: settingWithDefault('What you move', ['a song', 'folders'], 'a song') },
   variants: { 'Two folders are moved into each other': { moved: 'folders' } },
   question: (settings) =>
     movesSong(settings)
       ? {
           setup: `${MOVED_SONG} is the last song of your playlist. You’re all cut off from each other, and each of you moves it up. Then Yjs, a popular library for shared editing, merges your lists.`,
           question: `How often will ${MOVED_SONG} play?`,
-          answers: [SONG_ANSWERS.never, SONG_ANSWERS.once, right(SONG_ANSWERS.often)],
+          answers: [SONG_ANSWERS.never, SONG_ANSWERS.once, markedRight(SONG_ANSWERS.often)],
         }
       : {
           setup: `${ROOT} has two folders, Photos and Trips. The class is split. One side moves Photos into Trips, and the other moves Trips into Photos. Then Yjs, a popular library for shared editing, merges both moves.`,
           question: 'Where are the two folders then?',
-          answers: [FOLDER_ANSWERS.bothInRoot, FOLDER_ANSWERS.nested, right(FOLDER_ANSWERS.outOfReach)],
+          answers: [FOLDER_ANSWERS.bothInRoot, FOLDER_ANSWERS.nested, markedRight(FOLDER_ANSWERS.outOfReach)],
         },
-  links: (players, settings) => whileWriting(players, movesSong(settings) ? ALL_APART : TWO_SIDES),
+  links: (players, settings) => faultsWhileWriting(players, movesSong(settings) ? ALL_ISOLATED : SPLIT_IN_TWO),
   choices: {
-    position: { label: (position) => `Play it ${ORDINALS[position ?? 0]}`, simulatedChoice: anyOf },
-    folder: { label: (folder) => `Move ${folder} into ${otherFolder(folder ?? 'Photos')}`, simulatedChoice: anyOf },
+    // The types allow null, which stands for no choice in time. No button has that value.
+    position: { label: (position) => `Play it ${ORDINALS[position ?? 0]}`, simulatedChoice: pickRandom },
+    folder: {
+      label: (folder) => `Move ${folder} into ${otherFolder(folder ?? 'Photos')}`,
+      simulatedChoice: pickRandom,
+    },
   },
   script: (settings) =>
     boardScript(
       movesSong(settings) ? `You can’t hear each other. Move ${MOVED_SONG} up` : 'The class is split. Move your folder',
       'You’re connected again, and the boards merge',
     ),
-  live: (players) => [haveReported(players, 'hasMoved'), 'have made a move'],
+  live: (players) => [reportedCountText(players, 'hasMoved'), 'have made a move'],
   role: ({ reported: { playlist = SONGS, parents } }, settings) =>
     movesSong(settings)
       ? {
@@ -104,6 +122,7 @@ export default {
       ? `Only one folder was moved, so ${folder} is in ${otherFolder(folder)}.`
       : `Both folders are in ${ROOT}.`;
   },
+  // Which of the question's answers came true.
   outcome: ([players], settings) => {
     const { yjsCopies = 0 } = players[0].reported;
     if (movesSong(settings))
@@ -129,7 +148,7 @@ export default {
     yjs: {
       label: 'How often the song plays in Yjs',
       theory: (settings, size) => (movesSong(settings) ? size : null),
-      covers: haveAllMoved,
+      theoryApplies: haveAllMoved,
       mean: ([{ reported }]) => reported.yjsCopies,
     },
     movable: {
@@ -140,11 +159,12 @@ export default {
     unreachable: {
       label: `Folders that can’t be reached from ${ROOT}`,
       theory: (settings) => (movesSong(settings) ? null : FOLDERS.length),
-      covers: (players) => players.every(({ downAt }) => downAt === null),
+      // `downAt` is null for a node that never crashed or paused.
+      theoryApplies: (players) => players.every(({ downAt }) => downAt === null),
       mean: (players, settings) => (movesSong(settings) ? undefined : isCycle(players) ? FOLDERS.length : 0),
     },
   },
-  chart: { kind: 'bars', label: 'How often the song plays', of: { yjs: 'Yjs', movable: 'with moves' } },
+  chart: { kind: 'bars', label: 'How often the song plays', barNames: { yjs: 'Yjs', movable: 'with moves' } },
   explanation:
     'Yjs doesn’t know what a move is, so an app builds it from other edits, and Yjs keeps them all. Loro has moves of its own, for lists and for trees: if two of them clash, only one counts.',
 } satisfies Lab<LabTypes>;

@@ -4,7 +4,7 @@ import {
   boardMessages as messages,
   boardReports,
   playOnBoard,
-  RoundFields,
+  RoundBoard,
   WRITE_WITHIN_MS,
 } from '../../../lesson/lab-kit/board-round.ts';
 import type { LabHost, LabProtocol, Messages, Player, Reported } from '../../../lesson/lab-kit/lab.ts';
@@ -26,7 +26,7 @@ export const ROOT = 'Home';
 export const otherFolder = (folder: Folder): Folder => (folder === 'Photos' ? 'Trips' : 'Photos');
 
 /** The folder that the node with this index moves. Each side of the split moves a different one. */
-export const folderToMove = (place: number, size: number) => FOLDERS[sideOf(place, size)];
+export const folderToMove = (index: number, size: number) => FOLDERS[sideOf(index, size)];
 
 const parent = v.picklist([ROOT, ...FOLDERS]);
 
@@ -35,11 +35,11 @@ const reports = {
   /** Whether this node has moved something, and how many of the round's edits its board has. */
   hasMoved: v.boolean(),
   editCount: v.number(),
-  /** The position to which it moved the song. */
+  /** The position to which this node moved the song. */
   targetPosition: v.number(),
   /** The beginning of the list in Yjs. */
   playlist: v.array(v.string()),
-  /** How often the song is in the list: in Yjs, and in our CRDT, which can move an item as Loro does. */
+  /** How often the song is in the list: in Yjs, and in our CRDT, which has a real move operation. */
   yjsCopies: v.number(),
   movableCopies: v.number(),
   /** The folder that each folder is in, in Yjs. */
@@ -50,7 +50,8 @@ export type LabTypes = {
   settings: { moved: 'a song' | 'folders' };
   /** A choice is null if the student makes none in time. */
   choices: { position: number | null; folder: Folder | null };
-  persisted: { opening: string; isDone: boolean };
+  /** The id of the last edit that set up the round, and whether this node has had its turn to move. */
+  persisted: { setupEditId: string; isDone: boolean };
   services: WithBoard;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -59,33 +60,34 @@ export type LabTypes = {
 /** A report has no more songs than a phone can show. */
 const MAX_REPORTED_SONGS = 8;
 
-export const moves: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, recovers: true, create };
+export const moves: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, resumesAfterRestart: true, create };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, persisted } = host;
-  const fields = new RoundFields(host);
+  // This round's fields of the board. The first node sets them up with the songs or the folders.
+  const roundBoard = new RoundBoard(host);
   const movesSong = host.settings.moved === 'a song';
-  const listIn = (engine: 'yjs' | 'crdt') => fields.read(engine, 'list', 'playlist') ?? [];
+  const listIn = (engine: 'yjs' | 'crdt') => roundBoard.read(engine, 'list', 'playlist') ?? [];
 
   /** Moves the song up, unless this node's board shows that somebody else already has. */
   const moveSong = (to: number): void => {
     const from = listIn('crdt').indexOf(MOVED_SONG);
-    if (from === SONGS.length - 1) fields.edit({ do: 'move', key: 'playlist', from, to });
+    if (from === SONGS.length - 1) roundBoard.edit({ do: 'move', key: 'playlist', from, to });
   };
 
-  /** The board has no trees. As in most apps on Yjs, each folder has a value that names its parent. */
+  /** The board has no data type for trees. As in most apps on Yjs, each folder has a value that names its parent. */
   const parentOf = (folder: Folder) => {
-    const value = fields.read('yjs', 'value', `${folder} is in`);
+    const value = roundBoard.read('yjs', 'value', `${folder} is in`);
     return FOLDERS.find((each) => each === value) ?? ROOT;
   };
 
   /** Like any file manager, this refuses to move a folder into one that is inside it. */
   const moveFolder = (folder: Folder): void => {
     if (FOLDERS.every((each) => parentOf(each) === ROOT))
-      fields.edit({ do: 'set', key: `${folder} is in`, value: otherFolder(folder) });
+      roundBoard.edit({ do: 'set', key: `${folder} is in`, value: otherFolder(folder) });
   };
 
-  /** Reports what the board has now. */
+  /** Reports what the board has now. Nodes with the same `editsChecksum` have the same edits. */
   const reportBoard = (): void => {
     const copiesIn = (engine: 'yjs' | 'crdt') => listIn(engine).filter((song) => song === MOVED_SONG).length;
     const playlist = listIn('yjs')
@@ -93,12 +95,12 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       .slice(0, MAX_REPORTED_SONGS);
     if (movesSong) host.report({ playlist, yjsCopies: copiesIn('yjs'), movableCopies: copiesIn('crdt') });
     else host.report({ parents: { Photos: parentOf('Photos'), Trips: parentOf('Trips') } });
-    host.report({ hasMoved: fields.ownEdits.length > 0, editCount: fields.edits.length });
-    host.report({ isDone: persisted.isDone ?? false, fingerprint: fields.fingerprint });
+    host.report({ hasMoved: roundBoard.ownEdits.length > 0, editCount: roundBoard.editsAfterSetup.length });
+    host.report({ isDone: persisted.isDone ?? false, editsChecksum: roundBoard.editsChecksum });
   };
 
   /** Lets the student make one move. */
-  const write = (): void => {
+  const startWriting = (): void => {
     if (persisted.isDone) return;
     const deadline = { withinMs: WRITE_WITHIN_MS, otherwise: () => null };
     const onChoice = (choice: number | Folder | null): void => {
@@ -114,12 +116,14 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   };
 
   return playOnBoard(host, {
-    open: () =>
+    setUp: () =>
       movesSong
-        ? fields.open(...SONGS.map((item, position) => ({ do: 'insert', key: 'playlist', position, item }) as const))
-        : fields.open(...FOLDERS.map((folder) => ({ do: 'set', key: `${folder} is in`, value: ROOT }) as const)),
-    onBegun: () => host.report({ hasBegun: true }),
-    write,
-    count: fields.ifChanged(reportBoard),
+        ? roundBoard.setUp(
+            ...SONGS.map((item, position) => ({ do: 'insert', key: 'playlist', position, item }) as const),
+          )
+        : roundBoard.setUp(...FOLDERS.map((folder) => ({ do: 'set', key: `${folder} is in`, value: ROOT }) as const)),
+    onAllSetUp: () => host.report({ hasBegun: true }),
+    startWriting,
+    reportBoard: roundBoard.onlyIfChanged(reportBoard),
   });
 }

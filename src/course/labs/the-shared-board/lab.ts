@@ -1,6 +1,13 @@
 import { ENGINE_WORDS } from '../../../protocols/merge/words.ts';
-import { ALL_APART, hasBegun, linksWith, TWO_SIDES } from '../../../lesson/lab-kit/board-lab.ts';
-import { isComplete, anyOf, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import { ALL_ISOLATED, hasBegun, linkRulesFor, SPLIT_IN_TWO } from '../../../lesson/lab-kit/board-lab.ts';
+import {
+  hasAllMembers,
+  pickRandom,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+} from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
 import { sharing, type LabTypes } from './sharing.ts';
@@ -15,9 +22,11 @@ import { lossText } from './words.ts';
 /** Each student names a captain, adds a snack, and counts a goal. */
 const EDITS_EACH = 3;
 
-const haveAllChosen = (players: Group<LabTypes>) =>
+/** Whether every student has answered all three prompts for an edit, or run out of time for them. */
+const haveAllChosen = (players: PlayerGroup<LabTypes>) =>
   players.every(({ reported }) => reported.choiceCount === EDITS_EACH);
-const haveMerged = (players: Group<LabTypes>) =>
+/** Whether all boards are equal. `fingerprints` has a checksum of each engine's state. */
+const haveMerged = (players: PlayerGroup<LabTypes>) =>
   players.every(
     ({ reported }) =>
       JSON.stringify(reported.fingerprints) === JSON.stringify(players[0].reported.fingerprints) &&
@@ -25,7 +34,8 @@ const haveMerged = (players: Group<LabTypes>) =>
   );
 
 /**
- * The engines that are compared. Last write wins with hybrid clocks is left out: it only differs if a clock is wrong.
+ * The engines that are compared. 'lww' is last write wins, and 'crdt' our own CRDTs. Under each engine's name, a node
+ * reports how many edits that engine has lost.
  */
 const COMPARED_ENGINES = ['lww', 'siblings', 'crdt', 'yjs', 'automerge'] as const;
 
@@ -33,8 +43,8 @@ const COMPARED_ENGINES = ['lww', 'siblings', 'crdt', 'yjs', 'automerge'] as cons
 const lossMeasure = (name: (typeof COMPARED_ENGINES)[number], theory?: 0) => ({
   label: `Edits lost by ${ENGINE_WORDS[name].name}`,
   ...(theory === undefined ? {} : { theory: () => theory }),
-  covers: haveMerged,
-  mean: ([{ reported }]: Group<LabTypes>) => reported[name] ?? undefined,
+  theoryApplies: haveMerged,
+  mean: ([{ reported }]: PlayerGroup<LabTypes>) => reported[name] ?? undefined,
 });
 
 const CORRECT_ANSWER = 'The last write wins';
@@ -44,23 +54,25 @@ export default {
   title: 'The shared board',
   protocol: sharing,
   uses: { board: true },
-  moreEngines: ['siblings', 'yjs', 'automerge'],
+  // Every node runs these engines beside 'lww' and 'crdt', which are built in.
+  extraMergeEngines: ['siblings', 'yjs', 'automerge'],
   settings: {
-    apart: oneOf('Who is cut off', ['two sides', 'everybody'], 'two sides'),
+    apart: settingWithDefault('Who is cut off', ['two sides', 'everybody'], 'two sides'),
   },
   variants: { 'You’re all cut off from each other': { apart: 'everybody' } },
   question: ({ apart }) => ({
     setup: `You all edit one board: your team’s list of snacks, its score and its captain’s name. ${apart === 'two sides' ? 'The class is split, and both sides' : 'You’re all cut off from each other, and'} keep writing. Then the copies are merged.`,
     question: 'Which way of merging loses some of your edits?',
-    answers: [right(CORRECT_ANSWER), 'Keeping both versions', 'Merging every edit', 'None of them'],
+    answers: [markedRight(CORRECT_ANSWER), 'Keeping both versions', 'Merging every edit', 'None of them'],
   }),
+  // The split lasts from when every node has opened the board until everybody has written.
   links: (players, { apart }) =>
     hasBegun(players) && !haveAllChosen(players)
-      ? linksWith(players, apart === 'everybody' ? ALL_APART : TWO_SIDES)
+      ? linkRulesFor(players, apart === 'everybody' ? ALL_ISOLATED : SPLIT_IN_TWO)
       : [],
   choices: {
-    captain: { label: (name) => `${name} is captain`, simulatedChoice: anyOf },
-    snack: { label: (item) => `We need ${item}`, simulatedChoice: anyOf },
+    captain: { label: (name) => `${name} is captain`, simulatedChoice: pickRandom },
+    snack: { label: (item) => `We need ${item}`, simulatedChoice: pickRandom },
     goal: { label: () => 'We scored: +1', simulatedChoice: () => true },
   },
   script: () => [
@@ -68,7 +80,7 @@ export default {
     {
       label: 'You can’t hear each other. Keep writing!',
       until: haveAllChosen,
-      howFar: (players) =>
+      progress: (players) =>
         players.reduce((sum, { reported }) => sum + (reported.choiceCount ?? 0), 0) / (EDITS_EACH * players.length),
     },
     { label: 'You’re connected again, and the boards merge', until: haveMerged },
@@ -89,9 +101,10 @@ export default {
     });
     return lossText(lossCounts, reported.editCount ?? 0);
   },
-  outcome: ([{ 0: first }]) => (first.reported.lww ? CORRECT_ANSWER : 'None of them'),
+  // Which of the question's answers came true.
+  outcome: ([[first]]) => (first.reported.lww ? CORRECT_ANSWER : 'None of them'),
   story,
-  leavesOut: ([players]) => {
+  pictureFootnote: ([players]) => {
     const { lww, editCount = 0 } = players[0].reported;
     return `The picture shows one example. In all, ${lww ?? 0} of your ${editCount} edits were lost like this.`;
   },
@@ -105,7 +118,7 @@ export default {
   chart: {
     kind: 'bars',
     label: 'Edits lost',
-    of: { lww: 'last write wins', siblings: 'siblings', crdt: 'our CRDTs', yjs: 'Yjs', automerge: 'Automerge' },
+    barNames: { lww: 'last write wins', siblings: 'siblings', crdt: 'our CRDTs', yjs: 'Yjs', automerge: 'Automerge' },
   },
   properties: () =>
     COMPARED_ENGINES.map((name) =>
@@ -113,6 +126,7 @@ export default {
         `${ENGINE_WORDS[name].name}: no edit is lost`,
         (players) => !haveMerged(players) || !players[0].reported[name],
         {
+          // Last write wins is expected to lose edits.
           isRequired: name !== 'lww',
         },
       ),
@@ -127,7 +141,9 @@ export default {
       label: 'Edits that the lab asked for',
       theory: (_settings, size) => EDITS_EACH * size,
       mean: (players) =>
-        isComplete(players) ? players.reduce((sum, { reported }) => sum + (reported.choiceCount ?? 0), 0) : undefined,
+        hasAllMembers(players)
+          ? players.reduce((sum, { reported }) => sum + (reported.choiceCount ?? 0), 0)
+          : undefined,
     },
   },
   explanation:

@@ -2,8 +2,8 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './sharing.ts';
 
 /**
- * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
- * moves name messages by the order in which they leave.
+ * A puzzle on the board, a replicated document. The student plays the network in one simulated round, and `solution`
+ * numbers that round’s messages in the order in which they leave, from 0.
  */
 export default {
   goal: 'Make ‘the last write wins’ lose nothing.',
@@ -15,9 +15,11 @@ export default {
   settings: { apart: 'everybody' },
   nodeCount: 3,
   seed: 2,
-  // The report `lww` counts the edits that last write wins has lost.
+  // The report `lww` counts the edits that are lost if the last write wins.
   isSolved: ([[first]]) => first.reported.lww === 0,
-  shows: () => null,
+  // The time diagram writes nothing along the nodes' rows.
+  stateLabel: () => null,
+  // One ‘begin’ is delayed, a node is paused after its reply to ‘begin’, and the first node after it sends ‘write’.
   solution: [
     { message: 0, do: 'delay' },
     { message: 2, do: 'pause', node: 'sender' },

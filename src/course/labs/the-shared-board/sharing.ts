@@ -19,29 +19,29 @@ type LossesByEngine = Reported<typeof lossesByEngine>;
 const SNACKS = ['apples', 'bread', 'cake', 'dates', 'grapes', 'nuts'];
 
 const reports = {
+  /** Reported by the first node, once every board has the edit that set up the round. */
   hasBegun: v.boolean(),
-  /**
-   * The student is asked for three edits. These count the questions that are settled, and the edits that came of them.
-   */
+  /** Of the three edits that the student is asked for: how many were chosen or timed out, and how many were made. */
   choiceCount: v.number(),
   ownEditCount: v.number(),
-  /** How many edits of this round its board has, and a fingerprint of each engine's state. */
+  /** How many edits of this round the node's board has, and a checksum of each engine's state. */
   editCount: v.number(),
   fingerprints: v.array(v.string()),
-  /** How many of its own edits are lost if the last write wins. */
+  /** How many of the node's own edits are lost if the last write wins (`lww`). */
   ownLostCount: v.number(),
-  /** The snack that it added, if any, and whether last write wins has lost that edit. */
+  /** The snack that the student added, if any, and whether last write wins has lost that edit. */
   snack: v.nullable(v.picklist(SNACKS)),
   isSnackLost: v.boolean(),
   ...lossesByEngine,
 };
 
 export type LabTypes = {
+  /** Who is cut off from whom while the students write. */
   settings: { apart: 'two sides' | 'everybody' };
   /** A choice is null if the student makes none in time. */
   choices: { captain: string | null; snack: string | null; goal: true | null };
-  /** `opening` is the id of the edit that opened the round. */
-  persisted: { opening: string; settledQuestions: readonly string[]; ownEditCount: number };
+  /** `settledQuestions` names the choices that were made or have timed out. */
+  persisted: { setupEditId: string; settledQuestions: readonly string[]; ownEditCount: number };
   services: WithBoard;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -50,14 +50,14 @@ export type LabTypes = {
 const CAPTAINS = ['Ada', 'Ben', 'Leo', 'Mia', 'Noor', 'Tom'];
 
 /** Each student gets two options, which fit on a phone. Neighbours get different ones, so they disagree. */
-const optionsFor = (options: readonly string[], place: number) =>
-  [0, 1].map((i) => options[(2 * place + i) % options.length]!);
+const optionsFor = (options: readonly string[], indexInGroup: number) =>
+  [0, 1].map((i) => options[(2 * indexInGroup + i) % options.length]!);
 
 export const sharing: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
   reports,
-  recovers: true,
+  resumesAfterRestart: true,
 
   create,
 };
@@ -67,7 +67,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const [captains, snacks] = [CAPTAINS, SNACKS].map((options) => optionsFor(options, group.indexOf(self)));
 
   /** Asks for each of the three edits once, even if the page is reloaded in between. */
-  const write = (): void => {
+  const startWriting = (): void => {
     const choose = <Q extends keyof LabTypes['choices']>(
       question: Q,
       options: readonly LabTypes['choices'][Q][],
@@ -84,21 +84,22 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       host.choose(question, options, onChoice, { withinMs: WRITE_WITHIN_MS, otherwise: () => null });
     };
     choose('captain', captains!, (value) => ({ do: 'set', key: 'captain', value }));
+    // A position beyond the end of the list appends.
     choose('snack', snacks!, (item) => ({ do: 'insert', key: 'snacks', position: MAX_POSITION, item }));
     choose('goal', [true], () => ({ do: 'increment', key: 'goals', by: 1 }));
   };
 
   /** Reports how many of this round's edits each engine has lost. */
   const countLosses = (): void => {
-    const opening = persisted.opening as EditId;
+    const setupEditId = persisted.setupEditId as EditId;
     const losses: LossesByEngine = { lww: null, siblings: null, crdt: null, yjs: null, automerge: null };
     let [editCount, ownLostCount] = [0, 0];
     let snack: string | null = null;
     let isSnackLost = false;
     for (const [engine, { entries }] of board.ledger()) {
-      // An edit belongs to this round if its author had seen the opening edit.
-      const roundEntries = entries.filter(({ edit }) => hasSeenId(edit.seen, opening));
-      // Of two captains, a register has to choose one. That isn't counted as a loss.
+      // An edit belongs to this round if its author had seen the setup edit.
+      const roundEntries = entries.filter(({ edit }) => hasSeenId(edit.seen, setupEditId));
+      // A 'set' names a captain. Only one captain can stay, so an overwritten one isn't counted as a loss.
       const lostEntries = roundEntries.filter(({ fate, edit }) => fate === 'lost' && edit.action.do !== 'set');
       if (engine in losses) losses[engine as keyof LossesByEngine] = lostEntries.length;
       editCount = roundEntries.length;
@@ -119,9 +120,9 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
 
   return playOnBoard(host, {
     // This edit opens the round. Later edits only count if their authors had seen it.
-    open: () => board.edit({ do: 'set', key: 'captain', value: 'nobody yet' }).edit,
-    onBegun: () => host.report({ hasBegun: true }),
-    write,
-    count: countLosses,
+    setUp: () => board.edit({ do: 'set', key: 'captain', value: 'nobody yet' }).edit,
+    onAllSetUp: () => host.report({ hasBegun: true }),
+    startWriting,
+    reportBoard: countLosses,
   });
 }

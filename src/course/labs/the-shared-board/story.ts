@@ -1,20 +1,25 @@
 import { type Concept, type PlayerView, type Story, type StoryBuilder } from '../../../lesson/lab-kit/lab.ts';
 import { sideOf } from '../../../lesson/lab-kit/board-lab.ts';
-import { holdings, marked, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
-import { type Diagram, WITH_VERDICT } from '../../../room/activity/diagram.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  plainEntry,
+  tableRow,
+  wrongEntry,
+  shownFromMoment,
+} from '../../../lesson/lab-kit/table-diagram.ts';
+import { type Diagram, VERDICT_MOMENT } from '../../../room/activity/diagram.ts';
 import type { LabTypes } from './sharing.ts';
 
 /**
- * Explains a finished round of ‘The shared board’ on the projector: two students added a snack to a shared list while
- * they were cut off from each other, and last write wins lost one of the two edits.
+ * Explains on the projector how last write wins lost one of two snacks that students added to a list while they were
+ * cut off from each other. A story is a timeline with up to three `moments`, from 0, each [node, time, caption].
  */
 
-const ownLossesOf = ({ reported }: PlayerView<LabTypes>) => reported.ownLostCount ?? 0;
-const sideOfPlayer = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
+const lostEditCountOf = ({ reported }: PlayerView<LabTypes>) => reported.ownLostCount ?? 0;
+const sideOfPlayer = ({ indexInGroup, group }: PlayerView<LabTypes>) => sideOf(indexInGroup, group.length);
 
-/**
- * Shows somebody whose edits are lost if the last write wins, and somebody who wrote on the other side of the split.
- */
+/** Shows a student whose edits are lost if the last write wins, and one who wrote on the other side of the split. */
 export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }, { apart }): Story<LabTypes> | string => {
   const areApart = (a: PlayerView<LabTypes>, b: PlayerView<LabTypes>) =>
     apart === 'everybody' ? a !== b : sideOfPlayer(a) !== sideOfPlayer(b);
@@ -27,12 +32,12 @@ export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }, { ap
   );
   // It's easiest to follow if the snack that was kept was also added later.
   const winnerLaterByMs = ({ losing, winning }: (typeof examples)[number]) =>
-    (winning.at.ownEditCount ?? 0) - (losing.at.ownEditCount ?? 0);
+    (winning.reportedAt.ownEditCount ?? 0) - (losing.reportedAt.ownEditCount ?? 0);
   const [example] = examples.sort((a, b) => winnerLaterByMs(b) - winnerLaterByMs(a));
-  const loser = example?.losing ?? [...players].reduce((a, b) => (ownLossesOf(b) > ownLossesOf(a) ? b : a));
+  const loser = example?.losing ?? [...players].reduce((a, b) => (lostEditCountOf(b) > lostEditCountOf(a) ? b : a));
   const { ownLostCount, choiceCount, editCount } = loser.reported;
   if (!ownLostCount) return 'Nobody wrote in the same place at the same time, so nothing was lost. Play it again.';
-  /** The first report in which a node had settled as many of its three questions as the loser. */
+  /** Finds the report in which a node had got through as many prompts for an edit (`choiceCount`) as the loser. */
   const finishedReportOf = (id: string) =>
     reports.find((report) => report.id === id && report.reported.choiceCount === choiceCount);
   const loserReport = finishedReportOf(loser.id);
@@ -51,13 +56,13 @@ export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }, { ap
     isLost: id === loser.id,
   });
   const [losingWriter, otherWriter] = [writerOf(loserReport), writerOf(otherReport)];
-  const writeText = ({ name, snack }: SnackWriter) =>
+  const editCaption = ({ name, snack }: SnackWriter) =>
     `${name} ${example ? `adds ${snack} to the list of snacks` : 'writes on the board'}`;
   return {
     diagram: example && snacksDiagram([losingWriter, otherWriter]),
-    who: [loserReport.id, otherReport.id],
+    shownNodes: [loserReport.id, otherReport.id],
     messages: [],
-    shows: (_id, reported) =>
+    stateLabel: (_id, reported) =>
       // Before the boards merge, a side may already have overwritten edits of its own.
       reported.ownLostCount && reported.editCount === editCount
         ? `${reported.ownLostCount} lost`
@@ -68,12 +73,12 @@ export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }, { ap
       [
         loserReport.id,
         Math.min(loserReport.at, otherReport.at),
-        `${apart === 'everybody' ? 'You’re all cut off' : 'The class is split in two'}. ${writeText(losingWriter)}.`,
+        `${apart === 'everybody' ? 'You’re all cut off' : 'The class is split in two'}. ${editCaption(losingWriter)}.`,
       ],
       [
         otherReport.id,
         Math.max(loserReport.at, otherReport.at),
-        `Meanwhile, ${writeText(otherWriter)}, and can’t see what ${losingWriter.name} wrote.`,
+        `Meanwhile, ${editCaption(otherWriter)}, and can’t see what ${losingWriter.name} wrote.`,
       ],
       [
         mergedReport.id,
@@ -90,24 +95,27 @@ interface SnackWriter {
   readonly isLost: boolean;
 }
 
-/**
- * A table of two snacks that were added concurrently, and what each way of merging makes of them. The first argument of
- * `shownAt` is the moment of the story at which a cell appears.
- */
+/** A table of two snacks that were added concurrently, and what each way of merging makes of them. */
 function snacksDiagram(writers: readonly [SnackWriter, SnackWriter]): Diagram {
-  const keptCells = (says: string) => writers.map(() => shownAt(WITH_VERDICT, marked(says)));
+  // These cells appear last, together with the table's conclusion (its verdict).
+  const keptCells = (text: string) => writers.map(() => shownFromMoment(VERDICT_MOMENT, highlightedEntry(text)));
   const loser = writers.find(({ isLost }) => isLost)!;
-  return holdings({
+  return tableDiagram({
     title: '',
     columns: writers.map(({ name }) => `${name}’s edit`),
     rows: [
-      row('Before the merge', ...writers.map(({ snack }, moment) => shownAt(moment, plain(`adds ${snack}`)))),
-      row(
-        'The last write wins',
-        ...writers.map(({ snack, isLost }) => shownAt(2, isLost ? wrong(`${snack}: lost`) : marked(`${snack}: kept`))),
+      tableRow(
+        'Before the merge',
+        ...writers.map(({ snack }, moment) => shownFromMoment(moment, plainEntry(`adds ${snack}`))),
       ),
-      row('Keeping both versions', ...keptCells('kept, in its own list')),
-      row('Merging every edit', ...keptCells('kept, in one list')),
+      tableRow(
+        'The last write wins',
+        ...writers.map(({ snack, isLost }) =>
+          shownFromMoment(2, isLost ? wrongEntry(`${snack}: lost`) : highlightedEntry(`${snack}: kept`)),
+        ),
+      ),
+      tableRow('Keeping both versions', ...keptCells('kept, in its own list')),
+      tableRow('Merging every edit', ...keptCells('kept, in one list')),
     ],
     verdict: `The newest list never had ${loser.name}’s ${loser.snack}, and it replaced the list that did.`,
   });
@@ -115,7 +123,7 @@ function snacksDiagram(writers: readonly [SnackWriter, SnackWriter]): Diagram {
 
 export const concept = (): Concept => ({
   name: 'conflict resolution',
-  more: 'it’s the rule for what to keep when two copies were changed separately',
-  read: 'Kleppmann et al., Local-first Software, 2019',
+  definition: 'it’s the rule for what to keep when two copies were changed separately',
+  linkTitle: 'Kleppmann et al., Local-first Software, 2019',
   href: 'https://www.inkandswitch.com/local-first/',
 });

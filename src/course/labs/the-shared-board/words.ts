@@ -3,9 +3,7 @@ import { ENGINE_WORDS } from '../../../protocols/merge/words.ts';
 
 /**
  * The result of the lab ‘The shared board’, such as ‘Last write wins lost 31 of 212 edits. The other ways of merging
- * lost none.’
- *
- * @param lossCounts how many edits each merge engine has lost
+ * lost none.’ `lossCounts` says how many edits each merge engine has lost, and 'lww' is last write wins.
  */
 export function lossText(lossCounts: readonly (readonly [EngineName, number])[], editCount: number): string {
   if (editCount === 0) return 'Nothing on the board yet.';

@@ -1,15 +1,15 @@
 import {
-  isComplete,
-  anyOf,
-  oneOf,
-  right,
-  type Group,
+  hasAllMembers,
+  pickRandom,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
   type Lab,
   type PlayerView,
   type ScriptStep,
 } from '../../../lesson/lab-kit/lab.ts';
 import { sideOf } from '../../../lesson/lab-kit/board-lab.ts';
-import { haveReported } from '../../../lesson/lab-kit/live.ts';
+import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { CLOCK_AHEAD_MS, notebook, type LabTypes } from './notebook.ts';
 import { concept, story, labels } from './story.ts';
@@ -19,32 +19,34 @@ import { concept, story, labels } from './story.ts';
  * fast. Then the copies merge by last write wins, by keeping siblings, or as CRDTs. `notebook.ts` has the protocol.
  */
 
-/** Everyone writes three lines: the captain, who has paid, and how much. */
+/** Everyone writes three lines into the team's notebook: a captain's name, that they have paid, and how much. */
 const WRITES_EACH = 3;
 
-/** Pages only draw links that have a rule, so links that work get a short delay. */
+/** The projector only draws links that have a link rule, so the links within a side get a short delay. */
 const WORKING_LINK = { latencyMs: 50 };
 
 const CLOCK_OFFSET_TEXT = `${CLOCK_AHEAD_MS / 1_000} seconds`;
 
-const sideOfPlayer = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
+const sideOfPlayer = ({ indexInGroup, group }: PlayerView<LabTypes>) => sideOf(indexInGroup, group.length);
 
 /** Whether each of these nodes knows what all the others wrote. */
 const haveSynced = (nodes: readonly PlayerView<LabTypes>[]) =>
-  nodes.every(({ reported: { versionVector = [] } }) => nodes.every(({ place }) => (versionVector[place] ?? 0) > 0));
+  nodes.every(({ reported: { versionVector = [] } }) =>
+    nodes.every(({ indexInGroup }) => (versionVector[indexInGroup] ?? 0) > 0),
+  );
 /** Whether everybody has written, and the writes have spread within each of the two sides. */
-const haveWritten = (players: Group<LabTypes>) =>
+const haveSidesSynced = (players: PlayerGroup<LabTypes>) =>
   [0, 1].every((sideIndex) => haveSynced(players.filter((self) => sideOfPlayer(self) === sideIndex)));
 
-const isOneCaptain = (players: Group<LabTypes>) =>
+const isOneCaptain = (players: PlayerGroup<LabTypes>) =>
   players.every(({ reported }) => (reported.captains?.length ?? 0) <= 1);
 
 /** How many writes are lost. Those of nodes that have left aren't counted. */
-const totalLost = (players: Group<LabTypes>) =>
+const totalLost = (players: PlayerGroup<LabTypes>) =>
   players.reduce((sum, { reported }) => sum + (reported.lostCount ?? 0), 0);
 
 /** Whether the writes with the fast clock were kept. Undefined if nothing is lost. */
-const didFastClockWin = (players: Group<LabTypes>) =>
+const didFastClockWin = (players: PlayerGroup<LabTypes>) =>
   totalLost(players) > 0
     ? players.some(({ secret, reported }) => secret.hasFastClock && reported.lostCount === 0)
     : undefined;
@@ -63,7 +65,11 @@ export default {
   title: 'The write that vanished',
   protocol: notebook,
   settings: {
-    merge: oneOf('How copies merge', ['the last write wins', 'keep both', 'a CRDT'], 'the last write wins'),
+    merge: settingWithDefault(
+      'How copies merge',
+      ['the last write wins', 'keep both', 'a CRDT'],
+      'the last write wins',
+    ),
   },
   variants: {
     'Keep all versions, and choose later': { merge: 'keep both' },
@@ -77,23 +83,24 @@ export default {
       return {
         setup: `${introduction}. They add up the money and keep every tick, but of the captains, the last write wins.`,
         question: `How many of your ${WRITES_EACH * size} writes are lost?`,
-        answers: ['None', right(`${size - 1}`), `${WRITES_EACH * (size - 1)}`],
+        answers: ['None', markedRight(`${size - 1}`), `${WRITES_EACH * (size - 1)}`],
       };
     const keepsSiblings = merge === 'keep both';
     const rightAnswer = keepsSiblings ? CAPTAIN_ANSWERS.everyone : CAPTAIN_ANSWERS.fastClock;
     return {
       setup: `${introduction}${keepsSiblings ? ' and keep all versions, until one of you chooses' : ', and the last write wins'}. One clock is ${CLOCK_OFFSET_TEXT} fast.`,
       question: 'Whose captain is kept?',
-      answers: Object.values(CAPTAIN_ANSWERS).map((text) => (text === rightAnswer ? right(text) : text)),
+      answers: Object.values(CAPTAIN_ANSWERS).map((text) => (text === rightAnswer ? markedRight(text) : text)),
     };
   },
+  // Only the node with the fast clock is told of it. The class learns it when the round is over.
   secrets: (group, random) => {
-    const fastNode = anyOf(group, random);
+    const fastNode = pickRandom(group, random);
     return group.map((id) => ({ hasFastClock: id === fastNode }));
   },
-  reveals: ({ hasFastClock }) => (hasFastClock ? `clock ${CLOCK_AHEAD_MS / 1_000} s fast` : null),
+  describeSecret: ({ hasFastClock }) => (hasFastClock ? `clock ${CLOCK_AHEAD_MS / 1_000} s fast` : null),
   links: (players) => {
-    if (!players[0].reported.hasBegun || haveWritten(players)) return [];
+    if (!players[0].reported.hasBegun || haveSidesSynced(players)) return [];
     const rule = (from: PlayerView<LabTypes>, to: PlayerView<LabTypes>) => ({
       from: from.id,
       to: to.id,
@@ -101,15 +108,16 @@ export default {
     });
     return players.flatMap((from) => players.flatMap((to) => (to === from ? [] : rule(from, to))));
   },
-  choices: { captain: { label: (name) => `${name} is captain`, simulatedChoice: anyOf } },
+  choices: { captain: { label: (name) => `${name} is captain`, simulatedChoice: pickRandom } },
   needsEverybody: true,
   script: ({ merge }) => [
     { label: 'You each name a captain', until: (players) => players[0].reported.hasBegun === true },
-    { label: 'The class is split, and both sides write', until: haveWritten },
+    { label: 'The class is split, and both sides write', until: haveSidesSynced },
     { label: 'The split is over, and the copies merge', until: haveSynced },
     ...(merge === 'keep both' ? [CHOOSING_STEP] : []),
   ],
-  live: (players) => [haveReported(players, 'stampedAt'), 'have written'],
+  // A node reports `stampedAt`, its write's timestamp, when it writes.
+  live: (players) => [reportedCountText(players, 'stampedAt'), 'have written'],
   role: ({ reported: { captains, money, hasPaid } }) => ({
     title: 'One of the team',
     text:
@@ -128,9 +136,9 @@ export default {
     const writer = didFastClockWin(players) ? 'the fast clock' : 'one writer';
     // If the round was ended early, some copies may not have merged yet.
     const loserCount = players.filter(({ reported }) => reported.lostCount).length;
-    const vanished =
+    const lostWritesText =
       loserCount < payerCount - 1 ? `So far, what another ${loserCount}` : `What the other ${payerCount - 1}`;
-    return `The captain is ${captain}, named by ${writer}. ${vanished} of you wrote has vanished.`;
+    return `The captain is ${captain}, named by ${writer}. ${lostWritesText} of you wrote has vanished.`;
   },
   outcome: ([players], { merge }) => {
     if (merge === 'a CRDT') return `${totalLost(players)}`;
@@ -138,7 +146,7 @@ export default {
     return didFastClockWin(players) ? CAPTAIN_ANSWERS.fastClock : CAPTAIN_ANSWERS.lastWriter;
   },
   story,
-  leavesOut: ([players], _shown, { merge }) =>
+  pictureFootnote: ([players], _shown, { merge }) =>
     merge === 'the last write wins'
       ? `The picture shows 1 of the ${players.filter(({ reported }) => reported.lostCount).length} of you whose writes vanished.`
       : null,
@@ -152,7 +160,7 @@ export default {
     return `The notebook kept everything you wrote${reason}.`;
   },
   properties: ({ merge }) => [
-    always('No write is lost', (players) => !isComplete(players) || totalLost(players) === 0, {
+    always('No write is lost', (players) => !hasAllMembers(players) || totalLost(players) === 0, {
       isRequired: merge === 'keep both',
     }),
   ],
@@ -161,23 +169,24 @@ export default {
       label: 'Writes lost',
       theory: ({ merge }, size) =>
         ({ 'the last write wins': WRITES_EACH, 'keep both': 0, 'a CRDT': 1 })[merge] * (size - 1),
-      limits: () => ({}),
-      covers: isComplete,
+      // With empty limits, a student's own protocol needn't match theory here.
+      studentCodeLimits: () => ({}),
+      theoryApplies: hasAllMembers,
       mean: totalLost,
     },
     ahead: {
       label: 'Rounds that the fast clock won',
-      /** The clock is fast by more than the time between any two writes. */
+      /** The fast clock is ahead by more than the time between any two writes. */
       theory: () => 1,
-      covers: isComplete,
+      theoryApplies: hasAllMembers,
       share: didFastClockWin,
     },
     equal: {
       label: 'Rounds that ended with equal copies',
       theory: () => 1,
-      limits: () => ({ minMean: 1 }),
+      studentCodeLimits: () => ({ minMean: 1 }),
       share: (players) =>
-        isComplete(players)
+        hasAllMembers(players)
           ? new Set(players.map(({ reported }) => `${reported.captains} ${reported.money}`)).size === 1
           : undefined,
     },

@@ -21,7 +21,7 @@ export interface NotebookWrite {
 
 export interface NotebookCopy {
   readonly writes: readonly NotebookWrite[];
-  /** Every write that this copy has ever had, even if it has been replaced since. */
+  /** The version vector of every write that this copy has ever had, even if it has been replaced since. */
   readonly seen: VersionVector;
 }
 
@@ -40,10 +40,9 @@ const lastWriteWins: ReplaceRule = (write, other) =>
 const keepBoth: ReplaceRule = (write, other) => write !== other && includesWrite(write.seen, other);
 
 /**
- * Each name on the list has its own line, and so has each payment, so writes rarely collide. The list
- * is an observed-remove set: if you cross out a name, that only removes the writes that you've seen,
- * and concurrent ones stay. The money is a counter: it adds up its lines. But there can only be one
- * captain, so there the last write wins.
+ * The notebook as CRDTs. Each node records its payment in lines of its own, so those writes never collide: the ‘paid’
+ * lines are a set of names, and the ‘money’ lines a counter that adds them up. But there can only be one captain, so in
+ * that line the last write wins.
  */
 const crdt: ReplaceRule = (write, other) => (write.line === 'captain' ? lastWriteWins : keepBoth)(write, other);
 
@@ -71,7 +70,7 @@ export const hasNewerWrites = (seen: VersionVector, otherSeen: VersionVector): b
 export const missingWrites = (seen: VersionVector, { writes }: NotebookCopy): NotebookWrite[] =>
   writes.filter((write) => !includesWrite(seen, write));
 
-/** Whether a write has vanished: the copy has neither the write itself, nor one by somebody who had seen it. */
+/** A write is lost if the copy has neither the write itself, nor one in its line by somebody who had seen it. */
 export const isLost = (write: NotebookWrite, { writes }: NotebookCopy): boolean =>
   !writes.some((other) => other.line === write.line && includesWrite(other.seen, write));
 

@@ -3,8 +3,8 @@ import type { Milliseconds } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import { sideOf } from '../../../lesson/lab-kit/board-lab.ts';
 import {
-  anyOf,
-  messagesOf,
+  pickRandom,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -26,24 +26,25 @@ import {
 const seen = v.record(v.string(), v.number());
 const writeFields = { line: v.string(), text: v.string(), author: nodeIdSchema, timestamp: v.number(), seen };
 
-const messages = messagesOf({
+const messages = defineMessages({
   /** The first node asks everybody to pick a captain, and then to begin writing. */
-  choose: [{}, {}],
-  begin: [{}, {}],
+  choose: { body: {}, answer: {} },
+  begin: { body: {}, answer: {} },
   /** Anti-entropy: a node sends its version vector, and gets the writes that it lacks in return. */
-  compare: [{ seen }],
-  lacks: [{ writes: v.array(v.object(writeFields)), seen }],
+  compare: { body: { seen } },
+  lacks: { body: { writes: v.array(v.object(writeFields)), seen } },
 });
 
 const reports = {
+  /** Everybody has chosen a captain. When the first node reports this, the lab splits the class. */
   hasBegun: v.boolean(),
-  /** The timestamp of its latest write. */
+  /** The timestamp of this node's latest write. */
   stampedAt: v.number(),
-  /** What its copy says: all who are named as captain, whether this node has paid, and how many euros there are. */
+  /** What this node's copy says: all who are named as captain, whether it has paid, and how many euros there are. */
   captains: v.array(v.string()),
   hasPaid: v.boolean(),
   money: v.number(),
-  /** How many of its own writes are lost, and its version vector, in the order of the group. */
+  /** How many of this node's writes are lost, and its version vector, in the order of the group. */
   lostCount: v.number(),
   versionVector: v.array(v.number()),
 };
@@ -68,9 +69,7 @@ export const CLOCK_AHEAD_MS: Milliseconds = 5_000;
 /** Once the class is split, every node writes within this time. */
 const WRITE_WITHIN_MS: Milliseconds = 3_000;
 
-/**
- * The node with the fast clock writes this much before any other. That's longer than ‘begin’ takes to reach everybody.
- */
+/** The node with the fast clock writes this much before any other: longer than ‘begin’ takes to reach everybody. */
 const HEAD_START_MS: Milliseconds = 1_000;
 
 /** Nodes wait this long after ‘begin’, so that the split is in place before anybody writes. */
@@ -80,8 +79,9 @@ const SYNC_EVERY_MS: Milliseconds = 400;
 const CHOOSE_WITHIN_MS: Milliseconds = 10_000;
 
 /**
- * The protocol of the lab ‘The write that vanished’. Every node has its own copy of a notebook, and copies sync in
- * pairs: anti-entropy (Demers et al., 1987). `merge.ts` has the rules for conflicts. Left out: a disk.
+ * The protocol of the lab ‘The write that vanished’. Every node has its own copy of a team's notebook, a map of named
+ * lines, in which it names a captain and pays €1. Copies sync in pairs: anti-entropy (Demers et al., 1987). `merge.ts`
+ * has the rules for conflicts. Left out: a disk.
  */
 export const notebook: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, create };
 
@@ -98,10 +98,10 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       captain = name;
       onChoice();
     };
-    const otherwise = () => anyOf(names, random);
+    const otherwise = () => pickRandom(names, random);
     cancelChoice = host.choose('captain', names, decide, { withinMs: CHOOSE_WITHIN_MS, otherwise });
   };
-  const chooseSideCaptain = (onChoice: () => void) =>
+  const chooseFirstCaptain = (onChoice: () => void) =>
     chooseCaptain(CAPTAINS[sideOf(group.indexOf(self), group.length)]!, onChoice);
 
   /** Nodes only sync after they've written, so no writer has seen what another one wrote. */
@@ -135,12 +135,12 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     const versionVector = group.map((id) => copy.seen[id] ?? 0);
     host.report({ captains, hasPaid, money, lostCount, versionVector });
     cancelChoice();
-    // Only one node chooses. If two did, their writes would be concurrent again.
+    // If the merge has kept several captains, one node chooses. If two did, their writes would be concurrent again.
     if (self === group[0] && captains.length > 1) chooseCaptain(captains, () => write({ captain }));
   };
 
   const keepSyncing = (): void => {
-    host.send(anyOf(others, random), 'compare', { seen: copy.seen });
+    host.send(pickRandom(others, random), 'compare', { seen: copy.seen });
     host.after(SYNC_EVERY_MS, keepSyncing);
   };
 
@@ -151,9 +151,9 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       let pendingChoices = 2;
       const onChosen = () => void (--pendingChoices === 0 && host.callWithRetry(others, 'begin', {}, begin));
       host.callWithRetry(others, 'choose', {}, onChosen);
-      chooseSideCaptain(onChosen);
+      chooseFirstCaptain(onChosen);
     },
-    choose: (_from, _body, answer) => chooseSideCaptain(() => answer({})),
+    choose: (_from, _body, answer) => chooseFirstCaptain(() => answer({})),
     begin(_from, _body, answer) {
       answer({});
       begin();

@@ -2,8 +2,8 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './notebook.ts';
 
 /**
- * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
- * moves name messages by the order in which they leave.
+ * A puzzle on last write wins. The student plays the network in one simulated round, and `solution` numbers that
+ * round’s messages in the order in which they leave, from 0.
  */
 export default {
   goal: 'Make the right clock win against the fast one.',
@@ -15,7 +15,9 @@ export default {
   settings: {},
   nodeCount: 2,
   seed: 3,
+  // `lostCount` is how many of a node's own writes the merge has dropped.
   isSolved: ([players]) => players.some(({ secret, reported }) => !secret.hasFastClock && reported.lostCount === 0),
+  // The receiver of ‘begin’ is paused, and then the sender, as it retries.
   solution: [
     { message: 3, do: 'pause', node: 'receiver' },
     { message: 9, do: 'pause', node: 'sender' },

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
- * `empty` has unfinished bodies for the functions that it names.
- */
+/** What students start from if they write this lab's protocol themselves. */
 export default {
-  // A write also takes the place of writes in other lines of the notebook.
-  bug: {
+  // With the bug, a write also replaces writes to other keys, which are the ‘lines’ of the replicated notebook.
+  plantedBug: {
     file: 'merge.ts',
-    was: 'other.line === write.line && replaces(other, write)',
-    is: 'replaces(other, write)',
+    original: 'other.line === write.line && replaces(other, write)',
+    replacement: 'replaces(other, write)',
   },
-  empty: {
+  stubBodies: {
     'merge.ts': {
       merge: `
   // 'mine' is your copy of the notebook, and 'theirs' comes from somebody else. A copy has a list

@@ -1,4 +1,4 @@
-import type { Concept, Report, PlayerView, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
+import type { Concept, Report, PlayerView, Story, StoryBuilder, ArrowLabels } from '../../../lesson/lab-kit/lab.ts';
 import { ddiaChapter } from '../../../lesson/lab-kit/sources.ts';
 import { sideOf } from '../../../lesson/lab-kit/board-lab.ts';
 import { CLOCK_AHEAD_MS, type LabTypes } from './notebook.ts';
@@ -7,17 +7,19 @@ import type { NodeId } from '../../../node/vocabulary.ts';
 import { shortened } from '../../../lesson/lab-kit/label.ts';
 
 /**
- * Explains a finished round of ‘The write that vanished’ on the projector. Both sides of a split named a captain in
- * their copies of a notebook, one node's clock was fast, and then the copies merged.
+ * Explains a finished round of ‘The write that vanished’ on the projector. Both sides of a split named a captain and
+ * paid €1 each in their copies of a notebook, one node's clock was fast, and then the copies merged.
  */
 
-const sideOfPlayer = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
+const sideOfPlayer = ({ indexInGroup, group }: PlayerView<LabTypes>) => sideOf(indexInGroup, group.length);
 const captainCount = (captains: readonly string[] = []) => captains.length;
 const captainsText = ({ reported }: Report<LabTypes>) => reported.captains?.join(' or ');
 const secondsText = (ms: number) => `${(ms / 1_000).toFixed(1)} seconds`;
 
 /** Shows two nodes that wrote on different sides, and what became of their writes when the copies merged. */
 export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }, { merge }): Story<LabTypes> | string => {
+  // The story follows one writer, and a rival whose write was concurrent. A write is seen as a node's first report of
+  // its copy.
   const mainWriter = merge === 'the last write wins' ? players.find(({ secret }) => secret.hasFastClock) : players[0];
   const otherSideIds = players
     .filter((player) => mainWriter && sideOfPlayer(player) !== sideOfPlayer(mainWriter))
@@ -29,13 +31,14 @@ export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }, { me
   const lastOtherSideWrite = writes.findLast(({ id }) => otherSideIds.includes(id));
   // The story needs a write that was really later than the fast clock's. If the other side has none, one on the same
   // side shows the point as well, because nobody had seen another's write.
-  const isTooEarly =
+  const isOtherSideEarlier =
     merge === 'the last write wins' && mainWrite && lastOtherSideWrite && lastOtherSideWrite.at < mainWrite.at;
-  const rivalWrite = isTooEarly && writes.at(-1) !== mainWrite ? writes.at(-1) : lastOtherSideWrite;
+  const rivalWrite = isOtherSideEarlier && writes.at(-1) !== mainWrite ? writes.at(-1) : lastOtherSideWrite;
   const [mainReports, rivalReports] = [mainWrite, rivalWrite].map((write) =>
     reports.filter(({ id }) => id === write?.id),
   );
-  // The story's three moments are these reports: two concurrent writes, and the merge.
+  // The story's three moments are these reports: two concurrent writes, and the merge. With a CRDT, the first two are
+  // when each side had counted all of its own money.
   const first = {
     'the last write wins': mainWrite,
     'keep both': mainWrite,
@@ -45,7 +48,7 @@ export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }, { me
     merge === 'a CRDT' ? rivalReports!.find(({ reported }) => reported.money === otherSideIds.length) : rivalWrite;
   const merged = {
     'the last write wins': rivalReports!.find(
-      ({ reported }) => (reported.versionVector?.[mainWriter?.place ?? 0] ?? 0) > 0,
+      ({ reported }) => (reported.versionVector?.[mainWriter?.indexInGroup ?? 0] ?? 0) > 0,
     ),
     'keep both': mainReports![mainReports!.findLastIndex(({ reported }) => captainCount(reported.captains) > 1) + 1],
     'a CRDT': rivalReports!.find(({ reported }) => reported.money === players.length),
@@ -71,10 +74,11 @@ export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }, { me
     ],
   }[merge];
   return {
-    who: [first.id, second.id],
+    shownNodes: [first.id, second.id],
+    // The report's `cause` is the message that led to it, and 'lacks' brings the writes that a copy was missing.
     messages: merged.cause?.type === 'lacks' ? [merged.cause] : [],
     diagram: merge === 'the last write wins' ? stampsDiagram(first, second, nameOf) : undefined,
-    shows: (_id, { captains, money }) => {
+    stateLabel: (_id, { captains, money }) => {
       if (merge === 'a CRDT') return money ? `€${money}` : null;
       return captainCount(captains) > 1 ? `${captainCount(captains)} names` : (captains?.[0] ?? null);
     },
@@ -86,27 +90,27 @@ export const concept = ({ merge }: LabTypes['settings']): Concept =>
   ({
     'the last write wins': {
       name: 'last write wins',
-      read: 'Eventual consistency',
+      linkTitle: 'Eventual consistency',
       href: 'https://en.wikipedia.org/wiki/Eventual_consistency',
-      source: ddiaChapter(5),
+      citation: ddiaChapter(5),
     },
     'keep both': {
       name: 'keeping siblings',
-      read: 'DeCandia et al., Dynamo: Amazon’s Highly Available Key-value Store, 2007',
+      linkTitle: 'DeCandia et al., Dynamo: Amazon’s Highly Available Key-value Store, 2007',
       href: 'https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf',
     },
     'a CRDT': {
       name: 'a CRDT',
-      more: 'a data type whose copies merge by themselves',
-      read: 'About CRDTs',
+      definition: 'a data type whose copies merge by themselves',
+      linkTitle: 'About CRDTs',
       href: 'https://crdt.tech',
-      source: 'Shapiro et al., Conflict-free Replicated Data Types, 2011',
+      citation: 'Shapiro et al., Conflict-free Replicated Data Types, 2011',
     },
   })[merge];
 
-export const labels: Labels<LabTypes> = { lacks: 'my copy', compare: 'any news?' };
+export const labels: ArrowLabels<LabTypes> = { lacks: 'my copy', compare: 'any news?' };
 
-/** The write that was kept and one that vanished, by their true times and by their timestamps. */
+/** Shows the write that was kept and one that vanished, by their true times and by their timestamps. */
 function stampsDiagram(
   kept: Report<LabTypes>,
   lost: Report<LabTypes>,
@@ -117,21 +121,22 @@ function stampsDiagram(
   const eventText = (write: Report<LabTypes>) => `${nameOf(write.id)} writes ‘${shortened(captainsText(write) ?? '')}’`;
   return {
     kind: 'clocks',
-    belief: 'What the timestamps say',
-    // True times are given on the clock of the losing writer, which is right.
+    clockAxisLabel: 'What the timestamps say',
+    // True times are given on the clock of the losing writer, which is right. A reading appears at the story's
+    // `moment` with this index: 0 for the earlier write, and 1 for the later.
     readings: [
       {
         event: eventText(kept),
-        at: lostStamp + kept.at - lost.at,
-        reads: keptStamp,
+        trueTime: lostStamp + kept.at - lost.at,
+        clockTime: keptStamp,
         note: `clock ${CLOCK_AHEAD_MS / 1_000} s fast`,
         isWrong: true,
         moment: Number(kept.at > lost.at),
       },
       {
         event: eventText(lost),
-        at: lostStamp,
-        reads: lostStamp,
+        trueTime: lostStamp,
+        clockTime: lostStamp,
         note: 'clock right',
         isWrong: false,
         moment: Number(kept.at <= lost.at),

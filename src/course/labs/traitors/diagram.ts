@@ -1,10 +1,21 @@
 import type { Diagram } from '../../../room/activity/diagram.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import { holdings, marked, missing, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
-import { bodyOf, type Group, type Message, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  missingEntry,
+  plainEntry,
+  tableRow,
+  wrongEntry,
+  shownFromMoment,
+} from '../../../lesson/lab-kit/table-diagram.ts';
+import { bodyIfType, type PlayerGroup, type Message, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import type { LabTypes } from './terms.ts';
 
-/** The indices of the story's moments at which the loyal members' orders, the traitor's, and the decisions appear. */
+/**
+ * The projector explains a result step by step. These are the steps, from 0, at which the loyal members' orders
+ * (`truth`), the traitor's (`lie`), and the decisions appear.
+ */
 export interface DiagramMoments {
   readonly truth: number;
   readonly lie: number;
@@ -16,7 +27,7 @@ export interface DiagramMoments {
  * and what it did. The group's first player is the commander.
  */
 export function ordersDiagram(
-  group: Group<LabTypes>,
+  group: PlayerGroup<LabTypes>,
   traitor: PlayerView<LabTypes>,
   messages: readonly Message<LabTypes>[],
   nameOf: (id: NodeId) => string,
@@ -27,20 +38,22 @@ export function ordersDiagram(
   const loyal = group.filter((member) => member !== traitor);
   const doLoyalDisagree = new Set(loyal.map(({ reported }) => reported.attacks)).size > 1;
   const orderCell = (sender: PlayerView<LabTypes>, receiver: PlayerView<LabTypes>) => {
-    const order = bodyOf(
+    const order = bodyIfType(
       messages.find(({ from, to }) => from === sender.id && to === receiver.id),
       'order',
     );
     const text = `${nameOf(sender.id)}: ${order === undefined ? 'nothing' : order.attack ? 'attack' : 'stay'}`;
-    return sender === traitor ? shownAt(moments.lie, wrong(text)) : shownAt(moments.truth, plain(text));
+    return sender === traitor
+      ? shownFromMoment(moments.lie, wrongEntry(text))
+      : shownFromMoment(moments.truth, plainEntry(text));
   };
   const rows = loyal.map((member) => {
     const orderCells = group.flatMap((sender) => (sender === member ? [] : orderCell(sender, member)));
-    const decisionCell = member.reported.attacks ? marked('attacks') : plain('stays');
-    return row(
+    const decisionCell = member.reported.attacks ? highlightedEntry('attacks') : plainEntry('stays');
+    return tableRow(
       nameOf(member.id),
-      member === commander ? shownAt(moments.truth, missing('gave the order')) : orderCells,
-      shownAt(moments.decision, decisionCell),
+      member === commander ? shownFromMoment(moments.truth, missingEntry('gave the order')) : orderCells,
+      shownFromMoment(moments.decision, decisionCell),
     );
   });
   const isGroupOfThree = group.length === 3;
@@ -51,7 +64,7 @@ export function ordersDiagram(
       ? 'Among three, it’s one word against another: nobody can tell who is lying.'
       : 'These three agreed. But it can be one word against another, and then nobody can tell who is lying.';
   };
-  return holdings({
+  return tableDiagram({
     title: `A group of ${isGroupOfThree ? 'three' : 'four'}, with ${nameOf(traitor.id)} as the traitor`,
     columns: ['Heard', 'Decision'],
     rows,

@@ -1,5 +1,11 @@
-import { anyOf, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
-import { haveReported } from '../../../lesson/lab-kit/live.ts';
+import {
+  pickRandom,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+} from '../../../lesson/lab-kit/lab.ts';
+import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { orders } from './orders.ts';
 import type { LabTypes } from './terms.ts';
 import { shuffled } from '../../../node/runtime/shuffled.ts';
@@ -8,7 +14,8 @@ import { concept, ordersText, story, labels } from './story.ts';
 
 /**
  * The lab ‘Traitors’: the Byzantine Generals Problem, in groups of three and four with one traitor, or of ten with
- * several. A group's first player is the commander. `orders.ts` has the protocol.
+ * several. A group's first player is the commander. `orders.ts` has the protocol. The setting `lies` is what a single
+ * traitor may say: 'any' order, only the 'contrary' of the truth, or 'none' at all. In an order, true means ‘attack’.
  */
 
 /** A group of ten tolerates three traitors, but not four: it takes 3f + 1 members to tolerate f of them. */
@@ -17,15 +24,15 @@ const maxTraitorsIn = (size: number) => Math.floor((size - 1) / 3);
 
 const orderWord = (attack: boolean | undefined) => (attack ? 'attack' : 'stay');
 
-/** Whether the loyal members did different things. */
-const doLoyalDisagree = (group: Group<LabTypes>) => {
+const doLoyalDisagree = (group: PlayerGroup<LabTypes>) => {
   const loyal = group.filter(({ secret }) => !secret.isTraitor);
   return new Set(loyal.map(({ reported }) => reported.attacks)).size > 1;
 };
 
 /**
- * The probability that the loyal members of a group of three disagree. If everyone stays in a tie, a lieutenant who is
- * a traitor can split the group. If they obey, only a commander can, and a third of the traitors are commanders.
+ * The probability that the loyal members of a group of three disagree, if the traitor is a simulated student. If
+ * everyone stays in a tie, a lieutenant who is a traitor can split the group. If ties go to the commander, only a
+ * commander can, and a third of the traitors are commanders.
  */
 function disagreementChance({ signed, ties, lies }: LabTypes['settings']): number {
   if (signed) return 0;
@@ -33,18 +40,18 @@ function disagreementChance({ signed, ties, lies }: LabTypes['settings']): numbe
   return (1 / 3) * (lies === 'any' ? 1 / 2 : 0);
 }
 
-/** How many groups of three there are: sizes alternate between three and four. */
-const groupsOfThreeIn = (size: number) => Math.floor(size / 7) + (size % 7 >= 3 ? 1 : 0);
+/** How many groups of three a class of this size has: group sizes alternate between three and four. */
+const groupsOfThreeIn = (classSize: number) => Math.floor(classSize / 7) + (classSize % 7 >= 3 ? 1 : 0);
 
 export default {
   name: 'traitors',
   title: 'Traitors',
   protocol: orders,
   settings: {
-    signed: oneOf('Orders are signed', [false, true], false),
-    ties: oneOf('In a tie', ['stay', 'obey'], 'stay'),
-    lies: oneOf('What traitors say', ['any', 'contrary', 'none'], 'contrary'),
-    traitors: oneOf('Traitors in each group', [1, 2, 3, 4], 1),
+    signed: settingWithDefault('Orders are signed', [false, true], false),
+    ties: settingWithDefault('In a tie', ['stay', 'obey'], 'stay'),
+    lies: settingWithDefault('What traitors say', ['any', 'contrary', 'none'], 'contrary'),
+    traitors: settingWithDefault('Traitors in each group', [1, 2, 3, 4], 1),
   },
   variants: {
     'In a tie, obey the commander': { ties: 'obey' },
@@ -64,7 +71,7 @@ export default {
       return {
         setup: `Groups of ten have ${traitors} traitors, and the commander is one of them. Everyone passes on what they heard, and then what they heard about that.`,
         question: 'Do all loyal members agree in the end?',
-        answers: traitors > maxTraitorsIn(LARGE_GROUP) ? [yes, right(no)] : [right(yes), no],
+        answers: traitors > maxTraitorsIn(LARGE_GROUP) ? [yes, markedRight(no)] : [markedRight(yes), no],
       };
     }
     const threesLikelyAgree = (1 - disagreementChance(settings)) ** groupsOfThreeIn(size) > 1 / 2;
@@ -76,7 +83,7 @@ export default {
       setup: `A commander orders ‘attack’ or ‘stay’, and everybody passes the order on. One in each group is a traitor, maybe the commander. The others ${ruleText}.`,
       question: 'In which groups do all loyal members agree?',
       answers: ['Groups of three', 'Groups of four', 'Both', 'Neither'].map((answer) =>
-        answer === rightAnswer ? right(answer) : answer,
+        answer === rightAnswer ? markedRight(answer) : answer,
       ),
     };
   },
@@ -86,19 +93,22 @@ export default {
     const [commander, ...others] = group;
     const severalTraitors = [commander!, ...shuffled(others, random)].slice(0, traitors);
     // A traitor that must say the contrary is never the commander, who would then only have given another order.
-    const traitorIds = traitors > 1 ? severalTraitors : [anyOf(lies === 'contrary' ? others : group, random)];
+    const traitorIds = traitors > 1 ? severalTraitors : [pickRandom(lies === 'contrary' ? others : group, random)];
     const loyal = group.filter((id) => !traitorIds.includes(id));
+    // Several traitors work together: they all tell this half to attack, and the other half to stay.
     const toldToAttack = loyal.slice(0, loyal.length / 2);
     return group.map((id) => (traitorIds.includes(id) ? { isTraitor: true, toldToAttack } : { isTraitor: false }));
   },
-  reveals: ({ isTraitor }) => (isTraitor ? 'traitor' : null),
+  describeSecret: ({ isTraitor }) => (isTraitor ? 'traitor' : null),
   choices: {
     order: { label: (attack) => `Order: ${orderWord(attack)}`, simulatedChoice: () => true },
+    // What a traitor tells one lieutenant. It's secret, so the projector doesn't show who is being asked. The last
+    // option is always the lie, and a simulated student that chooses undefined stays silent.
     say: {
       isSecret: true,
       label: ({ to, attack }, nameOf) => `Tell ${nameOf(to)}: ${orderWord(attack)}`,
-      simulatedChoice: (from, random, { lies }) =>
-        lies === 'none' ? undefined : lies === 'any' ? anyOf(from, random) : from.at(-1),
+      simulatedChoice: (options, random, { lies }) =>
+        lies === 'none' ? undefined : lies === 'any' ? pickRandom(options, random) : options.at(-1),
     },
   },
   script: () => [
@@ -107,12 +117,12 @@ export default {
       until: (group) => group.every(({ reported }) => reported.attacks !== undefined),
     },
   ],
-  live: (players) => [haveReported(players.slice(1), 'receivedOrders'), 'have compared orders'],
-  role: ({ place, group, secret, reported }, _settings, nameOf) => ({
-    title: place === 0 ? 'The commander' : 'A lieutenant',
+  live: (players) => [reportedCountText(players.slice(1), 'receivedOrders'), 'have compared orders'],
+  role: ({ indexInGroup, group, secret, reported }, _settings, nameOf) => ({
+    title: indexInGroup === 0 ? 'The commander' : 'A lieutenant',
     text: [
       secret.isTraitor ? 'You are a traitor, and nobody else knows.' : 'You are loyal.',
-      place === 0 ? 'You give the order.' : `${nameOf(group[0]!)} gives the order.`,
+      indexInGroup === 0 ? 'You give the order.' : `${nameOf(group[0]!)} gives the order.`,
       reported.receivedOrders === undefined
         ? ''
         : `You heard: ${ordersText(reported.receivedOrders)}. So you ${orderWord(reported.attacks)}.`,
@@ -135,6 +145,7 @@ export default {
     };
     return `Loyal members ${groups.length > 2 ? `disagreed in ${countText(3)}, and in ${countText(4)}` : groupTexts.join(', and ')}.`;
   },
+  // Which of the question's answers came true.
   outcome: (groups, { traitors }) => {
     if (traitors > 1) return groups.some(doLoyalDisagree) ? 'No' : 'Yes';
     const agreeBySize = [3, 4].map((size) => !groups.some((group) => group.length === size && doLoyalDisagree(group)));
@@ -142,7 +153,7 @@ export default {
     return agreeBySize[1] ? 'Groups of four' : 'Neither';
   },
   story,
-  leavesOut: (groups) => {
+  pictureFootnote: (groups) => {
     const [threes, fours] = [3, 4].map((size) => groups.filter(({ length }) => length === size).length);
     return threes && fours && groups.length > 2
       ? `The picture shows one group of each size. In all, ${threes} had three members, and ${fours} had four.`
@@ -157,7 +168,8 @@ export default {
     return `You ${reported.attacks ? 'attacked' : 'stayed'}, ${disagree ? 'but not all loyal members of your group did' : 'like all loyal members of your group'}.`;
   },
   properties: ({ signed, traitors }) => {
-    const agreeIn = (size: number) => (group: Group<LabTypes>) => group.length !== size || !doLoyalDisagree(group);
+    const agreeIn = (size: number) => (group: PlayerGroup<LabTypes>) =>
+      group.length !== size || !doLoyalDisagree(group);
     if (traitors > 1)
       return [
         always('The loyal members agree', agreeIn(LARGE_GROUP), { isRequired: traitors <= maxTraitorsIn(LARGE_GROUP) }),
@@ -167,23 +179,23 @@ export default {
       always('In groups of four, the loyal members agree', agreeIn(4)),
     ];
   },
+  // With empty `studentCodeLimits`, a student’s own protocol needn’t match `theory`.
   measures: {
     threes: {
       label: 'Groups of three that disagreed',
       theory: disagreementChance,
-      limits: () => ({}),
+      studentCodeLimits: () => ({}),
       share: (group) => (group.length === 3 ? doLoyalDisagree(group) : undefined),
     },
     fours: {
       label: 'Groups of four that disagreed',
       theory: () => 0,
-
       share: (group) => (group.length === 4 ? doLoyalDisagree(group) : undefined),
     },
     tens: {
       label: 'Groups of ten that disagreed',
       theory: ({ traitors }) => (traitors > maxTraitorsIn(LARGE_GROUP) ? 1 : 0),
-      limits: () => ({}),
+      studentCodeLimits: () => ({}),
       share: (group) => (group.length === LARGE_GROUP ? doLoyalDisagree(group) : undefined),
     },
   },

@@ -1,11 +1,11 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { LabHost, Player } from '../../../lesson/lab-kit/lab.ts';
-import { giveOrder, type LabTypes } from './terms.ts';
+import { chooseOrder, type LabTypes } from './terms.ts';
 
 /** The most rounds of relaying. Each multiplies the messages almost tenfold, and three are enough for ten members. */
 export const MAX_ROUNDS = 3;
 
-/** A node that's silent for this long counts as having said nothing. */
+/** The time allowed for each round of relaying. An order that hasn't come by the end counts as ‘stay’. */
 const ROUND_TIMEOUT_MS: Milliseconds = 15_000;
 
 /**
@@ -29,14 +29,16 @@ export function manyTraitors(host: LabHost<LabTypes>): Player<LabTypes> {
    */
   const sendOrder = (attack: boolean, path: readonly string[]) => {
     for (const to of remainingAfter(path)) {
+      // Each traitor is secretly given the same list of those who are to hear ‘attack’.
       const lie = secret.toldToAttack?.includes(to) ?? false;
+      // OM(m) uses oral messages, so nothing is signed.
       host.send(to, 'order', { attack: secret.isTraitor ? lie : attack, signature: '', path: [...path] });
     }
   };
 
   /**
-   * The recursive majority of OM(m): what the last node on this path was told, going by this node's own copy and what
-   * the others say about it.
+   * The recursive majority of OM(m): what the last node on this path was told, or for the empty path what the
+   * commander ordered. It goes by this node's own copy, and by what the others say about it.
    */
   const decide = (path: readonly string[]): boolean => {
     const directOrder = ordersByPath.get(keyOf(path)) ?? false;
@@ -61,7 +63,8 @@ export function manyTraitors(host: LabHost<LabTypes>): Player<LabTypes> {
   return {
     start() {
       if (self !== commander) return void host.after((rounds + 1) * ROUND_TIMEOUT_MS, finish);
-      giveOrder(host, [true, false], (attack) => sendOrder(attack, []));
+      // The commander's student chooses between ‘attack’ (true) and ‘stay’ (false).
+      chooseOrder(host, [true, false], (attack) => sendOrder(attack, []));
     },
     order(from, { attack, path }) {
       // The sender must be the last node on the path, or the commander if the path is empty.

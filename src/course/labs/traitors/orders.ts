@@ -1,9 +1,9 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { LabHost, LabProtocol, Player } from '../../../lesson/lab-kit/lab.ts';
 import { manyTraitors } from './many-traitors.ts';
-import { giveOrder, messages, reports, type LabTypes } from './terms.ts';
+import { chooseOrder, messages, reports, type LabTypes } from './terms.ts';
 
-/** A node that's silent for this long counts as having said nothing. */
+/** The time allowed for each round of messages. A node that is silent for that long counts as having said nothing. */
 const ROUND_TIMEOUT_MS: Milliseconds = 30_000;
 
 /**
@@ -34,6 +34,7 @@ function oneTraitor(host: LabHost<LabTypes>): Player<LabTypes> {
   /** Sends an order to all other lieutenants. A loyal node sends the truth, and a traitor chooses what to tell each. */
   const sendOrder = (truth: boolean, signature?: string) => {
     for (const to of lieutenants.filter((id) => id !== self)) {
+      // A relayed order keeps the commander's signature. `path` is only used if there are several traitors.
       const send = (attack: boolean) =>
         host.send(to, 'order', { attack, signature: signature ?? signatureFor(attack), path: [] });
       const options = (mustLie ? [!truth] : [truth, !truth]).map((attack) => ({ to, attack }));
@@ -52,14 +53,15 @@ function oneTraitor(host: LabHost<LabTypes>): Player<LabTypes> {
     if (lieutenant === self && attack !== null) sendOrder(attack, signature);
     if (received.size < lieutenants.length) return;
 
-    host.report({ attacks: settings.signed ? signedOrder() : majority(), receivedOrders: [...received.values()] });
+    const attacks = settings.signed ? decideBySignatures() : majority();
+    host.report({ attacks, receivedOrders: [...received.values()] });
   };
 
   /**
    * Decides with signatures, which only the commander can have made. If two different orders are signed, the commander
    * is the traitor, and everyone stays.
    */
-  const signedOrder = () => {
+  const decideBySignatures = () => {
     const signedOrders = new Set([...received.values()].filter((attack) => attack !== null));
     return signedOrders.size === 1 && signedOrders.has(true);
   };
@@ -73,7 +75,7 @@ function oneTraitor(host: LabHost<LabTypes>): Player<LabTypes> {
   return {
     start() {
       if (self === commander) {
-        giveOrder(host, mustLie ? [true] : [true, false], sendOrder);
+        chooseOrder(host, mustLie ? [true] : [true, false], sendOrder);
       } else {
         // Stop waiting for the commander after one round, and for the other lieutenants after two.
         host.after(ROUND_TIMEOUT_MS, () => receive(self, null));

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
- * `empty` has unfinished bodies for the functions that it names.
- */
+/** What students start from if they write this lab's protocol themselves. */
 export default {
   // Lieutenants pass on the order to attack, but not the order to stay.
-  bug: {
+  plantedBug: {
     file: 'orders.ts',
-    was: 'if (lieutenant === self && attack !== null)',
-    is: 'if (lieutenant === self && attack)',
+    original: 'if (lieutenant === self && attack !== null)',
+    replacement: 'if (lieutenant === self && attack)',
   },
-  empty: {
+  stubBodies: {
     'orders.ts': {
       receive: `
       if (received.has(lieutenant)) return;
@@ -21,7 +18,8 @@ export default {
       // 1. The commander may be the traitor, so the others should know what you were ordered:
       //    sendOrder(attack, signature) tells them. For now, you keep it to yourself.
       // 2. For now, you decide after the first message. Wait until you've heard from everyone.
-      host.report({ attacks: settings.signed ? signedOrder() : majority(), receivedOrders: [...received.values()] });
+      const attacks = settings.signed ? decideBySignatures() : majority();
+      host.report({ attacks, receivedOrders: [...received.values()] });
     `,
       majority: `
       // Return true to attack, and false to stay. For now, you always stay.

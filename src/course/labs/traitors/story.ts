@@ -1,15 +1,17 @@
-import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
-import { WITH_VERDICT } from '../../../room/activity/diagram.ts';
+import type { Concept, PlayerView, Story, StoryBuilder, ArrowLabels } from '../../../lesson/lab-kit/lab.ts';
+import { VERDICT_MOMENT } from '../../../room/activity/diagram.ts';
 import type { LabTypes } from './terms.ts';
 import { ordersDiagram, type DiagramMoments } from './diagram.ts';
 
 /**
- * Explains a finished round of the Byzantine generals lab on the projector. A group's first player is the commander. A
- * moment is a node, a time and a sentence, and `at.attacks` is when a player decided.
+ * Explains a finished round of the Byzantine generals lab on the projector. A group's first player is the commander,
+ * and `reportedAt.attacks` is when a player decided. The story is a time diagram with up to three captioned moments,
+ * each `[node, time, caption]`, or else a sentence that says why there is none.
  */
 
 const actionText = ({ reported }: PlayerView<LabTypes>) => (reported.attacks ? 'attacked' : 'stayed');
 
+/** Null stands for silence, or a false signature. */
 const orderWord = (attack: boolean | null) => (attack === null ? '–' : attack ? 'attack' : 'stay');
 const receivedWords = ({ reported }: PlayerView<LabTypes>) => reported.receivedOrders?.map(orderWord) ?? [];
 
@@ -18,8 +20,8 @@ const MAX_LISTED = 3;
 
 export function ordersText(receivedOrders: readonly (boolean | null)[] = []): string {
   if (receivedOrders.length <= MAX_LISTED) return receivedOrders.map(orderWord).join(', ');
-  const attacks = receivedOrders.filter(Boolean).length;
-  return `attack ${attacks} times, stay ${receivedOrders.length - attacks} times`;
+  const attackCount = receivedOrders.filter(Boolean).length;
+  return `attack ${attackCount} times, stay ${receivedOrders.length - attackCount} times`;
 }
 
 /**
@@ -39,21 +41,23 @@ export const story: StoryBuilder<LabTypes> = (
   const [commanderName, traitorName] = [nameOf(commander.id), nameOf(traitor.id)];
   const messageBetween = (from: PlayerView<LabTypes>, to: PlayerView<LabTypes>) =>
     messages.find((message) => message.from === from.id && message.to === to.id);
-  const shows: Story<LabTypes>['shows'] = (id, { attacks }) =>
+  const stateLabel: Story<LabTypes>['stateLabel'] = (id, { attacks }) =>
     id === traitor.id || attacks === undefined ? null : attacks ? 'attacks' : 'stays';
 
   if (traitors > 1) {
     const orders = messages.filter(({ from }) => from === commander.id);
     const [firstOrder] = orders;
-    const honest = group.filter(({ secret }) => !secret.isTraitor);
-    const dissenters = honest.filter(({ reported }) => reported.attacks !== honest[0]!.reported.attacks);
-    const [earlier, later] = [honest[0], dissenters[0] ?? honest[1]].sort((a, b) => a!.at.attacks! - b!.at.attacks!);
+    const loyalMembers = group.filter(({ secret }) => !secret.isTraitor);
+    const dissenters = loyalMembers.filter(({ reported }) => reported.attacks !== loyalMembers[0]!.reported.attacks);
+    const [earlier, later] = [loyalMembers[0], dissenters[0] ?? loyalMembers[1]].sort(
+      (a, b) => a!.reportedAt.attacks! - b!.reportedAt.attacks!,
+    );
     if (!firstOrder || !earlier || !later) return 'The commander gave no order this time. Play it again.';
     const doLoyalDisagree = earlier.reported.attacks !== later.reported.attacks;
     return {
-      who: [[commander.id, 'a traitor'], earlier.id, later.id],
+      shownNodes: [[commander.id, 'a traitor'], earlier.id, later.id],
       messages: orders,
-      shows,
+      stateLabel,
       moments: [
         [
           commander.id,
@@ -62,12 +66,12 @@ export const story: StoryBuilder<LabTypes> = (
         ],
         [
           earlier.id,
-          earlier.at.attacks!,
+          earlier.reportedAt.attacks!,
           `${nameOf(earlier.id)} hears from everyone what they heard: ${ordersText(earlier.reported.receivedOrders)}. So ${nameOf(earlier.id)} ${actionText(earlier)}.`,
         ],
         [
           later.id,
-          later.at.attacks!,
+          later.reportedAt.attacks!,
           doLoyalDisagree
             ? `With four traitors, ${nameOf(later.id)} hears another majority, and ${actionText(later)}.`
             : `${nameOf(later.id)} comes to the same result. So do all loyal members.`,
@@ -76,11 +80,13 @@ export const story: StoryBuilder<LabTypes> = (
     };
   }
 
+  // `moments` says at which of the story's moments, by index, the table shows the true orders, the lies and the
+  // decisions. `VERDICT_MOMENT` comes after them all.
   const diagramWith = (moments: DiagramMoments) => ordersDiagram(group, traitor, messages, nameOf, signed, moments);
   if (traitor === commander) {
     const order = messages.find(({ from }) => from === commander.id);
     if (!order) return 'The traitor was the commander and gave no orders, so nobody else attacked.';
-    const [lastToDecide] = loyal.toSorted((a, b) => b.at.attacks! - a.at.attacks!);
+    const [lastToDecide] = loyal.toSorted((a, b) => b.reportedAt.attacks! - a.reportedAt.attacks!);
     const doLoyalDisagree = loyal.some((member) => member.reported.attacks !== lastToDecide!.reported.attacks);
     const hasEquivocated = new Set(receivedWords(lastToDecide!)).size > 1;
     const decisionMoments = doLoyalDisagree
@@ -88,23 +94,23 @@ export const story: StoryBuilder<LabTypes> = (
           (member) =>
             [
               member.id,
-              member.at.attacks!,
+              member.reportedAt.attacks!,
               `${nameOf(member.id)} couldn’t tell who was lying. In a tie, ${nameOf(member.id)} obeyed, and ${actionText(member)}.`,
             ] as const,
         )
       : [
           [
             lastToDecide!.id,
-            lastToDecide!.at.attacks!,
+            lastToDecide!.reportedAt.attacks!,
             `The others compared their orders. So all of them ${actionText(lastToDecide!)}.`,
           ] as const,
         ];
     return {
-      who: [[commander.id, 'the traitor'], ...loyal.map(({ id }) => id)],
+      shownNodes: [[commander.id, 'the traitor'], ...loyal.map(({ id }) => id)],
       messages,
       wrongMessages: hasEquivocated ? messages.filter(({ from }) => from === commander.id) : [],
       diagram: diagramWith({ lie: 0, truth: 1, decision: decisionMoments.length }),
-      shows,
+      stateLabel,
       moments: [
         [
           commander.id,
@@ -124,10 +130,10 @@ export const story: StoryBuilder<LabTypes> = (
   if (!order) return 'The commander’s order wasn’t recorded. Play it again.';
   if (!victim)
     return {
-      who: group.map(({ id }) => (id === traitor.id ? [id, 'the traitor'] : id)),
+      shownNodes: group.map(({ id }) => (id === traitor.id ? [id, 'the traitor'] : id)),
       messages,
-      diagram: diagramWith({ truth: 0, lie: 0, decision: WITH_VERDICT }),
-      shows,
+      diagram: diagramWith({ truth: 0, lie: 0, decision: VERDICT_MOMENT }),
+      stateLabel,
       moments: [
         [
           traitor.id,
@@ -139,13 +145,13 @@ export const story: StoryBuilder<LabTypes> = (
   const name = nameOf(victim.id);
   const lieMessage = messageBetween(traitor, victim);
   const isCommanderAlone = actionText(victim) !== actionText(commander);
-  const reason = signed
+  const decisionCaption = signed
     ? `${name} only believed what ${commanderName} had signed, and ${actionText(victim)}.`
     : group.length > 3
       ? `The majority told ${name} to ${trueOrder}. So ${name} ${actionText(victim)}, like ${commanderName}.`
       : `${lieMessage ? 'It was a tie, and either could be the liar' : `One ‘${trueOrder}’ was no majority`}, so ${name} ${ties === 'obey' ? `obeyed ${commanderName}` : actionText(victim)}. ${isCommanderAlone ? `${commanderName} ${actionText(commander)} alone.` : `Both ${actionText(victim)}.`}`;
   return {
-    who: [
+    shownNodes: [
       [commander.id, 'the commander'],
       ...loyal.filter((member) => member !== victim).map(({ id }) => id),
       victim.id,
@@ -154,7 +160,7 @@ export const story: StoryBuilder<LabTypes> = (
     messages: messages.filter((message) => message === order || message.to === victim.id),
     wrongMessages: lieMessage ? [lieMessage] : [],
     diagram: diagramWith(group.length > 3 ? { lie: 0, truth: 1, decision: 1 } : { truth: 0, lie: 1, decision: 2 }),
-    shows,
+    stateLabel,
     moments: [
       ...(group.length > 3
         ? []
@@ -172,7 +178,7 @@ export const story: StoryBuilder<LabTypes> = (
             `${traitorName}, the traitor, passed the order on to ${name}, but lied: ‘${falseOrder}’.`,
           ]
         : [traitor.id, order.arrivesAt ?? order.sentAt, `${traitorName}, the traitor, heard it and said nothing.`],
-      [victim.id, victim.at.attacks!, reason],
+      [victim.id, victim.reportedAt.attacks!, decisionCaption],
     ],
   };
 };
@@ -180,14 +186,14 @@ export const story: StoryBuilder<LabTypes> = (
 export const concept = ({ signed, ties, traitors }: LabTypes['settings']): Concept => ({
   name: 'the Byzantine Generals Problem',
   ...(traitors > 1
-    ? { more: 'f traitors need 3f + 1 members' }
+    ? { definition: 'f traitors need 3f + 1 members' }
     : signed
-      ? { more: 'with signatures, nobody can change somebody else’s order' }
+      ? { definition: 'with signatures, nobody can change somebody else’s order' }
       : ties === 'obey'
-        ? { more: 'obeying helps unless the commander lies' }
-        : { more: 'loyal members must agree, although they don’t know who is lying' }),
-  read: 'Lamport, Shostak and Pease, The Byzantine Generals Problem, 1982',
+        ? { definition: 'obeying helps unless the commander lies' }
+        : { definition: 'loyal members must agree, although they don’t know who is lying' }),
+  linkTitle: 'Lamport, Shostak and Pease, The Byzantine Generals Problem, 1982',
   href: 'https://lamport.azurewebsites.net/pubs/byz.pdf',
 });
 
-export const labels: Labels<LabTypes> = { order: ({ attack }) => orderWord(attack) };
+export const labels: ArrowLabels<LabTypes> = { order: ({ attack }) => orderWord(attack) };

@@ -1,24 +1,27 @@
 import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
-import { messagesOf, type LabHost, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
+import { defineMessages, type LabHost, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
 /**
  * What the two algorithms of the Byzantine generals lab share: their message, their reports, and how the commander
- * gives the order. `orders.ts` has the one for a single traitor, and `many-traitors.ts` the other.
+ * gives the order. `orders.ts` has the algorithm for a single traitor, and `many-traitors.ts` that for several.
  */
 
-/** The algorithm assumes that a loyal commander's order arrives before the lieutenants stop waiting for it. */
+/**
+ * How long the commander's student has to choose. It's less than lieutenants wait, because the algorithm assumes that a
+ * loyal commander's order arrives in time.
+ */
 export const ORDER_WITHIN_MS: Milliseconds = 20_000;
 
-export const messages = messagesOf({
-  order: [
-    {
+export const messages = defineMessages({
+  order: {
+    body: {
       attack: v.boolean(),
       signature: v.string(),
       /** The lieutenants that have relayed the order. It's only used if there are several traitors. */
       path: v.array(v.string()),
     },
-  ],
+  },
 });
 
 export const reports = {
@@ -33,7 +36,10 @@ export type LabTypes = {
     signed: boolean;
     /** What a lieutenant does without a majority: stay, or obey the order that the commander gave it. */
     ties: 'stay' | 'obey';
-    /** What a single traitor may say: either order, only the opposite of the truth, or, if it's simulated, nothing. */
+    /**
+     * What a single traitor may say: either order, or only the opposite of the truth. With 'none', a simulated student
+     * who is the traitor stays silent.
+     */
     lies: 'any' | 'contrary' | 'none';
     traitors: 1 | 2 | 3 | 4;
   };
@@ -49,7 +55,7 @@ export type LabTypes = {
 };
 
 /** The commander picks one of these orders, follows it, and sends it to the lieutenants. True means ‘attack’. */
-export function giveOrder(
+export function chooseOrder(
   host: LabHost<LabTypes>,
   orders: readonly boolean[],
   sendOrder: (attack: boolean) => void,

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import {
-  anyOf,
-  messagesOf,
+  pickRandom,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -10,18 +10,18 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-const messages = messagesOf({
+const messages = defineMessages({
   /** A customer numbers its visits, so that a machine can recognise a retry. */
-  withdraw: [{ visit: v.number() }, { pays: v.boolean() }],
-  /** One machine asks the other how much it has paid out. */
-  compare: [{}, { paid: v.number() }],
+  withdraw: { body: { visit: v.number() }, answer: { pays: v.boolean() } },
+  /** One machine asks the other how many euros it has paid out. */
+  compare: { body: {}, answer: { paid: v.number() } },
 });
 
 const reports = {
   /** Reported by a machine, in euros: what it has paid out, and the balance that it works out in the end. */
   paid: v.number(),
   balance: v.number(),
-  /** Reported by a customer: its money, how many of its visits brought none, and whether it has made all of them. */
+  /** Reported by a customer: its money, how many visits brought none, and whether it has made all its visits. */
   receivedEuros: v.number(),
   refusedCount: v.number(),
   isDone: v.boolean(),
@@ -60,7 +60,7 @@ export const account: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
   reports,
-  recovers: true,
+  resumesAfterRestart: true,
   create: (host) => (host.group.indexOf(host.self) < 2 ? machine(host) : customer(host)),
 };
 
@@ -69,7 +69,7 @@ function machine(host: LabHost<LabTypes>): Player<LabTypes> {
   const otherMachine = host.group.slice(0, 2).find((id) => id !== host.self)!;
   const paidEuros = () => WITHDRAWAL_EUROS * Object.values(persisted.decisions ?? {}).filter((pays) => pays).length;
   return {
-    /** The other machine can't be reached yet, so this retries until the split is over. */
+    /** The lab cuts the link between the machines until all customers are done, so this retries until then. */
     start() {
       host.callWithRetry([otherMachine], 'compare', {}, (answers) => {
         const answer = answers.get(otherMachine);
@@ -106,7 +106,7 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
       withdraw(visit, [first, second]);
     };
     if (savedMachine) return goTo(savedMachine);
-    const otherwise = () => anyOf(machines, () => host.random());
+    const otherwise = () => pickRandom(machines, () => host.random());
     host.choose('machine', machines, goTo, { withinMs: CHOOSE_WITHIN_MS, otherwise });
   };
 

@@ -1,4 +1,12 @@
-import { isComplete, anyOf, between, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import {
+  hasAllMembers,
+  pickRandom,
+  linkRulesBetween,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+} from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { account, ACCOUNT_EUROS, MIN_VISITS, WITHDRAWAL_EUROS, type LabTypes } from './account.ts';
@@ -11,25 +19,26 @@ import { concept, story, labels } from './story.ts';
 
 const LIMITS_EUROS = [0, 50, 80] as const;
 
-const customersOf = ([, , ...customers]: Group<LabTypes>) => customers;
-const totalPaid = ([first, second]: Group<LabTypes>) => (first.reported.paid ?? 0) + (second.reported.paid ?? 0);
-const areServed = (players: Group<LabTypes>) => customersOf(players).every(({ reported }) => reported.isDone);
+const customersOf = ([, , ...customers]: PlayerGroup<LabTypes>) => customers;
+const totalPaid = ([first, second]: PlayerGroup<LabTypes>) => (first.reported.paid ?? 0) + (second.reported.paid ?? 0);
+const areCustomersDone = (players: PlayerGroup<LabTypes>) =>
+  customersOf(players).every(({ reported }) => reported.isDone);
 
-/** The most that both machines pay out together. There are enough customers, but only €20 notes. */
+/** The most that both machines pay out together. Customers ask for enough, but only in steps of €20. */
 const maxPaid = (limit: number) => 2 * WITHDRAWAL_EUROS * Math.floor(limit / WITHDRAWAL_EUROS);
 const overdraft = (paid: number) => Math.max(0, paid - ACCOUNT_EUROS);
 
 /** How many withdrawals a group of this size asks for. Each of its customers makes at least one. */
 const requestCountFor = (size: number) => Math.max(MIN_VISITS, size - 2);
 const expectedRefusals = (limit: number, size: number) => requestCountFor(size) - maxPaid(limit) / WITHDRAWAL_EUROS;
-const totalRefused = (players: Group<LabTypes>) =>
+const totalRefused = (players: PlayerGroup<LabTypes>) =>
   customersOf(players).reduce((sum, { reported }) => sum + (reported.refusedCount ?? 0), 0);
 
 export default {
   name: 'two-cash-machines',
   title: 'Two cash machines',
   protocol: account,
-  settings: { limit: oneOf('What each machine may pay out on its own, in €', LIMITS_EUROS, 80) },
+  settings: { limit: settingWithDefault('What each machine may pay out on its own, in €', LIMITS_EUROS, 80) },
   variants: {
     'A limit of €50 for each machine': { limit: 50 },
     'No money until the machines can talk': { limit: 0 },
@@ -43,7 +52,7 @@ export default {
           setup,
           question: 'How far is the account overdrawn?',
           answers: [0, 20, overdraft(paid), paid].map((euros) =>
-            euros === overdraft(paid) ? right(`€${euros}`) : `€${euros}`,
+            euros === overdraft(paid) ? markedRight(`€${euros}`) : `€${euros}`,
           ),
         }
       : {
@@ -51,27 +60,29 @@ export default {
           question: 'How many of your requests are turned down?',
           answers: [...new Set([0, ...LIMITS_EUROS.map((otherLimit) => expectedRefusals(otherLimit, size))])]
             .sort((a, b) => a - b)
-            .map((option) => (option === expectedRefusals(limit, size) ? right(`${option}`) : `${option}`)),
+            .map((option) => (option === expectedRefusals(limit, size) ? markedRight(`${option}`) : `${option}`)),
         };
   },
-  reservedRoles: 2,
-  links: (players) => (areServed(players) ? [] : between(players[0].id, players[1].id, { blackhole: true })),
+  // If one of the two machines leaves, the round has no result.
+  specialRoleCount: 2,
+  links: (players) =>
+    areCustomersDone(players) ? [] : linkRulesBetween(players[0].id, players[1].id, { blackhole: true }),
   choices: {
     machine: {
       label: (id, nameOf) => `Ask ${nameOf(id)}`,
-      simulatedChoice: (from, random) => anyOf(from, random),
+      simulatedChoice: (machineIds, random) => pickRandom(machineIds, random),
     },
   },
   script: () => [
-    { label: 'You all want money', until: areServed },
+    { label: 'You all want money', until: areCustomersDone },
     {
       label: 'The machines are connected again, and compare',
       until: ([first, second]) => first.reported.balance !== undefined && second.reported.balance !== undefined,
     },
   ],
   live: (players) => [`€${totalReported(players.slice(0, 2), 'paid')}`, 'paid out'],
-  role: ({ place, reported }, { limit }) => {
-    if (place < 2)
+  role: ({ indexInGroup, reported }, { limit }) => {
+    if (indexInGroup < 2)
       return {
         title: 'A cash machine',
         text: `You’ve paid out €${reported.paid ?? 0} of the €${limit} you may pay out on your own.`,
@@ -83,8 +94,10 @@ export default {
         : `You want €${WITHDRAWAL_EUROS}. Which machine do you ask?`;
     return { title: 'A customer', text };
   },
+  // The colour of the dot that the projector draws on a customer.
   badge: ({ receivedEuros }) => (receivedEuros === undefined ? null : receivedEuros > 0 ? 'green' : 'red'),
-  hasResult: (players) => totalPaid(players) + totalRefused(players) > 0,
+  // Whether the round has a result if the teacher ends it now.
+  hasEarlyResult: (players) => totalPaid(players) + totalRefused(players) > 0,
   result: ([players]) => {
     const [paid, refusedCount] = [totalPaid(players), totalRefused(players)];
     const endText =
@@ -93,19 +106,21 @@ export default {
         : ` and turned down ${refusedCount} ${refusedCount === 1 ? 'request' : 'requests'}`;
     return `The machines paid out €${paid} of €${ACCOUNT_EUROS}${endText}.`;
   },
+  // Which of the question's answers came true.
   outcome: ([players], { limit }) =>
     maxPaid(limit) > ACCOUNT_EUROS ? `€${overdraft(totalPaid(players))}` : `${totalRefused(players)}`,
   story,
   labels,
   concept,
-  personalResult: ({ place, reported }, players) => {
+  personalResult: ({ indexInGroup, reported }, players) => {
     const { paid = 0, receivedEuros = 0, refusedCount = 0 } = reported;
-    if (place < 2) return `You paid out €${paid}, and the other machine €${totalPaid(players) - paid}.`;
+    if (indexInGroup < 2) return `You paid out €${paid}, and the other machine €${totalPaid(players) - paid}.`;
     const timesText = refusedCount === 1 ? 'once' : `${refusedCount} times`;
     return `You got ${receivedEuros > 0 ? `€${receivedEuros}` : 'nothing'}${refusedCount > 0 ? `: both machines turned you down ${timesText}` : ''}.`;
   },
   properties: ({ limit }) => [
     always('The account is never overdrawn', (players) => totalPaid(players) <= ACCOUNT_EUROS, {
+      // An overdraft that the limits allow isn't held against a student's own protocol.
       isRequired: maxPaid(limit) <= ACCOUNT_EUROS,
     }),
     ...(maxPaid(limit) > ACCOUNT_EUROS
@@ -116,14 +131,14 @@ export default {
     overdrawn: {
       label: 'Overdraft in €',
       theory: ({ limit }) => overdraft(maxPaid(limit)),
-      limits: () => ({ mayBeLower: true }),
-      covers: isComplete,
+      studentCodeLimits: () => ({ mayBeBelowTheory: true }),
+      theoryApplies: hasAllMembers,
       mean: (players) => overdraft(totalPaid(players)),
     },
     refused: {
       label: 'Requests turned down',
       theory: ({ limit }, size) => expectedRefusals(limit, size),
-      covers: isComplete,
+      theoryApplies: hasAllMembers,
       mean: totalRefused,
     },
   },

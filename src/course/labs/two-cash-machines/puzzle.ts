@@ -2,8 +2,8 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import { ACCOUNT_EUROS, type LabTypes } from './account.ts';
 
 /**
- * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
- * moves name messages by the order in which they leave. A group's first two players are the cash machines.
+ * A puzzle on stale reads. The student plays the network in one simulated round, and `solution` numbers that round’s
+ * messages in the order in which they leave, from 0. The first two nodes are the cash machines.
  */
 export default {
   goal: 'Make both cash machines show more money than there is.',
@@ -23,6 +23,7 @@ export default {
     const trueBalance = ACCOUNT_EUROS - first.reported.paid! - second.reported.paid!;
     return `The account is at ${euros(trueBalance)}. The machines show ${euros(first.reported.balance)} and ${euros(second.reported.balance)}.`;
   },
+  // Each machine's first question to the other gets through, although their link is cut.
   solution: [
     { message: 0, do: 'deliver' },
     { message: 1, do: 'deliver' },

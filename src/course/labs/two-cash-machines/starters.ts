@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
- * `empty` has unfinished bodies for the functions that it names.
- */
+/** What students start from if they write this lab's protocol themselves. */
 export default {
   // A machine checks what it has paid so far, but not the €20 that it's about to pay.
-  bug: {
+  plantedBug: {
     file: 'account.ts',
-    was: 'paidEuros() + WITHDRAWAL_EUROS <= settings.limit',
-    is: 'paidEuros() <= settings.limit',
+    original: 'paidEuros() + WITHDRAWAL_EUROS <= settings.limit',
+    replacement: 'paidEuros() <= settings.limit',
   },
-  empty: {
+  stubBodies: {
     'account.ts': {
       machine: `
   const other = host.group.slice(0, 2).find((id) => id !== host.self)!;

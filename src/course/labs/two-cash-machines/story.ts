@@ -1,13 +1,18 @@
 import type { NodeId } from '../../../node/vocabulary.ts';
-import type { Concept, Report, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
+import type { Concept, Report, Story, StoryBuilder, ArrowLabels } from '../../../lesson/lab-kit/lab.ts';
 import { ddiaChapter } from '../../../lesson/lab-kit/sources.ts';
-import { holdings, plain, row, shownAt, wrong } from '../../../lesson/lab-kit/holdings.ts';
+import {
+  tableDiagram,
+  plainEntry,
+  tableRow,
+  shownFromMoment,
+  wrongEntry,
+} from '../../../lesson/lab-kit/table-diagram.ts';
 import { ACCOUNT_EUROS, WITHDRAWAL_EUROS, type LabTypes } from './account.ts';
 
 /**
- * Explains a finished round of ‘Two cash machines’ on the projector. A group's first two players are the machines. A
- * moment is a node, a time and a sentence, and the number in `shownAt` is the moment at which a cell of the table
- * appears.
+ * Explains a finished round of ‘Two cash machines’ in three moments, each `[node, time, caption]`, or says why it
+ * can't. The first two players are the machines, which were cut off from each other, and could each pay up to `limit`.
  */
 
 /** The reply that led to a report can seem to arrive this much later, because nodes' clocks aren't known exactly. */
@@ -20,6 +25,7 @@ export const story: StoryBuilder<LabTypes> = (
   { limit },
 ): Story<LabTypes> | string => {
   const machines = players.slice(0, 2).map(({ id }) => id);
+  // A machine reports the balance once it's connected again, and has asked the other what it paid ('compare').
   const balanceReport = reports.find(({ reported }) => reported.balance !== undefined);
   if (!balanceReport) return 'The round ended before the machines were connected again. Play it again.';
   const finalBalance = balanceReport.reported.balance ?? 0;
@@ -31,7 +37,7 @@ export const story: StoryBuilder<LabTypes> = (
         [],
     )
     .sort((a, b) => a.at - b.at);
-  const shows = (id: NodeId, { balance, paid = 0, receivedEuros }: Report<LabTypes>['reported']) => {
+  const stateLabel = (id: NodeId, { balance, paid = 0, receivedEuros }: Report<LabTypes>['reported']) => {
     if (!machines.includes(id)) return receivedEuros ? `has €${receivedEuros}` : null;
     const money = balance ?? ACCOUNT_EUROS - paid;
     return money < 0 ? `−€${-money}` : `€${money} left`;
@@ -42,24 +48,28 @@ export const story: StoryBuilder<LabTypes> = (
   if (finalBalance < 0 && first && second) {
     const [firstName, secondName] = [nameOf(first.id), nameOf(second.id)];
     return {
-      who: machines.map((id) => [id, 'a cash machine']),
+      shownNodes: machines.map((id) => [id, 'a cash machine']),
       messages: arrived.filter(({ type }) => type.startsWith('compare')),
-      shows,
-      diagram: holdings({
+      stateLabel,
+      diagram: tableDiagram({
         title: '',
         columns: ['In the account at first', 'Paid out', 'Left'],
         rows: [
           ...[first, second].map(({ id, reported: { paid = 0 } }, moment) =>
-            row(
+            tableRow(
               `What ${nameOf(id)} knows`,
-              ...[ACCOUNT_EUROS, paid, ACCOUNT_EUROS - paid].map((euros) => shownAt(moment, plain(`€${euros}`))),
+              ...[ACCOUNT_EUROS, paid, ACCOUNT_EUROS - paid].map((euros) =>
+                shownFromMoment(moment, plainEntry(`€${euros}`)),
+              ),
             ),
           ),
-          row(
+          tableRow(
             'The truth',
-            ...[plain(`€${ACCOUNT_EUROS}`), wrong(`€${ACCOUNT_EUROS - finalBalance}`), wrong(`−€${-finalBalance}`)].map(
-              (item) => shownAt(2, item),
-            ),
+            ...[
+              plainEntry(`€${ACCOUNT_EUROS}`),
+              wrongEntry(`€${ACCOUNT_EUROS - finalBalance}`),
+              wrongEntry(`−€${-finalBalance}`),
+            ].map((item) => shownFromMoment(2, item)),
           ),
         ],
         verdict: 'Both machines kept paying while they were cut off, so both spent the same money.',
@@ -80,25 +90,25 @@ export const story: StoryBuilder<LabTypes> = (
     };
   }
 
-  const customer = reports.findLast(({ reported }) => reported.isDone && (reported.refusedCount ?? 0) > 0);
-  const requests = arrived.filter(({ from, type }) => from === customer?.id && type === 'withdraw');
+  const refusedCustomer = reports.findLast(({ reported }) => reported.isDone && (reported.refusedCount ?? 0) > 0);
+  const requests = arrived.filter(({ from, type }) => from === refusedCustomer?.id && type === 'withdraw');
   const [firstRequest, secondRequest] = requests.slice(-2);
-  if (!customer || !firstRequest || !secondRequest) return 'The money was enough for everyone this time.';
+  if (!refusedCustomer || !firstRequest || !secondRequest) return 'The money was enough for everyone this time.';
   const [firstName, secondName] = [nameOf(firstRequest.to), nameOf(secondRequest.to)];
   const paid = WITHDRAWAL_EUROS * Math.floor(limit / WITHDRAWAL_EUROS);
   return {
-    who: [
+    shownNodes: [
       [firstRequest.to, 'a cash machine'],
-      [customer.id, 'a customer'],
+      [refusedCustomer.id, 'a customer'],
       [secondRequest.to, 'a cash machine'],
     ],
     messages: arrived.filter(({ type, sentAt }) => type.startsWith('withdraw') && sentAt >= firstRequest.sentAt),
-    shows,
+    stateLabel,
     moments: [
       [
         firstRequest.to,
         firstRequest.arrivesAt!,
-        `${nameOf(customer.id)} wants €${WITHDRAWAL_EUROS}. ${paid > 0 ? `${firstName} has paid out €${paid}, and its limit is €${limit}` : `${firstName} can’t reach ${secondName}, so it pays nothing`}.`,
+        `${nameOf(refusedCustomer.id)} wants €${WITHDRAWAL_EUROS}. ${paid > 0 ? `${firstName} has paid out €${paid}, and its limit is €${limit}` : `${firstName} can’t reach ${secondName}, so it pays nothing`}.`,
       ],
       [
         secondRequest.to,
@@ -112,13 +122,13 @@ export const story: StoryBuilder<LabTypes> = (
 
 export const concept = (): Concept => ({
   name: 'the CAP theorem',
-  more: 'while machines are cut off from each other, they can’t both always serve you and always be right',
-  read: 'CAP theorem',
+  definition: 'while machines are cut off from each other, they can’t both always serve you and always be right',
+  linkTitle: 'CAP theorem',
   href: 'https://en.wikipedia.org/wiki/CAP_theorem',
-  source: ddiaChapter(9),
+  citation: ddiaChapter(9),
 });
 
-export const labels: Labels<LabTypes> = {
+export const labels: ArrowLabels<LabTypes> = {
   withdraw: `€${WITHDRAWAL_EUROS}?`,
   'withdraw-answer': ({ pays }) => (pays ? `€${WITHDRAWAL_EUROS}` : 'no'),
   compare: 'what did you pay?',

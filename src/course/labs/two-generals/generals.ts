@@ -1,7 +1,8 @@
 import * as v from 'valibot';
-import { messagesOf, type LabProtocol, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
+import { defineMessages, type LabProtocol, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
-const messages = messagesOf({ plan: [{ number: v.number() }] });
+/** A `plan` message confirms the plan to attack. The generals number them together, from 1. */
+const messages = defineMessages({ plan: { body: { number: v.number() } } });
 
 /** Shown to the class: the numbers of the last messages that a general has sent and received, and its decision. */
 const reports = { lastSent: v.number(), lastReceived: v.number(), attacks: v.boolean() };
@@ -25,7 +26,7 @@ const SPARE_MS = 3_000;
 
 /**
  * The Two Generals’ Problem. Two generals take turns to send an agreed number of messages, which may get lost. At dawn,
- * the deadline for deciding, you attack if you've sent or received the last one.
+ * the deadline for deciding, you attack if you've sent or received the last message.
  */
 export const generals: LabProtocol<LabTypes> = {
   lane: 'datagram',
@@ -47,6 +48,7 @@ export const generals: LabProtocol<LabTypes> = {
       start() {
         if (self === group[0]) send(1);
         const dawnMs = (settings.messages + 1) * RIDE_MS + SPARE_MS;
+        // The student may decide at any time before dawn. Otherwise, the general follows the plan.
         host.choose('attack', [true, false], (attacks) => host.report({ attacks }), {
           withinMs: dawnMs,
           otherwise: () => newestNumber === settings.messages,

@@ -1,21 +1,28 @@
-import { between, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import {
+  linkRulesBetween,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+} from '../../../lesson/lab-kit/lab.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { generals, RIDE_MS, type LabTypes } from './generals.ts';
 import { concept, story, labels } from './story.ts';
 
 /**
  * The lab ‘Two generals’: its question, script, results and measures. Its nodes run `generals.ts`. Students play in
- * pairs, and a pair wins if both attack.
+ * pairs, and a pair wins if both attack. The plan is to take turns to send `messages` messages, and to attack if you
+ * have sent or received the last one.
  */
 
-const attackerCount = (pair: Group<LabTypes>) => pair.filter(({ reported }) => reported.attacks).length;
+const attackerCount = (pair: PlayerGroup<LabTypes>) => pair.filter(({ reported }) => reported.attacks).length;
 
 const NO_NUMBER_IS_ENOUGH = 'No number is enough';
 
-const togetherText = (pairs: readonly Group<LabTypes>[]) =>
+const togetherText = (pairs: readonly PlayerGroup<LabTypes>[]) =>
   `${pairs.filter((pair) => attackerCount(pair) === 2).length} of ${pairs.length} pairs attacked together`;
 
-const loneAttackersText = (pairs: readonly Group<LabTypes>[]) => {
+const loneAttackersText = (pairs: readonly PlayerGroup<LabTypes>[]) => {
   const count = pairs.filter((pair) => attackerCount(pair) === 1).length;
   return count === 0 ? 'nobody' : count === 1 ? '1 general' : `${count} generals`;
 };
@@ -25,9 +32,9 @@ export default {
   title: 'Two generals',
   protocol: generals,
   settings: {
-    messages: oneOf('Messages in the plan', [1, 2, 4, 8], 4),
-    loss: oneOf('Messengers caught', [0, 0.1, 0.3, 0.5], 0.3),
-    isLate: oneOf('The last messenger is late', [false, true], false),
+    messages: settingWithDefault('Messages in the plan', [1, 2, 4, 8], 4),
+    loss: settingWithDefault('Messengers caught', [0, 0.1, 0.3, 0.5], 0.3),
+    isLate: settingWithDefault('The last messenger is late', [false, true], false),
   },
   variants: {
     'Two messages': { messages: 2 },
@@ -40,11 +47,18 @@ export default {
     return {
       setup: `You win only if you and your partner both attack. You confirm the plan back and forth by messenger. ${loss === 0 ? 'No messenger is' : `${100 * loss}% of messengers are`} caught${isLate ? ', but one may be late' : ''}.`,
       question: 'How many messages must arrive before it is safe to attack?',
-      answers: [isSafe ? right('1') : '1', '2', '4', '8', isSafe ? NO_NUMBER_IS_ENOUGH : right(NO_NUMBER_IS_ENOUGH)],
+      answers: [
+        isSafe ? markedRight('1') : '1',
+        '2',
+        '4',
+        '8',
+        isSafe ? NO_NUMBER_IS_ENOUGH : markedRight(NO_NUMBER_IS_ENOUGH),
+      ],
     };
   },
+  // The sizes of the groups into which the class is divided.
   groups: () => [2],
-  links: ([a, b], { loss }) => between(a.id, b.id, { latencyMs: RIDE_MS, loss }),
+  links: ([a, b], { loss }) => linkRulesBetween(a.id, b.id, { latencyMs: RIDE_MS, loss }),
   choices: { attack: { label: (attacks) => (attacks ? 'Attack' : 'Stay at home') } },
   script: ({ messages }) => [
     {
@@ -57,7 +71,7 @@ export default {
     },
   ],
   live: (pair) => [`${pair.filter(({ reported }) => reported.attacks !== undefined).length} of 2`, 'have decided'],
-  role: ({ id, group, place, reported }, { messages }, nameOf) => {
+  role: ({ id, group, indexInGroup, reported }, { messages }, nameOf) => {
     const partner = nameOf(group.find((other) => other !== id)!);
     const { lastSent = 0, lastReceived = 0 } = reported;
     const progressText =
@@ -67,7 +81,7 @@ export default {
           ? `You sent message ${lastSent}`
           : 'No message has reached you yet';
     return {
-      title: place === 0 ? 'General A' : 'General B',
+      title: indexInGroup === 0 ? 'General A' : 'General B',
       text: `Your partner is ${partner}. The plan: attack if you have sent or received message ${messages}. ${progressText}. Unless you press a button, you follow the plan.`,
     };
   },
@@ -77,11 +91,11 @@ export default {
     loss > 0 && loneAttackersText(pairs) === 'nobody'
       ? `${togetherText(pairs)}. One lost message could have left a general to attack alone.`
       : `${togetherText(pairs)}, and ${loneAttackersText(pairs)} attacked alone.`,
-  /** If every pair attacked together, the round shows nothing that speaks against the plan. */
+  /** Which of the question's answers came true. If every pair attacked together, the plan's messages were enough. */
   outcome: (pairs, { messages, loss }) =>
     pairs.some((pair) => attackerCount(pair) < 2) ? NO_NUMBER_IS_ENOUGH : loss === 0 ? '1' : `${messages}`,
   story,
-  leavesOut: (pairs) =>
+  pictureFootnote: (pairs) =>
     pairs.length > 1
       ? `The picture shows one pair. In all, ${togetherText(pairs)}${loneAttackersText(pairs) === 'nobody' ? '' : `, and ${loneAttackersText(pairs)} alone`}.`
       : null,
@@ -102,7 +116,8 @@ export default {
     together: {
       label: 'Pairs that attacked together',
       theory: ({ messages, loss, isLate }) => (isLate ? 0 : (1 - loss) ** messages),
-      limits: ({ loss, isLate }) => (loss > 0 || isLate ? {} : { minMean: 1 }),
+      // A student's own protocol needn't match theory, but on a perfect network every pair must attack.
+      studentCodeLimits: ({ loss, isLate }) => (loss > 0 || isLate ? {} : { minMean: 1 }),
       share: (pair) => attackerCount(pair) === 2,
     },
     alone: {

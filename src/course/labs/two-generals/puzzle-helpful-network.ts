@@ -1,6 +1,6 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './generals.ts';
-import { showsDecision, whoAttacked } from './puzzle-texts.ts';
+import { attackersText, decisionLabel } from './puzzle-texts.ts';
 
 /**
  * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
@@ -17,9 +17,10 @@ export default {
   nodeCount: 2,
   seed: 7,
   allowedMoves: ['deliver'],
-  breaks: 'No general attacks alone',
-  result: whoAttacked,
-  shows: showsDecision,
+  propertyToBreak: 'No general attacks alone',
+  result: attackersText,
+  stateLabel: decisionLabel,
+  // The generals count from 1, so this rescues their messages 1 and 3.
   solution: [
     { message: 0, do: 'deliver' },
     { message: 2, do: 'deliver' },

@@ -1,10 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './generals.ts';
-import { showsDecision, whoAttacked } from './puzzle-texts.ts';
+import { attackersText, decisionLabel } from './puzzle-texts.ts';
 
 /**
- * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
- * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ * A puzzle on duplicated messages, in which the student plays the network. `solution` numbers the simulated messages
+ * from 0, in the order in which they’re sent. The generals’ own numbers, from 1 to 8, are not the same.
  */
 export default {
   goal: 'Make Ben send the last message, and then leave Ada to attack alone.',
@@ -17,10 +17,11 @@ export default {
   nodeCount: 2,
   seed: 1,
   allowedMoves: ['lose', 'delay', 'repeat'],
-  isSolved: ([[first, second]]) => first.reported.attacks === true && second.reported.attacks === false,
-  result: whoAttacked,
-  shows: (id, reported, rows) =>
-    showsDecision(id, reported, rows) ?? (reported.lastSent === 8 || reported.lastReceived === 8 ? 'at 8' : null),
+  isSolved: ([[ada, ben]]) => ada.reported.attacks === true && ben.reported.attacks === false,
+  result: attackersText,
+  stateLabel: (id, reported, rows) =>
+    decisionLabel(id, reported, rows) ?? (reported.lastSent === 8 || reported.lastReceived === 8 ? 'at 8' : null),
+  // The generals' message 4 arrives twice. Then a ‘message 5’ is delayed, and a late ‘message 6’ is lost.
   solution: [
     { message: 3, do: 'repeat' },
     { message: 5, do: 'delay' },

@@ -1,6 +1,6 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './generals.ts';
-import { whoAttacked } from './puzzle-texts.ts';
+import { attackersText } from './puzzle-texts.ts';
 
 /**
  * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
@@ -15,7 +15,8 @@ export default {
   settings: { loss: 0 },
   nodeCount: 2,
   seed: 1,
-  breaks: 'No general attacks alone',
-  result: whoAttacked,
+  propertyToBreak: 'No general attacks alone',
+  result: attackersText,
+  // The generals count from 1, so this loses their message 4.
   solution: [{ message: 3, do: 'lose' }],
 } satisfies Puzzle<LabTypes>;

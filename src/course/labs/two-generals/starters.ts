@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
- * and one in which the named functions have these unfinished bodies.
- */
+/** Starting points for students who write this protocol: one with a planted bug, and one with unfinished functions. */
 export default {
   // The generals send one message too many, so the plan's last message isn't the last.
-  bug: {
+  plantedBug: {
     file: 'generals.ts',
-    was: 'if (number < settings.messages) send(number + 1);',
-    is: 'if (number <= settings.messages) send(number + 1);',
+    original: 'if (number < settings.messages) send(number + 1);',
+    replacement: 'if (number <= settings.messages) send(number + 1);',
   },
-  empty: {
+  stubBodies: {
     'generals.ts': {
       create: `
     const { self, group, others, settings } = host;

@@ -16,13 +16,14 @@ const BULLY_TIMEOUT_MS: Milliseconds = 500;
 
 /**
  * Three ways to elect a leader, from the most obvious one to one that's right. The teacher's setting `by` chooses. All
- * use `member.follow(leader, timeoutMs, onTimeout)`, which sets the leader and restarts the node's one timer.
+ * use `member.follow(leader, timeoutMs, onTimeout, cancelCall)`, which sets this node's leader and restarts its one
+ * timer. The next `follow` calls `cancelCall`. `host.report` only shows values to the class.
  */
 export const elections: LabProtocol<LabTypes> = {
   lane: 'datagram',
   messages,
   reports,
-  recovers: true,
+  resumesAfterRestart: true,
   create: (host) => ALGORITHMS[host.settings.by](host, new ElectionMember(host)),
 };
 
@@ -50,6 +51,7 @@ function bully(host: Host, member: ElectionMember): Player<LabTypes> {
 
   const elect = () => {
     const waitForLeader = () => member.follow(null, randomTimeoutMs(host), elect);
+    // `callUntil` retries the request until the replies pass its first argument, and then calls its last.
     const cancelCall = host.callUntil(hasAnyReply, higherIds, 'election', {}, waitForLeader);
     member.follow(null, BULLY_TIMEOUT_MS, lead, cancelCall);
   };
@@ -71,7 +73,10 @@ function bully(host: Host, member: ElectionMember): Player<LabTypes> {
   };
 }
 
-/** Raft (Ongaro and Ousterhout, 2014, section 5). Unlike the paper's, it sends its whole log each time. */
+/**
+ * Raft (Ongaro and Ousterhout, 2014, section 5). Unlike the paper's, it sends its whole log each time, and an entry is
+ * only the term in which it was written.
+ */
 function raft(host: Host, member: ElectionMember): Player<LabTypes> {
   const { self, group, others, persisted } = host;
   if (persisted.term === undefined) host.persist({ term: 0, votedFor: null, log: [] });
@@ -107,9 +112,7 @@ function raft(host: Host, member: ElectionMember): Player<LabTypes> {
     });
   };
 
-  /**
-   * A node that hears of a newer term becomes a follower, whatever it was before. Returns whether the term was newer.
-   */
+  /** Any node that hears of a newer term becomes a follower. Returns whether the term was newer. */
   const stepDownIfNewer = (term: number): boolean => {
     if (term <= persisted.term!) return false;
     host.persist({ term, votedFor: null });
@@ -130,9 +133,7 @@ function raft(host: Host, member: ElectionMember): Player<LabTypes> {
     if (conflictIndex >= 0 || log.length > ownLog.length) saveLog(log);
   };
 
-  /**
-   * Raft's election restriction: a leader must have every committed entry, so no node votes for a log behind its own.
-   */
+  /** Raft's election restriction: a leader needs every committed entry, so no node votes for a log behind its own. */
   const isLogBehind = (log: readonly number[]) => {
     const [candidateTerm = 0, ownTerm = 0] = [log.at(-1), persisted.log!.at(-1)];
     return candidateTerm < ownTerm || (candidateTerm === ownTerm && log.length < persisted.log!.length);

@@ -1,23 +1,23 @@
 import type { NodeId } from '../../../node/vocabulary.ts';
 import {
-  isComplete,
-  between,
-  oneOf,
-  right,
-  type Group,
+  hasAllMembers,
+  linkRulesBetween,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
   type Lab,
   type PlayerView,
 } from '../../../lesson/lab-kit/lab.ts';
-import { haveReported } from '../../../lesson/lab-kit/live.ts';
+import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always, eventually, sometimes } from '../../../lesson/lab-kit/property.ts';
 import { elections } from './elections.ts';
 import type { LabTypes } from './member.ts';
 import { concept, story, labels } from './story.ts';
 
 /**
- * The lab ‘Two kings’: its question, script, results and measures. Its nodes run `elections.ts`. The class elects a
- * leader, and then suffers one fault: a split, or a crash or pause of that leader. `all` is the whole group, with what
- * each node has reported, and when.
+ * The lab ‘Two kings’, whose nodes run `elections.ts`. The class elects a leader, and then suffers one fault: a split,
+ * or a crash or pause of that leader. `all` is the players that are still in the round, whereas `group` also has the
+ * ids of those who have left. A player has its node's latest `reported` values, and their times in `reportedAt`.
  */
 
 /** How long the leader is down: long enough for another one to take over. */
@@ -27,64 +27,70 @@ const DOWN_MS = 5_000;
 const smallerSideSize = (size: number) => Math.floor((3 * size) / 8);
 
 /** The smaller side of the split: the first leader, and the nodes that come after it in the group. */
-function smallerSide([{ group, reported }]: Group<LabTypes>): readonly NodeId[] {
+function smallerSide([{ group, reported }]: PlayerGroup<LabTypes>): readonly NodeId[] {
   const leaderIndex = group.indexOf(reported.firstLeader!);
   return [...group, ...group].slice(leaderIndex, leaderIndex + smallerSideSize(group.length));
 }
 
 /** The nodes that were never down. The others have missed part of the round, so they don’t count. */
-const neverDown = (all: Group<LabTypes>) => all.filter(({ downAt }) => downAt === null);
-const hadLeader = (all: Group<LabTypes>) => all.every(({ reported }) => reported.firstLeader !== undefined);
-const haveReportedAfterFault = (all: Group<LabTypes>) =>
+const neverDown = (all: PlayerGroup<LabTypes>) => all.filter(({ downAt }) => downAt === null);
+const haveFirstLeader = (all: PlayerGroup<LabTypes>) => all.every(({ reported }) => reported.firstLeader !== undefined);
+const haveReportedAfterFault = (all: PlayerGroup<LabTypes>) =>
   neverDown(all).every(({ reported }) => reported.leaderAfterFault !== undefined);
-const haveOneLeader = (all: Group<LabTypes>) =>
+const haveOneLeader = (all: PlayerGroup<LabTypes>) =>
   all.every(({ reported }) => reported.leader && reported.leader === all[0].reported.leader);
 
 /** If half of the nodes have left, nobody can get a majority any more, so don't wait for one. */
-const hasHalfLeft = (all: Group<LabTypes>) => 2 * all.length <= all[0].group.length;
-const orHalfHasLeft = (until: (all: Group<LabTypes>) => boolean) => (all: Group<LabTypes>) =>
+const hasHalfLeft = (all: PlayerGroup<LabTypes>) => 2 * all.length <= all[0].group.length;
+const orHalfHasLeft = (until: (all: PlayerGroup<LabTypes>) => boolean) => (all: PlayerGroup<LabTypes>) =>
   hasHalfLeft(all) || until(all);
 
-/** The leaders that somebody followed long after the fault. A leader follows itself. */
-const leadersAfterFault = (all: Group<LabTypes>) => [
+/** Who was followed long after the fault began, while a split still lasts. A leader follows itself. */
+const leadersAfterFault = (all: PlayerGroup<LabTypes>) => [
   ...new Set(neverDown(all).flatMap(({ reported }) => reported.leaderAfterFault ?? [])),
 ];
-const followerCount = (all: Group<LabTypes>, leader: NodeId | null) =>
+const followerCount = (all: PlayerGroup<LabTypes>, leader: NodeId | null) =>
   neverDown(all).filter(({ reported }) => reported.leaderAfterFault === leader).length;
 
 /**
  * The leader that crashed, if that was the only fault, and it was back well before the others reported their leaders. A
- * node that was back very soon had only reloaded its page.
+ * node that was down for under half of `DOWN_MS` doesn't count: its student has only reloaded the page.
  */
-function crashedLeader(all: Group<LabTypes>): PlayerView<LabTypes> | undefined {
+function crashedLeader(all: PlayerGroup<LabTypes>): PlayerView<LabTypes> | undefined {
   const [oldLeader, ...alsoDown] = all.filter(({ downAt }) => downAt !== null);
-  const isOnlyFault = alsoDown.length === 0 && isComplete(all);
+  const isOnlyFault = alsoDown.length === 0 && hasAllMembers(all);
   if (!oldLeader || !isOnlyFault || oldLeader.upAt! - oldLeader.downAt! < DOWN_MS / 2) return undefined;
-  return neverDown(all).every(({ at }) => at.leaderAfterFault! > oldLeader.upAt! + DOWN_MS) ? oldLeader : undefined;
+  return neverDown(all).every(({ reportedAt }) => reportedAt.leaderAfterFault! > oldLeader.upAt! + DOWN_MS)
+    ? oldLeader
+    : undefined;
 }
 
 /** Whether the others had a new leader by the time the old one woke up. */
-const wasReplacedInPause = (all: Group<LabTypes>) => {
+const wasReplacedInPause = (all: PlayerGroup<LabTypes>) => {
   const oldLeader = all.find(({ downAt }) => downAt !== null);
   return neverDown(all).some(
-    ({ at }) => oldLeader !== undefined && at.hasLed! > oldLeader.downAt! && at.hasLed! < oldLeader.upAt!,
+    ({ reportedAt }) =>
+      oldLeader !== undefined && reportedAt.hasLed! > oldLeader.downAt! && reportedAt.hasLed! < oldLeader.upAt!,
   );
 };
 
-function leaderlessSeconds(all: Group<LabTypes>): number | undefined {
+/** The time from the leader's crash until another node first led. */
+function leaderlessSeconds(all: PlayerGroup<LabTypes>): number | undefined {
   const downAt = crashedLeader(all)?.downAt ?? Infinity;
-  const takeoverTimes = neverDown(all).flatMap(({ at }) => (at.hasLed! > downAt ? at.hasLed! : []));
+  const takeoverTimes = neverDown(all).flatMap(({ reportedAt }) =>
+    reportedAt.hasLed! > downAt ? reportedAt.hasLed! : [],
+  );
   return takeoverTimes.length === 0 ? undefined : (Math.min(...takeoverTimes) - downAt) / 1_000;
 }
 
 /** Whether the larger side still has a majority of the whole group, although some nodes may have left. */
-const canElect = (all: Group<LabTypes>) =>
+const canLargerSideElect = (all: PlayerGroup<LabTypes>) =>
   2 * all.filter(({ id }) => !smallerSide(all).includes(id)).length > all[0].group.length;
 
-const termsLed = (all: Group<LabTypes>) => all.flatMap(({ reported }) => reported.ledTerms ?? []);
-const isWonTwice = (all: Group<LabTypes>) => new Set(termsLed(all)).size < termsLed(all).length;
+const termsLed = (all: PlayerGroup<LabTypes>) => all.flatMap(({ reported }) => reported.ledTerms ?? []);
+const isAnyTermWonTwice = (all: PlayerGroup<LabTypes>) => new Set(termsLed(all)).size < termsLed(all).length;
 
-const SETUPS: { readonly [by in LabTypes['settings']['by']]: string } = {
+const ELECTION_TEXTS: { readonly [by in LabTypes['settings']['by']]: string } = {
   'no heartbeat': 'One of you leads and keeps saying so. A node that hears no leader for a second or two becomes one.',
   'the highest id': 'Each of you has a number, the id. The highest id leads among all nodes that can hear each other.',
   'a majority': 'You vote for a leader. It needs the votes of more than half of the class.',
@@ -94,22 +100,22 @@ const LOG_QUESTION = 'what’s in the log';
 const ENTRY_IS_GONE = 'It’s gone';
 const ENTRY_SURVIVES = 'Everyone gets it';
 
-/** How many log entries the first leader had to give up. */
-const lostEntriesOfLeader = (all: Group<LabTypes>) =>
+/** How many of the first leader's log entries a later leader has overwritten. */
+const lostEntriesOfLeader = (all: PlayerGroup<LabTypes>) =>
   all.find(({ id, reported }) => reported.firstLeader === id)?.reported.lostEntryCount ?? 0;
 
-/** The same answers, with the true one marked as right. */
 const withRightAnswer = (answers: readonly string[], truth: string) =>
-  answers.map((answer) => (answer === truth ? right(answer) : answer));
+  answers.map((answer) => (answer === truth ? markedRight(answer) : answer));
 
 export default {
   name: 'two-kings',
   title: 'Two kings',
   protocol: elections,
   settings: {
-    by: oneOf('What decides who leads', ['no heartbeat', 'the highest id', 'a majority'], 'no heartbeat'),
-    breaks: oneOf('What breaks', ['the class', 'the leader', 'a pause'], 'the class'),
-    asks: oneOf('You predict', ['who leads', LOG_QUESTION], 'who leads'),
+    // These values stand for the naive election, the bully algorithm and Raft.
+    by: settingWithDefault('What decides who leads', ['no heartbeat', 'the highest id', 'a majority'], 'no heartbeat'),
+    breaks: settingWithDefault('What breaks', ['the class', 'the leader', 'a pause'], 'the class'),
+    asks: settingWithDefault('You predict', ['who leads', LOG_QUESTION], 'who leads'),
   },
   variants: {
     'The highest id leads': { by: 'the highest id' },
@@ -125,7 +131,7 @@ export default {
     const larger = size - smaller;
     if (breaks === 'a pause')
       return {
-        setup: `${SETUPS[by]} The leader falls asleep for ${DOWN_MS / 1_000} seconds, and doesn’t notice.`,
+        setup: `${ELECTION_TEXTS[by]} The leader falls asleep for ${DOWN_MS / 1_000} seconds, and doesn’t notice.`,
         question: 'It wakes up. Who believes that they lead?',
         answers: withRightAnswer(['Only the old leader', 'Only a new one', 'Both'], 'Both'),
       };
@@ -137,12 +143,12 @@ export default {
       };
     return breaks === 'the class'
       ? {
-          setup: `${SETUPS[by]} Then ${larger} of you are cut off from the other ${smaller}.`,
+          setup: `${ELECTION_TEXTS[by]} Then ${larger} of you are cut off from the other ${smaller}.`,
           question: `The class is split ${larger}\u00a0|\u2060\u00a0${smaller}. How many leaders are there?`,
           answers: withRightAnswer(['0', '1', '2'], by === 'a majority' ? '1' : '2'),
         }
       : {
-          setup: `${SETUPS[by]} The leader crashes and restarts after ${DOWN_MS / 1_000} seconds.`,
+          setup: `${ELECTION_TEXTS[by]} The leader crashes and restarts after ${DOWN_MS / 1_000} seconds.`,
           question: 'Who leads in the end?',
           answers: withRightAnswer(
             ['The old leader', 'A new one', 'Both'],
@@ -150,35 +156,38 @@ export default {
           ),
         };
   },
-  reservedRoles: 0,
+  // No node has a special role, so the round goes on whoever leaves.
+  specialRoleCount: 0,
+  // The split begins when all have a first leader, and heals when all have reported their leader after the fault.
   links: (all, { breaks }) => {
-    if (breaks !== 'the class' || !hadLeader(all) || haveReportedAfterFault(all)) return [];
+    if (breaks !== 'the class' || !haveFirstLeader(all) || haveReportedAfterFault(all)) return [];
     const smaller = smallerSide(all);
     const isCut = (a: NodeId, b: NodeId) => smaller.includes(a) !== smaller.includes(b);
     // Only links with a rule are drawn, so links that work get a rule that does nothing.
     return all.flatMap(({ id: a }, i) =>
-      all.slice(i + 1).flatMap(({ id: b }) => between(a, b, isCut(a, b) ? { blackhole: true } : {})),
+      all.slice(i + 1).flatMap(({ id: b }) => linkRulesBetween(a, b, isCut(a, b) ? { blackhole: true } : {})),
     );
   },
   script: ({ breaks }) => [
-    { label: 'You elect a leader', until: orHalfHasLeft(hadLeader) },
+    { label: 'You elect a leader', until: orHalfHasLeft(haveFirstLeader) },
     {
       label: {
         'the class': 'The class is split',
         'the leader': 'The leader crashes and restarts',
         'a pause': 'The leader falls asleep and wakes up',
       }[breaks],
-      does: (room, all) => {
+      onStart: (orders, all) => {
         // The leader may have just left.
         const { id } = all.find(({ reported }) => reported.leads) ?? all[0];
-        if (breaks === 'the leader') room.crash(id, DOWN_MS, { keepDisk: true });
-        if (breaks === 'a pause') room.pause(id, DOWN_MS);
+        if (breaks === 'the leader') orders.crash(id, DOWN_MS, { keepDisk: true });
+        if (breaks === 'a pause') orders.pause(id, DOWN_MS);
       },
       until: orHalfHasLeft(haveReportedAfterFault),
     },
     { label: 'Everyone follows one leader', until: orHalfHasLeft(haveOneLeader) },
   ],
-  live: (all) => [haveReported(all, 'leads'), 'believe that they lead'],
+  // The count that the projector shows during the round, and its caption.
+  live: (all) => [reportedCountText(all, 'leads'), 'believe that they lead'],
   role: ({ id, group, reported: { leader, leads } }, { by }, nameOf) => {
     const idText = `Your id is ${group.toSorted().indexOf(id) + 1} of ${group.length}.`;
     const statusText = leads
@@ -191,12 +200,12 @@ export default {
       text: by === 'the highest id' ? `${statusText} ${idText}` : statusText,
     };
   },
-  /** Followers of the first leader are blue, and those of any other leader are green. */
+  /** Followers of the first leader are blue, those of any other are green, and a node without a leader is red. */
   badge: ({ leader, leads, firstLeader = leader }) =>
     leads ? '♚' : leader ? (leader === firstLeader ? 'blue' : 'green') : leader === null ? 'red' : null,
-  /** Logs only show what was lost once the split is over. */
-  hasResult: (all, { asks }) =>
-    asks !== LOG_QUESTION && hadLeader(all) && neverDown(all).length > 0 && haveReportedAfterFault(all),
+  /** Whether there's a result if the teacher ends the round now. Logs only show their losses after the split. */
+  hasEarlyResult: (all, { asks }) =>
+    asks !== LOG_QUESTION && haveFirstLeader(all) && neverDown(all).length > 0 && haveReportedAfterFault(all),
   result: ([all], { by, breaks, asks }) => {
     if (!haveReportedAfterFault(all) || (asks === LOG_QUESTION && hasHalfLeft(all)))
       return 'Too many of you left to say how it ended.';
@@ -217,6 +226,7 @@ export default {
     if (leaderlessCount > 0) parts.push(`none for ${leaderlessCount}`);
     return `${leaders.length} ${leaders.length === 1 ? 'leader' : 'leaders'} during the split: ${parts.join(', ')}.`;
   },
+  // The answer to `question` that this round has shown.
   outcome: ([all], { by, breaks, asks }) => {
     if (breaks === 'a pause') return wasReplacedInPause(all) ? 'Both' : 'Only the old leader';
     if (breaks === 'the class' && by === 'a majority' && asks === LOG_QUESTION)
@@ -227,7 +237,8 @@ export default {
     return leaders.length > 1 ? 'Both' : doesOldLead ? 'The old leader' : 'A new one';
   },
   story,
-  leavesOut: ([all], shown, { breaks, asks }) => {
+  // The line below the diagram that `story` draws of the round.
+  pictureFootnote: ([all], shown, { breaks, asks }) => {
     if (breaks !== 'the class' || asks === LOG_QUESTION) return null;
     const sides = [...leadersAfterFault(all), null].map((id) => followerCount(all, id)).filter((count) => count > 0);
     if (sides.length < 2) return null;
@@ -236,13 +247,13 @@ export default {
   },
   labels,
   concept,
-  personalResult: ({ id, reported, at }, all) => {
+  personalResult: ({ id, reported, reportedAt }, all) => {
     const oldLeader = crashedLeader(all);
     if (oldLeader?.id === id)
       return `You led, and were away for a while. When you were back, you ${reported.leads ? 'took over again' : 'followed the new leader'}.`;
     if (reported.leaderAfterFault === undefined) return null;
     if (oldLeader)
-      return `The leader was away for a while, and ${at.hasLed! > oldLeader.downAt! ? 'you took over' : 'you got a new one'}.`;
+      return `The leader was away for a while, and ${reportedAt.hasLed! > oldLeader.downAt! ? 'you took over' : 'you got a new one'}.`;
     const otherFollowerCount = followerCount(all, reported.leaderAfterFault) - 1;
     const othersText = otherFollowerCount === 1 ? 'one other' : `${otherFollowerCount} others`;
     if (reported.leaderAfterFault === null) return 'You had no leader during the split.';
@@ -251,11 +262,11 @@ export default {
       : `During the split, you had the same leader as ${othersText}.`;
   },
   properties: () => [
-    always('No two nodes win the same election', (all) => !isWonTwice(all)),
+    always('No two nodes win the same election', (all) => !isAnyTermWonTwice(all)),
     // Nodes report their leaders long after the fault, but while a split still lasts.
     eventually(
       'No split or crash leaves two leaders',
-      (all) => !canElect(all) || !haveReportedAfterFault(all) || leadersAfterFault(all).length <= 1,
+      (all) => !canLargerSideElect(all) || !haveReportedAfterFault(all) || leadersAfterFault(all).length <= 1,
     ),
     // Not in every round: even in Raft, split votes can go on for a while.
     sometimes(
@@ -263,23 +274,25 @@ export default {
       (all) => haveReportedAfterFault(all) && leadersAfterFault(all).length > 0,
     ),
   ],
+  // Statistics of a round: the `mean` of a number, or the `share` of groups for which something is true. A protocol
+  // that students write has to match `theory`, unless `studentCodeLimits` replaces that goal. `{}` sets no goal.
   measures: {
     leaders: {
       label: 'Leaders that somebody followed',
       theory: ({ by, breaks }) => (breaks === 'the class' && by !== 'a majority' ? 2 : 1),
-      limits: () => ({ mayBeLower: true }),
-      covers: canElect,
+      studentCodeLimits: () => ({ mayBeBelowTheory: true }),
+      theoryApplies: canLargerSideElect,
       mean: (all) => (haveReportedAfterFault(all) ? leadersAfterFault(all).length : undefined),
     },
     terms: {
       label: 'Elections that two nodes won',
       theory: () => 0,
-      share: (all) => (termsLed(all).length === 0 ? undefined : isWonTwice(all)),
+      share: (all) => (termsLed(all).length === 0 ? undefined : isAnyTermWonTwice(all)),
     },
     again: {
       label: 'Old leaders that led again',
       theory: ({ by }) => (by === 'the highest id' ? 1 : 0),
-      limits: () => ({}),
+      studentCodeLimits: () => ({}),
       share: (all) => {
         const oldLeader = crashedLeader(all);
         return oldLeader && leadersAfterFault(all).includes(oldLeader.id);

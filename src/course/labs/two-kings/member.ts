@@ -2,12 +2,12 @@ import * as v from 'valibot';
 import type { Cancel } from '../../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
-import { messagesOf, type LabHost, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
+import { defineMessages, type LabHost, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
 /**
  * What the three elections in `elections.ts` share: their messages, the reports that nodes show to the class, and a
- * node’s view of who leads. In each round, the lab causes one fault: it splits the class, or crashes or pauses the
- * leader.
+ * node’s view of who leads. In each round of the lab there is one fault: the class is split, or the leader crashes or
+ * is paused.
  */
 
 /** The body of Raft's two requests. Each entry of a log is only the number of the term in which it was written. */
@@ -15,32 +15,33 @@ const raftRequest = { term: v.number(), log: v.array(v.number()) };
 /** `yes` says that the vote is granted, or that the heartbeat is accepted. */
 const raftReply = { term: v.number(), yes: v.boolean() };
 
-export const messages = messagesOf({
+export const messages = defineMessages({
   /** ‘I lead’: the heartbeat of the naive election and of the bully algorithm. */
-  leads: [{}],
+  leads: { body: {} },
   /** The bully algorithm asks nodes with higher ids whether they are there. */
-  election: [{}, {}],
+  election: { body: {}, answer: {} },
   /** Raft's RequestVote and AppendEntries. */
-  vote: [raftRequest, raftReply],
-  heartbeat: [raftRequest, raftReply],
+  vote: { body: raftRequest, answer: raftReply },
+  heartbeat: { body: raftRequest, answer: raftReply },
 });
 
 export const reports = {
   /** The leader that the node follows now. A leader follows itself. */
   leader: v.nullable(nodeIdSchema),
   leads: v.boolean(),
+  /** The node has been the leader at some time in this round. */
   hasLed: v.literal(true),
-  /** The leader that it followed before the fault, and the one that it followed long after. */
+  /** The leader that the node followed before the fault, and the one that it followed long after. */
   firstLeader: nodeIdSchema,
   leaderAfterFault: v.nullable(nodeIdSchema),
   /** Raft's current term, and the node's vote in it. */
   term: v.number(),
   votedFor: v.nullable(nodeIdSchema),
-  /** The latest term in which it has won an election of Raft. */
+  /** In Raft, the latest term whose election this node has won. */
   wonTerm: v.number(),
-  /** All terms in which it has led since it started. */
+  /** All terms in which the node has led since it started. */
   ledTerms: v.array(v.number()),
-  /** The term of the newest entry in its log, and how many entries it had to give up. */
+  /** The term of the newest entry in its log, and how many of its entries a leader's log has overwritten. */
   lastLogTerm: v.number(),
   lostEntryCount: v.number(),
 };
@@ -96,7 +97,7 @@ export class ElectionMember {
   /**
    * Follows another node, itself or nobody. Calls `onTimeout` after `timeoutMs`, unless `follow` is called again
    * before that.
-   * @param cancelCall cancels the request that the node is waiting on. The next `follow` calls it
+   * @param cancelCall cancels the request that the node is waiting on; the next `follow` calls it
    */
   follow(leader: NodeId | null, timeoutMs: Milliseconds, onTimeout: () => void, cancelCall: Cancel = () => {}): void {
     this.cancelWait();
@@ -117,7 +118,6 @@ export class ElectionMember {
     this.host.report({ term, votedFor });
   }
 
-  /** Records a new leader, and reports it to the projector. */
   private setLeader(leader: NodeId | null): void {
     const { host } = this;
     this.leader = leader;
@@ -133,7 +133,10 @@ export class ElectionMember {
     host.after(BEFORE_FAULT_MS, () => this.reportAroundFault(this.leader ?? leader));
   }
 
-  /** Reports the leader before the fault, which is the lab’s signal to cause it, and the leader long after. */
+  /**
+   * Reports the first leader now. The lab causes its fault once all nodes have done so. Long after that, this reports
+   * the node's leader again.
+   */
   private reportAroundFault(firstLeader: NodeId): void {
     const { host } = this;
     host.persist({ firstLeader });

@@ -2,8 +2,8 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './member.ts';
 
 /**
- * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
- * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ * A puzzle on the naive election, in which a node that hears no leader becomes one. The student tampers with the
+ * messages of one simulated round. `solution` numbers them from 0, in the order in which they’re sent.
  */
 export default {
   goal: 'Crown a second king.',
@@ -14,9 +14,9 @@ export default {
   settings: {},
   nodeCount: 2,
   seed: 3,
-  isSolved: ([all]) => all.every(({ reported }) => reported.hasLed),
-  result: ([all]) =>
-    all.every(({ reported }) => reported.hasLed) ? 'Both nodes have been king.' : 'Only one node was ever king.',
-  shows: (_id, { hasLed }) => (hasLed ? 'crowned' : null),
+  isSolved: ([nodes]) => nodes.every(({ reported }) => reported.hasLed),
+  result: ([nodes]) =>
+    nodes.every(({ reported }) => reported.hasLed) ? 'Both nodes have been king.' : 'Only one node was ever king.',
+  stateLabel: (_id, { hasLed }) => (hasLed ? 'crowned' : null),
   solution: [{ message: 4, do: 'pause', node: 'sender' }],
 } satisfies Puzzle<LabTypes>;

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
- * and one in which the named functions have these unfinished bodies.
- */
+/** Students who write this lab's protocol start from its source, with either a planted bug or unfinished functions. */
 export default {
   // A node votes for everyone who asks, so two nodes can win the same election.
-  bug: {
+  plantedBug: {
     file: 'elections.ts',
-    was: ' && (persisted.votedFor ?? from) === from',
-    is: '',
+    original: ' && (persisted.votedFor ?? from) === from',
+    replacement: '',
   },
-  empty: {
+  stubBodies: {
     'elections.ts': {
       becomeCandidate: `
     // You haven't heard a leader for a while, so you'd like to lead.

@@ -1,36 +1,42 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
+import type { Concept, Story, StoryBuilder, ArrowLabels } from '../../../lesson/lab-kit/lab.ts';
 import { ddiaChapter } from '../../../lesson/lab-kit/sources.ts';
 import type { LabTypes } from './member.ts';
 
-/** The story of a round: the picture, and up to three moments with a sentence each, that explain its result. */
+/**
+ * Explains a finished round of the election lab with a space-time diagram and three `moments`, each a node, a time and
+ * a sentence. The setting `by` is the election algorithm, `breaks` the fault, and `asks` what the class has predicted.
+ * `reports` is the history of what the nodes have shown the class. A returned string says why there's nothing to draw.
+ */
 
 /** The moment that says ‘Now there are two leaders’ comes this long after the second one took over. */
 const BOTH_LEAD_MS = 1_500;
 
-/** A class of up to this size fits into the picture. */
+/** The diagram has a row for each node, if there are no more nodes than this. */
 const MAX_ROWS = 7;
 
 /** Heartbeats that leave within this time of each other belong to one broadcast. */
-const AT_ONCE_MS = 5;
+const BROADCAST_SPAN_MS = 5;
 
 /** Shows the first leader, and the node that took over because it couldn’t hear that leader. */
 export const story: StoryBuilder<LabTypes> = (
-  all,
+  players,
   { messages, reports, nameOf },
   { breaks, by, asks },
 ): Story<LabTypes> | string => {
-  const oldLeader = all.find(({ id, reported }) => reported.firstLeader === id);
+  const oldLeader = players.find(({ id, reported }) => reported.firstLeader === id);
   const heartbeats = messages.filter(({ type }) => type === 'leads' || type === 'heartbeat');
+  // A message's `arrivesAt` is null if it was lost.
   const firstLostHeartbeat = heartbeats.find(({ from, arrivesAt }) => from === oldLeader?.id && arrivesAt === null);
   const faultAt = (breaks === 'the class' ? firstLostHeartbeat?.sentAt : oldLeader?.downAt) ?? Infinity;
   const takeovers = reports.filter(({ id, at, reported }) => reported.leads && id !== oldLeader?.id && at > faultAt);
   const takeover =
-    takeovers.find(({ id }) => all.some(({ reported }) => reported.leaderAfterFault === id)) ?? takeovers[0];
+    takeovers.find(({ id }) => players.some(({ reported }) => reported.leaderAfterFault === id)) ?? takeovers[0];
   if (!oldLeader || !takeover) return 'The others chose no new leader this time. Play it again.';
 
   const [oldName, newName] = [nameOf(oldLeader.id), nameOf(takeover.id)];
   const followerIds = (leader: string) =>
-    all.flatMap(({ id, reported }) => (reported.leaderAfterFault === leader && id !== leader ? id : []));
+    players.flatMap(({ id, reported }) => (reported.leaderAfterFault === leader && id !== leader ? id : []));
+  // The fault 'the class' is a split. The others crash or pause the leader.
   const isLeaderDown = breaks !== 'the class';
   const logTruncation = reports.find(
     ({ id, reported }) => id === oldLeader.id && reported.lostEntryCount !== undefined,
@@ -38,7 +44,7 @@ export const story: StoryBuilder<LabTypes> = (
   if (!isLeaderDown && by === 'a majority' && asks === 'what’s in the log') {
     if (!logTruncation) return 'The last entry had reached everyone before the split this time. Play it again.';
     return {
-      who: [
+      shownNodes: [
         ...new Set([
           oldLeader.id,
           ...followerIds(oldLeader.id).slice(0, 1),
@@ -46,8 +52,8 @@ export const story: StoryBuilder<LabTypes> = (
           ...followerIds(takeover.id).slice(0, 1),
         ]),
       ],
-      messages: heartbeats.filter(({ sentAt }) => Math.abs(sentAt - faultAt) < AT_ONCE_MS),
-      shows: (_id, { lastLogTerm }) => (lastLogTerm === undefined ? null : `newest entry: term ${lastLogTerm}`),
+      messages: heartbeats.filter(({ sentAt }) => Math.abs(sentAt - faultAt) < BROADCAST_SPAN_MS),
+      stateLabel: (_id, { lastLogTerm }) => (lastLogTerm === undefined ? null : `newest entry: term ${lastLogTerm}`),
       moments: [
         [
           oldLeader.id,
@@ -67,13 +73,14 @@ export const story: StoryBuilder<LabTypes> = (
       ],
     };
   }
-  const bystander = all.find(({ id }) => id !== oldLeader.id && id !== takeover.id);
-  const everyone = [oldLeader.id, ...followerIds(oldLeader.id), takeover.id, ...followerIds(takeover.id)];
+  const bystander = players.find(({ id }) => id !== oldLeader.id && id !== takeover.id);
+  const leadersAndFollowers = [oldLeader.id, ...followerIds(oldLeader.id), takeover.id, ...followerIds(takeover.id)];
   const shownIds = isLeaderDown
     ? [oldLeader.id, takeover.id, ...(bystander ? [bystander.id] : [])]
-    : everyone.length <= MAX_ROWS
-      ? everyone
+    : leadersAndFollowers.length <= MAX_ROWS
+      ? leadersAndFollowers
       : [oldLeader.id, ...followerIds(oldLeader.id).slice(0, 1), takeover.id, ...followerIds(takeover.id).slice(0, 2)];
+  // The old leader's first report that it no longer leads, and the new leader's that it follows the old one again.
   const stepDown = reports.find(({ id, at, reported }) => id === oldLeader.id && at > faultAt && !reported.leads);
   const handBack = reports.find(
     ({ id, at, reported }) =>
@@ -96,10 +103,11 @@ export const story: StoryBuilder<LabTypes> = (
           ? [stepDown.at, `${oldName} can’t reach a majority any more, so it steps down.`]
           : [takeover.at + BOTH_LEAD_MS, `${oldName} hasn’t noticed anything. Now there are two leaders.`];
   return {
-    who: [...new Set(shownIds)],
+    shownNodes: [...new Set(shownIds)],
     // Messages to a crashed node say nothing new.
     messages: isLeaderDown ? heartbeats.filter(({ arrivesAt }) => arrivesAt !== null) : heartbeats,
-    shows: (_id, { leader, leads }) => (leader ? `${leads ? 'leads:' : 'follows'} ${nameOf(leader)}` : 'no leader'),
+    stateLabel: (_id, { leader, leads }) =>
+      leader ? `${leads ? 'leads:' : 'follows'} ${nameOf(leader)}` : 'no leader',
     moments: [
       [
         oldLeader.id,
@@ -127,31 +135,31 @@ export const concept = ({ by, breaks, asks }: LabTypes['settings']): Concept => 
   if (breaks === 'a pause')
     return {
       name: 'a process pause',
-      more: 'a term number gives the old leader away',
-      read: 'Kleppmann, How to do distributed locking, 2016',
+      definition: 'a term number gives the old leader away',
+      linkTitle: 'Kleppmann, How to do distributed locking, 2016',
       href: 'https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html',
-      source: ddiaChapter(8),
+      citation: ddiaChapter(8),
     };
   if (by === 'a majority' && asks === 'what’s in the log' && breaks === 'the class')
     return {
       name: 'log replication',
-      more: 'an entry counts once a majority has it',
-      read: raftPaper,
+      definition: 'an entry counts once a majority has it',
+      linkTitle: raftPaper,
       href: 'https://raft.github.io/raft.pdf',
     };
   if (breaks === 'the leader')
-    return { name: 'failover', read: 'Failover', href: 'https://en.wikipedia.org/wiki/Failover' };
+    return { name: 'failover', linkTitle: 'Failover', href: 'https://en.wikipedia.org/wiki/Failover' };
   return by === 'a majority'
-    ? { name: 'a quorum', read: raftPaper, href: 'https://raft.github.io/raft.pdf' }
+    ? { name: 'a quorum', linkTitle: raftPaper, href: 'https://raft.github.io/raft.pdf' }
     : {
         name: 'split brain',
-        more: 'each side of a split has a leader, and each leader thinks that it’s the only one',
-        read: raftPaper,
+        definition: 'each side of a split has a leader, and each leader thinks that it’s the only one',
+        linkTitle: raftPaper,
         href: 'https://raft.github.io/raft.pdf',
       };
 };
 
-export const labels: Labels<LabTypes> = {
+export const labels: ArrowLabels<LabTypes> = {
   leads: 'I lead',
   heartbeat: ({ term }) => `I lead, term ${term}`,
   vote: ({ term }) => `vote for me, term ${term}`,

@@ -1,16 +1,22 @@
-import { oneOf, right, type Choice, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import {
+  settingWithDefault,
+  markedRight,
+  type Choice,
+  type PlayerGroup,
+  type Lab,
+} from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { saga, type LabTypes } from './saga.ts';
 import { concept, story, labels } from './story.ts';
 
 /**
- * The lab ‘Undo the coffee’: its question, script, results and measures. Its nodes run `saga.ts`. Each team of four is
- * a café: the front desk, the barista, the till and the courier, in that order.
+ * The lab ‘Undo the coffee’, whose nodes run the saga in `saga.ts`. Each team of four is a café: the front desk, the
+ * barista, the till and the courier, in that order. Each does one step of an order, and reports that step's `state`.
  */
 
-/** How long the barista is down. */
-const DOWN_MS = 5_000;
+/** If the card is refused, the barista crashes for this long, just when it should undo its step. */
+const BARISTA_DOWN_MS = 5_000;
 
 /** The two buttons for a step. Simulated students always do their step. */
 const stepChoice = (doneLabel: string, refusedLabel: string): Choice<LabTypes, 'done' | 'refused'> => ({
@@ -18,7 +24,7 @@ const stepChoice = (doneLabel: string, refusedLabel: string): Choice<LabTypes, '
   simulatedChoice: () => 'done',
 });
 
-const countInState = (team: Group<LabTypes>, state: string) =>
+const countInState = (team: PlayerGroup<LabTypes>, state: string) =>
   team.filter(({ reported }) => reported.state === state).length;
 const STATE_TEXTS = {
   open: 'You haven’t done your step yet.',
@@ -27,16 +33,16 @@ const STATE_TEXTS = {
   undone: 'You’ve undone your step, because a later one failed.',
 };
 /** Whether some steps are done, but not all. */
-const isHalfDone = (team: Group<LabTypes>) => countInState(team, 'done') % team.length > 0;
+const isHalfDone = (team: PlayerGroup<LabTypes>) => countInState(team, 'done') % team.length > 0;
 
 export default {
   name: 'undo-the-coffee',
   title: 'Undo the coffee',
   protocol: saga,
   settings: {
-    conductor: oneOf('One node knows the whole order', [false, true], false),
-    refused: oneOf('The card is refused', [true, false], true),
-    undoing: oneOf('Undoing a step', ['works', 'comes twice', 'fails at first'], 'works'),
+    conductor: settingWithDefault('One node knows the whole order', [false, true], false),
+    refused: settingWithDefault('The card is refused', [true, false], true),
+    undoing: settingWithDefault('Undoing a step', ['works', 'comes twice', 'fails at first'], 'works'),
   },
   variants: {
     'One node conducts the order': { conductor: true },
@@ -48,13 +54,14 @@ export default {
   question: ({ refused }) => ({
     setup: `In a café, four nodes do one step each: take the order, make the coffee, charge the card, deliver. The card is ${refused ? 'refused' : 'accepted'}.`,
     question: 'What can a customer see halfway through?',
-    answers: ['Nothing until it’s over', 'The whole order', right('Half an order')],
+    answers: ['Nothing until it’s over', 'The whole order', markedRight('Half an order')],
   }),
+  // The size of each team.
   groups: () => [4],
   choices: {
     order: stepChoice('Take the order', 'Refuse the order'),
     make: stepChoice('Make the coffee', 'We’re out of beans'),
-    // The script decides about the card, so simulated students don't.
+    // The `script` below presses this button, so simulated students don't.
     charge: { ...stepChoice('Charge the card', 'The card is refused'), simulatedChoice: () => undefined },
     deliver: stepChoice('Deliver the coffee', 'Nobody opens the door'),
     where: { label: () => 'Where is my order?' },
@@ -63,23 +70,26 @@ export default {
     { label: 'The coffee is made', until: ([, barista]) => barista.reported.state !== undefined },
     {
       label: 'The customer asks where the order is',
-      does: (room, [desk]) => room.choose(desk.id, 'where', true),
+      // `choose` presses a student's button for them. This button's only value is `true`.
+      onStart: (orders, [desk]) => orders.choose(desk.id, 'where', true),
+      // The desk reports how many nodes it took to find the order.
       until: ([desk]) => desk.reported.askedCount !== undefined,
     },
     {
       label: refused
         ? 'The card is refused, and the barista crashes'
         : 'The card is charged, and the coffee is delivered',
-      does: (room, [, barista, till]) => {
-        room.choose(till!.id, 'charge', refused ? 'refused' : 'done');
-        if (refused) room.crash(barista.id, DOWN_MS, { keepDisk: true });
+      onStart: (orders, [, barista, till]) => {
+        orders.choose(till!.id, 'charge', refused ? 'refused' : 'done');
+        if (refused) orders.crash(barista.id, BARISTA_DOWN_MS, { keepDisk: true });
       },
       until: (team) => team[0].reported.state === 'undone' || countInState(team, 'done') === team.length,
     },
   ],
+  // The count that the projector shows during the round, and its caption.
   live: (team) => [totalReported(team, 'undoCount'), 'steps undone'],
-  role: ({ place, reported }) => ({
-    title: ['The front desk', 'The barista', 'The till', 'The courier'][place]!,
+  role: ({ indexInGroup, reported }) => ({
+    title: ['The front desk', 'The barista', 'The till', 'The courier'][indexInGroup]!,
     text: STATE_TEXTS[reported.state ?? 'open'],
   }),
   badge: ({ state }) => (state === 'done' ? 'cup' : null),
@@ -94,10 +104,10 @@ export default {
         : `${completedCount} of ${teams.length} orders ${completedCount === 1 ? 'was' : 'were'} completed, and the others undone`;
     return `For a while, customers could see half an order. Then ${endText[0]!.toLowerCase()}${endText.slice(1)}.`;
   },
-  /** Everyone can see half an order as soon as one step is done and the next one isn’t. */
+  /** Every round shows this answer to `question`, because the steps are done one at a time. */
   outcome: () => 'Half an order',
   story,
-  leavesOut: (teams) => {
+  pictureFootnote: (teams) => {
     const completedCount = teams.filter((team) => countInState(team, 'done') === team.length).length;
     return teams.length > 1
       ? `The picture shows 1 of the ${teams.length} orders. The customers got ${completedCount || 'none'} of them.`
@@ -120,13 +130,15 @@ export default {
   measures: {
     asked: {
       label: 'Nodes it took to answer ‘Where’s my order?’',
+      // Without a conductor, the desk asks the barista and then the till, which has the order. The desk counts too.
       theory: ({ conductor }) => (conductor ? 1 : 3),
       mean: ([desk]) => desk.reported.askedCount,
     },
     undone: {
       label: 'Steps undone per order',
       theory: ({ refused }) => (refused ? 2 : 0),
-      limits: () => ({ mayBeLower: true }),
+      // A protocol that students write may undo fewer steps, but not more.
+      studentCodeLimits: () => ({ mayBeBelowTheory: true }),
       mean: (team) => team.reduce((sum, { reported }) => sum + (reported.undoCount ?? 0), 0),
     },
     half: {

@@ -1,11 +1,12 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
-import { messagesOf, type LabProtocol, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
+import { defineMessages, type LabProtocol, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
-const messages = messagesOf({
-  do: [{}, { state: v.string() }],
-  undo: [{}, { isUndone: v.boolean() }],
-  where: [{}, { isHere: v.boolean() }],
+/** Requests to a node: do your step, undo it, and ‘Is the order with you now?’. */
+const messages = defineMessages({
+  do: { body: {}, answer: { state: v.string() } },
+  undo: { body: {}, answer: { isUndone: v.boolean() } },
+  where: { body: {}, answer: { isHere: v.boolean() } },
 });
 
 /** A node that refused has done nothing, so it has nothing to undo. */
@@ -13,10 +14,7 @@ const state = v.picklist(['done', 'refused', 'undone']);
 type State = v.InferOutput<typeof state>;
 type Decision = 'done' | 'refused';
 
-/**
- * Shown to the class: the state of this node’s step, how many nodes it took to find the order, and how often this node
- * has undone its step.
- */
+/** `askedCount` is how many nodes it took to find the order. An `undoCount` above 1 would be a bug. */
 const reports = { state, askedCount: v.number(), undoCount: v.number() };
 
 export type LabTypes = {
@@ -28,10 +26,11 @@ export type LabTypes = {
     /** What happens to a request to undo a step. */
     undoing: 'works' | 'comes twice' | 'fails at first';
   };
-  /** Each student decides their own step. At the front desk, `where` is the customer asking where the order is. */
+  /** Each student decides their own step. At the first node, the front desk, `where` asks where the order is. */
   choices: { order: Decision; make: Decision; charge: Decision; deliver: Decision; where: true };
   /**
-   * `askedCount` is null while the customer waits for an answer. `hasUndoFailed` says that one attempt to undo failed.
+   * `askedCount` is null while the desk is still looking for the order. `hasUndoFailed` says that the one failure of
+   * the setting 'fails at first' has happened.
    */
   persisted: { state: State; hasUndoFailed: true; askedCount: number | null };
   reported: Reported<typeof reports>;
@@ -49,17 +48,15 @@ const UNDO_RETRY_MS: Milliseconds = 1_000;
  */
 export const saga: LabProtocol<LabTypes> = {
   lane: 'stream',
-  recovers: true,
+  resumesAfterRestart: true,
   messages,
   reports,
   create: (host) => {
     const { persisted, group: team, settings } = host;
+    // This node's index in the team, which is also the index of its step.
     const place = team.indexOf(host.self);
-    /**
-     * Replies that this node owes until it has done its step. There can be several: a node that restarts asks again.
-     */
+    /** Replies that this node owes until its step is done. There can be several: a restarted node asks again. */
     const pendingReplies: ((body: { state: State }) => void)[] = [];
-    /** How often this node has undone its step. Twice would be wrong. */
     let undoCount = 0;
 
     const setState = (state: State) => {
@@ -103,12 +100,16 @@ export const saga: LabProtocol<LabTypes> = {
       else requestUndo(step, () => undoFrom(step - 1));
     };
 
+    /** Takes the saga on from this node's state: after its step is done, refused or undone, and after a restart. */
     const proceed = () => {
       if (!settings.conductor) react();
       else if (place === 0) conduct(1);
     };
 
-    /** Answers 'Where is my order?'. A node in charge knows. Without one, the front desk asks from step to step. */
+    /**
+     * Answers ‘Where is my order?’. A conductor knows. Without one, the front desk asks the node of each step in turn.
+     * The count that it reports includes the desk itself.
+     */
     const locateOrder = (step: number) => {
       if (settings.conductor || step === team.length) return reportLocated(step);
       host.callWithRetry([team[step]!], 'where', {}, (answers) => {
@@ -127,6 +128,7 @@ export const saga: LabProtocol<LabTypes> = {
 
     return {
       start() {
+        // `host.choose` shows this node's student a button for each value, and calls back with the one pressed.
         if (place === 0 && persisted.askedCount === undefined) host.choose('where', [true], onCustomerAsks);
         if (persisted.askedCount === null) locateOrder(1);
         if (persisted.state !== undefined) return proceed();

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
- * and one in which the named functions have these unfinished bodies.
- */
+/** What students start from if they write this lab's protocol themselves. */
 export default {
   // A node that's told twice to undo its step undoes it twice.
-  bug: {
+  plantedBug: {
     file: 'saga.ts',
-    was: "if (persisted.state === 'done') {",
-    is: "if (persisted.state !== 'refused') {",
+    original: "if (persisted.state === 'done') {",
+    replacement: "if (persisted.state !== 'refused') {",
   },
-  empty: {
+  stubBodies: {
     'saga.ts': {
       react: `
       // Nobody is in charge. Your own step has ended: persisted.state is 'done', 'refused' or 'undone'.

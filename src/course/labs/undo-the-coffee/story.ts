@@ -1,10 +1,29 @@
-import type { Concept, Group, Report, Story, StoryBuilder, Labels, Message } from '../../../lesson/lab-kit/lab.ts';
-import { holdings, marked, missing, plain, row, shownAt, wrong } from '../../../lesson/lab-kit/holdings.ts';
+import type {
+  Concept,
+  PlayerGroup,
+  Report,
+  Story,
+  StoryBuilder,
+  ArrowLabels,
+  Message,
+} from '../../../lesson/lab-kit/lab.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  missingEntry,
+  plainEntry,
+  tableRow,
+  shownFromMoment,
+  wrongEntry,
+} from '../../../lesson/lab-kit/table-diagram.ts';
 import type { Diagram } from '../../../room/activity/diagram.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import type { LabTypes } from './saga.ts';
 
-/** The story of a round: the picture, and up to three moments with a sentence each, that explain its result. */
+/**
+ * Explains a finished round of the saga lab with a timeline, a table, and three `moments`: each a node, a time and a
+ * sentence. The projector shows the moments one by one. `reports` is the history of the states of the four steps.
+ */
 
 const ROLES = ['the front desk', 'the barista', 'the till', 'the courier'];
 /** For each step, the label on its node's row in the timeline. Labels that begin with ‘no’ are drawn grey. */
@@ -22,26 +41,26 @@ const TABLE_ROWS = [
   { name: 'Card', done: 'charged', refused: 'refused', undone: 'refunded' },
   { name: 'Delivery', done: 'delivered', refused: 'failed', undone: 'taken back' },
 ];
-const CELL_STYLES = { done: marked, refused: wrong, undone: plain };
+const CELL_STYLES = { done: highlightedEntry, refused: wrongEntry, undone: plainEntry };
 
 /** A table of the four steps: their states at each of the two given times, and in the end. */
 function stepsDiagram(
-  team: Group<LabTypes>,
+  team: PlayerGroup<LabTypes>,
   reports: readonly Report<LabTypes>[],
   times: readonly Milliseconds[],
 ): Diagram {
   const columns = [...times, Infinity].map((time) =>
     team.map(({ id }) => reports.findLast((report) => report.id === id && report.at <= time)?.reported.state),
   );
-  return holdings({
+  return tableDiagram({
     title: '',
     columns: ['At first', 'Then', 'In the end'],
-    rows: TABLE_ROWS.map((step, place) =>
-      row(
+    rows: TABLE_ROWS.map((step, stepIndex) =>
+      tableRow(
         step.name,
         ...columns.map((states, moment) => {
-          const state = states[place];
-          return shownAt(moment, state ? CELL_STYLES[state](step[state]) : missing('–'));
+          const state = states[stepIndex];
+          return shownFromMoment(moment, state ? CELL_STYLES[state](step[state]) : missingEntry('–'));
         }),
       ),
     ),
@@ -53,7 +72,7 @@ function stepsDiagram(
   });
 }
 
-/** Messages are retried, so the picture only needs the first copy that arrived and the first that was lost. */
+/** Of a retried message, the timeline shows the first copy that arrived, and the first that was lost. */
 const isFirstOfItsKind = (message: Message<LabTypes>, messages: readonly Message<LabTypes>[]) =>
   messages.find(
     ({ type, from, to, arrivesAt }) =>
@@ -77,24 +96,24 @@ export const story: StoryBuilder<LabTypes> = (
   const [cardRefused, coffeeUndone] = [firstReportOf(till, 'refused'), firstReportOf(barista, 'undone')];
   const [tillReport, finalReport] = cardCharged ? [cardCharged, delivered] : [cardRefused, coffeeUndone];
 
-  const picture = (customerLooksAt: Milliseconds): Omit<Story<LabTypes>, 'moments'> => ({
-    who: team.map(({ id }, i) => [id, ROLES[i]!]),
+  const timelineAt = (customerLooksAt: Milliseconds): Omit<Story<LabTypes>, 'moments'> => ({
+    shownNodes: team.map(({ id }, i) => [id, ROLES[i]!]),
     messages: messages.filter((message) => /^(un)?do$/.test(message.type) && isFirstOfItsKind(message, messages)),
     // A line through all rows, at the time when a customer would see half an order.
-    cut: { says: 'a customer looks', at: team.map(({ id }) => [id, customerLooksAt]) },
-    shows: (id, { state }) => {
-      const step = TIMELINE_LABELS[team.findIndex((node) => node.id === id)];
-      return Object.entries(step ?? {}).find(([name]) => name === state)?.[1] ?? null;
+    cut: { label: 'a customer looks', at: team.map(({ id }) => [id, customerLooksAt]) },
+    stateLabel: (id, { state }) => {
+      const labelByState = TIMELINE_LABELS[team.findIndex((node) => node.id === id)];
+      return Object.entries(labelByState ?? {}).find(([name]) => name === state)?.[1] ?? null;
     },
   });
   if (!coffeeMade || !tillReport || !finalReport) {
-    // A student has refused a step: the barista or the courier, or the till before the script did.
+    // Unless the round ended early, a student has refused a step other than the card's.
     const refusal = reports.find(({ reported }) => reported.state === 'refused');
     const [orderTaken, orderCancelled] = [firstReportOf(desk, 'done'), firstReportOf(desk, 'undone')];
     if (!refusal || !orderTaken || !orderCancelled) return 'The round ended before the order did. Play it again.';
     const lastDone = coffeeMade ?? orderTaken;
     return {
-      ...picture((lastDone.at + refusal.at) / 2),
+      ...timelineAt((lastDone.at + refusal.at) / 2),
       diagram: stepsDiagram(team, reports, [lastDone.at, refusal.at]),
       moments: [
         [
@@ -118,7 +137,7 @@ export const story: StoryBuilder<LabTypes> = (
     'fails at first': 'Undoing the coffee fails once, then works. The order is cancelled.',
   }[undoing];
   return {
-    ...picture((coffeeMade.at + tillReport.at) / 2),
+    ...timelineAt((coffeeMade.at + tillReport.at) / 2),
     diagram: stepsDiagram(team, reports, [coffeeMade.at, tillReport.at]),
     moments: [
       [
@@ -142,9 +161,9 @@ export const story: StoryBuilder<LabTypes> = (
 
 export const concept = ({ conductor }: LabTypes['settings']): Concept => ({
   name: 'a saga',
-  more: `it’s a chain of steps${conductor ? ', led by one node' : ''}: if one fails, the earlier ones are undone`,
-  read: 'Garcia-Molina and Salem, Sagas, 1987',
+  definition: `it’s a chain of steps${conductor ? ', led by one node' : ''}: if one fails, the earlier ones are undone`,
+  linkTitle: 'Garcia-Molina and Salem, Sagas, 1987',
   href: 'https://www.cs.cornell.edu/andru/cs711/2002fa/reading/sagas.pdf',
 });
 
-export const labels: Labels<LabTypes> = { do: 'your turn', undo: 'undo it' };
+export const labels: ArrowLabels<LabTypes> = { do: 'your turn', undo: 'undo it' };

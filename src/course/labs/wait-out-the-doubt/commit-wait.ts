@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import {
-  anyOf,
-  messagesOf,
+  pickRandom,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -16,7 +16,7 @@ const write = { timestamp: v.number(), waitFactor: v.number() };
  * The chalk is a token: only the node that has it may write. The message `chalk` passes it on, together with the last
  * write. Before that, the first node asks each of the others with `ready` to choose its wait.
  */
-const messages = messagesOf({ ready: [{}, {}], chalk: [write, {}] });
+const messages = defineMessages({ ready: { body: {}, answer: {} }, chalk: { body: write, answer: {} } });
 
 type StampedWrite = Messages<typeof messages>['chalk']['body'];
 
@@ -34,15 +34,13 @@ const reports = {
 export type LabTypes = {
   /** How far any clock can be from the true time. Everyone knows this. */
   settings: { errorMs: Milliseconds };
+  /** The lab gives each node these values, and tells no other node. */
   secret: {
-    /**
-     * How far this clock is ahead, as a share of `errorMs`. It’s negative if the clock is slow. No student knows it.
-     */
+    /** How far this clock is ahead, as a share of `errorMs`, or behind if negative. No student knows it. */
     offsetShare: number;
-    /** This writer isn't offered the longest wait. */
+    /** This node's student can't choose the longest wait, so that the class sees a wait that is too short. */
     isInAHurry?: true;
   };
-  /** How long to wait after writing, as a multiple of `errorMs`. */
   choices: { wait: number };
   persisted: { wait: number; write: StampedWrite };
   reported: Reported<typeof reports>;
@@ -55,15 +53,15 @@ export const WAIT_FACTORS = [0, 1, 2] as const;
 const CHOOSE_WITHIN_MS = 10_000;
 
 /**
- * Commit wait, as in Spanner (2012): a write gets the time of its writer's clock, and others
- * only see it when that time has passed on every clock. Left out: transactions, locks, and
- * clocks that know how wrong they can be.
+ * Commit wait, as in Spanner (2012): a write gets the time of its writer's clock, and others only see it when that time
+ * has passed on every clock. The nodes write in turn, in the order of their group. Left out: transactions, locks, and
+ * clocks that work out their own error.
  */
 export const commitWait: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
   reports,
-  recovers: true,
+  resumesAfterRestart: true,
   create,
 };
 
@@ -97,6 +95,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const passChalk = (ownWrite: StampedWrite, nextPlace: number, onEnd: () => void): void => {
     const next = group[nextPlace];
     if (next === undefined) return onEnd();
+    // The call ends without an answer if that node has left for good.
     host.callWithRetry([next], 'chalk', ownWrite, (answers) =>
       answers.has(next) ? onEnd() : passChalk(ownWrite, nextPlace + 1, onEnd),
     );
@@ -114,7 +113,8 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       onChoice();
     };
     const waits = secret.isInAHurry ? WAIT_FACTORS.slice(0, -1) : WAIT_FACTORS;
-    const otherwise = () => anyOf(waits, () => host.random());
+    // If the student doesn't choose in time, chance does.
+    const otherwise = () => pickRandom(waits, () => host.random());
     host.choose('wait', waits, decide, { withinMs: CHOOSE_WITHIN_MS, otherwise });
   };
 

@@ -1,17 +1,25 @@
 import type { Milliseconds } from '../../../node/vocabulary.ts';
-import { anyOf, oneOf, right, type Group, type Lab, type Measure } from '../../../lesson/lab-kit/lab.ts';
-import { haveReported } from '../../../lesson/lab-kit/live.ts';
+import {
+  pickRandom,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+  type Measure,
+} from '../../../lesson/lab-kit/lab.ts';
+import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { commitWait, WAIT_FACTORS, type LabTypes } from './commit-wait.ts';
 import { concept, story, labels } from './story.ts';
 
 /**
- * The lab ‘Wait it out’: its question, script, results and measures. Its nodes run `commit-wait.ts`. Students write in
- * turn, with clocks that are off by up to `errorMs`. Each chooses how long to wait after writing, as a multiple of that
- * error.
+ * The lab ‘Wait it out’, whose nodes run Spanner's commit wait in `commit-wait.ts`. Students write in turn, with clocks
+ * that are off by up to `errorMs`. Each chooses a `wait` after writing: 0, 1 or 2 times that error. A node's `reported`
+ * values also have the wait before its own write (`previousWait`), and whether its timestamp `isLater` than that of the
+ * write before.
  */
 
-/** How long it takes to pass the turn, which the protocol calls the chalk, to the next writer. */
+/** How long it takes to pass the turn to the next writer. The node whose turn it is reports `hasChalk`. */
 const HAND_OVER_MS = 45;
 
 const secondsText = (ms: Milliseconds) => `${Number((ms / 1_000).toFixed(2))} s`;
@@ -23,33 +31,35 @@ const WAIT_TEXTS: { readonly [wait: number]: string } = {
 };
 
 /** All writers but the first: each has compared its time with that of the write before. */
-const laterWriters = (all: Group<LabTypes>) => all.filter(({ reported }) => reported.isLater !== undefined);
+const laterWriters = (all: PlayerGroup<LabTypes>) => all.filter(({ reported }) => reported.isLater !== undefined);
 
 /**
  * Whether a group of this size gets a staged worst case, because random clocks often happen to agree. Its first writer
- * has a very fast clock and isn't offered the longest wait, and its second has a very slow clock. A smaller group would
- * have no random pairs left to measure.
+ * has a very fast clock and can't choose the longest wait (`isInAHurry`), and its second has a very slow clock. A
+ * smaller group would have no random pairs left to measure.
  */
 const hasWorstCase = (size: number) => size > 4;
 
 /** The writers whose own clock and whose predecessor's clock are both random, as theory assumes. */
-const randomWriters = (all: Group<LabTypes>) =>
+const randomWriters = (all: PlayerGroup<LabTypes>) =>
   laterWriters(all).filter((writer) => !hasWorstCase(writer.group.length) || all.indexOf(writer) > 2);
 
 /** How far the fastest clock is from the slowest. */
-function clockSpreadMs(all: Group<LabTypes>, { errorMs }: LabTypes['settings']): Milliseconds {
+function clockSpreadMs(all: PlayerGroup<LabTypes>, { errorMs }: LabTypes['settings']): Milliseconds {
   const offsets = all.map(({ secret }) => secret.offsetShare);
   return errorMs * (Math.max(...offsets) - Math.min(...offsets));
 }
 
 /**
- * A measure: how often a write gets an earlier time than the previous one, after this wait. Clocks are off by a
- * uniformly random amount, so the difference between two of them has a triangular distribution.
+ * A statistic for the class: the share of writes that get an earlier time than the previous one, after this wait.
+ * Clocks are off by a uniformly random amount, so the difference between two of them has a triangular distribution, and
+ * `theory` is the area of its tail.
  */
 const wrongOrderMeasure = (wait: number, label: string): Measure<LabTypes> => ({
   label,
   theory: ({ errorMs }) => Math.max(0, 2 - wait - HAND_OVER_MS / errorMs) ** 2 / 8,
-  limits: () => ({}),
+  // A protocol that students write needn't match the theory.
+  studentCodeLimits: () => ({}),
   share: (all) =>
     randomWriters(all).flatMap(({ reported }) => (reported.previousWait === wait ? [!reported.isLater] : [])),
 });
@@ -58,24 +68,25 @@ export default {
   name: 'wait-out-the-doubt',
   title: 'Wait it out',
   protocol: commitWait,
-  settings: { errorMs: oneOf('How wrong clocks can be, in ms', [100, 500], 500) },
+  settings: { errorMs: settingWithDefault('How wrong clocks can be, in ms', [100, 500], 500) },
   variants: { 'Better clocks': { errorMs: 100 } },
   question: ({ errorMs }) => ({
     setup: `Your clocks are up to ${secondsText(errorMs)} fast or slow. You write in turn, and each write gets the time of its writer’s clock.`,
     question: 'How long must you wait after writing, so that no later write gets an earlier time?',
-    answers: ['Not at all', secondsText(errorMs), right(secondsText(2 * errorMs)), 'No wait is enough'],
+    answers: ['Not at all', secondsText(errorMs), markedRight(secondsText(2 * errorMs)), 'No wait is enough'],
   }),
+  // Only its own node is told a clock's offset, as a share of `errorMs` from -1 (slow) to 1 (fast).
   secrets: (group, random) =>
-    group.map((_id, place) => {
-      if (place > 1 || !hasWorstCase(group.length)) return { offsetShare: 2 * random() - 1 };
+    group.map((_id, indexInGroup) => {
+      if (indexInGroup > 1 || !hasWorstCase(group.length)) return { offsetShare: 2 * random() - 1 };
       const largeOffset = 1 - random() / 10;
-      return place === 0 ? { offsetShare: largeOffset, isInAHurry: true } : { offsetShare: -largeOffset };
+      return indexInGroup === 0 ? { offsetShare: largeOffset, isInAHurry: true } : { offsetShare: -largeOffset };
     }),
   choices: {
     wait: {
       label: (wait) =>
         wait === 0 ? 'Don’t wait' : `Wait ${wait === 1 ? 'as long' : 'twice as long'} as a clock can be wrong`,
-      simulatedChoice: (from, random) => anyOf(from, random),
+      simulatedChoice: (options, random) => pickRandom(options, random),
     },
   },
   script: () => [
@@ -85,7 +96,8 @@ export default {
     },
     { label: 'You write in turn', until: ([first]) => first.reported.isOver === true },
   ],
-  live: (all) => [haveReported(all, 'wait'), 'have chosen a wait'],
+  // The count that the projector shows during the round, and its caption.
+  live: (all) => [reportedCountText(all, 'wait'), 'have chosen a wait'],
   role: ({ reported: { hasChalk, wait } }, { errorMs }) => ({
     title: hasChalk ? 'The current writer' : 'A writer',
     text:
@@ -108,11 +120,12 @@ export default {
       return `Every write got a later time than the one before. After waits of less than ${safeWaitText}, that was luck.`;
     return `Waiting less than ${safeWaitText} wasn’t enough: a later write got an earlier time.`;
   },
-  /** A wait is enough if it’s as long as two clocks are apart. */
+  /** The answer to `question` that this round has shown. A wait is enough if no two clocks are further apart. */
   outcome: ([all], settings) =>
     secondsText(settings.errorMs * (clockSpreadMs(all, settings) > settings.errorMs ? 2 : 1)),
   story,
-  leavesOut: ([all]) => {
+  // The line below the diagram that `story` draws of two writes.
+  pictureFootnote: ([all]) => {
     const afterShortWait = laterWriters(all).filter(({ reported }) => reported.previousWait !== 2);
     const outOfOrder = afterShortWait.filter(({ reported }) => !reported.isLater);
     return outOfOrder.length > 1
@@ -121,8 +134,8 @@ export default {
   },
   labels,
   concept,
-  personalResult: ({ place, reported }, all) => {
-    const isNextLater = all.find((other) => other.place > place)?.reported.isLater;
+  personalResult: ({ indexInGroup, reported }, all) => {
+    const isNextLater = all.find((other) => other.indexInGroup > indexInGroup)?.reported.isLater;
     return reported.wait === undefined || isNextLater === undefined
       ? null
       : `${WAIT_TEXTS[reported.wait]} The next write got ${isNextLater ? 'a later time than yours, as it should.' : 'an earlier time than yours.'}`;

@@ -2,8 +2,8 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './commit-wait.ts';
 
 /**
- * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
- * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ * A puzzle on commit wait. The chalk is the turn to write. The student tampers with the messages of one simulated
+ * round. `solution` numbers the messages from 0, in the order in which they’re sent.
  */
 export default {
   goal: 'Give every write a later time than the one before.',
@@ -15,8 +15,9 @@ export default {
   settings: {},
   nodeCount: 4,
   seed: 58,
-  isSolved: ([all]) => all.every(({ reported }) => reported.isLater !== false),
-  shows: (_id, { isLater }) => (isLater === undefined ? null : isLater ? 'later time' : 'not later'),
+  // Each writer but the first reports whether its timestamp `isLater` than the one before.
+  isSolved: ([players]) => players.every(({ reported }) => reported.isLater !== false),
+  stateLabel: (_id, { isLater }) => (isLater === undefined ? null : isLater ? 'later time' : 'not later'),
   solution: [
     { message: 13, do: 'delay' },
     { message: 20, do: 'delay' },

@@ -1,13 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
- * and one in which the named functions have these unfinished bodies.
- */
+/** Students who write this lab's protocol start from its source, with either a planted bug or unfinished functions. */
 export default {
   // A writer waits for 2 milliseconds, instead of 2 times as long as a clock can be wrong.
-  bug: { file: 'commit-wait.ts', was: 'ownWrite.waitFactor * settings.errorMs', is: 'ownWrite.waitFactor' },
-  empty: {
+  plantedBug: {
+    file: 'commit-wait.ts',
+    original: 'ownWrite.waitFactor * settings.errorMs',
+    replacement: 'ownWrite.waitFactor',
+  },
+  stubBodies: {
     'commit-wait.ts': {
       writeInTurn: `
     // It's your turn to write. 'previous' is the write before yours, or null if you're the first.

@@ -1,23 +1,35 @@
 import type { Milliseconds } from '../../../node/vocabulary.ts';
-import type { Concept, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
-import { holdings, row, withBar, shownAt, plain, marked, wrong } from '../../../lesson/lab-kit/holdings.ts';
+import type { Concept, Story, StoryBuilder, ArrowLabels } from '../../../lesson/lab-kit/lab.ts';
+import {
+  tableDiagram,
+  tableRow,
+  withBar,
+  shownFromMoment,
+  plainEntry,
+  highlightedEntry,
+  wrongEntry,
+} from '../../../lesson/lab-kit/table-diagram.ts';
 import type { LabTypes } from './commit-wait.ts';
 import { minutesAndSeconds } from '../../../lesson/lab-kit/label.ts';
-import { WITH_VERDICT } from '../../../room/activity/diagram.ts';
+import { VERDICT_MOMENT } from '../../../room/activity/diagram.ts';
 
-/** The story of a round: the picture, and up to three moments with a sentence each, that explain its result. */
+/**
+ * Explains a finished round of the commit-wait lab in three moments, each `[node, time, caption]`. The chalk is the
+ * turn to write: a node writes when it gets the message `chalk`, and passes it on after its wait.
+ */
 
-/** Timestamps that are closer than this aren't rounded to hundredths of a second. */
+/** If two timestamps are closer than this, times are shown in milliseconds, not in hundredths of a second. */
 const CLOSE_CALL_MS: Milliseconds = 20;
 
 /** Shows the two successive writers whose clocks disagreed most, and whether the wait between them was enough. */
 export const story: StoryBuilder<LabTypes> = (
-  all,
+  players,
   { messages, reports, nameOf },
   { errorMs },
 ): Story<LabTypes> | string => {
-  const writers = all.flatMap(({ id, secret, reported }) => {
+  const writers = players.flatMap(({ id, secret, reported }) => {
     const writeReport = reports.find((report) => report.id === id && report.reported.hasChalk);
+    // `offsetShare` is the clock's offset as a share of `errorMs`, the most by which a clock can be wrong.
     return writeReport ? [{ id, at: writeReport.at, fastByMs: secret.offsetShare * errorMs, reported }] : [];
   });
   const pairs = writers.flatMap((next, i) => {
@@ -40,7 +52,7 @@ export const story: StoryBuilder<LabTypes> = (
   const roundingMs = Math.abs(timestampGapMs) < CLOSE_CALL_MS ? 1 : 10;
   const rounded = (ms: Milliseconds) => roundingMs * Math.round(ms / roundingMs);
   const apartMs = rounded(previous.fastByMs) - rounded(next.fastByMs);
-  const gapMs = rounded(next.at - previous.at);
+  const waitedMs = rounded(next.at - previous.at);
   const clockText = ({ fastByMs }: typeof next) =>
     `${secondsText(rounded(fastByMs))} ${fastByMs < 0 ? 'slow' : 'fast'}`;
   const endText =
@@ -48,27 +60,37 @@ export const story: StoryBuilder<LabTypes> = (
       ? `The wait was longer than the clocks were apart, so ${secondName}’s write got a later time.`
       : `The clocks were ${secondsText(apartMs)} apart, which is more than the wait. So ${secondName}’s later write got an earlier time.`;
   const safeWaitMs = 2 * errorMs;
-  const durationCell = (style: typeof plain, ms: Milliseconds) =>
+  // A cell with a bar, whose full length stands for the safe wait.
+  const durationCell = (style: typeof plainEntry, ms: Milliseconds) =>
     withBar(style(secondsText(ms)), Math.abs(ms), safeWaitMs);
-  const diagram = holdings({
+  const diagram = tableDiagram({
     title: '',
     columns: [''],
     rows: [
-      row(`${firstName}’s clock is ahead of ${secondName}’s by`, shownAt(0, durationCell(plain, apartMs))),
-      row(`${firstName}’s wait, until ${secondName} writes`, shownAt(1, durationCell(plain, gapMs))),
-      row(
-        `${secondName}’s write looks ${timestampGapMs > 0 ? 'later' : 'earlier'} by`,
-        shownAt(2, durationCell(timestampGapMs > 0 ? marked : wrong, apartMs - gapMs)),
+      tableRow(
+        `${firstName}’s clock is ahead of ${secondName}’s by`,
+        shownFromMoment(0, durationCell(plainEntry, apartMs)),
       ),
-      row('A wait that is always enough', shownAt(WITH_VERDICT, durationCell(marked, safeWaitMs))),
+      tableRow(
+        `${firstName}’s wait, until ${secondName} writes`,
+        shownFromMoment(1, durationCell(plainEntry, waitedMs)),
+      ),
+      tableRow(
+        `${secondName}’s write looks ${timestampGapMs > 0 ? 'later' : 'earlier'} by`,
+        shownFromMoment(2, durationCell(timestampGapMs > 0 ? highlightedEntry : wrongEntry, apartMs - waitedMs)),
+      ),
+      tableRow(
+        'A wait that is always enough',
+        shownFromMoment(VERDICT_MOMENT, durationCell(highlightedEntry, safeWaitMs)),
+      ),
     ],
     verdict: `One clock may be ${secondsText(errorMs)} fast, and the next ${secondsText(errorMs)} slow. Only a wait of ${secondsText(safeWaitMs)} covers both.`,
   });
   return {
-    who: [previous, next].map((writer) => [writer.id, `clock ${clockText(writer)}`] as const),
+    shownNodes: [previous, next].map((writer) => [writer.id, `clock ${clockText(writer)}`] as const),
     messages: [chalk],
     diagram,
-    shows: (id, { hasChalk }) => (hasChalk && id === previous.id && previous.reported.wait ? 'waiting' : null),
+    stateLabel: (id, { hasChalk }) => (hasChalk && id === previous.id && previous.reported.wait ? 'waiting' : null),
     moments: [
       [
         previous.id,
@@ -78,7 +100,7 @@ export const story: StoryBuilder<LabTypes> = (
       [
         previous.id,
         chalk.sentAt,
-        `${firstName} ${previous.reported.wait ? 'waited, and then passed the turn on' : 'passed the turn on at once'}. ${secondName} wrote ${secondsText(gapMs)} after ${firstName}.`,
+        `${firstName} ${previous.reported.wait ? 'waited, and then passed the turn on' : 'passed the turn on at once'}. ${secondName} wrote ${secondsText(waitedMs)} after ${firstName}.`,
       ],
       [next.id, next.at, endText],
     ],
@@ -89,9 +111,9 @@ const secondsText = (ms: Milliseconds) => `${Number(Math.abs(ms / 1_000).toFixed
 
 export const concept = (): Concept => ({
   name: 'clock uncertainty',
-  more: 'you don’t know the exact time, only how far off your clock can be',
-  read: 'Corbett et al., Spanner: Google’s Globally-Distributed Database, 2012',
+  definition: 'you don’t know the exact time, only how far off your clock can be',
+  linkTitle: 'Corbett et al., Spanner: Google’s Globally-Distributed Database, 2012',
   href: 'https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett',
 });
 
-export const labels: Labels<LabTypes> = { chalk: ({ timestamp }) => `I wrote at ${minutesAndSeconds(timestamp)}` };
+export const labels: ArrowLabels<LabTypes> = { chalk: ({ timestamp }) => `I wrote at ${minutesAndSeconds(timestamp)}` };

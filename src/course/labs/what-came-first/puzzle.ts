@@ -2,8 +2,8 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './stamps.ts';
 
 /**
- * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
- * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ * A puzzle on clock skew. The student tampers with the messages of one simulated round. `solution` numbers them from 0,
+ * in the order in which they’re sent.
  */
 export default {
   goal: 'One clock is fast: make sure that nobody can tell.',
@@ -14,6 +14,7 @@ export default {
   settings: { clocks: 'one ahead' },
   nodeCount: 3,
   seed: 2,
+  // A reversal is an answer whose timestamp is earlier than its question's.
   isSolved: ([all]) => all.every(({ reported }) => reported.wallClockReversals === 0),
   solution: [
     { message: 4, do: 'delay' },

@@ -3,17 +3,16 @@ import { LamportClock } from '../../../node/clocks/lamport-clock.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import {
-  anyOf,
+  pickRandom,
   type LabHost,
   type LabProtocol,
   type Messages,
   type Reported,
-  messagesOf,
+  defineMessages,
   type Player,
 } from '../../../lesson/lab-kit/lab.ts';
-import { compare, merge, type CausalOrder, tick } from './vector.ts';
+import { compare, merge, type QuizOrder, tick } from './vector.ts';
 
-/** When something happened, according to three clocks. */
 const stampSchema = v.object({
   wallClockMs: v.number(),
   lamport: v.number(),
@@ -32,10 +31,16 @@ const event = v.object({
 });
 type ClockedEvent = v.InferOutput<typeof event>;
 
-/** `ask` is a question, which only carries its timestamps. `look` fetches one event of another node, for the quiz. */
-const messages = messagesOf({ ask: [{ stamp: stampSchema }, { stamp: stampSchema }], look: [{}, { event }] });
+/**
+ * `ask` is a question, which only carries its timestamps. `look` fetches a random event of another node, for the quiz
+ * in which a student says which of two events came first.
+ */
+const messages = defineMessages({
+  ask: { body: { stamp: stampSchema }, answer: { stamp: stampSchema } },
+  look: { body: {}, answer: { event } },
+});
 
-export const ORDERS = ['before', 'after', 'nobody can say'] as const satisfies readonly CausalOrder[];
+export const ORDERS = ['before', 'after', 'nobody can say'] as const satisfies readonly QuizOrder[];
 
 const reports = {
   /** For the projector: the node's latest event, with its three timestamps. */
@@ -57,15 +62,13 @@ const reports = {
   /** How often the vector clock was wrong about two events whose order is known. */
   vectorMistakeCount: v.number(),
   /** The quiz: one of the node's own events, one of the `other` node's, and which came first. */
-  action,
+  ownAction: action,
   peer: nodeIdSchema,
   other: nodeIdSchema,
   otherAction: action,
   otherPeer: nodeIdSchema,
   order: v.picklist(ORDERS),
-  /**
-   * The two events' vector clocks, for these two nodes only: [own, other] of the own event, then of the other event.
-   */
+  /** Entries of the quiz's vector clocks: `[self, other]` for the own event, then the same two for the other event. */
   vectorCounts: v.array(v.number()),
   /** Whether the Lamport clock gives the two events different times. */
   doLamportTimesDiffer: v.boolean(),
@@ -74,10 +77,11 @@ const reports = {
 };
 
 export type LabTypes = {
+  /** Whether one wall clock is fast, all are right, or all are a little off. */
   settings: { clocks: 'one ahead' | 'all right' | 'all off' };
-  /** How far this clock is ahead with the setting 'one ahead', and with 'all off'. */
+  /** The lab tells each node how far its clock is ahead with the setting 'one ahead', and with 'all off'. */
   secret: { oneAheadMs: Milliseconds; allOffMs: Milliseconds };
-  choices: { order: CausalOrder };
+  choices: { order: QuizOrder };
   persisted: { vector: Timestamps['vector'] };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -91,7 +95,7 @@ const GUESS_WITHIN_MS = 20_000;
  * Everyone asks everyone a question. Each question and each answer is an event, timed by a wall clock, a Lamport clock
  * and a vector clock. Then each student gets a quiz: which of two events came first?
  */
-export const stamps: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, recovers: true, create };
+export const stamps: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, resumesAfterRestart: true, create };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, others, persisted, secret, settings } = host;
@@ -113,6 +117,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     host.persist({ vector });
     const stamp = { wallClockMs: host.wallClock() + aheadMs, lamport: lamport.tick(), vector };
     const last = events.at(-1);
+    // This only checks the vector clock: a node's own events are in order.
     if (last) orderOf(last.stamp, stamp, 'before');
     events.push({ action, peer, stamp, isUninformed });
 
@@ -129,10 +134,10 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   };
 
   /**
-   * Compares two events by their vector clocks. If `truth`, their order, is known without a clock, it counts a wrong
-   * result.
+   * Compares two events by their vector clocks. `truth` is their order if that's known without a clock. If the clocks
+   * say something else, that's reported as a mistake.
    */
-  const orderOf = (own: Timestamps, other: Timestamps, truth: CausalOrder | null): CausalOrder => {
+  const orderOf = (own: Timestamps, other: Timestamps, truth: QuizOrder | null): QuizOrder => {
     const order = compare(own.vector, other.vector);
     if (truth !== null && order !== truth) host.report({ vectorMistakeCount: ++vectorMistakeCount });
     return order;
@@ -159,14 +164,15 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
 
   /** Asks the student which came first: one of this node's events, or one of another node's. */
   const quiz = (): void => {
-    const other = anyOf(others, random);
-    const ownEvent = anyOf(events, random);
+    const other = pickRandom(others, random);
+    const ownEvent = pickRandom(events, random);
     host.callWithRetry([other], 'look', {}, (replies) => {
       const otherEvent = replies.get(other)?.event;
+      // That node has left, so try another.
       if (otherEvent === undefined) return quiz();
       const truth = ownEvent.isUninformed && otherEvent.isUninformed ? 'nobody can say' : null;
       const order = orderOf(ownEvent.stamp, otherEvent.stamp, truth);
-      host.report({ action: ownEvent.action, peer: ownEvent.peer });
+      host.report({ ownAction: ownEvent.action, peer: ownEvent.peer });
       const countsIn = ({ vector }: Timestamps) => [self, other].map((id) => vector[id] ?? 0);
       host.report({ vectorCounts: [...countsIn(ownEvent.stamp), ...countsIn(otherEvent.stamp)] });
       host.report({ other, otherAction: otherEvent.action, otherPeer: otherEvent.peer });
@@ -188,6 +194,6 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       answer({ stamp: recordEvent('answered', from) });
     },
     /** The reply waits until this node has events of its own. */
-    look: (_from, _body, answer) => void host.after(ASKING_MS, () => answer({ event: anyOf(events, random) })),
+    look: (_from, _body, answer) => void host.after(ASKING_MS, () => answer({ event: pickRandom(events, random) })),
   };
 }

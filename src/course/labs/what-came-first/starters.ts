@@ -6,12 +6,12 @@ import type { Starters } from '../../../lesson/lab-kit/starters.ts';
  */
 export default {
   // It forgets what it knew of other nodes whenever the sender of a message knows less.
-  bug: {
+  plantedBug: {
     file: 'vector.ts',
-    was: 'Math.max(count, own[node] ?? 0)',
-    is: 'count',
+    original: 'Math.max(count, own[node] ?? 0)',
+    replacement: 'count',
   },
-  empty: {
+  stubBodies: {
     'vector.ts': {
       tick: `
   // 1. This node counts its own events. 'self' is its name in the vector.

@@ -1,29 +1,32 @@
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import {
   type Concept,
-  isComplete,
+  hasAllMembers,
   type PlayerView,
   type Story,
   type StoryBuilder,
-  type Labels,
-  bodyOf,
+  type ArrowLabels,
+  bodyIfType,
 } from '../../../lesson/lab-kit/lab.ts';
 import type { LabTypes } from './stamps.ts';
 import { minutesAndSeconds } from '../../../lesson/lab-kit/label.ts';
 import type { Diagram } from '../../../room/activity/diagram.ts';
 
-/** The story of a round: the picture, and up to three moments with a sentence each, that explain its result. */
+/**
+ * Explains a finished round of the lab on timestamps with a timeline, a diagram of clock readings, and three `moments`:
+ * each a node, a time and a sentence. A reversal is an answer whose wall-clock timestamp is earlier than its
+ * question's. Each node has `reported` how many it saw, and who gave the worst (`worstAnswerer`).
+ */
 
 /** Devices whose clocks are set automatically agree at least this well. */
 const USUAL_SKEW_MS: Milliseconds = 100;
 
 /**
- * Shows the answer that seemed to come longest before its question. It's chosen by the timestamps that the nodes
- * compared, as the lab's result is. The traced times of messages won't do: a question may have waited for the disk, or
- * been retried.
+ * Shows the worst reversal. It's chosen by the timestamps that the nodes compared, and not by when messages were sent:
+ * a stamped question may have waited for the disk, or been retried.
  */
 export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clocks }): Story<LabTypes> | string => {
-  if (!isComplete(all)) return 'Play it again with everybody who is here.';
+  if (!hasAllMembers(all)) return 'Play it again with everybody who is here.';
   const [asker] = all
     .filter(({ reported }) => reported.wallClockReversals)
     .sort((a, b) => (b.reported.worstReversalMs ?? 0) - (a.reported.worstReversalMs ?? 0));
@@ -38,9 +41,10 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clock
   if (!answerer || !question || !answer?.arrivesAt)
     return 'Some messages weren’t recorded, so there is no picture of those answers. Play it again.';
 
+  // The error that the lab has added to a node's clock, with each value of the setting `clocks`.
   const addedErrorMs = ({ secret }: PlayerView<LabTypes>): Milliseconds =>
     ({ 'all right': 0, 'one ahead': secret.oneAheadMs, 'all off': secret.allOffMs })[clocks];
-  // The lab only knows the errors that it has added. A device's own clock may be wrong, too.
+  // A device's own clock may be wrong too, and the lab doesn't know by how much.
   const addedSkewMs = addedErrorMs(asker) - addedErrorMs(answerer);
   const isDueToLab = addedSkewMs > 0 && worstReversalMs <= addedSkewMs + USUAL_SKEW_MS;
   const clockText = (node: PlayerView<LabTypes>) => {
@@ -49,10 +53,10 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clock
     return errorText === '0 s' ? 'right' : `${errorText} ${addedErrorMs(node) > 0 ? 'fast' : 'slow'}`;
   };
   const [askerName, answererName] = [nameOf(asker.id), nameOf(answerer.id)];
-  const earlierText = secondsText(worstReversalMs) === '0 s' ? 'a little' : secondsText(worstReversalMs);
+  const reversalText = secondsText(worstReversalMs) === '0 s' ? 'a little' : secondsText(worstReversalMs);
   const [questionStampMs, answerStampMs] = [
-    bodyOf(question, 'ask')?.stamp.wallClockMs,
-    bodyOf(answer, 'ask-answer')?.stamp.wallClockMs,
+    bodyIfType(question, 'ask')?.stamp.wallClockMs,
+    bodyIfType(answer, 'ask-answer')?.stamp.wallClockMs,
   ];
   // The diagram also has an axis of true time. That is the answerer's clock, less the error that the lab has added.
   const trueAnswerAt = (answerStampMs ?? 0) - (isDueToLab ? addedErrorMs(answerer) : 0);
@@ -61,20 +65,21 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clock
       ? undefined
       : {
           kind: 'clocks',
-          belief: 'What the timestamps say',
+          clockAxisLabel: 'What the timestamps say',
           readings: [
             {
               event: `${askerName} asks`,
-              at: trueAnswerAt - (answer.sentAt - question.sentAt),
-              reads: questionStampMs,
+              trueTime: trueAnswerAt - (answer.sentAt - question.sentAt),
+              clockTime: questionStampMs,
               note: `${askerName}’s clock is ${clockText(asker)}`,
               isWrong: true,
+              // The index in `moments` at which this reading appears.
               moment: 0,
             },
             {
               event: `${answererName} answers`,
-              at: trueAnswerAt,
-              reads: answerStampMs,
+              trueTime: trueAnswerAt,
+              clockTime: answerStampMs,
               note: `${answererName}’s clock is ${clockText(answerer)}`,
               isWrong: false,
               moment: 1,
@@ -85,7 +90,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clock
         };
   return {
     diagram,
-    who: [asker, answerer].map((node) => [node.id, `clock ${clockText(node)}`] as const),
+    shownNodes: [asker, answerer].map((node) => [node.id, `clock ${clockText(node)}`] as const),
     messages: [question, answer],
     moments: [
       [
@@ -98,7 +103,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clock
         answer.sentAt,
         `${answererName} answered at once. ${answererName}’s clock was ${clockText(answerer)}.`,
       ],
-      [asker.id, answer.arrivesAt, `So the answer’s timestamp was ${earlierText} earlier than the question’s.`],
+      [asker.id, answer.arrivesAt, `So the answer’s timestamp was ${reversalText} earlier than the question’s.`],
     ],
   };
 };
@@ -107,13 +112,13 @@ const secondsText = (ms: Milliseconds) => `${Number((ms / 1_000).toFixed(1))} s`
 
 export const concept = (): Concept => ({
   name: 'clock skew',
-  more: 'logical clocks avoid it, because they count events instead of seconds',
-  read: 'Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978',
+  definition: 'logical clocks avoid it, because they count events instead of seconds',
+  linkTitle: 'Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978',
   href: 'https://lamport.azurewebsites.net/pubs/time-clocks.pdf',
-  source: 'Fidge, 1988, and Mattern, 1989, for vector clocks',
+  citation: 'Fidge, 1988, and Mattern, 1989, for vector clocks',
 });
 
-export const labels: Labels<LabTypes> = {
+export const labels: ArrowLabels<LabTypes> = {
   ask: ({ stamp }) => `question, at ${minutesAndSeconds(stamp.wallClockMs)}`,
   'ask-answer': ({ stamp }) => `answer, at ${minutesAndSeconds(stamp.wallClockMs)}`,
 };

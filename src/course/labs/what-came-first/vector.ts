@@ -5,7 +5,7 @@
 export type VectorTime = { readonly [node: string]: number };
 
 /** How one event relates to another. ‘nobody can say’ means that they’re concurrent. */
-export type CausalOrder = 'before' | 'after' | 'nobody can say';
+export type QuizOrder = 'before' | 'after' | 'nobody can say';
 
 /** Counts an event of this node. */
 export function tick(vector: VectorTime, self: string): VectorTime {
@@ -19,7 +19,7 @@ export function merge(own: VectorTime, received: VectorTime): VectorTime {
 }
 
 /** Which of two events came first? If neither knew of the other, they're concurrent, and nobody can say. */
-export function compare(a: VectorTime, b: VectorTime): CausalOrder {
+export function compare(a: VectorTime, b: VectorTime): QuizOrder {
   const isKnownTo = (part: VectorTime, whole: VectorTime) =>
     Object.entries(part).every(([node, count]) => count <= (whole[node] ?? 0));
   if (isKnownTo(a, b) === isKnownTo(b, a)) return 'nobody can say';

@@ -1,10 +1,10 @@
 import {
   meanOf,
   sumOf,
-  anyOf,
-  oneOf,
-  right,
-  type Group,
+  pickRandom,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
   type Lab,
   type Measure,
   type PlayerView,
@@ -14,9 +14,10 @@ import { quorum, RELOADS, REPAIR_QUORUM, REPLICAS, type LabTypes } from './quoru
 import { intactAuthors, concept, story, labels } from './story.ts';
 
 /**
- * The lab ‘Where is my post?’: its question, script, results and measures. Its nodes run `quorum.ts`. Each student
- * posts something that only some of its replicas have yet, and then reloads: that is, reads it from a chosen number of
- * them. The setting `has` says how many have it at first.
+ * The lab ‘Where is my post?’, whose nodes run `quorum.ts`. Each student posts something that only some of its replicas
+ * have yet (the setting `has`), and then reloads: that is, reads it from `readQuorum` of them. A node's `reported`
+ * values have `hitCounts`, which says for each reload how many replicas had the post, and `keptAuthors`, whose posts it
+ * stores. `intactAuthors` are those whose replicas are all still in the class.
  */
 
 type Settings = LabTypes['settings'];
@@ -32,21 +33,21 @@ const missCountOf = ({ reported: { hitCounts = [] } }: PlayerView<LabTypes>) =>
 /** How often a reload missed the post, although the one before had found it. */
 const disappearanceCount = ({ reported: { hitCounts = [] } }: PlayerView<LabTypes>) =>
   hitCounts.filter((count, i) => count === 0 && (hitCounts[i - 1] ?? 0) > 0).length;
-/** How many of its replicas have each post. */
-const holderCounts = (all: Group<LabTypes>) =>
+/** For each post, how many of its replicas have it. */
+const holderCounts = (all: PlayerGroup<LabTypes>) =>
   intactAuthors(all).map(({ id }) => all.filter(({ reported }) => reported.keptAuthors?.includes(id)).length);
 
 /** The smallest read quorum that was always enough in this round. */
-function smallestSafeQuorum(all: Group<LabTypes>): number {
+function smallestSafeQuorum(all: PlayerGroup<LabTypes>): number {
   const authors = intactAuthors(all);
-  const largestMissingQuorum = Math.max(
+  const largestQuorumThatMissed = Math.max(
     0,
     ...authors.map((author) => (missCountOf(author) > 0 ? author.reported.readQuorum! : 0)),
   );
   const safeQuorums = authors.flatMap(({ reported }) =>
-    reported.readQuorum! > largestMissingQuorum ? reported.readQuorum! : [],
+    reported.readQuorum! > largestQuorumThatMissed ? reported.readQuorum! : [],
   );
-  return safeQuorums.length > 0 ? Math.min(...safeQuorums) : largestMissingQuorum + 1;
+  return safeQuorums.length > 0 ? Math.min(...safeQuorums) : largestQuorumThatMissed + 1;
 }
 
 /** The probability that none of the replicas that a reload asks has the post. */
@@ -64,21 +65,23 @@ function expectedWithRepair(
   holderCount: number,
   replicaCount: number,
   reloads = RELOADS,
-): { missCount: number; holders: number } {
+): { missCount: number; finalHolders: number } {
   const chanceOfNone = chanceToMiss(REPAIR_QUORUM, holderCount, replicaCount);
   const chanceOfBoth = chanceToMiss(REPAIR_QUORUM, replicaCount - holderCount, replicaCount);
-  if (reloads === 1) return { missCount: chanceOfNone, holders: holderCount };
+  // The last reload repairs nothing.
+  if (reloads === 1) return { missCount: chanceOfNone, finalHolders: holderCount };
   const unchanged = expectedWithRepair(holderCount, replicaCount, reloads - 1);
   const oneMore =
     holderCount < replicaCount ? expectedWithRepair(holderCount + 1, replicaCount, reloads - 1) : unchanged;
-  const mean = (a: number, b: number) => (chanceOfNone + chanceOfBoth) * a + (1 - chanceOfNone - chanceOfBoth) * b;
+  const mean = (ifUnchanged: number, ifOneMore: number) =>
+    (chanceOfNone + chanceOfBoth) * ifUnchanged + (1 - chanceOfNone - chanceOfBoth) * ifOneMore;
   return {
     missCount: chanceOfNone + mean(unchanged.missCount, oneMore.missCount),
-    holders: mean(unchanged.holders, oneMore.holders),
+    finalHolders: mean(unchanged.finalHolders, oneMore.finalHolders),
   };
 }
 
-/** A measure: how many reloads missed the post, for the authors with this read quorum. */
+/** A statistic for the class: how many reloads missed the post, for the authors with this read quorum. */
 const missMeasure = (readQuorum: number): Measure<LabTypes> => ({
   label: `Reloads out of ${RELOADS} that missed the post, asking ${readQuorum}`,
   theory: (settings, size) => {
@@ -86,10 +89,11 @@ const missMeasure = (readQuorum: number): Measure<LabTypes> => ({
     if (readQuorum > replicaCount) return null;
     if (settings.reloads === 'repair') return expectedWithRepair(holderCount, replicaCount).missCount;
     const chance = chanceToMiss(readQuorum, holderCount, replicaCount);
-    // If reloads ask at random, the first one misses the post whenever it can.
+    // With 'ask any', the first reload asks the replicas without the post, so it misses whenever it can.
     return settings.reloads === 'ask any' ? Number(chance > 0) + (RELOADS - 1) * chance : RELOADS * chance;
   },
-  limits: () => ({}),
+  // A protocol that students write needn't match the theory.
+  studentCodeLimits: () => ({}),
   mean: (all) =>
     intactAuthors(all).flatMap((author) => (author.reported.readQuorum === readQuorum ? missCountOf(author) : [])),
 });
@@ -99,8 +103,9 @@ export default {
   title: 'Where is my post?',
   protocol: quorum,
   settings: {
-    has: oneOf('How many have the post at first', [1, 2, 3], 2),
-    reloads: oneOf('Reloads', ['ask any', 'ask the same', 'repair'], 'ask any'),
+    has: settingWithDefault('How many have the post at first', [1, 2, 3], 2),
+    // Each reload asks random replicas, or the same ones, or random ones with read repair.
+    reloads: settingWithDefault('Reloads', ['ask any', 'ask the same', 'repair'], 'ask any'),
   },
   variants: {
     'Three have the post at first': { has: 3 },
@@ -111,7 +116,9 @@ export default {
     const [replicaCount, holderCount] = [replicaCountIn(size), firstHolderCountIn(settings, size)];
     const intro = `You post something. ${replicaCount} others will keep it, but so far it has only reached ${holderCount} of them.`;
     const numberedAnswers = (rightCount: number) =>
-      Array.from({ length: replicaCount }, (_, i) => (i + 1 === rightCount ? right(`${rightCount}`) : `${i + 1}`));
+      Array.from({ length: replicaCount }, (_, i) =>
+        i + 1 === rightCount ? markedRight(`${rightCount}`) : `${i + 1}`,
+      );
     return {
       'ask any': {
         setup: `${intro} Each time you reload, you ask some of the ${replicaCount}, at random.`,
@@ -122,7 +129,7 @@ export default {
       'ask the same': {
         setup: `${intro} You choose some of the ${replicaCount} at random, and ask the same ones each time you reload.`,
         question: 'Can your post be there at one reload, and gone at the next?',
-        answers: ['Yes', right('No')],
+        answers: ['Yes', markedRight('No')],
       },
       repair: {
         setup: `${intro} Each time you reload, you ask ${REPAIR_QUORUM} of the ${replicaCount}. If only one has your post, you pass it on to the other.`,
@@ -131,8 +138,9 @@ export default {
       },
     }[settings.reloads];
   },
-  reservedRoles: 0,
-  choices: { count: { label: (count) => `Ask ${count}`, simulatedChoice: anyOf } },
+  specialRoleCount: 0,
+  choices: { count: { label: (count) => `Ask ${count}`, simulatedChoice: pickRandom } },
+  // The round starts over if somebody leaves.
   needsEverybody: true,
   script: ({ reloads }) => [
     {
@@ -142,11 +150,11 @@ export default {
     {
       label: `You reload ${RELOADS} times`,
       until: (all) => all.every(({ reported }) => reported.hitCounts?.length === RELOADS),
-      howFar: (all) => meanOf(all.map(({ reported }) => (reported.hitCounts?.length ?? 0) / RELOADS)),
+      progress: (all) => meanOf(all.map(({ reported }) => (reported.hitCounts?.length ?? 0) / RELOADS)),
     },
   ],
   live: (all) => [
-    all.flatMap(({ reported }) => reported.hitCounts ?? []).filter((copies) => copies === 0).length,
+    all.flatMap(({ reported }) => reported.hitCounts ?? []).filter((hits) => hits === 0).length,
     'reloads missed the post',
   ],
   role: ({ group, reported: { readQuorum, hitCounts } }, { has }) => {
@@ -161,8 +169,8 @@ export default {
     return { title, text: `Reload ${hitCounts.length}: your post is ${hitCounts.at(-1) === 0 ? 'gone' : 'there'}.` };
   },
   badge: ({ hitCounts }) => (hitCounts?.length ? (hitCounts.at(-1) === 0 ? 'red' : 'green') : null),
-  /** The class needn’t wait for somebody who hasn’t begun. */
-  hasResult: (all, { reloads }) => {
+  /** Whether there's a result if the teacher ends the round now. It needn’t wait for somebody who hasn’t begun. */
+  hasEarlyResult: (all, { reloads }) => {
     const begun = all.filter(({ reported }) => reported.readQuorum !== undefined);
     return reloads !== 'repair' && begun.length > 0 && begun.every((self) => reloadCount(self) === RELOADS);
   },
@@ -182,6 +190,7 @@ export default {
     const neverFoundCount = authors.filter((author) => missCountOf(author) === RELOADS).length;
     return `No post disappeared once it was there.${neverFoundCount > 0 ? ` But ${neverFoundCount} of you never saw theirs.` : ''}`;
   },
+  // The answer to `question` that this round has shown.
   outcome: ([all], settings) => {
     const authors = intactAuthors(all);
     if (authors.length === 0) return '';
@@ -190,7 +199,7 @@ export default {
     return `${Math.round(meanOf(holderCounts(all)))}`;
   },
   story,
-  leavesOut: ([all], _shown, { reloads }) =>
+  pictureFootnote: ([all], _shown, { reloads }) =>
     reloads === 'ask any'
       ? `The picture shows one post. Of all ${sumOf(all.map(reloadCount))} reloads, ${sumOf(all.map(missCountOf))} missed theirs.`
       : null,
@@ -203,7 +212,7 @@ export default {
   chart: {
     kind: 'bars',
     label: `Reloads out of ${RELOADS} that missed the post`,
-    of: { ask1: 'ask 1', ask2: 'ask 2', ask3: 'ask 3', ask4: 'ask 4', ask5: 'ask 5' },
+    barNames: { ask1: 'ask 1', ask2: 'ask 2', ask3: 'ask 3', ask4: 'ask 4', ask5: 'ask 5' },
   },
   properties: ({ has, reloads }) => [
     always(`A reload that asks more than ${REPLICAS - has} finds the post`, (all) =>
@@ -227,14 +236,14 @@ export default {
     disappeared: {
       label: 'Times that a post was there, and gone at the next reload',
       theory: ({ reloads }) => (reloads === 'ask the same' ? 0 : null),
-      limits: () => ({}),
+      studentCodeLimits: () => ({}),
       mean: (all) => intactAuthors(all).map(disappearanceCount),
     },
     holders: {
       label: 'Nodes that have the post in the end',
       theory: (settings, size) => {
         const [holderCount, replicaCount] = [firstHolderCountIn(settings, size), replicaCountIn(size)];
-        return settings.reloads === 'repair' ? expectedWithRepair(holderCount, replicaCount).holders : holderCount;
+        return settings.reloads === 'repair' ? expectedWithRepair(holderCount, replicaCount).finalHolders : holderCount;
       },
       mean: holderCounts,
     },

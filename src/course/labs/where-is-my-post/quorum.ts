@@ -2,8 +2,8 @@ import * as v from 'valibot';
 import { shuffled } from '../../../node/runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import {
-  anyOf,
-  messagesOf,
+  pickRandom,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -11,7 +11,11 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-const messages = messagesOf({ write: [{}, {}], read: [{}, { hasPost: v.boolean() }] });
+/** The messages need no content: each node has one post, so the sender says which post is meant. */
+const messages = defineMessages({
+  write: { body: {}, answer: {} },
+  read: { body: {}, answer: { hasPost: v.boolean() } },
+});
 
 const reports = {
   /** The authors whose posts this node keeps. */
@@ -26,17 +30,16 @@ export type LabTypes = {
   settings: {
     /** How many replicas have a post when its author first reloads. */
     has: number;
-    /**
-     * Whether each reload asks random replicas, or the same ones, or random ones and repairs those without the post.
-     */
+    /** A reload asks random replicas, or the same ones, or random ones and repairs those without the post. */
     reloads: 'ask any' | 'ask the same' | 'repair';
   };
+  /** Each student chooses their read quorum. */
   choices: { count: number };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
-/** A reload is a read: an author looks for their own post. Each author does that so many times. */
+/** A reload is a read: an author looks for their own post. Each author reloads this many times. */
 export const RELOADS = 10;
 const RELOAD_EVERY_MS: Milliseconds = 1_000;
 const CHOOSE_WITHIN_MS: Milliseconds = 15_000;
@@ -71,7 +74,8 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const post = (readQuorum: number): void => {
     host.report({ readQuorum });
     const askedIds = randomReplicas(readQuorum);
-    // With 'ask any', the worst case comes first: the post is slowest to reach the replicas that the first reload asks.
+    // With 'ask any', the first reload is the worst case: the post goes to the replicas that it won't ask, and only
+    // then to those that it will.
     const unaskedIds = shuffled(replicas, random).filter((id) => !askedIds.includes(id));
     const holders =
       settings.reloads === 'ask any'
@@ -81,8 +85,8 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   };
 
   /**
-   * The read quorums that this student is offered. The first two nodes get no choice, so that a class tries both sides
-   * of the limit: one asks as many replicas as lack the post, and the other asks one more.
+   * The read quorums that this student can choose from. With 'ask any', the first two nodes get only one each, so that
+   * a class sees a miss and a hit: one asks as many replicas as lack the post, and the other asks one more.
    */
   const countsToChoose = (): readonly number[] => {
     const place = host.group.indexOf(host.self);
@@ -109,7 +113,8 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       host.report({ keptAuthors: [] });
       if (settings.reloads === 'repair') return post(REPAIR_QUORUM);
       const counts = countsToChoose();
-      const otherwise = () => anyOf(counts, random);
+      // If the student doesn't choose in time, chance does.
+      const otherwise = () => pickRandom(counts, random);
       host.choose('count', counts, post, { withinMs: CHOOSE_WITHIN_MS, otherwise });
     },
     write(author, _body, answer) {

@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
- * and one in which the named functions have these unfinished bodies.
- */
+/** Starting points for students who write the quorum reads themselves: a bug to find, or a function to finish. */
 export default {
-  // A reload may ask the same node twice.
-  bug: {
+  // A read may ask the same replica twice, so its quorum is smaller than it seems.
+  plantedBug: {
     file: 'quorum.ts',
-    was: 'shuffled(replicas, random).slice(0, count)',
-    is: 'Array.from({ length: count }, () => anyOf(replicas, random))',
+    original: 'shuffled(replicas, random).slice(0, count)',
+    replacement: 'Array.from({ length: count }, () => pickRandom(replicas, random))',
   },
-  empty: {
+  stubBodies: {
     'quorum.ts': {
       reload: `
     // You reload the page, and ask these nodes for your post.

@@ -1,25 +1,38 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type {
   Concept,
-  Group,
+  PlayerGroup,
   Message,
-  Past,
+  GroupHistory,
   PlayerView,
   Story,
   StoryBuilder,
-  Labels,
+  ArrowLabels,
 } from '../../../lesson/lab-kit/lab.ts';
 import { replicasOf, type LabTypes, RELOADS } from './quorum.ts';
-import { holdings, marked, missing, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
+import {
+  tableDiagram,
+  highlightedEntry,
+  missingEntry,
+  plainEntry,
+  tableRow,
+  wrongEntry,
+  shownFromMoment,
+} from '../../../lesson/lab-kit/table-diagram.ts';
 import type { Diagram } from '../../../room/activity/diagram.ts';
 
-/** The story of a round: the picture, and up to three moments with a sentence each, that explain its result. */
+/**
+ * Explains a finished round of the quorum lab with a timeline of one post, and up to three `moments`: each a node, a
+ * time and a sentence. The setting `has` is how many replicas get a post at first, and `reloads` is how its author then
+ * reads it. Nodes report `keptAuthors`, whose posts they store, and `hitCounts`, which says for each of their reloads
+ * how many replicas had the post.
+ */
 
-const MAX_ROWS = 5;
+const MAX_SHOWN_NODES = 5;
 
 /** The authors whose replicas are all still in the class. */
-export const intactAuthors = (all: Group<LabTypes>) =>
-  all.filter(({ id, group }) => replicasOf(group, id).every((other) => all.some((node) => node.id === other)));
+export const intactAuthors = (players: PlayerGroup<LabTypes>) =>
+  players.filter(({ id, group }) => replicasOf(group, id).every((other) => players.some((node) => node.id === other)));
 
 /** One read of a post by its author. */
 interface Reload {
@@ -37,15 +50,13 @@ interface Author {
   /** How many others keep the post, and how many of them didn't have it at first. */
   readonly replicaCount: number;
   readonly lackingCount: number;
-  readonly nameOf: Past<LabTypes>['nameOf'];
+  readonly nameOf: GroupHistory<LabTypes>['nameOf'];
 }
 
-/** One or two reloads that show the point, and a sentence about each. Empty if this author has none. */
+/** One or two reloads that show what the setting `reloads` teaches, each with a sentence. Empty if none does. */
 type CaptionedReloads = readonly (readonly [reload: Reload, says: string])[];
 
-/**
- * Finds a reload that missed the post, followed by one that found it. Failing that, one that asked enough to be sure.
- */
+/** Finds a reload that missed the post and a next one that found it, or else one that asked enough to be sure. */
 function staleReadExamples({ name, reloads, replicaCount, lackingCount, nameOf }: Author): CaptionedReloads {
   const missIndex = reloads.findIndex(({ holders }, i) => holders.length === 0 && reloads[i + 1]?.holders.length);
   const [miss, hit] = [reloads[missIndex], reloads[missIndex + 1]];
@@ -86,6 +97,7 @@ function monotonicExamples({ name, reloads, nameOf }: Author): CaptionedReloads 
 
 /** Finds the first and the last reload that passed the post on. */
 function repairExamples({ name, reloads, replicaCount, lackingCount, nameOf }: Author): CaptionedReloads {
+  // The last reload repairs nothing.
   const repairs = reloads.slice(0, -1).filter((reload) => reload.holders.length > 0 && reload.nonHolders.length > 0);
   const [first, last] = [repairs[0], repairs.at(-1)];
   if (!first || !last) return [];
@@ -102,19 +114,19 @@ function repairExamples({ name, reloads, replicaCount, lackingCount, nameOf }: A
 
 const EXAMPLE_FINDERS = { 'ask any': staleReadExamples, 'ask the same': monotonicExamples, repair: repairExamples };
 
-export const story: StoryBuilder<LabTypes> = (all, past, { has, reloads: strategy }): Story<LabTypes> | string => {
-  const { messages, nameOf } = past;
+export const story: StoryBuilder<LabTypes> = (all, history, { has, reloads: strategy }): Story<LabTypes> | string => {
+  const { messages, nameOf } = history;
   const candidates = intactAuthors(all).flatMap((author) => {
     const { id, group } = author;
     const replicaCount = replicasOf(group, id).length;
     const lackingCount = Math.max(0, replicaCount - has);
     const writes = messages.filter(({ type, from }) => type === 'write' && from === id);
-    const reloads = reloadsOf(author, past);
+    const reloads = reloadsOf(author, history);
     const examples = EXAMPLE_FINDERS[strategy]({ name: nameOf(id), reloads, replicaCount, lackingCount, nameOf });
-    const [post, firstExample] = [writes[0], examples[0]?.[0]];
-    if (!post || !firstExample) return [];
-    // The lowest rank wins. An early reload is better, a miss is better the more replicas it asked, and a hit the
-    // fewer.
+    const [firstWrite, firstExample] = [writes[0], examples[0]?.[0]];
+    if (!firstWrite || !firstExample) return [];
+    // The author with the lowest rank is shown. That favours early reloads, misses that asked many replicas, and hits
+    // that asked few.
     const rank =
       firstExample.holders.length === 0
         ? reloads.indexOf(firstExample) - RELOADS * firstExample.nonHolders.length
@@ -125,7 +137,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { has, reloads: strateg
         rank,
         examples,
         writes,
-        postedAt: post.sentAt,
+        postedAt: firstWrite.sentAt,
         postText: `${nameOf(id)}’s post first reached ${replicaCount - lackingCount} of ${replicaCount} others.`,
       },
     ];
@@ -137,11 +149,11 @@ export const story: StoryBuilder<LabTypes> = (all, past, { has, reloads: strateg
   const shownReloads = examples.map(([reload]) => reload);
   const askedIds = shownReloads.flatMap(({ holders, nonHolders }) => [...nonHolders, ...holders.slice(0, 1)]);
   return {
-    who: [id, ...new Set(askedIds)].slice(0, MAX_ROWS),
+    shownNodes: [id, ...new Set(askedIds)].slice(0, MAX_SHOWN_NODES),
     messages: [...writes, ...shownReloads.flatMap((reload) => reload.messages)],
     diagram:
       strategy === 'ask any' ? replicasDiagram(replicasOf(all[0].group, id), writes, shownReloads, nameOf) : undefined,
-    shows: (rowId, { hitCounts, keptAuthors }) => {
+    stateLabel: (rowId, { hitCounts, keptAuthors }) => {
       if (rowId !== id) return keptAuthors?.includes(id) ? 'has the post' : 'no post';
       return hitCounts?.length ? (hitCounts.at(-1) === 0 ? 'no post' : 'sees the post') : null;
     },
@@ -150,7 +162,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { has, reloads: strateg
 };
 
 /** One author's reloads, rebuilt from the round's messages and reports. Messages about other posts are left out. */
-function reloadsOf({ id, reported }: PlayerView<LabTypes>, { messages, reports }: Past<LabTypes>) {
+function reloadsOf({ id, reported }: PlayerView<LabTypes>, { messages, reports }: GroupHistory<LabTypes>) {
   const endOfReload = (number: number) =>
     reports.find((report) => report.id === id && report.reported.hitCounts?.length === number)?.at ?? -Infinity;
   return (reported.hitCounts ?? []).map((_count, i): Reload => {
@@ -171,29 +183,32 @@ function reloadsOf({ id, reported }: PlayerView<LabTypes>, { messages, reports }
   });
 }
 
-/** Which of its replicas have a post, and whom each reload asked. */
+/**
+ * A table of which replicas have a post, and whom each reload asked. `shownFromMoment` hides a cell until the projector
+ * reaches the moment with that index.
+ */
 function replicasDiagram(
   replicas: readonly NodeId[],
   writes: readonly Message<LabTypes>[],
   reloads: readonly Reload[],
-  nameOf: Past<LabTypes>['nameOf'],
+  nameOf: GroupHistory<LabTypes>['nameOf'],
 ): Diagram {
   const hasPost = (id: NodeId) => writes.some(({ to }) => to === id);
   const lackingCount = replicas.filter((id) => !hasPost(id)).length;
   const answerCell = (id: NodeId, { holders, nonHolders }: Reload, moment: number) => {
-    if (holders.includes(id)) return shownAt(moment, marked('has it'));
-    return nonHolders.includes(id) ? shownAt(moment, wrong('doesn’t have it')) : null;
+    if (holders.includes(id)) return shownFromMoment(moment, highlightedEntry('has it'));
+    return nonHolders.includes(id) ? shownFromMoment(moment, wrongEntry('doesn’t have it')) : null;
   };
-  return holdings({
+  return tableDiagram({
     title: '',
     columns: [
       'Has the post?',
       ...reloads.map((_reload, nth) => (nth === 0 ? 'One reload asks' : 'The next reload asks')),
     ],
     rows: replicas.map((id) =>
-      row(
+      tableRow(
         nameOf(id),
-        shownAt(0, hasPost(id) ? plain('yes') : missing('not yet')),
+        shownFromMoment(0, hasPost(id) ? plainEntry('yes') : missingEntry('not yet')),
         ...reloads.map((reload, nth) => answerCell(id, reload, nth + 1)),
       ),
     ),
@@ -209,7 +224,7 @@ function replicasDiagram(
 }
 
 const dynamoSection = (section: string) => ({
-  read: `DeCandia et al., Dynamo, section ${section}, 2007`,
+  linkTitle: `DeCandia et al., Dynamo, section ${section}, 2007`,
   href: 'https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf',
 });
 
@@ -217,18 +232,18 @@ export const concept = ({ reloads }: LabTypes['settings']): Concept =>
   ({
     'ask any': {
       name: 'a stale read',
-      more: 'you get an old answer, because the copies that you asked aren’t up to date yet',
+      definition: 'you get an old answer, because the copies that you asked aren’t up to date yet',
       ...dynamoSection('4.5'),
     },
     'ask the same': {
       name: 'monotonic reads',
-      read: 'Consistency models, by Jepsen',
+      linkTitle: 'Consistency models, by Jepsen',
       href: 'https://jepsen.io/consistency/models/monotonic-reads',
     },
     repair: { name: 'read repair', ...dynamoSection('5') },
   })[reloads];
 
-export const labels: Labels<LabTypes> = {
+export const labels: ArrowLabels<LabTypes> = {
   write: 'my post',
   read: 'have it?',
   'read-answer': ({ hasPost }) => (hasPost ? 'yes' : 'no'),

@@ -1,20 +1,19 @@
 import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
-import { messagesOf, type LabProtocol, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
+import { defineMessages, type LabProtocol, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
-const messages = messagesOf({
-  /** ‘I’m here’, and how many followers have declared the leader dead, as far as the sender knows. */
-  beat: [{ deadVoteCount: v.number() }],
-  vote: [{ isDead: v.boolean() }, {}],
+const messages = defineMessages({
+  /** A heartbeat. It says how many followers have declared the leader dead, as far as the sender knows. */
+  beat: { body: { deadVoteCount: v.number() } },
+  vote: { body: { isDead: v.boolean() }, answer: {} },
 });
 
-/** A follower's claim about the leader, and whether it really gets no heartbeats from it. */
+/** A follower's vote on the leader (`isDead`), and whether it really gets no heartbeats from it (`isSilent`). */
 type LeaderBelief = { readonly isDead: boolean; readonly isSilent: boolean };
 
+/** The values that a node shows to the class. */
 const reports = {
-  /**
-   * Reported by a follower: the seconds since the leader's last heartbeat, and the two fields of its `LeaderBelief`.
-   */
+  /** Reported by a follower: the seconds since the leader's last heartbeat, and its `LeaderBelief`. */
   silentSeconds: v.number(),
   isDead: v.boolean(),
   isSilent: v.boolean(),
@@ -24,7 +23,7 @@ const reports = {
 };
 
 export type LabTypes = {
-  /** `deaf` is the share of followers that can't hear the leader. `cut` says whether it can't hear them either. */
+  /** `deaf` is the share of followers that can't hear the leader. If `cut` is 'both ways', nor can it hear them. */
   settings: { deaf: 'half' | 'two thirds'; cut: 'one way' | 'both ways' };
   choices: { belief: LeaderBelief };
   /** Each follower's vote: true if the leader is dead, and false if it's alive. */
@@ -44,13 +43,13 @@ const VOTE_WITHIN_MS: Milliseconds = 20_000;
 
 /**
  * A failure detector with a vote. The first node leads, and it and its followers send each other heartbeats. Followers
- * vote once on whether the leader is dead. If a majority says so, their heartbeats tell it, and it steps down.
+ * vote once on whether the leader is dead. If a majority says so, their heartbeats tell the leader, which steps down.
  */
 export const beliefs: LabProtocol<LabTypes> = {
   lane: 'datagram',
   messages,
   reports,
-  recovers: true,
+  resumesAfterRestart: true,
   create: (host) => {
     const { self, persisted } = host;
     const [leader, ...followers] = host.group as [NodeId, ...NodeId[]];
@@ -71,7 +70,8 @@ export const beliefs: LabProtocol<LabTypes> = {
     };
 
     /**
-     * The leader counts its silent followers. A follower’s student votes, and may contradict what the node has heard.
+     * The leader counts its silent followers. A follower lets its student vote, who may contradict what the node has
+     * heard. If the student doesn't vote in time, the node votes by what it has heard.
      */
     const judge = (): void => {
       if (self === leader) return host.report({ believedDeadCount: followers.filter(isSilent).length });

@@ -1,11 +1,19 @@
-import { isComplete, oneOf, right, type Group, type Lab, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
-import { haveReported } from '../../../lesson/lab-kit/live.ts';
+import {
+  hasAllMembers,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+  type PlayerView,
+} from '../../../lesson/lab-kit/lab.ts';
+import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { beliefs, type LabTypes } from './beliefs.ts';
 import { concept, story, labels } from './story.ts';
 
 /**
- * The lab ‘Who’s there?’: its question, script, results and measures. Its nodes run `beliefs.ts`. The first node of the
- * group leads. Some followers are ‘deaf’: they can’t hear it, so they may vote a living leader dead.
+ * The lab ‘Who’s there?’, whose nodes run `beliefs.ts`. The first node of the group leads. Some followers are ‘deaf’:
+ * they can’t hear it, so they may vote a living leader dead. A follower's `reported` values have its vote on the leader
+ * (`isDead`), and whether the leader's heartbeats have really stopped arriving (`isSilent`).
  */
 
 type Settings = LabTypes['settings'];
@@ -16,29 +24,27 @@ const LATENCY_MS = 200;
 /** Heartbeats come every second, so a shorter silence isn't worth showing. */
 const MIN_SHOWN_SILENCE_SECONDS = 2;
 
-const followersOf = ([, ...followers]: Group<LabTypes>) => followers;
+const followersOf = ([, ...followers]: PlayerGroup<LabTypes>) => followers;
 
-/** How many followers can't hear the leader. */
 const deafCountIn = ({ deaf }: Settings, size: number) =>
   deaf === 'half' ? Math.floor((size - 1) / 2) : Math.ceil((2 * (size - 1)) / 3);
 
-const isDeaf = ({ place, group }: PlayerView<LabTypes>, settings: Settings) =>
-  place >= group.length - deafCountIn(settings, group.length);
+const isDeaf = ({ indexInGroup, group }: PlayerView<LabTypes>, settings: Settings) =>
+  indexInGroup >= group.length - deafCountIn(settings, group.length);
 
 /** Whether a follower has voted, or the leader has reported how many followers it believes dead. */
 const hasJudged = ({ reported }: PlayerView<LabTypes>) => (reported.isDead ?? reported.believedDeadCount) !== undefined;
 
-/** How many followers have declared the leader dead. */
-const deadVoteCount = (all: Group<LabTypes>) => followersOf(all).filter(({ reported }) => reported.isDead).length;
-const isOutvoted = (all: Group<LabTypes>) => 2 * deadVoteCount(all) > all[0].group.length - 1;
+const deadVoteCount = (all: PlayerGroup<LabTypes>) => followersOf(all).filter(({ reported }) => reported.isDead).length;
+const isOutvoted = (all: PlayerGroup<LabTypes>) => 2 * deadVoteCount(all) > all[0].group.length - 1;
 
 export default {
   name: 'who-is-there',
   title: 'Who’s there?',
   protocol: beliefs,
   settings: {
-    deaf: oneOf('Nodes that can’t hear the leader', ['half', 'two thirds'], 'two thirds'),
-    cut: oneOf('Messages get lost', ['one way', 'both ways'], 'one way'),
+    deaf: settingWithDefault('Nodes that can’t hear the leader', ['half', 'two thirds'], 'two thirds'),
+    cut: settingWithDefault('Messages get lost', ['one way', 'both ways'], 'one way'),
   },
   variants: {
     'Only half can’t hear the leader': { deaf: 'half' },
@@ -52,20 +58,21 @@ export default {
       return {
         setup: `${intro} ${deafText} can’t hear the leader, and declare it dead.`,
         question: 'Must the leader step down?',
-        answers: ['Yes', right('No')],
+        answers: ['Yes', markedRight('No')],
       };
     if (settings.cut === 'one way')
       return {
         setup: `${intro} ${deafText} can’t hear the leader; all else arrives. If a majority declares it dead, it must step down.`,
         question: 'What does the leader think?',
-        answers: ['I’m cut off', `Those ${deafCount} are dead`, right('All is well')],
+        answers: ['I’m cut off', `Those ${deafCount} are dead`, markedRight('All is well')],
       };
     return {
       setup: `${intro} The leader and ${deafText} can’t hear each other. So the majority declares the leader dead, and it must step down.`,
       question: 'Who can tell the leader?',
-      answers: [`Those ${deafCount}`, right('Those who can still hear it'), 'Nobody'],
+      answers: [`Those ${deafCount}`, markedRight('Those who can still hear it'), 'Nobody'],
     };
   },
+  // The answer to `question` that this round has shown.
   outcome: ([all], { deaf, cut }) => {
     const { leads, believedDeadCount } = all[0].reported;
     if (deaf === 'half') return leads === false ? 'Yes' : 'No';
@@ -73,7 +80,8 @@ export default {
     return leads === false ? 'Those who can still hear it' : 'Nobody';
   },
   story,
-  leavesOut: ([all]) => `The numbers count all ${all.length - 1} of you besides the leader.`,
+  // The line below the table that `story` draws of the round.
+  pictureFootnote: ([all]) => `The numbers count all ${all.length - 1} of you besides the leader.`,
   labels,
   concept,
   links: (all, settings) =>
@@ -88,9 +96,11 @@ export default {
   choices: {
     belief: {
       label: ({ isDead }) => `The leader is ${isDead ? 'dead' : 'alive'}`,
-      simulatedChoice: (from) => from.find(({ isDead, isSilent }) => isDead === isSilent),
+      // A simulated student votes by what its node has heard.
+      simulatedChoice: (options) => options.find(({ isDead, isSilent }) => isDead === isSilent),
     },
   },
+  // The round starts over if somebody leaves.
   needsEverybody: true,
   script: (settings) => [
     {
@@ -103,16 +113,18 @@ export default {
     },
     {
       label: 'The majority decides',
+      // The step ends once the leader has stepped down, has no majority against it, or can't hear of the vote.
       until: (all) =>
         all[0].reported.leads === false ||
         !isOutvoted(all) ||
         (settings.cut === 'both ways' && followersOf(all).every((follower) => isDeaf(follower, settings))),
     },
   ],
-  live: (all) => [haveReported(all.slice(1), 'isDead'), 'declare the leader dead'],
-  role: ({ place, group, reported }, _settings, nameOf) => {
+  // The count that the projector shows during the round, and its caption.
+  live: (all) => [reportedCountText(all.slice(1), 'isDead'), 'declare the leader dead'],
+  role: ({ indexInGroup, group, reported }, _settings, nameOf) => {
     const { leads, believedDeadCount, silentSeconds = 0, isDead } = reported;
-    if (place === 0) {
+    if (indexInGroup === 0) {
       const hearingText = believedDeadCount
         ? `You can’t hear ${believedDeadCount} others, and believe that they’re dead.`
         : 'You hear everyone. All is well.';
@@ -133,7 +145,8 @@ export default {
     if (isDead === undefined) return silentSeconds < MIN_SHOWN_SILENCE_SECONDS ? null : `${silentSeconds} s`;
     return isDead ? 'red' : 'green';
   },
-  hasResult: (all) => deadVoteCount(all) > 0 && (all[0].reported.leads === false || !isOutvoted(all)),
+  // Whether there's a result if the teacher ends the round now.
+  hasEarlyResult: (all) => deadVoteCount(all) > 0 && (all[0].reported.leads === false || !isOutvoted(all)),
   result: ([all]) => {
     const { leads, believedDeadCount } = all[0].reported;
     const beliefText = believedDeadCount ? `thought that ${believedDeadCount} of you were dead` : 'noticed nothing';
@@ -142,8 +155,8 @@ export default {
       leads === false && !isOutvoted(all) ? 'A majority' : `${deadVoteCount(all)} of ${all.length - 1}`;
     return `${votersText} declared the leader dead. It was alive, ${beliefText}, and ${leads === false ? 'had to step down' : 'stayed the leader'}.`;
   },
-  personalResult: ({ place, reported: { leads, isSilent, isDead } }) => {
-    if (place === 0)
+  personalResult: ({ indexInGroup, reported: { leads, isSilent, isDead } }) => {
+    if (indexInGroup === 0)
       return `You were alive, ${leads === false ? 'but the majority declared you dead. You had to step down' : 'and stayed the leader'}.`;
     if (isDead === undefined) return null;
     return `You ${isSilent ? 'couldn’t hear the leader' : 'heard the leader'}, and said that it was ${isDead ? 'dead' : 'alive'}. It was alive.`;
@@ -153,19 +166,19 @@ export default {
       label: 'Nodes that couldn’t hear the leader',
       theory: deafCountIn,
       mean: (all) =>
-        isComplete(all) ? followersOf(all).filter(({ reported }) => reported.isSilent).length : undefined,
+        hasAllMembers(all) ? followersOf(all).filter(({ reported }) => reported.isSilent).length : undefined,
     },
     believes: {
       label: 'Nodes that the leader believed dead',
       theory: (settings, size) => (settings.cut === 'one way' ? 0 : deafCountIn(settings, size)),
       // If somebody has left, it's right to declare them dead.
-      covers: isComplete,
+      theoryApplies: hasAllMembers,
       mean: ([{ reported }]) => reported.believedDeadCount,
     },
     down: {
       label: 'Living leaders that had to step down',
       theory: ({ deaf }) => (deaf === 'half' ? 0 : 1),
-      covers: isComplete,
+      theoryApplies: hasAllMembers,
       share: ([{ reported }]) => reported.leads === false,
     },
   },

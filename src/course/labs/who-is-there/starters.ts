@@ -1,13 +1,10 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
- * and one in which the named functions have these unfinished bodies.
- */
+/** Starting points for students who write this failure detector: one with a bug, and one with unfinished functions. */
 export default {
   // All votes count against the leader, even those of nodes that said it was alive.
-  bug: { file: 'beliefs.ts', was: '.filter((isDead) => isDead).length', is: '.length' },
-  empty: {
+  plantedBug: { file: 'beliefs.ts', original: '.filter((isDead) => isDead).length', replacement: '.length' },
+  stubBodies: {
     'beliefs.ts': {
       beat: `
       // You say 'I'm here'. The leader says it to all followers, and they say it to the leader.

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import {
-  messagesOf,
+  defineMessages,
   type LabHost,
   type LabProtocol,
   type Messages,
@@ -10,21 +10,28 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-/** The only three texts in the chat. It begins with the first. ‘Me!’ seems to answer the question above it. */
+/**
+ * The only three texts in the chat. Every chat begins with `CLEANING`, so a ‘Me!’ that arrives before `CAKE` seems to
+ * answer that.
+ */
 export const CLEANING = 'Who cleans up?';
 export const CAKE = 'Who wants the last piece of cake?';
 export const ME = 'Me!';
 
 const chatMessage = {
-  /** Its author, by their place in the group. */
+  /** Its author, by their index in the group. */
   author: v.number(),
   text: v.picklist([CLEANING, CAKE, ME]),
   /** The ids of all messages that its author had read before: its causal dependencies. */
   dependencies: v.array(v.string()),
 };
-/** `message` goes to every node. With 'one list', `pass` first takes it to the first node, which is the sequencer. */
-const messages = messagesOf({ message: [chatMessage], pass: [chatMessage] });
+/**
+ * `message` goes to every node. With the setting 'one list' (total order), `pass` first takes it to the first node,
+ * which is the sequencer.
+ */
+const messages = defineMessages({ message: { body: chatMessage }, pass: { body: chatMessage } });
 
+/** The values that a node shows to the class. A node runs on a student's phone, and to call is to say ‘Me!’. */
 const reports = {
   /** The beginning of the chat, as this phone shows it. */
   chat: v.array(v.object({ author: chatMessage.author, text: chatMessage.text })),
@@ -36,13 +43,14 @@ const reports = {
   firstCaller: nodeIdSchema,
   /** On this phone, the first ‘Me!’ stands under the question about cleaning up. */
   isMisled: v.literal(true),
-  /** The person that this student sends to clean up. */
+  /** If this phone is misled: the caller whom its student picks to clean up. */
   cleaner: nodeIdSchema,
 };
 
 export type LabTypes = {
   /** Messages are delivered as they arrive, in causal order, or in one total order. */
   settings: { order: 'as it comes' | 'causes first' | 'one list' };
+  /** The students' buttons: ask about the cake, say ‘Me!’, and pick somebody to clean up. */
   choices: { ask: typeof CAKE; cake: typeof ME; cleaner: NodeId };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -59,9 +67,7 @@ const MAX_SHOWN_MESSAGES = 4;
 /** After this, a node chooses for a student who has put the phone away. */
 const TAP_WITHIN_MS: Milliseconds = 20_000;
 
-/**
- * If ‘Me!’ stands under the wrong question, more calls are collected for this long. Then the student picks a cleaner.
- */
+/** If ‘Me!’ stands under the wrong question, more calls are collected for this long before a cleaner is picked. */
 const COLLECT_CALLS_MS: Milliseconds = 1_500;
 
 /**
@@ -73,7 +79,9 @@ export const chat: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, others, settings } = host;
   const firstNode = group[0]!;
+  /** The chat: the delivered messages, in order. */
   const list: ChatMessage[] = [{ author: 0, text: CLEANING, dependencies: [] }];
+  /** Removes the ‘Me!’ button, if the student has one. */
   let withdrawButton = () => {};
 
   const say = (text: ChatMessage['text']) => {
@@ -87,13 +95,14 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     for (const id of others) host.send(id, 'message', message);
   };
 
-  /** Called for each message once it's in the list. It updates the phone, and offers its student the next button. */
+  /** Updates the phone once a message is in the list, and shows its student the next button with `host.choose`. */
   const onDelivered = ({ text }: ChatMessage) => {
     host.report({ chat: list.slice(0, MAX_SHOWN_MESSAGES).map(({ author, text }) => ({ author, text })) });
     if (text === CAKE) host.report({ hasQuestion: true });
     const callers = () => list.flatMap((message) => (message.text === ME ? group[message.author]! : []));
     if (text === CAKE && self !== firstNode && callers().length === 0)
       withdrawButton = host.choose('cake', [ME], callMe, { withinMs: TAP_WITHIN_MS, otherwise: () => ME });
+    // The rest is for the first ‘Me!’ only.
     if (text !== ME || callers().length > 1) return;
     withdrawButton();
     host.report({ firstCaller: callers()[0]! });
@@ -120,7 +129,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       host.choose('ask', [CAKE], say, { withinMs: TAP_WITHIN_MS, otherwise: () => CAKE });
     },
     message: (_from, message) => receive(message),
-    // The first phone sorts all messages: each comes after everything before it.
+    // The sequencer makes each message depend on its whole list, so that all nodes deliver in that order.
     pass: (_from, message) => broadcast({ ...message, dependencies: list.map(idOf) }),
   };
 }

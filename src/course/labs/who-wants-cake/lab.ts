@@ -1,30 +1,39 @@
-import { isComplete, anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
-import { haveReported } from '../../../lesson/lab-kit/live.ts';
+import {
+  hasAllMembers,
+  pickRandom,
+  settingWithDefault,
+  markedRight,
+  type PlayerGroup,
+  type Lab,
+  type PlayerView,
+} from '../../../lesson/lab-kit/lab.ts';
+import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { CAKE, chat, CLEANING, ME, type LabTypes } from './chat.ts';
 import { concept, story, labels } from './story.ts';
 
 /**
- * The lab ‘Who wants cake?’: its question, script, results and measures. Its nodes run `chat.ts`. The first node asks
- * about cake, and the others call ‘Me!’. A phone is misled if a call arrives before that question, and so seems to
- * answer ‘Who cleans up?’.
+ * The lab ‘Who wants cake?’, whose nodes run `chat.ts`. The first node asks about cake, and the others call ‘Me!’. Each
+ * phone gives the cake to its `firstCaller`. A phone is misled if a call arrives before the question, and so seems to
+ * answer ‘Who cleans up?’. Its student then picks a `cleaner` from the callers.
  */
 
-/** The usual latency. Everyone taps within two seconds, so nobody hears of the others in time. */
+/** The usual latency. It's longer than students take to tap, so several call before they see each other's calls. */
 const SLOW_MS = 2_500;
-/** How long the question takes to the back rows. Replies to it arrive sooner. */
+/** The latency from the first node to the back rows. The calls that answer its question get there sooner. */
 const VERY_SLOW_MS = 12_000;
 
-/** How many nodes sit in the back rows, which the question about the cake reaches very late. */
+/** The ‘back rows’ are the last nodes in the group, which get the question about the cake very late. */
 const backRowCount = (size: number) => Math.floor((size - 1) / 2);
-const isInBackRow = ({ place, group }: PlayerView<LabTypes>) => place >= group.length - backRowCount(group.length);
+const isInBackRow = ({ indexInGroup, group }: PlayerView<LabTypes>) =>
+  indexInGroup >= group.length - backRowCount(group.length);
 
 /** Whether no node has left, crashed or been paused. */
-const isUndisturbed = (all: Group<LabTypes>) => isComplete(all) && all.every(({ downAt }) => downAt === null);
+const isUndisturbed = (all: PlayerGroup<LabTypes>) => hasAllMembers(all) && all.every(({ downAt }) => downAt === null);
 
 /** How many different people get the cake on somebody’s phone. */
-const ownerCount = (all: Group<LabTypes>) => new Set(all.map(({ reported }) => reported.firstCaller)).size;
-const misledCount = (all: Group<LabTypes>) => all.filter(({ reported }) => reported.isMisled).length;
+const ownerCount = (all: PlayerGroup<LabTypes>) => new Set(all.map(({ reported }) => reported.firstCaller)).size;
+const misledCount = (all: PlayerGroup<LabTypes>) => all.filter(({ reported }) => reported.isMisled).length;
 
 const IT_DEPENDS = 'It depends on whose phone you look at';
 const ALL_CALLERS = 'All who called';
@@ -40,7 +49,8 @@ export default {
   title: 'Who wants cake?',
   protocol: chat,
   settings: {
-    order: oneOf('Messages are shown', ['as it comes', 'causes first', 'one list'], 'as it comes'),
+    // As they arrive, in causal order, or in one total order.
+    order: settingWithDefault('Messages are shown', ['as it comes', 'causes first', 'one list'], 'as it comes'),
   },
   variants: {
     'No answer before its question': { order: 'causes first' },
@@ -51,11 +61,11 @@ export default {
     ...(order === 'as it comes'
       ? {
           question: 'What have you agreed to?',
-          answers: ['The cake', 'Cleaning up', right(IT_DEPENDS)],
+          answers: ['The cake', 'Cleaning up', markedRight(IT_DEPENDS)],
         }
       : {
           question: 'How many of you think that the cake is theirs?',
-          answers: order === 'one list' ? [right('1'), '2', ALL_CALLERS] : ['1', '2', right(ALL_CALLERS)],
+          answers: order === 'one list' ? [markedRight('1'), '2', ALL_CALLERS] : ['1', '2', markedRight(ALL_CALLERS)],
         }),
   }),
   links: (all) =>
@@ -63,15 +73,19 @@ export default {
       all.flatMap((to) =>
         from === to
           ? []
-          : { from: from.id, to: to.id, latencyMs: from.place === 0 && isInBackRow(to) ? VERY_SLOW_MS : SLOW_MS },
+          : {
+              from: from.id,
+              to: to.id,
+              latencyMs: from.indexInGroup === 0 && isInBackRow(to) ? VERY_SLOW_MS : SLOW_MS,
+            },
       ),
     ),
   choices: {
-    ask: { label: () => `Ask: ‘${CAKE}’`, simulatedChoice: anyOf },
-    cake: { label: () => ME, simulatedChoice: anyOf },
-    cleaner: { label: (id, nameOf) => `${nameOf(id)} cleans up`, simulatedChoice: anyOf },
+    ask: { label: () => `Ask: ‘${CAKE}’`, simulatedChoice: pickRandom },
+    cake: { label: () => ME, simulatedChoice: pickRandom },
+    cleaner: { label: (id, nameOf) => `${nameOf(id)} cleans up`, simulatedChoice: pickRandom },
   },
-  // In a small class, a single ‘Me!’ may be all that there is to see.
+  // The round starts over if somebody leaves: in a small class, their ‘Me!’ may be the only one.
   needsEverybody: true,
 
   script: () => [
@@ -87,11 +101,11 @@ export default {
         ),
     },
   ],
-  live: (all) => [haveReported(all, 'hasCalled'), 'have said ‘Me!’'],
-  role: ({ place, group, reported }, _settings, nameOf) => {
+  live: (all) => [reportedCountText(all, 'hasCalled'), 'have said ‘Me!’'],
+  role: ({ indexInGroup, group, reported }, _settings, nameOf) => {
     const texts = (reported.chat ?? []).slice(1).map(({ author, text }) => `${nameOf(group[author]!)}: ‘${text}’`);
     return {
-      title: place === 0 ? 'The host' : 'A guest',
+      title: indexInGroup === 0 ? 'The host' : 'A guest',
       text: [`Your chat: ‘${CLEANING}’`, ...texts].join('\n'),
     };
   },
@@ -106,26 +120,28 @@ export default {
       ? 'All phones show the same list, so everyone knows whose cake it is.'
       : 'By chance, the same person was first on all phones.';
   },
+  // The answer to `question` that this round has shown.
   outcome: ([all], { order }) => {
     if (order === 'as it comes') return misledCount(all) > 0 ? IT_DEPENDS : 'The cake';
     if (ownerCount(all) === 1) return '1';
     return ownerCount(all) === all.filter(({ reported }) => reported.hasCalled).length ? ALL_CALLERS : '2';
   },
   story,
-  leavesOut: ([all]) =>
+  pictureFootnote: ([all]) =>
     misledCount(all) > 0
       ? `The picture shows 1 ‘${ME}’ of ${all.filter(({ reported }) => reported.hasCalled).length}, and 1 misled phone of ${misledCount(all)}.`
       : null,
   labels,
   concept,
-  personalResult: ({ id, place, reported }, all) => {
+  personalResult: ({ id, indexInGroup, reported }, all) => {
     if (reported.isMisled) return 'On your phone, they had offered to clean up, and you sent somebody to do it.';
-    if (place === 0) return 'You asked about the cake.';
+    if (indexInGroup === 0) return 'You asked about the cake.';
     if (reported.firstCaller !== id) return 'On your phone, somebody else was first.';
     return ownerCount(all) === 1
       ? 'You were first, and the cake is yours.'
       : 'You were first on your phone, so the cake is yours. Others think the same.';
   },
+  // A property isn't required where the chosen `order` breaks it on purpose.
   properties: ({ order }) => [
     always('No answer is shown before its question', (all) => !isUndisturbed(all) || misledCount(all) === 0, {
       isRequired: order !== 'as it comes',
@@ -138,19 +154,20 @@ export default {
           }),
         ]),
   ],
+  // With empty `studentCodeLimits`, a protocol that students write needn't match the `theory`.
   measures: {
     wrong: {
       label: 'Phones with ‘Me!’ under the wrong question',
       theory: ({ order }, size) => (order === 'as it comes' ? backRowCount(size) : 0),
-      limits: () => ({}),
-      covers: isUndisturbed,
+      studentCodeLimits: () => ({}),
+      theoryApplies: isUndisturbed,
       mean: misledCount,
     },
     owners: {
       label: 'People who think that the cake is theirs',
       theory: ({ order }, size) => (order === 'one list' ? 1 : size - 1 - backRowCount(size)),
-      limits: () => ({}),
-      covers: isUndisturbed,
+      studentCodeLimits: () => ({}),
+      theoryApplies: isUndisturbed,
       mean: ownerCount,
     },
   },

@@ -2,8 +2,8 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './chat.ts';
 
 /**
- * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
- * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ * A puzzle on causal order ('causes first'), which doesn't decide between concurrent messages. The student tampers with
+ * the messages of one simulated round. `solution` numbers them from 0, in the order in which they’re sent.
  */
 export default {
   goal: 'Make everybody agree whose cake it is.',
@@ -15,6 +15,6 @@ export default {
   settings: { order: 'causes first' },
   nodeCount: 4,
   seed: 12,
-  isSolved: ([all]) => new Set(all.map(({ reported }) => reported.firstCaller)).size === 1,
+  isSolved: ([players]) => new Set(players.map(({ reported }) => reported.firstCaller)).size === 1,
   solution: [{ message: 0, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

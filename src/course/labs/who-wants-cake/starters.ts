@@ -1,17 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
- * and one in which the named functions have these unfinished bodies.
- */
+/** Starting points for students who write this protocol: one with a planted bug, and one with unfinished functions. */
 export default {
-  // A phone shows its own ‘Me!’ before the list has it, so everyone sees themselves first.
-  bug: {
+  // With total order, a node shows its own ‘Me!’ before the sequencer has ordered it, so everyone seems to be first.
+  plantedBug: {
     file: 'chat.ts',
-    was: "self !== firstNode) host.send(firstNode, 'pass', message);",
-    is: "self !== firstNode) {\n      receive(message);\n      host.send(firstNode, 'pass', message);\n    }",
+    original: "self !== firstNode) host.send(firstNode, 'pass', message);",
+    replacement: "self !== firstNode) {\n      receive(message);\n      host.send(firstNode, 'pass', message);\n    }",
   },
-  empty: {
+  stubBodies: {
     'chat.ts': {
       delivery: `
   return (message) => {

@@ -6,26 +6,28 @@ import {
   type LabProtocol,
   type Messages,
   type Reported,
-  messagesOf,
+  defineMessages,
   type Player,
 } from '../../../lesson/lab-kit/lab.ts';
 
 /** The reply says when the request arrived and when the reply left, by the server's clock. */
-const messages = messagesOf({ time: [{}, { received: v.number(), answered: v.number() }] });
+const messages = defineMessages({ time: { body: {}, answer: { received: v.number(), answered: v.number() } } });
 
+/** The values that a client shows to the class. */
 const reports = {
   /** How far the server's clock seems to be ahead: first with quick replies, and then with slow ones. */
   quickOffsetMs: v.number(),
   slowOffsetMs: v.number(),
-  /** Half of the round trip. The result can be off by this much, and nobody can promise less. */
+  /** Half of the round trip with slow replies. `slowOffsetMs` can be off by this much, and no method can do better. */
   errorBoundMs: v.number(),
-  /** Whether its student adjusts the clock by the result. */
+  /** Whether its student would adjust the clock by `slowOffsetMs`. No clock is really changed. */
   adjustsClock: v.boolean(),
   /** How long a reply took by the wall clock, which was set back meanwhile, and by the monotonic clock. */
   wallClockElapsedMs: v.number(),
   monotonicElapsedMs: v.number(),
   /**
-   * How much faster the server's clock runs, in parts per million, how far off that can be, and after how many seconds.
+   * How much faster the server's clock runs, in parts per million, how far off that estimate can be, and for how long
+   * the clocks have been compared.
    */
   ppm: v.number(),
   errorPpm: v.number(),
@@ -48,7 +50,7 @@ export const REPLY_DELAY_MS: Milliseconds = 400;
 /** How far somebody sets the clock back in the middle of a measurement. */
 export const SET_BACK_MS: Milliseconds = 1_000;
 
-/** How often to ask. The quickest reply counts, because it can be off by the least. */
+/** How many requests make one measurement. The quickest reply counts, because it can be off by the least. */
 const SAMPLE_COUNT = 8;
 
 const DECIDE_WITHIN_MS = 10_000;
@@ -69,7 +71,7 @@ export const clocks: LabProtocol<LabTypes> = {
   lane: 'datagram',
   messages,
   reports,
-  recovers: true,
+  resumesAfterRestart: true,
   create: (host) => (host.self === host.group[0] ? timeServer(host) : timeClient(host)),
 };
 
@@ -89,6 +91,7 @@ function timeClient(host: LabHost<LabTypes>): Player<LabTypes> {
     const asked = host.wallClock();
     host.callWithRetry([server], 'time', {}, (answers) => {
       const answer = answers.get(server);
+      // NTP's four timestamps give the server's `offset`, and the round trip's `delay`.
       const sample = answer && measureOffset({ asked, ...answer, heard: host.wallClock() }, ASSUMED_DRIFT_PPM);
       // There's no result if a clock was set in the meantime.
       if (sample) onEnd(sample);
@@ -123,6 +126,7 @@ function timeClient(host: LabHost<LabTypes>): Player<LabTypes> {
   };
 
   const meter = new DriftMeter();
+  /** Takes a sample every second, from which `meter` estimates the drift. `seconds` have passed so far. */
   const measureDrift = (seconds: number): void =>
     ask((sample) => {
       meter.add(sample);

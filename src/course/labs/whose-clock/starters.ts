@@ -1,13 +1,14 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
-/**
- * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
- * and one in which the named functions have these unfinished bodies.
- */
+/** What students start from if they write this lab's protocol themselves. */
 export default {
-  // An asker takes half of the round trip off its result, though that's already in it.
-  bug: { file: 'clocks.ts', was: 'slowOffsetMs: offset,', is: 'slowOffsetMs: offset - delay / 2,' },
-  empty: {
+  // A client subtracts half of the round trip from its offset, although the offset already allows for that.
+  plantedBug: {
+    file: 'clocks.ts',
+    original: 'slowOffsetMs: offset,',
+    replacement: 'slowOffsetMs: offset - delay / 2,',
+  },
+  stubBodies: {
     'clocks.ts': {
       ask: `
     const asked = host.wallClock();

@@ -17,19 +17,20 @@ import { MAX_COUNTED_PROTOCOLS } from '../metrics.ts';
  */
 export const TRACE_FORMAT = 'netsplit-trace';
 
-/** Raise it with every change of the format, or of what annotations and activities hold. No other version is read. */
+/** Raise the version whenever the format changes, or what events and activities hold. No other version is read. */
 export const TRACE_FILE_VERSION = 7;
 
 /** A vector clock of 256 entries takes 7 kB. The rest is room for what protocols record in annotations. */
 export const MAX_LINE_CHARACTERS = 1024 * 1024;
 
-/** As many events as 60 full `Recorder`s hold. */
+/** As many events as 60 nodes can buffer. */
 export const MAX_FILE_EVENTS = 600_000;
 
 const MAX_NAME_LENGTH = 200;
 
 const nodeId = v.pipe(v.string(), v.regex(NODE_ID_PATTERN, 'must be a node id'));
 
+/** The first line of a file. */
 export const headSchema = v.strictObject({
   format: v.literal(TRACE_FORMAT),
   version: v.literal(TRACE_FILE_VERSION),
@@ -50,8 +51,10 @@ export const summarySchema = v.strictObject({
   summary: v.strictObject({
     node: nodeId,
     at: v.number('must be a number'),
+    /** The sampling level: about one in 2^level messages was reported. `leftOut` counts the others. */
     level: v.pipe(count, v.maxValue(MAX_SAMPLING_LEVEL)),
     events: count,
+    /** How many events the node had to discard before it could report them. */
     lost: count,
     leftOut: v.pipe(
       v.array(
@@ -89,7 +92,7 @@ export interface NodeSummary {
   readonly summary: BatchSummary;
 }
 
-/** @throws {RangeError} if no reader would accept it: too many events, or too long a line */
+/** @throws {RangeError} if no reader would accept the file: too many events, or too long a line */
 export function* writeTraceFile(head: TraceFileHead, entries: Iterable<TraceEvent | NodeSummary>): Generator<string> {
   yield headLine(head);
   let events = 0;
@@ -103,7 +106,7 @@ export function* writeTraceFile(head: TraceFileHead, entries: Iterable<TraceEven
   yield endLine(events, summaries);
 }
 
-// Single lines, for writing a file bit by bit. The caller then has to count events and summaries for `endLine`.
+// The next functions write a file line by line. Their caller has to count events and summaries for `endLine`.
 
 export function headLine(head: TraceFileHead): string {
   return toLine({ format: TRACE_FORMAT, version: TRACE_FILE_VERSION, ...head });
@@ -159,8 +162,8 @@ function hasSpecialNumber(value: unknown): boolean {
   return Object.values(value).some(hasSpecialNumber);
 }
 
-/** Throws a `SyntaxError` if it isn't JSON. */
-export function readLine(line: string): unknown {
+/** Throws a `SyntaxError` if the line isn't JSON. */
+export function parseLine(line: string): unknown {
   return HAS_SPECIAL_NUMBER.test(line) ? JSON.parse(line, reviveNumber) : JSON.parse(line);
 }
 

@@ -8,7 +8,7 @@ import {
   activityAtSchema,
   MAX_FILE_EVENTS,
   MAX_LINE_CHARACTERS,
-  readLine,
+  parseLine,
   TRACE_FILE_VERSION,
   summarySchema,
   TRACE_FORMAT,
@@ -18,8 +18,8 @@ import {
 } from './trace-file.ts';
 
 /**
- * Reads and validates a recorded trace, whose format is described in `trace-file.ts`. A file may come from anybody, so
- * every line is checked.
+ * Reads and validates a recorded trace, the log of a class's events. It has one JSON value per line: a header, the
+ * entries, and a last line that counts them (`trace-file.ts`). A file may come from anybody, so every line is checked.
  */
 
 /** Why a file was rejected. `problem` is a sentence that names the line and says what is wrong with it. */
@@ -65,7 +65,7 @@ export class TraceFileReader {
     return this.readLines(lines, this.partialLine);
   }
 
-  /** Call it after the last piece. */
+  /** Call this after the last piece. */
   end(): TraceFile {
     const last = this.readLines(this.partialLine === '' ? [] : [this.partialLine], '');
     if (!last.ok) return last;
@@ -93,7 +93,7 @@ export class TraceFileReader {
       }
       if (partialLine.length > MAX_LINE_CHARACTERS) {
         this.lineCount += 1;
-        throw new InvalidLine(TOO_LONG);
+        throw new InvalidLine(TOO_LONG_TEXT);
       }
       return { ok: true, events, summaries, activities };
     } catch (error) {
@@ -108,13 +108,13 @@ export class TraceFileReader {
   }
 
   private readEntry(line: string): TraceEvent | NodeSummary | ActivityAt | null {
-    if (line.length > MAX_LINE_CHARACTERS) throw new InvalidLine(TOO_LONG);
+    if (line.length > MAX_LINE_CHARACTERS) throw new InvalidLine(TOO_LONG_TEXT);
     if (this.hasEnded) throw new InvalidLine('comes after the line that closes the file.');
     if (this.head === null) {
       this.head = readHead(line);
       return null;
     }
-    const value = parse(line);
+    const value = parseOrThrow(line);
     if (isEnd(value)) {
       this.checkEnd(value);
       return null;
@@ -123,6 +123,7 @@ export class TraceFileReader {
       this.summaryCount += 1;
       return readSummary(value);
     }
+    // In a file, the key of an activity's line is `lesson`.
     if (isRecord(value) && 'lesson' in value) return readActivity(value);
     this.eventCount += 1;
     if (this.eventCount > MAX_FILE_EVENTS) {
@@ -130,7 +131,7 @@ export class TraceFileReader {
     }
     const checked = v.safeParse(eventSchema, value, FIRST_ISSUE_ONLY);
     if (!checked.success) throw new InvalidLine(`is no event: ${describeIssue(checked.issues[0])}.`);
-    // The original, because the checked copy may lose the order of fields.
+    // Returns the parsed value, because the schema's copy may lose the order of fields.
     return value as TraceEvent;
   }
 
@@ -147,7 +148,7 @@ export class TraceFileReader {
   }
 }
 
-const TOO_LONG = `is longer than ${MAX_LINE_CHARACTERS} characters: this is no trace.`;
+const TOO_LONG_TEXT = `is longer than ${MAX_LINE_CHARACTERS} characters: this is no trace.`;
 
 function readHead(line: string): TraceFileHead {
   const value = tryParse(line);
@@ -180,7 +181,7 @@ function readActivity(value: unknown): ActivityAt {
   return checked.output.lesson;
 }
 
-function parse(line: string): unknown {
+function parseOrThrow(line: string): unknown {
   const value = tryParse(line);
   if (value === undefined) throw new InvalidLine('is no JSON: the file was damaged, or cut off here.');
   return value;
@@ -189,7 +190,7 @@ function parse(line: string): unknown {
 /** Returns undefined if the line isn't JSON. No JSON value can be mistaken for that. */
 function tryParse(line: string): unknown {
   try {
-    return readLine(line);
+    return parseLine(line);
   } catch {
     return undefined;
   }

@@ -54,18 +54,16 @@ const ROOT = '_root';
  */
 export const MAX_FIELDS_PER_REPLICA = 64;
 
-/**
- * Automerge finds a text by a path with slashes, so a text's name must not have any. Other fields keep their slashes,
- * as in boards that are already stored.
- */
+/** Automerge finds a text by a path with slashes, so a text's name must not have any. Other fields may keep theirs. */
 const escapedTextName = escaperOf(/\//);
 
 /**
- * The merge engine that runs Automerge, as any application would: an operation is an Automerge change. Of concurrent
- * values, it keeps all.
+ * Keeps one replica of the shared board in Automerge, as any application would. The board consists of fields: values,
+ * counters, sets, texts and lists. An edit's operation, which other replicas get, is an Automerge change. All
+ * concurrent values are kept.
  *
- * Beside the document, it tracks atoms: for each letter, item, value and increment, the edit that added it. They show
- * which edits have survived a merge.
+ * Beside the document, the engine tracks atoms: for each letter, item, value and increment, the edit that added it.
+ * Atoms show which edits have survived a merge.
  */
 export class AutomergeEngine extends MergeEngine {
   readonly name = 'automerge';
@@ -86,6 +84,7 @@ export class AutomergeEngine extends MergeEngine {
   private deferredEdits: ReceivedEdit[] | null = null;
   /** The atoms of texts, lists and counters, by the field's name in the document. */
   private readonly atoms = new Map<string, Atom[]>();
+  /** The document's texts have a placeholder for each half of an emoji. This puts the real ones back. */
   private readonly placeholders = new SurrogatePlaceholders();
   /** The fields in which each replica has written. */
   private readonly fieldsByAuthor = new Map<ReplicaKey, Set<string>>();
@@ -99,8 +98,8 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   /**
-   * The document is created at its first use, because a broken library can throw here too, and `GuardedEngine` can't
-   * catch errors of a constructor.
+   * The document is created at its first use, because a broken library can throw here too, and the wrapper that catches
+   * an engine's errors (`GuardedEngine`) doesn't cover its constructor.
    */
   private get doc(): Automerge.Doc<BoardDocument> {
     return (this.currentDoc ??= this.automerge.init({ actor: this.actor }));
@@ -149,6 +148,7 @@ export class AutomergeEngine extends MergeEngine {
     return (this.doc[escapedTextName(field)] as string | undefined)?.length ?? 0;
   }
 
+  /** Applies a local edit, and also returns the atoms that it removed and added. */
   override applyWithDifference(edit: Edit): EditOutcome {
     if (fieldKindOf(edit.action) !== 'text') return super.applyWithDifference(edit);
     const operation = this.apply(edit);
@@ -178,7 +178,7 @@ export class AutomergeEngine extends MergeEngine {
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
     if (!this.admitField(edit)) return false;
     const change = readChange(this.automerge, operation);
-    // The author's document already had this object.
+    // No change that creates a field's object is ever sent, so each replica makes it itself.
     this.createFieldObject(edit.action);
     if (change === null || !this.isApplicable(edit, change)) return false;
     const received = { edit, operation, change };
@@ -196,9 +196,7 @@ export class AutomergeEngine extends MergeEngine {
     return this.applyReceived(received);
   }
 
-  /**
-   * Adds the edit's field to those that its author has written in. False if that would exceed `MAX_FIELDS_PER_REPLICA`.
-   */
+  /** Adds the edit's field to those that its author has written in. False if the author has too many already. */
   private admitField({ author, action }: Edit): boolean {
     const fields = this.fieldsByAuthor.get(replicaKeyOf(author)) ?? new Set<string>();
     this.fieldsByAuthor.set(replicaKeyOf(author), fields);
@@ -269,15 +267,15 @@ export class AutomergeEngine extends MergeEngine {
   private valuesAt(object: string, key: string): FieldContent {
     const values = this.automerge.getBackend(this.doc).getAll(object, key);
     return {
+      // Each is [type, value, operation id].
       contents: values.map(([, value]) => unescapedValue(value)),
       atoms: values.map((value) => ({ edit: this.editsByOperation.get(value.at(-1) as string)!, index: 0 })),
     };
   }
 
   /**
-   * Creates a field's object, if it needs one and doesn't exist yet, by a change that is identical
-   * at every replica. Otherwise two replicas that start at once would create two objects, and
-   * Automerge would only show one.
+   * Creates a field's missing object, by a change that is identical at every replica. Otherwise two replicas that start
+   * at once would create two objects, and Automerge would only show one.
    */
   private createFieldObject(action: BoardAction): void {
     const field = documentKeyOf(action);
@@ -293,8 +291,7 @@ export class AutomergeEngine extends MergeEngine {
     try {
       [this.currentDoc] = automerge.applyChanges(this.doc, newChanges, patchCallback && { patchCallback });
     } catch {
-      // A change was readable but contradicted its author's other changes, and has corrupted the document. Rebuild the
-      // document.
+      // A readable change contradicted its author's other changes and corrupted the document, which must be rebuilt.
       [this.currentDoc] = automerge.applyChanges(automerge.init<BoardDocument>({ actor: this.actor }), changes);
       return false;
     }
@@ -396,19 +393,14 @@ function atomsByOperationOf({ edit, change }: ReceivedEdit): [string, Atom[]][] 
   ]);
 }
 
-/**
- * Inserts `count` copies of an item, in slices, because `splice` can't take as many arguments as a long text has
- * letters.
- */
+/** Inserts in slices, because `splice` can't take as many arguments as a long text has letters. */
 function insertCopies<Item>(list: Item[], position: number, count: number, item: Item): void {
   const sliceLength = 1_000;
   for (let insertedCount = 0; insertedCount < count; insertedCount += sliceLength)
     list.splice(position, 0, ...new Array<Item>(Math.min(sliceLength, count - insertedCount)).fill(item));
 }
 
-/**
- * Applies an action to a draft. The action must change something, and its positions must exist (see `clampToField`).
- */
+/** The action must change something, and its positions must exist (see `clampToField`). */
 function applyAction(automerge: AutomergeLibrary, draft: BoardDocument, action: BoardAction): unknown {
   const field = documentKeyOf(action);
   // Reading a text from a draft would rebuild all of it.
@@ -453,10 +445,7 @@ function toAutomergeValue(automerge: AutomergeLibrary, value: Scalar): unknown {
   return value;
 }
 
-/**
- * Deletes the old value first. Otherwise Automerge would ignore a write of the same value, although
- * the author meant it.
- */
+/** Deletes the old value first, or Automerge would ignore a deliberate write of the same value. */
 function overwrite(draft: BoardDocument, key: string, value: unknown): void {
   if (draft[key] !== undefined) delete draft[key];
   draft[key] = value;
@@ -481,10 +470,7 @@ function objectIdOf(field: string): string {
   return `1@${actorIdOf(field)}`;
 }
 
-/**
- * Null for an invalid or damaged change. Automerge itself throws halfway through, and doesn't
- * verify the checksum.
- */
+/** Null for an invalid or damaged change. Automerge itself throws halfway through, and ignores the checksum. */
 function readChange(automerge: AutomergeLibrary, operation: EngineOperation): DecodedChange | null {
   try {
     const change = automerge.decodeChange(operation);

@@ -8,10 +8,10 @@ import { Replay, type MergeResult } from './replay.ts';
 type TextAction = Extract<BoardAction, { do: 'type' | 'erase' }>;
 
 /**
- * Replays the board's edits through a merge engine that loses letters, such as last write wins. People type in the
- * CRDT's text, so once an engine's text is shorter, the same position means another place there, perhaps in another
- * paragraph. This replay moves each edit of a text to the letters that its author meant. It assumes that nobody types
- * again what has vanished.
+ * Replays the edits of the shared board, a document that all nodes edit, through a merge engine (a way of merging) that
+ * loses letters, such as last write wins. People saw and edited the text as a CRDT had merged it. So once this engine's
+ * text is shorter, the same position means another place there, perhaps in another paragraph. This replay moves each
+ * edit of a text to the letters that its author meant. It assumes that nobody types again what has vanished.
  */
 export class AlignedReplay extends Replay {
   /** The same edits replayed through the CRDT, which gives the text that each author saw. */
@@ -24,6 +24,7 @@ export class AlignedReplay extends Replay {
       super.add(edit, hybridTime);
       return edit;
     }
+    // An atom identifies one letter of the text that the edit's author has in a replay.
     const lettersIn = (replay: Replay) => replay.boardOf(edit).read(fieldIdOf(action), 'text').atoms;
     const alignedEdit = { ...edit, action: alignAction(action, lettersIn(this.crdtReplay), lettersIn(this)) };
     this.crdtReplay.add(edit);
@@ -35,7 +36,7 @@ export class AlignedReplay extends Replay {
 /** Last write wins drops text, which shifts the positions of later edits. */
 export const needsAligning = (name: EngineName): boolean => name.startsWith('lww');
 
-/** The right kind of replay for edits that people made in the CRDT's text. */
+/** Makes a replay for edits that people made in the CRDT's text. */
 export const replayFor = (factory: EngineFactory, name: EngineName): Replay =>
   needsAligning(name) ? new AlignedReplay(factory) : new Replay(factory);
 
@@ -53,8 +54,8 @@ function alignAction(action: TextAction, authorLetters: readonly Atom[], engineL
   const isInEngine = (letter: Atom) => positionOf(letter) >= 0;
 
   if (action.do === 'type') {
-    const before = authorLetters.slice(0, action.position).findLast(isInEngine);
-    return { ...action, position: before ? positionOf(before) + 1 : 0 };
+    const letterBefore = authorLetters.slice(0, action.position).findLast(isInEngine);
+    return { ...action, position: letterBefore ? positionOf(letterBefore) + 1 : 0 };
   }
   const erased = authorLetters.slice(action.position, action.position + action.count);
   const ends = [erased.find(isInEngine), erased.findLast(isInEngine)].flatMap((letter) =>
@@ -66,7 +67,8 @@ function alignAction(action: TextAction, authorLetters: readonly Atom[], engineL
 }
 
 /** How many letters are gone although nobody erased them, on a board that only has texts. */
-export function countLostLetters({ engine, keeper }: MergeResult): number {
-  keeper.ledger(engine.fields());
-  return keeper.marks().lostAtoms.length;
+export function countLostLetters({ engine, ledgerKeeper }: MergeResult): number {
+  // Computing the ledger, which says what became of each edit, brings `marks` up to date.
+  ledgerKeeper.ledger(engine.fields());
+  return ledgerKeeper.marks().lostAtoms.length;
 }

@@ -5,7 +5,8 @@ import { areDuplicates, type AtomMark, type AtomMarks } from './ledger.ts';
 import type { MergeResult } from './replay.ts';
 
 /**
- * Compares what several merge engines have made of the same edits, as plain data that a page can draw. An atom is one
+ * Compares what several merge engines (ways of merging, such as last write wins or Yjs) have made of the same edits, as
+ * plain data that a page can draw. A field is one text, list, set, counter or value of the shared board. An atom is one
  * letter, item, value or increment, named by the edit that added it. Each engine's ledger (`ledger.ts`) gives every
  * atom a mark, such as lost or doubled. This file puts the marked atoms in order, and gives each field a verdict.
  */
@@ -36,7 +37,7 @@ export interface ComparedPart {
   /** Who inserted a list item, if `author` has only moved it. */
   readonly originalAuthor?: NodeId;
   readonly mark: AtomMark;
-  /** Whether all sides had it before a network split. */
+  /** After a network split: whether it dates from before the split, so that all sides had it. */
   readonly isBeforeSplit: boolean;
 }
 
@@ -62,7 +63,7 @@ export interface ComparedField {
   readonly key: string;
   /** The author of its first edit, who has chosen its key. */
   readonly firstAuthor?: NodeId | undefined;
-  /** One for each engine, in their order. */
+  /** One for each of `Comparison.engines`, in that order. */
   readonly results: readonly FieldResult[];
 }
 
@@ -90,10 +91,7 @@ export interface EngineCosts extends Pick<MergeResult, 'sentBytes' | 'storedByte
 export interface CompareOptions {
   /** Whether long texts and lists are cut down to the places where something is marked. By default they are. */
   readonly shouldFold?: boolean;
-  /**
-   * After a split: whether all sides had this edit. Edits that weren't shared are never folded away, even if they have
-   * no mark.
-   */
+  /** After a split: whether all sides had this edit. Other edits are never folded away, even without a mark. */
   readonly precedesSplit?: (edit: Edit) => boolean;
   /** Whether to measure the engines' costs. That's slow, because libraries save their whole document for it. */
   readonly withCosts?: boolean;
@@ -104,7 +102,7 @@ export interface CompareOptions {
 /** Compares these engines on some edits. Null while one of them is still replaying the edits. */
 export type Comparer = (engines: readonly EngineName[], options: CompareOptions) => Comparison | null;
 
-/** Up to this many letters or items are always shown whole. */
+/** A field with up to this many letters or items is never folded. */
 export const MAX_UNFOLDED_LENGTH = { text: 160, list: 12, set: 12 };
 
 /** How many letters or items stay on each side of a mark. */
@@ -128,16 +126,18 @@ export function compare(
   referenceEngine: Pick<MergeEngine, 'atomsWithTombstones'>,
   { shouldFold = true, precedesSplit, withCosts = false, fieldIds }: CompareOptions = {},
 ): Comparison {
+  // Reading an engine can make it fail, so all engines are read before their `failure` is checked.
   const readings = mergeResults.map((merged) => ({
     merged,
     fields: merged.engine.fields(),
     cost: withCosts ? [costsOf(merged)] : [],
   }));
-  const working = readings.filter(({ merged }) => merged.failure === null);
-  const ledgers = working.map(({ merged: { keeper }, fields }) => {
+  const workingReadings = readings.filter(({ merged }) => merged.failure === null);
+  const ledgers = workingReadings.map(({ merged: { ledgerKeeper }, fields }) => {
     const contents = new Map(fields.map((field) => [fieldId(field), field]));
-    keeper.ledger(fields);
-    return { fields, contents, marks: keeper.marks() };
+    // This brings the marks up to date.
+    ledgerKeeper.ledger(fields);
+    return { fields, contents, marks: ledgerKeeper.marks() };
   });
   const fieldsById = new Map(
     ledgers.flatMap(({ fields }) => fields.map(({ kind, key }) => [fieldId({ kind, key }), { kind, key }] as const)),
@@ -177,9 +177,9 @@ export function compare(
   );
   return {
     failures: mergeResults.flatMap(failureOf),
-    engines: working.map(({ merged }) => merged.engine.name),
+    engines: workingReadings.map(({ merged }) => merged.engine.name),
     fields,
-    costs: withCosts ? working.flatMap(({ cost }) => cost) : null,
+    costs: withCosts ? workingReadings.flatMap(({ cost }) => cost) : null,
   };
 }
 
@@ -205,7 +205,10 @@ export function worstVerdictOf(results: readonly Pick<FieldResult, 'verdict'>[])
   return VERDICTS.find((candidate) => results.some(({ verdict }) => verdict === candidate)) ?? 'kept';
 }
 
-/** Each version of the field, with what is lost put back in its place. */
+/**
+ * Each version of the field, with what is lost put back in its place. `hidden` is what the engine keeps but doesn't
+ * show: if two people move a list item at once, the place that lost.
+ */
 function piecesOf(
   field: string,
   kind: FieldKind,
@@ -234,13 +237,13 @@ function piecesOf(
     if (kind === 'text' || kind === 'list')
       return lost.length === 0 ? visible : withLostInPlace(visible, lost, referenceOrder(), isVisible);
     // Engines list increments and values in any order, and equal results should look equal.
-    return [...visible, ...lost].sort(kind === 'set' ? byText : byAuthor);
+    return [...visible, ...lost].sort(kind === 'set' ? byText : byAtom);
   });
   return { versions, hidden: piecesFrom(content.hidden ?? []) };
 }
 
-const byAuthor = (a: MarkedAtom, b: MarkedAtom) => compareAtoms(a.atom, b.atom);
-const byText = (a: MarkedAtom, b: MarkedAtom) => (a.text === b.text ? byAuthor(a, b) : a.text < b.text ? -1 : 1);
+const byAtom = (a: MarkedAtom, b: MarkedAtom) => compareAtoms(a.atom, b.atom);
+const byText = (a: MarkedAtom, b: MarkedAtom) => (a.text === b.text ? byAtom(a, b) : a.text < b.text ? -1 : 1);
 
 function textOf({ action }: Edit, index: number): string {
   if (action.do === 'type') return action.text.charAt(index);
@@ -263,9 +266,9 @@ function withLostInPlace(
   const result: MarkedAtom[] = [];
   const lostBehind = new AtomMap<MarkedAtom[]>();
   let previous: Atom | null = null;
-  for (const place of referenceOrder) {
-    const piece = lostByAtom.get(place);
-    if (!piece) previous = isVisible(place) ? place : previous;
+  for (const atom of referenceOrder) {
+    const piece = lostByAtom.get(atom);
+    if (!piece) previous = isVisible(atom) ? atom : previous;
     else if (previous === null) result.push(piece);
     else if (lostBehind.get(previous)) lostBehind.get(previous)!.push(piece);
     else lostBehind.set(previous, [piece]);
@@ -279,9 +282,7 @@ function withLostInPlace(
   return result.concat(lost.filter((piece) => !placed.has(piece)));
 }
 
-/**
- * One engine's verdict on a field. `notable` lists the pieces that any verdict is about, which must not be folded away.
- */
+/** One engine's verdict on a field. `notable` has the pieces behind any verdict, which are never folded away. */
 function verdictOf(
   field: string,
   kind: FieldKind,
@@ -293,9 +294,11 @@ function verdictOf(
   const visible = pieces.filter(({ mark }) => mark !== 'lost');
   const withMark = (wanted: AtomMark) => pieces.filter(({ mark }) => mark === wanted);
   const isInField = ({ action }: Edit) => fieldIdOf(action) === field;
+  // Not even their authors' boards showed these edits, because a slow clock made them lose at once.
   const neverVisibleEdits = new Set(marks.neverVisibleEdits.filter(isInField));
   const visibleItems = new Set(kind === 'list' ? visible.map(({ atom }) => atomKey(marks.originOf(atom))) : []);
-  // A register or a moved item has room for only one of two concurrent edits, so the other is no loss.
+  // A register or a moved item has room for only one of two concurrent edits, so the other is no loss. `originOf` gives
+  // the atom with which a moved item was first inserted.
   const isOverruled = ({ atom, edit }: MarkedAtom) =>
     !neverVisibleEdits.has(edit) &&
     (kind === 'value' || (edit.action.do === 'move' && visibleItems.has(atomKey(marks.originOf(atom)))));
@@ -332,13 +335,12 @@ function verdictOf(
 /** Finds letters or items that stand in the middle of another author's, although neither had seen the other's. */
 export function interleavedPieces(pieces: readonly MarkedAtom[]): MarkedAtom[] {
   const spans = groupConsecutive(pieces, (a, b) => a.author === b.author);
-  /** For each author, the index of their latest span so far. */
-  const latestSpanByAuthor = new Map<NodeId, number>();
+  const lastSpanIndexByAuthor = new Map<NodeId, number>();
   const mixed = new Set<MarkedAtom>();
   for (const [index, span] of spans.entries()) {
     const after = span[0]!;
-    const previous = latestSpanByAuthor.get(after.author);
-    latestSpanByAuthor.set(after.author, index);
+    const previous = lastSpanIndexByAuthor.get(after.author);
+    lastSpanIndexByAuthor.set(after.author, index);
     if (previous === undefined) continue;
     const before = spans[previous]!.at(-1)!;
     const isConcurrent = ({ edit, text }: MarkedAtom) =>
@@ -448,9 +450,7 @@ function joinIntoParts(
   return [...(sumBeforeSplit ? [sumBeforeSplit] : []), ...partsByKey.values()];
 }
 
-/**
- * A map keyed by atom. It's looked up for every letter of a text, so it avoids building a string key for each lookup.
- */
+/** A map keyed by atom. It's read for every letter of a text, so it avoids building a string key for each lookup. */
 class AtomMap<Value> {
   private readonly byEdit = new Map<EditId, Value[]>();
 

@@ -3,9 +3,11 @@ import type { BoardAction } from '../edit.ts';
 import type { MergeCase } from './merge-case.ts';
 
 /**
- * The classic anomalies of merging, as examples for the playground page. Dove, Swift and Vole are the writers, who edit
- * their copies during a split. `test/quick/src/protocols/merge/examples.test.ts` also plays each example directly in
- * Yjs, Automerge and Loro.
+ * The classic anomalies of merging, as examples for the playground, a page on which students try out merges. In each,
+ * all writers (Dove, Swift and Vole) start from the edits in `before`, make those in `apart` during a network split,
+ * and then merge. `slow` names a writer whose clock is behind, and an edit's `key` names the text, list or the like
+ * that it changes. `test/quick/src/protocols/merge/examples.test.ts` also plays each example directly in Yjs, Automerge
+ * and Loro.
  */
 
 export interface MergeExample {
@@ -13,9 +15,9 @@ export interface MergeExample {
   readonly name: string;
   readonly title: string;
   readonly description: string;
-  /** The merge engine whose result readers are asked to predict. */
+  /** The way of merging, such as last write wins (`lww`), whose result readers are asked to predict. */
   readonly featuredEngine: EngineName;
-  /** What the literature calls the anomaly. `source` says where. */
+  /** What the literature calls the anomaly. `source` cites the publication. */
   readonly term: string;
   readonly source: string;
   readonly mergeCase: MergeCase;
@@ -33,7 +35,7 @@ const INSERT_SONGS = ['Jolene', 'Imagine', 'Waterloo'].map((item, position): Boa
 }));
 const moveWaterloo = (to: number): BoardAction => ({ do: 'move', key: 'playlist', from: 2, to });
 const addToCart = (item: string): BoardAction => ({ do: 'add', key: 'cart', item });
-const score = (by: number): BoardAction => ({ do: 'increment', key: 'goals', by });
+const addGoals = (by: number): BoardAction => ({ do: 'increment', key: 'goals', by });
 const set = (key: string, value: string): BoardAction => ({ do: 'set', key, value });
 
 const TEXTS: readonly MergeExample[] = [
@@ -140,7 +142,7 @@ const VALUES: readonly MergeExample[] = [
     featuredEngine: 'yjs-read-write',
     term: 'a read-modify-write race',
     source: 'Kleppmann, Designing Data-Intensive Applications, 2017',
-    mergeCase: { before: [score(4)], apart: { Dove: [score(1)], Swift: [score(1)], Vole: [score(1)] } },
+    mergeCase: { before: [addGoals(4)], apart: { Dove: [addGoals(1)], Swift: [addGoals(1)], Vole: [addGoals(1)] } },
   },
   {
     name: 'two-captains',

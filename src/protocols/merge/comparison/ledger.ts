@@ -17,9 +17,10 @@ import {
 import { withoutCommonEnds } from '../rope.ts';
 
 /**
- * A ledger says what happened to every edit in one merge engine: its fate, such as lost or visible. It's decided from
- * what the edit added and removed on its author's board, and from what the board holds now. Both are lists of atoms: an
- * atom is one letter, item, value or increment, named by the edit that added it.
+ * A ledger says what happened to every edit of the shared board in one merge engine (a way of merging, such as last
+ * write wins): its fate, such as lost or visible. It's decided from what the edit added and removed on its author's
+ * board, and from what the board holds now. Both are lists of atoms: an atom is one letter, item, value or increment,
+ * named by the edit that added it.
  */
 
 /** An edit, and what it did in each of its author's engines. */
@@ -29,8 +30,9 @@ export interface EditRecord {
 }
 
 /**
- * Finds an edit's effect by comparing its field on its author's board before and after. The lists may leave out what
- * the edit didn't touch (`FieldDifference`).
+ * Finds an edit's effect by comparing its field (a text, a counter or the like) on its author's board before and after.
+ * The lists may leave out what the edit didn't touch. `operation` is the engine's encoding of the edit, or null if it
+ * changed nothing.
  */
 export function effectOf(
   edit: Edit,
@@ -81,7 +83,7 @@ export type AtomMark = 'lost' | 'doubled' | 'resurrected' | 'kept';
 
 export interface Ledger {
   readonly counts: Readonly<Record<EditFate, number>>;
-  /** Sorted by their authors' wall clocks. They're only listed when asked for, which takes longer than the rest. */
+  /** Sorted by their authors' wall clocks. The list is slow to build, so that's only done on demand. */
   readonly entries: readonly LedgerEntry[];
 }
 
@@ -107,6 +109,10 @@ export interface AtomMarks {
 /** How many edits one call of `prepare` handles. That takes about 5 ms on a laptop. */
 const EDITS_PER_SLICE = 500;
 
+/**
+ * What the board holds now. `hidden` atoms are kept but not shown, such as the position that lost when two people
+ * moved one list item.
+ */
 type Fields = readonly Pick<FieldContent, 'atoms' | 'hidden'>[];
 
 /** An edit as the ledger tracks it: what it added and removed in this engine. */
@@ -133,7 +139,7 @@ interface AtomsOfEdit {
   removals: Removal[] | null;
 }
 
-/** A write has removed these consecutive atoms of another edit from its author's board, so on purpose. */
+/** Consecutive atoms of another edit that `remover` has taken off its author's board, and so removed knowingly. */
 interface Removal {
   readonly remover: Write;
   readonly atoms: AtomsOfEdit;
@@ -178,7 +184,7 @@ export class LedgerKeeper {
   private boardAtoms: readonly Atom[] = [];
   /** For the atom of each move, by its key, the atom with which its item was inserted. */
   private origins = new Map<string, Atom>();
-  /** By atom key: the atoms that are hidden or belong to a moved list item. All places of one item share its `item`. */
+  /** By atom key: the atoms that are hidden or belong to a moved list item. Atoms of one list item share an `item`. */
   private itemPlaces = new Map<string, { readonly atom: Atom; readonly item: { visibleCount: number } }>();
   /**
    * The writes with an atom that is gone although no edit removed it. They're lost, unless a duplicate did the same
@@ -318,7 +324,10 @@ export class LedgerKeeper {
     }
   }
 
-  /** Counts the atoms that have come and gone. An engine lists the same objects as long as they stay. */
+  /**
+   * Counts the atoms that have come and gone. An engine returns the same object for an atom each time, so the unchanged
+   * ends of the list can be skipped.
+   */
   private recountAtoms(fields: Fields): void {
     const board: Atom[] = [];
     for (const { atoms } of fields) for (const atom of atoms) board.push(atom);
@@ -342,7 +351,7 @@ export class LedgerKeeper {
     this.boardAtoms = board;
   }
 
-  /** Finds out which atoms are places of the same list item, which has been moved. */
+  /** Finds out which atoms are places of the same list item: each move gives an item a new place, with its own atom. */
   private trackMovedItems(fields: Fields): void {
     // An edit's author has seen more edits than the author of any of its causes, so sorting by that count gives a
     // causal order.

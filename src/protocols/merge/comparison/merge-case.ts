@@ -7,13 +7,11 @@ import { checkedAction, EditRefused, replicaKeyOf, type BoardAction, type Edit, 
 import { replay, type MergeResult } from './replay.ts';
 
 /**
- * Makes up a split for the playground page, with no network, and plays its edits through merge engines to compare them.
+ * For the playground, a page on which students try out merges: makes up a network split, and plays its edits of a
+ * document (the board) through several merge engines, such as last write wins and Yjs, to compare them.
  */
 
-/**
- * A network split in its simplest form: all writers have the same board, each edits a copy of it alone, and then they
- * merge.
- */
+/** The simplest network split: all writers start from one board, each edits a copy alone, and the copies merge. */
 export interface MergeCase {
   /** The edits that make the board which all writers start from. */
   readonly before: readonly BoardAction[];
@@ -47,7 +45,7 @@ const shapeSchema = v.strictObject({
   slow: v.exactOptional(v.string()),
 });
 
-/** Throws an `EditRefused` that says what is wrong. */
+/** Throws an `EditRefused` that says what is wrong. Its messages call a case a scene, as the page does. */
 export function checkedCase(input: unknown): MergeCase {
   const shape = v.safeParse(shapeSchema, input);
   if (!shape.success)
@@ -89,28 +87,28 @@ export function editsOfCase({ before, apart, slow }: MergeCase): Edit[] {
   ) => {
     const author = { node, incarnation: 1 };
     for (const [index, action] of actions.entries()) {
-      const seen = new Map([...seenBefore, [replicaKeyOf(author), index + 1]]);
+      const versionVector = new Map([...seenBefore, [replicaKeyOf(author), index + 1]]);
       edits.push({
         author,
         number: index + 1,
-        seen,
+        seen: versionVector,
         wallClockMs: START_WALL_CLOCK_MS + edits.length * EDIT_INTERVAL_MS - behindMs,
         action,
       });
     }
   };
-  write(INITIAL_AUTHOR, before, [], 0);
+  write(INITIAL_AUTHOR, before, /* seenBefore */ [], /* behindMs */ 0);
   const seenBeforeSplit = [...(edits.at(-1)?.seen ?? [])];
   for (const [index, [writer, actions]] of Object.entries(apart).entries())
     write(writerId(index), actions, seenBeforeSplit, writer === slow ? SLOW_CLOCK_LAG_MS : 0);
   return edits;
 }
 
-/** Plays a case through these engines, and lets `read` look at them before their memory is freed. */
+/** Plays all edits of a case through the engines, and lets `inspect` see the results before their memory is freed. */
 export function playCase<Result>(
   mergeCase: MergeCase,
   engines: readonly EngineFactory[],
-  read: (results: readonly MergeResult[], compareResults: (options?: CompareOptions) => Comparison) => Result,
+  inspect: (results: readonly MergeResult[], compareResults: (options?: CompareOptions) => Comparison) => Result,
 ): Result {
   const edits = editsOfCase(mergeCase);
   // Our CRDT remembers the order of all letters and items, so the comparison can put lost ones back in place.
@@ -118,7 +116,7 @@ export function playCase<Result>(
   const replays = engines.map((factory) => replay(factory, edits));
   try {
     const results = replays.map((engineReplay) => engineReplay.read());
-    return read(results, (options) => compare(results, referenceEngine, options));
+    return inspect(results, (options) => compare(results, referenceEngine, options));
   } finally {
     for (const engineReplay of replays) engineReplay.dispose();
   }

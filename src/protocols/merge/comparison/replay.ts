@@ -5,11 +5,11 @@ import { BoardEngine, type EngineFactory } from '../engines.ts';
 import { replicaKeyOf, hasSeenEdit, type Edit, type Replica, type ReplicaKey, type VersionVector } from '../edit.ts';
 import type { EditRecord, LedgerKeeper } from './ledger.ts';
 
-/** A merge engine after it has received some edits. */
+/** A merge engine (a way of merging, such as last write wins or Yjs) after it has received some edits. */
 export interface MergeResult {
   readonly engine: MergeEngine;
   /** Keeps the engine's ledger, which says of each edit whether it survived the merge. */
-  readonly keeper: LedgerKeeper;
+  readonly ledgerKeeper: LedgerKeeper;
   /** The edits, each with what it did on its author's board. */
   readonly records: readonly EditRecord[];
   /** The size of all operations on the wire, each counted once. */
@@ -24,24 +24,24 @@ export const READER_REPLICA = { node: 'zzzzzzzzzz', incarnation: 1 } as Replica;
 
 interface ReplayedReplica {
   readonly boardEngine: BoardEngine;
-  /** The edits that it has received. */
+  /** The edits that this replica has received from others. */
   readonly records: EditRecord[];
-  /** How many of each author's edits it has, including its own. */
+  /** How many of each author's edits this replica has, including its own. */
   readonly counts: Map<ReplicaKey, number>;
 }
 
 /**
- * Plays the shared board's edits again through a merge engine that their authors didn't run, or in a page that has no
- * board. Each author gets a replica, which receives exactly what the author had seen before each edit. So the result is
- * what the class has got, or would have got, with this engine.
+ * Plays the shared board's edits again: through a merge engine that their authors didn't run, or in a page that only
+ * observes. Each author gets a replica, which receives exactly what the author had seen before each edit. So the result
+ * is what the class has got, or would have got, with this engine.
  */
 export class Replay {
   private readonly factory: EngineFactory;
   private readonly records: EditRecord[] = [];
   /** By author: the indexes of its edits in `records`. */
   private readonly indexesByAuthor = new Map<ReplicaKey, number[]>();
-  private readonly authors = new Map<ReplicaKey, ReplayedReplica>();
-  private readonly readers = new Map<string, ReplayedReplica>();
+  private readonly authorReplicas = new Map<ReplicaKey, ReplayedReplica>();
+  private readonly readerReplicas = new Map<string, ReplayedReplica>();
   private readonly now: () => Milliseconds;
   /** The clock readings of the edit that is being replayed. All replicas' engines read these as their clocks. */
   private wallClockMs: Milliseconds = 0;
@@ -60,18 +60,17 @@ export class Replay {
   /**
    * Edits must come in causal order.
    *
-   * @param hybridTime what the author's hybrid logical clock read. A node's log has that, but the teacher's page
-   * doesn't
+   * @param hybridTime the author's hybrid logical clock, which a node's log has, but the teacher's page doesn't
    */
   add(edit: Edit, hybridTime?: HybridTime): void {
-    const author = this.prepareAuthor(edit);
+    const authorReplica = this.prepareAuthor(edit);
     this.hybridTime = hybridTime;
     const key = replicaKeyOf(edit.author);
     const indexes = this.indexesByAuthor.get(key) ?? [];
     indexes.push(this.records.length);
     this.indexesByAuthor.set(key, indexes);
-    author.counts.set(key, indexes.length);
-    this.records.push({ edit, effects: [author.boardEngine.apply(edit)] });
+    authorReplica.counts.set(key, indexes.length);
+    this.records.push({ edit, effects: [authorReplica.boardEngine.apply(edit)] });
   }
 
   /** The board of this edit's author: just before `add` is given the edit, or just after. */
@@ -85,14 +84,14 @@ export class Replay {
    * @param readerName the reader's replica is kept under this name, so the next call only has to give it new edits
    */
   read(seen: VersionVector | null = null, readerName = ''): MergeResult {
-    let reader = this.readers.get(readerName);
-    if (!reader || (seen !== null && this.hasUnseenEdit(reader, seen))) {
+    let reader = this.readerReplicas.get(readerName);
+    if (!reader || (seen !== null && this.hasEditOutside(reader, seen))) {
       reader?.boardEngine.engine.dispose();
-      this.readers.set(readerName, (reader = this.newReplica(READER_REPLICA)));
+      this.readerReplicas.set(readerName, (reader = this.newReplica(READER_REPLICA)));
     }
-    for (const record of this.catchUp(reader, seen)) reader.boardEngine.keeper.add(record);
+    for (const record of this.catchUp(reader, seen)) reader.boardEngine.ledgerKeeper.add(record);
     // If one author's replica has stopped, the reader lacks that author's edits.
-    for (const { boardEngine } of this.authors.values())
+    for (const { boardEngine } of this.authorReplicas.values())
       if (boardEngine.engine.failure !== null) reader.boardEngine.engine.stop(boardEngine.engine.failure);
     return mergeResultOf(reader.boardEngine, reader.records);
   }
@@ -105,20 +104,21 @@ export class Replay {
   }
 
   dispose(): void {
-    for (const { boardEngine } of [...this.authors.values(), ...this.readers.values()]) boardEngine.engine.dispose();
+    for (const { boardEngine } of [...this.authorReplicas.values(), ...this.readerReplicas.values()])
+      boardEngine.engine.dispose();
   }
 
   /** Sets the wall clock to the edit's, and returns its author's replica, with all edits that the author had seen. */
   private prepareAuthor(edit: Edit): ReplayedReplica {
     this.wallClockMs = edit.wallClockMs;
-    const author = this.replicaOf(edit.author);
-    this.catchUp(author, edit.seen);
-    return author;
+    const authorReplica = this.replicaOf(edit.author);
+    this.catchUp(authorReplica, edit.seen);
+    return authorReplica;
   }
 
   private replicaOf(author: Replica): ReplayedReplica {
-    const replica = this.authors.get(replicaKeyOf(author)) ?? this.newReplica(author);
-    this.authors.set(replicaKeyOf(author), replica);
+    const replica = this.authorReplicas.get(replicaKeyOf(author)) ?? this.newReplica(author);
+    this.authorReplicas.set(replicaKeyOf(author), replica);
     return replica;
   }
 
@@ -127,8 +127,7 @@ export class Replay {
     return { boardEngine: new BoardEngine(engine, this.now), records: [], counts: new Map() };
   }
 
-  /** Whether a replica has an edit that isn't in `seen`. */
-  private hasUnseenEdit({ counts }: ReplayedReplica, seen: VersionVector): boolean {
+  private hasEditOutside({ counts }: ReplayedReplica, seen: VersionVector): boolean {
     return [...counts].some(
       ([key, count]) => !hasSeenEdit(seen, this.records[this.indexesByAuthor.get(key)![count - 1]!]!.edit),
     );
@@ -154,6 +153,7 @@ export class Replay {
     const newRecords = dueIndexes.sort((a, b) => a - b).map((index) => this.records[index]!);
     boardEngine.inTransaction(() => {
       for (const record of newRecords) {
+        // A replay has one engine, so one effect. Its operation is the engine's encoding of the edit.
         const operation = record.effects[0]?.operation;
         if (operation) boardEngine.receive(record.edit, operation);
         records.push(record);
@@ -173,9 +173,9 @@ export function replay(factory: EngineFactory, edits: readonly Edit[]): Replay {
 export function mergeResultOf(boardEngine: BoardEngine, records: readonly EditRecord[]): MergeResult {
   return {
     engine: boardEngine.engine,
-    keeper: boardEngine.keeper,
+    ledgerKeeper: boardEngine.ledgerKeeper,
     records,
-    // Libraries save their whole document for this, so it's only done if somebody asks.
+    // These are getters because `costs` is slow: a library such as Yjs saves its whole document for it.
     get sentBytes() {
       const { editBytes, receivedBytes } = boardEngine.costs;
       return editBytes + receivedBytes;

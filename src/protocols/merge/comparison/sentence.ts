@@ -11,7 +11,9 @@ const MIN_NOTABLE_SKEW_MS: Milliseconds = 500;
 const SECONDS_PER_DAY = 86_400;
 
 /**
- * Tells a student in a sentence what a merge did to an edit, from its entry in an engine's ledger (`ledger.ts`).
+ * Tells a student in a sentence what a merge did to an edit, from its entry in a ledger (`ledger.ts`). There, `fate` is
+ * what became of the edit, `cause` is the edit to blame, and `wasVisible` says whether the edit ever showed on its
+ * author's board. The offsets say how far ahead the two authors' clocks were.
  *
  * @param formatTime formats a time of day; in UTC by default
  */
@@ -73,10 +75,7 @@ export function clipped(text: string): string {
   return letters.length > MAX_QUOTED_LENGTH ? `${letters.slice(0, MAX_QUOTED_LENGTH).join('')}…` : text;
 }
 
-/**
- * A sentence, with a space before it, on how wrong somebody's clock was. Empty if that's unknown or too little to
- * matter.
- */
+/** Says how wrong somebody's clock was, with a leading space. Empty if the skew is unknown or too small to matter. */
 function skewSentence(name: string, offsetMs: Milliseconds | null): string {
   if (offsetMs === null || Math.abs(offsetMs) < MIN_NOTABLE_SKEW_MS) return '';
   const seconds = (Math.abs(offsetMs) / 1_000).toFixed(1);

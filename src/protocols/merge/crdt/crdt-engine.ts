@@ -13,24 +13,22 @@ import {
 import { fieldIdOf, editIdOf, hasSeenId, type Edit, type FieldKind, type VersionVector } from '../edit.ts';
 import { concatChunks } from '../rope.ts';
 import type { Piece } from '../whole-values.ts';
-import { Sequence, relocate } from './sequence.ts';
+import { Sequence, moveOrDropItem } from './sequence.ts';
 
 /**
- * A reference to a letter or an item: the edit that inserted it, and its index in that edit. The id's format isn't
- * checked here, because `applyChange` only accepts elements that exist.
+ * A reference to a letter or an item (an `Atom`): the edit that inserted it, and its index in that edit. The id's
+ * format isn't checked here, because `applyChange` only accepts elements that exist.
  */
 const referenceSchema = v.custom<Atom>(
   (value) => isObject(value) && typeof value['edit'] === 'string' && Number.isInteger(value['index']),
 );
 
-/**
- * A position in the Fugue tree of `sequence.ts`: a new left or right child of `parent`, or of the root if that's null.
- */
+/** A position in the Fugue tree of `sequence.ts`: a new child of `parent`, or of the root if that's null. */
 export const placeSchema = v.object({ parent: v.nullable(atomSchema), side: v.picklist(['lefts', 'rights']) });
 
 /**
- * This engine's operation. Where an edit says 'the third item', it names the item that was third on the author's board.
- * It's empty for values, counters and sets, because there the edit says all.
+ * A change is this engine's operation: what other replicas get along with an edit. Where an edit says 'the third item',
+ * the change names the item that was third on the author's board. Values, counters and sets have empty changes.
  */
 const changeSchema = v.strictObject({
   /** Where a text or a list's item is inserted. */
@@ -45,13 +43,13 @@ const decodeChange = decoderOf<CrdtChange>(changeSchema);
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
 
 /**
- * Our own conflict-free replicated data types (CRDTs): a multi-value register, a counter, an observed-remove set, and
- * Fugue for texts and lists. Concurrent edits all have their effect. A change only removes what its author had seen, so
- * it has the same effect everywhere.
+ * One replica of the shared board, whose fields are our own CRDTs: a multi-value register, a counter, an
+ * observed-remove set, and Fugue for texts and lists. Concurrent edits all have their effect. A change only removes
+ * what its author had seen, so it has the same effect everywhere.
  */
 export class CrdtEngine extends MergeEngine {
   readonly name = 'crdt';
-  /** By field id: a register's values, a counter's increments or a set's additions, sorted by the id of their edit. */
+  /** By field id: a register's values, a counter's increments or a set's additions, sorted by their edit's id. */
   private readonly pieces = new Map<string, readonly Piece[]>();
   /** By field id: the texts and lists. */
   private readonly sequences = new Map<string, Sequence>();
@@ -90,6 +88,7 @@ export class CrdtEngine extends MergeEngine {
     return this.sequences.get(field)?.length ?? 0;
   }
 
+  /** Applies a local edit, and also returns the atoms that it removed and added. */
   override applyWithDifference(edit: Edit): EditOutcome {
     const { action } = edit;
     if (action.do !== 'type' && action.do !== 'erase') return super.applyWithDifference(edit);
@@ -145,8 +144,8 @@ export class CrdtEngine extends MergeEngine {
     const field = fieldIdOf(action);
     const pieces = this.pieces.get(field) ?? [];
     const sequence = this.sequenceOf(field);
-    // Reject references to edits that the author hadn't seen. Another node may or may not have such an edit yet, so the
-    // result would depend on the order of arrival.
+    // `seen` is the author's version vector. Another node may or may not have an edit beyond it yet, so a reference to
+    // one would make the result depend on the order of arrival.
     if (isUnseen(place?.parent, seen) || isUnseen(from, seen) || isUnseen(to, seen)) return false;
     if (place && !sequence.hasPlace(place)) return false;
     const first = from && sequence.find(from);
@@ -182,7 +181,7 @@ export class CrdtEngine extends MergeEngine {
         return true;
       case 'move':
         if (!first || !place) return false;
-        relocate(first, seen, sequence.insert(id, place, [first.content]));
+        moveOrDropItem(first, seen, sequence.insert(id, place, [first.content]));
         return true;
     }
   }

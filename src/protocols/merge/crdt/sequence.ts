@@ -8,10 +8,7 @@ import { hasSeenId, type EditId, type VersionVector } from '../edit.ts';
 
 export type ChildSide = 'lefts' | 'rights';
 
-/**
- * A new element's place in the tree. Without a parent, it's below the root, which only has right
- * children.
- */
+/** A new element's place in the tree. Without a parent, it's below the root, which only has right children. */
 export interface TreePosition {
   readonly parent: Atom | null;
   readonly side: ChildSide;
@@ -22,14 +19,11 @@ export interface SequenceElement {
   readonly id: Atom;
   readonly content: string;
   isVisible: boolean;
-  /**
-   * Null unless the item has ever moved. All of its elements then share this object, which lists its present places.
-   */
+  /** Null unless the item has ever moved. All of its elements then share this list of its present places. */
   movedItem: { places: readonly SequenceElement[] } | null;
   /** The left and the right children, both sorted by id. */
   lefts: readonly SequenceElement[];
   rights: readonly SequenceElement[];
-  /** The block that holds it. */
   block: Block;
 }
 
@@ -39,7 +33,6 @@ const NO_ELEMENTS: readonly SequenceElement[] = [];
 /** Elements that follow each other. A search for a position skips whole blocks, so it never reads a whole text. */
 interface Block {
   readonly elements: SequenceElement[];
-  /** How many of them are visible. */
   visibleCount: number;
   /** Caches the visible elements as text. Null until somebody reads it, and again after each change. */
   cachedText: BlockText | null;
@@ -122,7 +115,7 @@ export class Sequence {
     return this.insertedBy(edit)[index];
   }
 
-  /** Hides the elements from `first` to `last`, but only those that the removal's author had seen. */
+  /** Hides the elements from `first` to `last`, but only those of edits that the removal's author had `seen`. */
   remove(first: SequenceElement, last: SequenceElement, seen: VersionVector): void {
     const [from, to] = [this.blocks.indexOf(first.block), this.blocks.indexOf(last.block)];
     // Consecutive letters are mostly from one edit, so the latest lookup in `seen` is remembered.
@@ -131,7 +124,7 @@ export class Sequence {
       const end = block === last.block ? indexInBlock(last) + 1 : block.elements.length;
       for (let index = block === first.block ? indexInBlock(first) : 0; index < end; index++) {
         const element = block.elements[index]!;
-        if (element.movedItem !== null) relocate(element, seen);
+        if (element.movedItem !== null) moveOrDropItem(element, seen);
         else if (element.isVisible) {
           const { edit } = element.id;
           if (edit !== lastLookup.edit) lastLookup = { edit, isSeen: hasSeenId(seen, edit) };
@@ -222,7 +215,6 @@ interface Gap {
   readonly index: number;
 }
 
-/** The element's index in its block. */
 function indexInBlock(element: SequenceElement): number {
   return element.block.elements.indexOf(element);
 }
@@ -249,14 +241,13 @@ function outermost(node: SequenceElement, side: ChildSide): SequenceElement {
 }
 
 /**
- * Moves an item to a new place, or drops it (Kleppmann, 2020). If a move were a deletion and an
- * insertion, two people at once would double the item. So each item stores its place, like a
- * register. A change only removes the places that its author had seen, so an item that is moved at
- * the same time stays. Of several places, people see the one with the highest id.
+ * Moves an item to a new place, or drops it (Kleppmann, 2020). If a move were a deletion and an insertion, two
+ * concurrent moves would double the item. So each item stores its place, like a register. A change only removes the
+ * places that its author had seen, so a concurrently moved item stays. Of several places, the highest id is shown.
  *
  * @param newPlaces the element that a move has inserted, or none to drop the item
  */
-export function relocate(element: SequenceElement, seen: VersionVector, newPlaces = NO_ELEMENTS): void {
+export function moveOrDropItem(element: SequenceElement, seen: VersionVector, newPlaces = NO_ELEMENTS): void {
   const item = element.movedItem ?? { places: [element] };
   if (item.places.length === 0 && newPlaces.length === 0) return;
   const unseen = item.places.filter(({ id }) => !hasSeenId(seen, id.edit));

@@ -32,14 +32,15 @@ const VALUE_KEY = 'value';
  * Loro refuses names with a slash or a zero byte. It also takes a value that begins with '🦜:' for a container's id, so
  * no string may begin with an emoji.
  */
-const escaped = escaperOf(/[/\0]/, /^\p{Extended_Pictographic}/u);
+const escapeForLoro = escaperOf(/[/\0]/, /^\p{Extended_Pictographic}/u);
 
 /**
- * The merge engine that runs Loro, as any application would: an operation is a Loro update. Beside the document, it
- * tracks atoms: for each letter, item, value and increment, the edit that added it.
+ * Keeps one replica of the shared board in the CRDT library Loro, as any application would. The board consists of
+ * fields: values, counters, sets, texts and lists. An edit's operation, which other replicas get, is a Loro update.
+ * Beside the document, it tracks atoms: for each letter, item, value and increment, the edit that added it.
  *
- * It trusts its updates, because nothing would keep a forged one away from other fields. So it never gets any from
- * another tab: a page replays the class's edits through it (`../comparison/replay.ts`).
+ * It trusts its updates, and a forged one could change any field. So it never gets any from another tab: a page replays
+ * the class's edits through it (`../comparison/replay.ts`).
  */
 export class LoroEngine extends MergeEngine {
   readonly name = 'loro';
@@ -52,6 +53,7 @@ export class LoroEngine extends MergeEngine {
   private readonly listEditsByOperation = new Map<string, EditId>();
   /** By field: the letters of a text, and the increments of a counter. */
   private readonly atoms = new Map<string, Atom[]>();
+  /** The document's texts have a placeholder for each half of an emoji. This puts the real ones back. */
   private readonly placeholders = new SurrogatePlaceholders();
 
   constructor({ self }: Pick<EngineContext, 'self'>, loro: LoroLibrary) {
@@ -60,10 +62,7 @@ export class LoroEngine extends MergeEngine {
     this.peer = peerIdOf(self);
   }
 
-  /**
-   * The document is created at its first use, because a broken library can throw here too, and `GuardedEngine` can't
-   * catch errors of a constructor.
-   */
+  /** Created on first use: a broken library can throw here, and `GuardedEngine` doesn't guard the constructor. */
   private get doc(): Loro.LoroDoc {
     if (this.currentDoc) return this.currentDoc;
     this.currentDoc = new this.loro.LoroDoc();
@@ -81,7 +80,7 @@ export class LoroEngine extends MergeEngine {
 
   override read(field: string, kind: FieldKind): FieldContent {
     const { doc } = this;
-    const name = escaped(field);
+    const name = escapeForLoro(field);
     switch (kind) {
       case 'value':
       case 'set': {
@@ -124,7 +123,7 @@ export class LoroEngine extends MergeEngine {
     if (action === null) return null;
     const versionBefore = this.doc.oplogVersion();
     this.withAuthorship(edit, () => {
-      this.applyAction(escapeForLibrary(action, escaped));
+      this.applyAction(escapeForLibrary(action, escapeForLoro));
       this.doc.commit();
     });
     return this.doc.export({ mode: 'update', from: versionBefore });
@@ -142,7 +141,7 @@ export class LoroEngine extends MergeEngine {
 
   private applyAction(action: BoardAction): unknown {
     const { doc } = this;
-    const name = escaped(fieldIdOf(action));
+    const name = escapeForLoro(fieldIdOf(action));
     switch (action.do) {
       case 'set':
         return overwrite(doc.getMap(name), VALUE_KEY, action.value);
@@ -173,7 +172,8 @@ export class LoroEngine extends MergeEngine {
     const onText = ({ events }: Loro.LoroEventBatch) => {
       for (const { diff } of events) if (diff.type === 'text') applyDelta(this.atomsOf(field), diff.diff, id);
     };
-    const unsubscribe = fieldKindOf(action) === 'text' ? this.doc.getText(escaped(field)).subscribe(onText) : null;
+    const unsubscribe =
+      fieldKindOf(action) === 'text' ? this.doc.getText(escapeForLoro(field)).subscribe(onText) : null;
     try {
       change();
     } finally {
@@ -212,10 +212,7 @@ function writerKey(peer: Loro.PeerID, field: string, key: string): string {
   return JSON.stringify([peer, field, key]);
 }
 
-/**
- * A replica's peer id in Loro. Normally it's random. Here it depends on the replica, so that the same edits always give
- * the same board.
- */
+/** Loro's peer ids are normally random. These depend on the replica, so the same edits always give the same board. */
 function peerIdOf(replica: Replica): Loro.PeerID {
   return `${crc32(encodeBody(replicaKeyOf(replica))) >>> 0}`;
 }

@@ -24,8 +24,8 @@ import {
 } from '../edit.ts';
 
 /**
- * The document's client id while it isn't writing. Yjs picks a random id if it receives updates with its own, as it
- * does when a board is rebuilt.
+ * The document's client id while it isn't writing. A document that receives updates with its own id switches to a
+ * random one, and that would happen whenever a replica is rebuilt from its stored edits.
  */
 const NO_CLIENT = 0;
 
@@ -37,9 +37,9 @@ type CounterStyle =
   | 'read and write';
 
 /**
- * The merge engine that runs Yjs, as any application would: an operation is a Yjs update. There's one map for values,
- * and a separate type for each counter, set, text and list. Yjs's arrays can't move an item, so it's deleted and
- * inserted.
+ * Keeps one replica of the shared board in Yjs, as any application would. An edit's operation, which other replicas
+ * get, is a Yjs update. Of the board's fields, all values share one map, and each counter, set, text and list has a Yjs
+ * type of its own. Yjs's arrays can't move an item, so it's deleted and inserted.
  *
  * Beside the document, it tracks atoms: for each letter, item, value and increment, the edit that added it. They show
  * which edits have survived a merge.
@@ -48,8 +48,9 @@ export class YjsEngine extends MergeEngine {
   readonly name: 'yjs' | 'yjs-read-write';
   private readonly doc = new Y.Doc({ guid: '' });
   private readonly client: number;
-  /** By client id, and then by the clock with which Yjs numbers that client's insertions from 0: the atom of each. */
+  /** The atom of each insertion, by client id, and then by Yjs's clock, which numbers a client's insertions from 0. */
   private readonly atomsByClient = new Map<number, Atom[]>();
+  /** The document's texts have a placeholder for each half of an emoji. This puts the real ones back. */
   private readonly placeholders = new SurrogatePlaceholders();
 
   constructor({ self }: Pick<EngineContext, 'self'>, counterStyle: CounterStyle = 'an entry for each client') {
@@ -82,8 +83,7 @@ export class YjsEngine extends MergeEngine {
       }
       case 'counter': {
         const entries = [...doc.getMap(name)._map].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
-        // With 'read and write', a counter is one number among the values. Otherwise it's a map with a sum for each
-        // client.
+        // With 'read and write', a counter is one number among the values. Otherwise each client has its own sum.
         const sums = [values._map.get(name), ...entries].filter((item): item is Y.Item => item?.deleted === false);
         return {
           contents: sums.map(({ content }): unknown => content.getContent().at(-1)),

@@ -35,22 +35,20 @@ export class FailedCall extends Error {
 const REPEATED_CALLS = 200;
 
 /**
- * The grader limits the work and the memory of each copy of the file, so a fresh copy takes over after this many calls.
+ * The sandbox in which submissions are graded limits the work and the memory of each copy of the file, so a fresh copy
+ * takes over after this many calls.
  */
 const CALLS_PER_COPY = 500;
 
-/**
- * The most characters of JSON that all states of one step of the project may take together: over a thousand for each
- * tested sequence of events.
- */
+/** The limit for all of a CRDT's states together: over a thousand characters for each tested sequence of events. */
 const MAX_TOTAL_JSON_LENGTH = 40_000_000;
 
 /** No tested sequence of events types more than 40 letters, so a value with more JSON than this is wrong anyway. */
 const MAX_VALUE_LENGTH = 1_000;
 
 /**
- * One of the CRDTs in a student's file, such as the counter, whose results aren't trusted. Its functions must be pure,
- * so results are cached: thousands of runs share few calls. Every method throws a `FailedCall` if the code is at fault.
+ * A state-based CRDT in a student's file, such as the counter, whose results aren't trusted. Its functions must be
+ * pure, so results are cached: thousands of runs share few calls. Methods throw a `FailedCall` if the code is at fault.
  */
 export class CheckedCrdt {
   private readonly type: CrdtType;
@@ -59,7 +57,7 @@ export class CheckedCrdt {
   private readonly statesByJson = new Map<string, InternedState>();
   private readonly resultsByCall = new Map<string, InternedState>();
   private readonly valuesByState = new Map<InternedState, CrdtValue>();
-  private readonly latestCalls: (readonly [method: CrdtMethod, args: string, json: string])[] = [];
+  private readonly latestCalls: (readonly [method: CrdtMethod, args: string, resultJson: string])[] = [];
   private totalJsonLength = 0;
 
   /** @param load loads a fresh copy of the student's file. Earlier copies may stop working then */
@@ -73,8 +71,8 @@ export class CheckedCrdt {
     return this.cachedCall('start', 'start', () => '[]');
   }
 
-  edit(state: InternedState, action: CrdtAction, me: string): InternedState {
-    const otherArgs = `${JSON.stringify(action)},"${me}"`;
+  edit(state: InternedState, action: CrdtAction, nodeName: string): InternedState {
+    const otherArgs = `${JSON.stringify(action)},"${nodeName}"`;
     return this.cachedCall(`${state.id} ${otherArgs}`, 'edit', () => `[${state.json},${otherArgs}]`);
   }
 
@@ -83,8 +81,8 @@ export class CheckedCrdt {
   }
 
   value(state: InternedState): CrdtValue {
-    const cachedResult = this.valuesByState.get(state);
-    if (cachedResult !== undefined) return cachedResult;
+    const cachedValue = this.valuesByState.get(state);
+    if (cachedValue !== undefined) return cachedValue;
     const args = `[${state.json}]`;
     const { json } = this.cachedCall(`${state.id}`, 'value', () => args);
     try {
@@ -108,6 +106,7 @@ export class CheckedCrdt {
     for (const call of calls) this.assertSameResult(freshCaller, ...call);
   }
 
+  /** @param key identifies the call: it's made of the ids of its states, and its other arguments */
   private cachedCall(key: string, method: CrdtMethod, argsOf: () => string): InternedState {
     const cachedResult = this.resultsByCall.get(key);
     if (cachedResult) return cachedResult;

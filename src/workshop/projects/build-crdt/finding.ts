@@ -8,11 +8,11 @@ import type { CrdtStep, Law } from './steps.ts';
 import { nodesChangedBy, editsKnownTo, formatValue, describeEvent, type CrdtRun, type LawViolation } from './run.ts';
 
 /**
- * A run that breaks a student's CRDT, as plain data that a page can draw. Nodes are indexes of `NODE_NAMES`. The
- * console returns these fields by these names.
+ * A run (a sequence of edits and merges at three nodes) that breaks a student's CRDT, as plain data that a page can
+ * draw. Nodes are indexes of `NODE_NAMES`. The console returns these fields by these names.
  */
 export interface CrdtFinding {
-  /** The broken law. Null if the code threw, never ended, or didn't keep to the contract. */
+  /** The broken law, such as commutativity. Null if the code threw, never ended, or broke the contract. */
   readonly law: Law | null;
   /** A sentence that says what is wrong after the last event. */
   readonly says: string;
@@ -23,7 +23,7 @@ export interface CrdtFinding {
   readonly events: readonly DescribedEvent[];
   /** False if a shorter run may exist. */
   readonly isShortest: boolean;
-  /** The final value of each node that is wrong, in the form in which the shared board compares its merge engines. */
+  /** The final value of each node that is wrong, with its letters or items marked as lost, doubled and so on. */
   readonly results: readonly { readonly node: number; readonly result: CrdtResult }[];
 }
 
@@ -57,6 +57,7 @@ export function findingOf(
   return { law, says: message, evidence, line: null, events, isShortest: events.length <= depth + 1, results };
 }
 
+/** A run is a linked list: `last` has its latest event, and the run before that. */
 export function describeEvents(run: CrdtRun): DescribedEvent[] {
   if (run.last === null) return [];
   const { runBefore, event } = run.last;
@@ -67,14 +68,14 @@ export function describeEvents(run: CrdtRun): DescribedEvent[] {
   return [...describeEvents(runBefore), { says: describeEvent(runBefore, event), nodes }];
 }
 
-/** An edit of a run in the format of the shared board's edits, for a field named `key`. */
+/** Converts an edit to the shared board's format, which `crdtResultOf` reads. The type serves as the field's key. */
 function boardEditOf(key: CrdtType, { author, vectorClock, action }: RunEdit): Edit {
   const replicaOf = (node: number) => ({ node: writerId(node), incarnation: 1 });
-  const seen = new Map(vectorClock.map((count, node) => [replicaKeyOf(replicaOf(node)), count]));
+  const versionVector = new Map(vectorClock.map((count, node) => [replicaKeyOf(replicaOf(node)), count]));
   return {
     author: replicaOf(author),
     number: vectorClock[author]!,
-    seen,
+    seen: versionVector,
     wallClockMs: 0,
     action: boardActionOf(key, action),
   };

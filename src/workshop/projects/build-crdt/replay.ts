@@ -11,9 +11,9 @@ import type { Crdt, CrdtAction, CrdtType, CrdtValue } from '../../student-code/c
 import type { CrdtOutcome } from './result.ts';
 
 /**
- * Replays the edits that a class has made to one field of its shared board through a student's state-based CRDT. Each
- * edit says what its author had seen, so one program can play all nodes: before each edit, its author merges the states
- * that had reached it.
+ * Replays the edits that a class has made to one field of its shared board (a text, counter, set or value of the
+ * replicated document) through a student's state-based CRDT. Each edit says what its author had seen, so one program
+ * can play all nodes: before each edit, its author merges the states that had reached it.
  */
 
 export interface ReplayOutcome extends CrdtOutcome {
@@ -22,19 +22,15 @@ export interface ReplayOutcome extends CrdtOutcome {
 }
 
 /**
- * To tell a text's letters apart, each is replaced with a unique character, its tag. From this one on, Unicode has more
- * than `MAX_LETTERS` ordinary characters of one UTF-16 unit each.
+ * To tell a text's letters apart, each is replaced with a unique character, its tag. From `FIRST_TAG` on, Unicode has
+ * more than `MAX_LETTERS` ordinary characters of one UTF-16 unit each.
  */
 const FIRST_TAG = 0x4e00;
 export const MAX_LETTERS = 20_000;
 
 type AnyCrdt = Crdt<unknown, CrdtAction>;
 
-/**
- * Replays one field's edits, and throws whatever the student's code throws.
- *
- * @param edits in causal order
- */
+/** Replays one field's edits, which must be in causal order. Throws whatever the student's code throws. */
 export function replayField(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[]): ReplayOutcome {
   const letterCount = edits.reduce((sum, { action }) => sum + (action.do === 'type' ? action.text.length : 0), 0);
   if (letterCount > MAX_LETTERS) throw new Mistake('This text is too long to send whole states around.');
@@ -51,15 +47,15 @@ export function replayField(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[
 /** @param encodeLetter gives the character that is typed into the CRDT for each letter */
 function replayOnce(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[], encodeLetter: (letter: string) => string) {
   const { parents, heads } = historyOf(edits);
-  // A long text has thousands of large states, so each is dropped after its last use.
-  const lastUse = new Map(edits.flatMap((edit) => parents.get(edit)!.map((parent) => [parent, edit] as const)));
-  /** The JSON of its author's state after each edit. */
+  // A long text has thousands of large states, so an edit's state is dropped once its last child is replayed.
+  const lastChild = new Map(edits.flatMap((edit) => parents.get(edit)!.map((parent) => [parent, edit] as const)));
+  /** For each edit, the JSON of its author's state right after it. */
   const states = new Map<Edit, string>();
   const stateAfter = (edit: Edit): unknown => JSON.parse(states.get(edit)!);
   const valueOf = (state: unknown) => checkedValue(type, crdt.value(state));
   const mergedInto = (state: unknown, otherParents: readonly Edit[]) =>
     otherParents.reduce((mine, other) => crdt.merge(mine, stateAfter(other)), state);
-  let erased = '';
+  let erasedLetters = '';
 
   for (const edit of edits) {
     const previousEdit = parents.get(edit)!.find(({ author }) => replicaKeyOf(author) === replicaKeyOf(edit.author));
@@ -68,18 +64,18 @@ function replayOnce(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[], encod
     const { action: boardAction } = edit;
     const shownValue = valueOf(state);
     if (boardAction.do === 'erase')
-      erased += String(shownValue).slice(boardAction.position, boardAction.position + boardAction.count);
-    // Like the names of nodes in `specifications.ts`, this name has no character that code might use as a separator.
+      erasedLetters += String(shownValue).slice(boardAction.position, boardAction.position + boardAction.count);
+    // The node's name has only letters and digits, because students' code may build ids from it with any separator.
     const me = `${edit.author.node}${edit.author.incarnation}`;
     for (const action of actionsOf(boardAction, shownValue, encodeLetter)) state = crdt.edit(state, action, me);
     // Checking for plain JSON is slow, so it's only done for the very first state, and for each author's last one.
     const isChecked = edit === edits[0] || heads.includes(edit);
     states.set(edit, isChecked ? checkedJson('edit', state) : JSON.stringify(state));
     for (const parent of parents.get(edit)!)
-      if (lastUse.get(parent) === edit && !heads.includes(parent)) states.delete(parent);
+      if (lastChild.get(parent) === edit && !heads.includes(parent)) states.delete(parent);
   }
   const [value, otherValue] = [heads, heads.toReversed()].map((order) => valueOf(mergedInto(crdt.start(), order)));
-  return { value: value!, converges: JSON.stringify(value) === JSON.stringify(otherValue), erased };
+  return { value: value!, converges: JSON.stringify(value) === JSON.stringify(otherValue), erased: erasedLetters };
 }
 
 /**

@@ -12,15 +12,13 @@ import type { NodeId } from '../../../node/vocabulary.ts';
 import type { CrdtType, CrdtValue } from '../../student-code/crdt/contract.ts';
 
 /**
- * Judges the value that a student's CRDT shows, for a row of the table in which the shared board compares its merge
- * engines. Our own engines know which edit each letter or item is from. A student's code only returns a value, so this
- * file compares that value with the edits. It splits the value into pieces (`MarkedAtom`): single letters, items,
- * writes or increments, each marked as kept, lost, doubled or resurrected.
+ * Judges the value that a student's CRDT shows, so that a page can draw it beside the results of other ways of merging
+ * the shared board, the class's replicated document. Our own CRDTs know which edit each letter or item is from. A
+ * student's code only returns a value, so this file compares that value with the edits. It splits the value into pieces
+ * (`MarkedAtom`): single letters, items, writes or increments, each marked as kept, lost, doubled or resurrected.
  */
 
-/**
- * The kind of field on the board that each type of CRDT stands for. The board also has lists, but the project doesn't.
- */
+/** The kind of field on the board that each type of CRDT stands for. Students write no CRDT for lists. */
 export const FIELD_KIND_BY_TYPE = {
   counter: 'counter',
   set: 'set',
@@ -28,9 +26,7 @@ export const FIELD_KIND_BY_TYPE = {
   text: 'text',
 } as const satisfies Record<CrdtType, FieldKind>;
 
-/**
- * Says which typed letters a text consists of. All letters ever typed are numbered from 0, in the order of the edits.
- */
+/** The typed letters that a text consists of. All letters ever typed are numbered from 0, in the edits' order. */
 export interface LetterIndexes {
   /** The index of each letter of the text, from left to right. */
   readonly visible: readonly number[];
@@ -80,6 +76,7 @@ export function crdtResultOf(
   if (pieces === null) {
     const text = items.join(', ');
     const shortText = text.length > MAX_UNEXPLAINED_LENGTH ? `${text.slice(0, MAX_UNEXPLAINED_LENGTH)}…` : text;
+    // `isBeforeSplit` draws it as text that all had in common, so without an author's colour.
     const part = { text: shortText, author: NO_AUTHOR, mark: 'kept', isBeforeSplit: true } as const;
     return {
       parts: [part],
@@ -119,6 +116,7 @@ function verdictOf(type: CrdtType, pieces: readonly MarkedAtom[]): keyof typeof 
   return type === 'text' && interleavedPieces(pieces).length > 0 ? 'interleaved' : 'kept';
 }
 
+/** @param index a letter's index in the text that its edit typed */
 function pieceOf(edit: Edit, text: string, mark: AtomMark = 'kept', index = 0): MarkedAtom {
   return { atom: { edit: editIdOf(edit), index }, edit, author: edit.author.node, text, mark };
 }
@@ -133,8 +131,8 @@ function counterResult(edits: readonly Edit[], total: number, options: CompareOp
   return { parts, total, verdict: 'kept', authors: [], explanation: 'Every edit counts exactly once.' };
 }
 
-/** Each author's last edit among these. It has seen everything that the author's earlier edits had. */
-function latestOfEach(edits: readonly Edit[]): Edit[] {
+/** An author's last edit has seen everything that the earlier ones had, so it can stand for them. */
+function latestOfEachAuthor(edits: readonly Edit[]): Edit[] {
   return [...new Map(edits.map((edit) => [replicaKeyOf(edit.author), edit])).values()];
 }
 
@@ -147,15 +145,15 @@ function setPieces(edits: readonly Edit[], shownItems: readonly string[]): Marke
     itemEdits.push(edit);
     editsByItem.set(edit.action.item, itemEdits);
   }
-  const counts = new Map<string, number>();
-  for (const item of shownItems) counts.set(item, (counts.get(item) ?? 0) + 1);
+  const shownCounts = new Map<string, number>();
+  for (const item of shownItems) shownCounts.set(item, (shownCounts.get(item) ?? 0) + 1);
   if (shownItems.some((item) => !editsByItem.has(item))) return null;
   return [...editsByItem.keys()].sort().flatMap((item) => {
     const itemEdits = editsByItem.get(item)!;
-    const latest = (verb: string) => latestOfEach(itemEdits.filter(({ action }) => action.do === verb));
-    const removals = latest('remove');
-    const liveAddition = latest('add').find((addition) => !removals.some(({ seen }) => hasSeenEdit(seen, addition)));
-    const count = counts.get(item) ?? 0;
+    const latestOf = (verb: string) => latestOfEachAuthor(itemEdits.filter(({ action }) => action.do === verb));
+    const removals = latestOf('remove');
+    const liveAddition = latestOf('add').find((addition) => !removals.some(({ seen }) => hasSeenEdit(seen, addition)));
+    const count = shownCounts.get(item) ?? 0;
     if (!liveAddition) return count === 0 ? [] : pieceOf(itemEdits[0]!, item, 'resurrected');
     return pieceOf(liveAddition, item, count === 0 ? 'lost' : count === 1 ? 'kept' : 'doubled');
   });
@@ -164,7 +162,7 @@ function setPieces(edits: readonly Edit[], shownItems: readonly string[]): Marke
 /** Null if the register shows a value that nobody has written. */
 function registerPieces(edits: readonly Edit[], shownValue: string): MarkedAtom[] | null {
   const valueOf = ({ action }: Edit) => (action.do === 'set' ? String(action.value) : '');
-  const latest = latestOfEach(edits);
+  const latest = latestOfEachAuthor(edits);
   const newestEdits = latest.filter((edit) => !latest.some((other) => other !== edit && hasSeenEdit(other.seen, edit)));
   const pieces = newestEdits.map((edit) =>
     pieceOf(edit, valueOf(edit), valueOf(edit) === shownValue ? 'kept' : 'lost'),
@@ -189,8 +187,8 @@ function textPieces(edits: readonly Edit[], text: string, letterIndexes: LetterI
     return null;
   const erasedIndexes = new Set(letterIndexes.erased);
   const erasableCount = edits.reduce((sum, { action }) => sum + (action.do === 'erase' ? action.count : 0), 0);
-  // The student's code can forge the indexes. So they mustn't excuse more missing letters than the edits have erased,
-  // or make a page draw without end.
+  // The student's code can forge the indexes. So refuse them if they claim more erased letters than the edits have
+  // erased, or if the text is far too long to draw.
   if (erasedIndexes.size > erasableCount || text.length > 2 * typedPieces.length) return null;
 
   const visibleIndexes = new Set(letterIndexes.visible);

@@ -11,12 +11,13 @@ import type { Law } from './steps.ts';
 
 export type RunEvent =
   | { readonly kind: 'edit'; readonly node: number; readonly action: CrdtAction }
-  /** In an exchange, two messages cross, so each node merges what the other had before. */
+  /** `node` merges the state of `sender`. In an exchange, two messages cross, so each merges what the other had. */
   | { readonly kind: 'receive' | 'exchange'; readonly node: number; readonly sender: number };
 
 /** One node, at one point of a run. */
 interface RunNode {
   readonly state: InternedState;
+  /** What the CRDT's `value` function returns for `state`. */
   readonly shownValue: CrdtValue;
   /** How many edits of each node have reached this one. */
   readonly vectorClock: readonly number[];
@@ -26,6 +27,7 @@ interface RunNode {
 
 /** Runs are immutable, so a longer run shares its beginning with the run that it continues. */
 export interface CrdtRun {
+  /** Says which edits to try, and which value a node may show after them. */
   readonly specification: Specification;
   readonly nodes: readonly RunNode[];
   /** In the order in which they were made. */
@@ -194,16 +196,16 @@ function brokenLaw(
   theirs: RunNode,
   breaksSpecification: boolean,
 ): Pick<LawViolation, 'law' | 'evidence'> {
-  const merged = (a: RunNode, b: RunNode) => crdt.value(crdt.merge(a.state, b.state));
+  const mergedValue = (a: RunNode, b: RunNode) => crdt.value(crdt.merge(a.state, b.state));
   const shareAnEdit = mine.vectorClock.some((count, author) => count > 0 && theirs.vectorClock[author]! > 0);
   const notIdempotent = [theirs, mine].find(
-    (runNode) => shareAnEdit && !areEqual(merged(runNode, runNode), runNode.shownValue),
+    (runNode) => shareAnEdit && !areEqual(mergedValue(runNode, runNode), runNode.shownValue),
   );
   if (notIdempotent) {
-    const evidence = `A state that shows ${formatValue(notIdempotent.shownValue)}, merged with itself, shows ${formatValue(merged(notIdempotent, notIdempotent))}.`;
+    const evidence = `A state that shows ${formatValue(notIdempotent.shownValue)}, merged with itself, shows ${formatValue(mergedValue(notIdempotent, notIdempotent))}.`;
     return { law: 'merging is idempotent', evidence };
   }
-  const [oneWay, otherWay] = [merged(mine, theirs), merged(theirs, mine)];
+  const [oneWay, otherWay] = [mergedValue(mine, theirs), mergedValue(theirs, mine)];
   if (!areEqual(oneWay, otherWay)) {
     const evidence = `The last merge shows ${formatValue(oneWay)}. With its two states swapped, it shows ${formatValue(otherWay)}.`;
     return { law: 'merging is commutative', evidence };

@@ -19,16 +19,17 @@ import {
 } from './run.ts';
 
 /**
- * Looks for a run that breaks a student's CRDT, like a bounded model checker. It plays all short runs breadth first, so
- * the first failure that it finds is a shortest one. Then it plays some long random runs, and shrinks a failing one by
- * leaving out events (delta debugging). The steps are those of the project ‘Build a CRDT’, numbered from 1.
+ * Looks for a run (a sequence of edits and merges at three nodes) that breaks a student's CRDT, like a bounded model
+ * checker. It plays all short runs breadth first, so the first failure that it finds is a shortest one. Then it plays
+ * some long random runs, and shrinks a failing one by leaving out events (delta debugging). The steps are those of the
+ * project ‘Build a CRDT’, numbered from 1.
  */
 
 const LONG_RUNS = 30;
 const LONG_RUN_EVENTS = 40;
 
 export interface CheckOptions {
-  /** Makes a fresh copy of the student's file. If the first one can't be made, `checkStep` throws that error. */
+  /** Makes a fresh copy of the student's file. If the first copy can't be made, `checkStep` throws that error. */
   readonly load: () => CrdtCaller;
   /** Says what the code has thrown, and in which line. */
   readonly problemOf: (error: unknown) => { readonly message: string; readonly line: number | null };
@@ -39,7 +40,7 @@ export interface CheckOptions {
 export interface CheckedStep {
   /** How many runs were played. */
   readonly runs: number;
-  /** Null if the step is passed. */
+  /** The failed run, described for the student. Null if the step is passed. */
   readonly finding: CrdtFinding | null;
 }
 
@@ -68,13 +69,14 @@ export function checkStep(step: CrdtStep, { load, problemOf, secret = '' }: Chec
   try {
     const failedRun =
       search.playShortRuns(step.specifications, step.depth) ?? search.playLongRuns(step.specifications, secret);
-    // Hidden state can look like any other bug, so it's ruled out before a law is named.
+    // Variables outside the CRDT's state can look like any other bug, so they're ruled out before a law is blamed.
     search.currentEvent = null;
     crdt.assertNoHiddenState();
     return { runs: search.runCount, finding: failedRun && findingOf(step, failedRun.run, failedRun.violation) };
   } catch (error) {
     if (!(error instanceof FailedCall)) throw error;
     const { cause, method, call } = error;
+    // A `Mistake` is our own message about a broken contract. Anything else was thrown by the student's code.
     const { message, line } = cause instanceof Mistake ? { message: cause.message, line: null } : problemOf(cause);
     const { currentEvent } = search;
     const events = currentEvent
@@ -92,6 +94,7 @@ export function checkStep(step: CrdtStep, { load, problemOf, secret = '' }: Chec
       evidence: method === 'start' ? '' : `The call was ${call}.`,
       line,
       events,
+      // All runs of up to `depth` events are played first, shortest first.
       isShortest: events.length <= step.depth + 1,
       results: [],
     };
@@ -104,9 +107,7 @@ interface FailedRun {
   readonly violation: LawViolation;
 }
 
-/**
- * The random draws that pick one event of a long run. Unlike the event, they stay valid if earlier events are left out.
- */
+/** The random draws that pick one event of a long run. Unlike the event, they stay valid when the run is shrunk. */
 interface EventDraw {
   /** The node that edits, or null for a message. */
   readonly editingNode: number | null;
@@ -124,6 +125,7 @@ class CrdtSearch {
     this.crdt = crdt;
   }
 
+  /** Plays every run of up to `depth` events. Of equivalent runs (the same `runKeyOf`), only one is continued. */
   playShortRuns(specifications: readonly Specification[], depth: number): FailedRun | null {
     let runs = specifications.map((specification) => emptyRun(this.crdt, specification));
     const violation = violationIn(this.crdt, runs[0]!);

@@ -12,10 +12,9 @@ import type {
  * reached it. They speak only of edits and of what their authors had seen, so any design of a state can pass.
  */
 
-/** A run has these three nodes. */
+/** A run, which is one tested sequence of edits and merges, has these three nodes. */
 export const NODE_NAMES = ['Dove', 'Swift', 'Vole'] as const;
 
-/** An edit that one node has made in a run. */
 export interface RunEdit<Action = CrdtAction, Value = CrdtValue> {
   /** An index of `NODE_NAMES`. */
   readonly author: number;
@@ -48,8 +47,8 @@ const hadSeen = (later: VectorStamped, earlier: VectorStamped) =>
 const LETTERS = ['abcdefghijkl', 'xyzwvutsrqpo', 'ABCDEFGHIJKL'];
 
 export const counter: Specification<CounterAction, number> = {
-  // Dove and Swift use equal amounts, which finds code that mistakes two edits for one. Vole's other amounts find code
-  // that ignores `by`.
+  // Dove and Swift use equal amounts, which finds code that mistakes two edits for one. Vole's amounts differ, which
+  // finds code that ignores `by`.
   possibleActions: (_shownValue, node) =>
     NODE_NAMES[node] === 'Vole' ? [{ by: 2 }, { by: -3 }] : [{ by: 1 }, { by: -1 }],
   describe: ({ by }) => (by > 0 ? `adds ${by}` : `subtracts ${-by}`),
@@ -76,11 +75,11 @@ export const set: Specification<SetAction, readonly string[]> = {
     const lostAddition = liveAdditions.find(({ action }) => !shownValue.includes(action.item));
     if (lostAddition)
       return `${NODE_NAMES[lostAddition.author]} added ${lostAddition.action.item}, and nobody who had seen that addition removed it`;
-    for (const [nth, item] of shownValue.entries()) {
+    for (const [index, item] of shownValue.entries()) {
       const isOfItem = ({ action }: (typeof edits)[number]) => action.item === item;
       if (!additions.some(isOfItem)) return `nobody added ‘${item}’`;
       if (!liveAdditions.some(isOfItem)) return `every addition of ${item} was removed by a node that had seen it`;
-      if (shownValue.indexOf(item) !== nth) return 'a set shows each item only once';
+      if (shownValue.indexOf(item) !== index) return 'a set shows each item only once';
     }
     return null;
   },
@@ -88,6 +87,7 @@ export const set: Specification<SetAction, readonly string[]> = {
 
 /** Any write may win, except one that a later write's author had seen. */
 export const register: Specification<RegisterAction, string> = {
+  // A node writes its next letter, or nothing once it has used them all.
   possibleActions: (_shownValue, node, editCount) => [...LETTERS[node]!.charAt(editCount)].map((value) => ({ value })),
   describe: ({ value }) => `writes ‘${value}’`,
   findMismatch(shownValue, edits) {
@@ -156,8 +156,8 @@ export const text: Specification<TextAction, string> = {
 };
 
 /**
- * A text in which every letter is ‘o’. It finds code that mistakes two equal letters for one, as in ‘Hello’. Only node
- * 0 erases, so no letter is erased twice, and the length of the text is known.
+ * A text in which every letter is ‘o’. It finds code that mistakes two equal letters for one, as in ‘Hello’. Only Dove
+ * (node 0) erases, so no letter is erased twice, and the length of the text is known.
  */
 export const equalLetters: Specification<TextAction, string> = {
   possibleActions: (shownValue, node) => [
@@ -172,9 +172,8 @@ export const equalLetters: Specification<TextAction, string> = {
 };
 
 /**
- * No interleaving: if a node types two letters in a row, side by side, then no letter of a node that hadn't seen them
- * may come between. That covers words typed forwards and backwards (Weidner and Kleppmann, ‘The Art of the Fugue’,
- * 2023).
+ * No interleaving: if a node types two letters in a row, side by side and in either direction, then no letter of a node
+ * that hadn't seen them may come between (Weidner and Kleppmann, ‘The Art of the Fugue’, 2023).
  */
 export const wholeWords: Specification<TextAction, string> = {
   possibleActions: (shownValue, node, editCount) => typingAnywhere(shownValue, LETTERS[node]!.charAt(editCount)),

@@ -1,10 +1,7 @@
 import type { CrdtType } from '../../student-code/crdt/contract.ts';
 import { counter, equalLetters, type Specification, register, set, text, wholeWords } from './specifications.ts';
 
-/**
- * One step of the project ‘Build a CRDT’, which takes students an afternoon. Pages show the parts of these texts that
- * are between backticks as code.
- */
+/** One step of the afternoon project ‘Build a CRDT’. Pages show text between backticks as code. */
 export interface CrdtStep {
   readonly title: string;
   readonly type: CrdtType;
@@ -16,9 +13,12 @@ export interface CrdtStep {
   readonly hints: readonly string[];
   /** The specifications that the student's `value` function is checked against. */
   readonly specifications: readonly Specification[];
-  /** Every run with up to this many events is played. Each further event means several times as many runs. */
+  /**
+   * The checker plays every run (sequence of edits and merges) with up to this many events. Each further event means
+   * several times as many runs.
+   */
   readonly depth: number;
-  /** The number of a step that has to pass first. */
+  /** The number of a step that has to pass first, from 1. */
   readonly requiredStep?: number;
 }
 

@@ -3,6 +3,8 @@ import type { Random } from '../../../node/runtime/random.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { SimulatedNode, SimulatedGroup } from './group.ts';
 
+type CommandReply = Messages['command'][1];
+
 /** The keys that clients read and write. With only two, commands often touch the same key. */
 const KEYS = ['x', 'y'];
 /** Only `flood` writes this key. */
@@ -12,7 +14,7 @@ const UNREAD_KEY = 'z';
 const MEAN_THINK_TIME_MS: Milliseconds = 300;
 
 /** After this long without an answer, a client asks another node. */
-const TIMEOUT_MS: Milliseconds = 1_000;
+const ANSWER_TIMEOUT_MS: Milliseconds = 1_000;
 
 /** The delay before a retry, after a node has answered that the command isn't done. */
 const RETRY_DELAY_MS: Milliseconds = 50;
@@ -27,7 +29,7 @@ export class RaftClients {
   private readonly group: SimulatedGroup;
   private readonly random: Random;
   private readonly commandCounts = new Map<NodeId, number>();
-  /** How many clients have been created so far. It makes their names unique. */
+  /** How many clients have been created so far. It makes their ids unique. */
   private clientCount = 0;
 
   constructor(group: SimulatedGroup, random: Random) {
@@ -37,7 +39,7 @@ export class RaftClients {
 
   /**
    * Makes `count` new clients send this node one command each, all at once and without retries, so that its log gets
-   * long. They write a key that nobody reads, so no rule depends on what becomes of these commands.
+   * long. They write a key that nobody reads, so no check of the Raft depends on what becomes of these commands.
    */
   flood(node: SimulatedNode, count: number): void {
     if (this.areStopped || node.state !== 'up') return;
@@ -56,12 +58,13 @@ export class RaftClients {
     }
   }
 
-  /** Starts the client of a node that has just started or restarted. */
+  /** Call it whenever a node has started or restarted. */
   startClient(node: SimulatedNode): void {
     const { group, commandCounts } = this;
     const random = this.random.fork(`${node.id} ${(this.clientCount += 1)}`);
-    const client = `${node.id}.${this.clientCount}`;
+    const clientId = `${node.id}.${this.clientCount}`;
     const pick = <T>(items: readonly T[]) => items[random.below(items.length)]!;
+    // A timer that waits while the node is paused, and is dropped if it crashes.
     const after = (ms: Milliseconds, callback: () => void) => group.time.after(ms, node.inThisIncarnation(callback));
 
     const issueCommand = (): void => {
@@ -69,9 +72,10 @@ export class RaftClients {
       const number = (commandCounts.get(node.id) ?? 0) + 1;
       commandCounts.set(node.id, number);
       const does = pick(['get', 'append', 'append', 'put'] as const);
-      // A character of the client's name helps a reader to tell the values of different nodes apart.
-      const value = does === 'get' ? '' : `${number}${client.at(-3)} `;
-      const command: Command = { client, number, does, key: pick(KEYS), value };
+      // The third last character of `clientId` is usually from the node's id, so a reader can tell who wrote a value.
+      const value = does === 'get' ? '' : `${number}${clientId.at(-3)} `;
+      const command: Command = { client: clientId, number, does, key: pick(KEYS), value };
+      // The checks of the Raft read this event, and the 'is answered' below.
       group.options.record(node.id, { kind: 'asks', command });
       attempt(command, pick(group.ids));
     };
@@ -83,14 +87,14 @@ export class RaftClients {
         isPending = false;
         after(ms, () => attempt(command, target));
       };
-      const onReply = ({ done, value, leader }: Messages['command'][1]) => {
+      const onReply = ({ done, value, leader }: CommandReply) => {
         if (!done) return tryAgain(RETRY_DELAY_MS, leader ?? pick(group.ids));
         if (!isPending) return;
         isPending = false;
         group.options.record(node.id, { kind: 'is answered', command, value });
         after(2 * MEAN_THINK_TIME_MS * random.next(), issueCommand);
       };
-      after(TIMEOUT_MS, () => tryAgain(0, pick(group.ids)));
+      after(ANSWER_TIMEOUT_MS, () => tryAgain(0, pick(group.ids)));
       node.ask(target, 'command', command, onReply);
     };
 

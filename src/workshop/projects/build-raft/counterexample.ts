@@ -1,4 +1,4 @@
-import type { AnyLab, AnyLabTypes, Message, Past, Story, Labels } from '../../../lesson/lab-kit/lab.ts';
+import type { AnyLab, AnyLabTypes, Message, GroupHistory, Story, ArrowLabels } from '../../../lesson/lab-kit/lab.ts';
 import { drawTimeline } from '../../../lesson/lab-kit/story.ts';
 import { MAX_ARROWS, type Timeline } from '../../../room/activity/timeline.ts';
 import type { WhatIfResult } from '../../../simulator/what-if/what-if.ts';
@@ -8,9 +8,9 @@ import type { RaftMessage } from './group.ts';
 import type { RaftRun } from './play.ts';
 
 /**
- * Draws a run of a student's Raft as a timeline (a space-time diagram), with the code that draws the rounds of labs.
- * The picture centres on the broken rule's moments: the few recorded facts that show the violation, each with a
- * caption.
+ * Draws a run of a student's Raft as a timeline (a space-time diagram), with the code that draws the rounds of labs. A
+ * run is recorded as facts: observable events, such as `leads`, an `append` that a leader has sent. The timeline
+ * centres on its moments: the few facts that show how a rule of Raft was broken, each paired with a caption.
  */
 
 /** The least time that is drawn before the first moment and after the last one. */
@@ -20,8 +20,7 @@ const MIN_MARGIN_MS: Milliseconds = 60;
 const MARGIN_SHARE = 0.12;
 
 const yesOrNo = ({ isYes }: Pick<RaftMessage, 'isYes'>) => (isYes ? 'yes' : 'no');
-/** The text on the arrow of each type of message. */
-const labels: Labels<AnyLabTypes> = {
+const labels: ArrowLabels<AnyLabTypes> = {
   vote: 'vote?',
   append: 'append',
   command: 'command',
@@ -32,7 +31,7 @@ const labels: Labels<AnyLabTypes> = {
 
 /** Null if there's nothing to show, because no rule was broken and no node ever led. */
 export function counterexampleOf({ brokenRule, facts, group, nameOf }: RaftRun): Timeline | null {
-  // If no rule was broken, the picture shows the last moment at which a node led.
+  // If no rule was broken, the timeline shows the last moment at which a node led.
   const lastAppend = facts.findLast(({ kind }) => kind === 'leads');
   const moments =
     brokenRule?.moments ?? (lastAppend ? [[lastAppend, `${nameOf(lastAppend.nodeId)} leads.`] as const] : []);
@@ -41,7 +40,7 @@ export function counterexampleOf({ brokenRule, facts, group, nameOf }: RaftRun):
   const [firstAt, lastAt] = [Math.min(...times), Math.max(...times)];
   const marginMs = Math.max(MIN_MARGIN_MS, MARGIN_SHARE * (lastAt - firstAt));
   const timeRange = { from: Math.max(0, firstAt - marginMs), to: lastAt + marginMs };
-  const who = [...group.ids];
+  const shownNodes = [...group.ids];
   const messagesInRange = group.messages.filter(
     ({ sentAt, arrivesAt }) => (arrivesAt ?? sentAt) > timeRange.from && sentAt < timeRange.to,
   );
@@ -49,22 +48,24 @@ export function counterexampleOf({ brokenRule, facts, group, nameOf }: RaftRun):
     ...sent,
     body: { isYes: sent.isYes },
   }));
-  const past: Past<AnyLabTypes> = { messages, reports: reportsOf(facts, nameOf), nameOf };
+  const history: GroupHistory<AnyLabTypes> = { messages, reports: reportsOf(facts, nameOf), nameOf };
   const story: Story<AnyLabTypes> = {
-    who,
+    shownNodes,
     messages,
-    span: timeRange,
-
+    timeRange,
     moments: moments.map(([{ nodeId, at }, caption]) => [nodeId, at, caption]),
-    shows: (_id, reported) => (reported as { label: string }).label,
+    stateLabel: (_id, reported) => (reported as { label: string }).label,
   };
   // There's no real lab and no trace here, so `drawTimeline` gets only the parts of them that it reads.
   const trace = { runStatesDuring: (id: NodeId) => outagesOf(facts, id) };
-  const timeline = drawTimeline({ lab: { labels } as AnyLab, trace, rules: [], nameOf }, [], past, story);
-  return { ...timeline, splits: splitsOf(group, timeRange), others: 0 };
+  const timeline = drawTimeline({ lab: { labels } as AnyLab, trace, rules: [], nameOf }, [], history, story);
+  return { ...timeline, splits: splitsOf(group, timeRange), omittedNodeCount: 0 };
 }
 
-/** The intervals in which the nodes of two neighbouring rows were cut off from each other in both directions. */
+/**
+ * The intervals in which the nodes of two neighbouring rows were cut off from each other in both directions. `value` is
+ * the upper row. `cutHistory` has the blocked links after each change.
+ */
 function splitsOf(
   { cutHistory, ids }: RaftRun['group'],
   timeRange: { readonly from: Milliseconds; readonly to: Milliseconds },
@@ -80,7 +81,7 @@ function splitsOf(
         offsetOf(cut.at),
         offsetOf(cutHistory.slice(i).find((later) => !isCut(later))?.at ?? Infinity),
       ];
-      return from < to ? [{ is: row, from, to }] : [];
+      return from < to ? [{ value: row, from, to }] : [];
     });
   });
 }
@@ -95,15 +96,15 @@ function mostRelevant(
 ): readonly RaftMessage[] {
   if (messages.length <= MAX_ARROWS) return messages;
   const distance = ({ sentAt }: RaftMessage) => Math.min(...moments.map(([{ at }]) => Math.abs(at - sentAt)));
-  const isHeartbeat = ({ type }: RaftMessage) => (type.startsWith('append') ? 1 : 0);
+  const appendsLast = ({ type }: RaftMessage) => (type.startsWith('append') ? 1 : 0);
   const selected = messages
-    .toSorted((a, b) => isHeartbeat(a) - isHeartbeat(b) || distance(a) - distance(b))
+    .toSorted((a, b) => appendsLast(a) - appendsLast(b) || distance(a) - distance(b))
     .slice(0, MAX_ARROWS);
   return messages.filter((message) => selected.includes(message));
 }
 
 /** The labels on each node's row, which say that it leads, is a candidate, or has voted for another node. */
-function reportsOf(facts: readonly RaftFact[], nameOf: (id: NodeId) => string): Past<AnyLabTypes>['reports'] {
+function reportsOf(facts: readonly RaftFact[], nameOf: (id: NodeId) => string): GroupHistory<AnyLabTypes>['reports'] {
   return facts.flatMap((fact) => {
     const label =
       fact.kind === 'leads'
@@ -129,7 +130,10 @@ function outagesOf(facts: readonly RaftFact[], id: NodeId) {
   });
 }
 
-/** Describes a run for the view ‘What if?’, in which a student picks one of its messages and changes its fate. */
+/**
+ * Describes a run for the view ‘What if?’, in which a student picks one of its messages and has it lost, delayed or the
+ * like. A lab has a sentence (`result`) and a short answer (`outcome`), but for Raft they're the same.
+ */
 export function whatIfOf(run: RaftRun): WhatIfResult {
   const { brokenRule, group, nameOf } = run;
   const result = brokenRule ? brokenRule.message : 'All rules were kept.';

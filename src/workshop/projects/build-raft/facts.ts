@@ -10,7 +10,7 @@ type RaftAction =
    * it. A candidate's request for votes counts as its vote for itself.
    */
   | { readonly kind: 'votes'; readonly term: number; readonly candidate: NodeId }
-  /** An `append` has left the node, which shows that it leads that term. */
+  /** An `append` (AppendEntries) has left the node, which shows that it leads that term. */
   | {
       readonly kind: 'leads';
       readonly to: NodeId;
@@ -45,9 +45,7 @@ export type RaftFact = RaftAction & {
   readonly at: Milliseconds;
   /** Where it happened. A fact about the whole run names an arbitrary node. */
   readonly nodeId: NodeId;
-  /**
-   * The line of the student's code that caused this fact, such as `raft.ts:57`. Null if the run doesn't record lines.
-   */
+  /** The line of the student's code that caused this fact, such as `raft.ts:57`. Null if lines aren't recorded. */
   readonly line: string | null;
 };
 export type FactOf<Kind extends RaftFact['kind']> = Extract<RaftFact, { kind: Kind }>;

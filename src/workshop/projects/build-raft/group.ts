@@ -2,7 +2,7 @@ import type { Entry, Host, Messages, Persisted, Player, Raft } from '../../../pr
 import type { Random } from '../../../node/runtime/random.ts';
 import { RandomByLabel } from '../../../node/runtime/random.ts';
 import type { MessageAction } from '../../../lesson/lab-kit/action.ts';
-import { arrivalsWith, faultsAt, nodeFaultsOf } from '../../../simulator/steered-message.ts';
+import { arrivalsWithFaults, faultsAimedAt, nodeFaultsOf } from '../../../simulator/steered-message.ts';
 import { VirtualTime } from '../../../simulator/virtual-time.ts';
 import { makeNodeId, type Milliseconds, type NodeId } from '../../../node/vocabulary.ts';
 import type { RecordFact } from './facts.ts';
@@ -18,8 +18,9 @@ export interface RaftMessage {
   readonly number: number;
   readonly from: NodeId;
   readonly to: NodeId;
+  /** A request (`vote`, `append` or `command`), or its answer. `Messages[type]` is [request's body, answer's body]. */
   readonly type: `${keyof Messages}${'' | '-answer'}`;
-  /** Whether an answer grants the vote, accepts the entries, or says that the command is done. Null for a question. */
+  /** Whether an answer grants the vote, accepts the entries, or says that the command is done. Null for a request. */
   readonly isYes: boolean | null;
   readonly sentAt: Milliseconds;
   /** Null if it was lost. */
@@ -33,24 +34,21 @@ export interface GroupOptions {
   /** The share of messages that get lost, and the share that arrive late, from 0 to 1. */
   readonly lossShare: number;
   readonly lateShare: number;
-  /**
-   * How many different values `host.random` returns while faults last. With few values, nodes often time out together.
-   */
+  /** How many different values `host.random` returns while faults last. With few, nodes often time out together. */
   readonly randomValueCount: number;
-  /** Faults that a person has added to single messages of this run. */
+  /** Faults that a person has aimed at single messages of this run, such as 'lose message 3' or 'crash its sender'. */
   readonly messageFaults: readonly MessageAction[];
-  /** Called with every observable event of the run. */
+  /** Called with every observable event of the run, such as a vote or a crash. */
   readonly record: RecordFact;
   /**
-   * Returns the line of the student's code that is running, such as `raft.ts:57`. Finding the line is slow, so it's
-   * only done when a failed run is replayed to show to the student. In all other runs, this returns null.
+   * Returns the line of the student's code that is running, such as `raft.ts:57`. Finding the line is slow, so this
+   * returns null unless a failed run is being replayed for the student.
    */
   readonly currentSourceLine: () => string | null;
   /** A node has started, for the first time or again. */
   readonly onStart: (node: SimulatedNode) => void;
 }
 
-/** A message's latency without faults is `FASTEST_MS`, plus a random share of `SPREAD_MS`. */
 const MIN_LATENCY_MS: Milliseconds = 2;
 const LATENCY_SPREAD_MS: Milliseconds = 20;
 
@@ -70,7 +68,7 @@ export class SimulatedGroup {
   /** After each partition and each healing: the keys of all links that lose every message from then on. */
   readonly cutHistory: { readonly at: Milliseconds; readonly links: ReadonlySet<string> }[] = [];
   /** Once this is true, no new faults begin, and no message is lost or delayed by chance. */
-  isStable = false;
+  injectsNoMoreFaults = false;
   readonly options: GroupOptions;
   /** For each blocked link, how many faults block it. */
   private readonly blockCounts = new Map<string, number>();
@@ -101,10 +99,10 @@ export class SimulatedGroup {
     const keys = links.map(([from, to]) => linkKeyOf(from, to));
     for (const key of keys) this.blockCounts.set(key, (this.blockCounts.get(key) ?? 0) + 1);
     this.recordCuts();
-    let isOver = false;
+    let isUnblocked = false;
     const unblock = () => {
-      if (isOver) return;
-      isOver = true;
+      if (isUnblocked) return;
+      isUnblocked = true;
       for (const key of keys) {
         const remainingBlocks = (this.blockCounts.get(key) ?? 0) - 1;
         if (remainingBlocks > 0) this.blockCounts.set(key, remainingBlocks);
@@ -116,9 +114,8 @@ export class SimulatedGroup {
     return unblock;
   }
 
-  /** Ends all faults. */
   heal(): void {
-    this.isStable = true;
+    this.injectsNoMoreFaults = true;
     this.blockCounts.clear();
     this.recordCuts();
     for (const node of this.nodes) {
@@ -142,17 +139,18 @@ export class SimulatedGroup {
     const number = this.messages.length;
     const message: RaftMessage = { number, from, to, type, isYes, sentAt: now, arrivesAt: null };
     this.messages.push(message);
-    const faults = faultsAt(number, messageFaults);
-    // To a student, a message also looks lost if it was very late, or if its link was cut on its way. So the fault
-    // `deliver` overrides both.
+    const faults = faultsAimedAt(number, messageFaults);
+    // With `deliver`, a person asks what would have happened if this message had arrived. So it must neither be late,
+    // nor be lost on its way.
     const isDeliveryForced = faults.some((fault) => fault.do === 'deliver');
-    const isLost = this.blockCounts.has(link) || (!this.isStable && faultDraw < lossShare);
-    const isLate = !isDeliveryForced && !this.isStable && faultDraw < lossShare + lateShare;
+    const isLost = this.blockCounts.has(link) || (!this.injectsNoMoreFaults && faultDraw < lossShare);
+    const isLate = !isDeliveryForced && !this.injectsNoMoreFaults && faultDraw < lossShare + lateShare;
     // When the message would arrive without any fault.
     const intactArrival = now + MIN_LATENCY_MS + LATENCY_SPREAD_MS * latencyDraw;
     const arrivals = isLost ? [] : [isLate ? intactArrival + MAX_EXTRA_DELAY_MS * latenessDraw ** 2 : intactArrival];
     this.injectAt('sender', from, faults);
-    for (const at of arrivalsWith(faults, { arrivals, intactArrival, isStream: false }))
+    // The person's faults may drop, delay or repeat the arrival. None of these links is a reliable stream.
+    for (const at of arrivalsWithFaults(faults, { arrivals, intactArrival, isStream: false }))
       this.time.at(at, () => {
         // The link may have been cut in the meantime.
         const hasArrived = (isDeliveryForced || !this.blockCounts.has(link)) && deliver();
@@ -196,8 +194,8 @@ export class SimulatedNode {
   private writes: DiskWrite[] = [{ durableAt: 0, state: {} }];
   /** The callbacks that wait until the node is no longer paused. */
   private backlog: (() => void)[] = [];
-  private questionCount = 0;
-  private readonly openQuestions = new Map<number, OnAnswer>();
+  private requestCount = 0;
+  private readonly openRequests = new Map<number, OnAnswer>();
 
   constructor(id: NodeId, group: SimulatedGroup, random: Random) {
     this.id = id;
@@ -222,7 +220,7 @@ export class SimulatedNode {
     const { group, writes } = this;
     this.state = 'down';
     this.backlog = [];
-    this.openQuestions.clear();
+    this.openRequests.clear();
     const durableCount = writes.filter(({ durableAt }) => durableAt <= group.time.now()).length;
     // The disk keeps the last durable write, or any later one.
     const { state } = writes[durableCount - 1 + this.random.below(writes.length - durableCount + 1)]!;
@@ -253,16 +251,16 @@ export class SimulatedNode {
     onAnswer: (answer: Messages[M][1]) => void,
   ): void {
     const { group, id } = this;
-    const questionId = (this.questionCount += 1);
-    this.openQuestions.set(questionId, onAnswer as OnAnswer);
+    const requestId = (this.requestCount += 1);
+    this.openRequests.set(requestId, onAnswer as OnAnswer);
     const [incarnation, receiver, line] = [this.incarnation, group.node(to), group.options.currentSourceLine()];
     const askedAt = group.time.now();
     // Returns false if this node has crashed since it asked.
     const receiveReply = (answer: Messages[M][1]) => {
       if (incarnation !== this.incarnation || this.state === 'down') return false;
       this.inThisIncarnation(() => {
-        const onReply = this.openQuestions.get(questionId);
-        this.openQuestions.delete(questionId);
+        const onReply = this.openRequests.get(requestId);
+        this.openRequests.delete(requestId);
         if (onReply && type === 'append' && !(answer as Messages['append'][1]).yes)
           group.options.record(id, {
             kind: 'is refused',
@@ -278,7 +276,7 @@ export class SimulatedNode {
     this.whenDurable(() => {
       if (type === 'vote') group.options.record(id, { kind: 'votes', term: (body as Vote).term, candidate: id }, line);
       if (type === 'append') group.options.record(id, { kind: 'leads', to, ...(body as Append) }, line);
-      group.transmit(id, to, type, null, () => receiver.receiveRequest(id, type, body, receiveReply));
+      group.transmit(id, to, type, /* isYes */ null, () => receiver.receiveRequest(id, type, body, receiveReply));
     });
   }
 
@@ -338,7 +336,7 @@ export class SimulatedNode {
       others: ids.filter((other) => other !== id),
       persisted,
       random: () =>
-        group.isStable ? random.next() : random.below(options.randomValueCount) / options.randomValueCount,
+        group.injectsNoMoreFaults ? random.next() : random.below(options.randomValueCount) / options.randomValueCount,
       monotonic: time.now,
       after: (ms, callback) => {
         // A pause may hold the callback back after its timer has fired. It can still be cancelled then.

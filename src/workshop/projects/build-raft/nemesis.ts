@@ -15,37 +15,33 @@ import type { RaftStep } from './steps.ts';
  */
 
 interface RaftNemesis {
-  /** Called with every fact of the run. */
   readonly observe: (fact: RaftFact) => void;
-  /** The faults never end: the nodes that can talk to each other have to do without the others. */
-  readonly isPermanent: boolean;
+  /** If so, the nodes that can talk to each other have to do without the others. */
+  readonly faultsNeverEnd: boolean;
   /** The logs get so long that a correct but slow Raft may not catch up in time, so recovery isn't checked. */
   readonly hasLongLogs?: boolean;
 }
 
 type DirectedLink = readonly [from: NodeId, to: NodeId];
 
-/** The links between one node and these others. */
 const linksAround = (id: NodeId, others: readonly NodeId[]) => ({
   outgoing: others.flatMap((to): DirectedLink[] => (to === id ? [] : [[id, to]])),
   incoming: others.flatMap((from): DirectedLink[] => (from === id ? [] : [[from, id]])),
 });
 
-/**
- * The longest random fault. An election takes about a second, so some faults are shorter than that, and some longer.
- */
+/** An election takes about a second, so some random faults are shorter than an election, and some longer. */
 const MAX_FAULT_MS: Milliseconds = 4_000;
 
-/**
- * The shares of runs that use `staleLeader`, `isolateInTurn` and `longTails`. The others get random and aimed faults.
- */
+/** These shares of the runs get the nemesis of that name. The other runs get random and aimed faults. */
 const STALE_LEADER_SHARE = 0.12;
 const ISOLATE_IN_TURN_SHARE = 0.35;
 const LONG_TAILS_SHARE = 0.15;
 
 /**
  * Picks one kind of nemesis at random, and starts it.
- * @param mustRecover rules out the kinds that may not end with a check that the group recovers
+ *
+ * @param faults the kinds of fault that may be injected at random: 'pause', 'partition' and 'crash'
+ * @param mustRecover rules out the nemeses whose runs may lack the check that the group recovers once it's healed
  */
 export function startNemesis(
   group: SimulatedGroup,
@@ -74,8 +70,8 @@ function scheduleRandomFaults(
     for (let remaining = random.below(6); remaining > 0; remaining--) {
       const id = group.ids[random.below(group.ids.length)]!;
       const forMs = MAX_FAULT_MS * random.next();
-      const others = shuffled(group.ids, random.next).slice(0, 1 + random.below(group.ids.length));
-      const { outgoing, incoming } = linksAround(id, others);
+      const peers = shuffled(group.ids, random.next).slice(0, 1 + random.below(group.ids.length));
+      const { outgoing, incoming } = linksAround(id, peers);
       // 0 blocks both directions, 1 only the incoming links, and 2 only the outgoing ones.
       const direction = random.below(3);
       group.time.at(untilMs * random.next(), () => {
@@ -93,7 +89,7 @@ function aimedFaults(group: SimulatedGroup, faults: RaftStep['faults'], random: 
   let newestTerm = 0;
   const injectAfter = (ms: Milliseconds, injectFault: () => void) =>
     group.time.after(ms, () => {
-      if (!group.isStable) injectFault();
+      if (!group.injectsNoMoreFaults) injectFault();
     });
   const observe = (fact: RaftFact) => {
     // A voter that crashes and restarts at once may vote again in the same term, unless it has saved its vote.
@@ -119,7 +115,7 @@ function aimedFaults(group: SimulatedGroup, faults: RaftStep['faults'], random: 
     const links = [...(direction === 1 ? [] : peerLinks.outgoing), ...(direction === 2 ? [] : peerLinks.incoming)];
     injectAfter(1_500 * random.next() ** 2, () => group.block(links, 500 + 3_000 * random.next()));
   };
-  return { observe, isPermanent: false };
+  return { observe, faultsNeverEnd: false };
 }
 
 /** The length of a fault that shouldn't end by itself: it lasts until the next fault replaces it. */
@@ -133,19 +129,22 @@ const UNTIL_REPLACED_MS: Milliseconds = 60_000;
 function isolateInTurn(group: SimulatedGroup, random: Random): RaftNemesis {
   const termsWithEntries = new Set<number>();
   let highestAppliedIndex = 0;
-  let heal = () => {};
+  let healPrevious = () => {};
   const observe = (fact: RaftFact) => {
     const isFirstToApply = fact.kind === 'applies' && fact.index > highestAppliedIndex;
     if (fact.kind === 'applies') highestAppliedIndex = Math.max(highestAppliedIndex, fact.index);
     const sendsFirstEntry = fact.kind === 'leads' && fact.entries.length > 0 && !termsWithEntries.has(fact.term);
     if (fact.kind === 'leads' && sendsFirstEntry) termsWithEntries.add(fact.term);
-    if (group.isStable || !((sendsFirstEntry && random.next() < 0.7) || (isFirstToApply && random.next() < 0.5)))
+    if (
+      group.injectsNoMoreFaults ||
+      !((sendsFirstEntry && random.next() < 0.7) || (isFirstToApply && random.next() < 0.5))
+    )
       return;
-    heal();
+    healPrevious();
     const { outgoing, incoming } = linksAround(fact.nodeId, group.ids);
-    heal = group.block([...outgoing, ...incoming], UNTIL_REPLACED_MS);
+    healPrevious = group.block([...outgoing, ...incoming], UNTIL_REPLACED_MS);
   };
-  return { observe, isPermanent: false };
+  return { observe, faultsNeverEnd: false };
 }
 
 /** How long `staleLeader` lets a new leader work before it injects the next fault. */
@@ -160,22 +159,23 @@ function staleLeader(group: SimulatedGroup): RaftNemesis {
   let leader: NodeId | null = null;
   let oldLeader: NodeId | null = null;
   const lastAppendAt = new Map<NodeId, Milliseconds>();
-  let unmute = () => {};
+  let unmuteOldLeader = () => {};
   const cutOff = (id: NodeId) => {
     // Another node may have been elected in the meantime.
     if (leader !== id) return;
     oldLeader = id;
     const { outgoing, incoming } = linksAround(id, group.ids);
-    unmute = group.block(outgoing, UNTIL_REPLACED_MS);
+    unmuteOldLeader = group.block(outgoing, UNTIL_REPLACED_MS);
     group.block(incoming, UNTIL_REPLACED_MS);
   };
   const pauseSuccessor = (id: NodeId) => {
     // If the old leader stepped down before it was cut off, it would start elections for ever, and disturb any Raft.
-    const stillLeads = group.time.now() - lastAppendAt.get(oldLeader!)! < LEADS_FOR_MS;
-    if (leader !== id || group.isStable || !stillLeads) return;
-    unmute();
+    const hasRecentAppend = group.time.now() - lastAppendAt.get(oldLeader!)! < LEADS_FOR_MS;
+    if (leader !== id || group.injectsNoMoreFaults || !hasRecentAppend) return;
+    unmuteOldLeader();
     group.node(id).pause(UNTIL_REPLACED_MS);
-    group.isStable = true;
+    group.injectsNoMoreFaults = true;
+    // Tells the liveness checks that no fault will begin or end any more, so the majority must now elect a leader.
     group.options.record(oldLeader!, { kind: 'faults stay' });
   };
   const observe = (fact: RaftFact) => {
@@ -186,7 +186,7 @@ function staleLeader(group: SimulatedGroup): RaftNemesis {
     [newestTerm, leader] = [fact.term, nodeId];
     group.time.after(LEADS_FOR_MS, () => (oldLeader === null ? cutOff(nodeId) : pauseSuccessor(nodeId)));
   };
-  return { observe, isPermanent: true };
+  return { observe, faultsNeverEnd: true };
 }
 
 /**
@@ -195,14 +195,14 @@ function staleLeader(group: SimulatedGroup): RaftNemesis {
  */
 const MAX_FLOOD_COMMANDS = 24;
 
-/** Long enough for such a flood of commands to reach the followers, and for them to learn that it's committed. */
+/** This is long enough for a flood of commands to reach the followers, and for them to learn that it's committed. */
 const REPLICATE_MS: Milliseconds = 700;
 
 /**
  * Leaves deposed leaders with long tails of uncommitted entries. Each leader gets many commands, is cut off, and gets
- * more, which it can't commit. It comes back when its successor is cut off. The third leader may need several requests
- * to find where the old leader's log differs from its own. This finds followers that apply more entries than their
- * leader has just sent.
+ * more, which it can't commit. It comes back when its successor is cut off. The leader after that may need several
+ * requests to find where the old leader's log differs from its own. This finds followers that apply more entries than
+ * their leader has just sent.
  */
 function longTails(group: SimulatedGroup, clients: RaftClients, random: Random): RaftNemesis {
   let newestTerm = 0;
@@ -210,7 +210,7 @@ function longTails(group: SimulatedGroup, clients: RaftClients, random: Random):
   const flood = (id: NodeId) => clients.flood(group.node(id), 1 + random.below(MAX_FLOOD_COMMANDS));
   const injectAfter = (ms: Milliseconds, injectFault: () => void) =>
     group.time.after(ms, () => {
-      if (!group.isStable) injectFault();
+      if (!group.injectsNoMoreFaults) injectFault();
     });
   const observe = (fact: RaftFact) => {
     if (fact.kind !== 'leads' || fact.term <= newestTerm) return;
@@ -225,5 +225,5 @@ function longTails(group: SimulatedGroup, clients: RaftClients, random: Random):
       flood(nodeId);
     });
   };
-  return { observe, isPermanent: false, hasLongLogs: true };
+  return { observe, faultsNeverEnd: false, hasLongLogs: true };
 }

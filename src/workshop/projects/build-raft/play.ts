@@ -11,13 +11,13 @@ import { startNemesis } from './nemesis.ts';
 
 /**
  * Plays one run of a student's Raft, for one step of the project ‘Build Raft’: some seconds of random faults, then a
- * time without faults. The step's rules check each fact (an observable event) as it's recorded.
+ * time without faults. A nemesis injects the faults, as in Jepsen. The step's rules, which are Raft's safety and
+ * liveness properties, check each fact (an observable event) as it's recorded.
  */
 
 const NODE_NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eva'];
 
-/** How long the faults of a run last. */
-const FAULTS_MS: Milliseconds = 8_000;
+const FAULT_PHASE_MS: Milliseconds = 8_000;
 
 /** A run goes on this long after its faults, so that every node learns what was decided. */
 const SETTLE_MS: Milliseconds = 2_000;
@@ -36,10 +36,7 @@ const DRAIN_MS: Milliseconds = 6_000;
 const MAX_LOSS_SHARE = 0.3;
 const MAX_LATE_SHARE = 0.3;
 
-/**
- * The group size for a seed. Most runs have three nodes: in small groups, more goes wrong at the same time, and they're
- * easier to read.
- */
+/** Most runs have three nodes: in small groups, more goes wrong at the same time, and runs are easier to read. */
 const groupSizeOf = (seed: number) => (seed % 3 === 0 ? 5 : 3);
 
 /** How often the run checks, in virtual time, whether a rule was broken, so that it can end early. */
@@ -48,7 +45,7 @@ const CHECK_EVERY_MS: Milliseconds = 100;
 export interface RaftRun {
   /** The first violation, with its rule's name. Null if there was none. */
   readonly brokenRule: (BrokenRule & { readonly rule: string }) | null;
-  /** Whether it lasted long enough to check that the group recovers. */
+  /** Whether the run lasted long enough to check that the group recovers. */
   readonly checksRecovery: boolean;
   readonly facts: readonly RaftFact[];
   readonly group: SimulatedGroup;
@@ -56,18 +53,19 @@ export interface RaftRun {
 }
 
 export interface PlayOptions {
-  /** Mixed into the seed. With another secret, the same seeds give other runs. */
+  /** Mixed into the seed, so that grading plays other runs than those that students can try. */
   readonly secret?: string;
-  /** Extra faults at single messages, on top of the random ones. */
+  /** Extra faults at single messages, such as 'lose message 3', on top of the random ones. */
   readonly messageFaults?: readonly MessageAction[];
+  /** Returns the line of the student's code that is running, which is then recorded with each fact. */
   readonly currentSourceLine?: GroupOptions['currentSourceLine'];
 }
 
-/** @throws whatever the code throws */
+/** @throws whatever the student's code throws */
 export function playRaftRun(step: RaftStep, raft: Raft, seed: number, options: PlayOptions = {}): RaftRun {
   const { secret = '', messageFaults = [], currentSourceLine = () => null } = options;
   const random = new Random(`${secret}/${seed}`);
-  // These draws decide how harsh this run is.
+  // These draws decide how harsh this run is. The label of a fork, such as 'mood', only seeds its generator.
   const severity = random.fork('mood');
   const [lossDraw, lateDraw, coarsenessDraw, recoveryDraw] = [
     severity.next(),
@@ -77,7 +75,7 @@ export function playRaftRun(step: RaftStep, raft: Raft, seed: number, options: P
   ] as const;
   // Code that does nothing only fails where it has to recover. So the first run always checks recovery, however few
   // runs there are.
-  const mustRecover = seed === 0;
+  const isFirstRun = seed === 0;
   const facts: RaftFact[] = [];
   let brokenRule: RaftRun['brokenRule'] = null;
   let messageCount = 0;
@@ -85,7 +83,7 @@ export function playRaftRun(step: RaftStep, raft: Raft, seed: number, options: P
 
   const record: RecordFact = (nodeId, action, line = null) => {
     if (brokenRule !== null) return;
-    // A spread would take a tenth of a run's time, because actions have so many shapes.
+    // `Object.assign` is faster here: a spread would take a tenth of a run's time, because actions have many shapes.
     const fact: RaftFact = Object.assign({ nodeId, line, at: group.time.now() }, action);
     facts.push(fact);
     nemesis.observe(fact);
@@ -111,27 +109,30 @@ export function playRaftRun(step: RaftStep, raft: Raft, seed: number, options: P
   });
   const clients = step.hasClients ? new RaftClients(group, random.fork('clients')) : null;
   const checks = Object.entries(step.rules).map(([name, rule]) => [name, rule({ nodes: group.ids, nameOf })] as const);
-  const nemesis = startNemesis(group, clients, step.faults, FAULTS_MS, random.fork('storm'), mustRecover);
-  const checksRecovery = mustRecover || (recoveryDraw < RECOVERY_CHECK_SHARE && nemesis.hasLongLogs !== true);
+  const nemesis = startNemesis(group, clients, step.faults, FAULT_PHASE_MS, random.fork('storm'), isFirstRun);
+  // After a nemesis that makes very long logs, even a correct Raft may be too slow to catch up.
+  const checksRecovery = isFirstRun || (recoveryDraw < RECOVERY_CHECK_SHARE && nemesis.hasLongLogs !== true);
   group.start();
 
-  const isOver = () => brokenRule !== null;
+  const isRuleBroken = () => brokenRule !== null;
   const runUntil = (endMs: Milliseconds) => {
-    while (!isOver() && group.time.now() < endMs) group.time.runFor(CHECK_EVERY_MS);
+    while (!isRuleBroken() && group.time.now() < endMs) group.time.runFor(CHECK_EVERY_MS);
   };
+  // A fact about the whole run needs some node, and any will do.
   const [firstNode] = group.ids as [NodeId];
-  runUntil(FAULTS_MS);
-  if (nemesis.isPermanent) {
-    runUntil(FAULTS_MS + RECOVERY_MS);
-    if (group.isStable) record(firstNode, { kind: 'end', messageCount: 0 });
-    return { brokenRule, facts, group, nameOf, checksRecovery: group.isStable };
+  runUntil(FAULT_PHASE_MS);
+  if (nemesis.faultsNeverEnd) {
+    runUntil(FAULT_PHASE_MS + RECOVERY_MS);
+    // Recovery is only checked if the nemesis got as far as its last fault.
+    if (group.injectsNoMoreFaults) record(firstNode, { kind: 'end', messageCount: 0 });
+    return { brokenRule, facts, group, nameOf, checksRecovery: group.injectsNoMoreFaults };
   }
   group.heal();
   if (checksRecovery) record(firstNode, { kind: 'faults end' });
   const messageCountAtHeal = group.messages.length;
-  runUntil(FAULTS_MS + (checksRecovery ? RECOVERY_MS - DRAIN_MS : 0));
+  runUntil(FAULT_PHASE_MS + (checksRecovery ? RECOVERY_MS - DRAIN_MS : 0));
   if (clients) clients.areStopped = true;
-  runUntil(FAULTS_MS + (checksRecovery ? RECOVERY_MS : SETTLE_MS));
+  runUntil(FAULT_PHASE_MS + (checksRecovery ? RECOVERY_MS : SETTLE_MS));
   messageCount = group.messages.length - messageCountAtHeal;
   record(firstNode, { kind: 'end', messageCount });
   return { brokenRule, facts, group, nameOf, checksRecovery };

@@ -7,9 +7,12 @@ import type { RaftFact, FactOf } from './facts.ts';
 
 /**
  * The safety and liveness properties that a student's Raft must keep. A rule sees only facts (`facts.ts`): events that
- * can be observed from outside, such as a vote leaving a node. The fact `leads` is an `append` that a leader has sent.
+ * can be observed from outside, such as a vote leaving a node. The fact `leads` is an `append` (AppendEntries) that a
+ * leader has sent, `saves` is a log written to disk, and `asks` and `is answered` are a client's command and its
+ * result.
  *
- * Liveness rules count from `stabilisation`, the fact after which no new faults begin.
+ * Liveness rules count from `stabilisation`, the fact after which no new faults begin. That's 'faults end' if all were
+ * healed, or 'faults stay' if they last but leave a majority connected. The last fact of a run is 'end'.
  */
 
 /** A violation of a rule: a sentence for the student, and the few facts that show it, each with a caption. */
@@ -33,10 +36,7 @@ const MAX_SILENCE_MS: Milliseconds = 2_000;
 /** The most messages that each node may send in a second without faults. */
 const MAX_MESSAGES_PER_SECOND = 60;
 
-/**
- * After a refused `append`, a leader should try an earlier index. After this many refusals in a row, it counts as
- * stuck.
- */
+/** A leader counts as stuck after this many refusals in a row of the same `append`. */
 const MAX_REFUSALS = 20;
 
 /** The memory for the linearizability check: enough to try all orders of a run's commands. */
@@ -44,12 +44,9 @@ const MAX_MEMO_BYTES = 2 ** 26;
 
 const formatSeconds = (ms: Milliseconds) => `${(ms / 1_000).toFixed(1)} s`;
 
-/**
- * Puts a command's id into words. The id is `client/number`, and the client is a node's id with a suffix, such as
- * `ID.2`.
- */
-const describeCommand = (command: string, nameOf: (id: NodeId) => string) => {
-  const [client = '', number] = command.split('/');
+/** Puts a command's id, `client/number`, into words. The client is a node's id with a suffix, such as `ID.2`. */
+const describeCommand = (commandId: string, nameOf: (id: NodeId) => string) => {
+  const [client = '', number] = commandId.split('/');
   return `${nameOf(client.split('.')[0] as NodeId)}’s command ${number}`;
 };
 
@@ -82,13 +79,12 @@ const oneVotePerTerm: RaftRule = ({ nameOf }) => {
 
 /** The paper's Election Safety. */
 const oneLeaderPerTerm: RaftRule = ({ nameOf }) => {
-  /** By term. */
-  const firstAppends = new Map<number, RaftFact>();
+  const firstAppendByTerm = new Map<number, RaftFact>();
   return (fact) => {
     if (fact.kind !== 'leads') return null;
     const { nodeId, term } = fact;
-    const first = firstAppends.get(term);
-    firstAppends.set(term, first ?? fact);
+    const first = firstAppendByTerm.get(term);
+    firstAppendByTerm.set(term, first ?? fact);
     if (!first || first.nodeId === nodeId) return null;
     return {
       message: `${nameOf(first.nodeId)} and ${nameOf(nodeId)} both led term ${term}.`,
@@ -140,7 +136,7 @@ const leaderInTime: RaftRule = ({ nameOf }) => {
     if (
       fact.kind === 'votes' &&
       fact.candidate === fact.nodeId &&
-      !candidacies.some((one) => one.nodeId === fact.nodeId && one.term === fact.term)
+      !candidacies.some((earlier) => earlier.nodeId === fact.nodeId && earlier.term === fact.term)
     )
       candidacies.push(fact);
     if (fact.kind === 'leads' && lastAppend !== null && fact.term < lastAppend.term) staleLeader = fact;
@@ -149,10 +145,10 @@ const leaderInTime: RaftRule = ({ nameOf }) => {
     if (lastAppend !== null && lastAppend.at >= fact.at - MAX_SILENCE_MS) return null;
     const candidates = candidacies.filter(({ at }) => at > stabilisation!.at).slice(-2);
     const candidacyMoments = candidates.map((candidacy): BrokenRule['moments'][number] => {
-      const others = candidates.filter(({ term, nodeId }) => term === candidacy.term && nodeId !== candidacy.nodeId);
+      const rivals = candidates.filter(({ term, nodeId }) => term === candidacy.term && nodeId !== candidacy.nodeId);
       return [
         candidacy,
-        `${nameOf(candidacy.nodeId)} wants to lead term ${candidacy.term}${others.length > 0 ? ', too' : ''}.`,
+        `${nameOf(candidacy.nodeId)} wants to lead term ${candidacy.term}${rivals.length > 0 ? ', too' : ''}.`,
       ];
     });
     const activeStaleLeader = staleLeader !== null && staleLeader.at > stabilisation.at ? staleLeader : null;
@@ -261,7 +257,7 @@ const matchingLogs: RaftRule = ({ nameOf }) => {
       const first = firstSends.get(`${index} ${term}`);
       if (!first) firstSends.set(`${index} ${term}`, { source: fact, command: commandId });
       if (!first || first.command === commandId) continue;
-      const [a, b] = [first.command, commandId].map((one) => describeCommand(one, nameOf));
+      const [a, b] = [first.command, commandId].map((id) => describeCommand(id, nameOf));
       const [firstSender, secondSender] = [first.source, fact].map(({ nodeId }) => nameOf(nodeId));
       return {
         message: `Entry ${index} of term ${term} is ${a} in ${firstSender}’s log, and ${b} in ${secondSender}’s.`,
@@ -291,8 +287,8 @@ const sameOrder: RaftRule = ({ nameOf }) => {
       const first = applied[index];
       if (!first || fact.term <= first.term || first.source.command === commandIdOf(command)) continue;
       const [name, applier] = [nameOf(fact.nodeId), nameOf(first.source.nodeId)];
-      const [leadersCommand, appliedCommand] = [commandIdOf(command), first.source.command].map((one) =>
-        describeCommand(one, nameOf),
+      const [leadersCommand, appliedCommand] = [commandIdOf(command), first.source.command].map((id) =>
+        describeCommand(id, nameOf),
       );
       return {
         message: `${name} leads term ${fact.term}, but its entry ${index} is ${leadersCommand}. ${applier} had already applied ${appliedCommand} there, so that was lost.`,
@@ -312,16 +308,16 @@ const sameOrder: RaftRule = ({ nameOf }) => {
     }
     if (fact.kind !== 'applies') return null;
     const { nodeId, index, command } = fact;
-    const expected = nextIndexes.get(nodeId) ?? 1;
+    const expectedIndex = nextIndexes.get(nodeId) ?? 1;
     nextIndexes.set(nodeId, index + 1);
-    if (index !== expected)
+    if (index !== expectedIndex)
       return {
-        message: `${nameOf(nodeId)} applied entry ${index}, but entry ${expected} was next.`,
+        message: `${nameOf(nodeId)} applied entry ${index}, but entry ${expectedIndex} was next.`,
         moments: [[fact, `${nameOf(nodeId)} applies entry ${index}.`]],
       };
     const { source: first } = (applied[index] ??= { source: fact, term: newestTerm });
     if (first.command === command) return null;
-    const [a, b] = [first.command, command].map((one) => describeCommand(one, nameOf));
+    const [a, b] = [first.command, command].map((id) => describeCommand(id, nameOf));
     return {
       message: `Entry ${index} is ${a} for ${nameOf(first.nodeId)}, but ${b} for ${nameOf(nodeId)}.`,
       moments: [
@@ -391,18 +387,17 @@ const allAnswered: RaftRule = ({ nameOf }) => {
 /** A client is only told that its command is done if the command was applied, and in the end every node applies it. */
 const allApplied: RaftRule = ({ nodes, nameOf }) => {
   const indexByCommand = new Map<string, number>();
-  /** The last index that each node has applied. */
-  const appliedIndexes = new Map<NodeId, number>();
+  const lastAppliedIndexes = new Map<NodeId, number>();
   let stabilisation: RaftFact | null = null;
   let latestAnswer: { readonly source: FactOf<'is answered'>; readonly index: number } | null = null;
   return (fact) => {
     if (fact.kind === 'faults end') stabilisation = fact;
-    if (fact.kind === 'restarts') appliedIndexes.delete(fact.nodeId);
+    if (fact.kind === 'restarts') lastAppliedIndexes.delete(fact.nodeId);
     if (fact.kind === 'applies') {
-      appliedIndexes.set(fact.nodeId, fact.index);
+      lastAppliedIndexes.set(fact.nodeId, fact.index);
       if (!indexByCommand.has(fact.command)) indexByCommand.set(fact.command, fact.index);
     }
-    // A leader may know how to answer reads without its log.
+    // A `get` is exempt, because a leader may answer reads without putting them into its log.
     if (fact.kind === 'is answered' && fact.command.does !== 'get') {
       const index = indexByCommand.get(commandIdOf(fact.command));
       const commandText = describeCommand(commandIdOf(fact.command), nameOf);
@@ -415,9 +410,9 @@ const allApplied: RaftRule = ({ nodes, nameOf }) => {
     }
     if (fact.kind !== 'end' || !stabilisation || !latestAnswer) return null;
     const { source, index } = latestAnswer;
-    const laggingNode = nodes.find((id) => (appliedIndexes.get(id) ?? 0) < index);
+    const laggingNode = nodes.find((id) => (lastAppliedIndexes.get(id) ?? 0) < index);
     if (laggingNode === undefined || fact.at - source.at < MAX_SILENCE_MS) return null;
-    const appliedCount = appliedIndexes.get(laggingNode);
+    const appliedCount = lastAppliedIndexes.get(laggingNode);
     return {
       message: `${nameOf(laggingNode)} has applied ${appliedCount ? `only ${appliedCount} of ${index} entries` : 'nothing'}, ${formatSeconds(fact.at - source.at)} after the last answer to a client.`,
       moments: [[source, `${nameOf(source.nodeId)} is told that entry ${index} is done.`]],
@@ -425,7 +420,7 @@ const allApplied: RaftRule = ({ nodes, nameOf }) => {
   };
 };
 
-/** Appends make a value grow for a whole run, so messages only show its end, which is the newest part. */
+/** Clients append to a value for a whole run, so a violation only quotes its end, which is the newest part. */
 const MAX_SHOWN_LETTERS = 24;
 const tailOf = (text: string) => (text.length > MAX_SHOWN_LETTERS ? `…${text.slice(-MAX_SHOWN_LETTERS)}` : text);
 
@@ -460,6 +455,8 @@ const linearizableStore: RaftRule = ({ nameOf }) => {
     if (fact.kind !== 'end') return null;
     const result = checkLinearizability([...operations.values()], keyValueModel, MAX_MEMO_BYTES);
     if (result.verdict !== 'not linearizable') return null;
+    // `order` is the longest valid order that was found, `state` is the key's value after it, and `unexplained` fits
+    // nowhere in it.
     const { state, order } = result.witness;
     const unexplained = result.witness.unexplained as ClientOperation;
     const isEarlierWrite = ({ action, returnedAt }: Operation<CellAction>) =>

@@ -5,15 +5,16 @@ import { counterexampleOf } from './counterexample.ts';
 import { RAFT_STEPS } from './steps.ts';
 
 /**
- * Searches for a run in which a student's Raft breaks a rule, by playing the project's steps with one seed after
- * another. Steps are numbered from 1.
+ * Searches for a run in which a student's Raft breaks a rule (a safety or liveness property), by simulating the steps
+ * of the project ‘Build Raft’ with one seed after another. Steps are numbered from 1.
  */
 
-/** A broken rule, as the page and the grader show it. The console returns these fields by these names. */
+/** A broken rule, as students are shown it. The fields' names are part of the browser console's API. */
 export interface RaftFinding {
   readonly rule: string;
   /** What went wrong, in a sentence or two. */
   readonly says: string;
+  /** The run as a space-time diagram. */
   readonly counterexample: Timeline | null;
   /** For each captioned event of the counterexample, the student's line that caused it, such as `raft.ts:57`. */
   readonly lines: readonly (string | null)[];
@@ -29,11 +30,10 @@ interface RaftSearchOptions {
   readonly raft: Raft;
   /** Mixed into every seed, so that the grader plays other runs than students can. */
   readonly secret?: string;
-  /** Which runs to play, in order. */
+  /** One run is played for each seed, in order. */
   readonly seeds: Iterable<number>;
   /** If this is given, the failed run is played once more, to find the source line of each event. */
   readonly currentSourceLine?: NonNullable<PlayOptions['currentSourceLine']>;
-  /** Called before each run. */
   readonly onRun?: (step: number, seed: number) => void;
 }
 
@@ -69,12 +69,13 @@ export function findViolation({
   const { seed } = shortest;
   const run = currentSourceLine ? playRun(seed, { currentSourceLine }) : shortest.run;
   const { rule, message, moments } = run.brokenRule!;
+  // Each moment is a pair: a recorded event (fact) that shows the violation, and its caption.
   const lines = moments.toSorted(([a], [b]) => a.at - b.at).map(([{ line }]) => line);
   return { rule, says: message, counterexample: counterexampleOf(run), lines, seed };
 }
 
 /** Every step gets this many runs before any gets more, because most bugs show within a few runs. */
-const FIRST_RUNS = 25;
+const QUICK_RUNS = 25;
 
 export interface TryStepsOptions extends Omit<RaftSearchOptions, 'step' | 'seeds'> {
   readonly steps: readonly number[];
@@ -107,15 +108,15 @@ export function* trySteps({ steps, runs, lastFailure = null, ...search }: TrySte
     const trial = tryStep(lastFailure.step, [lastFailure.seed]);
     if (trial.finding) return yield trial;
   }
-  const firstTrials: StepTrial[] = [];
+  const quickTrials: StepTrial[] = [];
   try {
     for (const step of steps) {
-      firstTrials.push(tryStep(step, Array(Math.min(FIRST_RUNS, runs)).keys()));
-      if (firstTrials.at(-1)!.finding) return yield* firstTrials;
+      quickTrials.push(tryStep(step, Array(Math.min(QUICK_RUNS, runs)).keys()));
+      if (quickTrials.at(-1)!.finding) return yield* quickTrials;
     }
   } catch (error) {
     // The steps before the one in which the code threw went well.
-    yield* firstTrials;
+    yield* quickTrials;
     throw error;
   }
   for (const step of steps) {

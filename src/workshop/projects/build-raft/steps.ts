@@ -8,10 +8,11 @@ import { ELECTION_RULES, LOG_RULES, type RaftRules, STORE_RULES } from './rules.
 export interface RaftStep {
   readonly title: string;
   readonly task: string;
-  /** The kinds of fault that its runs inject. A partition may leave some links open, or only block one direction. */
+  /** The faults that the step's simulated runs inject. A partition may be partial, or only block one direction. */
   readonly faults: readonly FaultNamed<'pause' | 'partition' | 'crash'>['do'][];
   /** Whether simulated clients send commands. */
   readonly hasClients: boolean;
+  /** The safety and liveness properties that the runs must keep. */
   readonly rules: RaftRules;
 }
 

@@ -5,7 +5,8 @@ import { Mistake } from '../mistake.ts';
 
 /**
  * Calls the functions of a student's CRDTs, with JSON in and JSON out. This runs in the sandbox, where the student's
- * code can change it. So it only notices honest mistakes, and whatever decides a mark is in `projects/build-crdt/`.
+ * code can change it. So it only notices honest mistakes, and the checks that decide a grade run outside the sandbox
+ * (`projects/build-crdt/`).
  */
 
 const METHODS = ['start', 'edit', 'merge', 'value'] as const;
@@ -19,6 +20,7 @@ export type CrdtReply = { readonly json: string } | { readonly mistake: string }
 
 const CANNOT_WAIT = 'Nothing can wait here: each function returns its result at once.';
 
+/** Replaces the globals for clocks, randomness, timers and promises with ones that throw these messages. */
 const GLOBALS = createGlobals({
   clock: 'There’s no clock here, because nodes’ clocks differ. Count in the state instead.',
   random:
@@ -30,10 +32,7 @@ const GLOBALS = createGlobals({
 /** Runs a student's file afresh. */
 export const loadCrdts = (module: CompiledModule): CrdtExports => runModule(module, GLOBALS);
 
-/**
- * Calls one function of a student's CRDT. Whatever that code throws is rethrown.
- * @param args the arguments, as a JSON array
- */
+/** Calls one function of a student's CRDT, with `args` as a JSON array. Whatever that code throws is rethrown. */
 export function callCrdt(exports: CrdtExports, type: CrdtType, method: CrdtMethod, args: string): CrdtReply {
   try {
     const parsedArgs = JSON.parse(args) as unknown[];
@@ -62,9 +61,7 @@ export function exportedCrdt(exports: CrdtExports, type: CrdtType): Crdt<unknown
   return crdt as Crdt<unknown, unknown>;
 }
 
-/**
- * Turns what the student's `method` has returned into JSON. Throws a `Mistake` if JSON would change or lose any of it.
- */
+/** Turns the result of the student's `method` into JSON. Throws a `Mistake` if JSON would change or lose any of it. */
 export function checkedJson(method: CrdtMethod, result: unknown): string {
   if (result === undefined) throw new Mistake(`Your ${method} returned nothing. Is a ‘return’ missing?`);
   try {

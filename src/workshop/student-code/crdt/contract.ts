@@ -28,5 +28,6 @@ export type CrdtValue = number | readonly string[] | string;
 export const CRDT_TYPES = ['counter', 'set', 'register', 'text'] as const;
 export type CrdtType = (typeof CRDT_TYPES)[number];
 
+/** The project's id, and the name of the file that students write. */
 export const CRDT_PROJECT = 'build-crdt';
 export const CRDT_FILE = 'crdt.ts';

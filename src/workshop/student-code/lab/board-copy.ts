@@ -3,11 +3,12 @@ import type { BoardValue } from '../../../protocols/merge/engine.ts';
 import { editIdOf, type Edit, type EditId } from '../../../protocols/merge/edit.ts';
 
 /**
- * Lets a student's sandboxed code read the class's shared board, which stays outside the sandbox. `boardUpdateOf` runs
- * on the node and sends JSON, from which `boardCopy` rebuilds the board inside the sandbox.
+ * Lets a student's sandboxed code read the shared board, the class's replicated document, which stays outside the
+ * sandbox. `boardUpdateOf` runs on the node and sends JSON, from which `boardCopy` rebuilds the board inside.
  *
- * The board merges its edits in several engines, such as last write wins and CRDTs. Its ledger says what became of each
- * edit in each engine.
+ * The board merges its edits in several engines, such as last write wins and CRDTs. Its `records` are all edits. Its
+ * ledger says what became of each edit in each engine: `counts` has the totals of lost edits and the like, and an
+ * entry's `cause` is the edit that overwrote or undid it.
  */
 
 const mapValues = <From, To>(record: object, change: (value: From) => To) =>

@@ -38,7 +38,7 @@ function callsOf(lab: AnyLab, host: Host, dispatcher: Dispatcher): CallTable {
   const { messages } = lab.protocol;
   const checkedMembers = (callName: string, ids: unknown) =>
     checkedArgument(callName, listSchema, ids).map((id) => checkedMember(host.group, id));
-  /** Services, such as the board, are only in the host of a lab that uses them. */
+  /** A service, such as the class's shared board, is only in the host of a lab that uses it. */
   const service = <Name extends keyof AllServices>(name: Name): AllServices[Name] => {
     const hostService = (host as Partial<AllServices>)[name];
     if (hostService === undefined) throw new Mistake(`This lab has no host.${name}.`);
@@ -70,9 +70,7 @@ function callsOf(lab: AnyLab, host: Host, dispatcher: Dispatcher): CallTable {
       );
     },
 
-    /**
-     * Asks the node's student to pick one of `candidates`. After `withinMs`, the callback `otherwiseId` picks instead.
-     */
+    /** Asks the student to pick one of `candidates`. After `withinMs`, the callback `otherwiseId` picks instead. */
     choose(callbackId, uncheckedQuestion, candidates, otherwiseId, withinMs) {
       const question = checkedArgument('choose', textSchema, uncheckedQuestion);
       if (!Object.hasOwn(lab.choices ?? {}, question)) throw new Mistake(`This lab has no question ‘${question}’.`);
@@ -88,22 +86,20 @@ function callsOf(lab: AnyLab, host: Host, dispatcher: Dispatcher): CallTable {
 
     persist: (changes) => host.persist(checkedArgument('persist', fieldsSchema, changes)),
 
-    /**
-     * A report is what a node tells the lab about its state. A class would silently ignore one that doesn't fit the
-     * lab's schema, so this throws instead.
-     */
+    /** A real class would silently ignore a report that doesn't fit the lab's schema, so this throws instead. */
     report: (changes) => host.report(checked('This can’t be reported.', reportSchemaOf(lab), changes)),
 
     wallClock: () => host.wallClock(),
 
-    simulate: (callbackId, model, run) =>
+    /** Simulates an algorithm, such as Raft, under a model of delays and failures. `runNumber` seeds the run. */
+    simulate: (callbackId, model, runNumber) =>
       service('simulate')(
         checkedArgument('simulate', systemModelSchema, model),
-        checkedArgument('simulate', numberSchema, run),
+        checkedArgument('simulate', numberSchema, runNumber),
         dispatcher.remoteCallback(callbackId),
       ),
 
-    /** The tree is the class's shared tree of names, like ZooKeeper's. */
+    /** The class shares a tree of names, like ZooKeeper's. `look` gives all names, and one name's version. */
     'tree.create': (callbackId, name, nameOptions) =>
       service('tree').create(
         checkedArgument('tree.create', textSchema, name),
@@ -127,7 +123,10 @@ function callsOf(lab: AnyLab, host: Host, dispatcher: Dispatcher): CallTable {
   };
 }
 
-/** These calls have results. In a live class, the code can't wait for its node, so they're run inside the sandbox. */
+/**
+ * These calls return a result at once. In a real class, calls reach the node asynchronously, so there these two are
+ * carried out inside the sandbox.
+ */
 export const signingCalls = (host: Pick<Host, 'sign' | 'hasSigned'>): CallTable => ({
   sign: (signedText) => host.sign(checkedArgument('sign', textSchema, signedText)),
   hasSigned: (id, signedText, signature) =>
@@ -143,18 +142,19 @@ export function studentPlayer(lab: AnyLab, host: Host, connect: Connect): Player
   const { self, group, others, settings, secret, persisted } = host;
   const { messages } = lab.protocol;
   const contract: HostContract = {
+    // `secret` is what the lab tells this node alone, such as that it's a traitor.
     hostFields: { self, group, others, settings, secret, persisted } satisfies LabHostFields,
     messageTypes: Object.keys(messages),
     callsOf: (dispatcher) => callsOf(lab, host, dispatcher),
     checkedAnswer: (type, body) => checkedAnswer(messages, type, body),
   };
-  return new Dispatcher(contract, connect).player as Player<AnyLabTypes>;
+  return new Dispatcher(contract, connect).handlers as Player<AnyLabTypes>;
 }
 
 /**
  * The same lab, but all its nodes run a student's protocol. The student decides which messages there are, and what
- * nodes do. Everything else remains the lab's own, such as its script, its faults, what may be reported, and its
- * measures.
+ * nodes do. Everything else remains the lab's own, such as the faults that it injects, what may be reported, and what
+ * it measures.
  *
  * @param outline the types and field names of the student's messages, from `outlineOf`
  */

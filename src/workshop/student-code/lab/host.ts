@@ -1,4 +1,4 @@
-import type { AnyLab, AnyLabTypes, LabHost, Schemas } from '../../../lesson/lab-kit/lab.ts';
+import type { AnyLab, AnyLabTypes, LabHost, MessageSchemas } from '../../../lesson/lab-kit/lab.ts';
 import type { AllServices } from '../../../lesson/lab-kit/services.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { type StudentGlobals, PROTOCOL_GLOBALS } from '../globals.ts';
@@ -8,11 +8,12 @@ import { checkedAnswer, checkedMessage } from './messages.ts';
 
 /**
  * The host that a student's protocol for a lab gets inside its sandbox: its only access to time, the disk and the
- * network. Each method sends its call to the node, where `calls.ts` checks it and carries it out.
+ * network. Each method sends its call to the node, where `calls.ts` checks it and carries it out. `transport.call`
+ * waits for a result, and `post` doesn't. Callbacks stay in the `Stub`, and only their ids are sent.
  */
 
 type Host = LabHost<AnyLabTypes> & AllServices;
-/** The members of the host that are plain data. `LabHost` explains them. */
+/** The members of the host that are plain data. `secret` is what the lab tells this node alone. */
 export type LabHostFields = Pick<Host, 'self' | 'group' | 'others' | 'settings' | 'secret' | 'persisted'>;
 
 /** JSON has no Map, so the answers by node arrive as a list of pairs. */
@@ -21,28 +22,29 @@ type AnswerPairs = readonly (readonly [NodeId, object])[];
 /**
  * Loads one node's copy of the student's protocol.
  *
- * @param link runs the lab's files with these globals, and returns the lab that they define
+ * @param loadLab runs the lab's files with these globals, and returns the lab that they define
  */
-export function labProgram(link: (globals: StudentGlobals) => AnyLab): StudentProgram & { readonly messages: Schemas } {
+export function labProgram(
+  loadLab: (globals: StudentGlobals) => AnyLab,
+): StudentProgram & { readonly messages: MessageSchemas } {
   const globals = { ...PROTOCOL_GLOBALS, Math: { ...PROTOCOL_GLOBALS.Math } };
-  const { messages, create } = link(globals).protocol;
+  const { messages, create } = loadLab(globals).protocol;
   return {
     messages,
     create(stub, fields: LabHostFields) {
       const host = createHost(stub, messages, fields);
-      // Unlike in the Raft project, `Math.random` works here: it's the host's seeded generator, so runs still repeat.
+      // Unlike in the Raft project, `Math.random` works in labs: it's the host's seeded generator, so runs repeat.
       globals.Math.random = host.random;
       return create(host);
     },
     answer(type, body, post) {
-      // Each type has a schema for its body, and a second one if it's answered.
-      const isQuestion = messages[type]?.[1] !== undefined;
+      const isQuestion = messages[type]?.answer !== undefined;
       if (isQuestion) post(checkedAnswer(messages, type, body));
     },
   };
 }
 
-function createHost(stub: Stub, messages: Schemas, fields: LabHostFields): Host {
+function createHost(stub: Stub, messages: MessageSchemas, fields: LabHostFields): Host {
   const { transport } = stub;
   return {
     ...fields,
@@ -70,10 +72,11 @@ function createHost(stub: Stub, messages: Schemas, fields: LabHostFields): Host 
       return cancel;
     },
 
+    /** Asks the node's student to pick a candidate. If the deadline passes first, `deadline.otherwise` picks. */
     choose(question, candidates, onChoice, deadline) {
       for (const callback of deadline ? [onChoice, deadline.otherwise] : [onChoice]) checkCallback('choose', callback);
-      // In a live class, the node can't wait for the result of `otherwise`. It sends null as the choice instead, which
-      // is replaced with that result here.
+      // In a real class, the sandbox is asynchronous, so the node can't wait for the result of `otherwise`. It sends
+      // null as the choice instead, which the next lines replace with that result.
       let defaultChoice: unknown = null;
       const id = stub.registerOnce('choose', (choice) => onChoice(choice ?? defaultChoice));
       const deadlineArgs = deadline
@@ -92,7 +95,10 @@ function createHost(stub: Stub, messages: Schemas, fields: LabHostFields): Host 
     wallClock: () => transport.call('wallClock', []) as number,
     sign: (text) => transport.call('sign', [text]) as string,
     hasSigned: (id, text, signature) => transport.call('hasSigned', [id, text, signature]) as boolean,
-    simulate: (model, run, onEnd) => transport.post('simulate', [stub.registerOnce('simulate', onEnd), model, run]),
+    // Only some labs have these services: a simulator of algorithms such as Raft, a tree of names like ZooKeeper's, and
+    // the class's shared board, a replicated document.
+    simulate: (model, runNumber, onEnd) =>
+      transport.post('simulate', [stub.registerOnce('simulate', onEnd), model, runNumber]),
     tree: {
       create: (name, nameOptions, onEnd) =>
         transport.post('tree.create', [stub.registerOnce('tree.create', onEnd), name, nameOptions]),

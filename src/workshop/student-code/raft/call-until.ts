@@ -5,7 +5,10 @@ import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 /** Long enough for an answer from a busy node. */
 const RETRY_AFTER_MS: Milliseconds = 500;
 
-/** The host of a student's Raft: the built-in Raft's host, plus a helper for collecting a quorum of answers. */
+/**
+ * The host of a student's Raft: timers, messages and a disk, as for the built-in Raft, plus a helper for collecting a
+ * quorum of answers. `Messages[M]` is a pair: a request's body, and its answer's.
+ */
 export interface StudentHost extends Host {
   /**
    * Asks all nodes in `to`, and every half second asks again those that haven't answered. It calls `onEnd` once

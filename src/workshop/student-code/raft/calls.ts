@@ -7,15 +7,15 @@ import { Mistake, UNREADABLE } from '../mistake.ts';
 import type { RaftHostFields } from './host.ts';
 
 /**
- * The calls that a student's Raft may make to its node's host. This is the trusted side: each call arrives from the
- * sandbox with unknown arguments, is checked, and then goes to the real host. `host.ts` makes these calls inside the
- * sandbox.
+ * The trusted side of the calls that a student's Raft makes to its host. Each call comes from `host.ts` in the sandbox
+ * with unknown arguments, is checked, and then goes to the real host.
  */
 
 const countSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const entries = v.array(entrySchema);
 
-const QUESTION_SCHEMAS = {
+/** The paper's RequestVote and AppendEntries. `commit` is its leaderCommit. */
+const REQUEST_SCHEMAS = {
   vote: v.object({ term: countSchema, lastIndex: countSchema, lastTerm: countSchema }),
   append: v.object({ term: countSchema, prevIndex: countSchema, prevTerm: countSchema, entries, commit: countSchema }),
 };
@@ -27,13 +27,12 @@ const ANSWER_SCHEMAS = {
   command: v.object({ done: v.boolean(), value: v.string(), leader: v.nullable(v.string()) }),
 };
 
-/**
- * Other fields are refused, because in a live class the student's Raft shares the disk's format with the built-in Raft.
- */
+/** Other fields are refused, because a class can switch to the built-in Raft, which reads the same disk. */
 const changesSchema = v.partial(
   v.strictObject({ term: countSchema, votedFor: v.nullable(v.string()), log: entries }, 'It isn’t one of these.'),
 );
 
+/** A Raft tells its host whether it leads, or the index of an entry that it has applied, with the id of its command. */
 const reportSchema = v.object({
   leads: v.exactOptional(v.boolean()),
   applied: v.exactOptional(v.number()),
@@ -48,8 +47,8 @@ function callsOf(host: Host, dispatcher: Dispatcher): CallTable {
     ...dispatcher.basicCalls(host),
 
     ask(callbackId, to, uncheckedType, uncheckedBody) {
-      const type = checkedType(QUESTION_SCHEMAS, uncheckedType);
-      const body = checked<object>(`‘${type}’ can’t be asked like this.`, QUESTION_SCHEMAS[type], uncheckedBody);
+      const type = checkedType(REQUEST_SCHEMAS, uncheckedType);
+      const body = checked<object>(`‘${type}’ can’t be asked like this.`, REQUEST_SCHEMAS[type], uncheckedBody);
       host.ask(checkedMember(host.group, to), type, body as never, dispatcher.remoteCallback(callbackId));
     },
 
@@ -82,6 +81,6 @@ export function studentRaft(connectTo: (host: Host) => Connect): Raft {
       checkedAnswer: (type: keyof typeof ANSWER_SCHEMAS, body) =>
         checked<object>(`‘${type}’ can’t be answered like this.`, ANSWER_SCHEMAS[type], body),
     };
-    return new Dispatcher(contract, connectTo(host)).player;
+    return new Dispatcher(contract, connectTo(host)).handlers;
   };
 }

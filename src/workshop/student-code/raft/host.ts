@@ -6,17 +6,19 @@ import { studentHost } from './call-until.ts';
 
 /**
  * The host that a student's Raft gets inside its sandbox: its only access to time, the disk and the network. Each
- * method sends its call to the node, where `calls.ts` checks it and carries it out.
+ * method sends its call to the node, where `calls.ts` checks it and carries it out. Callbacks stay in the `Stub`, and
+ * only their ids are sent.
  */
 
 /** The members of the host that are plain data. */
 export type RaftHostFields = Pick<Host, 'self' | 'group' | 'others' | 'persisted'>;
 
-/** The file is run again for each incarnation of each node, so they share no variables. */
+/** The student's file is run again for each incarnation of each node, so that no two share a variable. */
 export const raftProgram = (module: CompiledModule): StudentProgram => ({
   create(stub, fields: RaftHostFields) {
     const raft = runModule(module, PROTOCOL_GLOBALS)['default'];
     if (typeof raft !== 'function') throw new Mistake('Export your Raft: export default function raft(host) { … }');
+    // `studentHost` adds the helper `callUntil`.
     return Reflect.apply(raft, undefined, [studentHost(createHost(stub, fields))]);
   },
 });
@@ -34,7 +36,7 @@ function createHost(stub: Stub, fields: RaftHostFields): Host {
       const outgoing: { -readonly [Field in keyof Persisted]?: unknown } = { ...changes };
       // JSON would leave out an undefined vote, and so keep the old one.
       if ('votedFor' in outgoing) outgoing.votedFor ??= null;
-      if (!Array.isArray(outgoing.log)) return transport.post('persist', [outgoing, 0]);
+      if (!Array.isArray(outgoing.log)) return transport.post('persist', [outgoing, /* keptEntryCount */ 0]);
       // Most Rafts save their whole log for each new entry, so only the entries from the first change on are sent, with
       // the number of entries before them.
       const keptEntryCount = commonPrefixLength(outgoing.log, savedLog);

@@ -2,14 +2,10 @@ import type { Host, Raft } from '../../../protocols/raft/contract.ts';
 import { MAX_ENTRIES } from '../../../protocols/raft/messages.ts';
 
 /**
- * Wraps a student's Raft so that a live class can run on it. A class relies on two habits of the built-in Raft that the
- * project doesn't ask of students, and this adds them:
- *
- * It reports to its host when it begins and ceases to lead. The wrapper can tell, because a leader sends ‘append’ in
- * its own term.
- *
- * It saves an entry before it reports it as applied. The wrapper holds an earlier report back until the log is saved,
- * or until the next message leaves.
+ * Wraps a student's Raft so that a real class's nodes can run it in place of the built-in one. A class relies on two
+ * habits that the project doesn't ask of students, so the wrapper adds them:
+ * - A node reports when it begins and ceases to lead. A leader is recognised by sending ‘append’ in its own term.
+ * - A node saves an entry before reporting it as applied. An early report waits for the save, or the next message.
  */
 export function adaptToClass(raft: Raft): Raft {
   return (host) => {
@@ -42,16 +38,18 @@ export function adaptToClass(raft: Raft): Raft {
     };
     const report: Host['report'] = ({ leads: leadsNow, applied, command = '' }) => {
       if (applied !== undefined) {
+        // `applied` is the entry's index in the log, counted from 1.
         const savedCommand = log[applied - 1]?.command;
         heldReports.push({ applied, command });
         const isSaved = savedCommand !== undefined && command === `${savedCommand.client}/${savedCommand.number}`;
-        // Reports keep their order, so this one only goes at once if no other is waiting. Too many aren't held, either.
+        // Reports keep their order, so this one only goes at once if no other is waiting. If more are waiting than one
+        // ‘append’ can carry, all of them go.
         if ((isSaved && heldReports.length === 1) || heldReports.length > MAX_ENTRIES) releaseReports();
       }
       if (leadsNow !== undefined) setLeads(leadsNow);
     };
 
-    const player = raft({ ...host, persist, ask, report });
+    const handlers = raft({ ...host, persist, ask, report });
     const withReportsFirst =
       <Body>(answer: (body: Body) => void) =>
       (body: Body) => {
@@ -59,9 +57,9 @@ export function adaptToClass(raft: Raft): Raft {
         answer(body);
       };
     return {
-      ...player,
-      append: (from, body, answer) => player.append?.(from, body, withReportsFirst(answer)),
-      command: (from, body, answer) => player.command?.(from, body, withReportsFirst(answer)),
+      ...handlers,
+      append: (from, body, answer) => handlers.append?.(from, body, withReportsFirst(answer)),
+      command: (from, body, answer) => handlers.command?.(from, body, withReportsFirst(answer)),
     };
   };
 }

@@ -17,7 +17,7 @@ function imported(lab: string, path: string): object {
 }
 
 test('a lab can import the kit', () => {
-  expect(imported('two-generals', '../../../lesson/lab-kit/lab.ts')).toHaveProperty('messagesOf');
+  expect(imported('two-generals', '../../../lesson/lab-kit/lab.ts')).toHaveProperty('defineMessages');
 });
 
 test('a lab can’t import the rest of the core', () => {

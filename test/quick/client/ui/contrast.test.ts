@@ -23,20 +23,20 @@ function contrast(a: string, b: string): number {
   return (light! + 0.05) / (dark! + 0.05);
 }
 
-const GROUNDS = ['surface', 'raised', 'sunk'];
+const GROUNDS = ['surface', 'surface-raised', 'surface-sunken'];
 
 test.each(['light', 'dark'] as const)('in the %s theme all is clear on every ground', (theme) => {
   const colors = colorsOf(theme);
   const unclear = (names: readonly string[], grounds: readonly string[], least: number) =>
     grounds.flatMap((ground) => names.filter((name) => contrast(colors.get(name)!, colors.get(ground)!) < least));
   // WCAG 2.2: 1.4.3 for text, 1.4.11 for graphics.
-  expect(unclear(['ink', 'ink-2', 'accent', 'alarm', 'good'], GROUNDS, 4.5)).toEqual([]);
+  expect(unclear(['text', 'text-muted', 'accent', 'alarm', 'good'], GROUNDS, 4.5)).toEqual([]);
   const hues = ['blue', 'green', 'pink', 'amber', 'olive'].map((hue) => `hue-${hue}`);
-  expect(unclear(['mark', ...hues], GROUNDS, 3)).toEqual([]);
+  expect(unclear(['border-strong', ...hues], GROUNDS, 3)).toEqual([]);
 });
 
 test('a QR code is dark on light in any theme', () => {
   const value = (name: string): string => new RegExp(`--${name}: (#[0-9a-f]{6});`).exec(css)![1]!;
-  expect(contrast(value('paper'), value('print'))).toBeGreaterThanOrEqual(15);
-  expect(luminance(value('paper'))).toBeGreaterThan(luminance(value('print')));
+  expect(contrast(value('qr-light'), value('qr-dark'))).toBeGreaterThanOrEqual(15);
+  expect(luminance(value('qr-light'))).toBeGreaterThan(luminance(value('qr-dark')));
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../../../support/tries.ts';
@@ -12,7 +12,7 @@ function stuckIn(lab: AnyLab, nodes: number): readonly string[] {
   const conditions = { nodes, reportLossShare: 0, actions: [{ do: 'crash', place: 0 }] } as const;
   return Object.entries({ 'As it is': {}, ...lab.variants }).flatMap(([round, some]) =>
     Array.from({ length: tries(4, 12) }, (_, seed) => seed).flatMap((seed) => {
-      const { stuckStep } = playRound(lab, { ...startingSettings(lab), ...some }, seed, conditions);
+      const { stuckStep } = playRound(lab, { ...defaultSettings(lab), ...some }, seed, conditions);
       return stuckStep === null ? [] : `${round}, seed ${seed}: ${stuckStep}`;
     }),
   );
@@ -38,7 +38,7 @@ test.each(['the-shared-board', 'eight-fallacies'])(
       (['sender', 'receiver'] as const).flatMap((node) => {
         const faults = [{ message, do: 'crash', node }] as const;
         const conditions = { nodes: 3, reportLossShare: 0, isBrief: true, actions: faults };
-        const { stuckStep } = playRound(lab, startingSettings(lab), 1, conditions);
+        const { stuckStep } = playRound(lab, defaultSettings(lab), 1, conditions);
         return stuckStep === null ? [] : `${node} of message ${message}: ${stuckStep}`;
       }),
     );
@@ -50,10 +50,10 @@ test('BOARD-27 a lab on the board ends if a node reloads just when it has said t
   const lab = (await labToSimulate('one-story'))!;
   const calm = { nodes: 2, reportLossShare: 0, isBrief: true };
   const stuck = Array.from({ length: tries(32, 96) }, (_, seed) => seed).filter((seed) => {
-    const { messages } = playRound(lab, startingSettings(lab), seed, calm);
+    const { messages } = playRound(lab, defaultSettings(lab), seed, calm);
     const { number } = messages.find(({ type }) => type === 'begin-answer')!;
     const actions = [{ message: number, do: 'crash', node: 'sender' }] as const;
-    return playRound(lab, startingSettings(lab), seed, { ...calm, actions }).stuckStep !== null;
+    return playRound(lab, defaultSettings(lab), seed, { ...calm, actions }).stuckStep !== null;
   });
   expect(stuck).toEqual([]);
 });
@@ -71,7 +71,7 @@ test.for([
   };
   const conditions = { nodes: 12, inTeams: true, reportLossShare: 0, isBrief: true };
   const slow = { ...lab, protocol: { ...lab.protocol, create } };
-  const { stuckStep, groups } = playRound(slow, startingSettings(lab), 1, conditions);
+  const { stuckStep, groups } = playRound(slow, defaultSettings(lab), 1, conditions);
   const sleepers = groups.flat().filter(({ downAt }) => downAt !== null);
   expect([stuckStep, sleepers.map(({ reported }) => reported['token'])]).toEqual([null, tokens]);
 });

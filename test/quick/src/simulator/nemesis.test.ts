@@ -25,7 +25,7 @@ describe('the nemesis', () => {
   test('crashes a node, and restarts it with its links, in an incarnation of its own', () => {
     const { cluster, of, types } = haunted({ do: 'crash', at: 100, node: 0, forMs: 500 });
     cluster.time.runFor(400);
-    expect([types(0).at(-1), cluster.members[0]!.responsive]).toEqual(['crash', false]);
+    expect([types(0).at(-1), cluster.members[0]!.isRunning]).toEqual(['crash', false]);
     cluster.time.runFor(400);
     const second = of(0).filter(({ incarnation }) => incarnation === 2);
     expect(second.slice(0, 2).map(({ type }) => type)).toEqual(['start', 'restart']);
@@ -71,8 +71,8 @@ describe('the nemesis', () => {
     );
     cluster.time.runFor(1_000);
     nemesis.heal();
-    expect(cluster.members.map(({ responsive }) => responsive)).toEqual([false, true, true]);
-    expect([...nemesis.dead]).toEqual([0]);
+    expect(cluster.members.map(({ isRunning }) => isRunning)).toEqual([false, true, true]);
+    expect([...nemesis.crashedForGood]).toEqual([0]);
   });
 });
 

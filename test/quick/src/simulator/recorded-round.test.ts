@@ -3,12 +3,12 @@ import allOrNothing from '#src/course/labs/all-or-nothing/lab.ts';
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import inspector from '#src/course/labs/fool-the-inspector/lab.ts';
 import howLong from '#src/course/labs/how-long/lab.ts';
-import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { reproduceRound, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../../support/simulated/record-round.ts';
 
 test('WHATIF-6 a recorded round ends in the same way again, and one message changes it', () => {
-  const recorded = recordRound(didItArrive, { ...startingSettings(didItArrive), loss: 0.5 }, 1)!;
+  const recorded = recordRound(didItArrive, { ...defaultSettings(didItArrive), loss: 0.5 }, 1)!;
   const { round, replay: again } = reproduceRound(didItArrive, JSON.parse(JSON.stringify(recorded)))!;
   expect(again.result).toBe(recorded.result);
   expect(again.messages[0]!.from).toMatch('Student ');
@@ -20,17 +20,17 @@ test('WHATIF-6 a recorded round ends in the same way again, and one message chan
 });
 
 test.for<AnyLab>([howLong, inspector])('WHATIF-6 $name can be repeated although its timers were late', (lab) => {
-  const recorded = recordRound(lab, startingSettings(lab), 1, {}, (event) => ({ ...event, at: 1.005 * event.at }))!;
+  const recorded = recordRound(lab, defaultSettings(lab), 1, {}, (event) => ({ ...event, at: 1.005 * event.at }))!;
   expect(reproduceRound(lab, recorded)?.replay.result).toBe(recorded.result);
 });
 
 test('WHATIF-6 a round with many messages can be repeated although its recording hides when timers fired', () => {
-  const recorded = recordRound(inspector, startingSettings(inspector), 0)!;
+  const recorded = recordRound(inspector, defaultSettings(inspector), 0)!;
   expect(reproduceRound(inspector, recorded)?.replay.result).toBe(recorded.result);
 });
 
 test('WHATIF-6 a round that would end in another way can’t be repeated', () => {
-  const recorded = recordRound(didItArrive, startingSettings(didItArrive), 1)!;
+  const recorded = recordRound(didItArrive, defaultSettings(didItArrive), 1)!;
   expect(reproduceRound(didItArrive, { ...recorded, result: 'The shop sold 40.' })).toBeNull();
 });
 
@@ -42,7 +42,7 @@ test.each([
 ])('WHATIF-7 a choice that somebody reports wrongly is left out: %s', (_what, wrong) => {
   const choicesIn = (some: object) =>
     Object.values(
-      recordRound(allOrNothing, startingSettings(allOrNothing), 1, {}, (event) =>
+      recordRound(allOrNothing, defaultSettings(allOrNothing), 1, {}, (event) =>
         event.type === 'annotation' && event.kind === 'chose'
           ? { ...event, detail: { ...event.detail, ...some } }
           : event,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import twoGenerals from '#src/course/labs/two-generals/lab.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import { type ClassRound, roundToChange } from '#src/simulator/what-if/round-to-change.ts';
@@ -10,7 +10,7 @@ import { whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../../support/simulated/record-round.ts';
 
 const NAMES = ['Otter', 'Lynx', 'Heron', 'Mole', 'Wren'];
-const PLAYED: ClassRound = { settings: startingSettings(didItArrive), names: NAMES, outcome: null, recorded: null };
+const PLAYED: ClassRound = { settings: defaultSettings(didItArrive), names: NAMES, outcome: null, recorded: null };
 const RECORDED = recordRound(didItArrive, PLAYED.settings, 1)!;
 
 const storyOf = (played: ClassRound) => whatIf(didItArrive, roundToChange(didItArrive, played)!.round);
@@ -56,7 +56,7 @@ test('WHATIF-8 a class that is too large or too small, or has unknown settings, 
   const roundOf = (size: number) =>
     roundToChange(twoGenerals, { ...PLAYED, settings: { messages: 1e9 }, names: Array(size).fill('Otter') })!.round;
   expect([roundOf(0).nodes, roundOf(160).nodes]).toEqual([2, 24]);
-  expect(roundOf(2).settings).toEqual(startingSettings(twoGenerals));
+  expect(roundOf(2).settings).toEqual(defaultSettings(twoGenerals));
   const { from, to } = whatIf(twoGenerals, roundOf(2)).messages[0]!;
   expect(from).not.toBe(to);
 });

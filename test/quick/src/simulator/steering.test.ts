@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import allOrNothing from '#src/course/labs/all-or-nothing/lab.ts';
 import oneLockForAll from '#src/course/labs/one-lock-for-all/lab.ts';
-import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import type { NumberedMessage } from '#src/simulator/rounds/steering.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 
 function messagesOf(lab: AnyLab, some: object, faults: readonly MessageAction[], more: Partial<RoundConditions> = {}) {
   const conditions = { nodes: 4, reportLossShare: 0, actions: faults, ...more };
-  return playRound(lab, { ...startingSettings(lab), ...some }, 1, conditions).messages;
+  return playRound(lab, { ...defaultSettings(lab), ...some }, 1, conditions).messages;
 }
 
 const CALM = { loss: 0 };

@@ -4,11 +4,11 @@ import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import rumours from '#src/course/labs/rumours/lab.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { timelineSchema } from '#src/room/activity/timeline.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
 
-const CALM = { settings: { ...startingSettings(didItArrive), loss: 0 }, nodes: 4, seed: 1, changes: [] };
+const CALM = { settings: { ...defaultSettings(didItArrive), loss: 0 }, nodes: 4, seed: 1, changes: [] };
 
 test('WHATIF-1 one lost reply changes the ending, and the story shows it', () => {
   const before = whatIf(didItArrive, CALM);
@@ -48,7 +48,7 @@ test('a change can be undone', () => {
 
 test.each(LABS)('the story of $name shows the message that was changed', async ({ load }) => {
   const lab = withSystemModels((await load()).default);
-  const round = { settings: startingSettings(lab), nodes: lab.groups ? 4 : 5, seed: 1, changes: [] };
+  const round = { settings: defaultSettings(lab), nodes: lab.groups ? 4 : 5, seed: 1, changes: [] };
   const { messages } = whatIf(lab, round);
   // Some labs only use the services below them.
   const message = messages[Math.floor(messages.length / 2)];
@@ -60,7 +60,7 @@ test.each(LABS)('the story of $name shows the message that was changed', async (
 });
 
 test('a node that was paused catches up with the rounds that it has missed', () => {
-  const round = { settings: { ...startingSettings(rumours), way: 'tree' }, nodes: 4, seed: 1 };
+  const round = { settings: { ...defaultSettings(rumours), way: 'tree' }, nodes: 4, seed: 1 };
   const { messages } = whatIf(rumours, { ...round, changes: [] });
   const { number: message } = messages.find(({ type }) => type === 'tell')!;
   const { result } = whatIf(rumours, { ...round, changes: [{ message, do: 'pause', node: 'sender' }] });

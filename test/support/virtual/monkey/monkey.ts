@@ -153,8 +153,8 @@ class Monkey {
   }
 
   async #press(window: TeacherWindow, key: string): Promise<string> {
-    const { next, isBusy } = window.clicker;
-    const what = key === 'PageDown' ? `Next (${isBusy ? 'busy' : next?.label})` : key === 'PageUp' ? 'Back' : key;
+    const { nextMove, isBusy } = window.clicker;
+    const what = key === 'PageDown' ? `Next (${isBusy ? 'busy' : nextMove?.label})` : key === 'PageUp' ? 'Back' : key;
     if (key === 'PageDown' || key === 'PageUp') this.#noticeRace(window);
     await window.press(key);
     return `${window.title} presses ${what}`;
@@ -204,8 +204,9 @@ class Monkey {
         () => problemIn(room, this.#checker),
         name === 'a round ends' ? ROUND_MS : EVENTUALLY_MS,
       );
-    const { next } = teacher.clicker;
-    if (next === null || next.kind === 'end early' || this.#checker.broken.has('every press is answered')) return;
+    const { nextMove } = teacher.clicker;
+    if (nextMove === null || nextMove.kind === 'end early' || this.#checker.broken.has('every press is answered'))
+      return;
     const before = positionOf(teacher);
     await room.until('a page that isn’t busy', () => !teacher.clicker.isBusy);
     this.#tell(await this.#press(teacher, 'PageDown'));
@@ -224,7 +225,7 @@ class Monkey {
       if (waitedMs > withinMs) return this.#checker.fail(invariant, String(problem()));
       await this.#pass(LOOK_EVERY_MS);
       if (invariant !== 'a round ends' || waitedMs % PATIENCE_MS > 0) continue;
-      const kind = teacher.clicker.next?.kind;
+      const kind = teacher.clicker.nextMove?.kind;
       if (kind === 'stop waiting' || kind === 'start over') this.#tell(await this.#press(teacher, 'PageDown'));
     }
   }

@@ -1,5 +1,5 @@
 import { TabTimers } from '#client/platform/time/timers.ts';
-import { startBehaviour, randomPauseMs, type PhoneUser } from '#client/session/simulated/behaviour.ts';
+import { startStudentRoutines, randomPauseMs, type PhoneUser } from '#client/session/simulated/behaviour.ts';
 import { NodeUser } from '#client/session/simulated/node-user.ts';
 import { studentDevice } from '#client/session/connection/device.ts';
 import { consoleOf } from '#client/session/student/console/console.ts';
@@ -31,7 +31,7 @@ export class StudentPage extends NodeUser implements PhoneUser {
   playAlong(seat: number, seed: string): void {
     const timers = new TabTimers();
     const random = new Random(seed);
-    startBehaviour(this, seat, () => this.node.roomConnection.mesh.classSize(), random, timers);
+    startStudentRoutines(this, seat, () => this.node.roomConnection.mesh.classSize(), random, timers);
     const own = random.fork(`choices ${seat}`);
     const choose = (): void => {
       const choices = this.session.snapshot.activity?.choices ?? [];

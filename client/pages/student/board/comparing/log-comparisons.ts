@@ -16,13 +16,13 @@ import type { ComparisonRequest, LedgerExcerpt, LedgerRequest } from './requests
 /**
  * Compares merge engines (last write wins, and several CRDTs) on a copy of a node's log of edits. For an engine that
  * the board runs, the log has the real operations, and a read-only replica applies them. For any other, the edits are
- * replayed on a simulated replica for each author. That's slow, so it runs in a worker.
+ * replayed on a simulated replica for each author. That's slow, so this class runs in a worker.
  */
 export class LogComparisons {
   readonly #engines: EngineCache;
   #records: LoggedEdit[] = [];
   readonly #replays = new Map<EngineName, Replay>();
-  /** For each engine that the board runs: its read-only replica, and how many of `#records` that has applied. */
+  /** For each engine that the board runs: its read-only replica, and how many of `#records` it has applied. */
   readonly #readers = new Map<EngineName, { readonly reader: BoardEngine; receivedCount: number }>();
 
   /** @param engines must already have loaded every engine that a request names */
@@ -42,10 +42,10 @@ export class LogComparisons {
     return compare(merged, this.#mergeWith('crdt', runningEngines).engine, options);
   }
 
-  /** Lists the edits that met one fate, such as being lost, under one engine. Null if that engine has thrown. */
+  /** From one engine's ledger of what became of each edit, lists those with one fate. Null if the engine has thrown. */
   ledger({ engine: name, runningEngines, fate, omittedFieldIds, limit }: LedgerRequest): LedgerExcerpt | null {
     const merged = this.#mergeWith(name, runningEngines);
-    const { counts, entries } = merged.keeper.ledger(merged.engine.fields());
+    const { counts, entries } = merged.ledgerKeeper.ledger(merged.engine.fields());
     if (merged.failure !== null) return null;
     const matching = entries.filter(
       (entry) => entry.fate === fate && !omittedFieldIds.has(fieldIdOf(entry.edit.action)),
@@ -53,9 +53,11 @@ export class LogComparisons {
     return { counts, entries: matching.slice(-limit).reverse(), omittedCount: Math.max(0, matching.length - limit) };
   }
 
+  /** @param running the engines that the board itself runs */
   #mergeWith(name: EngineName, running: readonly EngineName[]): MergeResult {
     const engineFactory = this.#engines.get(name)!;
-    // Last write wins is always replayed: it drops text, so the positions of later edits have to be realigned.
+    // Last write wins is replayed even if the board runs it. It loses text, so the positions in later edits, which were
+    // counted in the CRDT's text, must be aligned with its own.
     if (running.includes(name) && !needsAligning(name)) return this.#mergeRecordedOperations(name, engineFactory);
     const replay = this.#replays.get(name) ?? replayFor(engineFactory, name);
     this.#replays.set(name, replay);
@@ -64,6 +66,7 @@ export class LogComparisons {
   }
 
   #mergeRecordedOperations(name: EngineName, engineFactory: EngineFactory): MergeResult {
+    // A reader never writes, so both its clocks can stay at 0.
     const newReader = () => new BoardEngine(engineFactory({ self: READER_REPLICA, wallClock: () => 0 }), () => 0);
     const cached = this.#readers.get(name) ?? { reader: newReader(), receivedCount: 0 };
     this.#readers.set(name, cached);

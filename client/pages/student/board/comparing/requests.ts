@@ -9,12 +9,11 @@ import type { LoggedEdit } from '#src/protocols/board/log.ts';
  */
 
 interface BoardRequest {
-  /** The engines that the node's board runs itself. The log has their operations, and others must be replayed. */
+  /** The engines that the node's board runs itself. The log has their operations. For others, edits are replayed. */
   readonly runningEngines: readonly EngineName[];
 }
 
 export interface ComparisonRequest extends BoardRequest {
-  /** The engines to compare. */
   readonly engines: readonly EngineName[];
   readonly options: Omit<CompareOptions, 'precedesSplit'>;
 }
@@ -42,8 +41,9 @@ export interface Comparisons {
   ledger(log: readonly LoggedEdit[], request: LedgerRequest): LedgerExcerpt | null;
 }
 
-export interface WorkerCalls {
-  /** `reply` gets why the engine couldn't be loaded, or null. Its progress comes through `PageCalls`. */
+/** What the page calls in the worker. */
+export interface ComparisonWorkerCalls {
+  /** Downloads an engine, and replies with why that failed, or null. In the serverless demo, it's compressed. */
   load(name: EngineName, hasServer: boolean, reply: (failure: string | null) => void): void;
   /** Appends to the worker's copy of the log. A `startIndex` of 0 replaces that copy. */
   add(startIndex: number, records: readonly LoggedEdit[]): void;
@@ -51,7 +51,8 @@ export interface WorkerCalls {
   ledger(request: LedgerRequest, reply: (excerpt: LedgerExcerpt | null) => void): void;
 }
 
-export interface PageCalls {
+/** What the worker calls in the page. */
+export interface ComparisonPageCalls {
   /** @param share how much of the engine has been downloaded, from 0 to 1 */
   progress(name: EngineName, share: number): void;
 }

@@ -9,14 +9,14 @@ import { site } from '../../../../route.ts';
 import type { EngineLoader, MissingEngine } from '../../../../views/board/comparison/engines.svelte.ts';
 import workerUrl from './comparisons-worker.ts?worker&url';
 import type { ComparisonRequest, Comparisons, LedgerExcerpt, LedgerRequest } from './requests.ts';
-import type { PageCalls, WorkerCalls } from './requests.ts';
+import type { ComparisonPageCalls, ComparisonWorkerCalls } from './requests.ts';
 
 /** At most this many edits are copied to the worker in one task, so that a long log doesn't hold up a tap. */
 const MAX_EDITS_PER_COPY = 200;
 
 interface StartedWorker {
   readonly thread: Worker;
-  readonly call: Caller<WorkerCalls>;
+  readonly call: Caller<ComparisonWorkerCalls>;
 }
 
 /** The latest answer to one kind of request, and whether the next is being worked out. */
@@ -28,8 +28,8 @@ class AnswerCache<Answer> {
 
 /**
  * Has a worker compare how several merge engines merge the shared board's edits, and make their ledgers (what became of
- * each edit), so that typing never waits for that. The worker starts when the first engine is asked for. It has one
- * request of each kind at a time, so it skips the versions that it's too slow for.
+ * each edit), so that typing never waits for that. The worker starts when the first engine is asked for. It works
+ * on one comparison and one ledger at a time, so it skips the versions of the log that it's too slow for.
  */
 export class WorkerComparisons implements Comparisons, EngineLoader {
   /** For each engine that was asked for: its download's progress (`share`) or failure, or null once it's ready. */
@@ -41,7 +41,7 @@ export class WorkerComparisons implements Comparisons, EngineLoader {
   #followedLog = { log: [] as readonly LoggedEdit[], generation: 0, copiedCount: 0 };
 
   /** Gets the worker's script into the browser's cache, so that it also starts once the server has gone. */
-  static fetchAhead(): Promise<void> {
+  static prefetchWorker(): Promise<void> {
     return download(workerUrl);
   }
 
@@ -65,7 +65,7 @@ export class WorkerComparisons implements Comparisons, EngineLoader {
       const missing = this.#missingEngines.get(name);
       if (missing === null || (missing && 'share' in missing)) continue;
       this.#missingEngines.set(name, { share: 0 });
-      this.#start().call('load', name, site.hasServer, (failed) =>
+      this.#ensureWorker().call('load', name, site.hasServer, (failed) =>
         this.#missingEngines.set(name, failed === null ? null : { failed }),
       );
     }
@@ -74,6 +74,7 @@ export class WorkerComparisons implements Comparisons, EngineLoader {
   compare(log: readonly LoggedEdit[], request: ComparisonRequest): Comparison | null {
     const { engines, options } = request;
     if (engines.length === 0) return null;
+    // The options say whether long texts are shortened, and whether the engines' costs are measured.
     const queryKey = [engines, options.shouldFold, options.withCosts].join();
     return this.#request(this.#comparisons, log, queryKey, options.fieldIds, (call, reply) =>
       call('compare', request, reply),
@@ -90,14 +91,14 @@ export class WorkerComparisons implements Comparisons, EngineLoader {
 
   /**
    * Returns the cached answer, and asks the worker if that's stale. The cache is reactive, so the caller runs again
-   * when an answer comes, and thereby asks for the next one.
+   * when an answer comes, and thereby asks for the next answer.
    */
   #request<Answer>(
     cache: AnswerCache<Answer>,
     log: readonly LoggedEdit[],
     queryKey: string,
     fieldIds: ReadonlySet<string> | undefined,
-    send: (call: Caller<WorkerCalls>, reply: (answer: Answer) => void) => void,
+    send: (call: Caller<ComparisonWorkerCalls>, reply: (answer: Answer) => void) => void,
   ): Answer | null {
     if (log !== this.#followedLog.log)
       this.#followedLog = { log, generation: this.#followedLog.generation + 1, copiedCount: 0 };
@@ -117,28 +118,30 @@ export class WorkerComparisons implements Comparisons, EngineLoader {
     return latest?.requestKey === requestKey ? latest.answer : null;
   }
 
-  async #copyLog(call: Caller<WorkerCalls>): Promise<void> {
+  async #copyLog(call: Caller<ComparisonWorkerCalls>): Promise<void> {
     for (;;) {
       const followed = this.#followedLog;
       const { log, copiedCount } = followed;
-      const records = log.slice(copiedCount, copiedCount + MAX_EDITS_PER_COPY);
-      call('add', copiedCount, records);
-      followed.copiedCount += records.length;
+      const nextEdits = log.slice(copiedCount, copiedCount + MAX_EDITS_PER_COPY);
+      call('add', copiedCount, nextEdits);
+      followed.copiedCount += nextEdits.length;
       if (followed.copiedCount === log.length) return;
       await new Promise((resume) => setTimeout(resume));
     }
   }
 
-  #start(): StartedWorker {
+  #ensureWorker(): StartedWorker {
     if (this.#worker) return this.#worker;
     const thread = startModuleWorker(workerUrl, 'comparisons');
-    handleCalls<PageCalls>(thread, { progress: (name, share) => void this.#missingEngines.set(name, { share }) });
-    // An error without a message is how a browser says that it didn't get the script.
+    handleCalls<ComparisonPageCalls>(thread, {
+      progress: (name, share) => void this.#missingEngines.set(name, { share }),
+    });
+    // An error without a message means that the browser couldn't download the worker's script.
     thread.onerror = ({ message }) => {
       this.stop();
       for (const name of this.#missingEngines.keys())
         this.#missingEngines.set(name, { failed: message || 'the server does not answer' });
     };
-    return (this.#worker = { thread, call: createCaller<WorkerCalls>(thread) });
+    return (this.#worker = { thread, call: createCaller<ComparisonWorkerCalls>(thread) });
   }
 }

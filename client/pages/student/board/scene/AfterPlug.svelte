@@ -5,20 +5,26 @@
   import { type Naming, quoted } from '#src/lesson/board-scene/words.ts';
   import { type EditId, editIdOf } from '#src/protocols/merge/edit.ts';
   import type { SelfView } from '../../../../session/student/snapshot/student-snapshot.ts';
-  import type { OpenBoard } from '../picture.ts';
+  import type { OpenBoard } from '../view-model.ts';
 
   /**
    * Part of the board's scene, a demonstration in which each student adds a thing to a shared list. Tells a student who
-   * has plugged in again whether last write wins would have kept what they added while they were unplugged.
+   * is back on the network whether last write wins would have kept what they added while they were off it (unplugged).
    */
-  const { view, self, wording, isShown }: { view: OpenBoard; self: SelfView; wording: Naming; isShown: boolean } =
-    $props();
+  interface Props {
+    view: OpenBoard;
+    self: SelfView;
+    /** How to quote students' words, without those that the teacher has hidden. */
+    wording: Naming;
+    isShown: boolean;
+  }
+  const { view, self, wording, isShown }: Props = $props();
 
   /** The edits that added a thing in the scene's first act, 'together', before the class is split. */
   const allThingEdits = $derived(thingEdits(view.edits(), 'together'));
   const ownEdits = $derived(allThingEdits.filter(({ author }) => author.node === self.id));
 
-  /** For each of the student's edits, whether the node was unplugged when it appeared. A reload forgets this. */
+  /** For each of the student's edits, whether the node was unplugged when the edit appeared. A reload forgets this. */
   let wasUnplugged = $state.raw(new Map<EditId, boolean>());
   $effect(() => {
     const newEdits = ownEdits.filter((edit) => !wasUnplugged.has(editIdOf(edit)));

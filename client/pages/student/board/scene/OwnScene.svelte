@@ -20,13 +20,13 @@
   import SceneView from '../../../../views/board/scene/SceneView.svelte';
   import Things from '../../../../views/board/scene/Things.svelte';
   import { sceneWording } from '../../../../views/board/scene/wording.ts';
-  import type { BoardActions, OpenBoard } from '../picture.ts';
+  import type { BoardActions, OpenBoard } from '../view-model.ts';
   import AfterPlug from './AfterPlug.svelte';
 
   /**
    * A student's part in the board's scene, a demonstration of merging that the teacher leads step by step. Students add
-   * things to a shared list, are split into a blue and a pink side, predict the merge, and see it. Its acts are
-   * 'together', 'split', 'dispute' (conflicting edits) and 'clock' (the blue side's clocks are ahead).
+   * things to a shared list, are split into a blue and a pink side, predict the merge, and see it. The steps are
+   * grouped into acts: 'together', 'split', 'dispute' (conflicting edits) and 'clock' (blue clocks are ahead).
    *
    * Inputs and buttons come first on the page, so that nothing above them grows and moves them.
    */
@@ -34,32 +34,34 @@
     scene: BoardScene;
     snapshot: StudentSnapshot;
     actions: Pick<StudentActions, 'plug' | 'unplug'>;
-    /** Null until this node has the board's edition (the freshly wiped board) that the scene is played on. */
+    /** A snapshot of the board. Null until this node has the freshly wiped one (the edition) that the scene is on. */
     view: OpenBoard | null;
-    board: Pick<BoardActions, 'edit'>;
+    boardActions: Pick<BoardActions, 'edit'>;
   }
-  const { scene, snapshot, actions, view, board }: Props = $props();
+  const { scene, snapshot, actions, view, boardActions }: Props = $props();
   const { self, peers, imposedFaults, hidden } = $derived(snapshot);
+  /** `isApart` says whether the network is split between the two sides in this step. */
   const { name: step, act, isApart } = $derived(stepOf(scene));
   const side = $derived(sideOf(scene, self.id));
   const edits = $derived(view?.edits() ?? []);
   /** How to quote students' words and names, without those that the teacher has hidden. */
   const wording = $derived(sceneWording(hidden, (id) => view?.authorOf(id)?.name));
-  /** The edits that this student may make now. Each is null while it isn't on offer. */
+  /** For each button, the edits that it makes. Null while this student may not press it. */
   const offers = $derived(
     offersFor(scene, { id: self.id, edits, isPlugged: self.plugged, classSize: peers.length + 1 }),
   );
   /** The thing that the blue side removes and the pink side adds again, in the act 'dispute'. */
   const disputedText = $derived(scene.disputed ? quoted(scene.disputed, wording) : '');
+  /** What the merge has left. Null until that has been worked out. */
   const result = $derived(resultPictureOf(scene, wording));
-  const isListStep = $derived(step === 'together' || step === 'split' || step === 'blue first' || step === 'pink last');
+  const isAddStep = $derived(step === 'together' || step === 'split' || step === 'blue first' || step === 'pink last');
 
   let input: HTMLInputElement;
   /** Why the last edit was refused, and in which step. */
   let refusal = $state<{ readonly step: string; readonly sentence: string | null } | null>(null);
 
-  function edit(boardActions: readonly BoardAction[]): boolean {
-    refusal = { step, sentence: board.edit(boardActions, scene.edition) };
+  function edit(newEdits: readonly BoardAction[]): boolean {
+    refusal = { step, sentence: boardActions.edit(newEdits, scene.edition) };
     return refusal.sentence === null;
   }
 
@@ -78,12 +80,13 @@
     act === 'dispute'
       ? []
       : thingEdits(edits, act).map((thingEdit) => {
-          const place = act === 'together' ? null : sideOf(scene, thingEdit.author.node);
-          return chipOf({ ...phraseOf(thingEdit), place: place ?? 'together' }, wording);
+          const authorSide = act === 'together' ? null : sideOf(scene, thingEdit.author.node);
+          return chipOf({ ...phraseOf(thingEdit), place: authorSide ?? 'together' }, wording);
         }),
   );
 
   const listStatus = $derived.by(() => {
+    // An act is open for writing until its sides have merged.
     if (!isOpen(scene)) return { kind: 'over', sentence: 'This step is over.' };
     if (isApart && side === null)
       return { kind: 'no-side', sentence: 'The class is split. You get a side in a moment.' };
@@ -111,8 +114,8 @@
 </script>
 
 <div class="own">
-  <header class="beside">
-    <p class="clip">
+  <header class="flex-row">
+    <p class="truncate">
       <b>{self.name}</b>{#if side && scene.step > 0}<b data-testid="own-side-{side}" class={side}>&nbsp;· {side} side</b
         >{/if}
     </p>
@@ -122,15 +125,15 @@
   </header>
 
   <!-- In other steps, the form is hidden but not removed, so that a half-typed word is still there afterwards. -->
-  <form hidden={!isListStep} onsubmit={add}>
+  <form hidden={!isAddStep} onsubmit={add}>
     <h2><label for="thing">{scene.task}</label></h2>
-    <div class="beside">
+    <div class="flex-row">
       <input id="thing" bind:this={input} maxlength={MAX_THING_LENGTH} autocomplete="off" enterkeyhint="send" />
       <Button look="main" type="submit" disabled={view === null || offers.add === null}>Add</Button>
     </div>
   </form>
 
-  {#if isListStep}
+  {#if isAddStep}
     <p data-testid="own-list-{listStatus.kind}" role="status">{listStatus.sentence}</p>
     <Things {chips} ownId={self.id} />
   {:else if step === 'predict' || step === 'predict again'}
@@ -147,12 +150,13 @@
         >
       {/each}
     </div>
-    <p class="dim" role="status">
+    <p class="muted" role="status">
       {ownGuess === undefined ? 'Choose one.' : isOpen(scene) ? 'You can change it until the sides meet.' : ''}
     </p>
   {:else if step === 'disagree'}
+    <!-- Each side can also write a name to the register ‘captain’, which makes a second conflict. -->
     {@const { removers, adders, captains } = disputeOf(edits, scene.disputed!.text)}
-    {@const sideAuthors = side === 'blue' ? removers : adders}
+    {@const sideEditors = side === 'blue' ? removers : adders}
     {@const sideCaptains = captains.filter((id) => sideOf(scene, id) === side)}
     <h2>You are split again, and the sides disagree.</h2>
     <div class="answers">
@@ -165,9 +169,9 @@
     </div>
     <div role="status">
       <p>
-        {sideAuthors.length === 0
+        {sideEditors.length === 0
           ? 'One of you can do it for your side.'
-          : `It was ${side === 'blue' ? 'removed' : 'added again'} by ${namesOf(sideAuthors)}.`}
+          : `It was ${side === 'blue' ? 'removed' : 'added again'} by ${namesOf(sideEditors)}.`}
       </p>
       {#if sideCaptains.length > 0}<p>Your side’s captain: {namesOf(sideCaptains)}.</p>{/if}
     </div>
@@ -205,7 +209,7 @@
     z-index: 1;
     justify-content: space-between;
     padding-block: var(--gap-2);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
     background: var(--surface);
   }
 
@@ -223,7 +227,7 @@
   }
 
   h2 {
-    color: var(--ink);
+    color: var(--text);
     font-size: 1.55rem;
     font-weight: 700;
     letter-spacing: -0.01em;
@@ -236,11 +240,11 @@
   input {
     flex: 1;
     min-width: 0;
-    min-height: var(--touch);
+    min-height: var(--touch-target-size);
     padding-inline: var(--gap-3);
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
   }
 
   .answers {
@@ -257,7 +261,7 @@
   .class {
     margin-top: var(--gap-2);
     padding-top: var(--gap-4);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
     font-size: var(--size-text);
   }
 </style>

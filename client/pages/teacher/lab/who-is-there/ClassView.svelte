@@ -10,7 +10,9 @@
   /** The failure detectors of the whole class, as a table: each row has one node's verdicts on the others. */
   const { classSnapshot, snapshot, selection }: ClassViewProps = $props();
   const nodes = $derived(nodesForTable(snapshot.nodes, selection.nodes));
-  const table = $derived(beliefTable(nodes, snapshot.beliefs, drawnMesh(classSnapshot.classMoment).groups));
+  const partitionSides = $derived(drawnMesh(classSnapshot.classMoment).groups);
+  const table = $derived(beliefTable(nodes, snapshot.beliefs, partitionSides));
+  /** A cell is highlighted if its verdict is wrong. */
   const hasMistakes = $derived(table.rows.some(({ cells }) => cells.some((cell) => cell?.isHighlighted)));
 </script>
 
@@ -19,7 +21,7 @@
     <p>{SELECT_FIRST_HINT}</p>
   {:else}
     <p data-testid="belief-summary" role="status">{beliefSummary(table)}</p>
-    <p class="tiny dim marks">
+    <p class="tiny muted legend-items">
       <span>Rows believe, columns are believed of.</span>
       <span><VerdictMark verdict="alive" /> alive</span>
       <span><VerdictMark verdict="suspect" /> suspected</span>
@@ -27,6 +29,7 @@
       {#if hasMistakes}<span><i></i> false</span>{/if}
     </p>
     <Grid label="Who believes whom dead" {...table} selected={selection.nodes} cellKind="nodes">
+      <!-- Only the cells of the last row have a `look`: the node's true state. -->
       {#snippet mark({ verdict, look })}
         {#if look}
           <NodeDisc {look} size={18} />

@@ -20,13 +20,13 @@ interface BeliefTable {
 interface BeliefColumn {
   readonly id: NodeId;
   readonly name: string;
-  /** The class's verdict. Null while nobody reports one. */
+  /** Null while no node reports a belief about this one. */
   readonly majority: MajorityVerdict | null;
   /** The node's true state. */
   readonly look: NodeLook;
   /** Whether the node is really alive. Null if the teacher's page can't know. */
   readonly isAlive: boolean | null;
-  /** Whether the majority's verdict is wrong. */
+  /** Whether the majority's verdict contradicts `isAlive`. */
   readonly isMistaken: boolean;
 }
 
@@ -59,7 +59,7 @@ export function beliefTable(
 ): BeliefTable {
   const sideIndexOf = ({ id }: { readonly id: string }) => sides.findIndex((side) => side.includes(id));
   const nodes = unsortedNodes.toSorted((a, b) => sideIndexOf(a) - sideIndexOf(b));
-  const majorityById = new Map(majorityVerdicts(beliefs).map((each) => [each.id, each]));
+  const majorityById = new Map(majorityVerdicts(beliefs).map((majority) => [majority.id, majority]));
   const columns = nodes.map((node) => columnOf(node, majorityById.get(node.id) ?? null));
   const rows = nodes.map((node, i) => {
     const { id, name } = node;
@@ -108,17 +108,16 @@ function isReallyAlive({ state, watched, present }: ObservedNode): boolean | nul
   return watched || present ? null : false;
 }
 
-/** The summary describes this many cases. The table has the rest. */
-const MAX_SENTENCES = 2;
+/** The summary has a sentence for this many cases, and only counts the nodes of the rest. */
+const MAX_DESCRIBED_CASES = 2;
 
 const NUMBER_WORDS = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');
 
-/** Spells out small numbers: 'seven', but '13'. */
 function numberWord(count: number): string {
   return NUMBER_WORDS[count] ?? String(count);
 }
 
-/** Nodes that have got the same number of votes for each verdict, and so share a sentence. */
+/** A case: nodes with the same number of votes for each verdict, which share a sentence. `column` is the first's. */
 interface SameVerdicts {
   readonly names: string[];
   readonly column: BeliefColumn;
@@ -139,9 +138,9 @@ export function beliefSummary(table: BeliefTable): string {
   }
   const namesById = new Map(table.rows.map(({ id, name }) => [id, name] as const));
   const sentences = cases
-    .slice(0, MAX_SENTENCES)
-    .map((each) => sentenceOf(each, (id) => namesById.get(id) ?? 'somebody who has left'));
-  const remainingCount = cases.slice(MAX_SENTENCES).flatMap(({ names }) => names).length;
+    .slice(0, MAX_DESCRIBED_CASES)
+    .map((sameVerdicts) => sentenceOf(sameVerdicts, (id) => namesById.get(id) ?? 'somebody who has left'));
+  const remainingCount = cases.slice(MAX_DESCRIBED_CASES).flatMap(({ names }) => names).length;
   if (remainingCount > 0) {
     const verb = remainingCount === 1 ? 'is' : 'are';
     sentences.push(`${capitalised(numberWord(remainingCount))} more ${verb} in doubt or believed dead.`);
@@ -150,7 +149,7 @@ export function beliefSummary(table: BeliefTable): string {
 }
 
 /**
- * Groups the nodes that somebody suspects or has declared dead. The most interesting group comes first: where the
+ * Groups the nodes that somebody suspects or has declared dead into cases. The most interesting comes first: where the
  * majority is wrong, then where nodes disagree, then by the share that say dead.
  */
 function groupByVerdicts(columns: readonly BeliefColumn[]): SameVerdicts[] {
@@ -184,7 +183,7 @@ function sentenceOf({ names, column }: SameVerdicts, nameOf: (id: NodeId) => str
   const subjects = shortNameList(names);
   const pronoun = names.length === 1 ? 'it' : 'them';
   const verb = names.length === 1 ? 'is' : 'are';
-  /** A single voter is named, but only in a sentence about a single node: in other columns it may be another. */
+  /** A single voter is only named in a sentence about one node, because each of several may have a different one. */
   const votersText = (ids: readonly NodeId[]): string =>
     ids.length === 1 && names.length === 1 ? nameOf(ids[0]!) : numberWord(ids.length);
   const mainClause =
@@ -219,7 +218,6 @@ function cellLabel(believer: string, subject: string, verdict: Verdict | null): 
   return verdict === 'suspect' ? `${believer} suspects ${subject}` : `${believer} thinks that ${subject} is ${verdict}`;
 }
 
-/** The label of a cell in the majority's row: the verdict, the votes, and whether it's wrong. */
 function majorityLabel({ name, majority, isMistaken, isAlive }: BeliefColumn): string {
   if (majority === null) return `Nobody says anything of ${name}`;
   const { alive, suspect, dead } = majority.votes;

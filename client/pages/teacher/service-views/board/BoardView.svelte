@@ -9,8 +9,8 @@
 
   /**
    * The view of the board, a text that the whole class edits. It shows the board's scene (a guided exercise) if one is
-   * open, and otherwise the free board, which has no controls in a recording. `PulledPlugs` says who has unplugged
-   * whom.
+   * open, and otherwise the board for free editing. `teacher` is null in a recording, which has no controls.
+   * `PulledPlugs` says which student has disconnected whose node.
    */
   const { classSnapshot, teacher }: ServiceViewProps = $props();
   const scene = $derived(teacher && shownScene(teacher.snapshot.roomState.choices));
@@ -24,13 +24,13 @@
 {:else if teacher}
   <LiveBoard {classSnapshot} {teacher} />
 {:else}
+  <!-- Each wipe of the board begins a new edition. Null picks the one that was in use at the moment shown. -->
   <div class="recorded"><ClassBoard {classSnapshot} edition={null} /></div>
 {/if}
 {#if !scene}<div class="pulled"><PulledPlugs {nodes} /></div>{/if}
 
 <style>
-  /* The notice stays at the lower edge, however far the board is scrolled. It takes no room, so the board doesn't move.
-     */
+  /* The notice of pulled plugs stays at the lower edge. It takes no room, so the board doesn't move. */
   .pulled {
     position: sticky;
     bottom: 0;

@@ -3,7 +3,7 @@
   import { SvelteSet } from 'svelte/reactivity';
   import { editIdOf, hasSeenEdit, type EditId } from '#src/protocols/merge/edit.ts';
   import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
-  import { MAX_ORDERED_ACTIONS } from '#src/node/network/node-condition.ts';
+  import { MAX_EDITS_PER_ORDER } from '#src/node/network/node-condition.ts';
   import { erasuresOf, mayHaveErasure, type Erasure } from '#src/protocols/board/erasures.ts';
   import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
   import { boardsOf } from '#src/lesson/observer/class-boards.ts';
@@ -13,7 +13,7 @@
   import { Replays } from '../../../../views/board/comparison/replays.ts';
   import FieldName from '../../../../views/board/FieldName.svelte';
   import type { TeacherControls } from '../service-view.ts';
-  import { firstWriterOf, chooseRestorer, restoringActions } from './restoring.ts';
+  import { originalWriterOf, chooseRestorer, restoringActions } from './restoring.ts';
 
   /**
    * Says who has erased all or most of a text on the class's shared board, and offers to bring it back. The teacher's
@@ -34,7 +34,10 @@
   const WAIT_FOR_CLASSMATES_MS: Milliseconds = 5_000;
 
   const boards = boardsOf(untrack(() => props.classSnapshot.traceIndex));
-  /** The edits are replayed in slices of time. This rises after each slice, so that `erasures` continues the replay. */
+  /**
+   * Erasures are found by replaying all edits through a CRDT, a few milliseconds at a time. The count rises after each
+   * slice, so that `erasures` is computed again and continues the replay.
+   */
   let replayedSliceCount = $state(0);
   const replays = new Replays(() => (replayedSliceCount += 1));
   onDestroy(() => replays.stop());
@@ -61,13 +64,13 @@
   );
 
   $effect(() => {
-    pageState.firstWriterOf = (by, words) => firstWriterOf(erasures, by, words);
-    return () => (pageState.firstWriterOf = null);
+    pageState.originalWriterOf = (by, words) => originalWriterOf(erasures, by, words);
+    return () => (pageState.originalWriterOf = null);
   });
 
   async function restore(erasure: Erasure): Promise<void> {
     const key = keyOf(erasure);
-    // This comes before the request, so that a second click can't bring the text back twice.
+    // The erasure is marked before the request is sent, so that a second click can't restore the text twice.
     handledKeys.add(key);
     const problem = await orderRestoring(erasure);
     pageState.networkTools.problem = problem;
@@ -75,6 +78,7 @@
   }
 
   function currentRestorer(erasure: Erasure): NodeId | undefined {
+    // An `isolated` node has no links to other nodes, but can still type.
     const runningIds = classMoment.nodes.flatMap(({ id, state }) =>
       state === 'joined' || state === 'isolated' ? id : [],
     );
@@ -96,7 +100,7 @@
     if (id === undefined) return 'No node that could type the text again has the erasure yet. Heal, and try again.';
     const unsentActions = restoringActions(erasure, hidden);
     while (unsentActions.length > 0) {
-      const problem = await actions.act({ do: 'edit', id, actions: unsentActions.splice(0, MAX_ORDERED_ACTIONS) });
+      const problem = await actions.act({ do: 'edit', id, actions: unsentActions.splice(0, MAX_EDITS_PER_ORDER) });
       if (problem !== null) return problem;
     }
     return null;
@@ -106,13 +110,13 @@
 {#each unhandledErasures as erasure (keyOf(erasure))}
   {@const { author, action } = erasure.edit}
   {@const extentText = erasure.isWholeText ? 'everything' : 'most of the text'}
-  <div class="erasure beside wrap" role="alert" data-testid="erasure-{erasure.isWholeText ? 'all' : 'most'}">
+  <div class="erasure flex-row wrap" role="alert" data-testid="erasure-{erasure.isWholeText ? 'all' : 'most'}">
     <p>
       <b data-by={author.node}>{formerNameOf?.(author.node) ?? 'Somebody'}</b>
       {#if action.key === DEFAULT_KEYS.text}
         erased {extentText}.
       {:else}
-        <!-- A field's name is a student's words, so it needs its author: whoever edited the field first. -->
+        <!-- Students name the other fields. To hide such a name, the page needs its author: the first editor. -->
         {@const firstAuthor = edits.find((edit) => edit.action.key === action.key)?.author.node}
         erased {extentText} in ‘<FieldName field={{ key: action.key, firstAuthor }} />’.
       {/if}
@@ -130,7 +134,7 @@
   .erasure {
     gap: var(--gap-2) var(--gap-4);
     padding-bottom: var(--gap-3);
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   p {

@@ -16,7 +16,7 @@
 
   /**
    * The board, a text that the whole class edits, on the projector, with the teacher's buttons to split and heal the
-   * class. Raising `boardEdition` wipes it.
+   * class. Raising `boardEdition` wipes the board.
    */
   interface Props {
     classSnapshot: ClassSnapshot;
@@ -25,16 +25,14 @@
   const { classSnapshot, teacher }: Props = $props();
   const { snapshot, actions, pageState } = $derived(teacher);
   const { networkTools } = $derived(pageState);
-  /** `watching` is the service that the students' phones show. */
-  const { watching, boardEdition, boardCrdt } = $derived(snapshot.roomState.choices);
+  const { watching: serviceOnPhones, boardEdition, boardCrdt } = $derived(snapshot.roomState.choices);
   const offline = $derived(snapshot.server !== 'connected');
   const isInLab = $derived(snapshot.activity !== null);
   const cannotSplit = $derived(offline || snapshot.nodes.length < 2);
   const simulatedNodes = $derived(activeSimulatedStudents(snapshot));
-  /** The CRDT that the teacher has picked for the next board. */
-  let nextCrdt = $derived(boardCrdt);
+  let nextBoardCrdt = $derived(boardCrdt);
   let simulateClickCount = 0;
-  /** The name of the example that is shown instead of the class's board. Empty for none. */
+  /** The name of the prepared example of a merge that is shown instead of the class's board. Empty for none. */
   let exampleName = $state('');
 
   async function setOptions(choices: SomeOptions): Promise<void> {
@@ -42,8 +40,8 @@
   }
 
   /**
-   * Lets two simulated students of one team edit: the first and the last by name, whom a split into halves is most
-   * likely to separate. Each further click takes the next pair.
+   * Makes two simulated students of one team each add a sentence to their text (`key`). They're from opposite ends of
+   * the team, so a split into halves is likely to separate them. Each further click takes the next pair.
    */
   function simulateEdits(): void {
     const orders = simulatedPair(simulatedNodes, snapshot.nodes, simulateClickCount).map(
@@ -55,14 +53,14 @@
   }
 
   const emptyHint = $derived(
-    watching === 'board' || isInLab
+    serviceOnPhones === 'board' || isInLab
       ? 'Write something on your phones. Then split the class, go on writing on both sides, and heal it.'
       : 'Put it on the phones, and everybody can write.',
   );
 </script>
 
 <div class="stage">
-  <div class="beside wrap" role="toolbar" aria-label="Tools for the board">
+  <div class="flex-row wrap" role="toolbar" aria-label="Tools for the board">
     {#if exampleName !== ''}
       <Button onclick={() => (exampleName = '')}>Back to the class’s board</Button>
     {:else}
@@ -78,6 +76,7 @@
         title="Heal all links, and undo what students broke (H)"
         onclick={() => void networkTools.heal()}>Heal</Button
       >
+      <!-- Simulated students that are `alive` write by themselves. -->
       {#if simulatedNodes.length > 0 && !snapshot.simulatedSettings.alive}<Button onclick={simulateEdits}
           >Let simulated students write</Button
         >{/if}
@@ -87,14 +86,15 @@
           question="This wipes the board on every phone."
           confirm="Wipe it"
           disabled={offline}
-          onconfirm={() => void setOptions({ boardEdition: boardEdition + 1, boardCrdt: nextCrdt })}
+          onconfirm={() => void setOptions({ boardEdition: boardEdition + 1, boardCrdt: nextBoardCrdt })}
         >
-          <select aria-label="The CRDT that phones write in" bind:value={nextCrdt}>
+          <select aria-label="The CRDT that phones write in" bind:value={nextBoardCrdt}>
             {#each BOARD_CRDTS as name (name)}<option value={name}>{ENGINE_WORDS[name].name}</option>{/each}
           </select>
         </ConfirmButton>
       {/if}
-      {#if !isInLab && watching === 'board'}
+      <!-- `scene` is ‘The task’: a guided exercise on the board. -->
+      {#if !isInLab && serviceOnPhones === 'board'}
         <Button disabled={offline} onclick={async () => (networkTools.problem = await actions.scene.open())}
           >The task</Button
         >
@@ -122,7 +122,7 @@
 
 <style>
   select {
-    min-height: max(30px, var(--finger));
+    min-height: max(30px, var(--min-control-size));
     max-width: 12rem;
     align-self: stretch;
     padding-inline: var(--gap-2);

@@ -24,13 +24,14 @@
     scene: BoardScene;
     classSnapshot: ClassSnapshot;
     teacher: TeacherControls;
-    /** Notices, below the picture. */
+    /** Notices, below the scene. */
     children: Snippet;
   }
   const { scene, classSnapshot, teacher, children }: Props = $props();
   const { snapshot, actions, pageState } = $derived(teacher);
   const offline = $derived(snapshot.server !== 'connected');
 
+  /** What the current step shows, as plain data. `edition` says which board the scene uses: each wipe begins one. */
   const picture = $derived.by(() => {
     const { traceIndex, formerNameOf } = classSnapshot;
     const liveClass = liveClassOf(traceIndex, scene.edition, snapshot.nodes, classSnapshot.classMoment.at);
@@ -43,12 +44,12 @@
   /** The text in the task's input. Null unless the teacher is editing the task. */
   let taskDraft = $state<string | null>(null);
 
-  /** Sends a request unless one is pending. It shares the state of ‘Next’ and ‘Back’, so only one is under way. */
+  /** Sends a request unless one is pending, from this toolbar or the `clicker`, which handles ‘Next’ and ‘Back’. */
   async function sendIfIdle(sendRequest: () => Promise<string | null>): Promise<void> {
     if (!isPending) await clicker.request.track(sendRequest());
   }
 
-  /** With a plan, the bar below the stage has ‘Next’ and ‘Back’, and says what went wrong. */
+  /** With a lesson plan, the bar at the bottom of the page has ‘Next’ and ‘Back’, and says what went wrong. */
   const hasOwnNavigation = $derived(snapshot.plan === null);
   const problem = $derived((hasOwnNavigation ? clicker.problem : null) ?? pageState.networkTools.problem);
 
@@ -70,9 +71,9 @@
   <section aria-label="The class’s board"><div class="picture"><SceneView {picture} fitsBox /></div></section>
   {@render children()}
   {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
-  <div class="beside wrap tool" role="toolbar" aria-label="Tools for the board">
+  <div class="flex-row wrap tool" role="toolbar" aria-label="Tools for the board">
     {#if taskDraft !== null}
-      <form class="beside" onsubmit={saveTask}>
+      <form class="flex-row" onsubmit={saveTask}>
         <input
           aria-label="The task"
           maxlength={MAX_TASK_LENGTH}
@@ -106,7 +107,7 @@
       {#if currentItemOf(snapshot.plan) === null}<OnPhones name="board" {teacher} />{/if}
       {#if scene.reached === 0}<UnplugSwitch {snapshot} {actions} />{/if}
       {#if hasOwnNavigation}
-        <span class="onward beside">
+        <span class="onward flex-row">
           <BackButton {clicker} />
           <NextButton {clicker} />
         </span>
@@ -151,11 +152,11 @@
   input {
     flex: 1;
     min-width: 0;
-    min-height: max(36px, var(--finger));
+    min-height: max(36px, var(--min-control-size));
     padding-inline: var(--gap-3);
-    border: 1px solid var(--mark);
+    border: 1px solid var(--border-strong);
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
   }
 
   @media (max-width: 899px) {

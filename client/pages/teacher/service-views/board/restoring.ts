@@ -7,7 +7,8 @@ import { diffToActions } from '../../../../views/board/text-edits.ts';
 
 /**
  * Restores text that a student has erased from the shared board. The teacher's page can't edit the board, so it orders
- * a node, the restorer, to type the text again. An erasure's `gaps` are the stretches that are missing.
+ * a node, the restorer, to type the text again. An erasure's `gaps` are the stretches that are missing. A gap
+ * consists of `spans`: consecutive letters, with their writer in `by`.
  */
 
 /**
@@ -23,8 +24,8 @@ export function restoringActions({ edit, gaps }: Erasure, hidden: Hidden): Board
 }
 
 /**
- * Picks the restorer: the node that wrote most of the erased text. It's never a hidden author, whose typing nobody
- * would see, and it's the eraser only if there's no other node.
+ * Picks the restorer: the node that wrote most of the erased text. It's never a student whose words the teacher
+ * has all hidden, because nobody would see the text. It's the eraser only if there's no other node.
  *
  * @param candidates the running nodes that have received the erasure
  */
@@ -34,13 +35,13 @@ export function chooseRestorer(
   hidden: Hidden,
 ): NodeId | undefined {
   const spans = gaps.flatMap((gap) => gap.spans);
-  const rankOf = (id: NodeId) =>
+  const scoreOf = (id: NodeId) =>
     id === edit.author.node ? -1 : spans.reduce((sum, { by, text }) => sum + (by === id ? text.length : 0), 0);
-  return candidates.filter((id) => !hidden.authors.includes(id)).sort((a, b) => rankOf(b) - rankOf(a))[0];
+  return candidates.filter((id) => !hidden.authors.includes(id)).sort((a, b) => scoreOf(b) - scoreOf(a))[0];
 }
 
 /** Who wrote most of these words before they were erased, if their present `author` has only restored them. */
-export function firstWriterOf(erasures: readonly Erasure[], author: NodeId, words: string): NodeId | undefined {
+export function originalWriterOf(erasures: readonly Erasure[], author: NodeId, words: string): NodeId | undefined {
   const spans = erasures.flatMap(({ gaps, restoredBy }) =>
     restoredBy === author ? gaps.flatMap((gap) => gap.spans) : [],
   );
@@ -52,8 +53,8 @@ export function firstWriterOf(erasures: readonly Erasure[], author: NodeId, word
   const overlaps = spans.map((span) => {
     const spanStart = spanEnd;
     spanEnd += span.text.length;
-    return { writer: span.by, letters: Math.min(spanEnd, wordsEnd) - Math.max(spanStart, wordsStart) };
+    return { writer: span.by, letterCount: Math.min(spanEnd, wordsEnd) - Math.max(spanStart, wordsStart) };
   });
-  const writer = overlaps.sort((a, b) => b.letters - a.letters)[0]?.writer;
+  const writer = overlaps.sort((a, b) => b.letterCount - a.letterCount)[0]?.writer;
   return writer === author ? undefined : writer;
 }

@@ -16,17 +16,20 @@
 
   /**
    * The view of vector clocks. Students send each other notes, and this compares two of them in a space-time diagram.
-   * The notes come from free play, or from the lab ‘Which came first?’ while that is open.
+   * While the lab ‘Which came first?’ is open, it shows that lab's notes instead of those that students write freely.
    */
   const viewProps: ServiceViewProps = $props();
   const hidden = getHidden();
   const { classSnapshot, activity, teacher, pageState } = $derived(viewProps);
   const { classMoment, traceIndex } = $derived(classSnapshot);
   const lab = $derived(activity?.name === 'what-came-first' && activity.groups.length > 0 ? activity : null);
-  /** The teacher raises the edition to reset all clocks. Null in a recording. */
+  /** The teacher raises the edition to reset all clocks. It's null in a recording. */
   const edition = $derived(teacher?.snapshot.roomState.choices.notesEdition ?? null);
 
-  /** `classMoment` changes four times a second, but `history` is only rebuilt when the number of events has changed. */
+  /**
+   * The events that the nodes' protocol has recorded (annotations) up to the moment shown. That moment changes four
+   * times a second, but `history`, the list of written notes, is only rebuilt when `eventCount` has changed.
+   */
   const events = $derived.by(() => {
     const now = classMoment.at;
     return traceIndex.annotationsOf(lab?.name ?? 'notes').filter(({ at }) => at <= now);
@@ -38,17 +41,17 @@
    * by value, so that `history` isn't rebuilt for an equal array.
    */
   const teamIdsText = $derived.by(() => {
-    const group = lab?.groups.find((players) => players.some(({ id }) => id === pageState.selection.nodes[0]));
-    return (group ?? lab?.groups[0] ?? []).map(({ id }) => id).join();
+    const selectedTeam = lab?.groups.find((team) => team.some(({ id }) => id === pageState.selection.nodes[0]));
+    return (selectedTeam ?? lab?.groups[0] ?? []).map(({ id }) => id).join();
   });
   const history = $derived.by(() => {
     void eventCount;
     const allEvents = untrack(() => events);
     if (labRound === null) return writtenNotesOf(allEvents, edition);
+    // A lab's notes have no edition.
     return writtenNotesOf(eventsInLab(allEvents, labRound, new Set(teamIdsText.split(',') as NodeId[])), null);
   });
 
-  /** The keys of the notes that the teacher has selected. */
   let chosenKeys = $state.raw<readonly string[]>([]);
   /**
    * Freezes the diagram: the key of the last note that it may show, and whether the teacher got there with ‹ or ›. Null
@@ -67,17 +70,17 @@
   const comparedNotes = $derived(chosenNotes.length > 0 ? chosenNotes : (suggestedPair ?? visibleNotes));
   const classAuthorOf = $derived(classAuthors(new Map(classMoment.nodes.map(({ id, name }) => [id, name]))));
 
-  /** Colours a node by its row, not as elsewhere: each entry of a vector needs a colour of its own. */
+  /** A node's name and colour. The colour goes by its row, so that no two entries of a vector have the same. */
   function authorOf(id: NodeId): Author {
     const { name } = classAuthorOf(id)!;
     const row = diagram.rows.findIndex((row) => row.id === id);
-    return row === -1 ? { name, colour: 'var(--ink)', underline: 'solid' } : nthAuthor(row, name);
+    return row === -1 ? { name, colour: 'var(--text)', underline: 'solid' } : nthAuthor(row, name);
   }
 
   const mesh = $derived.by(() => {
     const baseMesh = drawnMesh(classMoment, lab);
     const isInDiagram = (id: NodeId) => diagram.rows.some((row) => row.id === id);
-    const colorOf = (id: NodeId) => (isInDiagram(id) ? authorOf(id).colour : 'var(--mark)');
+    const colorOf = (id: NodeId) => (isInDiagram(id) ? authorOf(id).colour : 'var(--border-strong)');
     return { ...baseMesh, nodes: baseMesh.nodes.map((node) => ({ ...node, role: null, color: colorOf(node.id) })) };
   });
 
@@ -101,7 +104,7 @@
     else chosenKeys = keys.length === 1 ? [...keys, key] : [key];
   }
 
-  /** The index in `history` of the later note of the pair. */
+  /** The index in `history` of the later note of `suggestedPair`. */
   const laterNoteIndex = $derived(suggestedPair ? history.indexOf(suggestedPair[1]) : 0);
 
   function stepBy(offset: 1 | -1): void {
@@ -114,7 +117,10 @@
     frozenAt = null;
   }
 
-  const disabled = $derived(teacher?.snapshot.server !== 'connected');
+  /** Outside the lab, notes travel as this protocol's messages. */
+  const NOTES_TRANSPORT = 'gossip';
+
+  const isOffline = $derived(teacher?.snapshot.server !== 'connected');
   const simulatedNodes = $derived(teacher ? activeSimulatedStudents(teacher.snapshot) : []);
 
   /** Picks among the first three simulated students, so that their notes are often causally related. */
@@ -136,9 +142,9 @@
 </script>
 
 {#snippet controls()}
-  <div class="beside">
-    {#if simulatedNodes.length > 1}<Button {disabled} onclick={simulateNote}>Simulate a note</Button>{/if}
-    <Button look="plain" {disabled} onclick={() => void startAgain()}>Start again</Button>
+  <div class="flex-row">
+    {#if simulatedNodes.length > 1}<Button disabled={isOffline} onclick={simulateNote}>Simulate a note</Button>{/if}
+    <Button look="plain" disabled={isOffline} onclick={() => void startAgain()}>Start again</Button>
   </div>
 {/snippet}
 
@@ -147,7 +153,7 @@
   {viewProps}
   {headline}
   {mesh}
-  protocol={lab?.name ?? 'gossip'}
+  protocol={lab?.name ?? NOTES_TRANSPORT}
   meshShare={0.28}
   controls={activity ? undefined : controls}
 >
@@ -155,7 +161,7 @@
     <p class="rules">
       <span><b>To write,</b> add 1 to your own entry. <b>To read,</b> take the larger of each entry.</span>
       {#if history.length > 0}
-        <span class="beside tool">
+        <span class="flex-row tool">
           {#if frozenAt !== null}<Button look="plain" onclick={backToNow}>Back to now</Button>{/if}
           <Button look="plain" aria-label="Earlier notes" disabled={laterNoteIndex <= 1} onclick={() => stepBy(-1)}
             >‹</Button
@@ -171,7 +177,7 @@
     </p>
     {#if history.length > 0}
       <NoteTimeline {diagram} selected={comparedNotes} {authorOf} onselect={select} />
-      <p class="entries dim">
+      <p class="entries muted">
         Below each name is its vector at the start. The entries are
         {#each diagram.rows as { id } (id)}<b style:color={authorOf(id).colour}>{authorOf(id).name}</b>{/each}
       </p>

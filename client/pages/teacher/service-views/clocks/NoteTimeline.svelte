@@ -10,8 +10,9 @@
   import { MAX_COLUMNS, shortText, type NoteDiagram } from './note-diagram.ts';
 
   /**
-   * A space-time diagram: a line for each node, with the notes that it wrote and their vector clocks. Arrows lead to
-   * where the notes were read. The fractions in the layout are shares of a row or a column.
+   * A space-time diagram: a line for each node, with the notes (short messages) that its student wrote and their
+   * vector clocks. Each note has a column. An arrow leads from a note to where it was read: a `column` between two
+   * notes, or null if it's still unread. The fractions in the layout are shares of a row or a column.
    */
   interface Props {
     diagram: NoteDiagram;
@@ -28,7 +29,7 @@
   let height = $state(0);
   /** The names and the initial vectors take 1.25 columns of their own. */
   const columnPx = $derived(width / (Math.max(4, notes.length) + 1.25));
-  /** Whether the column just before this reading holds a note of the reader's own. */
+  /** Whether the note just before an arrow's end (`column`) is the reader's own. */
   const followsOwnNote = (reader: NodeId, column: number | null) => notes[Math.floor(column ?? -1)]?.author === reader;
   /** Whether an arrow's label is drawn below the last row, which then needs extra room. */
   const hasTextBelow = $derived(
@@ -49,7 +50,7 @@
     arrows.map(({ note, to, column }) => {
       const noteColumn = notes.indexOf(note);
       const toY = rowY(to);
-      // A note from outside the diagram comes from the side, where no other note's text is.
+      // The arrow of a note outside the diagram starts just above the reader's row, or below if a text is in the way.
       const from =
         noteColumn === -1
           ? { x: columnX(column!) - 0.17 * columnPx, y: toY + (followsOwnNote(to, column) ? 0.48 : -0.4) * rowPx }
@@ -96,7 +97,7 @@
   </svg>
   {#each rows as { id, initialVector } (id)}
     <div class="start" style:top="{rowY(id)}px" style:max-width="{columnPx}px">
-      <b class="above clip" data-by={id} style:color={authorOf(id).colour}>{authorOf(id).name}</b>
+      <b class="above truncate" data-by={id} style:color={authorOf(id).colour}>{authorOf(id).name}</b>
       <span class="vector">{@render vectorEntries(initialVector)}</span>
     </div>
   {/each}
@@ -132,12 +133,12 @@
   }
 
   .row {
-    stroke: var(--mark);
+    stroke: var(--border-strong);
     stroke-width: 1.5;
   }
 
   text {
-    fill: var(--ink-2);
+    fill: var(--text-muted);
     font-size: max(0.75em, min(1em, 1rem));
   }
 
@@ -167,14 +168,14 @@
 
   button.vector {
     translate: -50% -50%;
-    border: 1.5px solid var(--mark);
+    border: 1.5px solid var(--border-strong);
     border-radius: var(--radius);
-    background: var(--raised);
+    background: var(--surface-raised);
   }
 
   button[aria-pressed='true'] {
-    border-color: var(--ink);
-    box-shadow: 0 0 0 2px var(--ink);
+    border-color: var(--text);
+    box-shadow: 0 0 0 2px var(--text);
   }
 
   .above {
@@ -188,7 +189,7 @@
     translate: -50% -3px;
     padding-inline: 2px;
     background: var(--surface);
-    color: var(--ink);
+    color: var(--text);
     font-weight: 400;
     line-height: 1.1;
   }

@@ -7,8 +7,8 @@
   import { nodesInVectors, shortText } from './note-diagram.ts';
 
   /**
-   * Compares the vector clocks of two students' notes, entry by entry. Beside them is the order that their Lamport
-   * clocks and their wall clocks suggest.
+   * Compares the vector clocks of two notes (short messages by students), entry by entry. It also shows the order
+   * that their Lamport clocks and their wall clocks suggest.
    */
   interface Props {
     a: WrittenNote;
@@ -40,6 +40,7 @@
       >
     {/each}
     <td class="apart">{note.lamport}</td>
+    <!-- Dropping two digits of the milliseconds leaves tenths. -->
     <td class="apart">{timeOfDay(note.wallClockMs).slice(0, -2)}</td>
   </tr>
 {/snippet}
@@ -47,7 +48,7 @@
 <table aria-label="The two notes, compared">
   <thead>
     <tr>
-      <td class="dim rest">
+      <td class="muted rest">
         {#if omittedCount > 0}{omittedCount} {omittedCount === 1 ? 'entry' : 'entries'} left out{/if}
       </td>
       {#each ids as id (id)}<th scope="col" style:color={authorOf(id).colour}>{authorOf(id).name}</th>{/each}
@@ -59,7 +60,7 @@
     {@render row(a, b)}
     {@render row(b, a)}
     <tr class="verdicts">
-      <th scope="row" class="dim">The first note is</th>
+      <th scope="row" class="muted">The first note is</th>
       <td colspan={ids.length} data-testid="order-{verdict}">
         <b>{verdict}</b>{#if verdict === 'concurrent'}: each is larger somewhere{:else}: {verdict === 'before'
             ? 'never larger'
@@ -97,7 +98,7 @@
   }
 
   thead tr {
-    border-bottom: 1px solid var(--line);
+    border-bottom: 1px solid var(--border-subtle);
   }
 
   .entry {
@@ -118,10 +119,10 @@
   }
 
   .apart {
-    border-inline-start: 1px solid var(--line);
+    border-inline-start: 1px solid var(--border-subtle);
   }
 
   .verdicts {
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 </style>

@@ -13,7 +13,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 /** More rows and columns can't be read from the back of the room. */
 export const MAX_ROWS = 5;
 export const MAX_COLUMNS = 5;
-/** Readers of a note to everybody get rows until the diagram has this many. */
+/** Nodes that have only read a note are added until the diagram has this many rows. */
 const MIN_ROWS_WITH_READERS = 3;
 /** A pair is picked among this many of the latest notes. */
 const MAX_CANDIDATES = 20;
@@ -36,8 +36,8 @@ export interface NoteDiagram {
 }
 
 /**
- * The two notes that teach most, among those that one diagram can show together. While a diagram holds all notes, these
- * are the last two. Null if there's only one.
+ * The two notes that teach most, among those that one diagram can show together. If the whole history fits into a
+ * diagram, these are the last two. Null if there are fewer than two notes.
  *
  * @param mustEndWithLast whether the later of the two has to be the last note
  */
@@ -52,8 +52,8 @@ export function pairWorthComparing(history: readonly WrittenNote[], mustEndWithL
       const pair = [recent[first]!, recent[last]!] as const;
       const rows = rowsFor(recent.slice(first, last + 1));
       if (rows === null) continue;
-      const isComplete = nodesInVectors(pair).every((id) => rows.has(id));
-      const score = pairScore(pair) + (isComplete ? SCORES.isComplete : 0);
+      const showsAllEntries = nodesInVectors(pair).every((id) => rows.has(id));
+      const score = pairScore(pair) + (showsAllEntries ? SCORES.showsAllEntries : 0);
       // Among equals, the latest wins.
       if (score >= best.score) best = { pair, score };
     }
@@ -72,7 +72,7 @@ const SCORES = {
   /** Concurrent with a common past, or ordered although the later writer never read the earlier note. */
   surprise: 6,
   /** Added if the diagram has a row for every entry of both vectors. */
-  isComplete: 3.5,
+  showsAllEntries: 3.5,
 };
 
 function pairScore([a, b]: NotePair): number {
@@ -91,15 +91,15 @@ const writtenBy = (ids: ReadonlySet<NodeId>, notes: readonly WrittenNote[]) =>
   notes.filter(({ author }) => ids.has(author));
 
 /**
- * The rows for comparing the first of these notes with the last: their writers, whose entries alone decide the verdict,
- * and as many of their other entries as fit. Null if the two writers have written too much in between.
+ * The rows for comparing the first of these notes with the last: their writers, whose entries alone decide the order,
+ * and as many of the other nodes in their vectors as fit. Null if the two writers' notes need too many columns.
  */
 function rowsFor(stretch: readonly WrittenNote[]): Set<NodeId> | null {
   const [a, b] = [stretch[0]!, stretch.at(-1)!];
   const rows = new Set([a.author, b.author]);
   if (writtenBy(rows, stretch).length > MAX_COLUMNS) return null;
-  const entries = nodesInVectors([a, b]);
-  for (const id of [...entries.filter((id) => a.vector[id] !== b.vector[id]), ...entries])
+  const vectorNodes = nodesInVectors([a, b]);
+  for (const id of [...vectorNodes.filter((id) => a.vector[id] !== b.vector[id]), ...vectorNodes])
     addIfItFits(rows, id, stretch);
   return rows;
 }
@@ -109,11 +109,11 @@ function addIfItFits(rows: Set<NodeId>, id: NodeId, stretch: readonly WrittenNot
   if (extendedRows.size <= MAX_ROWS && writtenBy(extendedRows, stretch).length <= MAX_COLUMNS) rows.add(id);
 }
 
-/** The diagram around a pair from `pairWorthComparing`, or else around the last note. `order` sorts its rows. */
+/** The diagram around a pair from `pairWorthComparing`, or else around the last note. */
 export function noteDiagram(
   history: readonly WrittenNote[],
   pair: NotePair | null,
-  order: readonly NodeId[],
+  rowOrder: readonly NodeId[],
 ): NoteDiagram {
   if (history.length === 0) return { rows: [], notes: [], arrows: [] };
   let [start, end] = pair
@@ -128,14 +128,14 @@ export function noteDiagram(
   while (end < history.length && hasRoom()) end++;
   const notes = writtenBy(ids, history.slice(start, end));
   const stretch = history.slice(history.indexOf(notes[0]!), history.indexOf(notes.at(-1)!) + 1);
-  // Receivers get rows next. A row that only receives adds a zero to every vector, so they never take the last row.
+  // Receivers get rows next, but stop one short of `MAX_ROWS`, because such a row only adds a zero to every vector.
   for (const { to } of [...(pair ?? []), ...notes])
     if (to !== null && ids.size < MAX_ROWS - 1) addIfItFits(ids, to, stretch);
   // A note for everybody has no receiver, so some of its readers get rows for its arrows to end at.
   for (const { readers } of notes)
     for (const id of readers.keys()) if (ids.size < MIN_ROWS_WITH_READERS) addIfItFits(ids, id, stretch);
 
-  const rowRank = (id: NodeId) => (order.includes(id) ? order.indexOf(id) : order.length);
+  const rowRank = (id: NodeId) => (rowOrder.includes(id) ? rowOrder.indexOf(id) : rowOrder.length);
   const rows = [...ids].sort((a, b) => rowRank(a) - rowRank(b));
   return buildDiagram(history.slice(0, history.indexOf(stretch.at(-1)!) + 1), writtenBy(ids, stretch), rows);
 }
@@ -156,7 +156,8 @@ function buildDiagram(
     const directArrows = notes
       .filter((note) => note.author !== to && (note.to === null ? note.readers.has(to) : note.to === to))
       .map(arrowOf);
-    // Whether this arrow raises an entry of the reader's next note above what the diagram shows it to know.
+    // Whether this arrow is needed to explain the reader's next vector: it brings a higher entry than the reader's
+    // initial vector, its own notes and the direct arrows do.
     const explainsAJump = ({ note, column }: NoteDiagram['arrows'][number]) => {
       const nextOwnColumn = notes.findIndex(({ author }, nth) => author === to && nth > column!);
       const knownNotes = [
@@ -175,9 +176,8 @@ function buildDiagram(
 }
 
 /**
- * Notes from outside the diagram explain a jump in their reader's vector. They're by writers without a row, or are
- * earlier notes that came late. Those that arrived between the same two columns become one arrow, with the largest of
- * their entries.
+ * Notes outside the diagram (by writers without a row, or old and delayed) explain a jump in a reader's vector.
+ * Those that arrived between the same two columns become one arrow, with the largest of their entries.
  */
 function mergeOutsideArrows(outside: NoteDiagram['arrows']): NoteDiagram['arrows'] {
   return [...new Set(outside.map(({ column }) => column))].map((column) => {
@@ -233,7 +233,9 @@ export function shortText(text: string): string {
 }
 
 /**
- * Converts what the nodes reported in a round of the lab ‘Which came first?’ into the events that `writtenNotesOf` reads.
+ * Converts the trace events (annotations) of a round of the lab ‘Which came first?’ into events of writing and reading
+ * notes. A writer reports the text in `sent`. A reader reports the writer in `heardFrom`, and in `heardEventNumber` the
+ * writer's own entry in the note's vector.
  */
 export function eventsInLab(
   annotations: readonly Annotation[],

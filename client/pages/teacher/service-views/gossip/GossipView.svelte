@@ -23,8 +23,8 @@
 
   /**
    * The view of gossip: a rumour on its way through the mesh, beside one curve of the nodes that know it and one of the
-   * messages that it has cost. The rumour comes from free play, or from the lab ‘Rumours’ while that is open. Raising
-   * `rumourEdition` makes all nodes forget their rumour.
+   * messages that it has cost. It's read from the events (annotations) that the protocol `epidemic` records, or the
+   * lab ‘Rumours’ while that is open. Raising `rumourEdition` makes all nodes forget their rumour.
    */
   const viewProps: ServiceViewProps = $props();
   const hidden = getHidden();
@@ -33,9 +33,10 @@
   const lab = $derived(activity?.name === 'rumours' && activity.groups.length > 0 ? activity : null);
   const options = $derived(teacher?.snapshot.roomState.choices ?? null);
 
+  /** The nodes that take part in the lab or, outside the lab, all nodes that report a state. */
   const nodes = $derived.by(() => {
-    const players = lab && new Set(lab.groups.flat().map(({ id }) => id));
-    return classMoment.nodes.filter(({ id, state }) => players?.has(id) ?? state !== null);
+    const labNodeIds = lab && new Set(lab.groups.flat().map(({ id }) => id));
+    return classMoment.nodes.filter(({ id, state }) => labNodeIds?.has(id) ?? state !== null);
   });
   const incarnations = $derived(new Map(nodes.map(({ id, incarnation }) => [id, incarnation])));
   const spread = $derived.by(() => {
@@ -74,13 +75,13 @@
     if (spread === null) return null;
     const { informed, startedAt } = spread;
     const lastHeardAt = informed.at(-1)?.at ?? startedAt;
-    const isOver = informed.length >= nodes.length;
-    const pushes = spread.pushes.filter(({ at }) => !lab || !isOver || at <= lastHeardAt + LATE_PUSH_GRACE_MS);
+    const haveAllHeard = informed.length >= nodes.length;
+    const pushes = spread.pushes.filter(({ at }) => !lab || !haveAllHeard || at <= lastHeardAt + LATE_PUSH_GRACE_MS);
     const seconds = Math.ceil((Math.max(lastHeardAt, pushes.at(-1)?.at ?? 0) - startedAt) / 1_000) + 1;
     return { pushes, seconds, endsAt: startedAt + 1_000 * seconds };
   });
 
-  const edits = new PendingChanges<ProtocolOptions>(
+  const optionEdits = new PendingChanges<ProtocolOptions>(
     () => options!,
     (changed) => teacher!.actions.change({ do: 'choose', choices: changed }),
   );
@@ -92,15 +93,15 @@
     void teacher!.pageState.networkTools.sendAndReport([{ do: 'act', act: { do: 'rumour', id, text } }]);
   }
 
-  /** Everybody first forgets the last rumour, so that the new one has no rival, whatever its starter has heard. */
+  /** Everybody first forgets the last rumour, so that the new one doesn't have to compete with it. */
   async function replaceRumour(rumour: Omit<QueuedRumour, 'edition'>): Promise<void> {
-    await edits.set({ rumourEdition: edits.current.rumourEdition + 1 });
-    if (edits.problem === null) startRumour(rumour);
+    await optionEdits.set({ rumourEdition: optionEdits.current.rumourEdition + 1 });
+    if (optionEdits.problem === null) startRumour(rumour);
   }
 
   /**
-   * The author of the rumour that starts by itself: the first in the queue, while no rumour is spreading. One that is
-   * left over from an earlier edition waits for the teacher to pick it.
+   * The author of the rumour that starts by itself: the first in the queue, while no rumour is spreading. One that was
+   * written before the last reset waits for the teacher to pick it.
    */
   const autoStartAuthor = $derived(
     spread === null && !disabled && queue[0]?.edition === options?.rumourEdition ? queue[0]?.author : undefined,
@@ -126,7 +127,7 @@
     min: 1,
     max: MAX_FANOUT,
   };
-  const ROUND_FIELD: NumberFieldSpec = {
+  const HOP_TIME_FIELD: NumberFieldSpec = {
     name: 'roundMs',
     label: 'A hop takes',
     unit: 's',
@@ -139,21 +140,21 @@
 </script>
 
 {#snippet controls()}
-  {@const { fanout, roundMs, antiEntropy, rumourEdition } = edits.current}
+  {@const { fanout, roundMs, antiEntropy, rumourEdition } = optionEdits.current}
   <div class="field">
     <NumberField
       field={FANOUT_FIELD}
       {disabled}
       value={fanout}
-      onset={(value = fanout) => void edits.set({ fanout: value })}
+      onset={(value = fanout) => void optionEdits.set({ fanout: value })}
     />
   </div>
   <div class="field">
     <NumberField
-      field={ROUND_FIELD}
+      field={HOP_TIME_FIELD}
       {disabled}
       value={roundMs}
-      onset={(value = roundMs) => void edits.set({ roundMs: value })}
+      onset={(value = roundMs) => void optionEdits.set({ roundMs: value })}
     />
   </div>
   <div>
@@ -161,16 +162,16 @@
       label="Nodes ask for news"
       {disabled}
       on={antiEntropy}
-      onchange={(on) => void edits.set({ antiEntropy: on })}
+      onchange={(on) => void optionEdits.set({ antiEntropy: on })}
     />
   </div>
-  <div class="beside">
+  <div class="flex-row">
     {#if simulatedNodes.length > 0}<Button {disabled} onclick={simulateRumour}>Simulate a rumour</Button>{/if}
-    <Button look="plain" {disabled} onclick={() => void edits.set({ rumourEdition: rumourEdition + 1 })}
+    <Button look="plain" {disabled} onclick={() => void optionEdits.set({ rumourEdition: rumourEdition + 1 })}
       >Start again</Button
     >
   </div>
-  {#if edits.problem}<p class="alarm" role="alert">{edits.problem}</p>{/if}
+  {#if optionEdits.problem}<p class="alarm" role="alert">{optionEdits.problem}</p>{/if}
 {/snippet}
 
 {#snippet legend()}
@@ -204,7 +205,7 @@
       {@const messageCount = pushes.reduce((sum, { count }) => sum + count, 0)}
       <div class="curves">
         <p class="rumour">
-          <span class="dim" data-by={spread.starter}>{starter?.name}’s rumour:</span>
+          <span class="muted" data-by={spread.starter}>{starter?.name}’s rumour:</span>
           <b style:color>‘<Words author={spread.starter} text={spread.text} format={shortened} />’</b>
         </p>
         <SpreadCurve
@@ -225,12 +226,12 @@
           startsAt={startedAt}
           {endsAt}
           maxValue={Math.max(nodes.length, messageCount)}
-          color="var(--ink)"
+          color="var(--text)"
         />
-        <p class="axis dim"><span>0</span><span>{seconds} seconds</span></p>
+        <p class="axis muted"><span>0</span><span>{seconds} seconds</span></p>
       </div>
     {:else if options && !activity}
-      <p class="rumour dim">
+      <p class="rumour muted">
         Each node that hears a rumour tells {options.fanout === 1 ? 'one other' : `${options.fanout} others`} at random, and
         then stops. Will everybody hear it?
       </p>
@@ -276,8 +277,8 @@
     width: min(100%, 20rem);
   }
 
-  .legend :global(.marks) {
-    color: var(--ink);
+  .legend :global(.legend-items) {
+    color: var(--text);
   }
 
   .disc {

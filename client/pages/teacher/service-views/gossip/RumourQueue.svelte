@@ -16,7 +16,7 @@
 
   /** More would leave no room for the charts above the queue. */
   const RUMOURS_PER_PAGE = 3;
-  /** About what fits into one line beside a name. */
+  /** About this many letters fit into one line beside a name. */
   const MAX_LETTERS = 24;
 
   let page = $state(0);
@@ -24,7 +24,7 @@
 </script>
 
 <section aria-label="The queue of rumours">
-  <p class="beside dim">
+  <p class="flex-row muted">
     {queue.length === 1 ? '1 rumour is' : `${queue.length} rumours are`} waiting
     {#if queue.length > RUMOURS_PER_PAGE}
       <span class="tool"><Button look="plain" onclick={() => (page += 1)}>Show others</Button></span>
@@ -33,7 +33,7 @@
   <ol>
     {#each queue.slice(firstIndex, firstIndex + RUMOURS_PER_PAGE) as rumour (rumour.author)}
       {@const { author, text } = rumour}
-      <li class="beside">
+      <li class="flex-row">
         <span title={text}
           ><b data-by={author}>{nameOf(author)}</b>
           <Words {author} {text} format={(words) => shortened(words, MAX_LETTERS)} /></span
@@ -50,7 +50,7 @@
 
 <style>
   section {
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
     line-height: 1.1;
   }
 

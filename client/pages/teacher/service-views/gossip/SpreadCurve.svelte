@@ -36,7 +36,7 @@
       <path class="area" d="{path}V100z" />
       <path class="line" d={path} />
     </svg>
-    {#if maxLabel}<span class="dim">{maxLabel}</span>{/if}
+    {#if maxLabel}<span class="muted">{maxLabel}</span>{/if}
   </div>
 </figure>
 
@@ -61,11 +61,11 @@
 
   div {
     position: relative;
-    border-bottom: 1px solid var(--mark);
+    border-bottom: 1px solid var(--border-strong);
   }
 
   .bounded {
-    border-top: 1px dashed var(--mark);
+    border-top: 1px dashed var(--border-strong);
   }
 
   svg {

@@ -8,14 +8,14 @@ import { listOf } from '../../../../ui/list.ts';
 import type { DrawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
 
 /**
- * The headline and the picture of the mesh for a rumour that gossip spreads, in free play or in the lab ‘Rumours’. A
+ * The headline and the picture of the mesh for a rumour that gossip spreads, inside or outside the lab ‘Rumours’. A
  * node is informed once it has the rumour, which it gets by a push, or by a pull (anti-entropy).
  */
 
 /** After a node has got the rumour by a pull, the headline says so for this long. */
 const CATCH_UP_HEADLINE_MS: Milliseconds = 8_000;
 
-/** With more nodes than this, the sentence gives their number instead of their names. */
+/** If more nodes than this haven't heard the rumour, the headline gives their number instead of their names. */
 const MAX_NAMED_NODES = 3;
 
 /** A node in the lab may report a text of any length, so it's cut. */
@@ -62,7 +62,11 @@ export function withRumour(mesh: DrawnMesh, spread: RumourSpread | null, color: 
       const informedNode = informedById.get(node.id);
       const undecorated = { ...node, role: null, badge: null };
       if (!informedNode)
-        return { ...undecorated, color: 'var(--mark)', description: `${node.description}, hasn’t heard the rumour` };
+        return {
+          ...undecorated,
+          color: 'var(--border-strong)',
+          description: `${node.description}, hasn’t heard the rumour`,
+        };
       const { from, hops, wasPulled } = informedNode;
       const sourceText =
         from === null ? 'started the rumour' : `${wasPulled ? 'asked' : 'was told by'} ${nameOf(from)}`;
@@ -78,12 +82,12 @@ export function withRumour(mesh: DrawnMesh, spread: RumourSpread | null, color: 
 }
 
 /**
- * A rumour's spread, from what the nodes reported in a round of the lab ‘Rumours’. Here, `hops` is the gossip round in
- * which a node heard it. If the class plays in teams, their spreads are added up.
+ * A rumour's spread, from the trace events of one play (`labRound`) of the lab ‘Rumours’. `hops` is the gossip round in
+ * which a node heard the rumour. If the class plays in teams, their spreads are added up.
  */
 export function spreadInLab(
   annotations: readonly Annotation[],
-  round: number,
+  labRound: number,
   until: Milliseconds,
 ): RumourSpread | null {
   const informedById = new Map<NodeId, InformedNode>();
@@ -91,7 +95,7 @@ export function spreadInLab(
   const pushes: RumourSpread['pushes'][number][] = [];
   const texts = new Set<string>();
   for (const { node: id, kind, detail, at } of annotations) {
-    if (kind !== REPORT_KIND || detail['round'] !== round || at > until) continue;
+    if (kind !== REPORT_KIND || detail['round'] !== labRound || at > until) continue;
     const { rumour, heardInRound, heardFrom, callCount: callsSoFar } = detail;
     if (typeof rumour === 'string' && Number.isInteger(heardInRound) && !informedById.has(id)) {
       const source = parseNodeId(String(heardFrom)) ?? null;
@@ -111,8 +115,9 @@ export function spreadInLab(
     if (hasCalled) pushes.push({ at, count: 1 });
     if (hasCalled) callCounts.set(id, Number(callsSoFar));
   }
-  const [first] = informedById.values();
-  if (first === undefined) return null;
+  const [firstInformed] = informedById.values();
+  if (firstInformed === undefined) return null;
   const text = texts.size === 1 ? [...texts].join().slice(0, MAX_LAB_RUMOUR_LENGTH) : 'Each team has its own';
-  return { starter: first.id, text, startedAt: first.at, informed: [...informedById.values()], pushes, pullCount: 0 };
+  const { id: starter, at: startedAt } = firstInformed;
+  return { starter, text, startedAt, informed: [...informedById.values()], pushes, pullCount: 0 };
 }

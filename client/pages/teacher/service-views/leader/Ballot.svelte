@@ -6,14 +6,14 @@
   /** A stopwatch of the time without a leader, and the votes of each leader and candidate. */
   interface Props {
     commentary: ElectionCommentary;
-    /** The moment that is shown. */
+    /** The moment that the page shows. */
     at: Milliseconds;
     /** Returns the current time, so that the stopwatch runs between two updates of `at`. */
-    motion: (() => Milliseconds) | null;
+    animationTime: (() => Milliseconds) | null;
     /** The stopwatch's caption until the first leader is lost. */
     hint: string;
   }
-  const { commentary, at, motion, hint }: Props = $props();
+  const { commentary, at, animationTime, hint }: Props = $props();
   const { stopwatch, tallies, learnerNames } = $derived(commentary);
 
   /** More tallies don't fit on a projector that is 720 pixels high. The voters' names only fit if there's one tally. */
@@ -29,27 +29,27 @@
     const timer = setInterval(() => (tickCount += 1), TICK_MS);
     return () => clearInterval(timer);
   });
-  const seconds = $derived.by(() => {
+  const leaderlessSeconds = $derived.by(() => {
     // Reading the counter makes Svelte compute this again at each tick.
     void tickCount;
-    return stopwatch && ((stopwatch.stoppedAt ?? Math.max(at, motion?.() ?? at)) - stopwatch.startedAt) / 1_000;
+    return stopwatch && ((stopwatch.stoppedAt ?? Math.max(at, animationTime?.() ?? at)) - stopwatch.startedAt) / 1_000;
   });
 </script>
 
 <div class="ballot">
-  {#if stopwatch && seconds !== null}
+  {#if stopwatch && leaderlessSeconds !== null}
     <div role="timer" aria-label={isRunning ? 'The stopwatch runs' : 'The stopwatch has stopped'}>
-      <p class="time" class:isRunning>{seconds.toFixed(1)} s</p>
+      <p class="time" class:isRunning>{leaderlessSeconds.toFixed(1)} s</p>
       <p>{stopwatch.caption}</p>
     </div>
   {:else}
-    <div class="dim">
+    <div class="muted">
       <p class="time">0.0 s</p>
       <p>{hint}</p>
     </div>
   {/if}
   <ul aria-label="The votes">
-    {#each tallies.slice(0, MAX_TALLIES) as { id, name, term, isElected, votedBy, receivedCount, neededCount, voterCount } (id)}
+    {#each tallies.slice(0, MAX_TALLIES) as { id, name, term, isElected, supporterNames, receivedCount, neededCount, voterCount } (id)}
       <li class:isElected>
         <p><b>{name}</b> {isElected ? 'won' : 'wants'} term {term}</p>
         <p
@@ -59,20 +59,20 @@
           style:--voters={voterCount}
         >
           {#each { length: voterCount }, i (i)}
-            <i class:received={i < receivedCount} class:cast={i < votedBy.length}></i>
+            <i class:received={i < receivedCount} class:cast={i < supporterNames.length}></i>
             {#if i + 1 === neededCount}<span class="bar"></span>{/if}
           {/each}
         </p>
-        <p class="names dim">
-          {#if tallies.length === 1 && votedBy.length > 0}{shortNameList(votedBy, MAX_NAMES)} voted for it.{/if}
-          {#if votedBy.length > receivedCount}{votedBy.length - receivedCount} of these votes
-            {votedBy.length - receivedCount === 1 ? 'hasn’t' : 'haven’t'} arrived yet.{/if}
+        <p class="names muted">
+          {#if tallies.length === 1 && supporterNames.length > 0}{shortNameList(supporterNames, MAX_NAMES)} voted for it.{/if}
+          {#if supporterNames.length > receivedCount}{supporterNames.length - receivedCount} of these votes
+            {supporterNames.length - receivedCount === 1 ? 'hasn’t' : 'haven’t'} arrived yet.{/if}
         </p>
       </li>
     {/each}
   </ul>
   {#if tallies[0]}
-    <p data-testid="votes-needed" class="names dim">
+    <p data-testid="votes-needed" class="names muted">
       {#if tallies.length > MAX_TALLIES}{tallies.length} nodes want to lead.{/if}
       It takes {tallies[0].neededCount} of the {tallies[0].voterCount} voters.
       {#if learnerNames.length > 0}{shortNameList(learnerNames)}
@@ -108,7 +108,7 @@
   li {
     --vote: var(--hue-amber);
     padding-top: var(--gap-2);
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   .isElected {
@@ -125,7 +125,7 @@
   i {
     flex: 0 1 1.4em;
     aspect-ratio: 1;
-    border: 1.5px solid var(--mark);
+    border: 1.5px solid var(--border-strong);
     border-radius: 50%;
   }
 
@@ -141,7 +141,7 @@
   .bar {
     flex: none;
     height: 1.8em;
-    border-inline-start: 3px solid var(--ink);
+    border-inline-start: 3px solid var(--text);
   }
 
   .names {

@@ -8,11 +8,11 @@
   import { PendingChanges } from '../../pending-changes.svelte.ts';
   import StudentRaftChooser from './StudentRaftChooser.svelte';
   import type { TeacherControls } from '../service-view.ts';
-  import { isElecting, needsElection, nextElectionOrder } from './next-election.ts';
+  import { isRaftRunning, needsElection, nextElectionOrder } from './next-election.ts';
   import { logTable, mostUpToDate } from './log-table.ts';
 
   /**
-   * The teacher's controls for the class's Raft: begin an election, slow it down, or found a new cluster once the old
+   * The teacher's controls for the class's Raft: begin an election, slow it down, or create a new cluster once the old
    * one has lost its majority. The first election begins by itself.
    */
   const { classSnapshot, teacher }: { classSnapshot: ClassSnapshot; teacher: TeacherControls } = $props();
@@ -20,13 +20,15 @@
   const { nodes } = $derived(classSnapshot.classMoment);
   const { choices: options } = $derived(snapshot.roomState);
   const offline = $derived(snapshot.server !== 'connected');
+  /** A node is `present` while it's connected to the server. */
   const disabled = $derived(offline || !nodes.some(({ present }) => present));
-  const edits = new PendingChanges<ProtocolOptions>(
+  const optionChanges = new PendingChanges<ProtocolOptions>(
     () => options,
     (changed) => actions.change({ do: 'choose', choices: changed }),
   );
-  /** Only the logs' last entries matter here, so the table has one column. */
-  const logs = $derived(logTable(nodes, classSnapshot.traceIndex, classSnapshot.classMoment.at, 1));
+  /** Only the logs' last entries matter here. */
+  const LOG_COLUMN_COUNT = 1;
+  const logs = $derived(logTable(nodes, classSnapshot.traceIndex, classSnapshot.classMoment.at, LOG_COLUMN_COUNT));
   const mostUpToDateNode = $derived(mostUpToDate(logs));
   const SLOWNESS_FIELD: NumberFieldSpec<'electionSlowness'> = {
     name: 'electionSlowness',
@@ -48,35 +50,37 @@
     if (mustElect) untrack(elect);
   });
 
+  /** Setting the option `election` orders one node to begin a new election. */
   function elect(): void {
     const election = nextElectionOrder(nodes, mostUpToDateNode, options.election);
-    if (election) void edits.set({ election });
+    if (election) void optionChanges.set({ election });
   }
 
   /**
-   * Founds a new configuration with one node. The others get a vote as they join, even if they had none in the old one.
+   * Tells one node (`by`) to create a new Raft configuration with itself as the only voter. `epoch` numbers the
+   * configurations. The other nodes get a vote as they join, even if they had none in the old one.
    */
-  async function foundNewConfiguration(): Promise<void> {
+  async function createNewConfiguration(): Promise<void> {
     const order = nextElectionOrder(nodes, mostUpToDateNode, options.election);
     if (order === null) return;
     const { epoch, by } = order;
-    edits.problem = await actions.change({ do: 'refound', epoch, by });
+    optionChanges.problem = await actions.change({ do: 'refound', epoch, by });
   }
 </script>
 
-<Button {disabled} onclick={elect}>{isElecting(nodes) ? 'Re-elect' : 'Elect a leader'}</Button>
+<Button {disabled} onclick={elect}>{isRaftRunning(nodes) ? 'Re-elect' : 'Elect a leader'}</Button>
 <div class="slowness">
   <NumberField
     field={SLOWNESS_FIELD}
     {disabled}
-    value={edits.current.electionSlowness}
-    onset={(electionSlowness = 1) => void edits.set({ electionSlowness })}
+    value={optionChanges.current.electionSlowness}
+    onset={(electionSlowness = 1) => void optionChanges.set({ electionSlowness })}
   />
 </div>
 <StudentRaftChooser raft={options.raft} {actions} {offline} />
-{#if edits.problem}<p class="alarm" role="alert">{edits.problem}</p>{/if}
-{#if logs.isStuck}
-  <div class="stuck beside">
+{#if optionChanges.problem}<p class="alarm" role="alert">{optionChanges.problem}</p>{/if}
+{#if logs.lacksMajority}
+  <div class="stuck flex-row">
     <p>
       <span data-testid="too-few-voters" class="alarm" role="status"
         >Too few voters are left, so nothing can be decided until enough of them are back.</span
@@ -85,7 +89,7 @@
         ? `If they are gone for good, ${mostUpToDateNode.name}, who knows most, can found a new group. Anything that only the others knew is lost.`
         : 'If they won’t come back, found a new group with those who are here. Anything that the old group knew is lost.'}
     </p>
-    <Button {disabled} onclick={() => void foundNewConfiguration()}>Found a new group</Button>
+    <Button {disabled} onclick={() => void createNewConfiguration()}>Found a new group</Button>
   </div>
 {/if}
 

@@ -15,15 +15,15 @@
   import type { ServiceViewProps } from '../service-view.ts';
   import ServiceViewLayout from '../ServiceViewLayout.svelte';
 
-  /**
-   * The view of leader election: of the class's Raft or, while the lab ‘Two kings’ is open, of that lab's teams. An
-   * electorate is a set of nodes that elect one leader.
-   */
+  /** Shows leader election in the class, or in the teams of ‘Two kings’. An electorate's nodes elect one leader. */
   const viewProps: ServiceViewProps = $props();
-  const { classSnapshot, pageState, activity, teacher, motion } = $derived(viewProps);
+  const { classSnapshot, pageState, activity, teacher, animationTime } = $derived(viewProps);
+  /** `classMoment` is the class at the time shown. `version` rises whenever the trace gets new events. */
   const { classMoment, traceIndex, version } = $derived(classSnapshot);
+  /** Checks the trace against Raft's rules, for `ElectionProblems` to report. */
   const electionWatch = getElectionWatch();
 
+  /** The open lab, if it's about leaders. Otherwise this is null, and the class's Raft is shown. */
   const lab = $derived(
     LABS.some(({ name, service }) => name === activity?.name && service === 'leader') ? activity : null,
   );
@@ -33,9 +33,11 @@
       return [
         classElectorate(traceIndex, [...new Set([...classMoment.nodes.map(({ id }) => id), ...traceIndex.nodes()])]),
       ];
-    const round = { name: lab.name, round: lab.round, needsMajority: lab.settings['by'] === 'a majority' };
+    // The lab's setting `by` says how its leaders are chosen.
+    const labRound = { name: lab.name, round: lab.round, needsMajority: lab.settings['by'] === 'a majority' };
     const teams = lab.groups.map((team) => team.map(({ id }) => id));
-    return labElectorates(traceIndex, round, teams.length > 0 ? teams : [[]], classMoment.at);
+    // Before the teams are drawn up, one empty team takes their place.
+    return labElectorates(traceIndex, labRound, teams.length > 0 ? teams : [[]], classMoment.at);
   });
   /** The headline is about the team of the selected node, or else about the first team. */
   const teamIndex = $derived(
@@ -72,9 +74,9 @@
   {#if teacher}<ElectionControls {classSnapshot} {teacher} />{/if}
 {/snippet}
 
-{#snippet legend(messageCount: FlightCounts | null)}
+{#snippet legend(flightCounts: FlightCounts | null)}
   <!-- A large class needs the space, so its legend leaves the messages out. -->
-  <MeshLegend {mesh} flightCounts={mesh.nodes.length > MAX_SMALL_CLASS_SIZE ? null : messageCount} />{/snippet}
+  <MeshLegend {mesh} flightCounts={mesh.nodes.length > MAX_SMALL_CLASS_SIZE ? null : flightCounts} />{/snippet}
 
 <ServiceViewLayout
   {legend}
@@ -112,12 +114,12 @@
       <Ballot
         {commentary}
         at={classMoment.at}
-        {motion}
+        {animationTime}
         hint={teacher && !lab
           ? 'Unplug the leader, and this stopwatch runs until the next one.'
           : 'This stopwatch starts when the leader is lost.'}
       />
-      {#if electorates.length > 1}<p class="dim tool">Select a node to follow its team.</p>{/if}
+      {#if electorates.length > 1}<p class="muted tool">Select a node to follow its team.</p>{/if}
     {/if}
   </div>
 </ServiceViewLayout>

@@ -7,9 +7,7 @@
   import { latestBallot, type LogCell, logTable, type NamedNode } from './log-table.ts';
   import { storeTable } from './store-table.ts';
 
-  /**
-   * Every node's Raft log as a row of cells, the votes as they come in, and each node's copy of the key-value store.
-   */
+  /** Every node's Raft log as a row of cells, the latest votes, and each node's copy of the key-value store. */
   interface Props {
     /** Sorted by name. */
     nodes: readonly NamedNode[];
@@ -41,18 +39,18 @@
     return logTable(nodes, traceIndex, time, columnCount);
   });
   const ballot = $derived(latestBallot(table.rows, traceIndex.elections, time));
-  /** Voters that haven't voted are only listed until somebody is elected. */
   const isUndecided = $derived(!ballot?.candidates.some(({ isElected }) => isElected));
   const store = $derived(storeTable(table.rows, traceIndex, time));
-  const firstLearnerIndex = $derived(table.rows.findIndex((row) => !row.isVoter));
+  const firstNonVoterIndex = $derived(table.rows.findIndex((row) => !row.isVoter));
   const logRows = $derived(
-    table.rows.map(({ id, name, words, role, isUp, cells }, i) => ({
+    table.rows.map(({ id, name, roleText, role, isUp, cells }, i) => ({
       id,
       name,
-      title: `${name} ${words}`,
-      words: isNarrow ? role : words,
+      title: `${name} ${roleText}`,
+      // The line below the name.
+      words: isNarrow ? role : roleText,
       isStale: !isUp,
-      startsGroup: i === firstLearnerIndex && i > 0,
+      startsGroup: i === firstNonVoterIndex && i > 0,
       cells: cells.map((cell) => ({ ...cell, label: cellLabel(cell) })),
     })),
   );
@@ -73,9 +71,9 @@
 {/snippet}
 
 <section class="stack" bind:clientWidth={widthPx}>
-  <p class:alarm={table.isStuck} role="status">{table.summary}</p>
+  <p class:alarm={table.lacksMajority} role="status">{table.summary}</p>
   {#if table.rows.length > 0}
-    <p class="tiny dim marks">
+    <p class="tiny muted legend-items">
       <span>{@render entry({ term: 4, isCommitted: true, isInSnapshot: false })} committed, of term 4</span>
       <span>{@render entry({ term: 4, isCommitted: false, isInSnapshot: false })} not committed yet</span>
       <span>{@render entry({ term: null, isCommitted: true, isInSnapshot: true })} in the snapshot</span>
@@ -91,18 +89,18 @@
     {#if ballot}
       <h2>
         Votes in term {ballot.term}
-        {#if isUndecided}<span class="dim">· {ballot.needed} elect a leader</span>{/if}
+        {#if isUndecided}<span class="muted">· {ballot.needed} elect a leader</span>{/if}
       </h2>
       <ul class="small">
         {#each ballot.candidates as { name, voters, isElected } (name)}
           <li>
             <b>{name}</b>
-            <span class="dim">{isElected ? 'was elected by' : 'is voted for by'}</span>
+            <span class="muted">{isElected ? 'was elected by' : 'is voted for by'}</span>
             {shortNameList(voters, MAX_NAMED_VOTERS)}
           </li>
         {/each}
         {#if isUndecided && ballot.notVoted.length > 0}
-          <li class="dim">{shortNameList(ballot.notVoted, MAX_NAMED_VOTERS)}: no vote in this term yet</li>
+          <li class="muted">{shortNameList(ballot.notVoted, MAX_NAMED_VOTERS)}: no vote in this term yet</li>
         {/if}
       </ul>
     {/if}
@@ -110,7 +108,7 @@
       <h2>
         What the store holds at each node
         {#if store.omittedKeyCount > 0}
-          <span class="dim">and {store.omittedKeyCount} more {store.omittedKeyCount === 1 ? 'key' : 'keys'}</span>
+          <span class="muted">and {store.omittedKeyCount} more {store.omittedKeyCount === 1 ? 'key' : 'keys'}</span>
         {/if}
       </h2>
       {#if store.summary !== ''}<p class="small">{store.summary}</p>{/if}
@@ -119,7 +117,7 @@
         columns={store.keys.map((key) => ({ id: key, name: key }))}
         rows={store.rows}
       >
-        {#snippet mark({ label })}<span class="clip mono">{label}</span>{/snippet}
+        {#snippet mark({ label })}<span class="truncate mono">{label}</span>{/snippet}
       </Grid>
     {/if}
   {/if}
@@ -138,7 +136,7 @@
     height: 28px;
     border: 1.5px dashed var(--term);
     border-radius: 5px;
-    color: var(--ink);
+    color: var(--text);
     font-size: var(--size-small);
     font-style: normal;
     vertical-align: middle;
@@ -162,7 +160,7 @@
   }
 
   .snap {
-    border: 1.5px solid var(--mark);
-    background: repeating-linear-gradient(135deg, var(--line) 0 3px, transparent 3px 6px);
+    border: 1.5px solid var(--border-strong);
+    background: repeating-linear-gradient(135deg, var(--border-subtle) 0 3px, transparent 3px 6px);
   }
 </style>

@@ -5,7 +5,7 @@
   import Button from '../../../../ui/Button.svelte';
   import { getHidden } from '../../../../views/hidden-words.ts';
 
-  /** Lets the teacher upload a student's implementation of Raft, on which every node then runs the class's store. */
+  /** Uploads a student's implementation of Raft, on which all nodes then run their replicated key-value store. */
   interface Props {
     /** The student's Raft that is in use: its `code`, and in `by` the name of its file. Null for the built-in Raft. */
     raft: ProtocolOptions['raft'];
@@ -13,6 +13,7 @@
     offline: boolean;
   }
   const { raft, actions, offline }: Props = $props();
+  /** Returns what the teacher has hidden. A file's name may contain a hidden student's name. */
   const hidden = getHidden();
   let fileInput = $state<HTMLInputElement>();
   let problem = $state<string | null>(null);
@@ -29,7 +30,7 @@
 </script>
 
 {#if raft}
-  <p class="small beside">
+  <p class="small flex-row">
     <span data-testid="student-raft">The class’s store runs on <b>{withShownNames(hidden(), raft.by)}</b>’s Raft.</span>
     <Button disabled={offline} onclick={() => useRaft(null)}>Back to our own</Button>
   </p>

@@ -34,30 +34,31 @@ export interface VoteTally {
   readonly name: string;
   readonly term: number;
   readonly isElected: boolean;
-  /** The names of the nodes that voted for it, in the order in which they voted. */
-  readonly votedBy: readonly string[];
+  /** The candidate's voters, in the order in which they voted. */
+  readonly supporterNames: readonly string[];
   /** The votes that have reached the candidate. The others are on their way, or lost. */
   readonly receivedCount: number;
   readonly neededCount: number;
   readonly voterCount: number;
 }
 
-/** The words for each cause of an outage: while it lasts, and once it's over. */
-const CAUSE_WORDS: { readonly [Cause in OutageCause]: readonly [present: string, past: string] } = {
-  unplugged: ['is unplugged', 'was unplugged'],
-  crashed: ['has crashed', 'crashed'],
-  paused: ['is paused', 'was paused'],
-  asleep: ['is asleep', 'fell asleep'],
-  silent: ['has gone silent', 'went silent'],
-  left: ['has left', 'left'],
-  'cut off': ['is cut off', 'was cut off'],
-  'lost its majority': ['has lost its majority', 'lost its majority'],
-  'stepped down': ['has stepped down', 'stepped down'],
+/** The words for each cause of an outage (a time without a leader): while it lasts, and once it's over. */
+const CAUSE_WORDS: { readonly [Cause in OutageCause]: { readonly present: string; readonly past: string } } = {
+  unplugged: { present: 'is unplugged', past: 'was unplugged' },
+  crashed: { present: 'has crashed', past: 'crashed' },
+  paused: { present: 'is paused', past: 'was paused' },
+  asleep: { present: 'is asleep', past: 'fell asleep' },
+  silent: { present: 'has gone silent', past: 'went silent' },
+  left: { present: 'has left', past: 'left' },
+  'cut off': { present: 'is cut off', past: 'was cut off' },
+  'lost its majority': { present: 'has lost its majority', past: 'lost its majority' },
+  'stepped down': { present: 'has stepped down', past: 'stepped down' },
 };
 
 /** With more names, the sentence no longer fits into two lines. */
 const MAX_NAMED_LEADERS = 3;
 
+/** @param electorate the nodes that elect one leader, with what each of them believed and voted over time */
 export function electionCommentary(
   electorate: Electorate,
   traceIndex: TraceIndex,
@@ -79,8 +80,8 @@ class ElectionNarrator {
   readonly #nodes: ReadonlyMap<string, ClassMoment['nodes'][number]>;
   readonly #beliefs = new Map<NodeId, ElectionBelief>();
   readonly #outage: Outage | null;
-  /** The nodes that believe they lead and can act on it: they reach a majority or, if none is needed, aren't paused. */
-  readonly #leaders: readonly NodeId[];
+  /** The nodes that believe they lead, and that reach a majority or, if none is needed, aren't paused. */
+  readonly #realLeaders: readonly NodeId[];
 
   constructor(
     electorate: Electorate,
@@ -97,17 +98,19 @@ class ElectionNarrator {
       if (belief !== null && this.#isPresent(id)) this.#beliefs.set(id, belief);
     }
     const idsWithMajority = leaderships.withMajority().map(({ leader }) => leader);
-    this.#leaders = this.nodesWithRole('leader').filter((id) =>
+    this.#realLeaders = this.nodesWithRole('leader').filter((id) =>
       electorate.needsMajority ? idsWithMajority.includes(id) : this.#nodes.get(id)?.state !== 'paused',
     );
     const outage = leaderships.latestOutage();
     const isAsleep = outage?.cause === 'silent' && this.#nodes.get(outage.lostLeader)?.state === 'asleep';
     this.#outage = isAsleep ? { ...outage, cause: 'asleep' } : outage;
-    // An unplugged node stands for election again and again, but nobody hears it.
+    // An unplugged node keeps starting elections, but nobody hears it, so it gets no tally.
     const candidates = this.nodesWithRole('candidate').filter((id) => this.#nodes.get(id)?.state !== 'unplugged');
     const sortedTallies = (ids: readonly NodeId[]) =>
-      ids.map((id) => this.#tallyOf(id)).sort((a, b) => b.votedBy.length - a.votedBy.length || b.term - a.term);
-    this.tallies = electorate.needsMajority ? [...sortedTallies(this.#leaders), ...sortedTallies(candidates)] : [];
+      ids
+        .map((id) => this.#tallyOf(id))
+        .sort((a, b) => b.supporterNames.length - a.supporterNames.length || b.term - a.term);
+    this.tallies = electorate.needsMajority ? [...sortedTallies(this.#realLeaders), ...sortedTallies(candidates)] : [];
   }
 
   readonly nameOf = (id: string): string => this.#nodes.get(id)?.name ?? 'A node that has left';
@@ -122,8 +125,8 @@ class ElectionNarrator {
   }
 
   sentence(): string {
-    const [leader, ...rivals] = this.#leaders;
-    const staleLeaders = this.nodesWithRole('leader').filter((id) => !this.#leaders.includes(id));
+    const [leader, ...rivals] = this.#realLeaders;
+    const staleLeaders = this.nodesWithRole('leader').filter((id) => !this.#realLeaders.includes(id));
     if (leader === undefined) return this.#leaderlessSentence(staleLeaders);
     if (rivals.length > 0) return this.#splitBrainSentence();
     const { term } = this.#beliefs.get(leader)!;
@@ -144,9 +147,9 @@ class ElectionNarrator {
   stopwatch(): Stopwatch | null {
     if (this.#outage === null) return null;
     const { lostLeader, cause, startedAt, end } = this.#outage;
-    const causeText = `${this.nameOf(lostLeader)} ${CAUSE_WORDS[cause][1]}`;
+    const causeText = `${this.nameOf(lostLeader)} ${CAUSE_WORDS[cause].past}`;
     if (end === null) {
-      const lackText = this.#leaders.length > 0 ? 'without a leader for the majority' : 'without a leader';
+      const lackText = this.#realLeaders.length > 0 ? 'without a leader for the majority' : 'without a leader';
       return { startedAt, stoppedAt: null, caption: `${lackText}, since ${causeText}` };
     }
     const successionText = end.leader === lostLeader ? 'it led again' : `${this.nameOf(end.leader)} took over`;
@@ -154,9 +157,9 @@ class ElectionNarrator {
   }
 
   #leaderlessSentence(staleLeaders: readonly NodeId[]): string {
-    const [leadingTally] = this.tallies;
-    if (leadingTally !== undefined) {
-      const { name, receivedCount, neededCount } = leadingTally;
+    const [frontRunner] = this.tallies;
+    if (frontRunner !== undefined) {
+      const { name, receivedCount, neededCount } = frontRunner;
       const votes =
         neededCount === 1
           ? 'needs only its own vote'
@@ -165,7 +168,7 @@ class ElectionNarrator {
     }
     if (this.#outage?.end === null) {
       const { lostLeader, cause } = this.#outage;
-      const causeText = `${this.nameOf(lostLeader)} ${CAUSE_WORDS[cause][0]}`;
+      const causeText = `${this.nameOf(lostLeader)} ${CAUSE_WORDS[cause].present}`;
       if (staleLeaders.includes(lostLeader)) return `Nobody leads: ${causeText}, but still believes that it does.`;
       const areWaiting = [...this.#beliefs].some(([id, { leader }]) => id !== lostLeader && leader === lostLeader);
       return `Nobody leads: ${causeText}${areWaiting ? ', and the others still wait for its heartbeat' : ''}.`;
@@ -175,13 +178,13 @@ class ElectionNarrator {
   }
 
   #splitBrainSentence(): string {
-    const leaders = this.#leaders
-      .map((id) => ({ name: this.nameOf(id), followers: this.#followerCountOf(id) }))
-      .sort((a, b) => b.followers - a.followers);
+    const leaders = this.#realLeaders
+      .map((id) => ({ name: this.nameOf(id), followerCount: this.#followerCountOf(id) }))
+      .sort((a, b) => b.followerCount - a.followerCount);
     if (leaders.length > MAX_NAMED_LEADERS)
       return `${leaders.length} nodes lead at once: ${shortNameList(leaders.map(({ name }) => name))}.`;
-    const parts = leaders.map(({ name, followers }, i) =>
-      i > 0 ? `${name} has ${followers}` : `${name} has ${followers} ${followers === 1 ? 'follower' : 'followers'}`,
+    const parts = leaders.map(({ name, followerCount: count }, i) =>
+      i > 0 ? `${name} has ${count}` : `${name} has ${count} ${count === 1 ? 'follower' : 'followers'}`,
     );
     return `${leaders.length === 2 ? 'Two' : 'Three'} leaders: ${listOf(parts)}.`;
   }
@@ -222,7 +225,7 @@ class ElectionNarrator {
       name: this.nameOf(id),
       term,
       isElected,
-      votedBy: votes.sort((a, b) => a.at - b.at).map(({ voter }) => this.nameOf(voter)),
+      supporterNames: votes.sort((a, b) => a.at - b.at).map(({ voter }) => this.nameOf(voter)),
       receivedCount: isElected ? Math.max(neededCount, votes.length) : Math.max(1, candidateVoteCount),
       neededCount,
       voterCount: voters.length,

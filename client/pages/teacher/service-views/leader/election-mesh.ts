@@ -10,8 +10,9 @@ import { beliefAt } from './leaderships.ts';
 export const MAX_SMALL_CLASS_SIZE = 12;
 
 /**
- * The picture of the mesh during a leader election, with each node's role, term and leader. An electorate is a set of
- * nodes that elect one leader: the whole class, or one team of a lab.
+ * The picture of the mesh during a leader election, with the role, term and leader that each node believes it has. An
+ * electorate is a set of nodes that elect one leader: the whole class, or one team of a lab. A `look` is the state in
+ * which a node or a link is drawn, and a link `isAcrossWall` if a partition separates its ends.
  *
  * @param withAllLinks if false, healthy links are only drawn if they end at a leader or a candidate
  */
@@ -22,8 +23,8 @@ export function electionMesh(
   lab: TeacherActivityView | null,
   withAllLinks: boolean,
 ): DrawnMesh {
-  const fullMesh = drawnMesh(classMoment);
-  const mesh = lab === null ? fullMesh : drawnMesh(classMoment, lab);
+  const wholeClassMesh = drawnMesh(classMoment);
+  const mesh = lab === null ? wholeClassMesh : drawnMesh(classMoment, lab);
   const isSmall = mesh.nodes.length <= MAX_SMALL_CLASS_SIZE;
   const namesById = new Map<string, string>(mesh.nodes.map(({ id, name }) => [id, name]));
   const beliefs = new Map(
@@ -31,6 +32,7 @@ export function electionMesh(
       electorate.nodes.flatMap((id) => {
         const belief = beliefAt(electorate, traceIndex, id, classMoment.at);
         const vote = lastChangeAt(electorate.votesOf(id), classMoment.at)?.value;
+        // A vote only counts in its own term and Raft configuration.
         const votedFor =
           vote?.term === belief?.term && vote?.configuration === belief?.configuration ? vote?.candidate : undefined;
         return belief === null ? [] : [[id, { ...belief, votedFor }] as const];
@@ -50,7 +52,7 @@ export function electionMesh(
     ];
     return {
       ...node,
-      // A node's disc normally shows its term. In an election without terms, a follower keeps the lab's badge.
+      // A badge, the sign that a lab puts in a node's circle, would cover the term. Only followers in term 0 keep it.
       badge: term === 0 && role === 'follower' ? (node.badge ?? null) : null,
       // A candidate and its voters are amber, unless they already have the colour of their side of a partition.
       color:
@@ -63,12 +65,12 @@ export function electionMesh(
   const asleepIds = new Set<string>(nodes.flatMap(({ id, look }) => (look === 'asleep' ? id : [])));
   const isLeaderOrCandidate = (id: string) =>
     !asleepIds.has(id) && ['leader', 'candidate'].includes(beliefs.get(id as NodeId)?.role ?? '');
-  const teamsByNode = new Map<string, number>(electorates.flatMap(({ nodes }, team) => nodes.map((id) => [id, team])));
+  const teamByNode = new Map<string, number>(electorates.flatMap(({ nodes }, team) => nodes.map((id) => [id, team])));
   const isRelevant = ({ a, b, look, isAcrossWall }: MeshLink) =>
-    teamsByNode.get(a) === teamsByNode.get(b) &&
+    teamByNode.get(a) === teamByNode.get(b) &&
     (isLeaderOrCandidate(a) || isLeaderOrCandidate(b) || (!isAcrossWall && (look === 'cut' || look === 'one-way')));
   // Without any links, a class that waits for an election would look as if it had fallen apart.
   const isAwaitingElection = !nodes.some(({ id, look }) => look === 'joined' && isLeaderOrCandidate(id)) && isSmall;
-  const links = fullMesh.links.filter(({ a, b }) => namesById.has(a) && namesById.has(b));
+  const links = wholeClassMesh.links.filter(({ a, b }) => namesById.has(a) && namesById.has(b));
   return { ...mesh, nodes, links: withAllLinks || isAwaitingElection ? links : links.filter(isRelevant) };
 }

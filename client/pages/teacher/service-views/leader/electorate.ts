@@ -1,4 +1,4 @@
-import { firstIndex, ValueOverTime, type TimedValue } from '#src/node/trace/by-time.ts';
+import { firstIndexWhere, ValueOverTime, type TimedValue } from '#src/node/trace/by-time.ts';
 import { ROLES, type RaftRole } from '#src/protocols/raft/roles.ts';
 import type { AnnotationDetail } from '#src/node/trace/state-annotations.ts';
 import { REPORT_KIND } from '#src/lesson/lab-kit/report.ts';
@@ -40,10 +40,10 @@ export interface Electorate {
   /** How many votes have reached a candidate. Null if candidates don't report that. */
   receivedVoteCount(candidate: NodeId, term: number, time: Milliseconds): number | null;
   /**
-   * For each receiver, since when the leader's messages to it have been lost, for reasons that the trace has no event
-   * for.
+   * For each node that the leader's messages no longer reach, when the first was lost. Only the lab needs this,
+   * because its partitions aren't recorded in the trace.
    */
-  unheardSince(leader: NodeId, time: Milliseconds): ReadonlyMap<NodeId, Milliseconds>;
+  messagesLostSince(leader: NodeId, time: Milliseconds): ReadonlyMap<NodeId, Milliseconds>;
 }
 
 /** The last change at or before `time`. */
@@ -51,10 +51,10 @@ export function lastChangeAt<Value>(
   changes: readonly TimedValue<Value>[],
   time: Milliseconds,
 ): TimedValue<Value> | undefined {
-  return changes[firstIndex(changes.length, (i) => changes[i]!.at > time) - 1];
+  return changes[firstIndexWhere(changes.length, (i) => changes[i]!.at > time) - 1];
 }
 
-/** The electorate of the Raft that the class's store runs on. */
+/** The electorate of the Raft that the class's key-value store runs on. */
 export function classElectorate(traceIndex: TraceIndex, nodes: readonly NodeId[]): Electorate {
   const { elections } = traceIndex;
   const beliefs = new Map(nodes.map((id) => [id, parseChanges(elections.roles.historyOf(id), parseBelief)]));
@@ -69,10 +69,10 @@ export function classElectorate(traceIndex: TraceIndex, nodes: readonly NodeId[]
       return typeof voters === 'string' ? (voters.split(' ', MAX_VOTERS) as NodeId[]) : [];
     },
     receivedVoteCount(candidate, term, time) {
-      const count = elections.last(elections.counts, candidate, time);
-      return count?.['term'] === term && isCount(count['granted']) ? count['granted'] : null;
+      const tally = elections.last(elections.counts, candidate, time);
+      return tally?.['term'] === term && isCount(tally['granted']) ? tally['granted'] : null;
     },
-    unheardSince: () => new Map(),
+    messagesLostSince: () => new Map(),
   };
 }
 
@@ -123,19 +123,19 @@ export function labElectorates(
   teams: readonly (readonly NodeId[])[],
   now: Milliseconds,
 ): Electorate[] {
-  const players = new Map(teams.flat().map((id) => [id, new LabPlayerHistory(id)]));
+  const histories = new Map(teams.flat().map((id) => [id, new LabPlayerHistory(id)]));
   for (const annotation of traceIndex.annotationsOf(lab.name))
     if (annotation.detail['round'] === lab.round)
-      players.get(annotation.node)?.addReport(annotation.kind, annotation.detail, annotation.at, tickOf(annotation));
+      histories.get(annotation.node)?.addReport(annotation.kind, annotation.detail, annotation.at, tickOf(annotation));
   return teams.map((nodes) => ({
     nodes,
     needsMajority: lab.needsMajority,
-    beliefsOf: (node) => players.get(node)?.beliefs.changes ?? [],
-    votesOf: (node) => players.get(node)?.votes.changes ?? [],
+    beliefsOf: (node) => histories.get(node)?.beliefs.changes ?? [],
+    votesOf: (node) => histories.get(node)?.votes.changes ?? [],
     votersOf: () => nodes,
     receivedVoteCount: () => null,
-    // Nodes don't record the partitions that a lab makes, so only the lost heartbeats show when one began.
-    unheardSince(leader, time) {
+    // Only the lost heartbeats show when a partition began. A flight is a message with its times of travel.
+    messagesLostSince(leader, time) {
       const lostSince = new Map<NodeId, Milliseconds>();
       const messages = traceIndex
         .flightsDuring(time - LOOK_BACK_MS, time)

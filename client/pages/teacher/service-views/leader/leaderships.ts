@@ -1,5 +1,5 @@
 import { majorityOf } from '#src/protocols/raft/roles.ts';
-import { firstIndex } from '#src/node/trace/by-time.ts';
+import { firstIndexWhere } from '#src/node/trace/by-time.ts';
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { lastChangeAt, type ElectionBelief, type Electorate } from './electorate.ts';
@@ -15,7 +15,7 @@ export interface Leadership {
   readonly term: number;
   readonly configuration: string;
   readonly startedAt: Milliseconds;
-  /** Infinity if it never said otherwise, like a node that has crashed. */
+  /** Infinity if the node never reported another belief, as after a crash. */
   readonly endedAt: Milliseconds;
 }
 
@@ -101,24 +101,24 @@ export class Leaderships {
 
   /** The outage that was going on at `time`, or null if there was none. `next` is the leadership that ended it. */
   #outageUntil(time: Milliseconds, next: Leadership | null): Outage | null {
-    // To win a later term, a majority must have left the earlier one first, so an outvoted leader counts as lost. The
-    // times of the votes can't show that: they come a millisecond before the victory, and the nodes' clock offsets
-    // aren't known that precisely.
+    // If `next` won a later term, a majority had already left the earlier one, so that term's leader had lost its
+    // majority. Timestamps can't show that: the votes come a millisecond before the victory, and the nodes' clock
+    // offsets aren't known that precisely.
     const isOutvoted = ({ term, configuration }: Leadership) =>
       next !== null && this.#electorate.needsMajority && configuration === next.configuration && term < next.term;
     if (!this.withMajority(time).every(isOutvoted)) return null;
     // Finds the leadership that lost its majority last. The outage began then.
     let lastLoss: { readonly leadership: Leadership; readonly at: Milliseconds } | null = null;
-    for (const each of this.#leaderships) {
-      const end = Math.min(each.endedAt, time);
-      if (each.startedAt > time || end <= (lastLoss?.at ?? -Infinity)) continue;
-      const at = this.#majorityLostAt(each, end);
-      if (at > (lastLoss?.at ?? -Infinity)) lastLoss = { leadership: each, at };
+    for (const leadership of this.#leaderships) {
+      const end = Math.min(leadership.endedAt, time);
+      if (leadership.startedAt > time || end <= (lastLoss?.at ?? -Infinity)) continue;
+      const at = this.#majorityLostAt(leadership, end);
+      if (at > (lastLoss?.at ?? -Infinity)) lastLoss = { leadership, at };
     }
     if (lastLoss === null) return null;
     const { leader: lostLeader, configuration } = lastLoss.leadership;
     const cause = this.#causeOf(lastLoss.leadership, lastLoss.at, time);
-    // Whenever a node comes or goes, the leader begins the next configuration and is confirmed there. That's no outage.
+    // Whenever a node comes or goes, the leader steps down to lead a new Raft configuration. That's no outage.
     const isReconfiguration =
       (next?.leader ?? lostLeader) === lostLeader &&
       (next ?? this.beliefOf(lostLeader))?.configuration !== configuration;
@@ -147,13 +147,10 @@ export class Leaderships {
     return Math.min(upperBound, this.#lastEventAt(leader, end) ?? upperBound);
   }
 
-  /**
-   * The time of a node's last event up to `time`. A killed tab reports nothing, so this is the best guess of when it
-   * died.
-   */
+  /** The time of a node's last event up to `time`: the best guess of when a killed tab, which reports nothing, died. */
   #lastEventAt(node: NodeId, time: Milliseconds): Milliseconds | undefined {
     const events = this.#traceIndex.causality.eventsOf(node);
-    return events[firstIndex(events.length, (i) => events[i]!.at > time) - 1]?.at;
+    return events[firstIndexWhere(events.length, (i) => events[i]!.at > time) - 1]?.at;
   }
 
   /** Returns a test for whether this leader had its majority at a moment up to `end`. */
@@ -161,7 +158,7 @@ export class Leaderships {
     const traceIndex = this.#traceIndex;
     const incarnation = traceIndex.incarnationAt(leader, startedAt);
     if (traceIndex.stateAt(leader, startedAt) !== 'up') return () => false;
-    const unheardSince = this.#electorate.unheardSince(leader, end);
+    const messagesLostSince = this.#electorate.messagesLostSince(leader, end);
     // Whether the voter is in a later term, in which it neither follows this leader nor has voted for it.
     const hasMovedOn = (voter: NodeId, time: Milliseconds) => {
       const belief = this.beliefOf(voter, time);
@@ -174,7 +171,7 @@ export class Leaderships {
       this.#reachesMajority(
         leader,
         time,
-        (voter) => time < (unheardSince.get(voter) ?? Infinity) && !hasMovedOn(voter, time),
+        (voter) => time < (messagesLostSince.get(voter) ?? Infinity) && !hasMovedOn(voter, time),
       );
   }
 
@@ -208,7 +205,8 @@ export class Leaderships {
     if (state === 'stopped' || traceIndex.incarnationAt(leader, time) !== traceIndex.incarnationAt(leader, startedAt))
       return 'left';
     const otherVoters = this.#electorate.votersOf(leader, time).filter((id) => id !== leader);
-    // Both ends of a link give this reason, whichever of them was unplugged.
+    // Both ends of a link report 'unplugged' when it closes, whichever of them was unplugged. So it was the leader if
+    // it has no links left, while the peer still has some.
     const isUnplugged = (node: NodeId, peer: NodeId) => traceIndex.linkCloseReason(node, peer, time) === 'unplugged';
     const hasLinks = (node: NodeId) => this.#electorate.nodes.some((peer) => traceIndex.linkOpenAt(node, peer, time));
     if (otherVoters.some((id) => isUnplugged(leader, id) && hasLinks(id)) && !hasLinks(leader)) return 'unplugged';
@@ -216,7 +214,7 @@ export class Leaderships {
     // `lostAt` is only exact to a millisecond.
     if (endedAt <= lostAt + 1) return 'stepped down';
     const isSilent = until - lostAt > CLOSED_WITHIN_MS && this.#lastEventAt(leader, until)! <= lostAt;
-    // It may have been killed, or have fallen asleep. Its events can't say which.
+    // The leader's tab may have been killed, or have fallen asleep. Its events can't say which.
     if (isSilent) return 'silent';
     const remainingVoters = otherVoters.filter(
       (id) => traceIndex.stateAt(id, time) === 'up' && !isUnplugged(leader, id),

@@ -1,6 +1,6 @@
 import { configurationNameOf, epochOf } from '#src/room/founding.ts';
 import { majorityOf } from '#src/protocols/raft/roles.ts';
-import type { ElectionAnnotations, LogImage } from '#src/node/trace/election-annotations.ts';
+import type { ElectionAnnotations, LogShape } from '#src/node/trace/election-annotations.ts';
 import type { AnnotationDetail } from '#src/node/trace/state-annotations.ts';
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -11,12 +11,11 @@ export interface LogTable {
   readonly columns: readonly number[];
   /** Voters first, then learners. */
   readonly rows: readonly LogRow[];
-  /** The voters, whether they're here or not. */
+  /** This includes voters that have left. */
   readonly voters: ReadonlySet<NodeId>;
-  /** A summary, in a sentence or two. */
   readonly summary: string;
   /** There are too few voters left to decide anything. */
-  readonly isStuck: boolean;
+  readonly lacksMajority: boolean;
 }
 
 export interface LogRow extends LogRole {
@@ -26,7 +25,6 @@ export interface LogRow extends LogRole {
   /** The term and index of the log's last entry. */
   readonly lastTerm: number;
   readonly lastIndex: number;
-  /** One for each column. */
   readonly cells: readonly LogCell[];
 }
 
@@ -74,33 +72,33 @@ export function logTable(
 
 /** The node whose log has everything that can have been committed. Null if no node with a log is running. */
 export function mostUpToDate({ rows }: LogTable): LogRow | null {
-  const survivors = rows.filter((row) => row.isUp);
-  const [best = null] = survivors.sort((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);
+  const runningRows = rows.filter((row) => row.isUp);
+  const [best = null] = runningRows.sort((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);
   return best;
 }
 
-function cellOf({ ranges, baseIndex }: LogImage, index: number, commitIndex: number): LogCell {
+function cellOf({ ranges, baseIndex }: LogShape, index: number, commitIndex: number): LogCell {
   const term = ranges.find((range) => range.from <= index && index <= range.to)?.term ?? null;
   return { index, term, isCommitted: index <= commitIndex, isInSnapshot: index <= baseIndex };
 }
 
-function lastIndexOf({ ranges, baseIndex }: LogImage): number {
+function lastIndexOf({ ranges, baseIndex }: LogShape): number {
   return ranges.at(-1)?.to ?? baseIndex;
 }
 
-type LogSummary = Pick<LogTable, 'summary' | 'isStuck'>;
+type LogSummary = Pick<LogTable, 'summary' | 'lacksMajority'>;
 
 function summaryWithoutLogs(annotations: ConfigurationAnnotations): LogSummary {
-  if (!annotations.isElecting)
+  if (!annotations.isRaftRunning)
     return {
       summary: 'Nobody has a log yet. Elect a leader, and everybody keeps one.',
-      isStuck: false,
+      lacksMajority: false,
     };
   if (annotations.isFounderUp)
-    return { summary: 'The election has just begun: no node has a log yet.', isStuck: false };
+    return { summary: 'The election has just begun: no node has a log yet.', lacksMajority: false };
   const summary =
     'Nobody of the group that decides is here, so nothing can be decided. Elect again, and those who are here form a new group.';
-  return { summary, isStuck: true };
+  return { summary, lacksMajority: true };
 }
 
 function summaryOf(rows: readonly LogRow[], voterCount: number): LogSummary {
@@ -111,12 +109,14 @@ function summaryOf(rows: readonly LogRow[], voterCount: number): LogSummary {
   const leaderText =
     leaders.length === 0 ? 'Nobody leads.' : leaders.length === 1 ? `${leaders[0]} leads.` : rivalsText;
   const quorumText = `Of ${voterCount} voters ${needed} decide.`;
-  if (upCount >= needed) return { summary: `${leaderText} ${quorumText}`, isStuck: false };
+  if (upCount >= needed) return { summary: `${leaderText} ${quorumText}`, lacksMajority: false };
   const remainingText = upCount === 0 ? 'none is' : upCount === 1 ? 'only one is' : `only ${upCount} are`;
-  return { summary: `${leaderText} ${quorumText} But ${remainingText} there: nothing can be decided.`, isStuck: true };
+  return {
+    summary: `${leaderText} ${quorumText} But ${remainingText} there: nothing can be decided.`,
+    lacksMajority: true,
+  };
 }
 
-/** A member's current role. */
 interface LogRole {
   readonly isLeader: boolean;
   /** Whether the node is running, so that its last report still holds. */
@@ -124,16 +124,16 @@ interface LogRole {
   /** The role in one word. */
   readonly role: string;
   /** The role in words, with the leader that it follows or voted for. */
-  readonly words: string;
+  readonly roleText: string;
 }
 
 function currentRole(annotations: ConfigurationAnnotations, id: NodeId, voterCount: number): LogRole {
   const runState = annotations.stateOf(id);
-  if (runState !== 'up') return { isLeader: false, isUp: false, role: runState, words: runState };
+  if (runState !== 'up') return { isLeader: false, isUp: false, role: runState, roleText: runState };
   const reported = annotations.last('roles', id);
   const role = typeof reported?.['role'] === 'string' ? reported['role'] : 'silent';
-  const words = reported === undefined ? 'says nothing' : roleDescription(annotations, id, reported, voterCount);
-  return { isLeader: role === 'leader', isUp: true, role, words };
+  const roleText = reported === undefined ? 'says nothing' : roleDescription(annotations, id, reported, voterCount);
+  return { isLeader: role === 'leader', isUp: true, role, roleText };
 }
 
 function roleDescription(
@@ -156,7 +156,7 @@ function roleDescription(
 
 /**
  * @param tally the candidate's latest count of its votes. `pre` marks a pre-vote
- * @param term the term on the node's disk. While a new term is being written, `tally` is already about that one
+ * @param term the term on the node's disk. It's lower than the one in `tally` while a new term is being written
  */
 function candidateDescription(tally: AnnotationDetail | undefined, term: number, voterCount: number): string {
   const votes = `${numberOrZero(tally, 'granted')} of ${majorityOf(voterCount)} votes`;
@@ -165,11 +165,10 @@ function candidateDescription(tally: AnnotationDetail | undefined, term: number,
     : `wants term ${Math.max(term, numberOrZero(tally, 'term'))}: ${votes}`;
 }
 
-/** A node that may get a row. */
 export interface NamedNode {
   readonly id: NodeId;
   readonly name: string;
-  /** False if it isn't connected to the server. Its tab may be gone without having reported that. */
+  /** False if the node isn't connected to the server. Its tab may be gone without having reported that. */
   readonly present?: boolean;
   /** The state in its latest report. Null if this page gets none. */
   readonly state?: string | null;
@@ -179,8 +178,8 @@ export interface NamedNode {
 type AnnotationKind = 'roles' | 'votes' | 'counts' | 'committed';
 
 /**
- * What nodes have reported, up to a moment, about the newest configuration. Reports about older ones don't count,
- * because each configuration restarts its terms and log positions.
+ * What nodes have reported, up to a moment, about the newest Raft configuration. Each configuration has an id, is
+ * created by one node (its founder), and restarts its terms and log positions, so reports about older ones don't count.
  */
 class ConfigurationAnnotations {
   private readonly nodes: readonly NamedNode[];
@@ -204,7 +203,7 @@ class ConfigurationAnnotations {
   }
 
   /** Null if the node has reported no log in this configuration. */
-  logOf(id: NodeId): LogImage | null {
+  logOf(id: NodeId): LogShape | null {
     const log = this.elections.logAt(id, this.time);
     return log?.configuration === this.configuration ? log : null;
   }
@@ -232,11 +231,11 @@ class ConfigurationAnnotations {
   }
 
   /** Whether some running node has reported a role in this configuration. */
-  get isElecting(): boolean {
+  get isRaftRunning(): boolean {
     return this.nodes.some(({ id }) => this.stateOf(id) === 'up' && this.last('roles', id) !== undefined);
   }
 
-  /** Whether the incarnation that founded this configuration is still running. */
+  /** Whether the incarnation that created this configuration is still running. */
   get isFounderUp(): boolean {
     const epoch = epochOf(this.configuration);
     return this.nodes.some(({ id }) => {
@@ -252,15 +251,15 @@ class ConfigurationAnnotations {
   }
 
   /**
-   * The configuration with the highest epoch, a counter that rises with each new one. If two were founded at once, the
+   * The configuration with the highest epoch, a counter that rises with each new one. If two were created at once, the
    * one with the higher id wins.
    */
   private newestConfiguration(): string {
     const { elections, time } = this;
     const configurations = this.nodes.flatMap(({ id }) => {
-      const role = elections.last(elections.roles, id, time)?.['configuration'];
-      const log = elections.logAt(id, time)?.configuration;
-      return [role, log].filter((configuration) => typeof configuration === 'string');
+      const idFromRole = elections.last(elections.roles, id, time)?.['configuration'];
+      const idFromLog = elections.logAt(id, time)?.configuration;
+      return [idFromRole, idFromLog].filter((configuration) => typeof configuration === 'string');
     });
     const [newest] = configurations.sort((a, b) => epochOf(b) - epochOf(a) || (a < b ? 1 : -1));
     return newest ?? '';
@@ -289,7 +288,7 @@ export interface CandidateVotes {
   readonly isElected: boolean;
 }
 
-/** Null before the first vote. `rows` are the rows of the table of logs. */
+/** Returns null before the first vote. */
 export function latestBallot(
   rows: readonly LogRow[],
   elections: ElectionAnnotations,
@@ -307,11 +306,11 @@ export function latestBallot(
   const castVotes = votes.filter((vote) => vote.term === term && vote.epoch === epoch).sort((a, b) => a.at - b.at);
   const voters = rows.filter(({ isVoter }) => isVoter);
   const candidates = [...new Set(castVotes.map(({ candidate }) => candidate))].map((id): CandidateVotes => {
-    const role = elections.last(elections.roles, id as LogRow['id'], time);
+    const roleReport = elections.last(elections.roles, id as LogRow['id'], time);
     return {
       name: rows.find((row) => row.id === id)?.name ?? 'someone who left',
       voters: castVotes.filter(({ candidate }) => candidate === id).map(({ row }) => row.name),
-      isElected: role?.['role'] === 'leader' && role['term'] === term,
+      isElected: roleReport?.['role'] === 'leader' && roleReport['term'] === term,
     };
   });
   return {

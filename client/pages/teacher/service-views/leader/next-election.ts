@@ -4,20 +4,19 @@ import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { ClassMoment, MomentNode } from '#src/lesson/observer/class-moment.ts';
 
 /**
- * Decides when the teacher's page begins an election, and which node founds the new Raft configuration. A node is
- * `present` if it's connected to the server, and `watched` if this page has a link to it.
+ * Decides when the teacher's page begins an election, and which node (the founder) creates the new Raft configuration.
+ * A node is `present` if it's connected to the server, and `watched` if this page has a link to it.
  */
 
-/** An entry in the room state that tells one node (`by`) to found a configuration. A later `epoch` replaces it. */
+/** A shared option that tells one node (`by`) to create a configuration. An order with a higher `epoch` replaces it. */
 type ElectionOrder = ProtocolOptions['election'];
 
-/** Whether any node reports a state in an election. */
-export function isElecting(nodes: ClassMoment['nodes']): boolean {
+export function isRaftRunning(nodes: ClassMoment['nodes']): boolean {
   return nodes.some(({ electionState }) => electionState !== null);
 }
 
 /**
- * Whether no election is running, and no node that is here has been told to begin one. A page that was just reloaded
+ * Whether no node runs Raft, and no present node has been told to begin an election. A newly reloaded page
  * first waits for the events of the nodes that it watches, which may already have a leader.
  */
 export function needsElection(
@@ -34,13 +33,13 @@ export function needsElection(
     ({ id, incarnation, state }) => id === order?.by.id && incarnation === order.by.incarnation && state !== 'crashed',
   );
   return (
-    hasHeardEnough && !isFounderPresent && !isElecting(nodes) && presentNodes.some(({ state }) => state === 'joined')
+    hasHeardEnough && !isFounderPresent && !isRaftRunning(nodes) && presentNodes.some(({ state }) => state === 'joined')
   );
 }
 
 /**
- * The next order to elect, or null if nobody is here. Its epoch doesn't depend on what nodes report, so a hostile node
- * can't exhaust the epochs. `mostUpToDate` founds the configuration, which keeps that node's log.
+ * The next order to elect, or null if nobody is present. Its epoch ignores what nodes report, so a hostile node can't
+ * drive it to the maximum. The founder is the node with the `mostUpToDate` log, which the configuration keeps.
  */
 export function nextElectionOrder(
   nodes: ClassMoment['nodes'],

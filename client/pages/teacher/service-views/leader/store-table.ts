@@ -32,16 +32,15 @@ interface StoreCell {
 const NO_VALUE = 'nothing';
 
 /**
- * A node records an annotation for a key that it holds: the `key`, its value as `text`, a checksum of the value
- * (`sum`), and how many `keys` its copy has in all.
- *
+ * For each key that it holds, a node records an event in the trace (an annotation, listed in `holdings`): the `key`,
+ * its value as `text`, a checksum of the value (`sum`), and how many `keys` its copy has in all.
  * @param rows the nodes, as the table of their logs has them
  */
 export function storeTable(rows: readonly LogRow[], traceIndex: TraceIndex, time: Milliseconds): StoreTable {
   const copies = rows.map((row) => {
     const incarnation = traceIndex.incarnationAt(row.id, time);
-    const reported = traceIndex.elections.holdings.at(row.id, time);
-    const annotations = reported.filter((annotation) => annotation['incarnation'] === incarnation);
+    const ofAllIncarnations = traceIndex.elections.holdings.at(row.id, time);
+    const annotations = ofAllIncarnations.filter((annotation) => annotation['incarnation'] === incarnation);
     return {
       row,
       annotations: new Map(annotations.map((annotation) => [shortened(String(annotation['key'])), annotation])),
@@ -78,7 +77,6 @@ function checksumOf(annotation: AnnotationDetail | undefined): string {
   return hasValue(annotation) ? String(annotation!['sum']) : NO_VALUE;
 }
 
-/** The checksum that a majority of the copies have, or null. */
 function majorityChecksum(checksums: readonly string[]): string | null {
   const counts = new Map<string, number>();
   for (const checksum of checksums) counts.set(checksum, (counts.get(checksum) ?? 0) + 1);

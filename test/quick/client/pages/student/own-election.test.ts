@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { ownPlugTask } from '#client/pages/student/service-views/own-election.ts';
+import { ownPlugSuggestion } from '#client/pages/student/service-views/own-election.ts';
 
 function taskOf(role: string, plugged: boolean, mayUnplug: boolean): string | null {
   const snapshot = { election: { role }, self: { plugged }, imposedFaults: { unplugged: false }, mayUnplug };
-  return ownPlugTask(snapshot as Parameters<typeof ownPlugTask>[0]);
+  return ownPlugSuggestion(snapshot as Parameters<typeof ownPlugSuggestion>[0]);
 }
 
 test('a follower is offered the leader’s plug if it may pull it, and everybody else their own', () => {

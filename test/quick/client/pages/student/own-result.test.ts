@@ -15,8 +15,8 @@ test('if the round ended early, or differently by chance, it isn’t said to con
 });
 
 test('students find their own row in the picture', () => {
-  const rows = [1, 2].map((i) => ({ id: testNodeId(i), name: `Node ${i}`, part: null, states: [], rests: [] }));
-  const timeline = { lastsMs: 1, rows, arrows: [], splits: [], moments: [], others: 0 };
+  const rows = [1, 2].map((i) => ({ id: testNodeId(i), name: `Node ${i}`, roleName: null, states: [], outages: [] }));
+  const timeline = { durationMs: 1, rows, arrows: [], splits: [], moments: [], omittedNodeCount: 0 };
   expect(withOwnRowMarked(timeline, testNodeId(2)).rows.map(({ name }) => name)).toMatchInlineSnapshot(`
     [
       "Node 1",

@@ -58,8 +58,8 @@ class ElectingClass {
 
   /** By the nodes' own state, not by the trace. */
   get leaders(): number[] {
-    return this.cluster.members.flatMap(({ alive, protocols }, i) =>
-      alive && protocols.elections.state().role === 'leader' ? [i] : [],
+    return this.cluster.members.flatMap(({ isRunningOrPaused, protocols }, i) =>
+      isRunningOrPaused && protocols.elections.state().role === 'leader' ? [i] : [],
     );
   }
 
@@ -137,7 +137,7 @@ describe('the election of a class', () => {
       expect(withRoles(sentence, { term })).toMatchSnapshot();
       expect(tallies).toMatchObject([{ name: 'N0', term, isElected: true, voterCount: voters, neededCount: needed }]);
       expect(learnerNames).toHaveLength(nodes - voters);
-      expect(tallies[0]!.votedBy.filter((name) => learnerNames.includes(name))).toEqual([]);
+      expect(tallies[0]!.supporterNames.filter((name) => learnerNames.includes(name))).toEqual([]);
       for (let at = room.now - 6_000; at < room.now; at += 15) expect(room.commentary(at).stopwatch).toBeNull();
     },
   );
@@ -225,7 +225,7 @@ describe('the election of a class', () => {
     );
     expect(stopwatch).toMatchObject({ stoppedAt: null });
     const moments = Array.from({ length: 400 }, (_, i) => room.commentary(from + 10 * i).tallies[0]);
-    expect(moments.some((tally) => tally?.receivedCount === 1 && tally.votedBy.length === 2)).toBe(true);
+    expect(moments.some((tally) => tally?.receivedCount === 1 && tally.supporterNames.length === 2)).toBe(true);
   });
 
   test('has two leaders if the smaller side founds a configuration of its own', () => {
@@ -270,7 +270,10 @@ describe('the election of the lab ‘Two kings’', () => {
     for (const [team, players] of groups.entries()) {
       const first = players[0].reported['firstLeader'] as NodeId;
       const second = players.map(({ reported }) => reported['leaderAfterFault'] as NodeId).find((id) => id !== first)!;
-      const { sentence, stopwatch } = commentaryAt(Math.min(...players.map(({ at }) => at['leaderAfterFault']!)), team);
+      const { sentence, stopwatch } = commentaryAt(
+        Math.min(...players.map(({ reportedAt }) => reportedAt['leaderAfterFault']!)),
+        team,
+      );
       const roles = { first: nameOf(first), second: nameOf(second) };
       expect([sentence, stopwatch!.caption].map((text) => withRoles(text, roles))).toMatchSnapshot();
       // The lab's timeout is one to two seconds, from the last heartbeat that arrived.
@@ -281,13 +284,15 @@ describe('the election of the lab ‘Two kings’', () => {
 
   test('with a majority, the larger side has a leader, and the smaller one only candidates', () => {
     const { groups, commentaryAt } = play({ by: 'a majority' });
-    const { sentence, tallies } = commentaryAt(Math.min(...groups[0]!.map(({ at }) => at['leaderAfterFault']!)));
+    const { sentence, tallies } = commentaryAt(
+      Math.min(...groups[0]!.map(({ reportedAt }) => reportedAt['leaderAfterFault']!)),
+    );
     expect(withRoles(sentence, { leader: tallies[0]!.name })).toMatchInlineSnapshot(
       `"<leader> leads in term 3, and 4 of the 7 others follow."`,
     );
     expect(tallies[0]).toMatchObject({ isElected: true, receivedCount: 5, neededCount: 5, voterCount: 8 });
     expect(tallies[1]).toMatchObject({ isElected: false, neededCount: 5 });
-    expect(tallies[1]!.votedBy.length).toBeLessThanOrEqual(3);
+    expect(tallies[1]!.supporterNames.length).toBeLessThanOrEqual(3);
   });
 
   test.each(['no heartbeat', 'the highest id', 'a majority'] as const)(

@@ -28,7 +28,9 @@ test('of a real class, the logs, the copies of the store and the votes are told 
   const logs = () => logTable(nodes, traceIndex, time.now(), 8);
   const copies = () => storeTable(logs().rows, traceIndex, time.now());
   const leader = () =>
-    members.findIndex(({ alive, protocols }) => alive && protocols.elections.state().role === 'leader');
+    members.findIndex(
+      ({ isRunningOrPaused, protocols }) => isRunningOrPaused && protocols.elections.state().role === 'leader',
+    );
   const put = (value: string) => {
     const { node, protocols } = members[leader()]!;
     node.step(() => protocols.kv.put('captain', value, () => {}));
@@ -98,7 +100,7 @@ describe('the logs of a class side by side', () => {
     const [owl, fox] = told.logs().rows;
     expect(owl!.cells.map(({ isCommitted }) => isCommitted)).toEqual([true, true, true, false]);
     expect(owl!.cells.map(({ term }) => term)).toEqual([null, null, 1, 1]);
-    expect([owl!.words, fox!.words]).toMatchInlineSnapshot(`
+    expect([owl!.roleText, fox!.roleText]).toMatchInlineSnapshot(`
       [
         "leads term 1",
         "wants term 2: 1 of 2 votes",
@@ -114,9 +116,9 @@ describe('the logs of a class side by side', () => {
     const here = (state: string | null) =>
       told.logs(NODES.map((node) => (node.id === C ? { ...node, present: false, state } : node)));
     // Only the server has lost it; its node still runs.
-    expect(here('joined').isStuck).toBe(false);
+    expect(here('joined').lacksMajority).toBe(false);
     const stuck = here(null);
-    expect(stuck.rows.map(({ words }) => words)).toMatchInlineSnapshot(`
+    expect(stuck.rows.map(({ roleText }) => roleText)).toMatchInlineSnapshot(`
       [
         "hears no leader, term 1",
         "hears no leader, term 2",
@@ -128,7 +130,7 @@ describe('the logs of a class side by side', () => {
     );
     expect(mostUpToDate(stuck)?.name).toBe('Fox');
     told.did(C, 99, { type: 'crash' });
-    expect(logTable(NODES, told.traceIndex(), 99, 8).isStuck).toBe(true);
+    expect(logTable(NODES, told.traceIndex(), 99, 8).lacksMajority).toBe(true);
   });
 
   test('decide who forms the next configuration: whoever knows most, so that an election loses nothing', () => {
@@ -148,13 +150,13 @@ describe('the logs of a class side by side', () => {
     const told = new Members().has(A, 1, 7, 'leader');
     Object.assign(told, { epoch: 2, voters: [B] });
     told.has(B, 1, 1, 'leader');
-    expect(told.logs()).toMatchObject({ isStuck: false, rows: [{ name: 'Fox', isVoter: true }] });
+    expect(told.logs()).toMatchObject({ lacksMajority: false, rows: [{ name: 'Fox', isVoter: true }] });
   });
 
   test('where nobody is left of the configuration that decided, it says so and what to do', () => {
     const told = new Members();
     told.says(B, 'role', { algorithm: 'raft', role: 'learner', term: 0, leader: null });
-    expect(told.logs()).toMatchObject({ rows: [], isStuck: true });
+    expect(told.logs()).toMatchObject({ rows: [], lacksMajority: true });
     expect(told.logs().summary).toMatchInlineSnapshot(
       `"Nobody of the group that decides is here, so nothing can be decided. Elect again, and those who are here form a new group."`,
     );

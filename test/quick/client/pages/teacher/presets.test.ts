@@ -6,22 +6,22 @@ import { roomChangeSchema } from '#src/room/room-schemas.ts';
 import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
-const ids = Array.from({ length: 7 }, (_, i) => testNodeId(i));
-const [a, b, c] = ids as [(typeof ids)[0], (typeof ids)[0], (typeof ids)[0]];
+const allIds = Array.from({ length: 7 }, (_, i) => testNodeId(i));
+const [a, b, c] = allIds as [(typeof allIds)[0], (typeof allIds)[0], (typeof allIds)[0]];
 const ruleOf = () => ({ latencyMs: 200 });
 const target = (change: Partial<PresetTarget>): PresetTarget => {
-  return { ids, nodes: [], direction: null, ruleOf, ...change };
+  return { allIds, selectedIds: [], direction: null, ruleOf, ...change };
 };
 
 test.each<[PresetId, Partial<PresetTarget>, string]>([
   ['clean-cut', {}, '0123 456'],
-  ['bridge', { nodes: [b] }, '0231 4561'],
-  ['minority', { nodes: [c] }, '20 13456'],
-  ['minority', { nodes: [c, a] }, '20 13456'],
+  ['bridge', { selectedIds: [b] }, '0231 4561'],
+  ['minority', { selectedIds: [c] }, '20 13456'],
+  ['minority', { selectedIds: [c, a] }, '20 13456'],
 ])('MESH-9 the preset %s splits the class as it says', (id, change, sides) => {
   const [step] = PRESETS.find((preset) => preset.id === id)!.changesFor(target(change));
   if (step?.do !== 'partition') throw new Error('no partition');
-  const groups = step.groups.map((group) => group.map((each) => ids.indexOf(each)).join(''));
+  const groups = step.groups.map((group) => group.map((each) => allIds.indexOf(each)).join(''));
   expect(groups.join(' ')).toBe(sides);
 });
 
@@ -34,7 +34,7 @@ test('MESH-9 one way silences the way back alone, and keeps what lay upon it', (
 
 test('MESH-9 presets ask for what they need, and for nothing that the server would refuse', () => {
   for (const preset of PRESETS) expect(canApply(preset, target({}))).toBe(preset.needs === 'nothing');
-  const full = target({ nodes: [a, b], direction: { from: a, to: b } });
+  const full = target({ selectedIds: [a, b], direction: { from: a, to: b } });
   for (const step of PRESETS.flatMap((preset) => preset.changesFor(full)))
     if (step.do === 'act') v.parse(nodeOrderSchema, step.act);
     else v.parse(roomChangeSchema, step);

@@ -2,7 +2,7 @@ import { CompletionContext, type CompletionResult } from '@codemirror/autocomple
 import { javascript } from '@codemirror/lang-javascript';
 import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
-import { DESCRIPTION_FILES, sourcesOf } from '#client/sandbox/sources.ts';
+import { NON_PROTOCOL_FILES, sourcesOf } from '#client/sandbox/sources.ts';
 import { hostCompletion } from '#client/pages/write/editor/completion.ts';
 import { crdtHelp, type EditorHelp, labHelp, raftHelp } from '#client/pages/write/editor/editor-help.ts';
 
@@ -17,7 +17,7 @@ function completionsOf({ hostMembers }: EditorHelp, doc: string): CompletionResu
 const offered = (help: EditorHelp, doc: string) => completionsOf(help, doc)?.options.map(({ label }) => label) ?? [];
 
 async function opened(lab: string) {
-  const texts = [...(await sourcesOf(lab))].flatMap(([file, text]) => (DESCRIPTION_FILES.includes(file) ? [] : text));
+  const texts = [...(await sourcesOf(lab))].flatMap(([file, text]) => (NON_PROTOCOL_FILES.includes(file) ? [] : text));
   return labHelp(() => texts);
 }
 

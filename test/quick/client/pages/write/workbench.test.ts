@@ -17,7 +17,7 @@ test('WRITE-12 code in another format is only used once its student has brought 
   expect([workbench.changedFiles, codeInUse(LAB)]).toEqual([{}, null]);
   expect(workbench.storageProblem).toMatch(/^You saved your code in another version of Netsplit/);
 
-  workbench.restore();
-  workbench.setUsed(true);
+  workbench.restoreReplacedCode();
+  workbench.setUsedInClass(true);
   expect([codeInUse(LAB), workbench.storageProblem]).toEqual([changed, null]);
 });

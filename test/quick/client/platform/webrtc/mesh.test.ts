@@ -5,7 +5,7 @@ import { LinkRules } from '#src/node/network/link-rule.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import type { RoomMember, RelayRequest, Signal } from '#src/node/wire/signaling-messages.ts';
+import type { RoomMember, ForwardSignalRequest, Signal } from '#src/node/wire/signaling-messages.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
 import { NO_WEBRTC } from '../../../../support/meshes.ts';
 
@@ -75,7 +75,7 @@ class Room {
       get connected() {
         return server.connected;
       },
-      signal: ({ to, nonce, signal }: RelayRequest) => {
+      signal: ({ to, nonce, signal }: ForwardSignalRequest) => {
         this.signals.push(signal.type);
         const target = this.meshes[this.#indexOf(to)];
         const pass = () => target?.receiveSignal('server', self.id, nonce, signal);

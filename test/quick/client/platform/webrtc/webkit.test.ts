@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { DataChannels } from '#client/platform/webrtc/data-channels.ts';
-import { MAX_TURN_MS } from '#client/platform/webrtc/webkit.ts';
+import { MAX_GATHERING_WAIT_MS } from '#client/platform/webrtc/webkit.ts';
 import { listenerInto } from '../../../../support/fake-connection.ts';
 
 /** The browser is a stand-in that behaves as WebKit's bug reports say. No real Safari takes part. */
@@ -33,7 +33,7 @@ beforeEach(() => {
 });
 
 afterEach(async () => {
-  await vi.advanceTimersByTimeAsync(10 * MAX_TURN_MS);
+  await vi.advanceTimersByTimeAsync(10 * MAX_GATHERING_WAIT_MS);
   vi.useRealTimers();
   vi.unstubAllGlobals();
 });
@@ -49,7 +49,7 @@ test('connections gather in turn, and one that finds nothing only holds up the n
   expect(await gathering(1)).toEqual([true, false, false]);
   SafariConnection.made[0]!.dispatchEvent(new Event('icecandidate'));
   expect(await gathering(1)).toEqual([true, true, false]);
-  expect(await gathering(MAX_TURN_MS)).toEqual([true, true, true]);
+  expect(await gathering(MAX_GATHERING_WAIT_MS)).toEqual([true, true, true]);
 });
 
 test('a browser that throws on a TURN address with a transport gets it without', () => {

@@ -7,7 +7,7 @@ import { vectorAsText } from '#src/protocols/notes/notes.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { MAX_ORDERS, type Annotation } from '#src/node/trace/trace-index.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder, traceIndexOf } from '../../../../support/traces/trace-builder.ts';
 
@@ -22,7 +22,7 @@ const wrote = (vector: { readonly [id: string]: number }, text = 'Hello') => ({
 });
 
 test('NOTES-7 a note whose clock a liar has filled with invented nodes still reaches the projector', () => {
-  const invented = Array.from({ length: MAX_CAPACITY - 1 }, (_, i) => [testNodeId(100 + i), 999_999_999]);
+  const invented = Array.from({ length: MAX_ROOM_CAPACITY - 1 }, (_, i) => [testNodeId(100 + i), 999_999_999]);
   const vector = { ...Object.fromEntries(invented), [HONEST]: 1 };
   const { events } = new TraceBuilder().annotate(HONEST, 0, 'notes', 'wrote', wrote(vector));
   expect(writtenNotesOf(events.map(boundedEvent) as Annotation[], 0)).toMatchObject([{ author: HONEST, vector }]);

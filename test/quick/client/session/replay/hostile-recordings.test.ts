@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { MAX_FILE_BYTES, MAX_ACTIVITY_CHANGES, MAX_FILE_NODES } from '#client/session/replay/import-trace.ts';
 import { ReplaySession } from '#client/session/replay/replay.svelte.ts';
 import { labNamed } from '#src/course/contents.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -14,7 +14,7 @@ import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
 
 const [A, B] = [testNodeId(0), testNodeId(1)];
 const EVENTS = new TraceBuilder().did(A, 100, { type: 'start' }).did(B, 200, { type: 'start' }).events;
-const SETTINGS = startingSettings((await labNamed('two-generals'))!);
+const SETTINGS = defaultSettings((await labNamed('two-generals'))!);
 const ACTIVITY = {
   ...NO_ACTIVITY,
   lab: 'two-generals',

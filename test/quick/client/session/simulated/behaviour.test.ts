@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
-  startBehaviour,
-  startClassBehaviour,
+  startStudentRoutines,
+  startTakingTurns,
   PAUSES_MS,
   type PhoneUser,
   type StudentScreen,
@@ -52,8 +52,8 @@ class Class {
     const people = Array.from({ length: size }, (_, seat) => this.#person(seat, habit));
     const random = new Random(seed);
     this.#cancels = [
-      ...people.map((person, seat) => startBehaviour(person, seat, () => size, random, this.time)),
-      startClassBehaviour(() => people, random, this.time),
+      ...people.map((person, seat) => startStudentRoutines(person, seat, () => size, random, this.time)),
+      startTakingTurns(() => people, random, this.time),
     ];
   }
 

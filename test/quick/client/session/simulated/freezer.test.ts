@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { TabLink } from '#client/route.ts';
+import type { SignalingSocket } from '#client/route.ts';
 import { Freezer, MAX_FROZEN_EVENTS } from '#client/session/simulated/freezer.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { FakeConnection, listenerInto } from '../../../../support/fake-connection.ts';
@@ -15,7 +15,7 @@ test('a frozen tab hears no timer, link or server, and hears them all in order w
   });
   const { listener } = network.connectTo(testNodeId(1))(true, {}, listenerInto(heard)) as FakeConnection;
   let sendFromServer!: (text: string) => void;
-  const server = { on: (_event, hear) => (sendFromServer = hear) } as TabLink;
+  const server = { on: (_event, hear) => (sendFromServer = hear) } as SignalingSocket;
   freezer.gateServer(server).on('news', (text) => heard.push(String(text)));
   freezer.after(time, 10, () => heard.push('timer'));
 

@@ -2,7 +2,14 @@ import { expect, test } from 'vitest';
 import { resultOf } from '#src/lesson/observer/lead-view.ts';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { type AnyLab, type AnyLabTypes, anyOf, type Groups, startingSettings, sumOf } from '#src/lesson/lab-kit/lab.ts';
+import {
+  type AnyLab,
+  type AnyLabTypes,
+  pickRandom,
+  type PlayerGroups,
+  defaultSettings,
+  sumOf,
+} from '#src/lesson/lab-kit/lab.ts';
 import { type Activity, type Measurement, NO_ACTIVITY } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../../../../support/tries.ts';
@@ -161,7 +168,7 @@ type Way = (typeof WAYS)[number];
 function played(lab: AnyLab, way: Way, step: number): AnyLab {
   const choices = Object.entries(lab.choices ?? {}).map(([name, choice]) => [
     name,
-    { ...choice, simulatedChoice: anyOf },
+    { ...choice, simulatedChoice: pickRandom },
   ]);
   if (way === 'people decide') return { ...lab, choices: Object.fromEntries(choices) };
   if (way !== 'ended early') return lab;
@@ -183,7 +190,7 @@ test.each(LABS)('the headline and the table of $name count the same', async ({ n
   let compared = 0;
   cases.forEach(({ variant, some, size, way }, i) => {
     if ((i + LABS.findIndex((one) => one.name === name)) % EVERY > 0) return;
-    const settings = { ...startingSettings(lab), ...some };
+    const settings = { ...defaultSettings(lab), ...some };
     const { groups } = playRound(played(lab, way, i), settings, i, {
       nodes: Math.max(size, MIN_NODES, sumOf(lab.groups?.(settings) ?? [])),
       reportLossShare: 0,
@@ -194,7 +201,7 @@ test.each(LABS)('the headline and the table of $name count the same', async ({ n
     const [first, ...others] = groups;
     const seen = way === 'own code' ? [first!.map((one) => ({ ...one, ownCode: '{}' })), ...others] : groups;
     const activity = { ...NO_ACTIVITY, settings: settings as Activity['settings'] };
-    const { result, measures, own } = resultOf(lab, activity, seen as unknown as Groups<AnyLabTypes>, false);
+    const { result, measures, own } = resultOf(lab, activity, seen as unknown as PlayerGroups<AnyLabTypes>, false);
     const where = `‘${variant}’ with ${size}, ${way}`;
     for (const text of [result!, ...Object.values(own)])
       if (/undefined|NaN|Infinity|null/.test(text)) problems.push(`${where}: ${text}`);

@@ -5,7 +5,13 @@ import { resultOf } from '#src/lesson/observer/lead-view.ts';
 import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { LABS } from '#src/course/contents.ts';
-import { type AnyLab, type AnyLabTypes, type Groups, startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
+import {
+  type AnyLab,
+  type AnyLabTypes,
+  type PlayerGroups,
+  defaultSettings,
+  answerTextOf,
+} from '#src/lesson/lab-kit/lab.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import { activitySchema } from '#src/room/activity/activity-schema.ts';
 import { type Activity, NO_ACTIVITY } from '#src/room/activity/activity.ts';
@@ -51,15 +57,15 @@ const changed = (reported: ReportedFields, to: (field: string) => ReportedFields
 /** Plays a round, which the teacher ends if it takes too long. */
 async function play(name: string, some: Partial<RoundConditions>) {
   const lab = withSystemModels((await fetchLab(name))!);
-  const settings = startingSettings(lab);
+  const settings = defaultSettings(lab);
   const played = playRound(lab, settings, 1, { ...CLASS, ...some });
-  const question = { title: lab.title, before: '', ask: '', answers: answersOf(lab) };
+  const question = { title: lab.title, setup: '', text: '', answers: answersOf(lab) };
   const activity: Activity = { ...NO_ACTIVITY, lab: name, phase: 'result', settings, question };
-  const result = resultOf(lab, activity, played.groups as Groups<AnyLabTypes>, false);
+  const result = resultOf(lab, activity, played.groups as PlayerGroups<AnyLabTypes>, false);
   return { ...played, activity: { ...activity, ...result } };
 }
 
-const answersOf = (lab: AnyLab) => lab.question(startingSettings(lab), CLASS.nodes).answers.map(textOf);
+const answersOf = (lab: AnyLab) => lab.question(defaultSettings(lab), CLASS.nodes).answers.map(answerTextOf);
 const problemsOf = (activity: Activity) =>
   v.safeParse(activitySchema, activity).issues?.map(({ message }) => message) ?? [];
 
@@ -89,7 +95,7 @@ test('a node that says that it heard the rumour from itself doesn’t freeze the
 test('only answers on offer are counted', async () => {
   const lab = (await fetchLab('did-it-arrive'))!;
   const [offered] = answersOf(lab);
-  const question = { title: lab.title, before: '', ask: '', answers: answersOf(lab) };
+  const question = { title: lab.title, setup: '', text: '', answers: answersOf(lab) };
   const activity: Activity = { ...NO_ACTIVITY, lab: lab.name, question };
   const roundState = new RoundState(lab, activity);
   [offered!, offered!, 'constructor', '__proto__', 'x'.repeat(30_000), 7].forEach((text, i) => {

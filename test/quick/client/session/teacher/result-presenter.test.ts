@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import { ResultPresenter } from '#client/session/teacher/activity/result-presenter.ts';
 import type { TaughtRoom } from '#client/session/teacher/taught-room.ts';
-import { startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/lab.ts';
 import lab from '#src/course/labs/did-it-arrive/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { type ClassRound, roundToChange } from '#src/simulator/what-if/round-to-change.ts';
@@ -18,10 +18,10 @@ vi.mock('#client/session/loading/simulator.ts', () => ({
 }));
 
 const SIZE = 7;
-const settings = startingSettings(lab);
+const settings = defaultSettings(lab);
 const answers = lab
   .question(settings as never, SIZE)
-  .answers.map((answer) => ({ text: textOf(answer), isRight: typeof answer !== 'string' }));
+  .answers.map((answer) => ({ text: answerTextOf(answer), isRight: typeof answer !== 'string' }));
 const RIGHT = answers.find(({ isRight }) => isRight)!.text;
 const WRONG = answers.find(({ isRight }) => !isRight)!.text;
 const { story } = playRound(lab, settings, 1, { nodes: SIZE, reportLossShare: 0, withStory: true });
@@ -29,7 +29,7 @@ const { story } = playRound(lab, settings, 1, { nodes: SIZE, reportLossShare: 0,
 function tell(some: Partial<TeacherActivityView>) {
   const timeouts: (() => void)[] = [];
   const timers = { after: (_ms: number, callback: () => void) => timeouts.push(callback) };
-  const room = { keepsRecords: false, observer: { roomConnection: { timers } } } as unknown as TaughtRoom;
+  const room = { usesBrowserStorage: false, observer: { roomConnection: { timers } } } as unknown as TaughtRoom;
   const teller = new ResultPresenter(room, () => {});
   const played = { name: lab.name, round: 1, settings, size: SIZE, answers, result: 'Ours.', story, outcome: RIGHT };
   const activity = { ...played, endings: [], isCounted: true, ...some } as TeacherActivityView;

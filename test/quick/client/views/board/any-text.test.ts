@@ -3,14 +3,14 @@ import { describe, expect, test } from 'vitest';
 import {
   drawnItem,
   drawnParts,
-  legible,
+  safeToDraw,
   MAX_ITEM_LETTERS_SHOWN,
   MAX_LETTERS_SHOWN,
   MAX_PARTS_SHOWN,
   MAX_WORD_LENGTH,
 } from '#client/views/board/drawn-text.ts';
 import { snapshotBoard, type BoardContext } from '#client/pages/student/board/open-board.ts';
-import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN } from '#client/pages/student/board/picture.ts';
+import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN } from '#client/pages/student/board/view-model.ts';
 import { MAX_MARKS_SHOWN } from '#src/node/trace/combining-marks.ts';
 import type { ComparedPart } from '#src/protocols/merge/comparison/comparison.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/protocols/merge/engines.ts';
@@ -118,7 +118,7 @@ describe('a phone’s limits', () => {
   ])('VIEW-10 VIEW-11 typing behind %s sends only what was typed', (_, text, length, position) => {
     const board = new FakeBoard(text);
     const area = new FakeTextarea(board);
-    expect(area.value).toBe(legible(text).slice(0, length));
+    expect(area.value).toBe(safeToDraw(text).slice(0, length));
     area.type('!');
     area.editor.onBlur();
     area.editor.close();
@@ -131,21 +131,21 @@ describe('what is drawn of a string', () => {
 
   test.each(['Việt Nam', 'ที่นี่ น้ำ', 'ကြော်', 'བསྒྲུབས', '👩🏽‍❤️‍👨🏿', '🏴󠁧󠁢󠁳󠁣󠁴󠁿', '漢字、'.repeat(MAX_WORD_LENGTH)])(
     'VIEW-11 ordinary writing stays as it is: %#',
-    (text) => expect(legible(text)).toBe(text),
+    (text) => expect(safeToDraw(text)).toBe(text),
   );
 
   test.each(['\u0301', '\u0e49', '\u0e33', '\u200d', '🏽'])(
     'VIEW-11 marks that are too many become dots: %#',
     (mark) => {
       const kept = `a${mark.repeat(MAX_MARKS_SHOWN)}`;
-      expect(legible(`${kept}${mark}b`)).toBe(`${kept}${'·'.repeat(mark.length)}b`);
+      expect(safeToDraw(`${kept}${mark}b`)).toBe(`${kept}${'·'.repeat(mark.length)}b`);
     },
   );
 
   test('VIEW-11 any string keeps its length, and has no endless word', () => {
     fc.assert(
       fc.property(anyWords, ({ content }) => {
-        const drawn = legible(content.repeat(3));
+        const drawn = safeToDraw(content.repeat(3));
         expect(drawn).toHaveLength(3 * content.length);
         expect(drawn).not.toMatch(new RegExp(`(^| )[^ \\n\\p{Script=Han}]{${MAX_WORD_LENGTH + 1}}`, 'u'));
       }),

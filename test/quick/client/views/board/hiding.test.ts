@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { snapshotBoard } from '#client/pages/student/board/open-board.ts';
 import { redactedText } from '#client/pages/student/board/shown-board.ts';
 import {
-  firstWriterOf,
+  originalWriterOf,
   chooseRestorer,
   restoringActions,
 } from '#client/pages/teacher/service-views/board/restoring.ts';
@@ -152,7 +152,7 @@ describe('WATCHED-7', () => {
     expect(writers.text()).toContain(WHOLE);
     expect(writers.text()).toHaveLength(WHOLE.length + 'lol'.length);
     expect(writers.erasures()).toMatchObject([{ restoredBy: writers.idOf(KIND) }]);
-    expect(firstWriterOf(writers.erasures(), writers.idOf(KIND), SECOND)).toBe(writers.idOf(THIRD));
+    expect(originalWriterOf(writers.erasures(), writers.idOf(KIND), SECOND)).toBe(writers.idOf(THIRD));
   });
 
   test('most of a text, erased in two places, comes back in both', () => {

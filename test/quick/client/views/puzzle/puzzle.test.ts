@@ -11,7 +11,7 @@ async function attemptAt(name: string): Promise<Attempt> {
   const listed = PUZZLES.get(name)!;
   const [{ default: puzzle }, lab] = [await listed.load(), (await labNamed(listed.lab))!];
   const attempt = new Attempt((moves) => Promise.resolve(playPuzzle(puzzle, lab, moves)), listed.moves);
-  await attempt.begin();
+  await attempt.startOver();
   return attempt;
 }
 
@@ -56,7 +56,7 @@ test('the hint comes after two failures, and a move on the way to a solution is 
   await attempt.makeMove({ message: 0, do: 'lose' });
   await attempt.makeMove({ message: 1, do: 'lose' });
   // That has been counted already.
-  await attempt.begin();
+  await attempt.startOver();
   await attempt.makeMove({ message: 0, do: 'delay' });
   expect(attempt.deservesHint).toBe(false);
   await attempt.undo(attempt.round!.moves[0]!);
@@ -67,7 +67,7 @@ test('whoever is the network decides about one message after the other, and can 
   const attempt = await attemptAt('two-generals');
   await attempt.beginStepping();
   expect(attempt.selectedNumber).toBe(0);
-  attempt.step(1);
+  attempt.stepToMessage(1);
   await attempt.makeMove({ message: 1, do: 'delay' });
   expect(attempt).toMatchObject({ selectedNumber: 2, isStepping: true, round: { moves: [{ message: 1 }] } });
 
@@ -77,17 +77,17 @@ test('whoever is the network decides about one message after the other, and can 
   expect([soFar.moments.length, timelineSoFar(soFar, 0).moments.length]).toEqual([1, 0]);
 
   // Back, and the other way.
-  attempt.step(-1);
+  attempt.stepToMessage(-1);
   await attempt.undo(attempt.round!.moves[0]!);
   expect(attempt).toMatchObject({ selectedNumber: 1, round: { moves: [] } });
-  for (let i = 0; i < 3; i++) attempt.step(1);
+  for (let i = 0; i < 3; i++) attempt.stepToMessage(1);
   expect(attempt).toMatchObject({ selectedNumber: null, isStepping: false });
 });
 
 test('in two-phase commit, the votes have room, and the retries of ten seconds take one line', async () => {
   const { story, messages } = (await attemptAt('all-or-nothing')).round!;
   const decidedAt = messages.find(({ says }) => says === 'pay')!.sentAt;
-  expect(decidedAt / story.lastsMs).toBeLessThan(0.2);
+  expect(decidedAt / story.durationMs).toBeLessThan(0.2);
   expect(timeScaleOf(story, messages)(decidedAt)).toBeGreaterThan(1 / 3);
 
   const lines = foldedLinesOf(messages, () => false);

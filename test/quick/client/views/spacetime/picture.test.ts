@@ -62,7 +62,7 @@ test('only the window is drawn, with messages that begin before it and end after
 
 test('a node that is not there has no arrows; the teacher’s acts are there once for all', () => {
   expect(draw({ nodes: [nodes[0]!, nodes[2]!] }).arrows).toEqual([]);
-  expect(draw().orders.map(({ title }) => title)).toEqual(['heals all']);
+  expect(draw().teacherActions.map(({ title }) => title)).toEqual(['heals all']);
 });
 
 test('an incarnation is a line, dotted while the node was paused, and broken off when it is gone', () => {

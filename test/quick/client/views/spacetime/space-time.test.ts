@@ -26,10 +26,10 @@ function lesson(from = 10_000, to = 100_000): TraceBuilder {
 
 test('zooming keeps the moment under the pointer where it is', () => {
   const { view } = viewOf(lesson());
-  view.scrollBy(2_000);
+  view.scrollBackByPx(2_000);
   for (const x of [0, 500, 1_000]) {
     const at = view.timeAt(x);
-    view.zoom(0.7, x);
+    view.zoomOutByFactor(0.7, x);
     expect(view.x(at)).toBeCloseTo(x, 6);
   }
 });
@@ -37,21 +37,21 @@ test('zooming keeps the moment under the pointer where it is', () => {
 test('a recording that is shorter than the picture fills it; one that has just begun starts at its left', () => {
   const { view } = viewOf(lesson(10_000, 10_200));
   expect([10_000, 10_200].map((time) => Math.round(view.x(time)))).toEqual([10, 990]);
-  view.zoomBy(-1);
+  view.zoomInBySteps(-1);
   expect(view.x(10_000)).toBeCloseTo(10, 6);
 });
 
 test('a picture follows what happens until somebody moves it or selects an event, and follows again when asked', () => {
   const told = lesson();
   const { view } = viewOf(told);
-  view.zoomBy(1);
-  expect([view.isFollowing, view.to]).toEqual([true, 100_000]);
-  view.scrollBy(Infinity);
-  expect([view.isFollowing, Math.round(view.x(10_000))]).toEqual([false, 10]);
-  view.follow(true);
+  view.zoomInBySteps(1);
+  expect([view.isFollowingPresent, view.to]).toEqual([true, 100_000]);
+  view.scrollBackByPx(Infinity);
+  expect([view.isFollowingPresent, Math.round(view.x(10_000))]).toEqual([false, 10]);
+  view.followPresent(true);
   const [first, last] = [told.events[5]!, told.events[70]!];
   view.bringIntoView([last, first]);
-  expect(view.isFollowing).toBe(false);
+  expect(view.isFollowingPresent).toBe(false);
   expect(view.from < first.at && last.at < view.to).toBe(true);
 });
 
@@ -86,12 +86,12 @@ test('stepping passes every event once, also those of one moment, and back again
   const walk = (by: 1 | -1) => {
     view.select(null);
     return shown.map(() => {
-      view.step(by);
+      view.stepToEvent(by);
       return selected();
     });
   };
   expect(walk(1)).toEqual(shown);
-  view.step(1);
+  view.stepToEvent(1);
   expect(selected()).toBe(shown.at(-1));
   expect(walk(-1)).toEqual(shown.toReversed());
 });
@@ -103,10 +103,10 @@ test('right and left stay on a line; up and down lead to what is nearest in time
     act();
     return selected();
   };
-  expect(after(start, () => view.step(1, [A]))).toBe(send);
-  expect(after(start, () => view.step(-1, [A]))).toBe(start);
-  expect(after(send, () => view.stepAcross(1))).toBe(receive);
-  expect(after(send, () => view.stepAcross(-1))).toBe(send);
+  expect(after(start, () => view.stepToEvent(1, [A]))).toBe(send);
+  expect(after(start, () => view.stepToEvent(-1, [A]))).toBe(start);
+  expect(after(send, () => view.stepToRow(1))).toBe(receive);
+  expect(after(send, () => view.stepToRow(-1))).toBe(send);
 });
 
 test('pointing finds the nearest event of the line, and nothing where nothing is near', () => {

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { minuteBefore, chartPathOf, roundUpForAxis, slowestDirection } from '#client/views/spacetime/traffic.ts';
+import {
+  trafficInMinuteBefore,
+  chartPathOf,
+  roundUpForAxis,
+  slowestDirection,
+} from '#client/views/spacetime/traffic.ts';
 import { extraLevelsOf } from '#src/node/trace/batch-summary.ts';
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
@@ -21,7 +26,7 @@ class Talk extends TraceBuilder {
   }
 }
 
-const minuteOf = (traceIndex: TraceIndex, end: number) => minuteBefore(end, traceIndex, [], null);
+const minuteOf = (traceIndex: TraceIndex, end: number) => trafficInMinuteBefore(end, traceIndex, [], null);
 
 test('the chart has each second’s messages and the link where they take longest, live or in a recording', () => {
   const traceIndex = new Talk()
@@ -40,9 +45,9 @@ test('what is told late still counts, and what waited in queues is remembered fo
   const talk = new Talk().sent(95_100, {}).sent(98_100, {});
   const [send, receive, ...late] = talk.events;
   const traceIndex = traceIndexOf([send!, receive!]);
-  const before = minuteBefore(99, traceIndex, [], 5_000);
+  const before = trafficInMinuteBefore(99, traceIndex, [], 5_000);
   for (const event of late) traceIndex.add(event);
-  const after = minuteBefore(101, traceIndex, before, 200).slice(-6);
+  const after = trafficInMinuteBefore(101, traceIndex, before, 200).slice(-6);
   expect(after.map(({ messages }) => messages)).toEqual([1, 0, 0, 1, 0, 0]);
   expect(after.map(({ queuedBytes: waiting }) => waiting)).toEqual([null, null, null, 5_000, null, 200]);
 });

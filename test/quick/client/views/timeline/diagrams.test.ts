@@ -4,7 +4,7 @@ import { clockLayoutOf } from '#client/views/timeline/diagrams/clock-layout.ts';
 import { ringLayoutOf } from '#client/views/timeline/diagrams/ring-layout.ts';
 import { timelineLayoutOf } from '#client/views/timeline/timeline-layout.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
-import { startingSettings, sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings, sumOf } from '#src/lesson/lab-kit/lab.ts';
 import { labelOf, recordedBody } from '#src/lesson/lab-kit/label.ts';
 import type { Diagram } from '#src/room/activity/diagram.ts';
 import { timelineSchema } from '#src/room/activity/timeline.ts';
@@ -17,7 +17,7 @@ const SEEDS = tries(4, 40);
 /** Simulated rounds that have a story. There must be at least one. */
 async function roundsOf(name: string, some: object = {}) {
   const lab = (await labToSimulate(name))!;
-  const settings = { ...startingSettings(lab), ...some };
+  const settings = { ...defaultSettings(lab), ...some };
   const rounds = Array.from({ length: SEEDS }, (_, seed) => {
     const { story, groups } = playRound(lab, settings, seed + 1, { nodes: 8, reportLossShare: 0, withStory: true });
     if (story === null || typeof story === 'string') return [];
@@ -40,18 +40,18 @@ const numberIn = (text: string, pattern: RegExp) => Number(pattern.exec(text)![1
 describe('LAB-21 an arrow says what it carries', () => {
   test('Paxos shows its ballots', async () => {
     const [round] = await roundsOf('the-duel', { retry: 'after a while' });
-    expect(round!.story.arrows.map(({ says }) => says)).toContainEqual(
+    expect(round!.story.arrows.map(({ label }) => label)).toContainEqual(
       expect.stringMatching(/^accept \d+: (red|green|blue|pink)$/),
     );
   });
 
   test('a traitor’s lie is marked, and says the opposite of the order', async () => {
-    const lies = (await roundsOf('traitors')).filter(({ story }) => story.rows.at(-1)!.part === 'the traitor');
+    const lies = (await roundsOf('traitors')).filter(({ story }) => story.rows.at(-1)!.roleName === 'the traitor');
     expect(lies).not.toEqual([]);
     for (const { story } of lies) {
       const fromTraitor = story.arrows.filter(({ from }) => from === story.rows.length - 1);
-      expect(fromTraitor).toMatchObject([{ says: 'stay', role: 'wrong' }]);
-      expect(story.arrows[0]).toMatchObject({ from: 0, says: 'attack' });
+      expect(fromTraitor).toMatchObject([{ label: 'stay', emphasis: 'wrong' }]);
+      expect(story.arrows[0]).toMatchObject({ from: 0, label: 'attack' });
     }
   });
 
@@ -99,9 +99,9 @@ describe('a diagram shows the cause, in the numbers of the headline', () => {
   });
 
   test('an asker assumes half of the round trip each way, and is off by what that misses of the reply', async () => {
-    for (const { diagram } of await diagramsOf('holdings', 'whose-clock')) {
-      const { rows, verdict } = diagram.panels[0]!;
-      const [real, assumed] = rows.map(({ cells }) => cells.map(([item]) => parseFloat(item!.says)));
+    for (const { diagram } of await diagramsOf('tables', 'whose-clock')) {
+      const { rows, verdict } = diagram.tables[0]!;
+      const [real, assumed] = rows.map(({ cells }) => cells.map(([item]) => parseFloat(item!.text)));
       const half = sumOf(real!) / 2;
       expect(assumed).toEqual([half, half]);
       expect(numberIn(verdict, /(\d+) ms off/)).toBe(real![1]! - half);
@@ -109,9 +109,9 @@ describe('a diagram shows the cause, in the numbers of the headline', () => {
   });
 
   test('a write looks earlier by as much as the wait fell short of the clocks’ difference', async () => {
-    for (const { diagram } of await diagramsOf('holdings', 'wait-out-the-doubt')) {
-      const [apart, waited, earlier, enough] = diagram.panels[0]!.rows.map(({ cells }) =>
-        parseFloat(cells[0]![0]!.says),
+    for (const { diagram } of await diagramsOf('tables', 'wait-out-the-doubt')) {
+      const [apart, waited, earlier, enough] = diagram.tables[0]!.rows.map(({ cells }) =>
+        parseFloat(cells[0]![0]!.text),
       );
       expect(apart! - waited!).toBeCloseTo(earlier!, 1);
       expect(enough).toBeGreaterThanOrEqual(apart!);
@@ -119,8 +119,8 @@ describe('a diagram shows the cause, in the numbers of the headline', () => {
   });
 
   test('the notifications of all releases add up to those in the headline', async () => {
-    for (const { diagram, result } of await diagramsOf('holdings', 'one-lock-for-all')) {
-      const counts = diagram.panels[0]!.rows.map(({ cells }) => Number(cells[0]![0]!.says));
+    for (const { diagram, result } of await diagramsOf('tables', 'one-lock-for-all')) {
+      const counts = diagram.tables[0]!.rows.map(({ cells }) => Number(cells[0]![0]!.text));
       expect(sumOf(counts)).toBe(numberIn(result, /took (\d+) notifications/));
       expect(counts[0]).toBe(7);
     }
@@ -143,34 +143,34 @@ describe('a diagram shows the cause, in the numbers of the headline', () => {
     async (rule) => {
       for (const { diagram, result } of await diagramsOf('ring', 'the-cloakroom', { rule })) {
         const moved = ringLayoutOf(diagram, true).keys.filter(({ isMoved }) => isMoved);
-        expect([moved.length, diagram.keys.length]).toEqual([numberIn(result, /(\d+) of 80 coats/), 80]);
+        expect([moved.length, diagram.keyPositions.length]).toEqual([numberIn(result, /(\d+) of 80 coats/), 80]);
       }
     },
   );
 
   test('the two majorities of Paxos share an acceptor', async () => {
-    for (const { diagram } of await diagramsOf('holdings', 'the-duel', { retry: 'after a while' })) {
-      const { rows, totals } = diagram.panels[0]!;
+    for (const { diagram } of await diagramsOf('tables', 'the-duel', { retry: 'after a while' })) {
+      const { rows, totals } = diagram.tables[0]!;
       expect(totals).toEqual([expect.stringContaining('a majority'), expect.stringContaining('a majority')]);
       expect(rows.some(({ cells }) => cells.every(([item]) => item!.look === 'marked'))).toBe(true);
     }
   });
 
   test('the phases of an order add up to the messages in the headline', async () => {
-    for (const { diagram, result } of await diagramsOf('holdings', 'the-lying-leader'))
-      expect(diagram.panels[0]!.verdict).toMatch(`3 + 9 + 12 = ${numberIn(result, /took (\d+) messages/)} `);
+    for (const { diagram, result } of await diagramsOf('tables', 'the-lying-leader'))
+      expect(diagram.tables[0]!.verdict).toMatch(`3 + 9 + 12 = ${numberIn(result, /took (\d+) messages/)} `);
   });
 
   test('‘Traitors’ shows a group of each size', async () => {
-    const titles = (await diagramsOf('holdings', 'traitors')).map(({ diagram }) =>
-      diagram.panels.map(({ title }) => title.split(',')[0]).sort(),
+    const titles = (await diagramsOf('tables', 'traitors')).map(({ diagram }) =>
+      diagram.tables.map(({ title }) => title.split(',')[0]).sort(),
     );
     expect(new Set(titles.map(String))).toEqual(new Set(['A group of four,A group of three']));
   });
 
   test('the euro crosses the inspector’s cut', async () => {
     for (const { story } of await roundsOf('fool-the-inspector')) {
-      const { from, to, sentAt, arrivesAt } = story.arrows.find(({ says }) => says === '€1')!;
+      const { from, to, sentAt, arrivesAt } = story.arrows.find(({ label }) => label === '€1')!;
       expect(sentAt < story.cut!.at[from]!).not.toBe(arrivesAt! < story.cut!.at[to]!);
     }
   });

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { alignTimelines } from '#client/views/what-if/align-timelines.ts';
 import type { Timeline } from '#src/room/activity/timeline.ts';
 
-const timeline = (lastsMs: number, arrows: readonly (readonly [number: number, sentAt: number])[]): Timeline => ({
-  lastsMs,
+const timeline = (durationMs: number, arrows: readonly (readonly [number: number, sentAt: number])[]): Timeline => ({
+  durationMs,
   rows: [],
   splits: [],
-  others: 0,
+  omittedNodeCount: 0,
   moments: [{ row: 0, at: 40, says: '' }],
-  arrows: arrows.map(([number, sentAt]) => ({ from: 0, to: 1, says: '', number, sentAt, arrivesAt: null })),
+  arrows: arrows.map(([number, sentAt]) => ({ from: 0, to: 1, label: '', number, sentAt, arrivesAt: null })),
 });
 
 test('two endings have the same scale, whichever begins earlier', () => {
@@ -24,7 +24,7 @@ test('two endings have the same scale, whichever begins earlier', () => {
     Timeline,
     Timeline,
   ][]) {
-    expect([a.lastsMs, b.lastsMs]).toEqual([120, 120]);
+    expect([a.durationMs, b.durationMs]).toEqual([120, 120]);
     expect([a.arrows[0]!.sentAt, b.arrows[1]!.sentAt]).toEqual([30, 30]);
     expect([a.moments[0]!.at, b.moments[0]!.at]).toEqual([60, 40]);
   }

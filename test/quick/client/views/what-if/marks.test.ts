@@ -5,7 +5,7 @@ import type { ResultWith } from '#client/session/loading/simulator.ts';
 import { NODE_FAULTS, type MessageAction } from '#src/lesson/lab-kit/action.ts';
 import { MESSAGE_FAULTS } from '#src/node/network/fault.ts';
 import { labNamed } from '#src/course/contents.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { resultSentence, whatIf } from '#src/simulator/what-if/what-if.ts';
 
 afterEach(() => vi.useRealTimers());
@@ -13,10 +13,10 @@ afterEach(() => vi.useRealTimers());
 /** A small round of a lab, as the page shows it after these changes. */
 async function opened(name: string, changes: readonly MessageAction[] = []) {
   const lab = (await labNamed(name))!;
-  const round = { settings: startingSettings(lab), nodes: 4, seed: 1 };
+  const round = { settings: defaultSettings(lab), nodes: 4, seed: 1 };
   const play = (some: readonly MessageAction[]) => whatIf(lab, { ...round, changes: some });
   const experiment = new Experiment((some) => Promise.resolve(play(some)));
-  await experiment.begin(changes);
+  await experiment.showRound(changes);
   const resultWith: ResultWith = (some) =>
     Promise.resolve({ result: resultSentence(lab, { ...round, changes: some }) });
   return { play, experiment, resultWith, marks: new MarkSearch(experiment) };
@@ -38,8 +38,8 @@ test.each([
     );
     return atEnds.some(matters) ? [[message, 'node']] : [];
   });
-  expect(marks.byMessage).toEqual(new Map(expected));
-  expect([...new Set(marks.byMessage.values())].sort()).toEqual(kinds);
+  expect(marks.marksByMessage).toEqual(new Map(expected));
+  expect([...new Set(marks.marksByMessage.values())].sort()).toEqual(kinds);
   expect([marks.isSearching, marks.triedCount]).toEqual([false, marks.trialCount]);
 });
 
@@ -49,7 +49,7 @@ test('WHATIF-10 after a change, the marked ways are those that lead to another e
   const seen = new Set<boolean>();
   for (const number of experiment.drawnNumbers) {
     experiment.select(number);
-    for (const alternative of [...experiment.alternatives, ...experiment.nodeAlternatives]) {
+    for (const alternative of [...experiment.messageAlternatives, ...experiment.nodeAlternatives]) {
       await experiment.tryAlternative(alternative);
       const isOther = experiment.changedRound!.simulation.result !== experiment.round!.simulation.result;
       expect(marks.changesEnding(number, alternative), `${number} ${alternative.label}`).toBe(isOther);
@@ -91,12 +91,12 @@ test.each([
   end(marks);
   answer({ result: 'Another.' });
   await searching;
-  expect([marks.isSearching, hasEnded, marks.triedCount, marks.byMessage.size]).toEqual([false, true, 0, 0]);
+  expect([marks.isSearching, hasEnded, marks.triedCount, marks.marksByMessage.size]).toEqual([false, true, 0, 0]);
 });
 
 test('STEER-4 a message on the stream is only offered a delay, because it can’t be lost or come twice', async () => {
   const { experiment } = await opened('rumours');
-  experiment.step(1);
-  expect(experiment.alternatives).toMatchObject([{ fault: { do: 'delay' } }]);
-  expect(experiment.alternatives[0]!.label).toMatchInlineSnapshot(`"had come later"`);
+  experiment.stepToMessage(1);
+  expect(experiment.messageAlternatives).toMatchObject([{ fault: { do: 'delay' } }]);
+  expect(experiment.messageAlternatives[0]!.label).toMatchInlineSnapshot(`"had come later"`);
 });

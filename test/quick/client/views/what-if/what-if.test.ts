@@ -14,10 +14,10 @@ test('a round that begins with a fault offers to undo it', async () => {
   };
   const experiment = new Experiment(play);
   const fault: MessageAction = { message: VOTE.number, do: 'crash', node: 'receiver' };
-  await experiment.begin([{ message: 1, do: 'deliver' }, fault]);
+  await experiment.showRound([{ message: 1, do: 'deliver' }, fault]);
   expect(experiment.selectedMessage).toMatchObject(VOTE);
-  expect(experiment.alternatives[0]!.label).toMatchInlineSnapshot(`"hadn’t been followed by a reload"`);
-  await experiment.tryAlternative(experiment.alternatives[0]!);
+  expect(experiment.messageAlternatives[0]!.label).toMatchInlineSnapshot(`"hadn’t been followed by a reload"`);
+  await experiment.tryAlternative(experiment.messageAlternatives[0]!);
   expect(played.at(-1)).toEqual([{ message: 1, do: 'deliver' }]);
 });
 
@@ -26,7 +26,7 @@ test('an experiment whose simulator throws says so, and is no longer busy', asyn
   onTestFinished(() => void vi.unstubAllGlobals());
   const error = new Error('planted');
   const experiment = new Experiment(() => Promise.reject(error));
-  await experiment.begin();
+  await experiment.showRound();
   expect([experiment.hasSimulatorFailed, experiment.isBusy]).toEqual([true, false]);
   expect(reportError).toHaveBeenCalledWith(error);
 });

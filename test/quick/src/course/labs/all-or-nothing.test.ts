@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import lab from '#src/course/labs/all-or-nothing/lab.ts';
 import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { assignmentOf, newRound, type Round, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import type { Json } from '#src/node/vocabulary.ts';
@@ -27,7 +27,7 @@ class Transaction {
       trace: (event) => this.#roundState?.add(event),
     });
     const ids = this.#cluster.members.map(({ id }) => id);
-    this.#round = newRound(lab, 1, { ...startingSettings(lab), mayVoteNo: true }, [ids], () => 0);
+    this.#round = newRound(lab, 1, { ...defaultSettings(lab), mayVoteNo: true }, [ids], () => 0);
     this.#roundState = new RoundState(lab, this.#round);
     this.#cluster.linkAll();
     this.#announce();

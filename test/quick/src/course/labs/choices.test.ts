@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../../../../support/tries.ts';
 
@@ -28,7 +28,7 @@ test.each(LABS)('LAB-1 $name ends, whatever the class chooses, and even if someb
       { ...choice, simulatedChoice },
     ]);
     const played: AnyLab = { ...lab, choices: Object.fromEntries(choices) };
-    const { stuckStep } = playRound(played, startingSettings(lab), 1, { ...CLASS, actions });
+    const { stuckStep } = playRound(played, defaultSettings(lab), 1, { ...CLASS, actions });
     expect(stuckStep).toBeNull();
   }
 });

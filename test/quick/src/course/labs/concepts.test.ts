@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
-import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { ddiaChapter } from '#src/lesson/lab-kit/sources.ts';
 
 const WIKIPEDIA = 'https://en.wikipedia.org/wiki/';
@@ -19,12 +19,12 @@ test('a chapter is cited with its number in both editions', () => {
 test.each(LABS)('the links of $name are named after what they open', async ({ load }) => {
   const lab: AnyLab = (await load()).default;
   for (const variant of [{}, ...Object.values(lab.variants)]) {
-    const { read, href, source = '' } = lab.concept!({ ...startingSettings(lab), ...variant });
-    expect(read).not.toMatch(BOOKS);
-    if (source.includes('Data-Intensive'))
-      expect(CHAPTERS.filter((chapter) => source.includes(chapter))).not.toEqual([]);
+    const { linkTitle, href, citation = '' } = lab.concept!({ ...defaultSettings(lab), ...variant });
+    expect(linkTitle).not.toMatch(BOOKS);
+    if (citation.includes('Data-Intensive'))
+      expect(CHAPTERS.filter((chapter) => citation.includes(chapter))).not.toEqual([]);
     if (!href.startsWith(WIKIPEDIA)) continue;
     const article = decodeURIComponent(href.slice(WIKIPEDIA.length)).replaceAll('_', ' ').replaceAll("'", '’');
-    expect(read).toBe(article);
+    expect(linkTitle).toBe(article);
   }
 });

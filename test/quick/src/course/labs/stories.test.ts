@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
-import { type AnyLab, between, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, linkRulesBetween, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import sleepingHolder from '#src/course/labs/sleeping-holder/lab.ts';
 import whatCameFirst from '#src/course/labs/what-came-first/lab.ts';
 import type { Timeline } from '#src/room/activity/timeline.ts';
@@ -8,7 +8,7 @@ import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
 async function storyOf(name: string, some: object = {}): Promise<Timeline> {
   const lab = (await labToSimulate(name))!;
-  const settings = { ...startingSettings(lab), ...some };
+  const settings = { ...defaultSettings(lab), ...some };
   for (let seed = 1; seed < 20; seed++) {
     const { story } = playRound(lab, settings, seed, { nodes: 8, reportLossShare: 0, withStory: true });
     if (story !== null && typeof story !== 'string') return story;
@@ -27,7 +27,7 @@ test('the story of a late write names its writer, even if nobody saw it fall asl
     story: (group, past, settings) =>
       sleepingHolder.story(group.map((seen) => ({ ...seen, downAt: null })) as never, past as never, settings as never),
   };
-  const settings = startingSettings(lab);
+  const settings = defaultSettings(lab);
   const { groups, story } = playRound(lab, settings, 1, { nodes: 7, reportLossShare: 0, withStory: true });
   expect(lab.result(groups as never, settings)).toMatchInlineSnapshot(
     `"One file accepted the late write. One that checks lock numbers rejected it."`,
@@ -41,9 +41,13 @@ test('the story of a late write names its writer, even if nobody saw it fall asl
 test('a moment that nobody reported doesn’t stretch the picture back to 1970', () => {
   const lab: AnyLab = {
     ...sleepingHolder,
-    story: (group) => ({ who: [group[0].id], messages: [], moments: [[group[0].id, null as never, 'It woke up.']] }),
+    story: (group) => ({
+      shownNodes: [group[0].id],
+      messages: [],
+      moments: [[group[0].id, null as never, 'It woke up.']],
+    }),
   };
-  const { story } = playRound(lab, startingSettings(lab), 1, {
+  const { story } = playRound(lab, defaultSettings(lab), 1, {
     nodes: 7,
     reportLossShare: 0,
     withStory: true,
@@ -52,7 +56,7 @@ test('a moment that nobody reported doesn’t stretch the picture back to 1970',
 });
 
 test('if the sleeper has left, the headline doesn’t say that it wrote', () => {
-  const settings = startingSettings(sleepingHolder);
+  const settings = defaultSettings(sleepingHolder);
   const { groups } = playRound(sleepingHolder, settings, 1, {
     nodes: 7,
     reportLossShare: 0,
@@ -68,9 +72,9 @@ test('the phone that sends somebody to clean up shows the same name as the sente
   const { row, says } = moments.at(-1)!;
   const sender = rows[row]!;
   const cleaner = rows.find((each) => each !== sender && says.includes(each.name))!;
-  expect(sender.states).toMatchObject([{ is: expect.stringContaining(cleaner.name) }]);
+  expect(sender.states).toMatchObject([{ value: expect.stringContaining(cleaner.name) }]);
   const withRoles = (text: string) => text.replace(sender.name, '<sender>').replace(cleaner.name, '<cleaner>');
-  expect([says, sender.states[0]!.is].map(withRoles)).toMatchInlineSnapshot(`
+  expect([says, sender.states[0]!.value].map(withRoles)).toMatchInlineSnapshot(`
     [
       "So <sender> sends <cleaner> to clean up. The question about cake comes too late.",
       "<cleaner> cleans up",
@@ -86,9 +90,9 @@ test.each([
 ])('with %i ms of latency, headline and picture agree that %i answers came first', (latencyMs, count) => {
   const lab: AnyLab = {
     ...whatCameFirst,
-    links: (all) => all.flatMap((a, i) => all.slice(i + 1).flatMap((b) => between(a.id, b.id, { latencyMs }))),
+    links: (all) => all.flatMap((a, i) => all.slice(i + 1).flatMap((b) => linkRulesBetween(a.id, b.id, { latencyMs }))),
   };
-  const settings = startingSettings(lab);
+  const settings = defaultSettings(lab);
   const { groups, story } = playRound(lab, settings, 1, { nodes: 7, reportLossShare: 0, withStory: true });
   const headline = lab.result(groups as never, settings);
   expect(numbersIn(headline)).toEqual(expect.arrayContaining([count, 42]));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
 import { assignmentOf, newRound } from '#src/lesson/lab-kit/round.ts';
 import lab from '#src/course/labs/traitors/lab.ts';
@@ -15,7 +15,7 @@ test.each([
   { nodes: 7, traitors: 1 },
   { nodes: 10, traitors: 4 },
 ])('a class of $nodes sees the right answer, even if no commander taps', ({ nodes, traitors }) => {
-  const settings = { ...startingSettings(lab), traitors };
+  const settings = { ...defaultSettings(lab), traitors };
   const { groups, stuckStep } = playRound(withIdleCommanders, settings, 1, { nodes, reportLossShare: 0 });
   expect(stuckStep).toBeNull();
   expect(withIdleCommanders.outcome?.([groups[0]!, ...groups.slice(1)], settings)).toMatchSnapshot();
@@ -23,7 +23,7 @@ test.each([
 
 test('a teacher who goes on without a traitor only has to say so once, for both of its lies', () => {
   const cluster = new Cluster<LabNode>({ nodes: 4, seed: 1, protocols: (node) => node.add(protocolDefinitionOf(lab)) });
-  const round = newRound(lab, 1, startingSettings(lab), [cluster.members.map(({ id }) => id)], () => 0);
+  const round = newRound(lab, 1, defaultSettings(lab), [cluster.members.map(({ id }) => id)], () => 0);
   const decideForAll = (question: string) => {
     for (const { node, protocols } of cluster.members) node.dispatch(() => protocols.choose(question, null));
     cluster.time.runFor(1_000);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import lab from '#src/course/labs/all-or-nothing/lab.ts';
 import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
 
 const [COORDINATOR, BEN, CLEO, OUTSIDER] = [0, 1, 2, 3];
@@ -14,7 +14,7 @@ test.each([
   const room = new RankedClass<LabNode>({ nodes: 4, protocols: (node) => node.add(protocolDefinitionOf(lab)) });
   const team = [COORDINATOR, BEN, CLEO];
   const group = team.map((rank) => room.id(rank));
-  const part = { number: 1, group, gone: [], secret: {}, settings: { ...startingSettings(lab), mayVoteNo: true } };
+  const part = { number: 1, group, gone: [], secret: {}, settings: { ...defaultSettings(lab), mayVoteNo: true } };
   for (const rank of team) room.step(rank, (node) => node.assign(part));
   room.step(COORDINATOR, (node) => node.choose('begin', true));
   room.runFor(200);

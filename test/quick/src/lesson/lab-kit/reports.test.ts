@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import shop from '#src/course/labs/did-it-arrive/lab.ts';
-import { type AnyLab, type AnyLabTypes, type Past, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, type AnyLabTypes, type GroupHistory, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { brokenProperties, propertiesOf } from '#src/lesson/lab-kit/property.ts';
 import { PUZZLES, puzzlesOf } from '#src/course/puzzles.ts';
 import { detailOfReport, parseReport } from '#src/lesson/lab-kit/report.ts';
@@ -26,9 +26,9 @@ test.each([
 });
 
 test('a reply knows its request, even after a timer, and a report knows the reply', () => {
-  const pasts: Past<AnyLabTypes>[] = [];
+  const pasts: GroupHistory<AnyLabTypes>[] = [];
   const lab: AnyLab = { ...shop, story: (_group, past) => (pasts.push(past), '') };
-  playRound(lab, startingSettings(lab), 1, { ...CLASS, withStory: true });
+  playRound(lab, defaultSettings(lab), 1, { ...CLASS, withStory: true });
   const { messages, reports } = pasts[0]!;
   const tickets = messages.filter(({ type }) => type === 'ticket');
   const requests = messages.filter(({ type }) => type === 'buy');
@@ -43,7 +43,7 @@ test.each([
   [false, 1],
   [true, 0],
 ])('LAB-19 with a shop that recognises repeats: %s, a round breaks %i of its properties', (remembers, count) => {
-  const settings = { ...startingSettings(shop), remembers };
+  const settings = { ...defaultSettings(shop), remembers };
   const { groups } = playRound(shop, settings, 1, CLASS);
   const broken = brokenProperties(shop, settings, groups).map(({ name }) => name);
   expect(broken).toHaveLength(count);
@@ -56,10 +56,12 @@ test.each(LABS)(
     const lab = withSystemModels((await load()).default);
     const puzzles = await Promise.all(puzzlesOf(name).map(async (each) => (await PUZZLES.get(each)!.load()).default));
     for (const puzzle of [undefined, ...puzzles]) {
-      const names = propertiesOf(lab, { ...startingSettings(lab), ...puzzle?.settings }).map(
+      const names = propertiesOf(lab, { ...defaultSettings(lab), ...puzzle?.settings }).map(
         (property) => property.name,
       );
-      expect(names).toEqual([...new Set([...names, ...(puzzle && 'breaks' in puzzle ? [puzzle.breaks] : [])])]);
+      expect(names).toEqual([
+        ...new Set([...names, ...(puzzle && 'propertyToBreak' in puzzle ? [puzzle.propertyToBreak] : [])]),
+      ]);
     }
   },
 );

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import lab from '#src/course/labs/all-or-nothing/lab.ts';
 import { labNamed, LABS } from '#src/course/contents.ts';
 import { advanceScript } from '#src/lesson/lab-kit/director.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { divideIntoGroups, groupSizes, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
@@ -60,7 +60,7 @@ test('LAB-7 a role’s title doesn’t give away its secret', async () => {
   const { next: random } = new Random(1);
   expect(withSecrets.length).toBeGreaterThan(3);
   for (const one of withSecrets) {
-    const settings = startingSettings(one);
+    const settings = defaultSettings(one);
     const groups = divideIntoGroups(groupSizes(one, settings, ids.length, ids.length), ids);
     const round = newRound(one, 1, settings, groups, random);
     const titleOf = (seen: object) => one.role(seen as never, settings, String).title;

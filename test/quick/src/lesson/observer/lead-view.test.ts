@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { leadView, resultOf } from '#src/lesson/observer/lead-view.ts';
-import { startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/lab.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import shop from '#src/course/labs/did-it-arrive/lab.ts';
 import lab from '#src/course/labs/rumours/lab.ts';
@@ -18,7 +18,7 @@ test('a page that has missed what nodes reported shows the measures that were sa
     phase: 'result',
     size: 7,
     groups: [ids],
-    settings: startingSettings(lab) as Activity['settings'],
+    settings: defaultSettings(lab) as Activity['settings'],
     measures: [missed],
   };
   const nodes = ids.map((id) => ({ id, name: id, isSimulated: true }));
@@ -28,10 +28,10 @@ test('a page that has missed what nodes reported shows the measures that were sa
 });
 
 test('a round that the teacher ends early confirms no answer, and isn’t in the plots', () => {
-  const settings = startingSettings(shop) as Activity['settings'];
+  const settings = defaultSettings(shop) as Activity['settings'];
   const { groups } = playRound(shop, settings, 1, { nodes: 7, reportLossShare: 0 });
-  const answers = shop.question(settings as never, 7).answers.map(textOf);
-  const question = { title: '', before: '', ask: '', answers };
+  const answers = shop.question(settings as never, 7).answers.map(answerTextOf);
+  const question = { title: '', setup: '', text: '', answers };
   const endedWith = (isEarly: boolean) =>
     resultOf(shop, { ...NO_ACTIVITY, settings, question }, groups as never, isEarly);
   expect(endedWith(false)).toMatchObject({ outcome: answers[2], isDisturbed: false });
@@ -42,14 +42,14 @@ test('a round that the teacher ends early confirms no answer, and isn’t in the
 });
 
 test('a team waits for its sleeper, unless it has finished and everybody is ready', () => {
-  const settings = startingSettings(shop) as Activity['settings'];
+  const settings = defaultSettings(shop) as Activity['settings'];
   const { groups: finished } = playRound(shop, settings, 1, { nodes: 7, reportLossShare: 0 });
   const begun = finished.map((group) => group.map((player) => ({ ...player, reported: {} })));
   const ids = finished[0]!.map(({ id }) => id);
   const nodes = ids.map(
     (id, nth) => ({ id, name: `S${nth}`, isSimulated: false, state: nth ? 'joined' : 'asleep' }) as const,
   );
-  const question = { title: '', before: '', ask: '', answers: [] };
+  const question = { title: '', setup: '', text: '', answers: [] };
   const activity: Activity = {
     ...NO_ACTIVITY,
     lab: shop.name,
@@ -76,7 +76,7 @@ test('a team waits for its sleeper, unless it has finished and everybody is read
 });
 
 test('the projector names a commander who dawdles, but doesn’t give a traitor away', () => {
-  const settings = startingSettings(traitors) as Activity['settings'];
+  const settings = defaultSettings(traitors) as Activity['settings'];
   const { groups } = playRound(traitors, settings, 1, { nodes: 7, reportLossShare: 0 });
   const ids = groups.map((group) => group.map(({ id }) => id));
   const nodes = ids.flat().map((id, nth) => ({ id, name: `S${nth}`, isSimulated: false }));

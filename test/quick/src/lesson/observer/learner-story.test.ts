@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { learnerStoryOf } from '#src/lesson/observer/learner-story.ts';
 import { labNamed } from '#src/course/contents.ts';
-import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { storyOf } from '#src/lesson/lab-kit/story.ts';
 import type { Timeline } from '#src/room/activity/timeline.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
@@ -9,7 +9,7 @@ import { TraceIndex } from '#src/node/trace/trace-index.ts';
 
 async function played(name: string) {
   const lab = (await labNamed(name))!;
-  const settings = startingSettings(lab);
+  const settings = defaultSettings(lab);
   const trace = new TraceIndex();
   let number = 0;
   const { groups, players, nameOf } = playRound(lab, settings, 1, {

@@ -7,7 +7,7 @@ import {
   MIN_DRIFT_SPAN_MS,
   MS_A_DAY_PER_PPM,
   type OffsetSample,
-  SyncFilter,
+  ClockFilter,
   WINDOW_SAMPLES,
 } from '#src/node/clocks/clock-sync.ts';
 import { MonotonicClock } from '#src/node/clocks/machine-clocks.ts';
@@ -65,7 +65,7 @@ const sample = (at: number, delay: number, offset = 0): OffsetSample => ({
 });
 
 test('of the last samples the one of least delay is believed, and then forgotten', () => {
-  const filter = new SyncFilter(100);
+  const filter = new ClockFilter(100);
   expect(filter.best(0)).toBeNull();
   for (const each of [sample(0, 40, 3), sample(1, 10, 7), sample(2, 30, 5)]) filter.add(each);
   expect(filter.best(2)).toMatchObject({ offset: 7, delay: 10 });
@@ -76,7 +76,7 @@ test('of the last samples the one of least delay is believed, and then forgotten
 });
 
 test('its error grows with its age, until a worse but newer one is surer', () => {
-  const filter = new SyncFilter(100);
+  const filter = new ClockFilter(100);
   filter.add(sample(0, 10, 7));
   // 100 s at twice 100 ppm are 20 ms.
   expect(filter.best(100_000)!.error).toBeCloseTo(5 + 20, 2);

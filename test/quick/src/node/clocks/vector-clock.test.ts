@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { LamportClock, MAX_TRUSTED_TIME } from '#src/node/clocks/lamport-clock.ts';
 import {
   countInIncarnation,
-  firstTick,
+  baseTickOf,
   MAX_CLOCK_ENTRIES,
   MAX_INCARNATION,
   TICKS_PER_INCARNATION,
@@ -29,10 +29,10 @@ test('CLOCK-1 nobody can drive the clock to where no number is left', () => {
 });
 
 test('CLOCK-3 an incarnation begins above every tick of the incarnations before it, and the last still counts exactly', () => {
-  expect(firstTick(1)).toBe(0);
-  expect(firstTick(2)).toBeGreaterThan(firstTick(1) + TICKS_PER_INCARNATION - 1);
-  expect(countInIncarnation(firstTick(4) + 17)).toBe(17);
-  expect(Number.isSafeInteger(firstTick(MAX_INCARNATION) + TICKS_PER_INCARNATION - 1)).toBe(true);
+  expect(baseTickOf(1)).toBe(0);
+  expect(baseTickOf(2)).toBeGreaterThan(baseTickOf(1) + TICKS_PER_INCARNATION - 1);
+  expect(countInIncarnation(baseTickOf(4) + 17)).toBe(17);
+  expect(Number.isSafeInteger(baseTickOf(MAX_INCARNATION) + TICKS_PER_INCARNATION - 1)).toBe(true);
 });
 
 /** Vectors as others may send them, with entries in any order. */

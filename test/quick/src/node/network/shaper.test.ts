@@ -17,7 +17,7 @@ function shaper(faults: LinkFaults, seed: string | number = 'a seed'): Shaper {
 /** The fates of frames of 100 bytes, one per millisecond. */
 function fatesOf(target: Shaper, frames: number, lane: Lane = 'datagram') {
   return Array.from({ length: frames }, (_, now) => ({
-    ...target.offer(now, FRAME, lane),
+    ...target.shape(now, FRAME, lane),
     queuedBytes: target.queuedBytes(now),
   }));
 }
@@ -72,7 +72,7 @@ describe('chance', () => {
 
 describe('the way of a frame', () => {
   test('cut comes before blackhole, blackhole before the queue', () => {
-    const dropped = (faults: LinkFaults) => shaper({ ...ALL, ...faults }).offer(0, FRAME, 'stream');
+    const dropped = (faults: LinkFaults) => shaper({ ...ALL, ...faults }).shape(0, FRAME, 'stream');
     expect(dropped({ cut: true, blackhole: true }).dropped).toBe('cut');
     expect(dropped({ blackhole: true }).dropped).toBe('blackhole');
   });
@@ -82,7 +82,7 @@ describe('the way of a frame', () => {
     ['nothing', { queueBytes: 0 }, 100],
   ])('LINK-2 a line holds %s if its rule says %j', (_what, queue, most) => {
     const target = shaper({ bytesPerSecond: 5_000, ...queue });
-    while (target.offer(0, FRAME, 'datagram').dropped === null);
+    while (target.shape(0, FRAME, 'datagram').dropped === null);
     expect(target.queuedBytes(0)).toBe(most);
   });
 
@@ -95,7 +95,7 @@ describe('the way of a frame', () => {
         let newest = 0;
         for (const [gapMs, lane] of sequence) {
           now += gapMs;
-          const times = target.offer(now, FRAME, lane).copies.map(({ at }) => at);
+          const times = target.shape(now, FRAME, lane).copies.map(({ at }) => at);
           for (const at of times) expect(at).toBeGreaterThanOrEqual(now);
           if (lane === 'datagram' || times.length === 0) continue;
           expect(times[0]).toBeGreaterThanOrEqual(newest);
@@ -172,7 +172,7 @@ describe('copies', () => {
       counts.add(differingBits(copies[0]!.bytes));
     }
     expect([...counts].sort()).toEqual(Array.from({ length: MAX_FLIPPED_BITS }, (_, i) => i + 1));
-    expect(target.offer(500, new Uint8Array(0), 'stream').copies[0]!.bytes).toHaveLength(0);
+    expect(target.shape(500, new Uint8Array(0), 'stream').copies[0]!.bytes).toHaveLength(0);
   });
 
   test('what is held back is overtaken by what follows within that time', () => {
@@ -192,7 +192,7 @@ describe('other rules', () => {
     const changed = shaper({ loss: 0.5 });
     const fates = steady.map((_, i) => {
       changed.change({ loss: 0.5, duplicate: i % 2 }, i);
-      return changed.offer(i, FRAME, 'datagram');
+      return changed.shape(i, FRAME, 'datagram');
     });
     expect(fates.map(isLost)).toEqual(steady);
   });

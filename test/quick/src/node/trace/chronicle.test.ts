@@ -3,7 +3,7 @@ import { Random } from '#src/node/runtime/random.ts';
 import { ByTime } from '#src/node/trace/by-time.ts';
 import type { EventBody, TraceEvent } from '#src/node/trace/event.ts';
 import { StateAnnotations } from '#src/node/trace/state-annotations.ts';
-import { MAX_COUNTED_NODES } from '#src/node/trace/metrics.ts';
+import { MAX_TRACKED_NODES } from '#src/node/trace/metrics.ts';
 import { ObservedClock } from '#src/node/trace/recorder.ts';
 import { extraLevelsOf, samplingLevelOf, type BatchSummary } from '#src/node/trace/batch-summary.ts';
 import { LOST_AFTER_MS, TraceIndex } from '#src/node/trace/trace-index.ts';
@@ -202,8 +202,8 @@ describe('what is kept', () => {
     expect(annotations.at(A, 15)).toEqual([{ engine: 'lww', lost: 1 }]);
     expect(annotations.at(A, 99).map(({ lost }) => lost)).toEqual([2, 0]);
     for (let i = 0; i < 20; i++) annotation(a, i, `engine ${i}`);
-    for (let i = 1; i <= MAX_COUNTED_NODES; i++) annotation(new TracedIncarnation(testNodeId(i)), 1, 'lww');
-    const counts = [0, MAX_COUNTED_NODES - 1, MAX_COUNTED_NODES];
+    for (let i = 1; i <= MAX_TRACKED_NODES; i++) annotation(new TracedIncarnation(testNodeId(i)), 1, 'lww');
+    const counts = [0, MAX_TRACKED_NODES - 1, MAX_TRACKED_NODES];
     expect(counts.map((i) => annotations.at(testNodeId(i), 99).length)).toEqual([16, 1, 0]);
   });
 

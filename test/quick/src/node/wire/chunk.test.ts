@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { CHUNK_BYTES, splitIntoChunks, MAX_CARRIED_BYTES, Reassembler } from '#src/node/wire/lane.ts';
+import { CHUNK_BYTES, splitIntoChunks, MAX_BYTES_BY_LANE, Reassembler } from '#src/node/wire/lane.ts';
 
 const PIECE = CHUNK_BYTES - 1;
 
@@ -16,7 +16,7 @@ function accept(chunks: readonly Uint8Array[], reassembler = new Reassembler()) 
   });
 }
 
-test.each([1, PIECE, PIECE + 1, 3 * PIECE + 5, MAX_CARRIED_BYTES.stream])(
+test.each([1, PIECE, PIECE + 1, 3 * PIECE + 5, MAX_BYTES_BY_LANE.stream])(
   'a frame of %i bytes comes back whole, in chunks of the named size at most',
   (length) => {
     const reassembler = new Reassembler();
@@ -38,7 +38,7 @@ test('chunks share no memory with the frame', () => {
 test('CHUNK-3 a frame that never ends is garbage once it is too large, and the next one comes through', () => {
   const reassembler = new Reassembler();
   const [endless] = splitIntoChunks(frameOf(2 * PIECE)) as [Uint8Array];
-  const most = Math.floor(MAX_CARRIED_BYTES.stream / PIECE);
+  const most = Math.floor(MAX_BYTES_BY_LANE.stream / PIECE);
   const heard = accept(Array<Uint8Array>(most + 1).fill(endless), reassembler);
   expect(heard.indexOf('garbage')).toBe(most);
   expect(accept(splitIntoChunks(frameOf(7)), reassembler)).toEqual([7]);

@@ -81,7 +81,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 39, signaling.SIGNALING_VERSION, 'c3b3b13d519031bf'] as const),
+    ...(['signaling', 39, signaling.SIGNALING_VERSION, '717ff2a2abcdc6a9'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, nodeOrderSchema, orderAnswerSchema],
@@ -103,7 +103,7 @@ type Spoken = Pick<typeof gossip, 'name' | 'version' | 'lane'> & { readonly sche
 /** Each with its version, its hash, and the limits that its schema depends on. */
 const protocols: readonly [Spoken, version: number, hash: string, limits?: readonly number[]][] = [
   [membership, 5, 'bf1b92b7b2b999a7'],
-  [elections, 13, 'dcc275da2f31589b', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
+  [elections, 13, '0671e9d5c22c6758', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
   [epidemic, 2, 'a219c50b1a559d60'],
   [gossip, 9, '1233324342f262dd', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],

@@ -38,8 +38,8 @@ function lesson(seed: number, names: readonly BoardEngineName[], actions: readon
   return mesh.ranks.map((rank) => mesh.machine(rank).protocols);
 }
 
-function rowOf({ engine, keeper }: MergeResult) {
-  const { entries } = keeper.ledger(engine.fields());
+function rowOf({ engine, ledgerKeeper }: MergeResult) {
+  const { entries } = ledgerKeeper.ledger(engine.fields());
   const fates = entries.map(({ edit, fate, cause }) => [editIdOf(edit), fate, cause && editIdOf(cause)]);
   return { value: engine.value(), conflicts: engine.conflicts(), fates };
 }

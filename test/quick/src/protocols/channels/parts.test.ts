@@ -22,9 +22,9 @@ describe('what comes', () => {
     const incoming = new ReceiveBuffer();
     const bytes = new Uint8Array(PART_BYTES);
     const parts = Math.ceil(MAX_MESSAGE_BYTES / PART_BYTES) + 1;
-    for (let n = 1; n <= parts; n++) expect(incoming.take(part(n, { bytes, last: n === parts }))).toEqual([]);
+    for (let n = 1; n <= parts; n++) expect(incoming.receivePart(part(n, { bytes, last: n === parts }))).toEqual([]);
     expect(incoming.oversizeCount).toBe(1);
-    expect(incoming.take(part(parts + 1, { bytes: Uint8Array.of(7) }))).toEqual([Uint8Array.of(7)]);
+    expect(incoming.receivePart(part(parts + 1, { bytes: Uint8Array.of(7) }))).toEqual([Uint8Array.of(7)]);
   });
 });
 
@@ -41,8 +41,8 @@ describe('what goes', () => {
 test('CHANNEL-1 what a neighbour said before something that is known is passed over', () => {
   const neighbour = new NeighbourChannels();
   const about = new Uint8Array();
-  expect(neighbour.take(2, [{ name: 'new', connectionNumber: 1, about }])).toBe(true);
-  expect(neighbour.take(1, [{ name: 'old', connectionNumber: 1, about }])).toBe(false);
-  expect(neighbour.take(2, [])).toBe(false);
+  expect(neighbour.update(2, [{ name: 'new', connectionNumber: 1, about }])).toBe(true);
+  expect(neighbour.update(1, [{ name: 'old', connectionNumber: 1, about }])).toBe(false);
+  expect(neighbour.update(2, [])).toBe(false);
   expect([neighbour.channel('new')?.connectionNumber, neighbour.channel('old')]).toEqual([1, undefined]);
 });

@@ -54,12 +54,12 @@ describe('GOSSIP-7 of many incarnations', () => {
     take(a, 2);
     const news = testNodeId(999);
     // Sources that are only known from syncs don't displace others.
-    expect([store.lacking(run(1, 1, news)), take(news)]).toEqual([[], true]);
+    expect([store.missingPartsOf(run(1, 1, news)), take(news)]).toEqual([[], true]);
     expect([self, a, b, news].map((id) => store.source(first(id)) !== undefined)).toEqual([true, true, false, true]);
-    expect([take(b), store.lacking(run(1, 1, b))]).toEqual([false, []]);
+    expect([take(b), store.missingPartsOf(run(1, 1, b))]).toEqual([false, []]);
     // Nobody needs to tell a node about its own broadcasts, except for those of an earlier incarnation.
-    expect(store.lacking(run(1, 9, self))).toEqual([]);
-    expect(new BroadcastStore(self, 2).lacking(run(1, 9, self))).toEqual([run(1, 9, self)]);
+    expect(store.missingPartsOf(run(1, 9, self))).toEqual([]);
+    expect(new BroadcastStore(self, 2).missingPartsOf(run(1, 9, self))).toEqual([run(1, 9, self)]);
   });
 });
 

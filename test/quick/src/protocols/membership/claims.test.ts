@@ -128,7 +128,7 @@ describe('what a node makes of a claim', () => {
       const { beliefs, state } = believer();
       const member = beliefs.linkOpened(PEER);
       beliefs.learn(claim(), PEER);
-      member.disconnectedAt = 0;
+      member.serverSawDisconnectAt = 0;
       beliefs.learn(claim(rise), OTHER);
       beliefs.noteSilence(member, 'silent for a while');
       expect(state()).toBe('suspect');

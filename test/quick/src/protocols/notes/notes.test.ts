@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { causalRelation } from '#src/protocols/notes/history.ts';
 import { MAX_CLOCK_COUNT } from '#src/protocols/notes/notes.ts';
-import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
+import { MAX_ROOM_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { NotePassingClass } from '../../../../support/simulated/note-passing-class.ts';
 import { tries } from '../../../../support/tries.ts';
@@ -77,7 +77,7 @@ test.each([
 test('NOTES-5 NOTES-6 a liar’s numbers stop nobody from writing, and a new edition removes them', () => {
   const mesh = new NotePassingClass(3);
   for (const from of [100, 300]) {
-    const strangers = Array.from({ length: MAX_CAPACITY - 1 }, (_, nth) => testNodeId(from + nth));
+    const strangers = Array.from({ length: MAX_ROOM_CAPACITY - 1 }, (_, nth) => testNodeId(from + nth));
     const vector = Object.fromEntries([mesh.id(0), ...strangers].map((id) => [id, MAX_CLOCK_COUNT]));
     for (const stamp of [{ edition: 0, vector, lamport: MAX_CLOCK_COUNT, to: null }, 'nonsense'])
       mesh.step(2, ({ gossip }) => void gossip.broadcast('lie', stamp));

@@ -24,7 +24,7 @@ test('CONFIG-8 in a large class everybody reaches the store, though few are link
     },
   });
   const { members, time } = cluster;
-  const here = () => members.filter(({ alive }) => alive);
+  const here = () => members.filter(({ isRunningOrPaused }) => isRunningOrPaused);
   const doneBy = <Outcome extends object>(act: (at: ConsensusProtocols, onEnd: (outcome: Outcome) => void) => void) => {
     const ended: Outcome[] = [];
     for (const { node, protocols } of here()) node.step(() => act(protocols, (outcome) => ended.push(outcome)));

@@ -32,7 +32,9 @@ function configurationOfLiar(room: StoreClass, some: object): Configuration {
 /** The liar tells everybody else of the class's first configuration. */
 function begin(room: StoreClass, some: object): void {
   const next = configurationOfLiar(room, some);
-  room.step(LIAR, ({ elections }) => HONEST.forEach((rank) => elections.rpc.announce(room.id(rank), next)));
+  room.step(LIAR, ({ elections }) =>
+    HONEST.forEach((rank) => elections.rpc.announceConfiguration(room.id(rank), next)),
+  );
   room.runFor(200);
 }
 
@@ -140,7 +142,9 @@ describe('CONFIG-12 after a removal, a class that can’t elect anybody founds a
       (room) => {
         for (const rank of HONEST) {
           const some = { members: onlyLiar(room), lineage: `lineage${rank}`, epoch: 1 + (rank * MAX_EPOCH) / 4 };
-          room.step(LIAR, ({ elections }) => elections.rpc.announce(room.id(rank), configurationOfLiar(room, some)));
+          room.step(LIAR, ({ elections }) =>
+            elections.rpc.announceConfiguration(room.id(rank), configurationOfLiar(room, some)),
+          );
         }
         room.runFor(2 * DELAY_MS);
       },

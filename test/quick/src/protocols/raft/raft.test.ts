@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import raft from '#src/protocols/raft/raft.ts';
+import raft from '#src/protocols/raft/election-and-replication.ts';
 import { A, B, command, entry, RaftBench } from '../../../../support/simulated/raft-bench.ts';
 
 const vote = (term: number, lastIndex = 0, lastTerm = 0) => ({ term, lastIndex, lastTerm });

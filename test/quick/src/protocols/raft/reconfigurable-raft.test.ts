@@ -148,7 +148,7 @@ describe('CONFIG-5 a node follows its own configuration', () => {
     for (let ms = 0; ms < SETTLED_MS; ms += 50) {
       for (const rank of [0, 1, 2, 3])
         room.step(rank, ({ elections }) => {
-          const signs = { configuration: next, diskIncarnation: 1, incarnation: 1, maySuspend: false };
+          const signs = { configuration: next, diskIncarnation: 1, incarnation: 1, mayStop: false };
           elections.receive(room.id(4), { type: 'begin', ...signs, next });
         });
       room.runFor(50);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Host } from '#src/node/runtime/host.ts';
-import type { RaftReply, RaftMessage, RelayMessage, RaftRequest } from '#src/protocols/raft/messages.ts';
+import type { RaftReply, RaftWireMessage, RelayMessage, RaftRequest } from '#src/protocols/raft/messages.ts';
 import { Rpc } from '#src/protocols/raft/rpc.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
@@ -8,7 +8,7 @@ import { testNodeId } from '../../../../support/node-ids.ts';
 
 const [self, member, far, other] = [0, 1, 2, 3].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId];
 const WHO: RaftRequest = { what: 'who', applied: 0, wants: 'to know' };
-const SIGNS = { configuration: null, diskIncarnation: 1, incarnation: 1, maySuspend: false };
+const SIGNS = { configuration: null, diskIncarnation: 1, incarnation: 1, mayStop: false };
 
 type Node = ReturnType<typeof rpcNode>;
 
@@ -25,7 +25,7 @@ function rpcNode(id: NodeId) {
     after: () => () => {},
     send: (_to: NodeId, message: RelayMessage) => sent.push(message),
     ...simulatedSigner(id),
-  } as unknown as Host<RaftMessage>;
+  } as unknown as Host<RaftWireMessage>;
   const rpc = new Rpc(
     host,
     () => SIGNS,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Raft } from '#src/protocols/raft/contract.ts';
-import ourRaft from '#src/protocols/raft/raft.ts';
+import ourRaft from '#src/protocols/raft/election-and-replication.ts';
 import { StoreClass } from '../../../../support/simulated/store-class.ts';
 
 /** Our Raft with a quarter of its times: election timeouts of 150 to 300 ms, as in the paper. */

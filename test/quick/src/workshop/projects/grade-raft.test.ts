@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { gradeRaft, type GradeRaftRequest } from '#cli/grader/grade-raft.ts';
 import { ProgressBar } from '#cli/grader/report/progress.ts';
 import type { StepResult } from '#cli/grader/result.ts';
-import { openRaft } from '#cli/grader/student-raft.ts';
+import { loadStudentRaft } from '#cli/grader/student-raft.ts';
 import { csvText } from '#client/platform/save-file.ts';
 import { compileRaft } from '#client/sandbox/compile.ts';
 import { playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
@@ -45,7 +45,7 @@ describe('the sandbox', () => {
       'if (term < currentTerm) return answer({ term: currentTerm, yes: false });',
       'if (term < currentTerm) return answer({ term: currentTerm, yes: false }), (hasAnswered = true);',
     );
-    const { raft, sandbox } = await openRaft('raft.ts', asksItself);
+    const { raft, sandbox } = await loadStudentRaft('raft.ts', asksItself);
     for (const seed of [1, 2]) {
       sandbox.beginRun();
       expect(playRaftRun(RAFT_STEPS[3]!, raft, seed).facts).toEqual(

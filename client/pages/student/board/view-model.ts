@@ -26,9 +26,8 @@ import { DEFAULT_KEYS } from '../../../session/student/board/default-board-field
 import type { LedgerExcerpt } from './comparing/requests.ts';
 
 /**
- * The view model of a node's replica of the class's shared board: a ‘picture’ is data that is ready to draw. Every edit
- * goes to several merge engines (last write wins, and CRDTs). An engine's ledger gives each edit's fate, such as lost
- * or still visible.
+ * The view model of a node's replica of the class's shared board. Every edit goes to several merge engines (last write
+ * wins, and CRDTs). An engine's ledger gives each edit's fate, such as lost or still visible.
  */
 
 /** A list's items and a ledger's lines beyond these limits are counted, but not drawn. */
@@ -36,14 +35,15 @@ export const MAX_ITEMS_SHOWN = 100;
 export const MAX_LEDGER_LINES = 100;
 
 /**
- * How many fields are drawn besides the default ones, in all and from one author. The projector has the same limit for
- * an author.
+ * How many fields are drawn besides the default ones, in all and from one author. The limit for an author is the one
+ * that the teacher's page has.
  */
 export const MAX_FIELDS_SHOWN = 64;
 export const MAX_FIELDS_PER_AUTHOR = OBSERVED_NODE_LIMITS.fields;
 
-export interface FieldPicture {
+export interface ShownField {
   readonly kind: FieldKind;
+  /** The field's name. */
   readonly key: string;
   /** The items of a list or set, the concurrent versions of a value, or the one text or count. Long ones are cut. */
   readonly values: readonly Scalar[];
@@ -52,7 +52,7 @@ export interface FieldPicture {
 }
 
 /** A large class is divided into teams, each with its own text. This is the student's team. */
-export interface TeamPicture {
+export interface OwnTeam {
   /** The key of the team's text. */
   readonly key: string;
   readonly teammateNames: readonly string[];
@@ -70,7 +70,7 @@ export interface LedgerLine {
   readonly isOwnEdit: boolean;
 }
 
-export interface LedgerPicture {
+export interface ShownLedger {
   readonly counts: Ledger['counts'];
   /** The edits with the chosen fate, the newest first. */
   readonly lines: readonly LedgerLine[];
@@ -86,24 +86,27 @@ export type BoardState =
   | { readonly status: 'away'; readonly sentence: string }
   | OpenBoard;
 
+/** A snapshot of a board that has loaded. */
 export interface OpenBoard {
   readonly status: 'open';
   /** Goes up each time that the teacher wipes the board, so that no unsent typing lands on the new one. */
   readonly edition: number;
   /** The fields as the engine `crdt` has merged them. Students edit these, and all engines get the edits. */
-  readonly fields: readonly FieldPicture[];
-  /** How many fields are beyond the limits above. */
+  readonly fields: readonly ShownField[];
+  /** How many fields are beyond `MAX_FIELDS_SHOWN` or `MAX_FIELDS_PER_AUTHOR`. */
   readonly omittedFieldCount: number;
   /** Null while the whole class has one text. */
-  readonly team: TeamPicture | null;
+  readonly team: OwnTeam | null;
+  /** The name of the engine whose result students see. */
   readonly crdt: BoardCrdt;
   /** Compares the engines' results. Null until two people have written. */
   readonly comparer: Comparer | null;
+  /** Gives a node's name and colour. */
   readonly authorOf: AuthorOf;
   /** All edits that the node has, in causal order. */
   readonly edits: () => readonly Edit[];
   /** Returns null while a worker is still making the ledger. */
-  readonly ledgerOf: (filter: LedgerFilter) => LedgerPicture | null;
+  readonly ledgerOf: (filter: LedgerFilter) => ShownLedger | null;
   /** For each engine that couldn't be loaded or has failed, a sentence that says why. */
   readonly engineProblems: readonly string[];
 }
@@ -113,11 +116,11 @@ export interface BoardActions {
    * Makes these edits in order. Returns null, or why one was refused. The edits before that one stay.
    *
    * @param edition the board that they were meant for. If it has been wiped since, they're dropped
-   * @param options `isAlreadyShown` if an input shows them. Then the page isn't redrawn at once, which would delay keys
+   * @param options `isAlreadyShown` if an input shows them. The redraw then waits, so that typing stays fast
    */
   edit(actions: readonly BoardAction[], edition: number, options?: { readonly isAlreadyShown: boolean }): string | null;
   currentText(key: string): string;
-  /** The atom (the CRDT's unique id) of each UTF-16 code unit of that text. */
+  /** The atom (the CRDT's unique id) of each UTF-16 code unit of `currentText(key)`. */
   currentAtoms(key: string): readonly Atom[];
   /** Call this when the student is about to write in a text. If it's their team's, they stay in that team. */
   pinTeam(key: string, edition: number): void;
@@ -156,7 +159,7 @@ export function shownFieldIds(records: readonly EditRecord[], teamTextKey: strin
 }
 
 /** The default fields come first, even if they're empty, and then the others by kind and by name. */
-export function fieldPicturesOf(
+export function shownFieldsOf(
   board: BoardValue,
   shownIds: ReadonlySet<string>,
   teamTextKey: string,
@@ -166,15 +169,15 @@ export function fieldPicturesOf(
   );
   const shownFields = addedFields.filter((field) => shownIds.has(fieldId(field)));
   const fields = [...defaultFields(teamTextKey), ...shownFields].map(({ kind, key }) =>
-    fieldPictureOf(kind, key, board[kind].has(key) ? board[kind].get(key)! : EMPTY_CONTENT[kind]),
+    shownFieldOf(kind, key, board[kind].has(key) ? board[kind].get(key)! : EMPTY_CONTENT[kind]),
   );
   return { fields, omittedFieldCount: addedFields.length - shownFields.length };
 }
 
-function fieldPictureOf(kind: FieldKind, key: string, content: Scalar | readonly Scalar[]): FieldPicture {
+function shownFieldOf(kind: FieldKind, key: string, content: Scalar | readonly Scalar[]): ShownField {
   if (kind === 'text') {
-    const text = drawnText(String(content));
-    return { kind, key, values: [text], omittedCount: String(content).length - text.length };
+    const truncatedText = drawnText(String(content));
+    return { kind, key, values: [truncatedText], omittedCount: String(content).length - truncatedText.length };
   }
   const all: readonly Scalar[] = [content].flat();
   // Concurrent writes of the same value are shown once, because there's nothing to choose between.
@@ -187,17 +190,17 @@ function fieldPictureOf(kind: FieldKind, key: string, content: Scalar | readonly
   };
 }
 
-export function sharingSentence({ teammateNames }: TeamPicture): string {
+export function teammatesSentence({ teammateNames }: OwnTeam): string {
   return teammateNames.length === 0
     ? 'Nobody else is in your team yet.'
     : `You share this text with ${listOf(teammateNames)}.`;
 }
 
-export function ledgerPicture(
+export function shownLedgerOf(
   { counts, entries, omittedCount }: LedgerExcerpt,
   self: NodeId,
   nameOf: (node: NodeId) => string,
-): LedgerPicture {
+): ShownLedger {
   const lines = entries.map((entry) => {
     const { edit } = entry;
     return {
@@ -210,7 +213,7 @@ export function ledgerPicture(
   return { counts, lines, omittedCount };
 }
 
-/** Local time: '10:42:07'. */
+/** Gives a text such as '10:42:07'. */
 function localTimeText(wallClockMs: Milliseconds): string {
   return new Date(wallClockMs).toTimeString().slice(0, 8);
 }

@@ -189,7 +189,7 @@ export default function raft(host: Host): Player {
   return {
     start: () => follow(null),
 
-    /** RequestVote */
+    /** RequestVote. In the reply, `yes` is the paper's voteGranted. */
     vote(candidateId, { term, lastIndex: lastLogIndex, lastTerm: lastLogTerm }, answer) {
       observeTerm(term);
       const ownLastTerm = termAt(log.length);
@@ -203,7 +203,7 @@ export default function raft(host: Host): Player {
       answer({ term: currentTerm, yes: voteGranted });
     },
 
-    /** AppendEntries */
+    /** AppendEntries. In the reply, `yes` is the paper's success. */
     append(leaderId, { term, prevIndex: prevLogIndex, prevTerm: prevLogTerm, entries, commit: leaderCommit }, answer) {
       observeTerm(term);
       if (term < currentTerm) return answer({ term: currentTerm, yes: false });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { snapshotBoard } from '#client/pages/student/board/open-board.ts';
-import { MAX_ITEMS_SHOWN, MAX_LEDGER_LINES, sharingSentence } from '#client/pages/student/board/picture.ts';
+import { MAX_ITEMS_SHOWN, MAX_LEDGER_LINES, teammatesSentence } from '#client/pages/student/board/view-model.ts';
 import { verdictWords } from '#client/views/board/comparison/verdicts.ts';
 import type { BoardAction } from '#src/protocols/merge/edit.ts';
 import { COMPARISONS_IN_THREAD } from '../../../../support/merge/comparisons-in-thread.ts';
@@ -93,7 +93,7 @@ test('VIEW-17 a phone offers and compares only its team’s text, says who share
 
   const { fields, omittedFieldCount, team, comparer } = phoneAmong(12);
   expect([fields.map(({ key }) => key), omittedFieldCount]).toEqual([['note 2', 'snacks', 'goals', 'captain'], 0]);
-  expect(sharingSentence(team!)).toMatchInlineSnapshot(`"You share this text with S2, S6 and S7."`);
+  expect(teammatesSentence(team!)).toMatchInlineSnapshot(`"You share this text with S2, S6 and S7."`);
   const comparison = await until(() => comparer!(['lww'], {}), { what: 'the replay' });
   expect(comparison.fields.map(({ key }) => key)).toEqual(['note 2']);
   expect([phoneAmong(9), phoneAmong(9, 'note 2')].map(({ fields }) => fields[0]!.key)).toEqual(['note', 'note 2']);

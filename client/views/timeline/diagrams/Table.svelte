@@ -1,52 +1,52 @@
 <script lang="ts">
-  import type { HoldingsItem, HoldingsPanel } from '#src/room/activity/diagram.ts';
+  import type { CellEntry, DiagramTable } from '#src/room/activity/diagram.ts';
   import { revealClassOf } from './reveal.ts';
 
   /**
-   * A table of what each node stores or has received, to explain a lab's round. Each cell has a few items, as texts
-   * (`says`) or as bars. Items of moments after `currentMoment` are hidden.
+   * A table that explains a lab's round, with a few texts or bars in each cell. The projector reveals it in numbered
+   * steps (moments): items after `currentMoment` get the class `to-come`, which hides them.
    */
-  const { panel, currentMoment }: { panel: HoldingsPanel; currentMoment: number | undefined } = $props();
+  const { table, currentMoment }: { table: DiagramTable; currentMoment: number | undefined } = $props();
 
-  /** A name of up to this many letters stays in one line. */
+  /** A row's name of up to this many letters isn't wrapped. */
   const MAX_UNBROKEN_LENGTH = 20;
 
   /** The longest bar takes this much of its cell, which leaves room for its text. */
   const MAX_BAR_PERCENT = 65;
 
-  /** A row's name appears with its first item, because it may give the ending away. */
-  const isToCome = (items: readonly HoldingsItem[]) =>
+  /** A row's name appears with its first item, because the name may give the ending away. */
+  const isToCome = (items: readonly CellEntry[]) =>
     items.length > 0 && items.every(({ moment }) => revealClassOf(moment, currentMoment) === 'to-come');
 
-  /** A sum appears with the last item of its column. */
+  /** A total appears with the last item of its column. */
   const lastMomentOf = (column: number) =>
-    Math.max(-1, ...panel.rows.flatMap(({ cells }) => (cells[column] ?? []).flatMap(({ moment }) => moment ?? [])));
+    Math.max(-1, ...table.rows.flatMap(({ cells }) => (cells[column] ?? []).flatMap(({ moment }) => moment ?? [])));
 </script>
 
-<table class:many={panel.rows.length > 4}>
-  {#if panel.title}<caption>{panel.title}</caption>{/if}
+<table class:many={table.rows.length > 4}>
+  {#if table.title}<caption>{table.title}</caption>{/if}
   <thead>
     <tr>
       <td></td>
-      {#each panel.columns as column, nth (nth)}<th scope="col">{column}</th>{/each}
+      {#each table.columns as column, nth (nth)}<th scope="col">{column}</th>{/each}
     </tr>
   </thead>
   <tbody>
-    {#each panel.rows as { name, cells }, row (row)}
+    {#each table.rows as { name, cells }, row (row)}
       <tr>
         <th scope="row" class:to-come={isToCome(cells.flat())} class:short={name.length <= MAX_UNBROKEN_LENGTH}
           >{name}</th
         >
         {#each cells as items, column (column)}
-          <td class:amount={items.some(({ bar }) => bar !== undefined)}>
+          <td class:amount={items.some(({ barLength }) => barLength !== undefined)}>
             <div>
-              {#each items as { says, look, bar, moment }, nth (nth)}
+              {#each items as { text, look, barLength, moment }, nth (nth)}
                 {@const reveal = revealClassOf(moment, currentMoment)}
-                {#if bar === undefined}
-                  <span class={['item', look, reveal]}>{says}</span>
+                {#if barLength === undefined}
+                  <span class={['item', look, reveal]}>{text}</span>
                 {:else}
-                  <span class={['bar', look, reveal]} style:width="{MAX_BAR_PERCENT * bar}%"></span><b class={reveal}
-                    >{says}</b
+                  <span class={['bar', look, reveal]} style:width="{MAX_BAR_PERCENT * barLength}%"></span><b
+                    class={reveal}>{text}</b
                   >
                 {/if}
               {/each}
@@ -56,11 +56,11 @@
       </tr>
     {/each}
   </tbody>
-  {#if panel.totals}
+  {#if table.totals}
     <tfoot>
       <tr>
         <td></td>
-        {#each panel.totals as total, nth (nth)}<td
+        {#each table.totals as total, nth (nth)}<td
             class={revealClassOf(lastMomentOf(nth), currentMoment) === 'to-come' ? 'to-come' : null}>{total}</td
           >{/each}
       </tr>
@@ -93,7 +93,7 @@
   }
 
   thead th {
-    color: var(--ink-2);
+    color: var(--text-muted);
     font-size: max(min(1em, 1rem), 0.9em);
     font-weight: 400;
     vertical-align: bottom;
@@ -101,7 +101,7 @@
 
   tbody tr,
   tfoot tr {
-    border-top: 1px solid var(--line);
+    border-top: 1px solid var(--border-subtle);
   }
 
   @container (min-width: 760px) {
@@ -143,7 +143,7 @@
 
   .pointed-at:not(.bar) {
     border-radius: 5px;
-    outline: 3px solid var(--ink);
+    outline: 3px solid var(--text);
     outline-offset: 1px;
   }
 
@@ -157,12 +157,12 @@
   }
 
   .item.plain {
-    border-color: var(--line);
+    border-color: var(--border-subtle);
     background: none;
   }
 
   .bar.plain {
-    color: var(--mark);
+    color: var(--border-strong);
   }
 
   .marked {
@@ -178,6 +178,6 @@
   .missing {
     border-color: transparent;
     background: none;
-    color: var(--ink-2);
+    color: var(--text-muted);
   }
 </style>
