@@ -4,7 +4,7 @@ import { site } from '../../route.ts';
 import { whenReadyToDraw, linkCountText, PAGE_MISSING_TEXT, whenSettled } from '../../session/student/arrival.ts';
 import { openConsole } from '../../session/student/console/console.ts';
 import { studentDevice } from '../../session/connection/device.ts';
-import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../../session/loading/fetch-again.ts';
+import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../../session/loading/retry-download.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
 
 /**

@@ -40,6 +40,8 @@ type Database = IDBPDatabase<Schema>;
  * phone, a newer tab can take the disk over, and fences off the older ones. See ‘A node's disk’ in ../README.md.
  */
 export class TabDisk implements Disk {
+  /** Another version of Netsplit had written this disk, so it was emptied. */
+  hadOtherFormat = false;
   #database: Database;
   /** How often the database had been taken over when this tab opened it. */
   #fencingToken = 0;
@@ -64,8 +66,8 @@ export class TabDisk implements Disk {
   }
 
   /**
-   * Rejects with a DiskFailure if the browser provides no storage, or the disk has another format. `onLost` is called
-   * at most once, if the disk fails later.
+   * Rejects with a DiskFailure if the browser provides no storage. `onLost` is called at most once, if the disk fails
+   * later.
    *
    * @param takesOver if true, tabs that have opened the disk before can no longer write to it
    */
@@ -75,14 +77,16 @@ export class TabDisk implements Disk {
     onLost: (problem: DiskProblem) => void,
     takesOver = false,
   ): Promise<TabDisk> {
-    const database = await openWithTimeout(timers, () =>
-      openDB<Schema>(name, 1, { upgrade: (created) => void created.createObjectStore(STORE_NAME) }),
-    );
-    if (!database.objectStoreNames.contains(STORE_NAME)) {
+    const openOrCreate = () =>
+      openDB<Schema>(name, 1, { upgrade: (created) => void created.createObjectStore(STORE_NAME) });
+    let database = await openWithTimeout(timers, openOrCreate);
+    const hadOtherFormat = !database.objectStoreNames.contains(STORE_NAME);
+    if (hadOtherFormat) {
       database.close();
-      throw new DiskFailure('format');
+      database = await openWithTimeout(timers, () => deleteDB(name).then(openOrCreate));
     }
     const disk = new TabDisk(database, timers, onLost);
+    disk.hadOtherFormat = hadOtherFormat;
     await disk.#readAll(async (opened) => void (disk.#fencingToken = await takeToken(opened, takesOver)));
     return disk;
   }

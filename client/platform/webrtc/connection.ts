@@ -68,7 +68,11 @@ export interface Connection {
  * Starts connecting at once. The caller is the side that sends the offer. Throws while the browser allows no more
  * connections.
  */
-export type Connect = (isCaller: boolean, configuration: RTCConfiguration, listener: ConnectionListener) => Connection;
+export type StartConnection = (
+  isCaller: boolean,
+  configuration: RTCConfiguration,
+  listener: ConnectionListener,
+) => Connection;
 
 /** How a tab reaches other tabs. */
 export interface PeerNetwork {
@@ -76,7 +80,7 @@ export interface PeerNetwork {
   readonly isAvailable: boolean;
   /** Makes this tab known under its id, until it leaves. */
   attach(self: NodeId): Cancel;
-  connectTo(peer: NodeId): Connect;
+  connectTo(peer: NodeId): StartConnection;
 }
 
 export const totalBytes = (chunks: readonly Uint8Array[]): number =>

@@ -1,13 +1,13 @@
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import type { AttemptSignal, CloseReason, Connect, Connection, ConnectionListener } from './connection.ts';
+import type { AttemptSignal, CloseReason, StartConnection, Connection, ConnectionListener } from './connection.ts';
 import type { IceSetup } from './ice.ts';
 import type { Timers } from '../time/timers.ts';
 
 export interface PathRaceOptions {
   /** Whether this side makes the offers, and decides who wins. */
   readonly isCaller: boolean;
-  readonly connect: Connect;
+  readonly connect: StartConnection;
   /** The WebRTC configurations of both connections. `relayed` is null if there's no relay. */
   readonly ice: IceSetup;
   readonly timers: Pick<Timers, 'after' | 'now'>;

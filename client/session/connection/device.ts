@@ -17,6 +17,8 @@ export const DELETE_OLD_DISKS_AFTER_MS: Milliseconds = 15_000;
 
 /** A node's disk, which survives a reload of the page. */
 export interface DurableDisk extends Disk {
+  /** Another version of Netsplit had written it, so it was emptied. */
+  readonly hadOtherFormat?: boolean;
   /** Prepares the disk for a restart of the node, and empties it unless `keepContents`. Rejects with a DiskFailure. */
   reset(keepContents: boolean): Promise<void>;
   close(): void;

@@ -8,7 +8,7 @@ import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { ClassRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import type { SimulatedRound, WhatIfResult } from '#src/simulator/what-if/what-if.ts';
-import { URGENT_DOWNLOAD_RETRY_MS } from './fetch-again.ts';
+import { URGENT_DOWNLOAD_RETRY_MS } from './retry-download.ts';
 import type { SimulatorTasks } from './simulator-worker.ts';
 
 /**

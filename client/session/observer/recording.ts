@@ -108,8 +108,9 @@ export class Recording {
     }
     const now = this.#options.trueTime();
     const latest = storedRecordings
-      .filter((info) => info.room === room && info.recordedBy === recordedBy)
-      .filter(({ updatedAt }) => now - updatedAt < SAME_LESSON_MS)
+      .filter((info) => info.room === room && now - info.updatedAt < SAME_LESSON_MS)
+      // Another format may not say which page has recorded it.
+      .filter((info) => info.format !== TRACE_FILE_VERSION || info.recordedBy === recordedBy)
       .sort((a, b) => a.startedAt - b.startedAt)
       .at(-1);
     const resumed = latest?.format === TRACE_FILE_VERSION ? latest : undefined;

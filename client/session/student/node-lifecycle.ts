@@ -34,7 +34,7 @@ export interface NodeLifecycleOptions<Protocols> {
 }
 
 export type DiskView =
-  | { readonly state: 'opening' | 'ready' }
+  | { readonly state: 'opening' | 'ready'; readonly trouble?: 'format' }
   /** The node runs without a disk, so it forgets everything when it crashes. */
   | { readonly state: 'none'; readonly trouble: DiskProblem };
 
@@ -69,7 +69,7 @@ export class NodeLifecycle<Protocols> {
   async start(): Promise<void> {
     try {
       this.#disk = await this.#options.openDisk((trouble) => this.#onDiskLost(trouble));
-      this.disk = { state: 'ready' };
+      this.disk = { state: 'ready', ...(this.#disk.hadOtherFormat && { trouble: 'format' }) };
     } catch (error) {
       this.disk = { state: 'none', trouble: diskProblemIn(error) };
     }

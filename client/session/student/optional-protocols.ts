@@ -6,7 +6,7 @@ import type { Node } from '#src/node/runtime/node.ts';
 import type { ReconfigurableRaft } from '#src/protocols/raft/reconfigurable-raft.ts';
 import type { CodeProblem } from '../../sandbox/requests.ts';
 import type { BoardTab, TabBoard } from './board/tab-board.ts';
-import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/fetch-again.ts';
+import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { ActivityTab, TabActivity } from './tab-activity.ts';
 

@@ -25,7 +25,7 @@ import type { Device } from '../connection/device.ts';
 import type { RoomConnection } from '../connection/room-connection.ts';
 import type { StudentActivityView } from './snapshot/activity-view.ts';
 import { teamNameOf } from '#src/lesson/lab-kit/team-name.ts';
-import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../loading/fetch-again.ts';
+import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
 import { fetchLab } from '../loading/guarded-lab.ts';
 
 /** The parts of `StudentNode` that an activity needs. */

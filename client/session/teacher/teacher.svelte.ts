@@ -17,7 +17,7 @@ import type { Observer } from '../observer/observer.ts';
 import { TaughtRoom } from './taught-room.ts';
 import { fieldReport } from './field-report.ts';
 import { Publisher } from '../publishing/publisher.ts';
-import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/fetch-again.ts';
+import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
 import { relayPlaceOf } from '../connection/relay-place.ts';
 import { type ClassSnapshot, classSnapshotOf } from '../observer/class-view.svelte.ts';
 import type { ActivityActions } from '#src/lesson/observer/activity-view.ts';

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { DOWNLOAD_RETRY_MS } from '#client/session/loading/fetch-again.ts';
+import { DOWNLOAD_RETRY_MS } from '#client/session/loading/retry-download.ts';
 import { STALL_TIMEOUTS_MS } from '#client/platform/download.ts';
 import { NO_ANSWER_REASON } from '#client/platform/wasm/fetch-bytes.ts';
 import { BOARD_ENGINES } from '#src/protocols/merge/engine.ts';

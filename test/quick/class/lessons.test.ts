@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DOWNLOAD_RETRY_MS } from '#client/session/loading/fetch-again.ts';
+import { DOWNLOAD_RETRY_MS } from '#client/session/loading/retry-download.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { TeacherWindow } from '../../support/virtual/virtual-class.ts';
 

@@ -2,6 +2,7 @@
   import { onMount, untrack } from 'svelte';
   import { LABS } from '#src/course/contents.ts';
   import { puzzlesOf } from '#src/course/puzzles.ts';
+  import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
   import type { MeasureVerdict, PropertyVerdict } from '#src/simulator/search/search.ts';
   import TimelinePicture from '../../../views/timeline/TimelinePicture.svelte';
   import LabPuzzles from '../../../views/puzzle/LabPuzzles.svelte';
@@ -255,7 +256,7 @@
           This is the shortest class that shows it: {nodeCount} students, {messageCount} messages{lostCount > 0
             ? `, ${lostCount} of them lost`
             : ''}. {whatHappened.join(' ')}
-          {#if variant !== 'As it is'}<span class="muted">Variant: {variant}.</span>{/if}
+          {#if variant !== DEFAULT_VARIANT}<span class="muted">Variant: {variant}.</span>{/if}
         </p>
         {#if timeline}
           <div class="story">

@@ -13,7 +13,7 @@ import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { coalesced, type Timers } from '../../../platform/time/timers.ts';
 import type { RoomConnection } from '../../connection/room-connection.ts';
 import { EngineCache } from '../../loading/engine-cache.ts';
-import { DOWNLOAD_RETRY_MS, retryDownload } from '../../loading/fetch-again.ts';
+import { DOWNLOAD_RETRY_MS, retryDownload } from '../../loading/retry-download.ts';
 import { BoardConsole, missingEngineText } from './board-console.ts';
 import { trackAuthorClocks, clockOffsetsOf } from './author-clocks.ts';
 import { offeredCrdt } from './crdt-offer.ts';

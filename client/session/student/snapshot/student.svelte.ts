@@ -232,7 +232,7 @@ export class StudentSession implements StudentActions {
       isReadyForRumours: studentNode.isReadyForRumours,
       rumour: studentNode.rumour,
       queuedRumour: studentNode.queuedRumour,
-      diskProblem: disk.state === 'none' ? disk.trouble : null,
+      diskProblem: disk.trouble ?? null,
     };
   }
 

@@ -90,11 +90,16 @@ test('DISK-3 a duplicated tab that only opens the disk takes nothing from the or
   expect(lost).toEqual([]);
 });
 
-test('DISK-4 a disk in another format is neither read nor changed', async () => {
+test('DISK-4 a disk in another format is replaced by an empty one, which works', async () => {
   const entry = { order: 0, value: 'Otter' };
   const other = await openDB(nameOfDatabase(), 1, { upgrade: (created) => void created.createObjectStore('entries') });
   await other.put('entries', entry, 'vote');
-  const opening = TabDisk.open(nameOfDatabase(), new VirtualTime(), () => {}, true);
-  await expect(opening).rejects.toMatchObject({ problem: 'format' });
-  expect(await other.getAll('entries')).toEqual([entry]);
+  other.close();
+  const open = () => TabDisk.open(nameOfDatabase(), new VirtualTime(), () => {}, true);
+  const fresh = await open();
+  expect([fresh.hadOtherFormat, [...fresh.load()]]).toEqual([true, []]);
+  await new Promise<void>((resolve) => fresh.write([{ key: 'vote', value: 'Heron' }], resolve));
+  fresh.close();
+  const reopened = await open();
+  expect([reopened.hadOtherFormat, [...reopened.load()]]).toEqual([false, [['vote', 'Heron']]]);
 });

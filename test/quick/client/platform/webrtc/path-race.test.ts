@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { Connect } from '#client/platform/webrtc/connection.ts';
+import type { StartConnection } from '#client/platform/webrtc/connection.ts';
 import { iceSetupFor, serverAddress } from '#client/platform/webrtc/ice.ts';
 import { PathRace } from '#client/platform/webrtc/path-race.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
@@ -7,7 +7,7 @@ import { FakeConnection } from '../../../../support/fake-connection.ts';
 
 /** A test plays the browser's part in each of them. The direct one comes first. */
 const made: FakeConnection[] = [];
-const connect: Connect = (_isCaller, configuration, listener) => {
+const connect: StartConnection = (_isCaller, configuration, listener) => {
   made.push(new FakeConnection(listener, configuration));
   return made.at(-1)!;
 };

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { importTrace } from '#client/session/replay/import-trace.ts';
 import { MemoryStore, Recording, type RecordingOptions, SAME_LESSON_MS } from '#client/session/observer/recording.ts';
+import type { RecordingInfo } from '#client/platform/storage/recording-store.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { TRACE_FILE_VERSION, writeTraceFile } from '#src/node/trace/file/trace-file.ts';
@@ -106,7 +107,8 @@ describe('a recording', () => {
 
   test('REC-2 a recording in another format stays as it is, and the page says that a new one begins', async () => {
     await (await recorded(EVENTS.slice(0, 3))).stop();
-    const other = { ...(await store.list())[0]!, format: TRACE_FILE_VERSION - 1 };
+    const { format: _format, recordedBy: by, ...sharedFields } = (await store.list())[0]!;
+    const other = { ...sharedFields, by } as unknown as RecordingInfo;
     await store.append(other, (await store.chunk(other.id, 0))!, []);
     time.runFor(1_000);
     const sut = await recorded(EVENTS.slice(3, 5));
