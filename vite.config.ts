@@ -37,6 +37,10 @@ const ELECTED = 'client/pages/student/node/election-parts.ts';
 const ACTIVITY = 'client/session/student/tab-activity.ts';
 const OWN_ACTIVITY = 'client/pages/student/lab/OwnActivity.svelte';
 const OWN_SERVICE_VIEW = 'client/pages/student/service-views/OwnServiceView.svelte';
+/** Downloads what the teacher's plan will need. */
+const FETCH_AHEAD = 'client/pages/student/fetch-page-ahead.ts';
+/** The teacher's phone needs little, and a student's phone shares some of that. */
+const REMOTE = 'client/pages/remote/main.ts';
 const ANY_LAB = '/lab.ts';
 const OWN_PLAYER = 'client/sandbox/own-player.ts';
 const SANDBOX = 'client/sandbox/sandbox.ts';
@@ -64,6 +68,7 @@ const DOCUMENTS = new Map([
   ['index.html', 'lobby'],
   ['student.html', 'student'],
   ['teacher.html', 'teacher'],
+  ['remote.html', 'remote'],
   ['replay.html', 'replay'],
   ['write.html', 'write'],
   ['merge.html', 'playground'],
@@ -155,7 +160,9 @@ export function shareOf(id: string, modules: Pick<Rolldown.PluginContext, 'getMo
   if ([OWN_PLAYER, SANDBOX].some((root) => isNeededBy(root, id, modules))) return 'sandbox';
   if (id.replaceAll('\\', '/').endsWith(SOURCES)) return 'sources';
   if (FOR_FEW.test(id.replaceAll('\\', '/'))) return null;
-  return [BOARD_VIEW, CLASS_BOARD, OWN_SERVICE_VIEW].some((root) => isNeededBy(root, id, modules)) ? null : 'sight';
+  return [BOARD_VIEW, CLASS_BOARD, OWN_SERVICE_VIEW, REMOTE].some((root) => isNeededBy(root, id, modules))
+    ? null
+    : 'sight';
 }
 
 /** Directly or indirectly. */
@@ -283,6 +290,7 @@ const FOLLOWS = {
     ELECTED,
     ACTIVITY,
     OWN_ACTIVITY,
+    FETCH_AHEAD,
   ],
 };
 

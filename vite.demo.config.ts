@@ -114,6 +114,8 @@ export default defineConfig({
     outDir: join(import.meta.dirname, 'demo', 'dist'),
     rolldownOptions: {
       ...site.build!.rolldownOptions,
+      // No other device can reach the demo's room, so it has no remote control.
+      input: (site.build!.rolldownOptions!.input as string[]).filter((document) => !document.endsWith('remote.html')),
       output: {
         ...(site.build!.rolldownOptions!.output as object),
         codeSplitting: {

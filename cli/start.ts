@@ -72,18 +72,23 @@ export async function startFromOptions(
   }
 }
 
-/** Prints the students' and the teacher's links to the room that the server opens by itself, and a QR code. */
+/** Prints the links to the room that the server opens by itself, with QR codes for those that phones open. */
 export async function printLinks(server: SignalingServer): Promise<void> {
   if (server.stunPort === null)
     console.error('No UDP port could be opened, so tabs may not find each other on some networks.');
   else if (server.stunPort !== DEFAULT_STUN_PORT)
     console.error(`UDP port ${DEFAULT_STUN_PORT} is taken; tabs are told to use ${server.stunPort}.`);
 
-  const { joinUrls, teachUrl } = await server.defaultRoomLinks().catch(failToStart);
+  const { joinUrls, teachUrl, remoteUrl } = await server.defaultRoomLinks().catch(failToStart);
   const [joinUrl, ...otherUrls] = joinUrls;
+  // The remote comes first, so that the QR code which stays in sight is the one that anybody may scan.
+  console.log(`Remote ${remoteUrl}`);
+  console.log('This QR code makes your own phone a remote control. Don’t show it to the class.');
+  console.log(`${renderUnicodeCompact(remoteUrl, { border: 2 })}\n`);
   console.log(`Join   ${joinUrl}`);
   for (const other of otherUrls) console.log(`   or  ${other}  if that does not open`);
   console.log(`Teach  ${teachUrl}`);
+  console.log('Students scan this QR code to join.');
   console.log(renderUnicodeCompact(joinUrl!, { border: 2 }));
 }
 

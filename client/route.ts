@@ -41,6 +41,8 @@ export interface Addresses {
   readonly sandbox: string;
   readonly student: (code: string) => string;
   readonly teacher: (code: string, key: string) => string;
+  /** The remote control for the teacher's phone. Its key isn't the teacher's. */
+  readonly remote: (code: string, key: string) => string;
   /** The editor in which a student writes a lab's protocol, or a project such as ‘Build Raft’. */
   readonly write: (lab: string) => string;
   /** What students download to build a project in their own editor. */
@@ -92,6 +94,7 @@ export const site: Site = {
   sandbox: '/sandbox.html',
   student: (code) => `/r/${code}`,
   teacher: (code, key) => `/r/${code}/teach#${key}`,
+  remote: (code, key) => `/r/${code}/remote#${key}`,
   write: (lab) => `/write/${lab}`,
   projectZip: (project) => `/${project}.zip`,
   routeOf,

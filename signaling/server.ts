@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import { type AddressInfo, isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
+import { remoteKeyOf } from '#src/room/remote.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import { lanAddresses, publicOrigins } from './http/addresses.ts';
@@ -220,13 +221,18 @@ export async function startServer(options: ServerOptions) {
     urls,
     counters,
     liveCounts,
-    /** The students' and the teacher's links to the room that the server opens by itself. */
+    /** The students', the teacher's and the remote's links to the room that the server opens by itself. */
     async defaultRoomLinks() {
       const room = await rooms.defaultRoom(clock());
       // Behind a proxy, nobody can open the server's own addresses.
       const domain = behindProxy ? options.allowedHosts?.[0] : undefined;
       const joinUrls = context.joinUrls(domain && `https://${domain}`, room.code);
-      return { joinUrls, teachUrl: `${joinUrls[0]}/teach#${room.teacherKey}` };
+      const remoteKey = remoteKeyOf(room.teacherKey, room.info().remoteRevocations);
+      return {
+        joinUrls,
+        teachUrl: `${joinUrls[0]}/teach#${room.teacherKey}`,
+        remoteUrl: `${joinUrls[0]}/remote#${remoteKey}`,
+      };
     },
     /** Ends the connections and waits that have timed out. It also runs by itself, every `sweepEveryMs`. */
     sweep: sweepAll,

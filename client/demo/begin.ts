@@ -53,6 +53,8 @@ const addresses: Addresses = {
   sandbox: './sandbox.html',
   student: (code) => `./student.html#${code}`,
   teacher: (code, key) => `./teacher.html#${code}.${key}.${loadSimulatedSettings(code as RoomCode)?.count ?? 0}`,
+  // Without a server, no phone can reach the page.
+  remote: () => './',
   write: (lab) => `./write.html#${lab}`,
   projectZip: (project) => `./${project}.zip`,
   routeOf,

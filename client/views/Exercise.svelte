@@ -1,7 +1,7 @@
 <script lang="ts">
   import { PUZZLES } from '#src/course/puzzles.ts';
   import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
-  import type { Exercise } from '#src/room/protocol-options.ts';
+  import type { Exercise } from '#src/room/activity/activity.ts';
   import LazyComponent from '../ui/LazyComponent.svelte';
 
   /**

@@ -2,7 +2,6 @@ import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Admission } from '#src/room/control-plane.ts';
-import { roomStateFor } from '#src/room/room-state.ts';
 import { challengeOf, issueTicket } from '#src/room/identity/tickets.ts';
 import { idOfKey, isSignedWith, KeyPair, SECRET_KEY_BYTES } from '#src/node/runtime/key-pair.ts';
 import { fromBase64, toBase64 } from '#src/node/wire/base64.ts';
@@ -16,6 +15,7 @@ import {
   refuse,
   setSeating,
 } from './server-context.ts';
+import { visibleState } from './notify.ts';
 import type { SeatRequest, Room } from '../rooms/room.ts';
 import type { TabSocket } from './tabs.ts';
 
@@ -86,7 +86,9 @@ export async function joinRoom(
       if (seat?.session?.socketId !== socket.id) return void socket.disconnect(true);
       const seating = socket.data.seating;
       if (seating && (seating.replica !== replica || seating.id !== id)) leave(context, socket);
-      setSeating(context, socket, { replica, id, kind: seat.kind, isTeacher, holder });
+      const newSeating = { replica, id, kind: seat.kind, isTeacher, holder };
+      setSeating(context, socket, newSeating);
+      socket.data.sentState = visibleState(newSeating, room);
       reply({
         ok: true,
         room: room.info(),
@@ -96,8 +98,7 @@ export async function joinRoom(
         removed: room.removedIds,
         ice: context.iceAdviceFor(socket, room.code, id),
         joinUrls: context.joinUrls(context.tabs.originOf(socket), room.code),
-        // A student doesn't get what is meant for others, such as their secrets in a lab.
-        roomState: isTeacher ? room.roomState : roomStateFor(id, room.roomState),
+        roomState: socket.data.sentState,
       } satisfies ServerReply<Admission>);
     },
   });
@@ -127,7 +128,7 @@ function checkTeacherKey({ key }: EnterRequest, room: Room): SeatRequest['keyChe
 }
 
 /** The running time doesn't reveal where the two strings differ, so a key can't be guessed by timing. */
-function sameInConstantTime(a: string, b: string): boolean {
+export function sameInConstantTime(a: string, b: string): boolean {
   let difference = a.length ^ b.length;
   for (let i = 0; i < a.length; i++) difference |= a.charCodeAt(i) ^ b.charCodeAt(i);
   return difference === 0;

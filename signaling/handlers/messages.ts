@@ -1,6 +1,7 @@
 import * as v from 'valibot';
-import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
-import { activitySchema } from '#src/room/activity/activity-schema.ts';
+import { remoteMessageSchema } from '#src/room/remote.ts';
+import type { Json } from '#src/node/vocabulary.ts';
+import { isJson } from '#src/node/wire/schema.ts';
 import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
 import { roomChangeSchema } from '#src/room/room-schemas.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
@@ -26,7 +27,8 @@ import {
 import { joinRoom, leave, updatePresence } from './join.ts';
 import type { Room } from '../rooms/room.ts';
 import type { TabSocket } from './tabs.ts';
-import { forwardOrder, changeRoomState, endRoom, removeNodes, changeSettings } from './teaching.ts';
+import { forwardOrder, changeRoomState, endRoom, removeNodes, changeSettings, takeLead } from './teaching.ts';
+import { askLeadForRemote, askLeadForWindow } from './ask-lead.ts';
 import { unplug } from './unplug.ts';
 import { memorySizeOf } from '../rooms/memory-size.ts';
 
@@ -52,49 +54,22 @@ const OTHER_VERSION: Rejection = {
   message: 'This page is from another version of Netsplit than the server. Reload it.',
 };
 
-/** The object is loose, because the room's other options have been validated already. */
-const activityAndSceneSchema = v.looseObject({
-  lesson: v.nullish(activitySchema),
-  boardScene: v.nullish(boardSceneSchema),
-});
-
 /**
- * Tabs use the open activity (a lab or a question) and the shared board's scene without validating them, and the schema
- * of a room change doesn't look into either. So the server validates them here. A `choose` change sets the room's
- * options (`choices`), where the activity is called `lesson`.
- */
-const checkedChangeSchema = v.pipe(
-  roomChangeSchema,
-  v.rawTransform(({ dataset: { value: change }, addIssue, NEVER }) => {
-    if (change.do !== 'choose') return change;
-    const result = v.safeParse(activityAndSceneSchema, change.choices, { abortEarly: true });
-    if (result.success) return { ...change, choices: { ...change.choices, ...result.output } };
-    addIssue({ message: result.issues[0].message });
-    return NEVER;
-  }),
-);
-
-/**
- * Every event except `signal`. `enter` joins a room, `network` changes the room's state (link rules, faults and
+ * Every event except `signal`. `enter` joins a room, `network` changes the room's state (the lesson, faults and
  * options), and `act` is a teacher's order to one node. It's a Map, because the names come from outside.
  */
 const eventHandlers = new Map<unknown, EventHandler>([
-  ['enter', withPayload(enterSchema, joinRoom, rejectionOfEnter)],
+  ['enter', withPayload(enterSchema, joinRoom, rejectionOfFirstMessage)],
   ['present', withPayload(presenceUpdateSchema, updatePresence)],
   ['unplug', withPayload(unplugSchema, unplug)],
   ['settings', withPayload(settingsSchema, changeSettings)],
   ['remove', withPayload(removeSchema, removeNodes)],
-  ['network', withPayload(checkedChangeSchema, changeRoomState, rejectionOfTeacherRequest)],
+  ['network', withPayload(roomChangeSchema, changeRoomState, rejectionOfTeacherRequest)],
   ['act', withPayload(nodeOrderSchema, forwardOrder, rejectionOfTeacherRequest)],
-  [
-    'end',
-    (context, socket, args) => {
-      const [reply] = args;
-      if (!isReply(reply)) return MALFORMED;
-      endRoom(context, socket, undefined, reply);
-      return undefined;
-    },
-  ],
+  ['ask-lead', withPayload(v.custom<Json>(isJson), askLeadForWindow)],
+  ['remote', withPayload(remoteMessageSchema, askLeadForRemote, rejectionOfFirstMessage)],
+  ['take-lead', withoutPayload(takeLead)],
+  ['end', withoutPayload(endRoom)],
   [
     'leave',
     (context, socket, args) => {
@@ -120,13 +95,23 @@ function withPayload<Payload>(
   };
 }
 
-function rejectionOfEnter(issue: v.BaseIssue<unknown>): Rejection {
+function withoutPayload(
+  handleEvent: (context: ServerContext, socket: TabSocket, reply: AnyReply) => void,
+): EventHandler {
+  return (context, socket, [reply]) => {
+    if (!isReply(reply)) return MALFORMED;
+    handleEvent(context, socket, reply);
+    return undefined;
+  };
+}
+
+function rejectionOfFirstMessage(issue: v.BaseIssue<unknown>): Rejection {
   return v.getDotPath(issue) === 'version' ? OTHER_VERSION : MALFORMED;
 }
 
 /** An unknown kind of request (valibot's 'variant') is malformed. Any other issue is explained to the teacher. */
 function rejectionOfTeacherRequest(issue: v.BaseIssue<unknown>): Rejection {
-  return issue.type === 'variant' ? MALFORMED : refusalOf(issue);
+  return issue.type === 'variant' && (issue.path?.length ?? 0) <= 1 ? MALFORMED : refusalOf(issue);
 }
 
 function isReply(value: unknown): value is AnyReply {
@@ -174,8 +159,8 @@ function handle(context: ServerContext, socket: TabSocket, event: unknown, args:
 }
 
 /**
- * How many times the usual tokens an event costs. Every tab gets the room's whole state, so a change costs more if
- * there are thousands of link rules (simulated delays, losses and cuts).
+ * How many times the usual tokens an event costs. Each tab's part of the room's state is worked out anew, so a change
+ * costs more if there are thousands of link rules (simulated delays, losses and cuts).
  */
 function costFactorOf(socket: TabSocket, event: unknown, [change]: readonly unknown[]): number {
   if (event !== 'network') return 1;
@@ -193,6 +178,7 @@ function extraWorkUnits(event: unknown, payload: unknown, { seatCount, stateByte
     const { ids } = (payload ?? {}) as { readonly ids?: unknown };
     return Array.isArray(ids) ? ids.length * seatCount * WORK_COSTS.message : 0;
   }
+  if (event === 'ask-lead') return memorySizeOf(payload) * WORK_COSTS.stateByte;
   if (event !== 'network' && event !== 'unplug') return 0;
   const payloadBytes = memorySizeOf(payload);
   return payloadBytes * WORK_COSTS.stateByte + (stateBytes + payloadBytes) * seatCount * WORK_COSTS.sentByte;

@@ -1,10 +1,10 @@
-import { isSameForAll, type RoomState, roomStateFor } from '#src/room/room-state.ts';
-import type { NodeId } from '#src/node/vocabulary.ts';
+import { isSameJson, roomStateFor, updateBetween } from '#src/room/audience.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
 import { type ServerContext, disconnectTab, socketOfSeat, connectedTabs } from './server-context.ts';
 import type { Room } from '../rooms/room.ts';
 import type { Seat } from '../rooms/stored-room.ts';
-import type { TabSocket } from './tabs.ts';
+import type { Seating, TabSocket } from './tabs.ts';
 
 /**
  * Compares two versions of a room, and tells the room's browser tabs on this server what has changed. If several
@@ -28,43 +28,23 @@ export function notifyTabs(context: ServerContext, before: Room, after: Room): v
     if (!after.seat(id) && !after.departedIds.includes(id)) tabs.broadcast(code, ['expired', id]);
 
   if (!isSameJson(after.info(), before.info())) tabs.broadcast(code, ['room', after.info()]);
-  if (after.roomState.version !== before.roomState.version) sendRoomState(context, after);
+  if (after.roomState.version !== before.roomState.version)
+    for (const socket of connectedTabs(context, after)) sendRoomState(socket, after);
   // New tabs join the room's broadcasts last, because the reply that admitted them already had these changes.
   for (const socket of connectedTabs(context, after)) void socket.join(after.code);
 }
 
-/** The same code made both objects, so their fields have the same order. */
-const isSameJson = (one: object, other: object | null | undefined) =>
-  one === other || JSON.stringify(one) === JSON.stringify(other);
-
-/**
- * Sends the room's state (link rules, faults and the open lab) to its tabs, as the event `network`. That includes the
- * page that made the change, because a busy page may have stopped waiting for its reply.
- */
-function sendRoomState(context: ServerContext, room: Room): void {
-  const { code, roomState: fullState } = room;
-  // A lab can give each node a secret, which no other node may get. But most states have none, and can be broadcast.
-  if (isSameForAll(fullState)) return context.tabs.broadcast(code, ['network', fullState]);
-  const audiences = new Map<string, { readonly roomState: RoomState; readonly sockets: TabSocket[] }>();
-  for (const socket of connectedTabs(context, room)) {
-    const { id, isTeacher } = socket.data.seating!;
-    const roomState = isTeacher ? fullState : roomStateFor(id, fullState);
-    const audienceKey = isTeacher ? 'teachers' : audienceKeyOf(id, roomState, fullState);
-    if (!audiences.has(audienceKey)) audiences.set(audienceKey, { roomState, sockets: [] });
-    audiences.get(audienceKey)!.sockets.push(socket);
-  }
-  for (const { roomState, sockets } of audiences.values()) context.tabs.multicast(sockets, ['network', roomState]);
+/** A student doesn't get what is meant for the teacher or for others, such as their secrets in a lab. */
+export function visibleState({ id, kind, isTeacher }: Seating, { roomState }: Room): RoomState {
+  return isTeacher ? roomState : roomStateFor(id, roomState, kind === 'node' ? 'node' : 'observer');
 }
 
-/**
- * A key that is equal for nodes which see the same room state, so that it's encoded once for all of them. That holds
- * for nodes of the same lab team, unless one has a secret or gets only its own link rules.
- */
-function audienceKeyOf(id: NodeId, visibleState: RoomState, fullState: RoomState): string {
-  // The activity is the open lab. Its `endings` are the teams' results, and a node only gets those that it may see.
-  const { lesson: activity } = visibleState.choices;
-  if (visibleState.rules !== fullState.rules || activity?.secrets[id] !== undefined) return id;
-  return `teams ${activity?.endings.map(({ team }) => team).join()}`;
+/** Sends a tab those fields of the room's state that differ from what it has, as the event `network`. */
+export function sendRoomState(socket: TabSocket, room: Room): void {
+  const { seating, sentState } = socket.data;
+  if (!sentState || seating?.replica.room.code !== room.code || sentState.version === room.roomState.version) return;
+  socket.data.sentState = visibleState(seating, room);
+  socket.emit('network', updateBetween(sentState, socket.data.sentState));
 }
 
 /**

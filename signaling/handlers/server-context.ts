@@ -116,6 +116,7 @@ export function chargeWork(
 export function setSeating(context: ServerContext, socket: TabSocket, seating: Seating | undefined): void {
   const { seatedSockets, unseatedSince, tabs, counters, limits } = context;
   socket.data.seating = seating;
+  socket.data.sentState = undefined;
   seatedSockets.delete(socket);
   unseatedSince.delete(socket);
   if (!socket.connected) return;

@@ -1,4 +1,5 @@
-import type { ServerToTab } from '#src/room/control-plane.ts';
+import type { LeadQuestion, ServerToTab } from '#src/room/control-plane.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { type Rate, TokenBucket } from '#src/node/network/token-bucket.ts';
@@ -19,8 +20,6 @@ export interface Tabs {
     message: ServerMessage<Event>,
     exceptSocketIds?: readonly string[],
   ): void;
-  /** Sends a message to these tabs of this server, and encodes it only once. */
-  multicast<Event extends keyof ServerToTab>(sockets: readonly TabSocket[], message: ServerMessage<Event>): void;
   /** Sends a message to a tab on another server. */
   sendToOtherServer<Event extends keyof ServerToTab>(socketId: string, message: ServerMessage<Event>): void;
   /** Asks a tab on any server. Returns its reply as the only item, or no item if the tab is too slow or has gone. */
@@ -35,8 +34,8 @@ export interface Tabs {
 
 /** An event's name, followed by its arguments. */
 export type ServerMessage<Event extends keyof ServerToTab> = readonly [Event, ...Parameters<ServerToTab[Event]>];
-/** `there` checks that a tab is still open, and `act` is a teacher's order, such as to crash. */
-export type TabRequest = readonly ['there'] | readonly ['act', NodeOrder];
+/** `there` checks that a tab is still open, `act` is a teacher's order, and `ask-lead` is for the leading page. */
+export type TabRequest = readonly ['there'] | readonly ['act', NodeOrder] | readonly ['ask-lead', LeadQuestion];
 
 /** The server's end of one tab's connection: the part of socket.io's `Socket` that the handlers use. */
 export interface TabSocket {
@@ -71,6 +70,8 @@ export class SocketData {
   readonly tokens: TokenBucket;
   /** Undefined while the tab is in no room. Only `setSeating` changes it. */
   seating: Seating | undefined;
+  /** The room's state as the tab has it. Undefined while it's in no room. */
+  sentState: RoomState | undefined;
 
   constructor(ipPrefix: string, rate: Rate, now: Milliseconds) {
     this.ipPrefix = ipPrefix;

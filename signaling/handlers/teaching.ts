@@ -4,6 +4,7 @@ import type { RoomChange } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import type { RemoveRequest, SettingsUpdate } from '#src/node/wire/signaling-messages.ts';
 import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
+import { sendRoomState } from './notify.ts';
 import type { Room } from '../rooms/room.ts';
 import type { RoomReplica } from '../rooms/rooms.ts';
 import type { TabSocket } from './tabs.ts';
@@ -52,7 +53,7 @@ export function removeNodes(
   );
 }
 
-export function endRoom(context: ServerContext, socket: TabSocket, _payload: undefined, reply: AnyReply): void {
+export function endRoom(context: ServerContext, socket: TabSocket, reply: AnyReply): void {
   changeRoom(
     context,
     socket,
@@ -62,18 +63,40 @@ export function endRoom(context: ServerContext, socket: TabSocket, _payload: und
   );
 }
 
-/** Changes the room's state: link rules, faults, or what the class is doing. */
+/** Changes the room's state: its faults, its options or, for the leading page, its lesson. */
 export function changeRoomState(context: ServerContext, socket: TabSocket, change: RoomChange, reply: AnyReply): void {
   const now = context.clock();
+  const senderId = socket.data.seating?.id;
   changeRoom(
     context,
     socket,
     reply,
-    (room) => ({ before: room.roomState, ...room.applyRoomChange(change, now) }),
+    (room) =>
+      change.do === 'lesson' && room.roomState.lead !== senderId
+        ? null
+        : { before: room.roomState, ...room.applyRoomChange(change, now) },
     (result, room) => {
+      sendRoomState(socket, room);
+      if (result === null) return refuse(context, socket, 'not-lead', reply);
       if (!result.ok) return refuse(context, socket, result.code, reply, result.message);
       if (result.roomState !== result.before) context.counters.roomChanges++;
-      reply({ ok: true, roomState: room.roomState });
+      reply({ ok: true });
+    },
+  );
+}
+
+/** The page that has led so far is fenced off, whether or not it's connected. */
+export function takeLead(context: ServerContext, socket: TabSocket, reply: AnyReply): void {
+  const seating = socket.data.seating;
+  if (seating?.kind === 'node') return refuse(context, socket, 'not-teacher', reply);
+  changeRoom(
+    context,
+    socket,
+    reply,
+    (room) => room.grantLead(seating!.id),
+    (_result, room) => {
+      sendRoomState(socket, room);
+      reply({ ok: true });
     },
   );
 }
@@ -113,7 +136,11 @@ export async function forwardOrder(
 }
 
 /** The room in which this socket is a teacher. If it's no teacher, this sends the refusal and returns undefined. */
-function requireTeachersRoom(context: ServerContext, socket: TabSocket, reply: AnyReply): RoomReplica | undefined {
+export function requireTeachersRoom(
+  context: ServerContext,
+  socket: TabSocket,
+  reply: AnyReply,
+): RoomReplica | undefined {
   const seating = socket.data.seating;
   if (seating?.isTeacher) return seating.replica;
   refuse(context, socket, seating ? 'not-teacher' : 'not-entered', reply);

@@ -164,6 +164,7 @@ const HTML_FILE_BY_ROUTE: readonly (readonly [RegExp, string])[] = [
   [/^\/write\/[a-z-]{1,40}\/?$/, '/write.html'],
   [/^\/r\/[\w-]{1,32}\/?$/, '/student.html'],
   [/^\/r\/[\w-]{1,32}\/teach\/?$/, '/teacher.html'],
+  [/^\/r\/[\w-]{1,32}\/remote\/?$/, '/remote.html'],
 ];
 
 function htmlFileFor(path: string): string | undefined {

@@ -198,10 +198,6 @@ export class PageTabs implements Tabs {
       if (socket.rooms.has(room) && !exceptSocketIds.includes(socket.id)) socket.deliver(message);
   }
 
-  multicast<Event extends keyof ServerToTab>(sockets: readonly TabSocket[], message: ServerMessage<Event>): void {
-    for (const socket of sockets) socket.emit(...message);
-  }
-
   sendToOtherServer<Event extends keyof ServerToTab>(id: string, message: ServerMessage<Event>): void {
     this.#channel.send(id, message);
   }

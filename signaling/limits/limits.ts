@@ -28,7 +28,7 @@ export const DEFAULT_LIMITS = {
 
   /**
    * The memory that all rooms' states may take, as estimated by `memorySizeOf`. A class with a lab's result takes less
-   * than 1 MB, and a partitioned lecture of 160 nodes 2 MB. The largest state that a teacher's page can send takes
+   * than 1 MB, and a lecture of 160 nodes with a rule on half of its links 2 MB. The largest state that a teacher's page can send takes
    * about 20 MB.
    */
   roomStateBytes: 96 * MB,
@@ -179,6 +179,15 @@ export const WORK_COSTS = {
  */
 export const CONTROL_PACKET_RATE: Rate = { burst: 200, perSecond: 20 };
 
+/**
+ * The requests of all remote controls of one room. Each asks once a second. The leading page replies to every request,
+ * so this stays far below CONTROL_PACKET_RATE, or a stolen key could get that page disconnected.
+ */
+export const REMOTE_RATE_PER_ROOM: Rate = { burst: 40, perSecond: 8 };
+
+/** Their presses and hides. The leading page may write after each, so this stays below what its socket may send. */
+export const REMOTE_CHANGE_RATE_PER_ROOM: Rate = { burst: 20, perSecond: 2 };
+
 /** The memory that each queued chunk of a message takes on top of its own bytes. */
 export const CHUNK_OVERHEAD_BYTES = 256;
 
@@ -201,7 +210,7 @@ export const SDP_LENGTH_PER_CHARGE = 2_048;
 export const MAX_STUDENT_MESSAGE_BYTES = 4 * MAX_SDP_LENGTH;
 
 /**
- * The largest message from a teacher's page, which sends a whole earlier state to undo a change. The margin lets a
+ * The largest message from a teacher's page, which sends all earlier rules to undo a change. The margin lets a
  * change that is somewhat too large get a refusal that says so.
  */
 export const MAX_TEACHER_MESSAGE_BYTES = MAX_CHANGE_CHARACTERS + MAX_STUDENT_MESSAGE_BYTES;

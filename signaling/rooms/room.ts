@@ -1,6 +1,6 @@
-import { applyChange, type ChangeResult, withPulls } from '#src/room/change.ts';
+import { applyChange, type ChangeResult, withLead, withPulls } from '#src/room/change.ts';
 import { type RoomChange, type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
-import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import { NO_ATTACHMENTS } from '#src/room/lesson.ts';
 import { freeName, problemWithName } from '#src/room/identity/names.ts';
 import { objectionToPull, PULL_WINDOW_MS } from '#src/room/plugs/pull-rules.ts';
 import { type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
@@ -22,7 +22,7 @@ import { memorySizeOf } from './memory-size.ts';
 /** A tab's request for a seat. Its signature has already been verified. */
 export interface SeatRequest extends Pick<
   EnterRequest,
-  'id' | 'publicKey' | 'incarnation' | 'name' | 'role' | 'plugged'
+  'id' | 'publicKey' | 'incarnation' | 'name' | 'role' | 'plugged' | 'offersToLead'
 > {
   /** The tab's public key, signed by the room. It proves to other tabs that this one was admitted. */
   readonly ticket: string;
@@ -125,8 +125,8 @@ export class Room {
   }
 
   info(): RoomInfo {
-    const { code, name, locked, capacity, godView } = this.#record;
-    return { code, name, locked, capacity, godView };
+    const { code, name, locked, capacity, godView, remoteRevocations } = this.#record;
+    return { code, name, locked, capacity, godView, remoteRevocations };
   }
 
   seats(): Iterable<Seat> {
@@ -182,7 +182,20 @@ export class Room {
     const member = { id, name, role, incarnation, plugged, present: true, ticket, ...teaches };
     this.#departedIds = this.#departedIds.filter((other) => other !== id);
     this.#putSeat({ id, publicKey, kind, member, session, awaySince: now });
+    if (kind === 'observer' && request.offersToLead && this.leadSession === null) this.grantLead(id);
     return null;
+  }
+
+  /** Where the page that leads the lesson is connected. Null if it isn't. */
+  get leadSession(): Session | null {
+    const { lead } = this.roomState;
+    const seat = lead === null ? undefined : this.#seats.get(lead);
+    return seat?.kind === 'observer' ? seat.session : null;
+  }
+
+  /** The lead has no timer, because that would make a second leader whenever the Wi-Fi fails. */
+  grantLead(id: NodeId): void {
+    if (this.roomState.lead !== id) this.#updateRecord({ roomState: withLead(this.roomState, id) });
   }
 
   #reasonToRefuse(request: SeatRequest): RefusalCode | null {
@@ -292,7 +305,8 @@ export class Room {
     const old = this.#record;
     const { name = old.name, locked = old.locked } = settings;
     const { capacity = old.capacity, godView = old.godView } = settings;
-    this.#updateRecord({ name, locked, capacity, godView });
+    const remoteRevocations = Math.max(old.remoteRevocations, settings.remoteRevocations ?? 0);
+    this.#updateRecord({ name, locked, capacity, godView, remoteRevocations });
     if (settings.locked) this.refreshLockList(settings.listed);
     if (this.#record.godView) return;
     for (const { id, kind } of [...this.#seats.values()]) if (kind === 'onlooker') this.leave(id);
@@ -344,12 +358,15 @@ export class Room {
   dropActivityAndRules(now: Milliseconds): void {
     const { roomState } = this;
     const version = roomState.version + 1;
-    // `lesson` is the open lab or question. Every change must raise its `turn`, and `number` counts its rounds.
-    const { turn, number } = roomState.choices.lesson ?? NO_ACTIVITY;
-    const choices = { ...roomState.choices, lesson: { ...NO_ACTIVITY, turn: turn + 1, number } };
+    const emptied = {
+      ...NO_ATTACHMENTS,
+      lesson: { ...roomState.lesson, activity: null, back: 0 },
+      rules: [],
+      wall: null,
+    };
     // The title tells the class what has changed. `editedIn` is the version of the last change that can be undone.
-    const title = 'loses the lab and the link rules, because the server is short of memory';
-    this.#updateRecord({ roomState: { ...roomState, version, editedIn: version, rules: [], choices, title, at: now } });
+    const title = 'loses the lab, the plan and the link rules, because the server is short of memory';
+    this.#updateRecord({ roomState: { ...roomState, ...emptied, version, editedIn: version, title, at: now } });
   }
 
   /** Pulls the victim's simulated network plug for `PULL_MS`. Returns why that was refused, or null. */
@@ -364,7 +381,7 @@ export class Room {
       {
         puller: { id: pullerId, joinedAt: admitted.find((tab) => tab.id === pullerId)?.joinedAt ?? 0 },
         victim,
-        choices: roomState.choices,
+        roomState,
         classSize: this.countSeats('node'),
         current: roomState.pulls,
         recent,

@@ -1,13 +1,15 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { shownScene } from '#src/room/shown-scene.ts';
-import { type RoomState, withActivityRules } from '#src/room/room-state.ts';
+import { sceneWallOf, separates } from '#src/room/faults.ts';
+import { labOf } from '#src/room/lesson.ts';
+import type { RoomState } from '#src/room/room-state.ts';
+import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import { LinkRules } from '#src/node/network/link-rule.ts';
 import type { KeyPair } from '#src/node/runtime/key-pair.ts';
 import { makeRoomCode, type Milliseconds, type NodeId, ROOM_CODE_LENGTH, type RoomCode } from '#src/node/vocabulary.ts';
 import { REFUSALS } from '#src/node/wire/refusals.ts';
 import { LinkAttempts } from './link-attempts.ts';
-import type { ServerLimits } from '../limits/limits.ts';
+import { REMOTE_CHANGE_RATE_PER_ROOM, REMOTE_RATE_PER_ROOM, type ServerLimits } from '../limits/limits.ts';
 import { roomToEnd } from './eviction.ts';
 import { Room } from './room.ts';
 import { FairShares } from '../limits/shares.ts';
@@ -88,6 +90,8 @@ export class RoomReplica {
   #version: number;
   #options: RoomsOptions;
   #rulesCache: { readonly madeFrom: RoomState; readonly rules: LinkRules } | null = null;
+  #remoteTokens: TokenBucket | undefined;
+  #remoteChangeTokens: TokenBucket | undefined;
   #pendingChanges: PendingChange[] = [];
   #isOutdated = false;
   #hasReportedFailure = false;
@@ -117,12 +121,22 @@ export class RoomReplica {
     await this.#drained;
   }
 
-  /** Whether the teacher or a lab has cut the link between these two nodes. */
+  /** Whether the teacher or the activity has cut the link between these two nodes. */
   isLinkCut(a: NodeId, b: NodeId): boolean {
     const { roomState } = this.room;
-    if (this.#rulesCache?.madeFrom !== roomState)
-      this.#rulesCache = { madeFrom: roomState, rules: new LinkRules(withActivityRules(roomState)) };
-    return this.#rulesCache.rules.isCut(a, b) || isAcrossWall(roomState, a, b);
+    if (this.#rulesCache?.madeFrom !== roomState) {
+      const rules = [...roomState.rules, ...(labOf(roomState.lesson)?.links ?? [])];
+      this.#rulesCache = { madeFrom: roomState, rules: new LinkRules({ version: roomState.version, rules }) };
+    }
+    const walls = [roomState.wall, sceneWallOf(roomState)];
+    return this.#rulesCache.rules.isCut(a, b) || walls.some((wall) => wall?.style === 'cut' && separates(wall, a, b));
+  }
+
+  /** False if the room's remote controls ask too often. */
+  takeRemoteTurn(now: Milliseconds, isChange: boolean): boolean {
+    this.#remoteTokens ??= new TokenBucket(REMOTE_RATE_PER_ROOM, now);
+    this.#remoteChangeTokens ??= new TokenBucket(REMOTE_CHANGE_RATE_PER_ROOM, now);
+    return this.#remoteTokens.take(1, now) && (!isChange || this.#remoteChangeTokens.take(1, now));
   }
 
   #startDraining(): void {
@@ -384,12 +398,4 @@ export class Rooms {
   async allSettled(): Promise<void> {
     await Promise.all([...this.all()].map((replica) => replica.settled()));
   }
-}
-
-/** An exercise on the shared board (a scene) can partition the class into two halves, blue and pink. */
-function isAcrossWall({ choices }: RoomState, a: NodeId, b: NodeId): boolean {
-  const scene = shownScene(choices);
-  if (!scene?.wall) return false;
-  const { blue, pink } = scene.sides;
-  return (blue.includes(a) && pink.includes(b)) || (pink.includes(a) && blue.includes(b));
 }

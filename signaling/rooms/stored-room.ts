@@ -1,9 +1,6 @@
 import * as v from 'valibot';
-import { protocolOptionsSchema } from '#src/room/protocol-options.ts';
 import { roomStateSchema } from '#src/room/room-schemas.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
-import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
-import { activitySchema } from '#src/room/activity/activity-schema.ts';
 import { pullSchema } from '#src/room/plugs/pulled-plugs.ts';
 import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
 import { MAX_ROOM_CAPACITY } from '#src/node/wire/signaling-limits.ts';
@@ -24,20 +21,7 @@ export type SeatKind = v.InferOutput<typeof seatKindSchema>;
 export const DEFAULT_ROOM_NAME = 'Our class';
 
 /** Raise it with every change of what is stored of a room, including its state and its open lab. */
-export const ROOM_FORMAT = 2;
-
-/**
- * Tabs trust the open lab or question (`lesson`) and the shared board's exercise (`boardScene`), but `roomStateSchema`
- * doesn't look into them, so this schema does.
- */
-const storedStateSchema = v.strictObject({
-  ...roomStateSchema.entries,
-  choices: v.strictObject({
-    ...protocolOptionsSchema.entries,
-    lesson: v.nullable(activitySchema),
-    boardScene: v.nullable(boardSceneSchema),
-  }),
-});
+export const ROOM_FORMAT = 3;
 
 /** The part of a room that survives a restart. It has no students' names: tabs send those again when they reconnect. */
 export const roomRecordSchema = v.strictObject({
@@ -48,8 +32,10 @@ export const roomRecordSchema = v.strictObject({
   locked: v.boolean(),
   /** Whether students may watch the whole class. */
   godView: v.boolean(),
-  /** The state that every tab gets: link rules, faults, and what the class is doing. */
-  roomState: storedStateSchema,
+  /** How often the key of the teacher's remote control was revoked. */
+  remoteRevocations: v.number(),
+  /** The lesson with its plan, the faults and the options. Students' tabs only get a part of it. */
+  roomState: roomStateSchema,
   capacity: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_ROOM_CAPACITY)),
   ended: v.boolean(),
   /** Whether it's the default room, which the server creates by itself and whose links it prints at its start. */
@@ -154,6 +140,7 @@ export function newRoom(
     name: DEFAULT_ROOM_NAME,
     locked: false,
     godView: false,
+    remoteRevocations: 0,
     ended: false,
     roomState: INITIAL_ROOM_STATE,
     capacity: MAX_ROOM_CAPACITY,

@@ -1,5 +1,5 @@
 import { Decoder as StandardDecoder, Encoder as StandardEncoder, type Packet, PacketType } from 'socket.io-parser';
-import type { RoomState } from '#src/room/room-state.ts';
+import type { RoomUpdate } from '#src/room/room-state.ts';
 import { isJson } from '#src/node/wire/schema.ts';
 
 /** The server's parser for socket.io, which only accepts the part of the protocol that Netsplit's pages use. */
@@ -50,24 +50,21 @@ export class Encoder extends StandardEncoder {
     const { type, id = '', data } = packet;
     // The event `network` carries a new version of the room's state.
     if (type === PacketType.EVENT && data[0] === 'network') return [`${type}["network",${jsonOfRoomState(data[1])}]`];
-    // The replies to joining a room and to changing its state carry the state, too.
+    // The reply to joining a room carries the whole state.
     if (type === PacketType.ACK && data[0]?.roomState !== undefined)
       return [`${type}${id}[${jsonOfFields(data[0], { roomState: jsonOfRoomState(data[0].roomState) })}]`];
     return super.encode(packet);
   }
 }
 
-/**
- * Encodes the state piece by piece, down to the largest pieces that tabs share: the teams' results (`endings`) in the
- * open lab, which is `choices.lesson`.
- */
-function jsonOfRoomState(roomState: RoomState): string {
-  const { choices } = roomState;
-  const { lesson: activity } = choices;
-  const activityJson = activity
-    ? jsonOfFields(activity, { endings: `[${activity.endings.map(cachedJsonOf).join()}]` })
-    : 'null';
-  return jsonOfFields(roomState, { choices: jsonOfFields(choices, { lesson: activityJson }) });
+/** Encodes the state piece by piece, down to the largest pieces that tabs share: a lab's fields and its teams' results. */
+function jsonOfRoomState(update: RoomUpdate): string {
+  const { lesson, activity, result } = update;
+  return jsonOfFields(update, {
+    ...(lesson?.activity && { lesson: jsonOfFields(lesson, { activity: jsonOfFields(lesson.activity, {}) }) }),
+    ...(activity && { activity: jsonOfFields(activity, {}) }),
+    ...(result && { result: jsonOfFields(result, { endings: `[${result.endings.map(cachedJsonOf).join()}]` }) }),
+  });
 }
 
 /** @param readyJson the JSON of those fields that are encoded already, by name */

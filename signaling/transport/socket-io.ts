@@ -175,10 +175,6 @@ export function makeTabs(io: SocketServer, connections: TcpConnections): Tabs {
         .to(room)
         .except([...exceptSocketIds])
         .emit(...untyped(message)),
-    multicast(targets, message) {
-      // With an empty list, socket.io would send the message to everybody.
-      if (targets.length > 0) io.local.to(targets.map(({ id }) => id)).emit(...untyped(message));
-    },
     sendToOtherServer: (id, message) => void io.to(id).emit(...untyped(message)),
     ask: (id, request, timeoutMs) =>
       new Promise((resolve) => {

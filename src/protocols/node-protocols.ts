@@ -1,7 +1,7 @@
 import { gossip, type Gossip } from './gossip/gossip.ts';
 import { membership, type Membership } from './membership/membership.ts';
 import { overlayProtocol, type LinkControl, type Overlay } from './membership/overlay.ts';
-import type { ProtocolOptions } from '../room/protocol-options.ts';
+import type { NodeOptions } from '../room/protocol-options.ts';
 import type { Node } from '../node/runtime/node.ts';
 import { timeSync, type TimeSync } from './timesync/time-sync.ts';
 import type { ConsensusProtocols } from './consensus.ts';
@@ -34,7 +34,7 @@ export function addNodeProtocols(node: Node, links: LinkControl): NodeProtocols 
 }
 
 /** Passes the options that the teacher has set for the room to each protocol that has any. */
-export function applyOptions(protocols: NodeProtocols, options: ProtocolOptions): void {
+export function applyOptions(protocols: NodeProtocols, options: NodeOptions): void {
   protocols.overlay.setOptions(options);
   protocols.gossip.setOptions(options);
   protocols.consensus?.elections.setOptions(options);

@@ -58,21 +58,25 @@ const disputeOutcome = v.strictObject({
   guesses,
 });
 
-export const boardSceneSchema: v.GenericSchema<unknown, BoardScene> = v.strictObject({
-  turn: countUpTo(Number.MAX_SAFE_INTEGER), // The version of the scene.
+/** The fields of an open scene. Its outcomes travel apart from it. */
+export const sceneFields = {
   edition: countUpTo(MAX_EDITION), // How often the board had been wiped when the scene began.
   task: v.pipe(v.string(), v.maxLength(MAX_TASK_LENGTH, `a task has ${MAX_TASK_LENGTH} characters at most`)),
-  isShown: v.boolean(),
   step: countUpTo(SCENE_STEP_COUNT - 1),
-  reached: countUpTo(SCENE_STEP_COUNT - 1), // The furthest step so far.
   sides: v.strictObject({ blue: nodeIds, pink: nodeIds }),
   // The split, and how far ahead the blue side's clocks are set.
   wall: v.nullable(v.strictObject({ blueAheadMs: countUpTo(MAX_CLOCK_OFFSET_MS) })),
   disputed: v.nullable(v.strictObject(authoredTextFields)),
-  // The results of the three splits: a plain one, one with conflicting edits, and one with wrong clocks.
-  outcomes: v.strictObject({
-    split: v.exactOptional(listOutcome),
-    dispute: v.exactOptional(disputeOutcome),
-    clock: v.exactOptional(listOutcome),
-  }),
+};
+
+/** The results of the three splits: a plain one, one with conflicting edits, and one with wrong clocks. */
+export const outcomesSchema: v.GenericSchema<unknown, BoardScene['outcomes']> = v.strictObject({
+  split: v.exactOptional(listOutcome),
+  dispute: v.exactOptional(disputeOutcome),
+  clock: v.exactOptional(listOutcome),
+});
+
+export const boardSceneSchema: v.GenericSchema<unknown, BoardScene> = v.strictObject({
+  ...sceneFields,
+  outcomes: outcomesSchema,
 });

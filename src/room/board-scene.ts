@@ -74,20 +74,11 @@ export interface DisputeOutcome extends Dispute {
 }
 
 export interface BoardScene {
-  /** A version number. The server only accepts the next one, so two teacher's pages can't overwrite each other. */
-  readonly turn: number;
-  /** How often the board had been wiped when the scene began. Wiping it again ends the scene. */
+  /** How often the board had been wiped when the scene began. */
   readonly edition: number;
   readonly task: string;
-  /** False while the class edits the board freely, without the scene. */
-  readonly isShown: boolean;
-  /** The index of the step that is shown. */
+  /** The index of the step that the class has reached. */
   readonly step: number;
-  /**
-   * The index of the furthest step so far. Whether the class is split depends on this step, so going back to an
-   * earlier one changes no link.
-   */
-  readonly reached: number;
   readonly sides: { readonly [Name in Side]: readonly NodeId[] };
   /** The split, and how far ahead the blue side's clocks are set. Null while the sides can reach each other. */
   readonly wall: { readonly blueAheadMs: Milliseconds } | null;

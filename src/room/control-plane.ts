@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { NodeId } from '../node/vocabulary.ts';
+import type { Json, NodeId } from '../node/vocabulary.ts';
 import type {
   ServerReply,
   EnterRequest,
@@ -13,12 +13,13 @@ import type {
   SettingsUpdate,
   Signal,
 } from '../node/wire/signaling-messages.ts';
-import type { RoomChange, RoomState } from './room-state.ts';
+import type { RemoteMessage, RemoteRequest } from './remote.ts';
+import type { RoomChange, RoomState, RoomUpdate } from './room-state.ts';
 import type { NodeOrder } from '../node/network/node-condition.ts';
 
 /**
  * The types of all Socket.IO events between a tab and the signaling server. A seat is a node's membership in a room,
- * which outlasts a short disconnection. The room's state has its injected faults, its options and the open lab.
+ * which outlasts a short disconnection. The room's state has its lesson, its faults and its options.
  */
 
 /** The server's reply to a tab that may join. */
@@ -51,6 +52,10 @@ export const orderAnswerSchema = v.variant('ok', [
 ]);
 export type OrderAnswer = v.InferOutput<typeof orderAnswerSchema>;
 
+/** What another teacher's page, or the teacher's phone, asks of the leading page. */
+export type LeadQuestion =
+  { readonly from: 'window'; readonly request: Json } | { readonly from: 'remote'; readonly request: RemoteRequest };
+
 type Acknowledge<Value> = (answer: ServerReply<Value>) => void;
 
 export interface TabToServer {
@@ -63,13 +68,19 @@ export interface TabToServer {
   /** Disconnects another student's node for a while, if the teacher allows it (`plugs/pulled-plugs.ts`). */
   unplug(unplug: { id: NodeId }, reply: Acknowledge<object>): void;
   leave(): void;
+  /** Passes a request of the teacher's phone on to the leading page, and replies with that page's answer. */
+  remote(message: RemoteMessage, reply: Acknowledge<{ answer: Json }>): void;
   /** Changes the room's settings. Only a teacher may send this event, and all those below it. */
   settings(settings: SettingsUpdate, reply: Acknowledge<{ room: RoomInfo }>): void;
   remove(removal: RemoveRequest, reply: Acknowledge<object>): void;
   /** Ends the room for everybody. */
   end(reply: Acknowledge<object>): void;
-  /** Changes the room's state, and replies with the current state, whose version stays if nothing changed. */
-  network(change: RoomChange, reply: Acknowledge<{ roomState: RoomState }>): void;
+  /** Changes the room's state. The tab gets the new state before the reply. */
+  network(change: RoomChange, reply: Acknowledge<object>): void;
+  /** Makes this page the one that leads the lesson. */
+  'take-lead'(reply: Acknowledge<object>): void;
+  /** Passes a request on to the leading page, and replies with that page's answer. */
+  'ask-lead'(request: Json, reply: Acknowledge<{ answer: Json }>): void;
   /** Asks the server to pass an order on to one node. */
   act(act: NodeOrder, reply: Acknowledge<object>): void;
 }
@@ -88,7 +99,9 @@ export interface ServerToTab {
   /** A WebRTC signal from another tab. */
   signal(signal: { from: NodeId; nonce: string; signal: Signal }): void;
   /** A new version of the room's state. */
-  network(roomState: RoomState): void;
+  network(update: RoomUpdate): void;
+  /** Only sent to the leading page. */
+  'ask-lead'(question: LeadQuestion, reply: (answer: Json) => void): void;
   /** An order from the teacher, which is only sent to the node that it names. */
   act(act: NodeOrder, reply: (answer: OrderAnswer) => void): void;
   /** Asks whether this tab is still open, because another tab with the same key wants its seat. */

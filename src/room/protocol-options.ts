@@ -1,10 +1,8 @@
 import * as v from 'valibot';
-import { isJson } from '../node/wire/schema.ts';
+import type { NodeId } from '../node/vocabulary.ts';
 import { MAX_ROOM_CAPACITY, MAX_NAME_LENGTH } from '../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../node/wire/signaling-messages.ts';
 import type { Hidden } from './hidden.ts';
-import type { BoardScene } from './board-scene.ts';
-import type { Activity } from './activity/activity.ts';
 import { integerInRange } from '../node/network/link-rule.ts';
 import { foundingSchema } from './founding.ts';
 
@@ -72,6 +70,10 @@ export const SERVICE_TITLES: { readonly [Name in Service]: string } = {
 export const BOARD_CRDTS = ['crdt', 'yjs', 'automerge'] as const;
 export type BoardCrdt = (typeof BOARD_CRDTS)[number];
 
+/** How much time students get for a choice in a lab, compared with what its protocol asks for. */
+export const CHOICE_TIMES = ['usual', 'double', 'unlimited'] as const;
+export type ChoiceTime = (typeof CHOICE_TIMES)[number];
+
 export const protocolOptionsSchema = v.strictObject({
   /** Up to this many nodes, every node is linked to every other. */
   fullMeshUpTo: integerInRange('fullMeshUpTo', 0, MAX_ROOM_CAPACITY),
@@ -83,6 +85,8 @@ export const protocolOptionsSchema = v.strictObject({
   causal: v.boolean('causal must be true or false'),
   /** Labs are played in teams, even if the class is small enough to play as a whole. */
   inTeams: v.boolean('inTeams must be true or false'),
+  /** It applies to real students, from their next choice on, unless that choice `hasFixedLimit`. */
+  choiceTime: v.picklist(CHOICE_TIMES, `choiceTime must be one of ${CHOICE_TIMES.join(', ')}`),
   /** The node (`by`) that was last told to start a Raft cluster and lead it. Null if the class doesn't run Raft. */
   election: v.nullable(
     v.strictObject({
@@ -99,18 +103,6 @@ export const protocolOptionsSchema = v.strictObject({
       code: v.pipe(v.string('raft.code must be a text'), v.maxLength(MAX_RAFT_CODE, 'raft.code is too long')),
     }),
   ),
-  /** The service that phones show while no lab is open. */
-  watching: v.nullable(v.picklist(SERVICES, `watching must be null, or one of ${SERVICES.join(', ')}`)),
-  /**
-   * A puzzle, or an example of conflicting edits before or after their merge, which everybody works on by themselves.
-   * Phones show it instead of `watching`, and an open lab instead of either.
-   */
-  exercise: v.nullable(
-    v.strictObject({
-      kind: v.picklist(['puzzle', 'example', 'merged example']),
-      name: v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH)),
-    }),
-  ),
   /** Students may disconnect each other's nodes for a while, within the limits of `plugs/pull-rules.ts`. */
   studentsMayUnplug: v.boolean('studentsMayUnplug must be true or false'),
   /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
@@ -119,8 +111,6 @@ export const protocolOptionsSchema = v.strictObject({
   boardCrdt: v.picklist(BOARD_CRDTS, `boardCrdt must be one of ${BOARD_CRDTS.join(', ')}`),
   /** The students' words and names that the teacher has hidden, so that no page draws them. */
   hidden: hiddenSchema,
-  /** The guided exercise on the board. Null until it's first opened. The server checks it (`board-scene-schema.ts`). */
-  boardScene: v.custom<BoardScene | null>(isJson),
   /** Gossip: to how many neighbours a node passes a rumour in each round, and how long a round takes. */
   fanout: integerInRange('fanout', 1, MAX_FANOUT),
   roundMs: integerInRange('roundMs', ROUND_MS.min, ROUND_MS.max),
@@ -128,15 +118,16 @@ export const protocolOptionsSchema = v.strictObject({
   rumourEdition: integerInRange('rumourEdition', 0, MAX_EDITION),
   /** How often the notes that students send each other were cleared, with their vector clocks. It only rises. */
   notesEdition: integerInRange('notesEdition', 0, MAX_EDITION),
-  /**
-   * The activity: the open lab or question. The field is called `lesson` because the console shows it under that name.
-   * Null before the first lab. The server checks it (`activity/activity-schema.ts`).
-   */
-  lesson: v.custom<Activity | null>(isJson),
 });
 export type ProtocolOptions = v.InferOutput<typeof protocolOptionsSchema>;
 
-export type Exercise = NonNullable<ProtocolOptions['exercise']>;
+/** The options, and what a node's protocols need to know about the room's activity. */
+export interface NodeOptions extends ProtocolOptions {
+  /** The service that the class plays with outside a lab. */
+  readonly watching?: Service | null;
+  /** The groups of the open lab's current round, and then those of its next one. */
+  readonly teams?: readonly (readonly NodeId[])[];
+}
 
 /** A change of some options. Those that it leaves out keep their values. */
 export const someOptionsSchema = v.partial(protocolOptionsSchema);
@@ -150,24 +141,21 @@ export const DEFAULT_OPTIONS: ProtocolOptions = {
   antiEntropy: true,
   causal: false,
   inTeams: false,
+  choiceTime: 'usual',
   election: null,
   electionSlowness: 1,
   raft: null,
-  watching: null,
-  exercise: null,
   studentsMayUnplug: false,
   boardEdition: 0,
   boardCrdt: 'crdt',
-  boardScene: null,
   hidden: NOTHING_HIDDEN,
   fanout: 2,
   roundMs: 1_500,
   rumourEdition: 0,
   notesEdition: 0,
-  lesson: null,
 };
 
-export type MeshSizeOptions = Pick<ProtocolOptions, 'fullMeshUpTo'> & Partial<Pick<ProtocolOptions, 'lesson'>>;
+export type MeshSizeOptions = Pick<ProtocolOptions, 'fullMeshUpTo'>;
 
 export const isFullMesh = (nodeCount: number, { fullMeshUpTo }: MeshSizeOptions): boolean => nodeCount <= fullMeshUpTo;
 

@@ -1,16 +1,17 @@
 import type * as v from 'valibot';
-import type { NodeId } from '../node/vocabulary.ts';
+import type { Activity } from './activity/activity.ts';
+import { NO_ATTACHMENTS, NO_LESSON } from './lesson.ts';
 import { DEFAULT_OPTIONS } from './protocol-options.ts';
 import type { roomChangeSchema, roomStateSchema } from './room-schemas.ts';
 
 /**
- * The room's state has the faults of links and nodes, the protocols' options (`choices`), and the activity: the open
- * lab or question (`choices.lesson`). The server owns it, and each tab gets the part that it may see.
+ * The room's state has the lesson, the teacher's faults of links and nodes, and the protocols' options (`choices`). The
+ * server owns it, and each tab gets the part that it may see (`audience.ts`).
  */
 
 /**
- * The size limit of a room's state, as JSON: enough for the link rules that split a full room in two. An undo carries
- * a whole earlier state, and must fit into one message.
+ * The size limit of a room's state, as JSON: enough for a rule on half of a full room's links. An undo carries all
+ * earlier rules, and must fit into one message.
  */
 export const MAX_ROOM_STATE_CHARACTERS = 1024 * 1024;
 
@@ -18,10 +19,28 @@ export const MAX_CHANGE_CHARACTERS = MAX_ROOM_STATE_CHARACTERS + 1_024;
 
 export type RoomState = v.InferOutput<typeof roomStateSchema>;
 export type RoomChange = v.InferOutput<typeof roomChangeSchema>;
+export type Wall = NonNullable<RoomState['wall']>;
+
+/**
+ * The fields that differ from the state that the server last sent to this tab. If the lesson only differs in some fields
+ * of the same activity, `activity` has those, so its question and its groups travel once.
+ */
+export type RoomUpdate = Partial<RoomState> & { readonly activity?: Partial<Activity> };
+
+export function withUpdate(before: RoomState, { activity, ...fields }: RoomUpdate): RoomState {
+  const lesson = activity
+    ? { ...before.lesson, activity: { ...before.lesson.activity, ...activity } as Activity }
+    : before.lesson;
+  return { ...before, lesson, ...fields };
+}
 
 export const INITIAL_ROOM_STATE: RoomState = {
   version: 0,
+  lead: null,
+  lesson: NO_LESSON,
+  ...NO_ATTACHMENTS,
   rules: [], // The faults of links.
+  wall: null,
   conditions: [], // The faults of nodes.
   choices: DEFAULT_OPTIONS,
   pulls: [], // The nodes that classmates have disconnected for a while.
@@ -30,41 +49,3 @@ export const INITIAL_ROOM_STATE: RoomState = {
   title: '', // Describes the last change, which was made at the time `at`.
   at: 0,
 };
-
-/** Adds the activity's own link rules to the state, while a round is being played. */
-export function withActivityRules(roomState: RoomState): RoomState {
-  const { lesson: activity } = roomState.choices;
-  if (activity?.phase !== 'play' || activity.links.length === 0) return roomState;
-  return { ...roomState, rules: [...roomState.rules, ...activity.links] };
-}
-
-/**
- * Above this many link rules, each node only gets those about its own links. Splitting a class of 24 takes 288 rules,
- * but splitting one of 150 takes 11,250, which is half a megabyte for each phone.
- */
-const MAX_UNFILTERED_RULES = 500;
-
-/** Whether every node may get the whole state, so that it needn't be filtered for each. */
-export const isSameForAll = ({ rules, choices: { lesson: activity } }: RoomState): boolean =>
-  rules.length <= MAX_UNFILTERED_RULES &&
-  (activity === null ||
-    (Object.keys(activity.secrets).length === 0 && activity.endings.length === 0 && !activity.solution));
-
-/**
- * The state as one node gets it: without what the lab tells other nodes alone (`secrets`), other teams' results
- * (`endings`) and a question's solution. If there are many rules, it only has those about this node.
- */
-export function roomStateFor(id: NodeId, roomState: RoomState): RoomState {
-  if (isSameForAll(roomState)) return roomState;
-  const { rules, choices } = roomState;
-  const { lesson: activity } = choices;
-  const ownRules =
-    rules.length > MAX_UNFILTERED_RULES ? rules.filter(({ from, to }) => from === id || to === id) : rules;
-  // A student's page that watches the whole class is named in no rule, and gets all rules.
-  const filtered = { ...roomState, rules: ownRules.length === 0 ? rules : ownRules };
-  if (activity === null) return filtered;
-  const secret = activity.secrets[id];
-  const secrets = secret === undefined ? {} : { [id]: secret };
-  const endings = activity.endings.filter(({ team }) => activity.groups[team]?.includes(id));
-  return { ...filtered, choices: { ...choices, lesson: { ...activity, secrets, endings, solution: null } } };
-}

@@ -10,6 +10,7 @@ import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { percentile } from '../support/percentile.ts';
 import { startTestServer } from '../support/server/server.ts';
 import { STUDENT } from '../support/tabs/controls.ts';
+import { type Crowd, openCrowd } from '../support/tabs/crowd.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { timeClicks } from './clicks.ts';
 import { compare, type Row } from './section.ts';
@@ -52,9 +53,10 @@ async function measure() {
   try {
     const page = await openPhone(browsers[0], server.joinUrl);
     const before = await tapsDuring(page, delay(3_000));
-    const crowds = [await Teacher.in(browsers[1], server.teachUrl), await Teacher.in(browsers[1], server.teachUrl)];
+    const teacher = await Teacher.in(browsers[1], server.teachUrl);
+    const crowd = await openCrowd(browsers[1], server.joinUrl);
     const since = performance.now();
-    const joined = joinInTurn(crowds);
+    const joined = joinInTurn(teacher, crowd);
     const during = await tapsDuring(page, joined);
     return { before, during, joinedInMs: performance.now() - since };
   } finally {
@@ -64,9 +66,12 @@ async function measure() {
   }
 }
 
-async function joinInTurn(crowds: readonly Teacher[]): Promise<void> {
-  for (let count = 1; count <= MAX_SIMULATED_ON_WEBRTC; count++)
-    for (const crowd of crowds) await crowd.classmates(count, { webrtc: true });
+/** A room has one teacher's page with simulated students, and that can't carry them all. */
+async function joinInTurn(teacher: Teacher, crowd: Crowd): Promise<void> {
+  for (let count = 1; count <= MAX_SIMULATED_ON_WEBRTC; count++) {
+    await teacher.classmates(count, { webrtc: true });
+    await crowd.growTo(count);
+  }
 }
 
 async function openPhone(browser: Browser, url: string): Promise<Page> {

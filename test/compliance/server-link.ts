@@ -1,3 +1,4 @@
+import type { RoomState } from '#src/room/room-state.ts';
 import type { SignalingClient, SignalingListener } from '#client/platform/signaling/signaling-client.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import type { Identity } from '../support/entering.ts';
@@ -30,13 +31,17 @@ function same(actual: unknown, expected: unknown): void {
 /** A tab that has entered the room, and notes what it hears. */
 async function tabIn(harness: ServerLinkHarness, role: 'node' | 'observer') {
   const heard: string[] = [];
+  const roomStates: RoomState[] = [];
   const ignore = () => {};
   const { id, keys } = harness.newIdentity();
   const client = harness.newClient({
     connected: () => heard.push('connected'),
     disconnected: () => heard.push('disconnected'),
     member: (member) => heard.push(`${member.id} is ${member.present ? 'present' : 'away'}`),
-    receiveRoomState: ({ version }) => heard.push(`version ${version}`),
+    receiveRoomState: (roomState) => {
+      roomStates.push(roomState);
+      heard.push(`version ${roomState.version}`);
+    },
     act: async (order) => ({ ok: false, message: `It won’t ${order.do}.` }),
     out: ({ code }) => heard.push(code),
     gone: ignore,
@@ -60,7 +65,7 @@ async function tabIn(harness: ServerLinkHarness, role: 'node' | 'observer') {
   };
   client.start();
   await enter();
-  return { id, client, heard, hears, enter };
+  return { id, client, heard, hears, enter, roomState: () => roomStates.at(-1) };
 }
 
 export const serverLinkCompliance: readonly ServerLinkCase[] = [
@@ -69,20 +74,18 @@ export const serverLinkCompliance: readonly ServerLinkCase[] = [
     async run(harness) {
       const [teacher, node] = [await tabIn(harness, 'observer'), await tabIn(harness, 'node')];
       const changes = [1, 2, 3].map((slowMs) =>
-        teacher.client.changeRoom({ do: 'node', condition: { id: node.id, slowMs } }),
+        teacher.client.request('network', { do: 'node', condition: { id: node.id, slowMs } }),
       );
       const answers = await harness.settle(Promise.all(changes));
-      // The server may store several changes at once, and then answers each with the state after all of them.
-      const last = answers.at(-1)!;
-      same([answers.every(({ ok }) => ok), last.ok && last.roomState.conditions[0]?.slowMs], [true, 3]);
-      await node.hears(`version ${last.ok && last.roomState.version}`);
+      same([answers.every(({ ok }) => ok), teacher.roomState()?.conditions[0]?.slowMs], [true, 3]);
+      await node.hears(`version ${teacher.roomState()?.version}`);
     },
   },
   {
     title: 'a tab’s reply to the server’s question gets back to whoever has caused it',
     async run(harness) {
       const [teacher, node] = [await tabIn(harness, 'observer'), await tabIn(harness, 'node')];
-      const answer = await harness.settle(teacher.client.act({ do: 'crash', id: node.id }));
+      const answer = await harness.settle(teacher.client.request('act', { do: 'crash', id: node.id }));
       same(!answer.ok && answer.refusal.message.includes('It won’t crash.'), true);
     },
   },
@@ -98,7 +101,7 @@ export const serverLinkCompliance: readonly ServerLinkCase[] = [
     title: 'a tab that is sent out hears why before its socket closes',
     async run(harness) {
       const [teacher, node] = [await tabIn(harness, 'observer'), await tabIn(harness, 'node')];
-      await harness.settle(teacher.client.remove([node.id]));
+      await harness.settle(teacher.client.request('remove', { ids: [node.id] }));
       await node.hears('removed');
       same(node.client.connected, false);
     },
@@ -107,14 +110,14 @@ export const serverLinkCompliance: readonly ServerLinkCase[] = [
     title: 'a tab hears that the server has gone, connects by itself when it’s back, and finds the room as it was',
     async run(harness) {
       const teacher = await tabIn(harness, 'observer');
-      await harness.settle(teacher.client.changeRoom({ do: 'choose', choices: { watching: 'gossip' } }));
+      await harness.settle(teacher.client.request('network', { do: 'choose', choices: { fanout: 7 } }));
       await harness.stopServer();
       await teacher.hears('disconnected');
       same(teacher.client.connected, false);
       await harness.startServer();
       await teacher.enter();
-      const answer = await harness.settle(teacher.client.changeRoom({ do: 'heal' }));
-      same(answer.ok && answer.roomState.choices.watching, 'gossip');
+      const answer = await harness.settle(teacher.client.request('network', { do: 'heal' }));
+      same(answer.ok && teacher.roomState()?.choices.fanout, 7);
     },
   },
 ];

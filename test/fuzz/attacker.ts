@@ -1,6 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Random } from '#src/node/runtime/random.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
+import { SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
+import { remoteKeyOf } from '#src/room/remote.ts';
 import { newIdentity } from '../support/entering.ts';
 import { frame, OPCODE, RawTab, repeated, SOCKET_PATH, UPGRADE_HEADERS } from '../support/server/raw-tab.ts';
 import { anyJson, anyName, EVENTS, type Flaw, FLAWS, jsonOfEvent, type Knowledge, pick, size } from './values.ts';
@@ -145,7 +147,6 @@ export class Raid {
   readonly #target: Target;
   readonly #address: string | undefined;
   readonly #ids: string[];
-  #turn = 0;
   #isOver = false;
 
   constructor(target: Target, random: Random) {
@@ -216,7 +217,7 @@ export class Raid {
     const { code, key } = this.room;
     // Every two tabs want the same name.
     const name = anyName(this.#random.fork(`name ${Math.ceil(this.tabs.length / 2)}`));
-    const role = stage === 'teacher' && key ? { role: 'observer', key } : { name };
+    const role = stage === 'teacher' && key ? { role: 'observer', key, offersToLead: true } : { name };
     const arrive = async (): Promise<void> => {
       await tab.opened;
       if (stage === 'tcp') return;
@@ -236,7 +237,7 @@ export class Raid {
       ids: this.#ids,
       maxCharacters: stage === 'teacher' ? MESSAGE_CHARACTERS.teacher : MESSAGE_CHARACTERS.student,
       claim: () => tab.claim(code, role, random.next() < 0.5 ? identity : newIdentity()),
-      turn: () => ++this.#turn,
+      remote: { version: SIGNALING_VERSION, room: code, key: remoteKeyOf(key ?? code, 0) },
     };
   }
 

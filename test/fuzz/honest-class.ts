@@ -70,12 +70,9 @@ async function playRound(teacher: HonestTab, students: readonly HonestTab[], rou
   for (const [i, { socket }] of students.entries())
     socket.emit('signal', { to: students[(i + 1) % STUDENTS]!.id, nonce, signal: { type: 'offer', sdp: 'v=0' } });
   const change = { do: 'node', condition: { id: students[0]!.id, slowMs: 1 + (round % 100) } };
-  const answer: ServerReply<{ roomState: RoomState }> = await teacher.socket
-    .timeout(ROUND_WITHIN_MS)
-    .emitWithAck('network', change);
+  const answer: ServerReply<object> = await teacher.socket.timeout(ROUND_WITHIN_MS).emitWithAck('network', change);
   if (!answer.ok) throw new Error(`the teacher was refused: ${answer.refusal.code}`);
-  const isHeard = () =>
-    students.every(({ version, nonces }) => version >= answer.roomState.version && nonces.has(nonce));
+  const isHeard = () => students.every(({ version, nonces }) => version >= teacher.version && nonces.has(nonce));
   await until(isHeard, { what: 'all students to hear a round', deadlineMs: ROUND_WITHIN_MS });
   for (const { nonces } of students) nonces.clear();
   report.rounds++;

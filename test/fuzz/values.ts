@@ -1,5 +1,6 @@
 import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
-import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import { BLANK_LAB } from '#src/room/activity/activity.ts';
+import { NO_LESSON } from '#src/room/lesson.ts';
 import type { Random } from '#src/node/runtime/random.ts';
 import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
 
@@ -48,8 +49,8 @@ export interface Knowledge {
   readonly ids: readonly string[];
   /** A valid request to enter, as another node or as itself. */
   claim(): object;
-  /** The activity's next turn. */
-  turn(): number;
+  /** What a remote control sends with each request. The key is right in a room that the raid has made. */
+  readonly remote: object;
 }
 
 /** Where `jsonOfEvent` puts a random value. */
@@ -57,11 +58,11 @@ const HOLE = '\u0000hole';
 
 const someIds = ({ random, ids }: Knowledge) => Array.from({ length: size(random, 160) }, () => pick(random, ids));
 
-function anyActivity(knowledge: Knowledge): object {
-  const { random, ids } = knowledge;
+function anyActivity({ random, ids }: Knowledge): object {
   return {
-    ...NO_ACTIVITY,
-    turn: knowledge.turn(),
+    ...BLANK_LAB,
+    lab: 'traitors',
+    id: random.below(1_000),
     phase: 'play',
     settings: { x: HOLE },
     solution: pick(random, [null, { right: [], why: '' }]),
@@ -81,7 +82,14 @@ function anyChange(knowledge: Knowledge): object {
     () => ({ do: 'node', condition: { id: pick(random, ids), slowMs: random.below(100) } }),
     () => ({ do: 'choose', choices: { studentsMayUnplug: true, fanout: 1 + random.below(4) } }),
     () => ({ do: 'refound', epoch: 1, by: { id: pick(random, ids), incarnation: 1 } }),
-    () => ({ do: 'restore', editedIn: random.below(4), rules: rules(), conditions: [], choices: DEFAULT_OPTIONS }),
+    () => ({
+      do: 'restore',
+      editedIn: random.below(4),
+      rules: rules(),
+      wall: null,
+      conditions: [],
+      choices: DEFAULT_OPTIONS,
+    }),
   ])();
 }
 
@@ -100,7 +108,13 @@ export const EVENTS: Readonly<Record<string, (knowledge: Knowledge) => unknown[]
   end: () => ['end'],
   act: ({ random, ids }) => ['act', { id: pick(random, ids), do: 'crash' }],
   change: (knowledge) => ['network', anyChange(knowledge)],
-  lesson: (knowledge) => ['network', { do: 'choose', since: 0, choices: { lesson: anyActivity(knowledge) } }],
+  lesson: (knowledge) => [
+    'network',
+    { do: 'lesson', since: 0, lesson: { ...NO_LESSON, activity: anyActivity(knowledge) } },
+  ],
+  'take-lead': () => ['take-lead'],
+  'ask-lead': () => ['ask-lead', HOLE],
+  remote: ({ remote }) => ['remote', { ...remote, request: { do: 'look' } }],
   unknown: ({ random }) => [pick(random, [...WORDS, 'error', 'disconnect', 7]), HOLE],
 };
 

@@ -12,7 +12,8 @@
   import BoardView from '#client/pages/student/board/BoardView.svelte';
   import { boardActions, boardEngines, BOARDS } from './board-fixtures.ts';
   import OwnActivity from '#client/pages/student/lab/OwnActivity.svelte';
-  import { ACTIVITIES, OWN_ACTIVITIES } from './activity-fixtures.ts';
+  import { OWN_ACTIVITIES } from './activity-fixtures.ts';
+  import { LESSONS } from './lesson-fixtures.ts';
   import { LOBBIES } from './lobby-fixtures.ts';
   import { SPACE_TIMES } from './spacetime-fixtures.ts';
   import SpaceTimeStage from './SpaceTimeStage.svelte';
@@ -36,15 +37,14 @@
     logs: LOGS,
     replay: REPLAYS,
     board: BOARDS,
-    lesson: ACTIVITIES,
+    lesson: LESSONS,
     'own-lesson': OWN_ACTIVITIES,
     spacetime: SPACE_TIMES,
     puzzles: new Set(['all', 'all-or-nothing', 'empty-handed']),
   };
   const all = Object.entries(PAGES).flatMap(([name, states]) => [...states.keys()].map((each) => `${name}/${each}`));
   const joined = STUDENTS.get('joined')!;
-  const teacher =
-    page === 'lesson' ? { ...TEACHERS.get('many')!, activity: ACTIVITIES.get(state)!() } : TEACHERS.get(state);
+  const teacher = page === 'lesson' ? LESSONS.get(state)!() : TEACHERS.get(state);
 </script>
 
 {#snippet noLab()}{/snippet}

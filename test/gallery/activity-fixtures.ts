@@ -9,7 +9,7 @@ import { withSystemModels } from '#src/course/system-models/with-system-models.t
 import pickYourModel from '#src/course/labs/pick-your-model/lab.ts';
 import type { RoundState } from '#src/lesson/lab-kit/round.ts';
 import twoGenerals from '#src/course/labs/two-generals/lab.ts';
-import { type Activity, NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import { type LabWithResult, BLANK_LAB, withResult } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { ANIMALS, idOf } from './names.ts';
@@ -38,11 +38,11 @@ function played(
   const { setup, question: text, answers } = lab.question(settings, CLASS);
   const question = { title: lab.title, setup, text, answers: answers.map(answerTextOf) };
   const counts = Object.fromEntries(question.answers.map((text, i) => [text, COUNTS[i] ?? 0]));
-  const asked: Activity = { ...NO_ACTIVITY, lab: lab.name, number: 1, settings, question, size: CLASS };
+  const asked: LabWithResult = withResult({ ...BLANK_LAB, lab: lab.name, number: 1, settings, question, size: CLASS });
   const result = lab.result(groups as never, settings);
 
   const view = (
-    phase: Activity['phase'],
+    phase: LabWithResult['phase'],
     { missing = 0, here = nodes, rounds = [] as readonly PlayedRound[] } = {},
   ): TeacherActivityView => {
     const people = here.filter(({ isSimulated }) => !isSimulated);
@@ -117,6 +117,7 @@ const asked: StudentActivityView = {
   result: null,
   own: null,
   choicesEndAt: null,
+  nodeChoiceLabels: [],
   team: null,
   isInTeam: false,
   why: null,
@@ -143,6 +144,7 @@ export const OWN_ACTIVITIES: ReadonlyMap<string, StudentActivityView> = new Map<
   ['answered', answered],
   ['answers', { ...answered, phase: 'answers', answerCounts: shown }],
   ['play', { ...answered, phase: 'play', answerCounts: shown, role, choices }],
+  ['node-chose', { ...answered, phase: 'play', answerCounts: shown, role, nodeChoiceLabels: [choices[0]!.label] }],
   ['looks-on', { ...asked, phase: 'play', answerCounts: shown }],
   [
     'result',

@@ -28,4 +28,5 @@ export const ROOM: RoomInfo = {
   locked: false,
   capacity: 12,
   godView: false,
+  remoteRevocations: 0,
 };

@@ -5,6 +5,7 @@ import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.t
 import { type LinkRule, LinkRules, partition } from '#src/node/network/link-rule.ts';
 import type { NodeCondition } from '#src/node/network/node-condition.ts';
 import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { Verdict } from '#src/protocols/membership/peer.ts';
 import type { RaftRole } from '#src/protocols/raft/roles.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -23,15 +24,12 @@ import { mesh, node, PLAIN_TEACHERS, snapshot } from './teacher-fixtures.ts';
 const NOW = LESSON_BEGAN_AT;
 
 const roomStateOf = (title: string, choices = DEFAULT_OPTIONS) => ({
+  ...INITIAL_ROOM_STATE,
   version: 3,
   editedIn: 3,
   title,
   at: NOW,
-  rules: [],
-  conditions: [],
   choices,
-  pulls: [],
-  heals: 0,
 });
 
 const nodesOf = (size: number) => Array.from({ length: size }, (_, i) => node(i));

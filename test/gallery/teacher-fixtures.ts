@@ -1,7 +1,11 @@
 import * as v from 'valibot';
 import { NO_SIMULATED_STUDENTS } from '#client/session/simulated/settings.ts';
 import type { ObservedLink, ObservedNode } from '#src/lesson/observer/observed.ts';
-import type { TeacherActions, TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
+import { NO_SCREEN, type TeacherActions, type TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
+import { CATALOGUE } from '#src/course/catalogue.ts';
+import { controlsOf, PAUSE_MS } from '#src/lesson/lead/next-and-back.ts';
+import type { Controls } from '#src/lesson/lead/press.ts';
+import { type LeadState, newLead } from '#src/lesson/lead/state.ts';
 import { someOptionsSchema } from '#src/room/protocol-options.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { REFUSALS, type RefusalCode } from '#src/node/wire/refusals.ts';
@@ -38,6 +42,12 @@ export function mesh(nodes: readonly ObservedNode[]): ObservedLink[] {
   return nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => link(a, b)));
 }
 
+/** What the real lead offers in this state, once the lesson has rested. Without a projector, a result has no slides. */
+export function controlsIn(state: Partial<LeadState> = {}): Controls {
+  const lead = newLead({ seed: 'gallery', catalogue: CATALOGUE, hasProjector: false, now: 0, wallClockMs: 0 });
+  return controlsOf({ ...lead, now: PAUSE_MS, ...state });
+}
+
 export function snapshot(count: number, change: Partial<TeacherSnapshot> = {}): TeacherSnapshot {
   const nodes = Array.from({ length: count }, (_, i) => node(i));
   return {
@@ -47,7 +57,9 @@ export function snapshot(count: number, change: Partial<TeacherSnapshot> = {}): 
     code: CODE,
     joinUrls: [`http://192.168.1.20:4000/r/${CODE}`, `http://10.0.7.31:4000/r/${CODE}`],
     simulatedSettings: NO_SIMULATED_STUDENTS,
-    activity: null,
+    ...NO_SCREEN,
+    leadPlace: 'here',
+    controls: controlsIn(),
     plan: null,
     rounds: [],
     storageProblems: [],
@@ -111,6 +123,8 @@ export const PLAIN_TEACHERS: ReadonlyMap<string, TeacherSnapshot> = new Map([
   ['many', snapshot(24)],
   ['sixty', snapshot(60)],
   ['server-gone', snapshot(6, { server: 'gone' })],
+  ['silent-lead', snapshot(6, { leadPlace: 'silent', controls: null })],
+  ['led-elsewhere', snapshot(6, { leadPlace: 'elsewhere' })],
   ['locked', snapshot(6, { room: { ...ROOM, locked: true, godView: true, name: LONG_NAME } })],
   ['entering', snapshot(0, { phase: { status: 'entering' }, server: 'connecting', room: null })],
   ['no-webrtc', snapshot(0, { phase: { status: 'no-webrtc' }, room: null })],
@@ -134,17 +148,9 @@ const note = (what: string, ...given: unknown[]): Promise<null> => {
 const REFUSED = 'The server does not answer. Nothing was changed.';
 
 export const teacherActions: TeacherActions = {
-  activity: {
-    open: agreed,
-    endRound: agreed,
-    back: agreed,
-    close: agreed,
-    unfold: agreed,
-    playCodeOf: agreed,
-  },
-  scene: { open: agreed, setTask: agreed, restart: agreed, showFreeBoard: agreed },
-  plan: { use: agreed, revise: agreed, goTo: agreed },
-  move: agreed,
+  press: agreed,
+  teach: agreed,
+  takeLead: agreed,
   change: (change) => {
     if (change.do === 'links') return Promise.resolve(REFUSED);
     const { do: what, ...given } = change;
@@ -163,5 +169,6 @@ export const teacherActions: TeacherActions = {
   exportRecording: agreed,
   fieldReport: () => 'A report.',
   teachUrl: () => 'http://192.168.1.20:4000/r/K7MHTA/teach#0123456789abcdef0123456789abcdef',
+  remoteUrl: () => 'http://192.168.1.20:4000/r/K7MHTA/remote#0123456789abcdef0123456789abcdef',
   retry: () => {},
 };

@@ -96,9 +96,8 @@ export const attacks: Soak = async ({ minutes, first, tell }) => {
       }
     };
 
-    /** The same button as ‘End it now’. */
     const startOver = async (): Promise<void> => {
-      await teacher.callConsole('endRound', []);
+      await teacher.callConsole('next', []);
     };
 
     const playRound = async (name: string) => {
@@ -106,7 +105,7 @@ export const attacks: Soak = async ({ minutes, first, tell }) => {
         await startLab(teacher, students, name);
         const endNow = () => {
           found.endedByTeacher++;
-          void startOver().catch(() => {});
+          void teacher.callConsole('endRound', []).catch(() => {});
         };
         const ending = setTimeout(endNow, PATIENCE_MS);
         return playToTheEnd(teacher, students, { startOver }).finally(() => clearTimeout(ending));

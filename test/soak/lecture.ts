@@ -1,6 +1,7 @@
 import { LABS } from '#src/course/contents.ts';
 import { isOk } from '#src/protocols/store/commands.ts';
 import type { AcquireOutcome } from '#src/protocols/store/lock.ts';
+import { labOf } from '#src/room/lesson.ts';
 import type { NodeId, Milliseconds } from '#src/node/vocabulary.ts';
 import { Classroom, withoutFrames, type Student } from '../support/tabs/classroom.ts';
 import { hostNodes } from '../support/tabs/crowd.ts';
@@ -109,10 +110,10 @@ async function useTheStore(students: readonly Student[], tell: SoakOptions['tell
 const isCalm = ({ links }: Observed) => links.every(({ fromA, fromB }) => ![fromA, fromB].includes('connecting'));
 
 /** Whether the members of each team report their links to each other as open. */
-function areLinked({ choices, links }: Observed): boolean {
+function areLinked({ lesson, links }: Observed): boolean {
   const open = new Set(
     links.flatMap(({ a, b, fromA, fromB }) => (fromA === 'open' && fromB === 'open' ? [a + b] : [])),
   );
   const isOpen = (a: NodeId, b: NodeId) => a >= b || open.has(a + b);
-  return choices.lesson!.teams.every((team) => team.every((a) => team.every((b) => isOpen(a, b))));
+  return labOf(lesson)!.teams.every((team) => team.every((a) => team.every((b) => isOpen(a, b))));
 }

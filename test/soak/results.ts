@@ -7,7 +7,7 @@ import { REPOSITORY } from '../support/repository.ts';
 import { shoot } from '../support/tabs/camera.ts';
 import { Classroom } from '../support/tabs/classroom.ts';
 import { lessonOf, playToTheEnd } from '../support/tabs/played-lab.ts';
-import { ROUND_MS } from '../support/tabs/taught-plan.ts';
+import { nextButton, ROUND_MS } from '../support/tabs/taught-plan.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { none, type Soak } from './soak.ts';
 import { LAB } from '../support/tabs/controls.ts';
@@ -44,6 +44,8 @@ export const results: Soak = async ({ labs, tell }) => {
     await teacher.callConsole('next', []);
     const startOver = async () => void (await teacher.callConsole('next', []));
     await playToTheEnd(teacher, [], { deadlineMs: ROUND_MS, startOver });
+    // The simulator may still be searching for a round to explain, and until then the steps aren't known.
+    await nextButton(teacher.page).waitFor({ timeout: ROUND_MS });
     for (let lesson = await lessonOf(teacher); lesson?.moment; lesson = await lessonOf(teacher)) {
       const step = lesson.moment.index + 1;
       await part(teacher.page, 'result-step', step, lesson.moment.count).waitFor({ state: 'attached' });

@@ -1,19 +1,15 @@
 import { setPriority } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { build, type Rolldown } from 'vite';
-import { SIMPLE_PEER_ALIASES } from '../../vite.config.ts';
 import { tasksOf } from '../bench/tasks.ts';
 import { launchBrowser, NAMING_HELPER } from '../support/browsers/browser.ts';
 import { startTestServer } from '../support/server/server.ts';
+import { openBarePeers } from '../support/tabs/bare-class.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
-import { until } from '../support/until.ts';
 import { none, type Soak } from './soak.ts';
 import { TEACHER } from '../support/tabs/controls.ts';
 
 const PEERS = 150;
-const A_PAGE = 10;
 const LOWEST = 19;
 
 const LOOKED_FOR_MS = 10_000;
@@ -31,17 +27,8 @@ export const watch: Soak = async ({ tell }) => {
     const teacher = await Teacher.in(teaching, server.teachUrl, { viewport: { width: 1920, height: 1080 } });
     const { page } = teacher;
     await page.evaluate(NAMING_HELPER);
-    const program = await bundled('bare-peers.ts');
     const began = performance.now();
-    const context = await others.newContext();
-    for (let i = 0; i < PEERS / A_PAGE; i++) {
-      const peers = await context.newPage();
-      const order = encodeURIComponent(JSON.stringify([server.code, A_PAGE]));
-      // Any address of this server will do, if no node lives there.
-      await peers.goto(`${server.origin}/icon.svg#peers=${order}`);
-      await peers.evaluate(program);
-      await until(() => peers.evaluate(() => window.testPeers!.watched() === 10), { what: 'ten peers' });
-    }
+    await openBarePeers(await others.newContext(), server, PEERS);
     tell(`${PEERS} peers are linked to the teacher’s page after ${Math.round((performance.now() - began) / 1_000)} s`);
     await teacher.watches(PEERS);
 
@@ -74,21 +61,6 @@ export const watch: Soak = async ({ tell }) => {
     await server.stop();
   }
 };
-
-async function bundled(name: string): Promise<string> {
-  const built = await build({
-    configFile: false,
-    logLevel: 'error',
-    publicDir: false,
-    resolve: { alias: SIMPLE_PEER_ALIASES },
-    build: {
-      write: false,
-      reportCompressedSize: false,
-      rolldownOptions: { input: join(import.meta.dirname, '../support/tabs', name), output: { format: 'iife' } },
-    },
-  });
-  return (built as Rolldown.RolldownOutput).output[0].code;
-}
 
 /** How many names in the picture cover another one. Around a large class, they're turned. */
 function overlapping(page: Page): Promise<number> {

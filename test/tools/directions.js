@@ -32,10 +32,10 @@ const SESSION_LAYERS = [
   ['loading'],
   ['student', 'observer'],
   ['simulated'],
-  ['teacher', 'replay'],
+  ['teacher', 'replay', 'remote'],
 ];
 
-const PAGES = ['lobby', 'student', 'teacher', 'plan', 'puzzles', 'playground', 'write'];
+const PAGES = ['lobby', 'student', 'teacher', 'remote', 'plan', 'puzzles', 'playground', 'write'];
 
 /** A replay is the teacher's page on a recording, and a learner has a student's page with the projector below it. */
 const PAGE_LAYERS = [PAGES, ['replay', 'learn']];

@@ -12,7 +12,7 @@
    */
   const { learner }: { learner: LearnerSession } = $props();
   const { item, nextMove, problem, plan, itemIndex } = $derived(learner);
-  const { activity } = $derived(learner.teacher.snapshot);
+  const { activity, scene, controls } = $derived(learner.teacher.snapshot);
 
   /** For a 'watch' item, in which the learner plays freely with one of these protocols. */
   const FREE_PLAY_HINTS: { readonly [Name in Service]: string } = {
@@ -22,8 +22,7 @@
     board: 'Last write wins is only as right as the clocks are.',
   };
 
-  /** A guided demonstration of merging on the shared board: the class is split, writes, and is healed. */
-  const scene = $derived(learner.teacher.snapshot.roomState.choices.boardScene);
+  /** The scene is a guided demonstration of merging on the shared board: the class is split, writes, and is healed. */
   const HINT_BY_SCENE_STEP: { readonly [Name in SceneStepName]: string } = {
     together: 'Add a thing, and watch the others come.',
     split: 'The class is split. Add another thing: the other side does, too.',
@@ -56,12 +55,9 @@
   /** What the bar says now, and the label of its button. Without a button, the learner can only skip the item. */
   const guide = $derived.by((): { readonly text: string; readonly buttonLabel?: string } => {
     if (problem !== null) return { text: problem, buttonLabel: 'Try again' };
+    if (controls?.confirmation) return { text: `${controls.confirmation.prompt}.` };
     // `nextMove` is what a teacher's ‘Next’ button would do now.
     switch (nextMove?.kind) {
-      // The class is still joining, or the round is about to start.
-      case undefined:
-      case 'play':
-        return { text: 'Your class is getting ready…' };
       // The lab's question is open.
       case 'answers':
         return {
@@ -80,11 +76,15 @@
       // The item is an example of merging.
       case 'merge':
         return { text: 'Predict the result, and press ‘Merge’.', buttonLabel: nextLabel };
-      // The item has nothing more to play: ‘Next’ would reveal more of a result, or go to the next item.
-      case 'unfold':
+      // The item has nothing more to play: ‘Next’ would go to the next one.
       case 'step':
         if ('puzzle' in item && !learner.isItemDone) return { text: 'You are the network. Can you reach the goal?' };
         return { text: 'watch' in item ? FREE_PLAY_HINTS[item.watch] : '', buttonLabel: nextLabel };
+      // The class is still joining, the round is about to start, or a result is being worked out.
+      default:
+        return {
+          text: controls?.waitsFor === 'the round’s end' ? 'The round is ending…' : 'Your class is getting ready…',
+        };
     }
   });
   const progress = $derived(activity?.phase === 'play' && !isMyTurn ? roundStep?.progress : null);
@@ -96,11 +96,18 @@
     {#if typeof progress === 'number'}<progress value={progress} aria-label="How far it is"></progress>{/if}
   </div>
   {#if guide.buttonLabel}
-    <Button look="main" onclick={() => (problem === null ? void learner.next() : location.reload())}
-      >{guide.buttonLabel}</Button
+    <Button
+      look="main"
+      aria-disabled={controls?.isPausing}
+      onclick={() => (problem === null ? void learner.next() : location.reload())}>{guide.buttonLabel}</Button
     >
   {:else}
-    <Button look="plain" disabled={nextMove === null} onclick={() => void learner.skip()}>Skip</Button>
+    <Button
+      look="plain"
+      disabled={nextMove === null}
+      aria-disabled={controls?.isPausing}
+      onclick={() => void learner.skip()}>Skip</Button
+    >
   {/if}
 </section>
 

@@ -8,6 +8,7 @@
   import Stage from '../../views/stage/Stage.svelte';
   import { StageState } from '../../views/stage/stage-state.svelte.ts';
   import { needsElection, nextElectionOrder } from '../teacher/service-views/leader/next-election.ts';
+  import MoveButton from '../teacher/presenting/MoveButton.svelte';
   import { SERVICE_VIEWS } from '../teacher/service-views/view-loaders.ts';
   import Student from '../student/Student.svelte';
   import Boundary from '../../ui/Boundary.svelte';
@@ -31,7 +32,7 @@
   onDestroy(() => learner.stop());
 
   /** The open lab or question. */
-  const { activity } = $derived(teacher.snapshot);
+  const { activity, controls } = $derived(teacher.snapshot);
   const { classSnapshot } = $derived(teacher);
   /**
    * In a 'watch' item, the learner plays freely with a service: gossip, clocks or a leader. Its view goes below the
@@ -47,10 +48,10 @@
   $effect(() => void (ownId && untrack(() => pageState.selection.selectNode(ownId))));
 
   // In a real class, the teacher's controls start the first election. There are none here, so this page does it.
-  // The room's options, which the teacher sets with 'choose', name the open service and the latest election.
+  // The room's options, which the teacher sets with 'choose', name the latest election.
   const options = $derived(teacher.snapshot.roomState.choices);
   const mustElect = $derived(
-    options.watching === 'leader' &&
+    teacher.snapshot.service === 'leader' &&
       needsElection(classSnapshot.classMoment, classSnapshot.traceIndex, options.election),
   );
   $effect(() => {
@@ -110,12 +111,15 @@
     </div>
   {:else if activity?.phase === 'result' && 'lab' in learner.item}
     <section class="variants stack">
-      <p><Button onclick={() => void learner.playAgain()}>Play it again</Button></p>
+      <p><MoveButton kind="play again" look="normal" {controls} onpress={(kind) => learner.press(kind)} /></p>
       <details hidden={activity.variants.length === 0}>
         <summary>Try a variant of this lab</summary>
         <div class="flex-row wrap">
           {#each activity.variants as { label, settings } (label)}
-            <Button onclick={() => void learner.playVariant(activity.name, settings)}>{label}</Button>
+            <Button
+              aria-disabled={controls?.isPausing}
+              onclick={() => void learner.press({ do: 'open', item: { lab: activity.name, settings } })}>{label}</Button
+            >
           {/each}
         </div>
       </details>

@@ -1,3 +1,4 @@
+import type { Press } from '#src/lesson/lead/press.ts';
 import type { Plan, Item } from '#src/lesson/plan/plan.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { pageNetwork } from '../../platform/in-page/this-page.ts';
@@ -7,7 +8,6 @@ import { tabDevice } from '../../session/connection/device.ts';
 import type { NewRoom } from '../../session/connection/lobby.ts';
 import { openConsole } from '../../session/student/console/console.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
-import { moves } from '../../session/teacher/moves.ts';
 import { TeacherSession } from '../../session/teacher/teacher.svelte.ts';
 import { achievementOf, isItemDone } from './achievements.ts';
 import { addressOf } from './address.ts';
@@ -30,9 +30,7 @@ export class LearnerSession {
   /** Whether the first item has been opened. */
   readonly hasBegun: boolean = $derived.by(() => (this.#planView?.itemIndex ?? -1) >= 0);
   /** What the teacher's ‘Next’ would do now. Null while the class is joining, or a press is being carried out. */
-  readonly nextMove = $derived.by(() =>
-    this.hasBegun && !this.#planView!.isBusy ? moves(this.teacher.snapshot).next : null,
-  );
+  readonly nextMove = $derived.by(() => (this.hasBegun ? (this.teacher.snapshot.controls?.next ?? null) : null));
   /** Stored progress isn't reactive, so this reads it again with each snapshot. */
   readonly isItemDone = $derived.by(() => (void this.teacher.snapshot, isItemDone(this.item)));
   readonly #firstIndex: number;
@@ -62,11 +60,14 @@ export class LearnerSession {
 
     // Presses ‘Next’ once the learner has answered the lab's question ('answers'), and to start the round ('play').
     const nextMoveKind = $derived(this.problem === null ? this.nextMove?.kind : undefined);
+    const position = $derived(this.teacher.snapshot.controls?.position);
     const prediction = $derived(this.teacher.snapshot.activity?.answers.find(({ count }) => count > 0)?.text);
     $effect(() => {
       const hasPredicted = nextMoveKind === 'answers' && prediction !== undefined;
       if (!hasPredicted && nextMoveKind !== 'play') return;
-      const timer = setTimeout(() => void this.next(), hasPredicted ? CHANGE_ANSWER_WITHIN_MS : 0);
+      void position;
+      const goOn = () => void this.#showProblemOf(this.teacher.perform(hasPredicted ? 'answers' : 'play'));
+      const timer = setTimeout(goOn, hasPredicted ? CHANGE_ANSWER_WITHIN_MS : 0);
       return () => clearTimeout(timer);
     });
 
@@ -88,7 +89,7 @@ export class LearnerSession {
     const isExample = 'example' in this.item;
     const { nextMove } = this;
     if (nextMove === null) return;
-    if (nextMove.kind !== 'step' && !isExample) return this.#showProblemOf(this.teacher.move('next', nextMove));
+    if (nextMove.kind !== 'step' && !isExample) return this.press('next');
     // Free play ('watch') and examples of merging have no end, so they count as done when the learner moves on.
     if ('watch' in this.item || isExample) markDone(achievementOf(this.item));
     await this.skip();
@@ -96,18 +97,12 @@ export class LearnerSession {
 
   /** Goes to the next item or, after the last one, to the plan's table of contents. */
   async skip(): Promise<void> {
-    if (this.itemIndex + 1 < this.plan.steps.length)
-      await this.#showProblemOf(this.teacher.plan.goTo(this.itemIndex + 1));
+    if (this.itemIndex + 1 < this.plan.steps.length) await this.press({ do: 'enter item', index: this.itemIndex + 1 });
     else location.hash = addressOf({ plan: this.plan, itemIndex: null });
   }
 
-  /** Returns the lab to before its round, which is then played again. */
-  async playAgain(): Promise<void> {
-    await this.#showProblemOf(this.teacher.activity.back());
-  }
-
-  async playVariant(lab: string, settings: Parameters<TeacherSession['activity']['open']>[1]): Promise<void> {
-    await this.#showProblemOf(this.teacher.activity.open(lab, settings));
+  press(move: Press['move']): Promise<void> {
+    return this.#showProblemOf(this.teacher.press(move));
   }
 
   async #begin(): Promise<void> {
@@ -117,8 +112,9 @@ export class LearnerSession {
     void teacher.change({ do: 'choose', choices: { studentsMayUnplug: true } });
     // A lab would add more simulated students if these hadn't joined yet. Questions and puzzles needn't wait for them.
     if ('lab' in this.item || 'watch' in this.item) await simulatedJoined;
-    await this.#showProblemOf(teacher.plan.use(this.plan));
-    if (this.problem === null) await this.#showProblemOf(teacher.plan.goTo(this.#firstIndex));
+    await this.#showProblemOf(teacher.teach(this.plan));
+    if (this.problem === null)
+      await this.#showProblemOf(teacher.perform({ do: 'enter item', index: this.#firstIndex }));
   }
 
   async #showProblemOf(pendingProblem: Promise<string | null>): Promise<void> {

@@ -132,7 +132,7 @@
     <aside aria-label="The lab">
       {#if activity}
         <Boundary what="the lab’s details">
-          <LabPanel {activity} actions={null} />
+          <LabPanel {activity} lesson={null} />
           <section><RoundStatus {activity} /></section>
         </Boundary>
         {#if cover.content}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import Switch from '../../ui/Switch.svelte';
-  import { ScreenOn } from './screen-on.svelte.ts';
+  import { ScreenOn } from '../../views/page/screen-on.svelte.ts';
 
   /**
    * A switch that keeps a phone's screen on, because a phone that locks pauses its node. Where the browser has no wake

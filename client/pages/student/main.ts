@@ -4,7 +4,7 @@ import { site } from '../../route.ts';
 import { whenReadyToDraw, linkCountText, PAGE_MISSING_TEXT, whenSettled } from '../../session/student/arrival.ts';
 import { openConsole } from '../../session/student/console/console.ts';
 import { studentDevice } from '../../session/connection/device.ts';
-import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../../session/loading/retry-download.ts';
+import { DOWNLOAD_RETRY_MS, URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../../session/loading/retry-download.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
 
 /**
@@ -45,6 +45,12 @@ async function showPage(studentNode: StudentNode): Promise<void> {
   (await import('./page.ts')).showStudent(studentNode);
 }
 
+/** Downloads what every lesson needs, and from then on what the teacher's plan needs. */
+async function fetchWhatFollows(studentNode: StudentNode): Promise<void> {
+  await retryDownload(studentNode.roomConnection.timers, DOWNLOAD_RETRY_MS, () => prefetch('follows'));
+  (await import('./fetch-page-ahead.ts')).fetchPageAhead(studentNode);
+}
+
 const route = site.routeOf(location);
 if (route.page === 'student') {
   const studentNode = new StudentNode(route.code, studentDevice(route.code));
@@ -63,7 +69,7 @@ if (route.page === 'student') {
   await showPage(studentNode);
   // Once nobody is joining any more, each tab waits for a random time, so that the class doesn't download all at once.
   await whenSettled(studentNode);
-  setTimeout(() => void prefetch('follows').catch(() => {}), staggerDelayMs(studentNode.peers().length + 1));
+  setTimeout(() => void fetchWhatFollows(studentNode), staggerDelayMs(studentNode.peers().length + 1));
 } else {
   (await import('./page.ts')).showNotFound();
 }

@@ -4,7 +4,10 @@
   import { liveAnimationTime } from '../../session/observer/class-view.svelte.ts';
   import { TeacherSession } from '../../session/teacher/teacher.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';
+  import { wordsOnScreen } from './hiding/words-on-screen.ts';
+  import { isSecondWindow } from './presenting/presenter.svelte.ts';
   import TeacherPage from './TeacherPage.svelte';
+  import { viewDownloadsFor } from './view-downloads.ts';
 
   /** Owns the teacher's session (the connections and the state), and has `TeacherPage` draw it. */
   interface Props {
@@ -14,7 +17,9 @@
   }
   const props: Props = $props();
   // A tab never changes its room.
-  const session = untrack(() => new TeacherSession(props.code, props.key));
+  const session = untrack(() => new TeacherSession(props.code, props.key, { offersToLead: !isSecondWindow() }));
+  session.wordsOnScreen = wordsOnScreen;
+  session.viewDownloadsFor = viewDownloadsFor;
 
   onMount(() => {
     session.start();

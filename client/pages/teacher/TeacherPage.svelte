@@ -25,6 +25,9 @@
   import { loadLabView } from './lab/lab-view.ts';
   import LinkMatrix from './network/LinkMatrix.svelte';
   import LessonBar from './presenting/LessonBar.svelte';
+  import LeadNotice from './presenting/LeadNotice.svelte';
+  import PhoneRemote from './presenting/PhoneRemote.svelte';
+  import SecondWindowButton from './presenting/SecondWindowButton.svelte';
   import { SECOND_WINDOW_QUERY } from './presenting/presenter.svelte.ts';
   import RoundStatus from './lab/RoundStatus.svelte';
   import HowToJoin from './room/HowToJoin.svelte';
@@ -64,8 +67,8 @@
   setHidden(() => hidden);
   const nameOf = (id: NodeId) =>
     snapshot.nodes.find((node) => node.id === id)?.name ?? classSnapshot.formerNameOf?.(id);
-  /** The puzzle or the example of merging edits that is open. A lab or another view hides it on this page. */
-  const exercise = $derived(activity || pageState.view ? null : snapshot.roomState.choices.exercise);
+  /** The puzzle or the example of merging edits that is open. Another view hides it on this page. */
+  const exercise = $derived(pageState.view ? null : snapshot.exercise);
   const loadExercise = () => import('../../views/Exercise.svelte');
   const loadPlanPanel = () => import('./plan/PlanPanel.svelte');
   const offline = $derived(snapshot.server !== 'connected');
@@ -76,6 +79,7 @@
   );
   const { cover, presenter } = pageState;
   const { isPresenting, areToolsFadedOut } = $derived(pageState);
+  const isLookingBack = $derived(snapshot.roomState.lesson.back > 0);
   const hasNodes = $derived(snapshot.nodes.length > 0);
   const service = $derived(pageState.shownService);
   // Preloads the services' views (gossip, clocks, leader, board), because they must work if the server goes away.
@@ -84,8 +88,8 @@
   });
 
   /**
-   * The address of a second teacher's window. It uses this page's origin, where the browser has stored the plan, while
-   * `teachUrl()` may name another origin.
+   * The address of a second teacher's window. It uses this page's origin, so that the two can talk without the server,
+   * while `teachUrl()` may name another origin.
    */
   function secondWindowUrl(): string {
     const url = new URL(site.teacher(snapshot.code, new URL(actions.teachUrl()).hash.slice(1)), location.href);
@@ -109,7 +113,10 @@
     })),
   ];
   const KEY_HELP = [
-    { key: '→ or Page Down', action: 'in a lab, a plan or on the board: next; ← or Page Up goes back' },
+    {
+      key: '→ or Page Down',
+      action: 'in a lab, a plan or on the board: next; ← or Page Up looks back, and changes nothing',
+    },
     { key: 'End', action: 'in a result: skip to the whole picture' },
     { key: 'P', action: 'in a lab or a plan: keep the tools in sight, or let them go again' },
     { key: 'N', action: 'in a plan: your notes' },
@@ -117,7 +124,7 @@
     { key: 'C', action: 'the class and its settings, next to the picture' },
     ...VIEWS.map(({ key, title }) => ({
       key: key.toUpperCase(),
-      action: `${title}, or the picture`,
+      action: `look at ${title}, or at the picture`,
     })),
     { key: 'A', action: 'who wrote these words, and hide them; ← and → go to other words' },
     { key: 'V', action: 'select: nodes, links; drag a node and it stays there' },
@@ -174,11 +181,13 @@
         {activity}
         {cover}
         {classSnapshot}
-        openVariant={(settings) => actions.activity.open(activity.name, settings)}
+        openVariant={snapshot.roomState.lesson.back > 0
+          ? null
+          : (settings) => actions.press({ do: 'open', item: { lab: activity.name, settings } })}
       />
     </Boundary>
-  {:else if plan}
-    <Boundary what="the plan"><PlanSlide {plan} {snapshot} {pageState} /></Boundary>
+  {:else}
+    <Boundary what="the plan"><PlanSlide {snapshot} {pageState} /></Boundary>
   {/if}
 {/snippet}
 
@@ -236,12 +245,17 @@
           : (snapshot.room?.name ?? '')}
         onhelp={() => (pageState.helpOpen = true)}
       >
-        {#if site.hasServer}
+        {#if site.hasServer && !presenter.isSecondWindow}
           <span class="host muted truncate" title={pageState.joinUrl}>{new URL(pageState.joinUrl).host}</span>
         {/if}
         <Button title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>
           {site.hasServer ? 'Show QR' : 'Join in a second tab'}
         </Button>
+        {#if site.hasServer && presenter.isSecondWindow}<PhoneRemote
+            {snapshot}
+            {actions}
+            joinUrl={pageState.joinUrl}
+          />{/if}
         {#if asleepCount > 0 && !areToolsFadedOut}<span data-testid="awake-and-asleep" class="sleepers"
             >{snapshot.nodes.length - asleepCount} here, {asleepCount} asleep</span
           >{/if}
@@ -260,6 +274,7 @@
     <div class="notices">
       <Boundary what="the notices">
         <RoomNotices {snapshot} links={snapshot.links} {linksMissing} isTeacher />
+        <LeadNotice place="notices" {snapshot} {actions} />
         {#each snapshot.storageProblems as problem (problem)}<Notice>{problem}</Notice>{/each}
       </Boundary>
     </div>
@@ -299,11 +314,27 @@
               <Boundary what="the list of students">
                 <ClassPanel {snapshot} {actions} {pageState} {offline} {nameOf} now={classSnapshot.classMoment.at} />
               </Boundary>
+              <!-- During a lesson, the bar has this button. -->
+              {#if site.hasServer && !presenter.isSecondWindow && !pageState.hasLessonBar}
+                <section class="stack">
+                  <p class="muted">
+                    A second window is for your own screen. It has your notes, and makes your phone a remote control.
+                  </p>
+                  <p><SecondWindowButton url={secondWindowUrl} look="normal" /></p>
+                </section>
+              {/if}
             {:else if pageState.panel === 'plan'}
-              <LazyComponent what="the plans" from={loadPlanPanel} props={{ view: plan, actions: actions.plan }} />
+              <LazyComponent
+                what="the plans"
+                from={loadPlanPanel}
+                props={{ view: plan, controls: snapshot.controls, actions }}
+              />
             {:else if activity}
               <Boundary what="the lab’s controls">
-                <LabPanel {activity} actions={actions.activity} {offline}>
+                <LabPanel
+                  {activity}
+                  lesson={{ controls: snapshot.controls, isLookingBack, press: (move) => actions.press(move) }}
+                >
                   {#if cover.content}
                     <Button look="plain" onclick={() => cover.setShown(!cover.isShown)}
                       >Show the {cover.isShown ? 'class' : cover.content}</Button
@@ -321,14 +352,7 @@
               </Boundary>
             {:else}
               <Boundary what="the labs">
-                <LabList
-                  {snapshot}
-                  {classSnapshot}
-                  {actions}
-                  {offline}
-                  onservice={(name) => void pageState.openService(name)}
-                  onplan={() => (pageState.panel = 'plan')}
-                />
+                <LabList {snapshot} {classSnapshot} {actions} {offline} onplan={() => (pageState.panel = 'plan')} />
               </Boundary>
             {/if}
           {/if}
@@ -338,7 +362,9 @@
     {#if activity}
       <div class="round-status" role="region" aria-label="Progress">
         <Boundary what="how far the lab is">
-          <RoundStatus {activity} areTeamCardsShown={cover.isShown && cover.content === 'teams'} />
+          {#if !isLookingBack || activity.phase === 'result'}
+            <RoundStatus {activity} areTeamCardsShown={cover.isShown && cover.content === 'teams'} />
+          {/if}
         </Boundary>
         <!-- `unfolding` is set while a result is explained in steps. A detour leaves these steps for another slide. -->
         {#if activity.unfolding}<div class="closer flex-row tool">
@@ -356,7 +382,7 @@
           </div>{/if}
       </div>
     {/if}
-    {#if plan || activity}
+    {#if pageState.hasLessonBar}
       <Boundary what="the plan">
         <LessonBar {snapshot} {actions} {pageState} secondWindowUrl={site.hasServer ? secondWindowUrl : null} />
       </Boundary>

@@ -1,11 +1,12 @@
 // The UI state of the teacher's page: the view on the stage (the page's large area), the open panel and dialogs, and
 // the keyboard shortcuts. A service is something that a class plays with outside a lab: gossip, clocks, leader or
-// board. The room's option `watching` names the service that the students' phones show.
+// board. Looking at one only changes this page.
 
 import { LABS } from '#src/course/contents.ts';
 import { SERVICE_TITLES, SERVICES, type Service } from '#src/room/protocol-options.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { currentItemOf } from '../../session/teacher/plan/taught-plans.ts';
+import { moveOfKind, type Press } from '#src/lesson/lead/press.ts';
+import { currentItemOf } from '#src/lesson/plan/plan.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
 import { untrack } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
@@ -13,7 +14,6 @@ import { Announcer } from '../../ui/announcer.svelte.ts';
 import { clickerKey } from '../../ui/dom/clicker.ts';
 import { shortcut } from '../../ui/dom/shortcut.ts';
 import { NetworkTools, type Tool, TOOLS } from './network/network-tools.svelte.ts';
-import { Clicker } from './presenting/clicker.svelte.ts';
 import { Presenter } from './presenting/presenter.svelte.ts';
 import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
 
@@ -28,8 +28,14 @@ export const VIEWS = [
 
 export class TeacherPageState extends StageState {
   readonly networkTools: NetworkTools;
-  /** Moves through the lesson with ‘Next’ and ‘Back’, such as from a presenter's remote control. */
-  readonly clicker: Clicker;
+  /** The lesson is an earlier class's, so the projector says how to join. */
+  readonly hasClassEnded = $derived.by(() => hasClassEnded(this.#snapshot()));
+  /** Whether the bar with ‘Next’ is on the page. It's there whenever it has something to offer or to say. */
+  readonly hasLessonBar = $derived.by(() => {
+    const { plan, activity, controls } = this.#snapshot();
+    const { next = null, waitsFor = null, confirmation = null, problem = null } = controls ?? {};
+    return [plan, activity, next, waitsFor, confirmation, problem].some((part) => part !== null);
+  });
   /** The name of one of `VIEWS`. Null for the picture of the mesh. */
   view = $state<string | null>(null);
   readonly chosenService = $derived(SERVICES.find((name) => name === this.view) ?? null);
@@ -50,8 +56,8 @@ export class TeacherPageState extends StageState {
   readonly #isWide = new MediaQuery('min-width: 900px');
   /** A lab or a lesson plan runs, so the stage takes the whole width, and the teacher's tools may fade out. */
   readonly isPresenting = $derived.by(() => {
-    const { activity, plan } = this.#snapshot();
-    const isRunning = activity !== null || currentItemOf(plan) !== null;
+    const { activity, roomState } = this.#snapshot();
+    const isRunning = activity !== null || currentItemOf(roomState) !== null;
     return (isRunning || this.cover.isShown) && this.#isWide.current && !this.presenter.areToolsPinned;
   });
   /** Whether the teacher's tools have faded out. They stay while one of them is in use. */
@@ -78,8 +84,6 @@ export class TeacherPageState extends StageState {
   readonly #snapshot: () => TeacherSnapshot;
   /** If the teacher picked a tool while the board was shown, the page returns there once a partition is drawn. */
   #viewAfterSplit: 'board' | null = null;
-  /** The services that this page has requested, oldest first, until the room's state confirms them. */
-  #requestedServices: (Service | null)[] = [];
   #knownNames = new Map<NodeId, string>();
   /** The nodes that are already there when the page opens aren't announced as having joined. */
   #hasSeenRoster = false;
@@ -95,25 +99,25 @@ export class TeacherPageState extends StageState {
       actions,
       () => this.#onSplit(),
     );
-    this.clicker = new Clicker(actions, snapshot, () => this.isPresenting && this.resetTools());
   }
 
   /** Makes the page follow the class. Call it while a component is being set up, because it has effects. */
   start(): void {
-    this.clicker.start();
-    const labName = $derived(this.#snapshot().activity?.name);
     const itemIndex = $derived(this.#snapshot().plan?.itemIndex);
-    /** The service that the projector switches to: the open lab's, or else the one that the phones show. */
-    const followedService = $derived(
-      labName === undefined
-        ? this.#snapshot().roomState.choices.watching
-        : (LABS.find(({ name }) => name === labName)?.service ?? null),
-    );
+    /** The service that goes with the lesson's screen. */
+    const followedService = $derived.by(() => {
+      const { activity, service } = this.#snapshot();
+      return activity ? (LABS.find(({ name }) => name === activity.name)?.service ?? null) : service;
+    });
+    const screenKey = $derived.by(() => {
+      const { activity, scene, roomState } = this.#snapshot();
+      return [roomState.lesson.activity?.id, activity?.name, scene?.step].join();
+    });
+    // Whatever service the teacher was looking at, the stage returns to the lesson when that moves on.
     $effect(() => {
-      // Reading `labName` reruns this when a lab opens, so the lab's service is shown even if it was followed before.
-      const isInLab = labName !== undefined;
+      void screenKey;
       const service = followedService;
-      untrack(() => this.#followService(service, isInLab));
+      if (service !== null || untrack(() => this.chosenService) !== null) this.view = service;
     });
     // The stage switches to each new item of the plan, whatever the teacher was looking at.
     $effect(() => {
@@ -158,30 +162,10 @@ export class TeacherPageState extends StageState {
     this.#knownNames = namesById;
   }
 
-  /** Puts a service on the projector and on the phones. Null takes it away from both. */
-  async openService(watching: Service | null): Promise<void> {
-    this.showView(watching);
-    const { choices } = this.#snapshot().roomState;
-    const expectedService = [choices.watching, ...this.#requestedServices].at(-1);
-    if (expectedService === watching && !choices.exercise) return;
-    this.#requestedServices.push(watching);
-    const actions = this.#actions();
-    // The board opens with its scene, a guided exercise. Any other service also closes an open puzzle (`exercise`).
-    const problem = await (watching === 'board'
-      ? actions.scene.open()
-      : actions.change({ do: 'choose', choices: { watching, exercise: null } }));
-    this.networkTools.problem = problem;
-    if (problem !== null) this.#requestedServices = [];
-  }
-
-  /**
-   * Shows the room's current service, unless this page has requested it: then it was already shown at the click,
-   * and the teacher may have moved on since.
-   */
-  #followService(watching: Service | null, isInLab: boolean): void {
-    const requestIndex = isInLab ? -1 : this.#requestedServices.indexOf(watching);
-    this.#requestedServices = requestIndex < 0 ? [] : this.#requestedServices.slice(requestIndex + 1);
-    if (requestIndex < 0 && (watching !== null || this.chosenService !== null)) this.view = watching;
+  /** Makes a move of the lesson. The bar says what has come of it. */
+  press(move: Press['move']): void {
+    if (this.isPresenting && (move === 'next' || move === 'back')) this.resetTools();
+    void this.#actions().press(move);
   }
 
   #clearStageForPlanItem(service: Service | null): void {
@@ -202,12 +186,9 @@ export class TeacherPageState extends StageState {
     if (this.#viewAfterSplit !== null) this.showView(this.#viewAfterSplit);
   }
 
-  /** Shows a view, or the mesh if that view is already shown. Outside a lab, a service is also put on the phones. */
+  /** Shows a view, or the mesh if that view is already shown. */
   toggleView(view: string | null): void {
     this.showView(view === this.view && !this.cover.isShown ? null : view);
-    const { activity, server } = this.#snapshot();
-    if (this.chosenService !== null && activity === null && server === 'connected')
-      void this.openService(this.chosenService);
   }
 
   showView(view: string | null): void {
@@ -257,16 +238,13 @@ export class TeacherPageState extends StageState {
     event.preventDefault();
   }
 
-  /** Handles a key that moves through a lesson, if its button is on the page. Returns whether it has done so. */
+  /** Handles a key of the lesson's bar. Returns whether it has done so. */
   #handleLessonKey(event: KeyboardEvent): boolean {
-    const { plan, activity } = this.#snapshot();
-    const hasLessonBar = plan !== null || activity !== null;
-    const isOnBoardScene = this.shownService === 'board' && this.clicker.nextMove !== null;
+    const { controls } = this.#snapshot();
     const [direction, key] = [clickerKey(event), shortcut(event)];
-    if (direction !== null && (hasLessonBar || isOnBoardScene)) this.clicker.press(direction);
-    // `unfold` reveals the next step of a lab's result.
-    else if (key === 'End' && this.clicker.nextMove?.kind === 'unfold') this.clicker.skipToEnd();
-    else if (key === 'n' && hasLessonBar) this.presenter.showsSpeakerNotes = !this.presenter.showsSpeakerNotes;
+    if (direction !== null && (this.hasLessonBar || controls?.[direction])) this.press(direction);
+    else if (key === 'End' && controls && moveOfKind(controls, 'last slide')) this.press('last slide');
+    else if (key === 'n' && this.hasLessonBar) this.presenter.showsSpeakerNotes = !this.presenter.showsSpeakerNotes;
     else return false;
     return true;
   }
@@ -284,14 +262,18 @@ export class TeacherPageState extends StageState {
   }
 }
 
+const hasClassEnded = ({ controls }: TeacherSnapshot) => controls?.next?.kind === 'new class';
+
 /**
- * A key that identifies the plan's slide, or null if there is none. A plan has a slide before its first item and after
- * its last, unless the class is busy with something else.
+ * A key that identifies the slide that says how to join, or a plan's last one. Null if neither is due. A plan has a
+ * slide before its first item and after its last, unless the class is busy with something else.
  */
-function planSlideKey({ plan, nodes, roomState: { choices } }: TeacherSnapshot): string | null {
-  const isBusy = choices.watching !== null || Boolean(choices.exercise);
-  if (plan === null || currentItemOf(plan) !== null || nodes.length === 0 || isBusy) return null;
-  return `${plan.itemIndex} ${plan.plan.title}`;
+function planSlideKey(snapshot: TeacherSnapshot): string | null {
+  const { plan, nodes, roomState } = snapshot;
+  if (nodes.length === 0) return null;
+  if (hasClassEnded(snapshot)) return 'new class';
+  const isBusy = roomState.lesson.activity !== null || roomState.lesson.back > 0;
+  return plan === null || currentItemOf(roomState) !== null || isBusy ? null : `${plan.itemIndex} ${plan.plan.title}`;
 }
 
 /** In a text field, Ctrl+Z belongs to the field. */

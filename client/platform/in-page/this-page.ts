@@ -1,5 +1,5 @@
 import { site } from '../../route.ts';
-import { nextTask } from '../time/timers.ts';
+import { nextTask } from '../time/next-task.ts';
 import type { PeerNetwork } from '../webrtc/connection.ts';
 import { webRtc } from '../webrtc/data-channels.ts';
 import { InPageNetwork } from './in-page-network.ts';

@@ -1,21 +1,17 @@
 import { io, type Socket } from 'socket.io-client';
 import { site, type SignalingSocket } from '../../route.ts';
 import type { OrderAnswer, Admission, ServerToTab, TabToServer } from '#src/room/control-plane.ts';
-import { MAX_CHANGE_CHARACTERS, type RoomChange, type RoomState } from '#src/room/room-state.ts';
+import { type RoomState, withUpdate } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import { challengeOf } from '#src/room/identity/tickets.ts';
 import type { KeyPair } from '#src/node/runtime/key-pair.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { toBase64 } from '#src/node/wire/base64.ts';
-import { TOO_LARGE_TEXT } from '#src/node/wire/refusal-texts.ts';
 import {
   type ServerReply,
   type EnterRequest,
-  type PresenceUpdate,
   type Refusal,
   type ForwardSignalRequest,
-  type RoomInfo,
-  type SettingsUpdate,
   type Signal,
   SIGNALING_VERSION,
 } from '#src/node/wire/signaling-messages.ts';
@@ -40,7 +36,7 @@ export interface SignalingListener extends Pick<
   /** The socket has connected or reconnected. Now `enter` the room. */
   connected(): void;
   disconnected(): void;
-  /** The room's state holds the teacher's faults and options. The server sends it in the event `network`. */
+  /** The room's state holds the lesson, the faults and the options. The server sends its changes in the event `network`. */
   receiveRoomState(roomState: RoomState): void;
   /** A WebRTC signal from another tab. The nonce says which attempt to connect it belongs to. */
   signal(from: NodeId, nonce: string, signal: Signal): void;
@@ -53,10 +49,15 @@ const NO_ANSWER: Refusal = {
   message: 'The server does not answer. Is it still running?',
 };
 
-const TOO_LARGE = {
-  ok: false,
-  refusal: { code: 'too-large', message: TOO_LARGE_TEXT },
-} as const;
+/** The events that the server replies to, other than `enter`. */
+type RequestName = Exclude<keyof TabToServer, 'enter' | 'signal' | 'leave'>;
+
+/** An event's arguments, without the callback for its reply. */
+type PayloadOf<Name extends RequestName> =
+  Parameters<TabToServer[Name]> extends [...infer Payload, unknown] ? Payload : never;
+
+type ReplyOf<Name extends RequestName> =
+  Parameters<TabToServer[Name]> extends [...unknown[], (answer: infer Reply) => void] ? Reply : never;
 
 /** `SignalingSocket` is the untyped part of a socket.io socket that a tab uses. This is the same with typed events. */
 type ServerSocket = Pick<Socket<ServerToTab, TabToServer>, keyof SignalingSocket>;
@@ -88,6 +89,8 @@ export function linkToServer(room: RoomCode): SignalingSocket {
 export class SignalingClient implements SignalSender {
   #socket: ServerSocket;
   #hasEntered = false;
+  /** The room's state as the server has last sent it, which its updates build on. Null until this socket has entered. */
+  #serverState: RoomState | null = null;
 
   constructor(listener: SignalingListener, socket: SignalingSocket) {
     this.#socket = socket as ServerSocket;
@@ -105,7 +108,9 @@ export class SignalingClient implements SignalSender {
     this.#socket.on('expired', (id) => listener.expired(id));
     this.#socket.on('room', (room) => listener.room(room));
     this.#socket.on('signal', ({ from, nonce, signal }) => listener.signal(from, nonce, signal));
-    this.#socket.on('network', (roomState) => listener.receiveRoomState(roomState));
+    this.#socket.on('network', (update) => {
+      if (this.#serverState) listener.receiveRoomState((this.#serverState = withUpdate(this.#serverState, update)));
+    });
     this.#socket.on('act', (order, reply) => void listener.act(order).then(reply));
     // The server asks whether this tab is still open, because another tab has entered with the same id.
     this.#socket.on('there', (reply) => reply());
@@ -145,9 +150,11 @@ export class SignalingClient implements SignalSender {
       publicKey: toBase64(keys.publicKey),
       signature,
     };
-    const answer = await this.#request<Admission>((reply) => this.#withTimeout().emit('enter', enter, reply));
-    this.#hasEntered = answer.ok;
-    return answer;
+    // The first update may follow the reply at once, so the reply is taken in before anything is awaited.
+    return this.#request('enter', [enter], (answer: ServerReply<Admission>) => {
+      this.#hasEntered = answer.ok;
+      this.#serverState = answer.ok ? answer.roomState : null;
+    });
   }
 
   /** Asks the server to pass a WebRTC signal on to another tab. */
@@ -155,40 +162,14 @@ export class SignalingClient implements SignalSender {
     this.#socket.emit('signal', request);
   }
 
-  /** Updates what the server lists about this tab, such as its name. */
-  present(update: PresenceUpdate): Promise<ServerReply<object>> {
-    return this.#request((reply) => this.#withTimeout().emit('present', update, reply));
+  /** Sends one of the events of `TabToServer`, and resolves to the server's reply. */
+  request<Name extends RequestName>(name: Name, ...payload: PayloadOf<Name>): Promise<ReplyOf<Name>> {
+    return this.#request(name, payload) as Promise<ReplyOf<Name>>;
   }
 
-  /** Pulls a classmate's plug, which cuts that node off from all others for a while. */
-  unplug(id: NodeId): Promise<ServerReply<object>> {
-    return this.#request((reply) => this.#withTimeout().emit('unplug', { id }, reply));
-  }
-
-  /** Changes the room's settings. Only a teacher may call this, or `remove`, `end`, `changeRoom` and `act`. */
-  settings(settings: SettingsUpdate): Promise<ServerReply<{ room: RoomInfo }>> {
-    return this.#request((reply) => this.#withTimeout().emit('settings', settings, reply));
-  }
-
-  /** Removes members from the room. The `listed` nodes, which the teacher's page shows, may return despite a lock. */
-  remove(ids: readonly NodeId[], listed: NodeId[] = []): Promise<ServerReply<object>> {
-    return this.#request((reply) => this.#withTimeout().emit('remove', { ids: [...ids], listed }, reply));
-  }
-
-  /** Closes the room for everybody. */
-  end(): Promise<ServerReply<object>> {
-    return this.#request((reply) => this.#withTimeout().emit('end', reply));
-  }
-
-  async changeRoom(change: RoomChange): Promise<ServerReply<{ roomState: RoomState }>> {
-    // The server would close the connection on so large a message, without an answer.
-    if (JSON.stringify(change).length > MAX_CHANGE_CHARACTERS) return TOO_LARGE;
-    return this.#request((reply) => this.#withTimeout().emit('network', change, reply));
-  }
-
-  /** Sends an order, such as to crash, to the node that it names. */
-  act(order: NodeOrder): Promise<ServerReply<object>> {
-    return this.#request((reply) => this.#withTimeout().emit('act', order, reply));
+  /** Only a teacher's page is ever asked, and only while it leads. */
+  onAskLead(listener: ServerToTab['ask-lead']): void {
+    this.#socket.on('ask-lead', listener);
   }
 
   leave(): void {
@@ -196,15 +177,18 @@ export class SignalingClient implements SignalSender {
     this.stop();
   }
 
-  #withTimeout() {
-    return this.#socket.timeout(ANSWER_TIMEOUT_MS);
-  }
-
   #request<Value>(
-    emit: (reply: (error: Error | null, answer: ServerReply<Value>) => void) => void,
+    name: string,
+    payload: readonly unknown[],
+    onAnswer?: (answer: ServerReply<Value>) => void,
   ): Promise<ServerReply<Value>> {
     return new Promise((resolve) => {
-      emit((error, answer) => resolve(error ? { ok: false, refusal: NO_ANSWER } : answer));
+      const onReply = (error: Error | null, reply: ServerReply<Value>): void => {
+        const answer = error ? ({ ok: false, refusal: NO_ANSWER } as const) : reply;
+        onAnswer?.(answer);
+        resolve(answer);
+      };
+      (this.#socket as SignalingSocket).timeout(ANSWER_TIMEOUT_MS).emit(name, ...payload, onReply);
     });
   }
 }

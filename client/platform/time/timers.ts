@@ -80,32 +80,3 @@ export class TabTimers implements Timers {
     }
   };
 }
-
-/**
- * Returns a function that schedules `run` once, however often it's called meanwhile. If `run` returns true, it's
- * scheduled again.
- */
-export function coalesced(timers: Pick<Timers, 'after'>, waitMs: () => Milliseconds, run: () => boolean): () => void {
-  let isScheduled = false;
-  const request = (): void => {
-    if (isScheduled) return;
-    isScheduled = true;
-    timers.after(waitMs(), () => {
-      isScheduled = false;
-      if (run()) request();
-    });
-  };
-  return request;
-}
-
-const channel = new MessageChannel();
-const nextTaskCallbacks: (() => void)[] = [];
-channel.port1.onmessage = () => nextTaskCallbacks.shift()?.();
-
-/** Yields to the event loop, so the page can draw and handle input. It's faster than a timer, which browsers delay. */
-export function nextTask(): Promise<void> {
-  return new Promise((resolve) => {
-    nextTaskCallbacks.push(resolve);
-    channel.port2.postMessage(null);
-  });
-}

@@ -74,7 +74,7 @@ export interface MeshOptions {
   readonly reported?: (from: NodeId, report: SelfReport) => void;
   readonly telemetry?: TelemetryListener;
   /** Called with what a teacher's page sends in the server's place, while the server is down. */
-  readonly teacherMessage?: (message: Json) => void;
+  readonly teacherMessage?: (message: Json, from: NodeId) => void;
 }
 
 /**
@@ -535,7 +535,7 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
         return;
       case 'teach':
         // `teaches` marks a teacher's page, and only the server can set it.
-        if (member?.teaches === true) teacherMessage?.(message.body);
+        if (member?.teaches === true) teacherMessage?.(message.body, link.id);
     }
   }
 

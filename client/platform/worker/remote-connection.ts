@@ -1,7 +1,8 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { SendOutcome } from '#src/node/wire/lane.ts';
 import type { LinkPath } from '#src/node/wire/link-messages.ts';
-import { coalesced, type Timers } from '../time/timers.ts';
+import { coalesced } from '../time/coalesced.ts';
+import type { Timers } from '../time/timers.ts';
 import {
   type AttemptSignal,
   type CloseReason,

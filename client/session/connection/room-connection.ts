@@ -45,9 +45,9 @@ const TRANSIENT_REFUSALS: ReadonlySet<RefusalCode> = new Set([...SILENT_REFUSALS
 
 const SUPERSEDED: Refusal = { code: 'superseded', message: SUPERSEDED_TEXT };
 
-/** What a teacher's page sends straight to a node while the server is down. */
+/** What the leading page sends straight to a node while the server is down. */
 export interface TeacherMessage {
-  /** The faults and the protocols' options that the teacher has set, with a version number. */
+  /** The node's part of the room's state, with a version number. */
   readonly roomState?: RoomState;
   /** An order to do something once, such as to crash. */
   readonly act?: NodeOrder;
@@ -67,6 +67,8 @@ export interface RoomConnectionOptions extends Pick<
   readonly device: Device;
   /** The teacher's key. An observer without it can only watch. */
   readonly key?: string;
+  /** Whether a teacher's page takes the lead when it's opened, if the page that has it isn't connected. */
+  readonly offersToLead?: boolean;
   /** Returns the name to join with. It's called once the identity has been claimed. */
   readonly name: (identityHolder: IdentityHolder) => string;
   /** Called once the tab has claimed its identity, before it joins the room. */
@@ -136,7 +138,7 @@ export class RoomConnection implements SignalingListener {
       ...(reported && { reported }),
       ...(telemetry && { telemetry }),
       ...(willChoose && { willChoose }),
-      teacherMessage: (message) => this.#onTeacherMessage(message as unknown as TeacherMessage),
+      teacherMessage: (message, from) => this.#onTeacherMessage(message as unknown as TeacherMessage, from),
     });
     // Remembers whether this network has needed a TURN relay.
     this.mesh.relayMemory = relayMemory;
@@ -184,7 +186,7 @@ export class RoomConnection implements SignalingListener {
   }
 
   async #sendPresence(change: PresenceUpdate): Promise<void> {
-    const answer = await this.signaling.present(change);
+    const answer = await this.signaling.request('present', change);
     // Another tab has taken this name first. Joining again gets a free one.
     if (!answer.ok && answer.refusal.code === 'name-taken') void this.join();
   }
@@ -216,10 +218,11 @@ export class RoomConnection implements SignalingListener {
     this.leaveIfSuperseded();
     if (!this.#hasClaimedIdentity || this.server !== 'connected' || this.phase.status === 'out') return;
     const { room, key, device } = this.#options;
+    const offersToLead = this.admission ? false : this.#options.offersToLead;
     // This tab knows that it's no duplicate, so it may replace another connection that has its id.
     const takesOver = this.admission !== null || device.phoneStorage !== undefined;
     const { id, incarnation, name, role, plugged } = this.self;
-    const request = { room, id, incarnation, name, role, plugged, takesOver, ...(key !== undefined && { key }) };
+    const request = { room, id, incarnation, name, role, plugged, takesOver, offersToLead, key };
     const answer = await this.signaling.enter(request, this.identityHolder.keys);
     if (this.#isStopped || (this.phase as JoinPhase).status === 'out') return;
     if (answer.ok) this.#onAdmission(answer, name);
@@ -283,9 +286,10 @@ export class RoomConnection implements SignalingListener {
     return message === null ? { ok: true } : { ok: false, message };
   }
 
-  #onTeacherMessage({ roomState, act }: TeacherMessage): void {
+  /** A page that has lost the lead may not know it yet. Its versions are too old, and its orders are refused here. */
+  #onTeacherMessage({ roomState, act }: TeacherMessage, from: NodeId): void {
     if (roomState) this.receiveRoomState(roomState);
-    if (act) void this.act(act);
+    if (act && from === this.roomState.lead) void this.act(act);
   }
 
   /** Handles a rejected attempt to join. Inside the room, a refusal is only about one message, and is ignored. */

@@ -79,8 +79,8 @@ export class WakeDetector {
   start(): void {
     const { signal } = this.#listenerController;
     for (const type of ['visibilitychange', 'resume']) document.addEventListener(type, this.#onLifecycle, { signal });
-    addEventListener('online', this.#onNetworkChange, { signal });
-    watchKindOfNetwork(this.#onNetworkChange, signal);
+    addEventListener('online', this.replaceDeadConnections, { signal });
+    watchKindOfNetwork(this.replaceDeadConnections, signal);
     this.#tick();
   }
 
@@ -102,12 +102,13 @@ export class WakeDetector {
     if (!document.hidden) this.#probe();
   };
 
-  #onNetworkChange = (): void => {
+  /** For a change of the network, and for a laptop that has slept while the page was visible. */
+  readonly replaceDeadConnections = (): void => {
     this.#expectsDeadConnections = true;
     this.#probe();
   };
 
-  /** Only a hidden page is ever paused, so a visible one needs no ticks. */
+  /** A browser only pauses hidden pages, so a visible one needs no ticks. */
   #tick(): void {
     const now = Date.now();
     const wasPaused = this.#cancelTick !== null && now - this.#lastRanAt > MIN_PAUSE_MS;
@@ -135,7 +136,7 @@ export class WakeDetector {
     if (signaling.connected) {
       isServerSilent = true;
       // An empty update of the tab's presence serves as the ping. A socket that closes meanwhile reconnects by itself.
-      void signaling.present({}).then(({ ok }) => (isServerSilent = !ok && signaling.connected));
+      void signaling.request('present', {}).then(({ ok }) => (isServerSilent = !ok && signaling.connected));
     } else if (this.#expectsDeadConnections) this.#reconnect();
     for (const link of this.#links()) link.probe();
     this.#onChange();

@@ -2,7 +2,7 @@ import { expose } from 'comlink';
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
-import type { Activity } from '#src/room/activity/activity.ts';
+import type { LabWithResult } from '#src/room/activity/activity.ts';
 import type { OutcomeCounts } from '#src/simulator/rounds/lab-statistics.ts';
 import { runOf } from '#src/course/system-models/run.ts';
 import type { PlayedPuzzle } from '#src/simulator/what-if/puzzle.ts';
@@ -87,14 +87,28 @@ const RECORD_AFTER_VIOLATION_MS: Milliseconds = 500;
 /** Simulates an algorithm under a system model, and returns the text of a trace file for the replay page. */
 function recordRun(assumptions: Assumptions, seed: number, recordedAt: Milliseconds): string {
   // Passes on each trace event and each state of the lab, and returns the time at which the recording is to end.
-  const simulateRun = (onEvent: (event: TraceEvent) => void, onActivity: (activity: Activity) => void) => {
+  const simulateRun = (onEvent: (event: TraceEvent) => void, onActivity: (activity: LabWithResult) => void) => {
     const { unsafeAt } = runOf(assumptions, seed, { event: onEvent, activity: onActivity });
     return unsafeAt === null ? Infinity : unsafeAt + RECORD_AFTER_VIOLATION_MS;
   };
   return recordingOf(simulateRun, /* names */ [], recordedAt);
 }
 
+/** Loads what the other tasks would load for these labs and puzzles, so that they work without the server. */
+async function prepare(labs: readonly string[], puzzles: readonly string[]): Promise<void> {
+  const entries = puzzles.flatMap((name) => PUZZLES.get(name) ?? []);
+  await Promise.all([
+    ...[...labs, ...entries.map(({ lab }) => lab)].map((name) => labToSimulate(name)),
+    ...entries.map((entry) => entry.load()),
+    import('#src/simulator/what-if/what-if.ts'),
+    import('#src/simulator/what-if/round-to-change.ts'),
+    import('#src/simulator/what-if/puzzle.ts'),
+    import('#src/simulator/rounds/lab-statistics.ts'),
+  ]);
+}
+
 const tasks = {
+  prepare,
   runOf,
   timelineOfRun,
   recordRun,

@@ -71,6 +71,10 @@ class SimulatorWorker {
 
 const sharedWorker = new SimulatorWorker();
 
+/** Starts the worker, and has it load all that it takes to play these labs and puzzles. */
+export const prepareSimulator = (labs: readonly string[], puzzles: readonly string[]): Promise<void> =>
+  sharedWorker.run((tasks) => tasks.prepare(labs, puzzles));
+
 /** Simulates an algorithm under a system model. The assumptions and `runNumber` determine all that happens. */
 export const simulate = (assumptions: Assumptions, runNumber: number): Promise<RunEnding> =>
   sharedWorker.run((tasks) => tasks.runOf(assumptions, runNumber));

@@ -4,7 +4,8 @@
 
 import { MAX_VECTOR_ENTRIES, type Tick } from '#src/node/clocks/vector-clock.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import { MAX_RECORDED_EVENTS, ObservedClock, Recorder } from '#src/node/trace/recorder.ts';
+import { ObservedClock } from '#src/node/trace/observed-clock.ts';
+import { MAX_RECORDED_EVENTS, Recorder } from '#src/node/trace/recorder.ts';
 import { tickOf } from '#src/node/trace/node-history.ts';
 import type { BatchSummary } from '#src/node/trace/batch-summary.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';

@@ -1,4 +1,5 @@
 import { isFullMesh } from '#src/room/protocol-options.ts';
+import { teacherRulesOf } from '#src/room/faults.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
@@ -12,7 +13,7 @@ import { byName } from '#src/room/identity/by-name.ts';
 import { tabDevice } from '../connection/device.ts';
 import { Recording } from './recording.ts';
 import { RoomConnection, type RoomConnectionOptions } from '../connection/room-connection.ts';
-import { sceneCutsOf, type ObservedMesh } from '#src/lesson/observer/class-moment.ts';
+import { activityRulesOf, type ObservedMesh } from '#src/lesson/observer/class-moment.ts';
 import type { Habit, ObservedLink, ObservedNode, LinkQueue } from '#src/lesson/observer/observed.ts';
 import { Sleepers } from '#src/lesson/observer/sleepers.ts';
 import { EventCollector } from './event-collector.ts';
@@ -20,7 +21,10 @@ import { EventCollector } from './event-collector.ts';
 /** More devices than a room sees in a day. The reports of later ones aren't kept. */
 const MAX_DEVICES = 1_000;
 
-export interface ObserverOptions extends Pick<RoomConnectionOptions, 'onReady' | 'onAdmitted' | 'onRoomState'> {
+export interface ObserverOptions extends Pick<
+  RoomConnectionOptions,
+  'onReady' | 'onAdmitted' | 'onRoomState' | 'offersToLead'
+> {
   readonly room: RoomCode;
   /** The room's secret key, which only a teacher's page has. */
   readonly key?: string;
@@ -30,7 +34,9 @@ export interface ObserverOptions extends Pick<RoomConnectionOptions, 'onReady' |
   readonly onChange: () => void;
   /** Called when a link to a node has opened. */
   readonly onLinked?: (id: NodeId) => void;
-  /** Returns undefined unless this page simulates that student. A habit is a quirk, such as coming late. */
+  /** Adds what this page has written to the lesson, and the server hasn't confirmed yet. */
+  readonly withOwnWrites?: (roomState: RoomState) => RoomState;
+  /** Returns undefined unless the leading page simulates that student. A habit is a quirk, such as coming late. */
   readonly simulatedStudentOf?: (id: NodeId) => { readonly habit: Habit | null } | undefined;
 }
 
@@ -62,16 +68,19 @@ export class Observer {
   #linkReports = new Map<NodeId, ReadonlyMap<NodeId, LinkReport['links'][number]>>();
   readonly room: RoomCode;
   readonly #simulatedStudentOf: NonNullable<ObserverOptions['simulatedStudentOf']>;
+  readonly #withOwnWrites: NonNullable<ObserverOptions['withOwnWrites']>;
   #eventListener: ((event: TraceEvent) => void) | null = null;
 
   constructor(options: ObserverOptions) {
     const { room, key, name, usesBrowserStorage = false, onChange } = options;
     this.room = room;
     this.#simulatedStudentOf = options.simulatedStudentOf ?? (() => undefined);
+    this.#withOwnWrites = options.withOwnWrites ?? ((roomState) => roomState);
     this.roomConnection = new RoomConnection({
       room,
       ...(key === undefined ? {} : { key }),
       kind: 'observer',
+      offersToLead: options.offersToLead ?? false,
       device: tabDevice(room, 'observer', pageNetwork()),
       name: () => name,
       onReady: () => {
@@ -126,7 +135,7 @@ export class Observer {
   }
 
   get roomState(): RoomState {
-    return this.roomConnection.roomState;
+    return this.#withOwnWrites(this.roomConnection.roomState);
   }
 
   /** The name of a node that may have left. The mesh only remembers recent ones, but the recording has all of them. */
@@ -187,14 +196,15 @@ export class Observer {
 
   /** In a large class, only pairs with a link or a fault are shown, because 150 nodes make over 11,000 pairs. */
   #pairsToShow(ids: readonly NodeId[]): readonly (readonly [NodeId, NodeId])[] {
-    const { rules, choices } = this.roomState;
-    if (isFullMesh(ids.length, choices)) return ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
+    const { roomState } = this;
+    if (isFullMesh(ids.length, roomState.choices))
+      return ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
     const higherIdsById = new Map(ids.map((id) => [id, new Set<NodeId>()]));
     const addPair = (a: NodeId, b: NodeId) =>
       higherIdsById.has(a) && higherIdsById.has(b) && higherIdsById.get(a < b ? a : b)!.add(a < b ? b : a);
     for (const from of ids) for (const to of this.#linkReports.get(from)?.keys() ?? []) addPair(from, to);
     // Links get faults from the teacher, from the open lab, and from the guided exercise on the shared board.
-    for (const { from, to } of [...rules, ...(choices.lesson?.links ?? []), ...sceneCutsOf(choices)]) addPair(from, to);
+    for (const { from, to } of [...teacherRulesOf(roomState), ...activityRulesOf(roomState)]) addPair(from, to);
     return [...higherIdsById].flatMap(([a, others]) => [...others].map((b) => [a, b] as const));
   }
 

@@ -4,7 +4,7 @@ import { type ActivityAt, MAX_FILE_EVENTS, type TraceFileHead } from '#src/node/
 import { type TraceFilePortion, TraceFileReader } from '#src/node/trace/file/trace-reader.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
-import { nextTask } from '../../platform/time/timers.ts';
+import { nextTask } from '../../platform/time/next-task.ts';
 import { boundedEvent } from '#src/lesson/observer/bounded-event.ts';
 
 /**

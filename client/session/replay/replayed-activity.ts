@@ -1,14 +1,14 @@
 import * as v from 'valibot';
 import type { AnyLab, Setting } from '#src/lesson/lab-kit/lab.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
-import { type Activity, NO_ACTIVITY } from '#src/room/activity/activity.ts';
-import { activitySchema } from '#src/room/activity/activity-schema.ts';
+import type { LabWithResult } from '#src/room/activity/activity.ts';
+import { labWithResultSchema } from '#src/room/activity/activity-schema.ts';
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { ActivityAt } from '#src/node/trace/file/trace-file.ts';
 import { type Json, parseNodeId, type Milliseconds, type NodeId } from '#src/node/vocabulary.ts';
 import { MAX_ROOM_CAPACITY } from '#src/node/wire/signaling-limits.ts';
-import { nextTask } from '../../platform/time/timers.ts';
+import { nextTask } from '../../platform/time/next-task.ts';
 import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import type { ActivityAnnotation, PlayedRound } from '#src/lesson/observer/played-round.ts';
@@ -21,7 +21,7 @@ import { fetchLab } from '../loading/guarded-lab.ts';
  */
 
 const nodeIdsSchema = v.array(v.custom<NodeId>((id) => typeof id === 'string' && parseNodeId(id) !== undefined));
-const annotationSchema = v.strictObject({ activity: activitySchema, simulatedIds: nodeIdsSchema });
+const annotationSchema = v.strictObject({ activity: v.nullable(labWithResultSchema), simulatedIds: nodeIdsSchema });
 
 /**
  * A round's plots also show the results of earlier rounds. At most this many are worked out, because each costs a pass
@@ -33,7 +33,7 @@ const MAX_COMPARED_RESULTS = 200;
 interface ActivityVersion extends ActivityAnnotation {
   /** When this version began. */
   readonly at: Milliseconds;
-  /** Null between labs, and if this page can't show the lab. */
+  /** Null between labs, and if this page can't show the lab. Then `activity` is null, too. */
   readonly lab: AnyLab | null;
 }
 
@@ -56,7 +56,7 @@ export class ReplayedActivity {
   ) {
     this.#versions = versions;
     this.isComplete = isComplete;
-    const labNames = new Set(versions.map(({ activity }) => activity.lab));
+    const labNames = new Set(versions.map(({ activity }) => activity?.lab));
     // Nodes report on a round in annotations: events that the lab's protocol records, under the lab's name.
     const isRelevant = (event: TraceEvent) =>
       event.type === 'annotation'
@@ -75,17 +75,17 @@ export class ReplayedActivity {
     let isComplete = true;
     for (const { at, state } of activities) {
       const annotation = v.safeParse(annotationSchema, state);
-      const activity = annotation.success ? annotation.output.activity : NO_ACTIVITY;
-      const lab = activity.lab === null ? null : await fetchLab(activity.lab).catch(() => null);
-      const isReadable = annotation.success && (activity.lab === null || (lab !== null && canShow(lab, activity)));
+      const activity = annotation.success ? annotation.output.activity : null;
+      const lab = activity && (await fetchLab(activity.lab).catch(() => null));
+      const isReadable = annotation.success && (activity === null || (lab !== null && canShow(lab, activity)));
       versions.push(
-        isReadable ? { ...annotation.output, at, lab } : { activity: NO_ACTIVITY, simulatedIds: [], at, lab: null },
+        isReadable ? { ...annotation.output, at, lab } : { activity: null, simulatedIds: [], at, lab: null },
       );
       isComplete &&= isReadable;
       await nextTask();
     }
     const replayed = new ReplayedActivity(versions, isComplete, traceIndex, names);
-    const resultVersions = versions.filter(({ lab, activity }) => lab !== null && activity.phase === 'result');
+    const resultVersions = versions.filter(({ activity }) => activity?.phase === 'result');
     for (const version of resultVersions.slice(-MAX_COMPARED_RESULTS)) {
       replayed.#finishedRounds.push(playedRound(replayed.#view(version, version.at)!, version.lab!, version.at));
       await nextTask();
@@ -112,23 +112,23 @@ export class ReplayedActivity {
 
   #view(version: ActivityVersion, at: Milliseconds): TeacherActivityView | null {
     const { lab, activity, simulatedIds } = version;
-    if (lab === null) return null;
+    if (lab === null || activity === null) return null;
     // The live teacher's page makes its view with the same function.
     return leadView({
       lab,
       activity,
-      roundState: this.#roundStateAt(lab, version, at),
+      roundState: this.#roundStateAt(lab, activity, version, at),
       nodes: this.#nodes.map((node) => ({ ...node, isSimulated: simulatedIds.includes(node.id) })),
       rounds: this.#finishedRounds.filter((round) => round.at < version.at),
     });
   }
 
   /** What the nodes had reported in the round by `at`. Playback only adds the events since the last call. */
-  #roundStateAt(lab: AnyLab, version: ActivityVersion, at: Milliseconds): RoundState {
+  #roundStateAt(lab: AnyLab, activity: LabWithResult, version: ActivityVersion, at: Milliseconds): RoundState {
     const events = this.#events;
     const previous = this.#cache;
     const canContinue = previous?.version === version && (events[previous.nextIndex - 1]?.at ?? -Infinity) <= at;
-    const cache = canContinue ? previous : { version, roundState: new RoundState(lab, version.activity), nextIndex: 0 };
+    const cache = canContinue ? previous : { version, roundState: new RoundState(lab, activity), nextIndex: 0 };
     while (cache.nextIndex < events.length && events[cache.nextIndex]!.at <= at)
       cache.roundState.add(events[cache.nextIndex++]!);
     this.#cache = cache;
@@ -137,7 +137,7 @@ export class ReplayedActivity {
 }
 
 /** Whether an activity is safe to show. Labs trust their settings and players, but a file can claim anything. */
-function canShow(lab: AnyLab, activity: Activity): boolean {
+function canShow(lab: AnyLab, activity: LabWithResult): boolean {
   const players = activity.groups.flat();
   if (players.length > MAX_ROOM_CAPACITY || new Set(players).size < players.length) return false;
   const settings = Object.entries(lab.settings) as [string, Setting<Json>][];

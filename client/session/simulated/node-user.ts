@@ -1,8 +1,8 @@
 import { offersFor } from '#src/lesson/board-scene/edits.ts';
 import { sideOf } from '#src/lesson/board-scene/steps.ts';
 import { type BoardAction, EditRefused } from '#src/protocols/merge/edit.ts';
-import { shownScene } from '#src/room/shown-scene.ts';
-import { isLabOpen, mayPull } from '#src/room/plugs/pulled-plugs.ts';
+import { sceneOf } from '#src/room/lesson.ts';
+import { mayPull } from '#src/room/plugs/pulled-plugs.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { teamTextsOf, textsWrittenIn } from '../student/board/board-teams.ts';
 import type { StudentNode } from '../student/student-node.ts';
@@ -22,14 +22,15 @@ export abstract class NodeUser {
   screen(): StudentScreen | null {
     // `choices` are the options that the teacher has set, `activity` is the open lab or question, and `board` is the
     // document that the class shares.
-    const { roomConnection, lifecycle, choices, activity, board, rumour, loadedConsensus } = this.node;
+    const { roomConnection, teacherOrders, lifecycle, choices, activity, board, rumour, loadedConsensus } = this.node;
     if (roomConnection.phase.status !== 'inside' || lifecycle.state !== 'up') return null;
     const { roomState, mesh } = roomConnection;
+    const { rules } = teacherOrders.roomState;
     const otherNodes = () => mesh.members().filter(({ role }) => role === 'node');
     // The scene is a guided exercise on the board, and its wall is a partition. Each wipe raises the board's edition.
-    const scene = shownScene(choices);
+    const scene = sceneOf(roomState);
     return {
-      watching: isLabOpen(choices) || choices.exercise !== null ? null : choices.watching,
+      watching: choices.watching ?? null,
       question: activity?.openQuestion() ?? null,
       boardEdition: scene ? null : (board?.edition ?? null),
       scene:
@@ -48,11 +49,11 @@ export abstract class NodeUser {
           : null,
       rumourKey: rumour && `${rumour.rumour.number} ${rumour.rumour.origin}`,
       // To pull a node's plug is to take it off the network for a while.
-      mayPullPlugs: mayPull(choices),
+      mayPullPlugs: mayPull(roomState),
       isAnyPlugOut: roomState.pulls.length > 0,
       // Each student reads the screen several times a second, so the costly fields are getters.
       get isSplit() {
-        return roomState.rules.some(({ from, cut, loss }) => from === mesh.self && (cut === true || loss === 1));
+        return rules.some(({ from, cut, loss }) => from === mesh.self && (cut === true || loss === 1));
       },
       get leader() {
         return loadedConsensus?.elections.state().leader ?? null;

@@ -6,6 +6,7 @@ import type { PeerNetwork } from '../../platform/webrtc/connection.ts';
 import type { SignalingSocket } from '../../route.ts';
 import type { CodeRunner } from '../../sandbox/port-transport.ts';
 import type { Device } from '../connection/device.ts';
+import { fetchNodeAhead } from '../student/fetch-node-ahead.ts';
 import { StudentNode } from '../student/student-node.ts';
 import type { PhoneUser, StudentScreen } from './behaviour.ts';
 import { Freezer } from './freezer.ts';
@@ -46,6 +47,7 @@ export class SimulatedStudent extends NodeUser implements PhoneUser {
   start(): void {
     this.hasStarted = true;
     this.node.start();
+    fetchNodeAhead(this.node);
   }
 
   leave(): void {

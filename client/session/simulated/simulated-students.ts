@@ -46,6 +46,16 @@ export class SimulatedStudents {
     return this.#viewsById.get(id);
   }
 
+  /** Each student's quirk, by id. */
+  get habits(): { readonly [id: NodeId]: SimulatedStudentView['habit'] } {
+    return Object.fromEntries(this.#views.map(({ self, habit }) => [self.id, habit]));
+  }
+
+  /** Whether students are still joining or leaving. */
+  get isChanging(): boolean {
+    return this.#pendingSetCount > 0;
+  }
+
   /** How many students are still joining, and not yet among the room's `nodes`. Latecomers don't count. */
   countMissing(nodes: readonly NodeId[]): number {
     const notCreatedCount = this.#pendingSetCount > 0 ? Math.max(0, this.settings.count - this.#views.length) : 0;
@@ -58,7 +68,7 @@ export class SimulatedStudents {
   restore(): void {
     const stored = loadSimulatedSettings(this.#options.room);
     // If the room rejects the students, the teacher can try again, and then sees why.
-    if (stored !== null && this.#worker === null) void this.set(stored).catch(() => {});
+    if (stored !== null && this.settings.count === 0) void this.set(stored).catch(() => {});
   }
 
   /**
@@ -81,6 +91,7 @@ export class SimulatedStudents {
       throw error;
     } finally {
       this.#pendingSetCount -= 1;
+      this.#options.onChange();
     }
   }
 

@@ -1,4 +1,5 @@
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import { download } from '../../platform/download.ts';
 import { inPageNetwork } from '../../platform/in-page/this-page.ts';
 import { deleteOldDisks, markDiskInUse } from '../../platform/storage/tab-disk.ts';
 import { TabTimers } from '../../platform/time/timers.ts';
@@ -16,6 +17,9 @@ export interface SimulatedStudentsWorker {
   readonly call: Caller<WorkerCalls>;
   stop(): void;
 }
+
+/** Gets the worker's script into the browser's cache. */
+export const prefetchWorker = (): Promise<void> => download(workerUrl);
 
 /**
  * Starts the worker of the simulated students, and gives it what only a page has: sessionStorage, WebRTC, sandboxes and

@@ -1,4 +1,5 @@
-import type { ProtocolOptions } from '#src/room/protocol-options.ts';
+import type { NodeOptions } from '#src/room/protocol-options.ts';
+import { isLabOpen } from '#src/room/plugs/pulled-plugs.ts';
 import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
 import type { addConsensus } from '#src/protocols/consensus.ts';
 import type { Epidemic, epidemic } from '#src/protocols/epidemic/epidemic.ts';
@@ -74,7 +75,7 @@ export class OptionalProtocols {
       async () => {
         const { TabActivity } = await import('./tab-activity.ts');
         const activity = new TabActivity(tab);
-        activity.apply(tab.choices.lesson);
+        activity.apply();
         return activity;
       },
       (activity) => activity.onNodeStart(),
@@ -102,8 +103,8 @@ export class OptionalProtocols {
    * Loads the protocols that the room's options need, and applies the options to those that are running. `watching` is
    * the demonstration that the teacher has put on the phones.
    */
-  applyOptions(choices: ProtocolOptions): void {
-    const { election, lesson: activity, raft, watching } = choices;
+  applyOptions(choices: NodeOptions): void {
+    const { election, raft, watching } = choices;
     if (watching === 'gossip') this.epidemic.loadInBackground();
     const epidemic = this.currentEpidemic;
     if (epidemic) this.#tab.node?.dispatch(() => epidemic.setOptions(choices));
@@ -114,8 +115,8 @@ export class OptionalProtocols {
     }
     // The board is updated before the activity, whose round may need the board to be wiped first.
     this.board.loaded?.applyOptions();
-    if (activity?.lab) this.activity.loadInBackground();
-    this.activity.loaded?.apply(activity);
+    if (isLabOpen(this.#tab.roomConnection.roomState)) this.activity.loadInBackground();
+    this.activity.loaded?.apply();
     // The board is updated again, because opening or closing a lab changes the merge engines that it must run.
     this.board.loaded?.applyOptions();
     if (election !== null || raft !== null) this.elections.loadInBackground();
@@ -124,7 +125,7 @@ export class OptionalProtocols {
   }
 
   /** Switches to the Raft that the teacher has chosen: a student's code or, with null, the built-in one. */
-  #useRaft(studentRaft: ProtocolOptions['raft'], elections: ReconfigurableRaft, node: Node): void {
+  #useRaft(studentRaft: NodeOptions['raft'], elections: ReconfigurableRaft, node: Node): void {
     if (this.#raft?.node === node && this.#raft.code === (studentRaft?.code ?? null)) return;
     this.#raft?.end();
     const chosenRaft = { node, code: studentRaft?.code ?? null, end: () => {} };

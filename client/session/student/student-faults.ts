@@ -1,5 +1,5 @@
 import type { RoomState } from '#src/room/room-state.ts';
-import { isLabOpen, LAB_IS_OPEN_TEXT, mayPull, type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
+import { isLabOpen, LAB_IS_OPEN_TEXT, type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { ActiveFaults } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -72,20 +72,18 @@ export class StudentFaults {
     const { signaling, mesh } = this.#tab.roomConnection;
     if (mesh.member(id)?.role !== 'node') return NO_SUCH_CLASSMATE;
     if (!signaling.connected) return 'Only the server can pull a classmate’s plug, and it’s away.';
-    const answer = await signaling.unplug(id);
+    const answer = await signaling.request('unplug', { id });
     return answer.ok ? null : answer.refusal.message;
   }
 
-  applyRoomState({ heals, pulls, choices }: RoomState): void {
+  applyRoomState(roomState: RoomState): void {
+    const { heals, pulls } = roomState;
     const { mesh, timers } = this.#tab.roomConnection;
     const hasNewHeal = heals > this.#healCount;
-    const hasLabJustOpened = isLabOpen(choices) && !this.#isLabOpen;
     this.#healCount = heals;
-    this.#isLabOpen = isLabOpen(choices);
+    this.#isLabOpen = isLabOpen(roomState);
 
-    // Pulls are ignored while the teacher's options (`choices`) forbid them. The state may still list one then, if the
-    // teacher's page has opened a lab while the server was down.
-    const pull = mayPull(choices) ? pulls.find(({ id }) => id === mesh.self) : undefined;
+    const pull = pulls.find(({ id }) => id === mesh.self);
     if (pull?.at !== this.#pulledAt) {
       this.#cancelPullTimer?.();
       this.#cancelPullTimer = pull ? timers.after(PULL_FALLBACK_MS, () => this.#endPull()) : null;
@@ -94,7 +92,7 @@ export class StudentFaults {
     }
     if (hasNewHeal) this.isOwnPlugIn = true;
     this.#tab.updatePlug();
-    if (hasNewHeal || hasLabJustOpened) mesh.mendAll();
+    if (hasNewHeal) mesh.mendAll();
   }
 
   /** Adds the students' faults to the teacher's, for the node's trace. */

@@ -1,5 +1,5 @@
 import type { RoomState } from '#src/room/room-state.ts';
-import { isFullMesh, type ProtocolOptions } from '#src/room/protocol-options.ts';
+import { isFullMesh, type NodeOptions } from '#src/room/protocol-options.ts';
 import { RuledTransport } from '#src/node/network/ruled-transport.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Node } from '#src/node/runtime/node.ts';
@@ -352,11 +352,11 @@ export class StudentNode {
   readonly nameOf = (id: NodeId): string => this.roomConnection.mesh.nameOf(id) ?? nameOfUnknownNode(id);
 
   /** The options that the teacher has set for the room's protocols. */
-  get choices(): ProtocolOptions {
-    return this.teacherOrders.roomState.choices;
+  get choices(): NodeOptions {
+    return this.teacherOrders.options;
   }
 
-  setOptions(choices: ProtocolOptions): void {
+  setOptions(choices: NodeOptions): void {
     this.#optionalProtocols.applyOptions(choices);
     // A higher edition means that the teacher has cleared the notes.
     this.#notes?.advanceToEdition(choices.notesEdition);

@@ -9,7 +9,8 @@ import { assignmentOf, RoundState } from '#src/lesson/lab-kit/round.ts';
 import type { Board } from '#src/protocols/board/board.ts';
 import type { ConsensusProtocols } from '#src/protocols/consensus.ts';
 import type { KvOutcome } from '#src/protocols/store/commands.ts';
-import { type Activity, OWN_QUESTION } from '#src/room/activity/activity.ts';
+import { type LabWithResult, OWN_QUESTION, withResult } from '#src/room/activity/activity.ts';
+import { labOf } from '#src/room/lesson.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
 import { boardEnginesOf, type NodeServices } from '#src/lesson/lab-kit/services.ts';
@@ -52,7 +53,7 @@ export interface ActivityTab {
  */
 export class TabActivity {
   readonly #tab: ActivityTab;
-  #activity: Activity | null = null;
+  #activity: LabWithResult | null = null;
   #lab: AnyLab | null = null;
   /** Loaded for the first lab that uses it. */
   #simulator: typeof import('../loading/simulator.ts') | null = null;
@@ -93,14 +94,18 @@ export class TabActivity {
   }
 
   /** Applies the activity of the room's latest state. */
-  apply(activity: Activity | null): void {
+  apply(): void {
+    const { roomState } = this.#tab.roomConnection;
+    const lab = labOf(roomState.lesson);
+    const activity = lab && withResult(lab, roomState);
+    // A phone may have slept through a whole vote. An answer to an earlier question mustn't be judged by this one.
+    if (activity?.askedIn !== this.#activity?.askedIn) this.#chosenAnswer = null;
     const isNewRound = activity?.number !== this.#activity?.number;
     const hasAdvanced = isNewRound || activity?.phase !== this.#activity?.phase;
     this.#activity = activity;
     if (isNewRound) this.#roundState = null;
     // Crashes that were planned for one phase of a round mustn't happen in a later one.
     if (hasAdvanced) this.#onceSentCallbacks.clear();
-    if (isNewRound && activity?.phase === 'ask') this.#chosenAnswer = null;
     const labName = activity?.lab ?? null;
     if (labName !== null && this.#lab?.name !== labName) void this.#fetchLab(labName);
     this.#runLab();
@@ -143,10 +148,10 @@ export class TabActivity {
     this.#tab.node?.dispatch(() => this.#protocol?.answer(activity.number, text));
   }
 
-  /** Takes a choice that the student makes for their node during a round. Returns false if it can't be made now. */
-  decide(question: string, choice: Json): boolean {
+  /** Takes a choice during a round: the student's own, unless it `isByNode`. Returns false if it can't be made now. */
+  decide(question: string, choice: Json, isByNode = false): boolean {
     let isAccepted = false;
-    this.#tab.node?.dispatch(() => (isAccepted = this.#protocol?.choose(question, choice) ?? false));
+    this.#tab.node?.dispatch(() => (isAccepted = this.#protocol?.choose(question, choice, isByNode) ?? false));
     if (isAccepted) this.#tab.changed('now');
     return isAccepted;
   }
@@ -154,7 +159,7 @@ export class TabActivity {
   /** The question comes with the activity, so it's shown before the lab has loaded. */
   view(): StudentActivityView | null {
     const activity = this.#activity;
-    if (!activity?.lab || activity.question === null) return null;
+    if (!activity?.question) return null;
     const { phase, number: round, settings, answers: answerCounts } = activity;
     const lab = this.#lab?.name === activity.lab ? this.#lab : null;
     const { self } = this.#tab.roomConnection.mesh;
@@ -196,6 +201,7 @@ export class TabActivity {
         })),
       ),
       choicesEndAt: timesLeftMs.length > 0 ? trueTime() + Math.min(...timesLeftMs) : null,
+      nodeChoiceLabels: playerView && lab ? nodeChoiceLabelsOf(lab, playerView, nameOf) : [],
       team: lab && teamNameOf(activity.groups, self, lab.groups !== undefined),
       own: activity.own[self] ?? null,
       isInTeam: activity.endings.length > 0,
@@ -344,6 +350,7 @@ export class TabActivity {
         get isSimulated() {
           return device.choosesByItself();
         },
+        choiceTime: () => (device.isSimulated ? 'usual' : this.#tab.roomConnection.roomState.choices.choiceTime),
         services: () => this.#servicesFor(lab, node),
         ownPlayer: this.#ownPlayer(lab, node),
         onChange: () => this.#tab.changed('now'),
@@ -371,6 +378,11 @@ export class TabActivity {
 const firstPerQuestion = (openChoices: readonly PendingChoice[]): readonly PendingChoice[] =>
   openChoices.filter(({ question }, i) => openChoices.findIndex((each) => each.question === question) === i);
 
+const nodeChoiceLabelsOf = (lab: AnyLab, { nodeChoices }: PlayerView<AnyLabTypes>, nameOf: (id: NodeId) => string) =>
+  Object.entries(nodeChoices).map(([question, json = 'null']) =>
+    json === 'null' ? null : lab.choices![question]!.label(JSON.parse(json), nameOf),
+  );
+
 /** A lab lists a wrong answer as a plain string, and a right one as `{ right: text }`. */
-const rightAnswersOf = (lab: AnyLab, { settings, size }: Activity): readonly string[] =>
+const rightAnswersOf = (lab: AnyLab, { settings, size }: LabWithResult): readonly string[] =>
   lab.question(settings, size).answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right));

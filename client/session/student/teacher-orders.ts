@@ -1,9 +1,10 @@
-import { withSceneFaults } from '#src/room/shown-scene.ts';
-import { type RoomState, withActivityRules, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
+import { faultsOf } from '#src/room/faults.ts';
+import { labOf, serviceOf } from '#src/room/lesson.ts';
+import { type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { NodeOrder, NodeCondition } from '#src/node/network/node-condition.ts';
-import type { ProtocolOptions } from '#src/room/protocol-options.ts';
+import type { NodeOptions } from '#src/room/protocol-options.ts';
 import type { RuledTransport } from '#src/node/network/ruled-transport.ts';
-import { faultsOf, titleOfOrder } from '#src/room/titles/node-titles.ts';
+import { activeFaultsOf, titleOfOrder } from '#src/room/titles/node-titles.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { ActiveFaults } from '#src/node/trace/event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -23,7 +24,7 @@ interface OrderedTab {
   readonly nameOf: (id: NodeId) => string;
   /** Keeps the node off the network for as long as anybody has unplugged it, and then puts it back. */
   updatePlug(): void;
-  setOptions(choices: ProtocolOptions): void;
+  setOptions(choices: NodeOptions): void;
   /** The next three act as the student would: they edit the shared document, start gossip, and send a message. */
   editBoard(actions: readonly unknown[]): string | Promise<string | null>;
   startRumour(text: string): string | null;
@@ -33,14 +34,16 @@ interface OrderedTab {
 /** How long to wait before a crash that follows a send: a tab that dies at once loses what it hasn't sent yet. */
 const SEND_FLUSH_MS: Milliseconds = 1_000;
 
-const NO_FAULTS_JSON = JSON.stringify(faultsOf('' as NodeId, INITIAL_ROOM_STATE));
+const NO_FAULTS_JSON = JSON.stringify(activeFaultsOf('' as NodeId, INITIAL_ROOM_STATE));
 
 /**
  * Carries out the teacher's orders in a student's tab. Lasting faults, such as cut links or a skewed clock, come with
  * the room's state. Single orders, such as to crash, come one by one. Both are recorded in the node's trace.
  */
 export class TeacherOrders {
+  /** Its `rules` and `conditions` include this node's share of the walls. */
   roomState: RoomState = INITIAL_ROOM_STATE;
+  options: NodeOptions = INITIAL_ROOM_STATE.choices;
   /** The sum of all jumps of the wall clock that the teacher has ordered. */
   jumpedMs: Milliseconds = 0;
   /** Whether the latest pause or crash was the teacher's doing, not the student's. */
@@ -62,27 +65,35 @@ export class TeacherOrders {
 
   applyRoomState(sharedState: RoomState): void {
     const { transport, lifecycle } = this.#tab;
-    // The guided demonstration of the shared board (its scene) and the open lab each add faults of their own.
-    const roomState = withSceneFaults(sharedState, transport.self);
+    const roomState = { ...sharedState, ...faultsOf(sharedState, transport.self) };
+    const { version, rules, lesson, title, at } = roomState;
+    const lab = labOf(lesson);
     // The transport refuses a state that isn't newer than the one it has.
-    if (!transport.apply(withActivityRules(roomState))) return;
+    if (!transport.apply({ ...roomState, rules: [...rules, ...(lab?.links ?? [])] })) return;
+    const isNoticeable = title !== this.roomState.title || at !== this.roomState.at;
     this.roomState = roomState;
+    this.options = {
+      ...roomState.choices,
+      watching: serviceOf(lesson.activity),
+      teams: lab ? [...lab.groups, ...lab.teams] : [],
+    };
     const { wallOffsetMs = 0, driftPpm = 0 } = this.condition;
     lifecycle.wallClock.setOffset(wallOffsetMs);
     if (driftPpm !== lifecycle.wallClock.driftPpm) lifecycle.drift(driftPpm);
     this.#tab.updatePlug();
     this.#tab.roomConnection.mesh.applyRules(transport.rules);
     this.#tab.studentFaults.applyRoomState(roomState);
-    this.#tab.setOptions(roomState.choices);
-    this.#record(lifecycle.node, roomState.title, roomState.version);
+    this.#tab.setOptions(this.options);
+    if (isNoticeable || JSON.stringify(this.#faults()) !== this.#recordedFaultsJson)
+      this.#record(lifecycle.node, title, version);
   }
 
-  /** Records the faults that still apply in a new incarnation's trace. Version 0 is a room that was never changed. */
+  /** Records the faults that still apply in a new incarnation's trace. A room that was never changed has no title. */
   onNodeStarted(node: Node): void {
     this.stoppedByTeacher = false;
     this.#recordedFaultsJson = NO_FAULTS_JSON;
     const { title, version } = this.roomState;
-    if (version > 0) this.#record(node, title, version);
+    if (title !== '') this.#record(node, title, version);
     else if (JSON.stringify(this.#faults()) !== NO_FAULTS_JSON) this.#record(node, 'its own faults stay', null);
   }
 
@@ -117,7 +128,9 @@ export class TeacherOrders {
         lifecycle.pause(order.ms);
         break;
       case 'decide':
-        return activity?.decide(order.question, order.choice as Json) ? null : 'This is not asked now.';
+        return activity?.decide(order.question, order.choice as Json, /* isByNode */ true)
+          ? null
+          : 'This is not asked now.';
       case 'crash':
         // `onceSent` is a kind of message. With it, the crash waits until the node has sent one.
         if (order.onceSent === undefined) this.#crash(order);
@@ -146,7 +159,7 @@ export class TeacherOrders {
   }
 
   #faults(): ActiveFaults {
-    return this.#tab.studentFaults.addTo(faultsOf(this.#tab.transport.self, this.roomState));
+    return this.#tab.studentFaults.addTo(activeFaultsOf(this.#tab.transport.self, this.roomState));
   }
 
   /**

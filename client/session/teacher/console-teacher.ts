@@ -8,7 +8,10 @@ import {
   type NodeCondition,
   nodeConditionSchema,
 } from '#src/node/network/node-condition.ts';
-import type { SomeOptions } from '#src/room/protocol-options.ts';
+import { teacherRulesOf } from '#src/room/faults.ts';
+import { sceneOf, serviceOf } from '#src/room/lesson.ts';
+import { type Service, SERVICES, type SomeOptions } from '#src/room/protocol-options.ts';
+import { planOf } from '#src/lesson/plan/plan.ts';
 import { hideAuthor, showAuthor } from '#src/room/hiding.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
 import { checkedChanges } from '#src/simulator/what-if/changes.ts';
@@ -22,7 +25,7 @@ import { majorityVerdicts, type ClassBeliefs } from '#src/lesson/observer/belief
 import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import { help } from '../student/console/console.ts';
 import type { TaughtRoom } from './taught-room.ts';
-import type { Leads } from './leads.ts';
+import type { TaughtLesson } from './lesson/taught-lesson.ts';
 
 /**
  * `window.netsplit` on the teacher's page: the API for the browser's console. docs/console.md describes each call, and
@@ -34,8 +37,11 @@ const DEFAULT_TRACE_LIMIT = 1_000;
 
 type Partition = Extract<RoomChange, { do: 'partition' }>;
 
-/** `leadsLoaded` resolves to the objects that run labs and plans, which are downloaded separately. */
-function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, leadsLoaded: Promise<Leads>) {
+/** The options that `choose` takes. `watching` opens free play with a service, or closes it. */
+type ConsoleOptions = SomeOptions & { readonly watching?: Service | null };
+
+/** `lessonLoaded` resolves to what runs labs and plans, which is downloaded separately. */
+function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise<TaughtLesson>) {
   const { roomConnection } = observer;
 
   /** Returns the room's version after a change. A refusal is thrown, with its code at the start of the message. */
@@ -43,6 +49,16 @@ function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, le
     const refused = await pending;
     if (refused) throw new Error(`${refused.code}: ${refused.message}`);
     return { version: roomConnection.roomState.version };
+  }
+
+  async function watch(service: Service | null): Promise<void> {
+    if (service !== null && !SERVICES.includes(service))
+      throw new Error(`bad-rule: watching must be null, or one of ${SERVICES.join(', ')}. Nothing was changed.`);
+    const lesson = await lessonLoaded;
+    const { activity } = observer.roomState.lesson;
+    if (serviceOf(activity) === service) return;
+    if (service === null) return lesson.perform('close');
+    await lesson.perform(service === 'board' ? { do: 'open free board' } : { do: 'open', item: { watch: service } });
   }
 
   return {
@@ -65,7 +81,14 @@ function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, le
         versionOrThrow(commands.changeRoom({ do: 'partition', groups: groups as NodeId[][], style })),
       heal: () => versionOrThrow(commands.changeRoom({ do: 'heal' })),
       /** Sets the protocols' options for the whole room. */
-      choose: (choices: SomeOptions) => versionOrThrow(commands.changeRoom({ do: 'choose', choices })),
+      choose: async (options: ConsoleOptions) => {
+        if (options?.watching === undefined)
+          return versionOrThrow(commands.changeRoom({ do: 'choose', choices: options }));
+        const { watching, ...choices } = options;
+        await versionOrThrow(commands.changeRoom({ do: 'choose', choices }));
+        await watch(watching);
+        return { version: roomConnection.roomState.version };
+      },
       /** Hides a student's name and texts from the class. */
       hide: (id: NodeId) => versionOrThrow(commands.changeHidden(hideAuthor(id, observer.formerNameOf(id)))),
       unhide: (id: NodeId) => versionOrThrow(commands.changeHidden(showAuthor(id))),
@@ -84,7 +107,27 @@ function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, le
       observe: () => {
         const observed = observer.observed();
         const beliefs = beliefsAsJson(observer.beliefs(observed.nodes));
-        return { ...roomConnection.roomState, ...observed, nodes: observed.nodes.map(nodeAsJson), ...beliefs };
+        const { roomState } = observer;
+        const { version, lead, lesson, conditions, pulls, heals, editedIn, title, at } = roomState;
+        const choices = {
+          ...roomState.choices,
+          watching: serviceOf(lesson.activity),
+          boardScene: sceneOf(roomState) ?? roomState.sceneResult,
+        };
+        const state = {
+          version,
+          lead,
+          lesson,
+          rules: teacherRulesOf(roomState),
+          conditions,
+          choices,
+          pulls,
+          heals,
+          editedIn,
+          title,
+          at,
+        };
+        return { ...state, ...observed, nodes: observed.nodes.map(nodeAsJson), ...beliefs };
       },
       /** What each node's failure detector believes about the others. */
       believes: () => beliefsAsJson(observer.beliefs(observer.observed().nodes)),
@@ -92,47 +135,76 @@ function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, le
       told: () => Object.fromEntries(observer.collector.traceIndex.accounts()),
       recording: () => observer.recording?.view() ?? null,
       exportRecording: () => observer.exportRecording(),
-      classmates: (count: number, options: Partial<Omit<SimulatedSettings, 'count'>> = {}) =>
-        simulatedStudents.set({ ...NO_SIMULATED_STUDENTS, ...options, count }),
+      classmates: async (count: number, options: Partial<Omit<SimulatedSettings, 'count'>> = {}) =>
+        (await lessonLoaded).setSimulated({ ...NO_SIMULATED_STUDENTS, ...options, count }),
       labs: () =>
         CHAPTERS.flatMap(({ title: chapter, labs }) =>
           labs.filter((lab) => 'load' in lab).map(({ name, title }) => ({ name, chapter, title })),
         ),
-      open: async (name: string, settings?: { readonly [setting: string]: Json }) =>
-        (await leadsLoaded).activity.open(name, settings),
+      /** Resolves once the question is asked, and the simulated students that the lab needs are here. */
+      open: async (name: string, settings: { readonly [setting: string]: Json } = {}) => {
+        const lesson = await lessonLoaded;
+        await lesson.perform({ do: 'open', item: { lab: name, settings } });
+        await lesson.simulatedSettled();
+      },
       /** Returns the plan (the lesson's list of labs and questions) and the position in it. An argument sets a plan. */
       plan: async (input?: unknown) => {
-        const leads = await leadsLoaded;
-        if (input !== undefined) await leads.plan.use(input);
-        const { taughtPlan } = leads.plan;
-        return taughtPlan && { ...taughtPlan.plan, at: taughtPlan.itemIndex, next: leads.moves().next?.label ?? null };
+        const lesson = await lessonLoaded;
+        if (input !== undefined) await lesson.usePlan(input);
+        const controls = await lesson.settledControls();
+        const plan = planOf(observer.roomState);
+        return plan && { ...plan, at: observer.roomState.lesson.planIndex, next: controls?.next?.label ?? null };
       },
-      next: async () => (await leadsLoaded).nextFromConsole(),
-      back: async () => (await leadsLoaded).move('back'),
-      endRound: async () => (await leadsLoaded).activity.endRound(),
-      close: async () => (await leadsLoaded).activity.close(),
+      next: async () => {
+        const lesson = await lessonLoaded;
+        const { activity } = observer.roomState.lesson;
+        // The clicker does nothing on the free board, but the console has no other way to open the scene.
+        const isOnFreeBoard = activity?.kind === 'free play' && activity.service === 'board';
+        await lesson.perform(isOnFreeBoard && lesson.controls?.next === null ? 'open scene' : 'next');
+        if (activity !== null && observer.roomState.lesson.activity === null) await lesson.simulatedSettled();
+      },
+      back: async () => (await lessonLoaded).perform('back'),
+      endRound: async () => (await lessonLoaded).perform('end early'),
+      close: async () => {
+        const lesson = await lessonLoaded;
+        await lesson.perform('close');
+        await lesson.simulatedSettled();
+      },
+      newClass: async () => {
+        const lesson = await lessonLoaded;
+        await lesson.perform('new class');
+        await lesson.simulatedSettled();
+      },
+      /** Makes this page the one that leads, as the button ‘Lead from here’ does. */
+      lead: () => versionOrThrow(commands.takeLead()),
       /** Repeats the finished round in the simulator, with some of its messages treated differently. */
       whatIf: async (input: unknown = []) => {
         const changes = checkedChanges(input);
-        const activityLead = (await leadsLoaded).activity;
-        const recorded = await activityLead.whatIfRecording();
-        const view = activityLead.view();
+        const lesson = await lessonLoaded;
+        await lesson.whatIfChecked();
+        const view = lesson.openLabView();
         if (view?.phase !== 'result') return null;
-        const baseRound = await roundToChange(view.name, classRoundOf({ ...view, recorded }));
+        const baseRound = await roundToChange(view.name, classRoundOf(view));
         const replayed = baseRound && (await playAgain(view.name, baseRound.round)(changes, /* baseline */ null));
         return replayed && { result: replayed.result, messages: replayed.messages, isSimulated: baseRound.isSimulated };
       },
       lesson: async () => {
-        const view = (await leadsLoaded).activity.view();
+        const view = (await lessonLoaded).openLabView();
         if (view === null) return null;
+        const { back } = observer.roomState.lesson;
         const { name, phase, answeredCount, answers, steps, canEnd, result, measures } = view;
-        const { outcome, concept, story, authors, sharedBy, isCounted, endings, groups, unfolding } = view;
+        const { outcome, broken, concept, story, authors, sharedBy, isCounted, endings, groups, unfolding } = view;
         const wholeClass = { names: groups.flat().map((player) => player.name), outcome };
         return {
           name,
           phase,
           /** The step of the result that the projector shows. */
-          moment: phase === 'result' ? { index: unfolding?.index ?? 0, count: unfolding?.steps.length ?? 1 } : null,
+          moment:
+            phase === 'result'
+              ? { index: Math.max(0, (unfolding?.index ?? 0) - back), count: unfolding?.steps.length ?? 1 }
+              : null,
+          /** By how many screens the projector looks back. */
+          back,
           question: view.question,
           answered: answeredCount,
           canEnd,
@@ -142,6 +214,8 @@ function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, le
           /** The answers that turned out to be right. */
           right: phase === 'result' ? answers.flatMap((answer) => (answer.isRight ? answer.text : [])) : [],
           outcome,
+          /** The safety and liveness properties that the round broke. */
+          broken,
           teams: (endings.length > 0 ? endings : [wholeClass]).map((team) => ({
             members: team.names,
             outcome: team.outcome,
@@ -187,9 +261,9 @@ function beliefsAsJson(beliefs: ClassBeliefs) {
 
 export type TeacherConsole = ReturnType<typeof createConsole>;
 
-export function openTeacherConsole(room: TaughtRoom, leadsLoaded: Promise<Leads>): void {
+export function openTeacherConsole(room: TaughtRoom, lessonLoaded: Promise<TaughtLesson>): void {
   // `window.netsplit` has the type of the student's console, so it can't be assigned directly.
-  Object.assign(window, { netsplit: createConsole(room, leadsLoaded) });
+  Object.assign(window, { netsplit: createConsole(room, lessonLoaded) });
 }
 
 /** A fault for a node. A condition lasts until it's cleared, and an order (`act`) happens once. */

@@ -1,23 +1,22 @@
 import * as v from 'valibot';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
-import { someOptionsSchema, type ProtocolOptions } from '#src/room/protocol-options.ts';
+import { someOptionsSchema } from '#src/room/protocol-options.ts';
+import type { Hidden } from '#src/room/hidden.ts';
 import type { HiddenChange } from '#src/room/hiding.ts';
-import type { Activity } from '#src/room/activity/activity.ts';
-import { type RoomChange, type RoomState, roomStateFor, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
+import { type RoomChange, type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { TaskQueue } from '#src/node/runtime/task-queue.ts';
-import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import type { RefusalCode } from '#src/node/wire/refusals.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { REFUSALS } from '#src/node/wire/refusals.ts';
 import type { Refusal, SettingsUpdate } from '#src/node/wire/signaling-messages.ts';
-import { trueTime } from '../../platform/time/true-time.ts';
-import type { RoomConnection, TeacherMessage } from '../connection/room-connection.ts';
+import type { RoomConnection } from '../connection/room-connection.ts';
 import type { Observer } from '../observer/observer.ts';
+import { type LessonWriter, requestChange, sendDirectly } from './lesson-writer.ts';
 import { UndoStack } from './undo-stack.ts';
 
 /**
- * The server owns the room's state: the faults of links and nodes, the protocols' options (`choices`), and the
- * activity, which is the open lab or question (`choices.lesson`). Every change raises the state's `version`. Its
- * `editedIn` is the version of the teacher's last undoable change.
+ * The server owns the room's state: the lesson, the faults of links and nodes, and the protocols' options (`choices`).
+ * Every change raises the state's `version`. Its `editedIn` is the version of the teacher's last undoable change.
  */
 
 const NOTHING_TO_UNDO: Refusal = {
@@ -31,30 +30,30 @@ const SENT_WITHOUT_SERVER: Refusal = {
   message: 'The server does not answer. The node was told by this page.',
 };
 
-/** After these refusals, this page and the server may have different activities. */
-const OUT_OF_SYNC_CODES: ReadonlySet<RefusalCode> = new Set(['changed-meanwhile', 'closing', 'too-fast', 'not-saved']);
+export const NO_LEAD: Refusal = { code: 'no-lead', message: REFUSALS['no-lead'] };
 
-/** After such a refusal, the page waits this long for a newer state that may be on its way, and then resyncs. */
-const RESYNC_AFTER_MS: Milliseconds = 1_000;
+/** While the server is down, only the leading page is obeyed, so other pages ask that one. */
+export type OfflineCommand =
+  { readonly do: 'set hidden'; readonly hidden: Hidden } | { readonly do: 'order'; readonly order: NodeOrder };
 
 /**
- * Everything that a teacher's page can change in its room. Commands go through the server. While it's down, changes of
- * the activity and of what is hidden, and orders to nodes, go over this page's own links.
+ * Everything but the lesson that a teacher's page can change in its room. Commands go through the server. While it's
+ * down, what is hidden and orders to nodes go over the leading page's own links.
  */
 export class RoomCommands {
   /** Called when the teacher has changed the room's state or told a node to do something. */
   onTeacherChange: () => void = () => {};
-  readonly #observer: Observer;
+  /** Passes a command on to the leading page. */
+  forwardToLead: (command: OfflineCommand) => Promise<Refusal | null> = () => Promise.resolve(NO_LEAD);
   readonly #connection: RoomConnection;
+  readonly #writer: LessonWriter;
   readonly #undoStack = new UndoStack();
   /** The newest state, and the last one before the teacher's latest change. Steps of a lab don't count as changes. */
   #roomStates = { newest: INITIAL_ROOM_STATE, beforeEdit: INITIAL_ROOM_STATE };
-  /** The state that this page had when the server last refused its activity. Null if no resync is due. */
-  #stateAtRefusal: RoomState | null = null;
   readonly #hideQueue = new TaskQueue();
 
-  constructor(observer: Observer) {
-    this.#observer = observer;
+  constructor(observer: Observer, writer: LessonWriter) {
+    this.#writer = writer;
     this.#connection = observer.roomConnection;
   }
 
@@ -69,14 +68,14 @@ export class RoomCommands {
   }
 
   async changeSettings(settings: SettingsUpdate): Promise<string | null> {
-    const answer = await this.#connection.signaling.settings({ ...settings, listed: this.#listedNodes() });
+    const answer = await this.#connection.signaling.request('settings', { ...settings, listed: this.#listedNodes() });
     // The method `room` applies the new settings, as if the server had announced them.
     if (answer.ok) this.#connection.room(answer.room);
     return answer.ok ? null : answer.refusal.message;
   }
 
   async removeNodes(ids: readonly NodeId[]): Promise<string | null> {
-    const answer = await this.#connection.signaling.remove(ids, this.#listedNodes());
+    const answer = await this.#connection.signaling.request('remove', { ids: [...ids], listed: this.#listedNodes() });
     return answer.ok ? null : answer.refusal.message;
   }
 
@@ -86,31 +85,30 @@ export class RoomCommands {
   }
 
   async endRoom(): Promise<string | null> {
-    const answer = await this.#connection.signaling.end();
+    const answer = await this.#connection.signaling.request('end');
     return answer.ok ? null : answer.refusal.message;
   }
 
   async changeRoom(change: RoomChange): Promise<Refusal | null> {
     // From a console, `rules` may not be a list. The server rejects that.
     if (change.do === 'links' && Array.isArray(change.rules) && change.rules.length === 0) return null;
+    // A fault that the teacher makes just after opening a lab mustn't be healed by that opening.
+    await this.#writer.settled();
+    // The nodes are ahead of a server that refuses the lesson, so they would ignore its next version.
+    if (this.#writer.problem !== null) return { code: 'not-saved', message: this.#writer.problem };
     const { editedIn } = this.#connection.roomState;
-    const answer = await this.#connection.signaling.changeRoom(change);
-    if (!answer.ok) return answer.refusal;
-    // The server also broadcasts the new state, so this page may have it already.
-    this.#connection.receiveRoomState(answer.roomState);
-    if (answer.roomState.editedIn === editedIn) return null;
-    this.#undoStack.push(this.#roomStates.beforeEdit, answer.roomState);
+    const refusal = await requestChange(this.#connection, change);
+    const { roomState } = this.#connection;
+    if (refusal !== null || roomState.editedIn === editedIn) return refusal;
+    this.#undoStack.push(this.#roomStates.beforeEdit, roomState);
     this.onTeacherChange();
     return null;
   }
 
-  /**
-   * Advances the activity, which can't be undone. While the server is down, this page tells all nodes itself.
-   * @param boardEdition a higher number begins an empty shared board. Without the server, the round uses the old board
-   */
-  async advanceActivity(activity: Activity, boardEdition?: number): Promise<Refusal | null> {
-    if (!this.#connection.signaling.connected) return this.#setOptionsOffline({ lesson: activity });
-    return this.#sendActivity({ do: 'choose', choices: { lesson: activity, ...(boardEdition && { boardEdition }) } });
+  /** Makes this page the one that leads the lesson. */
+  async takeLead(): Promise<Refusal | null> {
+    const answer = await this.#connection.signaling.request('take-lead');
+    return answer.ok ? null : answer.refusal;
   }
 
   /**
@@ -118,85 +116,31 @@ export class RoomCommands {
    * it waits for the one before. It also works while the server is down.
    */
   changeHidden(hiding: HiddenChange): Promise<Refusal | null> {
-    return this.#hideQueue.add(() => {
-      const choices = { hidden: hiding(this.#connection.roomState.choices.hidden) };
+    return this.#hideQueue.add(async () => {
+      const before = this.#writer.withOwnWrites(this.#connection.roomState).choices.hidden;
+      const choices = { hidden: hiding(before) };
       const { issues } = v.safeParse(someOptionsSchema, choices);
       if (issues) return refusalOf(issues[0]);
+      if (this.#writer.isLeading) return this.carryOutAsLead({ do: 'set hidden', ...choices });
       const { connected } = this.#connection.signaling;
-      return connected ? this.changeRoom({ do: 'choose', choices }) : this.#setOptionsOffline(choices);
+      return connected
+        ? this.changeRoom({ do: 'choose', choices })
+        : this.forwardToLead({ do: 'set hidden', ...choices });
     });
   }
 
-  #setOptionsOffline(changedOptions: Partial<ProtocolOptions>): null {
-    const roomState = this.#connection.roomState;
-    const choices = { ...roomState.choices, ...changedOptions };
-    this.#connection.receiveRoomState({ ...roomState, version: roomState.version + 1, choices, at: trueTime() });
-    for (const id of this.#observer.linkedNodes()) this.sendStateDirectly(id);
+  async carryOutAsLead(command: OfflineCommand): Promise<Refusal | null> {
+    if (command.do === 'order') return this.sendLabOrder(command.order);
+    this.#writer.write({ choices: { hidden: command.hidden } });
+    await this.#writer.settled();
     return null;
-  }
-
-  async #sendActivity(change: RoomChange): Promise<Refusal | null> {
-    const roomConnection = this.#connection;
-    const roomState = roomConnection.roomState;
-    const answer = await roomConnection.signaling.changeRoom(change);
-    if (answer.ok) roomConnection.receiveRoomState(answer.roomState);
-    else if (OUT_OF_SYNC_CODES.has(answer.refusal.code)) this.#resyncUnlessReplaced(roomState);
-    return answer.ok ? null : answer.refusal;
-  }
-
-  /**
-   * Joins the room again, unless a newer state arrives soon. That fetches the server's state, and
-   * `updateServerAfterOutage` then sends this page's if it's the newer one.
-   */
-  #resyncUnlessReplaced(roomState: RoomState): void {
-    const isScheduled = this.#stateAtRefusal !== null;
-    this.#stateAtRefusal = roomState;
-    if (isScheduled) return;
-    this.#connection.timers.after(RESYNC_AFTER_MS, () => {
-      if (this.#connection.roomState === this.#stateAtRefusal) void this.#connection.join();
-      this.#stateAtRefusal = null;
-    });
-  }
-
-  /** Sends a node its part of the room's state, unless the server is up and does so itself. */
-  sendStateDirectly(id: NodeId): void {
-    if (this.#connection.signaling.connected) return;
-    this.#sendDirectly(id, { roomState: roomStateFor(id, this.#connection.roomState) });
-  }
-
-  #sendDirectly(id: NodeId, message: TeacherMessage): void {
-    this.#connection.mesh.link(id)?.sendManagement({ type: 'teach', body: message as Json });
-  }
-
-  /**
-   * After an outage, brings the server up to date if the class has advanced without it. The page and the server may
-   * have reached the same version with different states, so the activity and the hidden texts are compared instead.
-   */
-  async updateServerAfterOutage(): Promise<void> {
-    const roomConnection = this.#connection;
-    const roomState = roomConnection.roomState;
-    const { lesson: localActivity, hidden } = roomState.choices;
-    const serverOptions = roomConnection.admission?.roomState.choices;
-    const differ = (a: unknown, b: unknown) => JSON.stringify(a) !== JSON.stringify(b);
-    const choices = {
-      ...(localActivity !== null &&
-        differ(localActivity, serverOptions?.lesson) && {
-          // `turn` is the activity's own version number, which must exceed the server's.
-          lesson: { ...localActivity, turn: Math.max(localActivity.turn, (serverOptions?.lesson?.turn ?? 0) + 1) },
-        }),
-      ...(serverOptions && differ(hidden, serverOptions.hidden) && { hidden }),
-    };
-    // `since` tells the server the version that the tabs have reached without it.
-    if (Object.keys(choices).length > 0) await this.#sendActivity({ do: 'choose', choices, since: roomState.version });
   }
 
   async undo(): Promise<Refusal | null> {
     const change = this.#undoStack.nextUndo(this.#connection.roomState);
-    if (!change) return NOTHING_TO_UNDO;
-    const answer = await this.#connection.signaling.changeRoom(change);
-    if (!answer.ok) return answer.refusal;
-    this.#undoStack.pop(answer.roomState);
-    this.#connection.receiveRoomState(answer.roomState);
+    const refusal = change ? await requestChange(this.#connection, change) : NOTHING_TO_UNDO;
+    if (refusal !== null) return refusal;
+    this.#undoStack.pop(this.#connection.roomState);
     this.onTeacherChange();
     return null;
   }
@@ -208,13 +152,17 @@ export class RoomCommands {
     return refusal;
   }
 
-  /** Sends an order that's part of a lab or a guided exercise, so it doesn't count as the teacher's own change. */
+  /** Sends an order that's part of an activity, so it doesn't count as the teacher's own change. */
   async sendLabOrder(order: NodeOrder): Promise<Refusal | null> {
-    if (!this.#connection.signaling.connected) {
-      this.#sendDirectly(order.id, { act: order });
-      return SENT_WITHOUT_SERVER;
+    // The node must have the step that the order belongs to.
+    await this.#writer.settled();
+    const { signaling } = this.#connection;
+    if (signaling.connected) {
+      const answer = await signaling.request('act', order);
+      return answer.ok ? null : answer.refusal;
     }
-    const answer = await this.#connection.signaling.act(order);
-    return answer.ok ? null : answer.refusal;
+    if (!this.#writer.isLeading) return this.forwardToLead({ do: 'order', order });
+    sendDirectly(this.#connection, order.id, { act: order });
+    return SENT_WITHOUT_SERVER;
   }
 }

@@ -1,7 +1,10 @@
-import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
+import type { Habit } from '#src/lesson/observer/observed.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import type { SimulatedSettings } from '../simulated/settings.ts';
 import { SimulatedStudents } from '../simulated/simulated-students.ts';
 import type { FieldData } from './field-report.ts';
 import { Observer } from '../observer/observer.ts';
+import { LessonWriter } from './lesson-writer.ts';
 import { RoomCommands } from './room-commands.ts';
 import { UnlinkedNodes } from './unlinked-nodes.ts';
 
@@ -19,23 +22,40 @@ export interface TaughtRoomOptions {
   readonly usesBrowserStorage: boolean;
   /** False if no class watches this page. Then a lab's result is shown all at once, instead of step by step. */
   readonly hasProjector: boolean;
+  /** False for the teacher's second window, which only leads if the teacher tells it to. */
+  readonly offersToLead: boolean;
   readonly onChange: () => void;
+}
+
+/** The simulated students, who live in the leading page. */
+export interface SimulatedRoster {
+  readonly settings: SimulatedSettings;
+  /** Each student's quirk, if it has one. */
+  readonly habits: { readonly [id: NodeId]: Habit | null };
 }
 
 /** A room as its teacher has it: an observer that watches, commands that change it, and simulated students. */
 export class TaughtRoom {
+  /** What the leading page has last said about its simulated students. Null if this page leads, or hasn't heard. */
+  leadersSimulated: SimulatedRoster | null = null;
+  /** Called whenever the room's state may have changed, also by this page's own writes. */
+  onRoomChange: () => void = () => {};
   readonly code: RoomCode;
+  readonly key: string;
   readonly usesBrowserStorage: boolean;
   readonly hasProjector: boolean;
   readonly observer: Observer;
+  readonly writer: LessonWriter;
   readonly commands: RoomCommands;
   readonly simulatedStudents: SimulatedStudents;
   readonly unlinked: UnlinkedNodes;
   /** The ids of the sleeping nodes that were last reported to the server, joined by commas. */
   #reportedSleepers = '';
+  #wasLeading = false;
 
-  constructor({ code, key, usesBrowserStorage, hasProjector, onChange }: TaughtRoomOptions) {
+  constructor({ code, key, usesBrowserStorage, hasProjector, offersToLead, onChange }: TaughtRoomOptions) {
     this.code = code;
+    this.key = key;
     this.usesBrowserStorage = usesBrowserStorage;
     this.hasProjector = hasProjector;
     this.observer = new Observer({
@@ -43,23 +63,32 @@ export class TaughtRoom {
       key,
       name: 'Teacher',
       usesBrowserStorage,
+      offersToLead,
       onChange,
-      simulatedStudentOf: (id) => this.simulatedStudents.viewOf(id),
+      withOwnWrites: (roomState) => this.writer.withOwnWrites(roomState),
+      simulatedStudentOf: (id) => {
+        const habit = this.leadersSimulated?.habits[id];
+        return habit === undefined ? this.simulatedStudents.viewOf(id) : { habit };
+      },
       onReady: () => {
-        this.simulatedStudents.restore();
         this.unlinked.start();
         this.#pollSleepers();
       },
       onAdmitted: () => {
         this.#reportPresence();
-        void this.commands.updateServerAfterOutage();
+        this.writer.onAdmitted();
       },
-      onRoomState: (roomState) => this.commands.onRoomState(roomState),
-      // While the server is down, a newly linked node gets the room's state from this page.
-      onLinked: (id) => this.commands.sendStateDirectly(id),
+      onRoomState: (roomState) => {
+        this.writer.onRoomState(roomState);
+        this.commands.onRoomState(roomState);
+        this.#followLead();
+        this.onRoomChange();
+      },
+      onLinked: (id) => this.writer.onLinked(id),
     });
     const { timers, mesh } = this.observer.roomConnection;
-    this.commands = new RoomCommands(this.observer);
+    this.writer = new LessonWriter(this.observer, usesBrowserStorage, () => this.onRoomChange());
+    this.commands = new RoomCommands(this.observer, this.writer);
     this.simulatedStudents = new SimulatedStudents({ room: code, observerId: () => mesh.self, onChange });
     this.unlinked = new UnlinkedNodes({
       timers,
@@ -79,6 +108,22 @@ export class TaughtRoom {
     void this.observer.recording?.stop();
     this.simulatedStudents.stop();
     this.observer.roomConnection.stop();
+  }
+
+  get simulatedSettings(): SimulatedSettings {
+    return (this.leadersSimulated ?? this.simulatedStudents).settings;
+  }
+
+  /** Simulated students move with the lead. In the new page they're other nodes, but just as many. */
+  #followLead(): void {
+    const { isLeading } = this.writer;
+    if (isLeading === this.#wasLeading) return;
+    this.#wasLeading = isLeading;
+    const inherited = this.leadersSimulated?.settings;
+    this.leadersSimulated = null;
+    // If the room rejects the students, the teacher can try again, and then sees why.
+    if (isLeading && !inherited) this.simulatedStudents.restore();
+    else this.simulatedStudents.set(isLeading ? inherited! : { count: 0 }).catch(() => {});
   }
 
   /** The data for ‘Save a report’, about the class's real devices. Simulated students are left out. */
@@ -109,6 +154,9 @@ export class TaughtRoom {
     const { roomConnection, sleepers } = this.observer;
     if (!roomConnection.signaling.connected) return;
     this.#reportedSleepers = sleepers.sleepingIds.join();
-    void roomConnection.signaling.present({ unlinked: [...this.unlinked.ids], asleep: sleepers.sleepingIds });
+    void roomConnection.signaling.request('present', {
+      unlinked: [...this.unlinked.ids],
+      asleep: sleepers.sleepingIds,
+    });
   }
 }

@@ -8,15 +8,42 @@ import type { ObservedNode, ObservedLink } from '#src/lesson/observer/observed.t
 import type { RelayPlace } from '../connection/relay-place.ts';
 import type { ServerStatus, JoinPhase } from '../connection/room-connection.ts';
 import type { SimulatedSettings } from '../simulated/settings.ts';
-import type { TeacherActivityView, ActivityActions } from '#src/lesson/observer/activity-view.ts';
-import type { MoveDirection, Move } from './moves.ts';
-import type { PlanView, PlanActions } from './plan/plan-view.ts';
+import type { Controls, Press } from '#src/lesson/lead/press.ts';
+import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+import type { Plan } from '#src/lesson/plan/plan.ts';
+import type { Exercise } from '#src/room/activity/activity.ts';
+import type { BoardScene } from '#src/room/board-scene.ts';
+import type { Service } from '#src/room/protocol-options.ts';
 import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 import type { RecordingView } from '../observer/recording.ts';
 
 /** What the teacher's page draws at one moment, and what it can ask of the room. `TeacherSession` provides both. */
 
-export interface TeacherSnapshot {
+/**
+ * What the projector shows of the lesson: the open activity or, after ‘Back’, an earlier screen. Where the class itself
+ * is, `roomState.lesson` says.
+ */
+export interface Screen {
+  /** A lab or a question. */
+  readonly activity: TeacherActivityView | null;
+  readonly scene: BoardScene | null;
+  /** The service of free play or, in a scene, the board. */
+  readonly service: Service | null;
+  readonly exercise: Exercise | null;
+}
+
+export const NO_SCREEN: Screen = { activity: null, scene: null, service: null, exercise: null };
+
+/** Which page leads the lesson. `silent` is another page that doesn't answer. */
+export type LeadPlace = 'here' | 'elsewhere' | 'silent' | 'unknown';
+
+export interface PlanView {
+  readonly plan: Plan;
+  /** The index of the current item: -1 before the first, and the number of items after the last. */
+  readonly itemIndex: number;
+}
+
+export interface TeacherSnapshot extends Screen {
   /** How far this page has got in joining the room. */
   readonly phase: JoinPhase;
   readonly server: ServerStatus;
@@ -24,20 +51,21 @@ export interface TeacherSnapshot {
   readonly code: RoomCode;
   /** The addresses at which students can join, the most likely one first. There's at least one. */
   readonly joinUrls: readonly string[];
-  /** How many simulated students run in this page, and how they behave. */
+  /** How many simulated students run in the leading page, and how they behave. */
   readonly simulatedSettings: SimulatedSettings;
-  /** The open lab or question, if there is one. */
-  readonly activity: TeacherActivityView | null;
+  readonly leadPlace: LeadPlace;
+  /** What ‘Next’, ‘Back’ and the lesson's other buttons do. Null while no page is known to lead. */
+  readonly controls: Controls | null;
   /** The teacher's list of labs and questions for this lesson, and how far it has got. */
   readonly plan: PlanView | null;
   /** The results of the labs that the class has played, oldest first. */
   readonly rounds: readonly PlayedRound[];
-  /** A sentence for each thing that this browser has stored about the room, but can't read. */
+  /** A sentence for each part of the lesson that can't be stored, or can't be read again. */
   readonly storageProblems: readonly string[];
   /** Sorted by name. */
   readonly nodes: readonly ObservedNode[];
   readonly links: readonly ObservedLink[];
-  /** The faults and the protocols' options that the teacher has set. */
+  /** The lesson, and the faults and options that the teacher has set. */
   readonly roomState: RoomState;
   /** Nodes that have had no link for a minute or more, the longest first. */
   readonly unlinked: readonly NodeId[];
@@ -54,25 +82,13 @@ export interface TeacherSnapshot {
 
 export type PartitionStyle = Extract<RoomChange, { do: 'partition' }>['style'];
 
-/** The controls of the scene, a guided exercise on the shared board. Their results are as in `TeacherActions`. */
-export interface SceneActions {
-  /** Shows the scene on the students' phones, at the step where it was left. */
-  open(): Promise<string | null>;
-  /** Sets the sentence that tells the class what to write. */
-  setTask(task: string): Promise<string | null>;
-  /** Begins the same task on a new board. */
-  restart(): Promise<string | null>;
-  /** Hides the scene, so that the class can edit the board freely. */
-  showFreeBoard(): Promise<string | null>;
-}
-
 /** Each promise resolves to null, or to a sentence that says why the action failed. */
 export interface TeacherActions {
-  readonly scene: SceneActions;
-  readonly activity: ActivityActions;
-  readonly plan: PlanActions;
-  /** Does what ‘Next’ or ‘Back’ offered on the page, unless another move is due by now. */
-  move(direction: MoveDirection, offered: Move): Promise<string | null>;
+  /** Makes a move of the lesson, unless its guard holds it back, or the lesson has moved since the last snapshot. */
+  press(move: Press['move']): Promise<string | null>;
+  /** Checks a plan, and teaches it. If one is being taught already, this is taken for a changed version of it. */
+  teach(plan: Plan): Promise<string | null>;
+  takeLead(): Promise<string | null>;
   changeSettings(settings: SettingsUpdate): Promise<string | null>;
   setSimulated(changes: Partial<SimulatedSettings>): Promise<string | null>;
   removeNodes(ids: readonly NodeId[]): Promise<string | null>;
@@ -85,6 +101,8 @@ export interface TeacherActions {
   endRoom(): Promise<string | null>;
   /** The address that makes any tab a teacher's page of this room. */
   teachUrl(): string;
+  /** The address that makes a phone this room's remote control, until its key is revoked. */
+  remoteUrl(joinUrl: string): string;
   exportRecording(): Promise<string | null>;
   /** A text about the class's devices and what went wrong on them, without names or addresses. */
   fieldReport(): string;

@@ -1,6 +1,5 @@
 // What the teacher's page reads and calls. It turns a `TaughtRoom` into reactive snapshots, and passes the teacher's
-// actions on to that room or to its `Leads`, which run the activity (a lab or a question), the scene (a guided exercise
-// on the class's shared document) and the lesson's plan. `teacher-snapshot.ts` describes each field and action.
+// actions on to that room or to its `TaughtLesson`. `teacher-snapshot.ts` describes each field and action.
 
 import { site } from '../../route.ts';
 import { roundWithShownNames } from '#src/room/hidden-text.ts';
@@ -10,20 +9,22 @@ import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { Refusal, SettingsUpdate } from '#src/node/wire/signaling-messages.ts';
 import type { SimulatedSettings } from '../simulated/settings.ts';
-import type { Leads } from './leads.ts';
-import type { MoveDirection, Move } from './moves.ts';
+import type { Press } from '#src/lesson/lead/press.ts';
+import { type Plan, planOf } from '#src/lesson/plan/plan.ts';
+import type { AuthoredText } from '#src/room/hidden.ts';
+import { remoteKeyOf } from '#src/room/remote.ts';
+import type { TaughtLesson } from './lesson/taught-lesson.ts';
 import { openTeacherConsole } from './console-teacher.ts';
 import type { Observer } from '../observer/observer.ts';
 import { TaughtRoom } from './taught-room.ts';
 import { fieldReport } from './field-report.ts';
 import { Publisher } from '../publishing/publisher.ts';
-import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
+import type { Download, PlanNeeds } from '../loading/fetch-ahead.ts';
+import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
 import { relayPlaceOf } from '../connection/relay-place.ts';
 import { type ClassSnapshot, classSnapshotOf } from '../observer/class-view.svelte.ts';
-import type { ActivityActions } from '#src/lesson/observer/activity-view.ts';
-import type { PlanActions } from './plan/plan-view.ts';
 import type { RecordingView } from '../observer/recording.ts';
-import type { SceneActions, TeacherActions, TeacherSnapshot } from './teacher-snapshot.ts';
+import { NO_SCREEN, type TeacherActions, type TeacherSnapshot } from './teacher-snapshot.ts';
 
 const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
@@ -34,31 +35,15 @@ export class TeacherSession implements TeacherActions {
   /** The nodes, links and trace events, for the views that draw the class. */
   classSnapshot: ClassSnapshot;
 
-  readonly activity: ActivityActions = {
-    open: (name, settings) => this.#withLeads(({ activity }) => activity.open(name, settings)),
-    endRound: () => this.#withLeads(({ activity }) => activity.endRound()),
-    back: () => this.#withLeads(({ activity }) => activity.back()),
-    // Goes on or back among the steps in which a result is explained.
-    unfold: (stepOffset) => this.#withLeads(({ activity }) => activity.unfold(stepOffset)),
-    playCodeOf: (id) => this.#withLeads(({ activity }) => activity.playCodeOf(id)),
-    close: () => this.#withLeads(({ activity }) => activity.close()),
-  };
+  /** The students' words that the page shows now, for the teacher's phone. Whoever draws the page sets this. */
+  wordsOnScreen: () => readonly AuthoredText[] = () => [];
+  /** The parts of the page that a plan will need. Whoever draws the page sets this, too. */
+  viewDownloadsFor: (needs: PlanNeeds) => Download[] = () => [];
 
-  readonly scene: SceneActions = {
-    open: () => this.#withLeads(({ scene }) => scene.open()),
-    setTask: (task) => this.#withLeads(({ scene }) => scene.setTask(task)),
-    restart: () => this.#withLeads(({ scene }) => scene.restart()),
-    showFreeBoard: () => this.#withLeads(({ scene }) => scene.showFreeBoard()),
-  };
-
-  readonly plan: PlanActions = {
-    use: (plan) => this.#withLeads((leads) => leads.plan.use(plan)),
-    revise: (plan) => this.#withLeads((leads) => leads.plan.revise(plan)),
-    goTo: (index) => this.#withLeads((leads) => leads.goToItem(index)),
-  };
-
-  /** The leads are downloaded separately, because they bring all labs with them. */
-  #leads: Leads | null = null;
+  /** It's downloaded separately, because it brings the course's contents with it. */
+  #lesson: TaughtLesson | null = null;
+  #lessonLoaded!: Promise<TaughtLesson>;
+  #isStopped = false;
   #code: RoomCode;
   #teacherKey: string;
   #room: TaughtRoom;
@@ -69,7 +54,11 @@ export class TeacherSession implements TeacherActions {
     this.classSnapshot = classSnapshotOf(this.#observer, this.snapshot);
   });
 
-  constructor(code: RoomCode, key: string, { usesBrowserStorage = true, hasProjector = true } = {}) {
+  constructor(
+    code: RoomCode,
+    key: string,
+    { usesBrowserStorage = true, hasProjector = true, offersToLead = true } = {},
+  ) {
     this.#code = code;
     this.#teacherKey = key;
     this.#room = new TaughtRoom({
@@ -77,6 +66,7 @@ export class TeacherSession implements TeacherActions {
       key,
       usesBrowserStorage,
       hasProjector,
+      offersToLead,
       onChange: () => this.#publisher.publishSoon(),
     });
     this.#observer = this.#room.observer;
@@ -88,29 +78,39 @@ export class TeacherSession implements TeacherActions {
   start(): void {
     this.#room.start();
     this.#publisher.start();
-    openTeacherConsole(this.#room, this.#loadLeadsWithRetry());
+    this.#lessonLoaded = this.#loadLesson();
+    openTeacherConsole(this.#room, this.#lessonLoaded);
   }
 
   stop(): void {
     this.#publisher.stop();
-    this.#leads?.stop();
+    this.#isStopped = true;
+    this.#lesson?.stop();
     this.#room.stop();
   }
 
-  /**
-   * Carries out a press of ‘Next’ or ‘Back’. It publishes a new snapshot before it resolves, or the button would still
-   * stand for the old move, and the next press would be ignored.
-   */
-  async move(direction: MoveDirection, offered: Move): Promise<string | null> {
-    const problem = await this.#withLeads((leads) => leads.move(direction, offered));
-    this.#publisher.publishNow();
-    return problem;
+  press(move: Press['move']): Promise<string | null> {
+    const seen = this.snapshot.controls?.position ?? null;
+    return this.#withLesson((lesson) => lesson.press({ move, seen }));
   }
 
+  /** For a page that leads its class by itself. Unlike `press`, it needs no pause and no confirmation. */
+  perform(move: Press['move']): Promise<string | null> {
+    return this.#withLesson((lesson) => lesson.perform(move).then(() => null));
+  }
+
+  teach(plan: Plan): Promise<string | null> {
+    return this.#withLesson(async (lesson) => {
+      const checked = await lesson.checkPlan(plan);
+      return lesson.press({ move: { do: this.snapshot.plan ? 'revise plan' : 'use plan', plan: checked }, seen: null });
+    });
+  }
+
+  readonly takeLead = () => this.#refusalText(this.#room.commands.takeLead());
   readonly changeSettings = (settings: SettingsUpdate) =>
     this.#redrawAfter(this.#room.commands.changeSettings(settings));
   readonly setSimulated = (changes: Partial<SimulatedSettings>) =>
-    this.#redrawAfter(this.#room.simulatedStudents.set(changes).then(() => null, messageOf));
+    this.#withLesson((lesson) => lesson.setSimulated(changes).then(() => null));
   readonly change = (change: RoomChange) => this.#refusalText(this.#room.commands.changeRoom(change));
   readonly changeHidden = (hiding: HiddenChange) => this.#refusalText(this.#room.commands.changeHidden(hiding));
   readonly act = (order: NodeOrder) => this.#refusalText(this.#room.commands.sendTeacherOrder(order));
@@ -118,6 +118,10 @@ export class TeacherSession implements TeacherActions {
   readonly removeNodes = (ids: readonly NodeId[]) => this.#room.commands.removeNodes(ids);
   readonly endRoom = () => this.#room.commands.endRoom();
   readonly teachUrl = () => new URL(site.teacher(this.#code, this.#teacherKey), this.snapshot.joinUrls[0]).href;
+  readonly remoteUrl = (joinUrl: string) => {
+    const key = remoteKeyOf(this.#teacherKey, this.snapshot.room?.remoteRevocations ?? 0);
+    return new URL(site.remote(this.#code, key), joinUrl).href;
+  };
   readonly exportRecording = () => this.#observer.exportRecording();
   readonly fieldReport = () => fieldReport(this.#room.fieldData());
   readonly retry = () => void this.#observer.roomConnection.join();
@@ -126,27 +130,25 @@ export class TeacherSession implements TeacherActions {
    * Retries the download until it works. If the server goes down just after this page has loaded, the page must still
    * be able to lead the class once the server is back.
    */
-  async #loadLeadsWithRetry(): Promise<Leads> {
-    await retryDownload(this.#observer.roomConnection.timers, DOWNLOAD_RETRY_MS, () => import('./leads.ts'));
-    return this.#loadLeads();
-  }
-
-  async #loadLeads(): Promise<Leads> {
-    const { Leads } = await import('./leads.ts');
-    if (this.#leads === null) {
-      this.#leads = new Leads(this.#room, () => this.#publisher.publishSoon());
-      this.#leads.start();
-    }
-    this.#publisher.publishSoon();
-    return this.#leads;
-  }
-
-  #withLeads(action: (leads: Leads) => Promise<void>): Promise<string | null> {
-    return this.#redrawAfter(
-      this.#loadLeads()
-        .then(action)
-        .then(() => null, messageOf),
+  async #loadLesson(): Promise<TaughtLesson> {
+    const download = () => import('./lesson/taught-lesson.ts');
+    const { TaughtLesson } = await retryDownload(
+      this.#observer.roomConnection.timers,
+      URGENT_DOWNLOAD_RETRY_MS,
+      download,
     );
+    this.#lesson = new TaughtLesson(this.#room, {
+      onChange: () => this.#publisher.publishNextFrame(),
+      wordsOnScreen: () => this.wordsOnScreen(),
+      viewDownloadsFor: (needs) => this.viewDownloadsFor(needs),
+    });
+    if (!this.#isStopped) this.#lesson.start();
+    this.#publisher.publishSoon();
+    return this.#lesson;
+  }
+
+  #withLesson(action: (lesson: TaughtLesson) => Promise<string | null>): Promise<string | null> {
+    return this.#redrawAfter(this.#lessonLoaded.then(action).catch(messageOf));
   }
 
   async #refusalText(refusal: Promise<Refusal | null>): Promise<string | null> {
@@ -167,22 +169,27 @@ export class TeacherSession implements TeacherActions {
     const { roomConnection } = this.#observer;
     const iceSettings = roomConnection.admission?.ice;
     const observed = this.#observer.observed();
-    const { hidden } = roomConnection.roomState.choices;
-    const activity = this.#leads?.activity.view() ?? null;
-    const rounds = this.#leads?.activity.rounds ?? [];
+    const { roomState } = this.#observer;
+    const { hidden } = roomState.choices;
+    const screen = this.#lesson?.screen() ?? NO_SCREEN;
+    const rounds = this.#lesson?.labWatch.rounds ?? [];
+    const plan = planOf(roomState);
     return {
       phase: roomConnection.phase,
       server: roomConnection.server,
       room: roomConnection.roomInfo,
       code: this.#code,
       joinUrls: roomConnection.admission?.joinUrls ?? [new URL(site.student(this.#code), location.href).href],
-      simulatedSettings: this.#room.simulatedStudents.settings,
-      activity: activity && roundWithShownNames(hidden, activity),
-      plan: this.#leads?.planView() ?? null,
+      simulatedSettings: this.#room.simulatedSettings,
+      ...screen,
+      activity: screen.activity && roundWithShownNames(hidden, screen.activity),
+      leadPlace: this.#lesson?.leadPlace ?? 'unknown',
+      controls: this.#lesson?.controls ?? null,
+      plan: plan && { plan, itemIndex: roomState.lesson.planIndex },
       rounds: hidden.names.length === 0 ? rounds : rounds.map((round) => roundWithShownNames(hidden, round)),
-      storageProblems: this.#leads?.storageProblems() ?? [],
+      storageProblems: [this.#room.writer.problem, this.#lesson?.labWatch.storageProblem].flatMap((text) => text ?? []),
       ...observed,
-      roomState: this.#observer.roomState,
+      roomState,
       unlinked: this.#room.unlinked.ids,
       beliefs: this.#observer.beliefs(observed.nodes),
       canUndo: this.#room.commands.canUndo,

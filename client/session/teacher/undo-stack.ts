@@ -26,8 +26,8 @@ export class UndoStack {
     const before = this.#earlierStates.at(-1);
     if (!before || current.editedIn !== this.#ownEditedIn) return null;
     // The faults of links, the faults of nodes, and the protocols' options.
-    const { rules, conditions, choices } = before;
-    return { do: 'restore', editedIn: current.editedIn, rules, conditions, choices };
+    const { rules, wall, conditions, choices } = before;
+    return { do: 'restore', editedIn: current.editedIn, rules, wall, conditions, choices };
   }
 
   /** Drops the newest step, once the server has undone it. */

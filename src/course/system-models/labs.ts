@@ -12,7 +12,7 @@ import theDuel from '../labs/the-duel/lab.ts';
 import { PROPOSERS } from '../labs/the-duel/paxos.ts';
 import twoKings from '../labs/two-kings/lab.ts';
 import type { LabTypes as TwoKingsTypes } from '../labs/two-kings/member.ts';
-import { type Activity, NO_ACTIVITY } from '../../room/activity/activity.ts';
+import { type LabWithResult, BLANK_LAB, withResult } from '../../room/activity/activity.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import type { ModelTrial } from './trial.ts';
 import { FAULTS_BEGIN_AT, MAX_WRITE_MS } from './world.ts';
@@ -35,7 +35,7 @@ interface LabSpecification extends Pick<ModelTrial<LabNode>, 'nodeCount' | 'maxS
 function labTrial(lab: AnyLab, specification: LabSpecification): ModelTrial<LabNode> {
   // `activity` is what a teacher's page would tell the nodes: round 1 of this lab is being played. `round` collects
   // their reports.
-  let activity: Activity = { ...NO_ACTIVITY, lab: lab.name, number: 1, phase: 'play' };
+  let activity: LabWithResult = withResult({ ...BLANK_LAB, lab: lab.name, number: 1, phase: 'play' });
   let round = new RoundState(lab, activity);
   const trial: ModelTrial<LabNode> = {
     ...specification,

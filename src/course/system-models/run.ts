@@ -1,5 +1,5 @@
 import type { Algorithm, Assumptions, RunEnding } from '../../lesson/lab-kit/system-models.ts';
-import type { Activity } from '../../room/activity/activity.ts';
+import type { LabWithResult } from '../../room/activity/activity.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { Cluster } from '../../simulator/cluster.ts';
@@ -45,7 +45,7 @@ const endingCache = new Map<string, RunEnding>();
 export interface RunObserver {
   readonly event?: (event: TraceEvent) => void;
   /** If the algorithm is a lab's protocol, this gets the lab's name, settings and groups when the run ends. */
-  readonly activity?: (activity: Activity) => void;
+  readonly activity?: (activity: LabWithResult) => void;
   /** Gets the first event that violates safety. */
   readonly violation?: (event: TraceEvent) => void;
   /** Gets the Byzantine node, if there is one. */

@@ -1,4 +1,4 @@
-import type { Activity } from '../../room/activity/activity.ts';
+import type { LabWithResult } from '../../room/activity/activity.ts';
 import type { Node } from '../../node/runtime/node.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
@@ -22,7 +22,7 @@ export interface ModelTrial<Protocols> {
    * If the algorithm is a lab's protocol: that lab's name, settings and groups, so that a recording of the run can be
    * replayed as a round of the lab.
    */
-  readonly activity?: () => Activity;
+  readonly activity?: () => LabWithResult;
   /** Called when the others learn that this node has stopped for good. */
   readonly onNodeGone?: (run: TrialRun<Protocols>, index: number) => void;
   /** Whether this event violates safety. It isn't called for the events of a Byzantine node. */

@@ -111,11 +111,6 @@ export function guessesOf(edits: readonly Edit[], act: GuessAct): Map<NodeId, nu
   return guesses;
 }
 
-export function hasWrittenIn(scene: BoardScene, act: SceneAct, edits: readonly Edit[]): boolean {
-  if (act !== 'dispute') return thingEdits(edits, act).length > 0;
-  return Object.values(disputeOf(edits, scene.disputed?.text ?? '')).some((nodes: NodeId[]) => nodes.length > 0);
-}
-
 export interface SceneStudent {
   readonly id: NodeId;
   /** All edits that their node has, in causal order. */

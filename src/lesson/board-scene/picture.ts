@@ -129,7 +129,10 @@ export function pictureOf(scene: BoardScene, live: LiveClass, wording: Wording):
   }
 
   const apart = act === 'dispute' ? disputePicture(scene, live, wording) : apartPicture(scene, act, live, wording);
-  return isApart ? apart : { ...apart, headline: MERGING_HEADLINE, why: null, hasWall: false };
+  if (!isApart) return { ...apart, headline: MERGING_HEADLINE, why: null, hasWall: false };
+  // The projector is looking back, so it mustn't say that the class is split now.
+  const hasMet = scene.wall === null || scene.outcomes[act] !== undefined;
+  return hasMet ? { ...apart, headline: 'This is what the sides had while they were split.', why: null } : apart;
 }
 
 /** Null unless the step shows a result, and that result has been worked out. */

@@ -5,8 +5,8 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
 /**
  * The board's scene is a guided exercise: students add short texts (‘things’) to a shared list, are split into a blue
- * and a pink side, and see what is left when the sides are merged. This file has its steps, and how ‘Next’ and ‘Back’
- * move through them. A scene shows its `step`, while its split (`wall`) follows the furthest step so far, `reached`.
+ * and a pink side, and see what is left when the sides are merged. This file has its steps, and how the class goes
+ * through them.
  */
 
 export const DEFAULT_TASK = 'What shall we take on the trip? Add one thing.';
@@ -43,7 +43,7 @@ const FIRST_SPLIT_INDEX = 1;
 export type SceneStep = (typeof STEPS)[number];
 export type SceneStepName = SceneStep['name'];
 
-export const stepOf = ({ step }: BoardScene): SceneStep => STEPS[step]!;
+export const stepOf = ({ step }: Pick<BoardScene, 'step'>): SceneStep => STEPS[step]!;
 
 /** What `forward` needs to know of the class. */
 export interface SceneClass {
@@ -53,30 +53,23 @@ export interface SceneClass {
   readonly disputable: AuthoredText | null;
 }
 
-/** `edition` is how often the board has been wiped. The scene still lacks its version number, `turn`. */
-export function newScene(edition: number, task: string): Omit<BoardScene, 'turn'> {
-  const sides = { blue: [], pink: [] };
-  return { edition, task, isShown: true, step: 0, reached: 0, sides, wall: null, disputed: null, outcomes: {} };
+/** `edition` is how often the board has been wiped. */
+export function newScene(edition: number, task: string): BoardScene {
+  return { edition, task, step: 0, sides: { blue: [], pink: [] }, wall: null, disputed: null, outcomes: {} };
 }
 
-export const isOver = ({ step }: BoardScene): boolean => step === STEPS.length - 1;
+export const isOver = ({ step }: Pick<BoardScene, 'step'>): boolean => step === STEPS.length - 1;
 
 /** Null after the last step. */
-export function nextLabel(scene: BoardScene): string | null {
-  if (isOver(scene)) return null;
-  return scene.step < scene.reached ? 'Go on' : STEPS[scene.step + 1]!.label;
-}
+export const nextLabel = ({ step }: Pick<BoardScene, 'step'>): string | null => STEPS[step + 1]?.label ?? null;
 
-/** Whether students can still write or answer in the shown step. Once an act's sides have merged, they can't. */
-export function isOpen(scene: BoardScene): boolean {
-  const furthest = STEPS[scene.reached]!;
-  return stepOf(scene).act === furthest.act && (furthest.isApart || furthest.act === 'together');
-}
+/** Whether students can still write or answer. Once an act's sides have merged, they can't. */
+export const isOpen = (scene: BoardScene): boolean => stepOf(scene).isApart || stepOf(scene).act === 'together';
 
 /** The act whose split has just been healed, if its outcome hasn't been worked out yet. */
-export function actToJudge({ reached, outcomes }: BoardScene): Exclude<SceneAct, 'together'> | null {
-  const { act, isApart } = STEPS[reached]!;
-  return act === 'together' || isApart || outcomes[act] ? null : act;
+export function actToJudge(scene: BoardScene): Exclude<SceneAct, 'together'> | null {
+  const { act, isApart } = stepOf(scene);
+  return act === 'together' || isApart || scene.outcomes[act] ? null : act;
 }
 
 export function sideOf({ sides }: Pick<BoardScene, 'sides'>, id: NodeId): Side | null {
@@ -86,24 +79,16 @@ export function sideOf({ sides }: Pick<BoardScene, 'sides'>, id: NodeId): Side |
 
 export function forward(scene: BoardScene, { nodes, disputable }: SceneClass): BoardScene {
   if (isOver(scene) || actToJudge(scene) !== null) return scene;
-  const isAtFurthest = scene.step === scene.reached;
   // The dispute follows the step `crdt`, so that's when its thing is chosen.
-  const disputed = isAtFurthest && stepOf(scene).name === 'crdt' ? disputable : scene.disputed;
-  const step = neighbouringStep({ ...scene, disputed }, 1);
-  if (!isAtFurthest) return { ...scene, step };
+  const disputed = stepOf(scene).name === 'crdt' ? disputable : scene.disputed;
+  const step = STEPS.findIndex((each, index) => index > scene.step && isPlayed(each, disputed));
   const beginsSplit = scene.wall === null && STEPS[step]!.isApart;
   return reach({ ...scene, disputed, sides: beginsSplit ? sidesFor(nodes, scene.sides) : scene.sides }, step);
 }
 
-/**
- * @param hasWritten whether anybody has written in the furthest act. If so, ‘Back’ only shows the earlier step. If not,
- * it also undoes the step's split
- */
-export function backward(scene: BoardScene, hasWritten: boolean): BoardScene {
-  if (scene.step === 0) return scene;
-  const step = neighbouringStep(scene, -1);
-  const undoesStep = scene.step === scene.reached && stepOf(scene).isApart && !hasWritten;
-  return undoesStep ? reach(scene, step) : { ...scene, step };
+/** The indexes of the steps that the class has been through before this one. */
+export function stepsUpTo({ step, disputed }: Pick<BoardScene, 'step' | 'disputed'>): number[] {
+  return STEPS.slice(0, step).flatMap((each, index) => (isPlayed(each, disputed) ? index : []));
 }
 
 /** Enters the first split with the teacher's own sides, if they split the class by hand instead of with ‘Next’. */
@@ -117,18 +102,14 @@ export function withLatecomers(scene: BoardScene, nodes: readonly NodeId[]): Boa
   return sides === scene.sides ? scene : { ...scene, sides };
 }
 
-/** The next or the previous step. If the class has no thing to disagree about, the dispute is skipped. */
-function neighbouringStep({ step, disputed }: BoardScene, direction: 1 | -1): number {
-  let index = step + direction;
-  if (disputed === null) while (STEPS[index]!.act === 'dispute') index += direction;
-  return index;
-}
+/** If the class has no thing to disagree about, the dispute is skipped. */
+const isPlayed = ({ act }: SceneStep, disputed: AuthoredText | null) => act !== 'dispute' || disputed !== null;
 
-/** Makes this step both the shown and the furthest one, and splits or heals the class to match. */
+/** Goes to this step, and splits or heals the class to match. */
 function reach(scene: BoardScene, step: number): BoardScene {
   const { act, isApart } = STEPS[step]!;
   const wall = isApart ? { blueAheadMs: act === 'clock' ? CLOCK_AHEAD_MS : 0 } : null;
-  return { ...scene, step, reached: step, wall };
+  return { ...scene, step, wall };
 }
 
 /** Everybody stays on their side, unless one side has nobody left. */

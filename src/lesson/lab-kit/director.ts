@@ -1,6 +1,6 @@
 import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
-import type { Activity } from '../../room/activity/activity.ts';
+import type { LabActivity } from '../../room/activity/activity.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import { type AnyLab, type AnyLabTypes, type PlayerGroup, hasAllMembers, type Orders, type ScriptStep } from './lab.ts';
 import type { RoundReports } from './round.ts';
@@ -11,7 +11,7 @@ import type { RoundReports } from './round.ts';
  */
 
 /** How far a round has got: its step, the lab's link rules that apply now, and the nodes that have left (`gone`). */
-export type RoundProgress = Pick<Activity, 'step' | 'links' | 'gone'>;
+export type RoundProgress = Pick<LabActivity, 'step' | 'links' | 'gone'>;
 
 export interface Advance {
   /** The same object as before if nothing has changed. */
@@ -57,7 +57,7 @@ export const hasFinished = (lab: AnyLab, settings: object, step: number, group: 
  */
 export const finishedGroups = (
   lab: AnyLab,
-  { settings, step }: Pick<Activity, 'settings' | 'step'>,
+  { settings, step }: Pick<LabActivity, 'settings' | 'step'>,
   reports: Pick<RoundReports, 'areReady' | 'groups'>,
 ): readonly PlayerGroup<AnyLabTypes>[] =>
   reports.areReady ? reports.groups().filter((group) => hasFinished(lab, settings, step, group)) : [];
@@ -68,7 +68,7 @@ export const finishedGroups = (
  */
 export function canMakeItsPoint(
   lab: AnyLab,
-  startingGroups: Activity['groups'],
+  startingGroups: LabActivity['groups'],
   remainingGroups: readonly PlayerGroup<AnyLabTypes>[],
 ): boolean {
   // Only a lab with groups of fixed sizes has `groups`.

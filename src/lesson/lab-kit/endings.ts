@@ -1,4 +1,4 @@
-import type { TeamEnding, Activity } from '../../room/activity/activity.ts';
+import type { TeamEnding, LabActivity } from '../../room/activity/activity.ts';
 import { canMakeItsPoint } from './director.ts';
 import type { AnyLab, AnyLabTypes, PlayerGroups } from './lab.ts';
 
@@ -18,7 +18,7 @@ export const teamsOf = (lab: AnyLab, groups: PlayerGroups<AnyLabTypes>): readonl
  */
 export function examplesFirst<Each extends Pick<TeamEnding, 'outcome' | 'story'>>(
   lab: AnyLab,
-  startingGroups: Activity['groups'],
+  startingGroups: LabActivity['groups'],
   endings: readonly Each[],
   groupsOf: (ending: Each) => PlayerGroups<AnyLabTypes>,
 ): readonly Each[] {

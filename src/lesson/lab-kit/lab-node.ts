@@ -6,6 +6,7 @@ import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.t
 import { Random } from '../../node/runtime/random.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
+import type { ChoiceTime } from '../../room/protocol-options.ts';
 import { CAUSE, type Cause, causeOf } from './cause.ts';
 import type { AnyLab, LabHost, LabTypes, Player } from './lab.ts';
 import { detailOfReport, REPORT_KIND, type ReportedFields } from './report.ts';
@@ -28,6 +29,10 @@ const MAX_EARLY_MESSAGES = 256;
 
 /** Simulated students take about as long to decide as a quick real one. */
 const THINK_TIME_MS = { min: 500, max: 2_500 };
+
+/** The time limit of a choice, given the one that its protocol asks for. Null if there's none. */
+const timeLimitOf = (withinMs: Milliseconds, choiceTime: ChoiceTime): Milliseconds | null =>
+  ({ usual: withinMs, double: 2 * withinMs, unlimited: null })[choiceTime];
 
 const PROTOCOL_VERSION = 1;
 
@@ -64,7 +69,7 @@ export interface PendingChoice {
 interface OpenQuestion extends Omit<PendingChoice, 'remainingMs'> {
   /** On the monotonic clock. */
   readonly endsAt: Milliseconds | null;
-  readonly choose: (choice: Json) => void;
+  readonly choose: (choice: Json, isByNode: boolean) => void;
   /**
    * The choice to make for a student who makes none: the protocol's default if it has one, or else what a simulated
    * student would choose, or else the first option.
@@ -76,6 +81,8 @@ interface OpenQuestion extends Omit<PendingChoice, 'remainingMs'> {
 export interface LabEnvironment {
   /** Whether a simulated student decides here, instead of a person. */
   readonly isSimulated?: boolean;
+  /** How much time the teacher gives this student for a choice. It's read whenever the protocol asks for one. */
+  readonly choiceTime?: () => ChoiceTime;
   /** Called when a round begins. By then, the node must have all services that the lab `uses`. */
   readonly services?: () => NodeServices;
   /** Creates a player from the student's own code. Null if that code doesn't play in this round. */
@@ -99,6 +106,10 @@ export interface PlannedChoice {
   /** Null if the student still hadn't chosen after `afterMs`. The choice is then left to a simulated student. */
   readonly choice: Json;
   readonly afterMs: Milliseconds;
+  /** In a recorded round: the node made this choice for its student. */
+  readonly isByNode?: boolean;
+  /** In a recorded round: the student had this much time, instead of the usual. */
+  readonly choiceTime?: ChoiceTime;
 }
 
 /** A player that runs the student's own version of the protocol. */
@@ -138,6 +149,12 @@ export function protocolDefinitionOf(
  * field under the prefix and its name.
  */
 const diskPrefixOf = (round: number | undefined) => `${round}/`;
+
+/** The key of the node's `NodeChoices`. It isn't one of the protocol's persisted fields. */
+const nodeChoicesKeyOf = (round: number) => `${diskPrefixOf(round)}/node choices`;
+
+/** By question, the latest choice as JSON if the node made it, and null if the student did. */
+type NodeChoices = { readonly [question: string]: string | null };
 
 export class LabNode implements Protocol<Envelope> {
   private readonly lab: AnyLab;
@@ -187,6 +204,9 @@ export class LabNode implements Protocol<Envelope> {
     const round = assignment.number;
     const reportedBefore = host.disk.get(diskPrefixOf(round)) as ReportedFields | undefined;
     const hasRestarted = reportedBefore !== undefined;
+    // A reloaded page has to learn again what its node chose. Without `afterMs`, that isn't taken for a new choice.
+    for (const [question, choice] of Object.entries((host.disk.get(nodeChoicesKeyOf(round)) ?? {}) as NodeChoices))
+      if (choice !== null) host.record('chose', { round, question, choice, isByNode: true });
     // Unless its protocol resumes, a restarted node has forgotten what the others count on.
     if (hasRestarted && !lab.protocol.resumesAfterRestart) return host.record('out', { round });
     if (!hasRestarted) host.disk.put(diskPrefixOf(round), {});
@@ -217,13 +237,14 @@ export class LabNode implements Protocol<Envelope> {
   }
 
   /**
-   * Decides an open question for the student.
+   * Decides an open question.
    *
    * @param choice null lets the node decide by itself. If the question is open several times, it decides them all
+   * @param isByNode whether the choice isn't the student's own, as when the lab's script orders it
    * @returns false if no such question is open, or it doesn't offer this choice
    */
-  choose(question: string, choice: Json): boolean {
-    return this.runningRound?.choose(question, choice) ?? false;
+  choose(question: string, choice: Json, isByNode = false): boolean {
+    return this.runningRound?.choose(question, choice, isByNode) ?? false;
   }
 
   receive(from: NodeId, message: Envelope, number = 0): void {
@@ -300,10 +321,10 @@ class RunningRound {
     }));
   }
 
-  choose(question: string, choice: Json): boolean {
+  choose(question: string, choice: Json, isByNode: boolean): boolean {
     const matching = [...this.openQuestions].filter((open) => open.question === question);
     const decided = choice === null ? matching : matching.filter(({ options }) => isAmong(options, choice)).slice(0, 1);
-    for (const open of decided) open.choose(choice ?? open.fallback());
+    for (const open of decided) open.choose(choice ?? open.fallback(), isByNode || choice === null);
     return decided.length > 0;
   }
 
@@ -348,7 +369,8 @@ class RunningRound {
     const prefix = diskPrefixOf(round);
     const persisted: { [field: string]: Json } = {};
     for (const key of disk.keys())
-      if (key.startsWith(prefix) && key !== prefix) persisted[key.slice(prefix.length)] = disk.get(key)!;
+      if (key.startsWith(prefix) && key !== prefix && key !== nodeChoicesKeyOf(round))
+        persisted[key.slice(prefix.length)] = disk.get(key)!;
     const store = (key: string, value: Json): void => {
       this.services.beforeStoring();
       disk.put(key, value);
@@ -410,15 +432,23 @@ class RunningRound {
     const askedAt = host.monotonic();
     const simulate = lab.choices?.[question]?.simulatedChoice;
     const simulatedChoice = () => simulate?.(options, () => host.random(), settings) as Json | undefined;
+    const planned = environment.overrides?.decide?.(question, options);
+    const choiceTime = planned?.choiceTime ?? this.choiceTimeFor(question);
+    const limitMs = timeout ? timeLimitOf(timeout.withinMs, choiceTime) : null;
+
     /** @returns false if the question was closed already */
-    const close = (choice: string | null): boolean => {
+    const close = (choice: string | null, isByNode = false): boolean => {
       if (!openQuestions.delete(open)) return false;
       this.recordWhetherOpen(question);
-      host.record('chose', { round, question, choice, afterMs: host.monotonic() - askedAt });
+      host.record('chose', { round, question, choice, isByNode, choiceTime, afterMs: host.monotonic() - askedAt });
       return true;
     };
-    const choose = (choice: Json): void => {
-      if (close(JSON.stringify(choice))) this.withCause(cause, () => onChoice(choice));
+    const choose = (choice: Json, isByNode: boolean): void => {
+      const json = JSON.stringify(choice);
+      if (!close(json, isByNode)) return;
+      this.saveNodeChoice(question, isByNode ? json : null);
+      this.withCause(cause, () => onChoice(choice));
+      environment.onChange?.();
     };
     const fallback = timeout?.otherwise ?? (() => simulatedChoice() ?? options[0]!);
     const open: OpenQuestion = {
@@ -426,32 +456,56 @@ class RunningRound {
       options,
       choose,
       fallback,
-      endsAt: timeout ? askedAt + timeout.withinMs : null,
+      endsAt: limitMs === null ? null : askedAt + limitMs,
     };
     openQuestions.add(open);
     this.recordWhetherOpen(question);
     environment.onChange?.();
-    if (timeout) this.after(timeout.withinMs, () => choose(timeout.otherwise()));
+    const letNodeChoose = () => choose(fallback(), /* isByNode */ true);
+    if (limitMs !== null) this.after(limitMs, letNodeChoose);
 
     const simulateStudent = () => {
       if (!environment.isSimulated || !simulate) return;
       this.after(THINK_TIME_MS.min + (THINK_TIME_MS.max - THINK_TIME_MS.min) * host.random(), () => {
         const choice = simulatedChoice();
-        if (choice !== undefined) choose(choice);
+        if (choice !== undefined) choose(choice, /* isByNode */ false);
       });
     };
-    const planned = environment.overrides?.decide?.(question, options);
+    const followPlan = ({ choice, isByNode = false }: PlannedChoice) => {
+      // A protocol's default is worked out again, because it may draw a random number or depend on what has happened.
+      const isDefault = isByNode && timeout !== undefined;
+      if (!isDefault && choice === null) return simulateStudent();
+      if (!isDefault) this.choose(question, choice, isByNode);
+      // In a round that was changed, the planned option may be gone. Without a limit, nothing else would decide then.
+      if (openQuestions.has(open) && (isDefault || choiceTime === 'unlimited')) letNodeChoose();
+    };
     if (planned === undefined) simulateStudent();
-    else
-      this.after(planned.afterMs, () =>
-        planned.choice === null ? simulateStudent() : this.choose(question, planned.choice),
-      );
+    else this.after(planned.afterMs, () => followPlan(planned));
     return () => void close(null);
   }
 
-  /** Lets the teacher see which students still have to choose. Simulated students never keep the class waiting. */
-  private recordWhetherOpen(question: string): void {
+  private choiceTimeFor(question: string): ChoiceTime {
+    return this.lab.choices?.[question]?.hasFixedLimit ? 'usual' : (this.environment.choiceTime?.() ?? 'usual');
+  }
+
+  /**
+   * Saves what the node has chosen for a real student, so that their page still knows it after a reload.
+   * @param json null if the student has chosen
+   */
+  private saveNodeChoice(question: string, json: string | null): void {
     if (this.environment.isSimulated) return;
+    const key = nodeChoicesKeyOf(this.assignment.number);
+    const saved = (this.host.disk.get(key) ?? {}) as NodeChoices;
+    if ((saved[question] ?? null) === json) return;
+    this.host.disk.put(key, { ...saved, [question]: json });
+  }
+
+  /**
+   * Lets the teacher see which students still have to choose. Simulated students never keep the class waiting. Nor does
+   * a button that breaks the rules, so no node is ever told to press one for its student.
+   */
+  private recordWhetherOpen(question: string): void {
+    if (this.environment.isSimulated || this.lab.choices?.[question]?.breaksRules) return;
     const isOpen = [...this.openQuestions].some((open) => open.question === question);
     this.host.record('asked', { round: this.assignment.number, question, isOpen });
   }

@@ -127,7 +127,10 @@ interface BasicHost<T extends LabTypes> {
     onEnd: (answers: Answers<T, M>) => void,
   ): Cancel;
 
-  /** Lets this node's student choose one of the options in `from`. After `withinMs`, `otherwise()` decides instead. */
+  /**
+   * Lets this node's student choose one of the options in `from`. After `withinMs`, `otherwise()` decides instead. The
+   * teacher can give students more time, or go on sooner.
+   */
   choose<Q extends keyof T['choices']>(
     question: Q,
     from: readonly T['choices'][Q][],
@@ -196,11 +199,13 @@ export const settingWithDefault = <const Value>(
 
 /** A question for a student, with a button for each option. The console and the script can answer it, too. */
 export interface Choice<T extends LabTypes, Value> {
-  readonly label: (value: Value, nameOf: (id: NodeId) => string) => string;
-  /** The button lets a student break the protocol's rules. The search for counterexamples never presses it. */
+  readonly label: (value: NonNullable<Value>, nameOf: (id: NodeId) => string) => string;
+  /** The button lets a student break the protocol's rules. Neither its node nor a search ever presses it. */
   readonly breaksRules?: true;
   /** Only a player with a secret is asked this, so the projector doesn't say whom it's waiting for. */
   readonly isSecret?: true;
+  /** The protocol counts on this choice's time limit, so the teacher can't double it or switch it off. */
+  readonly hasFixedLimit?: true;
   /** A simulated student's choice; undefined for none. Without this, the script or a timeout decides. */
   readonly simulatedChoice?: (
     from: readonly Value[],
@@ -224,11 +229,20 @@ export interface PlayerView<T extends LabTypes> {
   readonly reportedAt: { readonly [field in keyof T['reported']]?: Milliseconds };
   /** The student's own code, if it plays instead of the lab's protocol: the changed files, as JSON. */
   readonly ownCode: string | null;
+  /**
+   * The questions whose latest choice the node made for its student, each with that choice as JSON. The time had run
+   * out, or the teacher or the script went on. A simulated student's own picks aren't among them.
+   */
+  readonly nodeChoices: { readonly [Q in keyof T['choices']]?: string };
   readonly isUp: boolean;
   /** When the node last crashed or paused in this round, and came back. Both are equal if only its return was seen. */
   readonly downAt: Milliseconds | null;
   readonly upAt: Milliseconds | null;
 }
+
+/** The subject of a sentence about a choice, so that a student gets neither praise nor blame for their node's. */
+export const youOrYourNode = <T extends LabTypes>({ nodeChoices }: PlayerView<T>, question: keyof T['choices']) =>
+  nodeChoices[question] === undefined ? 'You' : 'Your node';
 
 /**
  * The nodes that play together, in order. If the lab sets group sizes, the group is complete: if somebody

@@ -114,6 +114,8 @@ class NodeRecord {
   readonly reported = new Map<string, LatestValue>();
   /** For each choice that the protocol has asked its student to make, whether it's still open. */
   readonly isOpenByQuestion = new Map<string, LatestValue>();
+  /** For each question, its latest choice as JSON if the node made it, and null if the student did. */
+  readonly nodeChoiceByQuestion = new Map<string, LatestValue>();
   /**
    * The node's last crash or pause ('down'), its last return ('up'), its student's prediction ('answer'), and its
    * student's version of the protocol ('own code').
@@ -179,8 +181,11 @@ export class RoundState {
     if (event.kind === 'own code') keepLatest(record.facts, 'own code', String(detail['code']));
     if (event.kind === 'answered') keepLatest(record.facts, 'answer', detail['text']);
     const question = String(detail['question']);
-    if (event.kind === 'asked' && Object.hasOwn(this.lab.choices ?? {}, question))
-      keepLatest(record.isOpenByQuestion, question, detail['isOpen']);
+    const isLabQuestion = Object.hasOwn(this.lab.choices ?? {}, question);
+    if (event.kind === 'asked' && isLabQuestion) keepLatest(record.isOpenByQuestion, question, detail['isOpen']);
+    // A question that the protocol has withdrawn has no choice.
+    if (event.kind === 'chose' && isLabQuestion && typeof detail['choice'] === 'string')
+      keepLatest(record.nodeChoiceByQuestion, question, detail['isByNode'] === true ? detail['choice'] : null);
     if (event.kind !== REPORT_KIND) return;
     const report = parseReport(detail, this.lab);
     // Nobody waits for a node that reports nonsense, as if it had left.
@@ -258,7 +263,7 @@ export class RoundState {
   }
 
   private buildView(
-    { reported, facts, startTick, hasReturned }: NodeRecord,
+    { reported, facts, nodeChoiceByQuestion, startTick, hasReturned }: NodeRecord,
     id: NodeId,
     group: readonly NodeId[],
   ): PlayerView<AnyLabTypes> {
@@ -273,6 +278,11 @@ export class RoundState {
       reported: Object.fromEntries([...reported].map(([field, { value }]) => [field, value])),
       reportedAt: Object.fromEntries([...reported].map(([field, { at }]) => [field, at])),
       ownCode: (facts.get('own code')?.value as string | undefined) ?? null,
+      nodeChoices: Object.fromEntries(
+        [...nodeChoiceByQuestion].flatMap(([question, { value }]) =>
+          typeof value === 'string' ? [[question, value]] : [],
+        ),
+      ),
       isUp: down === undefined || (up !== undefined && up.tick > down.tick),
       downAt: wentDownInRound ? down.at : hasReturned ? upAt : null,
       upAt,

@@ -1,6 +1,6 @@
 import { type AnyLab, sumOf } from '../lab-kit/lab.ts';
 import { divideIntoGroups, groupSizes, isSameQuestion, minGroupSize } from '../lab-kit/round.ts';
-import type { Activity } from '../../room/activity/activity.ts';
+import type { LabActivity } from '../../room/activity/activity.ts';
 import type { Random } from '../../node/runtime/random.ts';
 import { type Attendee, isAsleep, type Presence, readyNodes } from './presence.ts';
 
@@ -18,7 +18,7 @@ import { type Attendee, isAsleep, type Presence, readyNodes } from './presence.t
 export const MIN_NODES = 7;
 
 /** The sizes of the groups. If the lab's question names a size, each group has exactly that. */
-function sizesFor(lab: AnyLab, { settings, size, teams }: Activity, nodeCount: number): readonly number[] {
+function sizesFor(lab: AnyLab, { settings, size, teams }: LabActivity, nodeCount: number): readonly number[] {
   if (nodeCount < minGroupSize(lab)) return [];
   const isOneGroup = teams.length === 0 && isSameQuestion(lab, settings, nodeCount, size);
   return groupSizes(lab, settings, nodeCount, isOneGroup ? nodeCount : size);
@@ -31,7 +31,12 @@ function sizesFor(lab: AnyLab, { settings, size, teams }: Activity, nodeCount: n
  * @param isStartOver the last round lost a node that it needed, so simulated students are to get the special roles,
  * such as coordinator
  */
-export function simulatedNeededFor(lab: AnyLab, activity: Activity, presence: Presence, isStartOver: boolean): number {
+export function simulatedNeededFor(
+  lab: AnyLab,
+  activity: LabActivity,
+  presence: Presence,
+  isStartOver: boolean,
+): number {
   const ready = readyNodes(presence);
   const realCount = ready.filter(({ isSimulated }) => !isSimulated).length;
   const sleeperCount = presence.nodes.filter(isAsleep).length;
@@ -53,7 +58,12 @@ export function simulatedNeededFor(lab: AnyLab, activity: Activity, presence: Pr
  * Divides the ready nodes into groups. If not everybody fits, simulated students watch rather than real ones. Nodes
  * keep their teams, whose links are open, so dividing the same nodes again changes nothing.
  */
-export function castGroups(lab: AnyLab, activity: Activity, presence: Presence, random: Random): Activity['groups'] {
+export function castGroups(
+  lab: AnyLab,
+  activity: LabActivity,
+  presence: Presence,
+  random: Random,
+): LabActivity['groups'] {
   const ready = readyNodes(presence);
   const sizes = sizesFor(lab, activity, ready.length);
   const teamMembers = new Set(activity.teams.flat());

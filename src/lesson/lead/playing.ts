@@ -8,89 +8,76 @@ import {
 } from '../lab-kit/director.ts';
 import { canonicalRules } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
-import { NOT_PLAYED } from '../../room/activity/activity.ts';
-import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { type LabActivity, NOT_PLAYED } from '../../room/activity/activity.ts';
+import { labOf } from '../../room/lesson.ts';
+import type { NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
 import { availabilityOf, isOverdue } from './presence.ts';
-import { type LeadEffect, type LeadState, transition, type OpenLab, type PlayState, positionOf } from './state.ts';
-import { type RequestId, type Transition, writeActivity } from './state.ts';
+import { moveOn } from './class.ts';
+import { withStartingTask } from './starting.ts';
+import {
+  type LeadEffect,
+  type LeadState,
+  type OpenLab,
+  type RoundOutcome,
+  type Transition,
+  transition,
+} from './state.ts';
+import { classResultOf } from './example.ts';
+import { realRoundToExplain } from './unfolding.ts';
 
 /**
- * What the teacher's page does from the first step of a lab's round to its end. It advances the lab's script (its list
- * of steps), sends each step's orders to nodes (such as ‘crash’ or ‘decide’), and goes on without players who have left
- * or fallen asleep.
+ * What the lead does from the first step of a lab's round to its result. It advances the lab's script (its list of
+ * steps), sends each step's orders to nodes (such as ‘crash’ or ‘decide’), and goes on without players who have left or
+ * fallen asleep.
  *
- * The activity is the open lab in the room's state, and `writeActivity` asks the server to change it. A teacher may
- * have several pages open. The one that begins a step has to send its orders (it ‘owes’ them), and then sets the
- * activity's `hasActed`. If that page is reloaded or closed before then, another one takes over. The `requester`
- * 'lead' marks a write that the page makes by itself, without a command from the teacher.
+ * Once a step's orders have been carried out, the activity's `hasActed` is set. A page that is reloaded before then, or
+ * that takes the lead, sends them itself.
  */
 
 /** An order is retried several times a second, for about ten seconds: its node may not know the round yet. */
 const MAX_ORDER_TRIES = 50;
 
-/** A page that may owe a step's orders waits this long, in case another page is sending them. */
-const TAKE_OVER_MS: Milliseconds = 3_000;
-
-/** Any other page waits for longer than an order can take. By then, the page that began the step must be closed. */
-const LATE_TAKE_OVER_MS: Milliseconds = 40_000;
-
 /** After this many fresh starts in a row, a round goes on with those left. If it can't, the teacher decides. */
 export const MAX_START_OVERS = 3;
 
-/** Keeps `playing` up to date with the room's activity, when that enters another step or round, or stops playing. */
-export function followRound(state: LeadState): LeadState {
-  const { activity, playing, now } = state;
-  const { number, step } = activity;
-  if (activity.phase !== 'play') return { ...state, playing: null };
-  if (playing?.number === number && playing.step === step) return state;
-  const { orders, isDisturbed } = playing?.number === number ? playing : { orders: [], isDisturbed: false };
-  const takeOverAt = now + (state.mayOweOrders ? TAKE_OVER_MS : LATE_TAKE_OVER_MS);
-  const nextPlaying = { number, step, isOrdering: false, takeOverAt, orders, isDisturbed };
-  return { ...state, mayOweOrders: false, playing: nextPlaying };
-}
-
-/** This page has tried to begin a step, and doesn't know whether that worked. If so, it owes the step's orders. */
-export function withStepInDoubt(state: LeadState, step: number): LeadState {
-  const { playing, now } = state;
-  if (playing?.step !== step) return { ...state, mayOweOrders: true };
-  return { ...state, playing: { ...playing, takeOverAt: now + TAKE_OVER_MS } };
-}
-
-export function continuePlaying(state: LeadState, playing: PlayState, openLab: OpenLab): Transition {
-  const { activity, now } = state;
+export function continuePlaying(before: LeadState, activity: LabActivity, openLab: OpenLab): Transition {
   const { lab, reports } = openLab;
-  // A round is disturbed if the teacher has injected a fault by hand.
-  if (playing.isDisturbed && !activity.isDisturbed)
-    return writeActivity(state, { isDisturbed: true }, { requester: 'lead' });
+  const playing =
+    before.playing?.round === activity.number
+      ? before.playing
+      : { round: activity.number, orderedStep: null, orders: [] };
+  const state = { ...before, playing };
 
-  const absent = playersToGiveUp(state, openLab);
-  if (absent.length > 0)
-    return writeActivity(state, { gone: [...reports.gone, ...absent].sort() }, { requester: 'lead' });
+  const absent = playersToGiveUp(state, activity, openLab);
+  if (absent.length > 0) return moveOn(state, { ...activity, gone: [...reports.gone, ...absent].sort() });
   const groups = reports.groups();
   if (!canMakeItsPoint(lab, activity.groups, groups) && mayStartOver(state, openLab)) {
-    // The activity first goes back to the phase before `play`. The server accepts that from only one of the teacher's
-    // pages, so only that page starts the new round.
-    const changes = { ...NOT_PLAYED, phase: 'answers', gone: reports.gone } as const;
-    return writeActivity(state, changes, { requester: 'lead', followUp: { do: 'start', isStartOver: true } });
+    // The nodes go back to the phase before `play`, while the next round is being cast.
+    const startOvers = { lostPlayers: reports.gone, count: (state.startOvers?.count ?? 0) + 1 };
+    const restarting = withStartingTask({ ...state, startOvers, playing: null }, /* isStartOver */ true);
+    return moveOn(restarting, { ...activity, ...NOT_PLAYED, phase: 'answers', gone: reports.gone });
   }
   if (groups.length === 0) return transition(state);
 
-  const { progress, orders, isOver } = advanceScript(lab, activity.settings, activity, reports);
-  if (isOver) return beginEnding(state, [], /* isEarly */ false);
-  if (progress.step > activity.step)
-    return writeActivity(
-      state,
-      { ...progress, hasActed: orders.length === 0 },
-      { requester: 'lead', followUp: { do: 'order', step: progress.step, orders } },
-    );
-  if (progress !== activity && progressKeyOf(progress) !== progressKeyOf(activity))
-    return writeActivity(state, progress, { requester: 'lead' });
+  if (!activity.hasActed && playing.orderedStep !== activity.step) {
+    // The orders depend on the nodes' reports, which a reloaded page must get first.
+    if (!reports.areReady) return transition(state);
+    const owed = ordersOf(scriptOf(lab, activity.settings)[activity.step]!, groups);
+    return transition(withStepOrders(state, activity.step, owed));
+  }
 
-  if (!activity.hasActed && playing.isOrdering && playing.orders.length === 0)
-    return writeActivity(state, { hasActed: true }, { requester: 'lead' });
-  if (!activity.hasActed && !playing.isOrdering && now >= playing.takeOverAt)
-    return transition(withStepOrders(state, ordersOf(scriptOf(lab, activity.settings)[activity.step]!, groups)));
+  const { progress, orders, isOver } = advanceScript(lab, activity.settings, activity, reports);
+  if (isOver) return beginEnding(state, activity, /* isEarly */ false);
+  if (progress.step > activity.step)
+    return moveOn(withStepOrders(state, progress.step, orders), {
+      ...activity,
+      ...progress,
+      hasActed: orders.length === 0,
+    });
+  if (progress !== activity && progressKeyOf(progress) !== progressKeyOf(activity))
+    return moveOn(state, { ...activity, ...progress });
+  if (!activity.hasActed && playing.orders.length === 0) return moveOn(state, { ...activity, hasActed: true });
   return transition(withDefaultChoices(state, abandonedChoices(state, openLab)));
 }
 
@@ -101,7 +88,11 @@ const progressKeyOf = ({ links, gone }: RoundProgress): string => JSON.stringify
  * The players whose pages haven't run for too long. A `hidden` page still runs. Players whose group has finished stay,
  * so that its result counts.
  */
-function playersToGiveUp({ activity, attendance, now }: LeadState, { lab, reports }: OpenLab): readonly NodeId[] {
+function playersToGiveUp(
+  { attendance, now }: LeadState,
+  activity: LabActivity,
+  { lab, reports }: OpenLab,
+): readonly NodeId[] {
   const overdue = activity.groups
     .flat()
     .filter((id) => isOverdue(attendance, id, now) && availabilityOf(attendance, id) !== 'hidden')
@@ -130,16 +121,29 @@ function mayStartOver({ attendance, startOvers }: LeadState, { reports }: OpenLa
   return !hasCodeFailed && (startOvers?.count ?? 0) < MAX_START_OVERS;
 }
 
-export function beginEnding(state: LeadState, requests: readonly RequestId[], isEarly: boolean): Transition {
-  const { activity } = state;
-  return transition(
-    { ...state, task: { kind: 'ending', position: positionOf(activity), requests, outcome: null } },
-    { type: 'conclude', round: activity.number, isEarly },
-  );
+export function beginEnding(state: LeadState, { number }: LabActivity, isEarly: boolean): Transition {
+  return transition({ ...state, task: { kind: 'ending' } }, { type: 'conclude', round: number, isEarly });
 }
 
-export function withStepOrders(state: LeadState, orders: readonly NodeOrder[]): LeadState {
-  return state.playing ? withOrders({ ...state, playing: { ...state.playing, isOrdering: true } }, orders) : state;
+/** The lab's faults end with its round. If that has missed the lab's point, `unfolding.ts` looks for a better one. */
+export function onConcluded(state: LeadState, round: number, outcome: RoundOutcome | null): Transition {
+  const { room, task, openLab, hasProjector } = state;
+  const activity = labOf(room.lesson);
+  if (task?.kind !== 'ending' || activity?.number !== round) return transition(state);
+  if (outcome === null || openLab === null) return transition({ ...state, task: null });
+  const { isDisturbed, ...result } = outcome;
+  const ended: LabActivity = {
+    ...activity,
+    phase: 'result',
+    links: [],
+    isDisturbed: isDisturbed || activity.isDisturbed,
+  };
+  const explained = hasProjector ? realRoundToExplain(classResultOf(openLab, ended, result)) : null;
+  return moveOn({ ...state, task: null, playing: null, startOvers: null }, ended, { result, explained });
+}
+
+function withStepOrders(state: LeadState, step: number, orders: readonly NodeOrder[]): LeadState {
+  return state.playing ? withOrders({ ...state, playing: { ...state.playing, orderedStep: step } }, orders) : state;
 }
 
 /**
@@ -171,8 +175,9 @@ function withOrders(state: LeadState, orders: readonly NodeOrder[], triesLeft = 
  * has a simulated fault, but its page runs.
  */
 export function sendOrders(state: LeadState): Transition {
-  const { playing, activity, attendance } = state;
-  if (playing === null || playing.orders.length === 0) return transition(state);
+  const { playing, room, attendance } = state;
+  const activity = labOf(room.lesson);
+  if (playing === null || activity === null || playing.orders.length === 0) return transition(state);
   const effects: LeadEffect[] = [];
   const orders = playing.orders
     .filter(({ order }) => !activity.gone.includes(order.id))

@@ -26,7 +26,9 @@ export interface Attendee {
 
 export interface Presence {
   readonly nodes: readonly Attendee[];
-  /** The simulated students that run in the teacher's page. */
+  /** Whether the page is connected to the server, which knows everybody in the room. */
+  readonly hasServer: boolean;
+  /** The simulated students that run in the leading page. */
   readonly simulated: {
     readonly count: number;
     /** How many of them are still starting, and aren't among `nodes` yet. */
@@ -48,6 +50,7 @@ export interface Attendance extends Presence {
 
 export const NO_ATTENDANCE: Attendance = {
   nodes: [],
+  hasServer: false,
   simulated: { count: 0, pendingCount: 0, spareCount: 0 },
   areLinked: () => false,
   absentSince: new Map(),
@@ -82,7 +85,8 @@ export function withPresence(
   };
 }
 
-const isAttending = ({ availability }: Attendee) => availability === 'ready' || availability === 'stopped';
+export const isAttending = ({ availability }: Attendee): boolean =>
+  availability === 'ready' || availability === 'stopped';
 
 export const isAsleep = ({ availability }: Attendee): boolean =>
   availability === 'hidden' || availability === 'suspended';

@@ -3,26 +3,21 @@ import { divideIntoGroups, groupSizes, type RoundReports, teamSize } from '../la
 import { ownQuestion, resultTextOf } from '../plan/own-question.ts';
 import type { QuestionItem } from '../plan/plan.ts';
 import { isFullMesh, type ProtocolOptions } from '../../room/protocol-options.ts';
-import { type Activity, NO_ACTIVITY, type QuestionSolution } from '../../room/activity/activity.ts';
+import { BLANK_LAB, type LabActivity, type LabResult, NO_RESULT } from '../../room/activity/activity.ts';
 import { sortByRing } from '../../protocols/membership/overlay.ts';
 import type { Json, NodeId } from '../../node/vocabulary.ts';
 
 /** The question with which a lab begins, or one that the teacher has written, and the class's answers to it. */
 
-/**
- * A lab or question that has just been opened. It lacks its version (`turn`) and its round's `number`, which continue
- * from the activity before it.
- */
-export type NewActivity = Omit<Activity, 'turn' | 'number'>;
-
 /** @param classSize how many nodes will play, once simulated students have joined those who are present */
 export function labQuestion(
   lab: AnyLab,
-  settings: Activity['settings'],
+  settings: LabActivity['settings'],
   options: Pick<ProtocolOptions, 'inTeams' | 'fullMeshUpTo'>,
   presentIds: readonly NodeId[],
   classSize: number,
-) {
+  id: number,
+): LabActivity {
   const isInTeams = options.inTeams || !isFullMesh(classSize, options);
   // A lab with `groups` sets its own group sizes.
   const size = isInTeams && lab.groups === undefined ? Math.min(classSize, teamSize(classSize)) : classSize;
@@ -33,13 +28,16 @@ export function labQuestion(
   const variant = variantOf(lab, settings);
   const title = variant === null ? lab.title : `${lab.title} · ${variant}`;
   const question = { title, setup, text, answers: answers.map(answerTextOf) };
-  return { ...NO_ACTIVITY, lab: lab.name, settings, question, size, teams } satisfies NewActivity;
+  return { ...BLANK_LAB, id, number: id, askedIn: id, lab: lab.name, settings, question, size, teams };
 }
 
 /** `right` lists the right answers, and `why` explains them. */
-export function teachersQuestion({ question, answers, right = [], why = '' }: QuestionItem): NewActivity {
+export function teachersQuestion({ question, answers, right = [], why = '' }: QuestionItem, id: number): LabActivity {
   return {
-    ...NO_ACTIVITY,
+    ...BLANK_LAB,
+    id,
+    number: id,
+    askedIn: id,
     lab: ownQuestion.name,
     settings: { question, answers },
     question: { title: ownQuestion.title, setup: '', text: question, answers },
@@ -48,22 +46,27 @@ export function teachersQuestion({ question, answers, right = [], why = '' }: Qu
 }
 
 /**
- * The change of the activity that reveals the solution of a teacher's question. The explanation goes into `story`,
- * where a lab has its time diagram.
+ * What reveals the solution of a teacher's question. The explanation goes into `story`, where a lab has its time
+ * diagram.
  */
-export function shownSolution({ settings, answers }: Activity, solution: QuestionSolution): Partial<Activity> {
+export function shownSolution({ settings, answers, solution }: LabActivity): Pick<LabActivity, 'settings'> & {
+  readonly result: LabResult;
+} {
+  const { right, why } = solution!;
   return {
-    phase: 'result',
-    settings: { ...settings, ...solution },
-    result: resultTextOf(solution, answers ?? {}),
-    outcome: solution.right[0] ?? null,
-    story: solution.why || null,
+    settings: { ...settings, right, why },
+    result: {
+      ...NO_RESULT,
+      result: resultTextOf(solution!, answers ?? {}),
+      outcome: right[0] ?? null,
+      story: why || null,
+    },
   };
 }
 
-export const answersOf = (reports: RoundReports, { question }: Activity) => reports.answers(question?.answers ?? []);
+export const answersOf = (reports: RoundReports, { question }: LabActivity) => reports.answers(question?.answers ?? []);
 
-export function answerCountsOf(reports: RoundReports, activity: Activity): { readonly [text: string]: number } {
+export function answerCountsOf(reports: RoundReports, activity: LabActivity): { readonly [text: string]: number } {
   const counts = new Map<string, number>();
   for (const text of answersOf(reports, activity).values()) counts.set(text, (counts.get(text) ?? 0) + 1);
   return Object.fromEntries(counts);
@@ -72,7 +75,7 @@ export function answerCountsOf(reports: RoundReports, activity: Activity): { rea
 export type SettingsByName = { readonly [name: string]: Setting<Json> };
 
 /** The name of the lab's variant with these settings, or else the changed settings in words. Null for the defaults. */
-export function variantOf(lab: AnyLab, settings: Activity['settings']): string | null {
+export function variantOf(lab: AnyLab, settings: LabActivity['settings']): string | null {
   const defaults = defaultSettings(lab);
   const changedNames = Object.keys(defaults).filter((name) => settings[name] !== defaults[name]);
   if (changedNames.length === 0) return null;

@@ -2,21 +2,22 @@ import { linksOf } from '../lab-kit/director.ts';
 import type { AnyLab } from '../lab-kit/lab.ts';
 import { newRound, RoundState, minGroupSize } from '../lab-kit/round.ts';
 import { isFullMesh } from '../../room/protocol-options.ts';
-import { type Activity, NOT_PLAYED } from '../../room/activity/activity.ts';
+import { type LabActivity, NOT_PLAYED } from '../../room/activity/activity.ts';
+import { labOf } from '../../room/lesson.ts';
 import { Random } from '../../node/runtime/random.ts';
 import { shuffled } from '../../node/runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { castGroups, simulatedNeededFor } from './casting.ts';
 import { areStudentsArriving, areSimulatedArriving, readyNodes } from './presence.ts';
 import { labQuestion } from './question.ts';
-import { addSimulated, finishTask, type LeadState, transition, positionOf, type RequestId } from './state.ts';
-import { type LeadTask, type Transition, writeActivity } from './state.ts';
+import { addSimulated, moveOn } from './class.ts';
+import { nextActivityId, nextEdition, replaceActivity } from './opening.ts';
+import { failure, type LeadState, type LeadTask, type Transition, transition } from './state.ts';
 
 /**
- * What the teacher's page does between a press of ‘Play’ and the first step of a lab's round: it waits for latecomers,
+ * What the lead does between a press of ‘Play’ and the first step of a lab's round: it waits for latecomers,
  * adds simulated students, forms groups, and waits for their links. The groups are formed anew at each attempt, so they
- * never include a phone that has fallen asleep meanwhile. The activity is the open lab in the room's state, and
- * `writeActivity` asks the server to change it.
+ * never include a phone that has fallen asleep meanwhile.
  */
 
 type StartingTask = Extract<LeadTask, { kind: 'starting' }>;
@@ -34,24 +35,17 @@ export const WAIT_FOR_TEAM_LINKS_MS: Milliseconds = 20_000;
 const MAX_ADD_ATTEMPTS = 3;
 
 /** @param isStartOver whether the previous round has lost a node that it needed */
-export function withStartingTask(state: LeadState, requests: readonly RequestId[], isStartOver: boolean): LeadState {
-  const position = positionOf(state.activity);
+export function withStartingTask(state: LeadState, isStartOver: boolean): LeadState {
   return {
     ...state,
-    task: {
-      kind: 'starting',
-      position,
-      requests,
-      startedAt: state.now,
-      isStartOver,
-      addAttempts: 0,
-      linkingSince: null,
-    },
+    task: { kind: 'starting', startedAt: state.now, isStartOver, addAttempts: 0, linkingSince: null },
   };
 }
 
-export function continueStarting(state: LeadState, task: StartingTask, lab: AnyLab): Transition {
-  const { activity, attendance, now } = state;
+export function continueStarting(state: LeadState, lab: AnyLab): Transition {
+  const { room, attendance, now, task } = state;
+  const activity = labOf(room.lesson);
+  if (task?.kind !== 'starting' || activity === null || state.waking !== null) return transition(state);
   const waitsForStudents = now - task.startedAt < WAIT_FOR_ARRIVALS_MS && areStudentsArriving(attendance, now);
   if (waitsForStudents || areSimulatedArriving(attendance, now)) return transition(state);
 
@@ -66,53 +60,53 @@ export function continueStarting(state: LeadState, task: StartingTask, lab: AnyL
 
   const random = new Random(`${state.seed} ${activity.number}`);
   const teams = castGroups(lab, activity, attendance, random.fork('cast'));
-  if (teams.length === 0) return askAgain(state, lab);
+  if (teams.length === 0) return askAgain(state, activity, lab);
 
   // In a partial mesh, nodes open links to their teammates once the activity lists the teams.
   const linkingSince = task.linkingSince ?? now;
-  if (!isFullMesh(attendance.nodes.length, state.choices) && now - linkingSince < WAIT_FOR_TEAM_LINKS_MS) {
+  if (!isFullMesh(attendance.nodes.length, room.choices) && now - linkingSince < WAIT_FOR_TEAM_LINKS_MS) {
     const linkingState = { ...state, task: { ...task, linkingSince } };
-    if (JSON.stringify(teams) !== JSON.stringify(activity.teams))
-      return writeActivity(linkingState, { teams }, { requester: 'task' });
+    if (JSON.stringify(teams) !== JSON.stringify(activity.teams)) return moveOn(linkingState, { ...activity, teams });
     if (!attendance.areLinked(teams)) return transition(linkingState);
   }
-  return beginRound(state, task, lab, teams, random);
+  return beginRound(state, task, activity, lab, teams, random);
 }
 
 function beginRound(
   state: LeadState,
   task: StartingTask,
+  activity: LabActivity,
   lab: AnyLab,
-  teams: Activity['teams'],
+  teams: LabActivity['teams'],
   random: Random,
 ): Transition {
-  const { activity, attendance, choices } = state;
+  const { attendance, room } = state;
   const simulated = new Set(attendance.nodes.flatMap(({ id, isSimulated }) => (isSimulated ? id : [])));
   // A group's first nodes get the lab's special roles. After the loss of such a node, they go to simulated students,
   // who never fall asleep.
   const simulatedFirst = (a: NodeId, b: NodeId) => (task.isStartOver ? +simulated.has(b) - +simulated.has(a) : 0);
   const groups = teams.map((team) => shuffled(team, random.next).toSorted(simulatedFirst));
-  // A round that's played again gets a new number.
-  const round = newRound(lab, activity.number + 1, activity.settings, groups, random.fork('secrets').next);
+  const round = newRound(lab, nextActivityId(state), activity.settings, groups, random.fork('secrets').next);
   // The link rules and the wiping of the board (a new `boardEdition`) are in the same change as the groups, so they
   // apply from the first message.
   const linkRules = linksOf(lab, new RoundState(lab, round).groups(), activity.settings);
   const changes = { ...NOT_PLAYED, number: round.number, groups, secrets: round.secrets, links: linkRules };
-  const boardEdition = lab.uses?.board ? choices.boardEdition + 1 : undefined;
-  return writeActivity(state, { ...changes, phase: 'play' }, { requester: 'task' }, boardEdition);
+  const others = lab.uses?.board ? { choices: { boardEdition: nextEdition(room.choices.boardEdition) } } : {};
+  const playing = { round: round.number, orderedStep: null, orders: [] };
+  const numbered = { ...room, lesson: { ...room.lesson, lastNumber: round.number } };
+  return moveOn({ ...state, room: numbered, task: null, playing }, { ...activity, ...changes, phase: 'play' }, others);
 }
 
 /**
  * The lab's question names a number of players, and fewer nodes are ready. So the class gets the question again, for
  * the real number. That's impossible if the lab has fixed group sizes (`lab.groups`).
  */
-function askAgain(state: LeadState, lab: AnyLab): Transition {
-  const { activity, choices } = state;
+function askAgain(state: LeadState, { settings, size }: LabActivity, lab: AnyLab): Transition {
   const ready = readyNodes(state.attendance).map(({ id }) => id);
   if (lab.groups || ready.length < minGroupSize(lab))
-    return finishTask(state, 'too-few: Too few nodes are here to play.');
-  const revised = labQuestion(lab, activity.settings, choices, ready, ready.length);
-  const reason = `Only ${ready.length} of ${activity.size} nodes are ready, so the question has changed.`;
-  const question = { ...revised.question, setup: `${reason} ${revised.question.setup}` };
-  return writeActivity(state, { ...revised, question, number: activity.number + 1 }, { requester: 'task' });
+    return failure({ ...state, task: null }, 'too-few: Too few nodes are here to play.');
+  const revised = labQuestion(lab, settings, state.room.choices, ready, ready.length, nextActivityId(state));
+  const reason = `Only ${ready.length} of ${size} nodes are ready, so the question has changed.`;
+  const question = { ...revised.question!, setup: `${reason} ${revised.question!.setup}` };
+  return replaceActivity(state, { ...revised, question });
 }

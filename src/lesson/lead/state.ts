@@ -1,91 +1,108 @@
+import type { SceneAct, SceneClass } from '../board-scene/steps.ts';
 import type { AnyLab } from '../lab-kit/lab.ts';
 import type { RoundReports } from '../lab-kit/round.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
-import type { QuestionItem } from '../plan/plan.ts';
-import { DEFAULT_OPTIONS, type ProtocolOptions } from '../../room/protocol-options.ts';
-import { type Activity, NO_ACTIVITY, type SharedCode } from '../../room/activity/activity.ts';
+import type { Catalogue, LabItem } from '../plan/plan.ts';
+import type { BoardAction } from '../../protocols/merge/edit.ts';
+import type { ExplainedRound, LabResult } from '../../room/activity/activity.ts';
+import type { BoardScene } from '../../room/board-scene.ts';
+import { withLesson } from '../../room/change.ts';
+import type { Lesson, LessonChange } from '../../room/lesson.ts';
+import { INITIAL_ROOM_STATE, type RoomState } from '../../room/room-state.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
+import type { Command, MoveKind, Press } from './press.ts';
 import { type Attendance, NO_ATTENDANCE, type Presence } from './presence.ts';
 
 /**
- * The lead is the pure state machine in the teacher's page that takes a class through an activity: a lab or a question.
- * This file has its state, its events and its effects, and `lead.ts` has its transitions. To write means to ask the
- * server to change the activity in the room's state. An order tells one node to do something, such as to crash.
+ * The state, the events and the effects of the lead: the pure state machine that takes a class through its lesson.
+ * `lead.ts` has its transitions. To write means to change the lesson in the room's state. An order tells one node to do
+ * something, such as to crash.
  */
 
-export type LeadCommand =
-  | { readonly do: 'open'; readonly lab: AnyLab; readonly settings: Activity['settings'] }
-  /** Opens a question that the teacher has written. */
-  | { readonly do: 'ask'; readonly item: QuestionItem }
-  /** Simulated students stay or join until the class has `minNodes`. The next `close` sends them away. */
-  | { readonly do: 'close'; readonly minNodes: number }
-  /** `next` and `back` move through the activity's phases: ask, answers, play and result. */
-  | { readonly do: 'next' }
-  | { readonly do: 'back' }
-  /** If the round waits for students to press a button, their nodes decide for them. */
-  | { readonly do: 'choose for them' }
-  /** Plays again, with a student's code on every node. With null, it's the lab's own protocol. */
-  | { readonly do: 'play code'; readonly code: SharedCode | null }
-  /** Adds a recording to this round's result, so that students can repeat the round in the simulator (‘What if?’). */
-  | { readonly do: 'offer'; readonly round: number; readonly recorded: Json };
-
-/** Identifies a command. Its caller chooses the id, and gets exactly one `reply` effect with it. */
-export type RequestId = number;
-
-/** What the room's state gets when a round has ended. Every page shows the round from these fields. */
-export type RoundOutcome = Pick<
-  Activity,
-  'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed' | 'story' | 'endings'
->;
+/** A round's result, and whether it was ended early or the teacher had stepped in. */
+export interface RoundOutcome extends LabResult {
+  readonly isDisturbed: boolean;
+}
 
 export interface OpenLab {
   readonly lab: AnyLab;
   readonly reports: RoundReports;
 }
 
+/** What the nodes have reported about the shared board, for its scene. */
+export interface BoardReports {
+  sceneClassOf(scene: BoardScene): SceneClass;
+  /** Whether the nodes have got each other's edits. */
+  haveMerged(scene: BoardScene): boolean;
+  /** Whether this page has all edits that anybody who is awake can still report. */
+  hasAllEdits(scene: BoardScene): boolean;
+  /** What a simulated student would write if it were told to. Each `promptNumber` gives other words. */
+  editsFor(scene: BoardScene, id: NodeId, promptNumber: number): BoardAction[];
+}
+
+/** What the leading page knows of the world around the lead. */
+export interface Observation {
+  /** By the page's monotonic clock. */
+  readonly now: Milliseconds;
+  /** In milliseconds since 1970. Unlike `now`, it surely goes on while the computer sleeps. */
+  readonly wallClockMs: Milliseconds;
+  /** It includes everything that the lead has written. */
+  readonly room: RoomState;
+  readonly presence: Presence;
+  /** The labs that have been downloaded, by name. */
+  readonly labs: ReadonlyMap<string, AnyLab>;
+  /** Null if no lab is open, or if it's still loading. */
+  readonly openLab: OpenLab | null;
+  /** Null until the scene's code has loaded. */
+  readonly board: BoardReports | null;
+}
+
 export type LeadEvent =
+  /** It comes before every other event, so the lead never acts on stale data. */
+  | { readonly type: 'observed'; readonly observation: Observation }
   /** Time has passed. This event comes several times a second. */
-  | { readonly type: 'time'; readonly now: Milliseconds }
-  | { readonly type: 'presence'; readonly presence: Presence }
-  /**
-   * The room's state. `choices` are the teacher's options, which include the activity. `openLab` is null if no lab is
-   * open, or if it's still loading.
-   */
-  | { readonly type: 'room'; readonly choices: ProtocolOptions; readonly openLab: OpenLab | null }
-  | { readonly type: 'command'; readonly request: RequestId; readonly command: LeadCommand }
+  | { readonly type: 'tick' }
+  /** Nothing has happened, but the page wants its controls to be up to date. */
+  | { readonly type: 'refresh' }
+  | { readonly type: 'press'; readonly press: Press }
   /** The teacher has cut a link, paused a node or the like. */
   | { readonly type: 'disturbed' }
-  /** The answer to `write`. A `room` event with the new activity must come first. */
-  | { readonly type: 'written'; readonly refusal: Refusal | null }
+  /** The answer to `load`. */
+  | { readonly type: 'loaded'; readonly lab: string; readonly problem: string | null }
   /** The answer to the `order` with the same `key`. */
   | { readonly type: 'ordered'; readonly key: number; readonly refusal: Refusal | null }
   /** The answer to `conclude`. Null if the round has no result after all. */
-  | { readonly type: 'concluded'; readonly round: number; readonly outcome: RoundOutcome | null };
+  | { readonly type: 'concluded'; readonly round: number; readonly outcome: RoundOutcome | null }
+  /** The answer to `find example`. Null if the simulator has found none. */
+  | { readonly type: 'example found'; readonly round: number; readonly example: ExplainedRound | null }
+  /** The simulator can repeat the round from this data (‘What if?’). */
+  | { readonly type: 'recorded'; readonly round: number; readonly recorded: Json }
+  /** The answer to `judge`. Null if that has failed. */
+  | { readonly type: 'judged'; readonly activityId: number; readonly outcomes: BoardScene['outcomes'] | null };
 
 export type LeadEffect =
-  /**
-   * Changes the room's state. The server refuses it if another page has changed the activity first. A new
-   * `boardEdition` wipes the shared board.
-   */
-  | { readonly type: 'write'; readonly activity: Activity; readonly boardEdition?: number }
-  | { readonly type: 'order'; readonly key: number; readonly order: NodeOrder }
+  /** Only one page leads, so a write can't conflict with another, and counts at once. */
+  | { readonly type: 'write'; readonly change: LessonChange }
+  | { readonly type: 'load'; readonly lab: string }
+  /** Sends an order, after the writes before it. Without a `key`, it needs no answer. */
+  | { readonly type: 'order'; readonly key: number | null; readonly order: NodeOrder }
   /** Sets the number of this page's simulated students. */
   | { readonly type: 'simulate'; readonly count: number }
   /** Works out the round's result. Unless it's ended early, that waits for the nodes' last reports. */
   | { readonly type: 'conclude'; readonly round: number; readonly isEarly: boolean }
-  /** The server has accepted the result that this page worked out, so the class now sees it. */
-  | { readonly type: 'shown'; readonly round: number }
-  | { readonly type: 'reply'; readonly request: RequestId; readonly problem: string | null };
+  /** Lets the simulator search for a round like this one that has shown this answer. */
+  | { readonly type: 'find example'; readonly round: number; readonly outcome: string | null }
+  /** Works out what the merges have kept of an act of the scene. */
+  | {
+      readonly type: 'judge';
+      readonly activityId: number;
+      readonly scene: BoardScene;
+      readonly act: Exclude<SceneAct, 'together'>;
+    };
 
-/** Which phase of which round an activity is in. It stays the same while the round goes through its steps. */
-export type ActivityPosition = Pick<Activity, 'lab' | 'number' | 'phase'>;
-
-/**
- * Starting or ending a round, which takes time. It's dropped as soon as the activity has left its `position`.
- * `requests` are the commands that get their reply when it's over.
- */
-export type LeadTask = { readonly position: ActivityPosition; readonly requests: readonly RequestId[] } & (
+/** Work on the open activity that takes time. It's dropped when the activity is replaced. */
+export type LeadTask =
   | {
       readonly kind: 'starting';
       readonly startedAt: Milliseconds;
@@ -96,8 +113,9 @@ export type LeadTask = { readonly position: ActivityPosition; readonly requests:
       /** In a large class: since when the teams are being linked. */
       readonly linkingSince: Milliseconds | null;
     }
-  | { readonly kind: 'ending'; /** Null while it's being worked out. */ readonly outcome: RoundOutcome | null }
-);
+  | { readonly kind: 'ending' | 'finding example' | 'judging' }
+  /** The sides of the scene have met, and exchange their edits. */
+  | { readonly kind: 'merging'; readonly startedAt: Milliseconds };
 
 /** An order that its node hasn't accepted yet. */
 export interface PendingOrder {
@@ -110,70 +128,54 @@ export interface PendingOrder {
 
 /** What this page does for the round that is being played. */
 export interface PlayState {
-  /** The round's number, and the index of the step in the lab's script. */
-  readonly number: number;
-  readonly step: number;
-  /** Whether this page sends the orders of this step. */
-  readonly isOrdering: boolean;
-  /** If the step's orders still haven't been sent by then, this page sends them. */
-  readonly takeOverAt: Milliseconds;
+  readonly round: number;
+  /** The latest step of the lab's script whose orders this page has taken on. */
+  readonly orderedStep: number | null;
   readonly orders: readonly PendingOrder[];
-  /** The teacher has injected a fault by hand during this round. */
-  readonly isDisturbed: boolean;
 }
-
-/** A change of the activity that is on its way to the server. */
-export interface PendingWrite {
-  /** A teacher's command, the current task, or the lead by itself. A refusal ends a task that commands wait for. */
-  readonly requester: RequestId | 'task' | 'lead';
-  /** What happens once the server has accepted it. */
-  readonly followUp?: FollowUp;
-}
-
-export type FollowUp =
-  | { readonly do: 'order'; readonly step: number; readonly orders: readonly NodeOrder[] }
-  | { readonly do: 'start'; readonly isStartOver: boolean }
-  | { readonly do: 'add simulated'; readonly count: number }
-  | { readonly do: 'dismiss simulated'; readonly minNodes: number }
-  /** Emits the `shown` effect. */
-  | { readonly do: 'announce'; readonly round: number };
 
 /**
- * The activity itself is in the room's state. All else only says what this page is in the middle of, so a page that
- * starts with `newLead` can continue any activity.
+ * The lesson itself is in the room's state. All else only says what this page is in the middle of, so a page that
+ * starts with `newLead` can continue any lesson.
  */
-export interface LeadState {
+export interface LeadState extends Omit<Observation, 'presence'> {
   /** Decides groups and secrets, so nobody must be able to guess it. */
   readonly seed: string;
-  readonly now: Milliseconds;
-  readonly choices: ProtocolOptions;
-  readonly activity: Activity;
-  readonly openLab: OpenLab | null;
+  readonly catalogue: Catalogue;
+  /** False if no class watches the page. Then a result is one screen, instead of slides. */
+  readonly hasProjector: boolean;
+  readonly startedAt: Milliseconds;
   readonly attendance: Attendance;
-  /** There's one write at most, and nothing is decided until it's answered. So each builds on the latest activity. */
-  readonly pendingWrite: PendingWrite | null;
-  /** The commands that wait their turn, each with the activity's position when it was given. */
-  readonly commands: readonly {
-    readonly request: RequestId;
-    readonly command: LeadCommand;
-    readonly position: ActivityPosition;
-  }[];
+  /** Where the lesson is (`positionOf`), and since when. */
+  readonly position: { readonly key: string; readonly since: Milliseconds };
+  /** A move that has been pressed once, and needs a second press. `pressedAt` is the time of the latest press. */
+  readonly unconfirmed: {
+    readonly kind: MoveKind | null;
+    readonly command: Command;
+    readonly pressedAt: Milliseconds;
+  } | null;
+  /** Why the latest move has failed. It's forgotten as soon as the lesson moves. */
+  readonly problem: string | null;
+  /** A lab that is opened once it has been downloaded. `planIndex` is null if the teacher has picked it by hand. */
+  readonly opening: { readonly item: LabItem; readonly planIndex: number | null; readonly since: Milliseconds } | null;
   readonly task: LeadTask | null;
-  /** Null unless a round is being played. */
   readonly playing: PlayState | null;
   readonly lastOrderKey: number;
-  /**
-   * The server may have accepted a write that begins a step, without this page getting the answer, perhaps because it
-   * was reloaded. Then nobody has sent that step's orders.
-   */
-  readonly mayOweOrders: boolean;
-  /** The players whose loss stopped an earlier round of this question, and how often this page has started over. */
+  /** The players whose loss stopped an earlier round of this activity, and how often this page has started over. */
   readonly startOvers: { readonly lostPlayers: readonly NodeId[]; readonly count: number } | null;
-  /**
-   * Null unless labs have added simulated students. Closing the lab brings their number back to `originalCount`.
-   * `simulatedForAbsent` counts those that replace absent students.
-   */
-  readonly addedSimulated: { readonly originalCount: number; readonly simulatedForAbsent: number } | null;
+  /** The simulated students that have been told to write in this step of the scene. `count` is over all steps. */
+  readonly prompted: {
+    readonly stepKey: string;
+    readonly ids: readonly NodeId[];
+    readonly at: Milliseconds;
+    readonly count: number;
+  };
+  /** When this page last knew that one of the lesson's `nodes` was here. Null if it never has. */
+  readonly classSeenAt: Milliseconds | null;
+  /** When newcomers were last added to the lesson's `nodes`. */
+  readonly admittedAt: Milliseconds;
+  /** Set while the page gets its class back after it has slept. `awaited` are the nodes that it had before. */
+  readonly waking: { readonly since: Milliseconds; readonly awaited: readonly NodeId[] } | null;
 }
 
 export interface Transition {
@@ -181,31 +183,35 @@ export interface Transition {
   readonly effects: readonly LeadEffect[];
 }
 
-export function newLead(seed: string, now: Milliseconds): LeadState {
+export function newLead(
+  setup: Pick<LeadState, 'seed' | 'catalogue' | 'hasProjector' | 'now' | 'wallClockMs'>,
+): LeadState {
   return {
-    seed,
-    now,
-    choices: DEFAULT_OPTIONS,
-    activity: NO_ACTIVITY,
+    ...setup,
+    startedAt: setup.now,
+    room: INITIAL_ROOM_STATE,
+    labs: new Map(),
     openLab: null,
+    board: null,
     attendance: NO_ATTENDANCE,
-    pendingWrite: null,
-    commands: [],
+    position: { key: '', since: setup.now },
+    unconfirmed: null,
+    problem: null,
+    opening: null,
     task: null,
     playing: null,
     lastOrderKey: 0,
-    mayOweOrders: true,
     startOvers: null,
-    addedSimulated: null,
+    prompted: { stepKey: '', ids: [], at: -Infinity, count: 0 },
+    classSeenAt: null,
+    admittedAt: -Infinity,
+    waking: null,
   };
 }
 
-export const positionOf = ({ lab, number, phase }: Activity): ActivityPosition => ({ lab, number, phase });
-
-export const isAt = (activity: Activity, { lab, number, phase }: ActivityPosition): boolean =>
-  activity.lab === lab && activity.number === number && activity.phase === phase;
-
 export const transition = (state: LeadState, ...effects: readonly LeadEffect[]): Transition => ({ state, effects });
+
+export const failure = (state: LeadState, problem: string): Transition => transition({ ...state, problem });
 
 /** Continues from one transition with another, and keeps the effects of both. */
 export function andThen({ state, effects }: Transition, next: (state: LeadState) => Transition): Transition {
@@ -213,43 +219,13 @@ export function andThen({ state, effects }: Transition, next: (state: LeadState)
   return { state: second.state, effects: [...effects, ...second.effects] };
 }
 
-export function writeActivity(
-  state: LeadState,
-  changes: Partial<Activity>,
-  pending: PendingWrite,
-  boardEdition?: number,
-): Transition {
-  // `turn` is the activity's version. The server only accepts the next one.
-  const activity = { ...state.activity, ...changes, turn: state.activity.turn + 1 };
-  return transition(
-    { ...state, pendingWrite: pending },
-    { type: 'write', activity, ...(boardEdition !== undefined && { boardEdition }) },
-  );
-}
-
-export function finishTask(state: LeadState, problem: string | null): Transition {
-  const replies = (state.task?.requests ?? []).map((request): LeadEffect => ({ type: 'reply', request, problem }));
-  return transition({ ...state, task: null }, ...replies);
-}
-
-/** Adds simulated students: as many of the wanted number as can join now. */
-export function addSimulated(state: LeadState, wantedCount: number, areForAbsent: boolean): Transition {
-  const { attendance, now } = state;
-  const { count, pendingCount, spareCount } = attendance.simulated;
-  const addedCount = Math.min(wantedCount, spareCount);
-  if (addedCount <= 0) return transition(state);
-  const { originalCount, simulatedForAbsent } = state.addedSimulated ?? { originalCount: count, simulatedForAbsent: 0 };
-  const simulated = {
-    count: count + addedCount,
-    pendingCount: pendingCount + addedCount,
-    spareCount: spareCount - addedCount,
+/** Changes some fields of the lesson, and whatever else belongs into the same write. */
+export function write(state: LeadState, lesson: Partial<Lesson>, others: LessonChange = {}): Transition {
+  const { room, wallClockMs } = state;
+  const changedOthers = Object.entries(others).filter(([name, value]) => value !== room[name as keyof LessonChange]);
+  const change = {
+    ...Object.fromEntries(changedOthers),
+    lesson: { ...room.lesson, changedAt: wallClockMs, ...lesson },
   };
-  return transition(
-    {
-      ...state,
-      addedSimulated: { originalCount, simulatedForAbsent: simulatedForAbsent + (areForAbsent ? addedCount : 0) },
-      attendance: { ...attendance, simulated, simulatedSince: now },
-    },
-    { type: 'simulate', count: simulated.count },
-  );
+  return transition({ ...state, room: withLesson(room, change, wallClockMs) }, { type: 'write', change });
 }

@@ -1,5 +1,5 @@
 import type { Diagram } from '../../room/activity/diagram.ts';
-import type { TeamEnding } from '../../room/activity/activity.ts';
+import type { ExplainedRound, TeamEnding } from '../../room/activity/activity.ts';
 
 /**
  * How the projector unfolds a lab's result: one step for each press of ‘Next’, and one sentence in each step. A moment
@@ -15,13 +15,6 @@ import type { TeamEnding } from '../../room/activity/activity.ts';
 export type ResultStep =
   | { readonly kind: 'headline' | 'another round' | 'idea' | 'whole' }
   | { readonly kind: 'moment' | 'verdict'; readonly index: number };
-
-/** The round that the steps after the headline are about. */
-export interface ExplainedRound extends Pick<TeamEnding, 'result' | 'story'> {
-  readonly source: 'own' | 'another team' | 'simulator';
-  /** The team's index among the round's groups. Null if the class didn't play in teams. */
-  readonly team: number | null;
-}
 
 /** The fields of a result that decide its steps. `outcome` is the answer that the round has shown. */
 export interface ClassResult extends Pick<TeamEnding, 'result' | 'story' | 'outcome'> {
@@ -39,7 +32,11 @@ export function missedAnswerOf({ outcome, answers, isCounted }: ClassResult): st
   return !outcome || !isCounted || expected.includes(outcome) ? null : (expected[0] ?? null);
 }
 
-export const ownRoundOf = ({ result, story, endings }: ClassResult): ExplainedRound => ({
+export const ownRoundOf = ({
+  result,
+  story,
+  endings,
+}: Pick<ClassResult, 'result' | 'story' | 'endings'>): ExplainedRound => ({
   source: 'own',
   team: endings[0]?.team ?? null,
   result,

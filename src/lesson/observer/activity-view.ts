@@ -1,11 +1,17 @@
 import type { Concept, BoardFocus, LiveValue } from '../lab-kit/lab.ts';
-import type { ResultStep, ExplainedRound } from '../lead/unfolding.ts';
-import type { TeamEnding, Activity, Measurement, Phase as ActivityPhase } from '../../room/activity/activity.ts';
+import type { ResultStep } from '../lead/unfolding.ts';
+import type {
+  ExplainedRound,
+  TeamEnding,
+  LabWithResult,
+  Measurement,
+  Phase as ActivityPhase,
+} from '../../room/activity/activity.ts';
 import type { Timeline } from '../../room/activity/timeline.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import type { SettingsTable, Plot, ScatterPlot } from './charts.ts';
 
-/** The activity (the open lab or question), as the teacher's page shows and steers it. `lead-view.ts` works it out. */
+/** The activity (the open lab or question), as the teacher's page shows it. `lead-view.ts` works it out. */
 
 export interface TeacherActivityView {
   /** The name of the lab's folder. */
@@ -16,13 +22,13 @@ export interface TeacherActivityView {
   /** For a lab on the board: the merge engines that its result compares. Null for all of them. */
   readonly focus: BoardFocus | null;
   /** The ids in each group (a team, a pair or the whole class), as the round began. */
-  readonly players: Activity['groups'];
+  readonly players: LabWithResult['groups'];
   /** What's different from the lab's usual settings. Null if nothing is. */
   readonly variant: string | null;
   readonly phase: ActivityPhase;
   /** The round's number. A round is one playing of a lab. */
   readonly round: number;
-  readonly settings: Activity['settings'];
+  readonly settings: LabWithResult['settings'];
   /** The number of players when the question was asked. */
   readonly size: number;
   /** The number of teams. 0 if the class plays as a whole, or in pairs and the like. */
@@ -96,7 +102,7 @@ export interface TeacherActivityView {
   /** How the round ended in each team, with its members' names. Empty unless the class played in teams. */
   readonly endings: readonly (TeamEnding & { readonly names: readonly string[] })[];
   /** The data for repeating the round in the simulator (‘What if?’). Without it, a simulated round takes its place. */
-  readonly recorded: Activity['recorded'];
+  readonly recorded: LabWithResult['recorded'];
   /** The answer that this round confirmed. */
   readonly outcome: string | null;
   /** The names of the lab's safety and liveness properties that the round broke. */
@@ -107,7 +113,7 @@ export interface TeacherActivityView {
   /** Other settings to play next. */
   readonly variants: readonly {
     readonly label: string;
-    readonly settings: Activity['settings'];
+    readonly settings: LabWithResult['settings'];
   }[];
   readonly measures: readonly Measurement[];
   /** The charts of the measures. Each is null until the round is over, or if the lab has no such chart. */
@@ -115,7 +121,7 @@ export interface TeacherActivityView {
   readonly dots: ScatterPlot | null;
   readonly table: SettingsTable | null;
   /** A simulated run that's worth replaying. `query` has the parameters for the replay page's address. */
-  readonly simulatedRun: { readonly label: string; readonly query: Activity['settings'] } | null;
+  readonly simulatedRun: { readonly label: string; readonly query: LabWithResult['settings'] } | null;
 }
 
 /** What the projector shows of one group while it plays. */
@@ -139,17 +145,3 @@ export interface Unfolding {
 }
 
 export type LatestReport = { readonly [field: string]: unknown };
-
-/** Each action returns null, or a sentence that says why it failed. */
-export interface ActivityActions {
-  open(name: string, settings?: Activity['settings']): Promise<string | null>;
-  /** Does nothing unless a round is running. */
-  endRound(): Promise<string | null>;
-  /** Goes back from a round or its result to the class's answers, and from those to the question. */
-  back(): Promise<string | null>;
-  /** Moves through the result's explanation, backwards if `stepCount` is negative. It stops at either end. */
-  unfold(stepCount: number): Promise<string | null>;
-  /** Plays the lab again, with that student's code on every node. With null, it plays the lab's own protocol. */
-  playCodeOf(id: NodeId | null): Promise<string | null>;
-  close(): Promise<string | null>;
-}

@@ -1,5 +1,5 @@
 import type { Dot } from '../lab-kit/lab.ts';
-import type { Activity, Measurement } from '../../room/activity/activity.ts';
+import type { LabActivity, Measurement } from '../../room/activity/activity.ts';
 
 /** A lab's measurements as plain data, for the three ways to draw them. */
 
@@ -19,7 +19,7 @@ interface Axis {
 }
 
 export interface TableCell {
-  readonly settings: Activity['settings'];
+  readonly settings: LabActivity['settings'];
   /** Null if the class hasn't played with these settings. */
   readonly measures: readonly Measurement[] | null;
   /** Whether the current round has this cell's settings. */

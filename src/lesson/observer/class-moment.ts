@@ -1,15 +1,10 @@
 import * as v from 'valibot';
-import {
-  type LinkRule,
-  LinkRules,
-  partition,
-  type LinkFaults,
-  type VersionedRules,
-} from '../../node/network/link-rule.ts';
-import { shownScene } from '../../room/shown-scene.ts';
+import { type LinkRule, LinkRules, partition, type LinkFaults } from '../../node/network/link-rule.ts';
+import { sceneWallOf, teacherRulesOf } from '../../room/faults.ts';
+import { labOf } from '../../room/lesson.ts';
 import type { RoomState } from '../../room/room-state.ts';
 import type { NodeCondition } from '../../node/network/node-condition.ts';
-import { isFullMesh, type ProtocolOptions } from '../../room/protocol-options.ts';
+import { isFullMesh } from '../../room/protocol-options.ts';
 import { type RaftRole, ROLES } from '../../protocols/raft/roles.ts';
 import type { ActiveFaults, AppliedFaults } from '../../node/trace/event.ts';
 import type { RunState } from '../../node/trace/milestones.ts';
@@ -89,7 +84,7 @@ export function liveMoment(
       bToA: rules.rule(link.b, link.a) ?? {},
     })),
     isPartialMesh: !isFullMesh(nodes.length, roomState.choices),
-    latestChange: version === 0 ? null : { title, version },
+    latestChange: title === '' ? null : { title, version },
   };
 }
 
@@ -101,29 +96,18 @@ function liveCondition(node: ObservedNode, { conditions, pulls, choices }: RoomS
   return pull ? { ...condition, unpluggedBy: shownName(choices.hidden, pull.by, pull.byName) } : condition;
 }
 
-/** The teacher's link rules, without those of the open lab. */
-export const rulesOf = memoized((roomState: VersionedRules) => new LinkRules(roomState));
-
+/** The teacher's link rules, and those with which the activity splits the class. */
 const rulesWithActivityCuts = memoized((roomState: RoomState) => {
-  const activityCuts = activityCutsOf(roomState.choices);
-  return activityCuts.length === 0
-    ? rulesOf(roomState)
-    : new LinkRules({ ...roomState, rules: [...roomState.rules, ...activityCuts] });
+  // A lab's other rules would clutter the view.
+  const cuts = activityRulesOf(roomState).filter(({ cut, blackhole }) => cut === true || blackhole === true);
+  return new LinkRules({ version: roomState.version, rules: [...teacherRulesOf(roomState), ...cuts] });
 });
 
-/** The cuts between the two sides of the board's scene, a guided exercise. Empty unless it has split the class. */
-export const sceneCutsOf = memoized((choices: ProtocolOptions): readonly LinkRule[] => {
-  const scene = shownScene(choices);
-  // `wall` is set while the sides are split.
-  return scene?.wall ? partition(Object.values(scene.sides), 'cut') : [];
+/** The faults that the open lab or the board's scene gives to links. */
+export const activityRulesOf = memoized((roomState: RoomState): readonly LinkRule[] => {
+  const wall = sceneWallOf(roomState);
+  return wall ? partition(wall.groups, wall.style) : (labOf(roomState.lesson)?.links ?? []);
 });
-
-/** The rules with which a lab or the board's scene splits the class. A lab's other rules would clutter the view. */
-function activityCutsOf(choices: ProtocolOptions): readonly LinkRule[] {
-  const { lesson: activity } = choices;
-  if (activity?.phase !== 'play') return sceneCutsOf(choices);
-  return activity.links.filter(({ cut, blackhole }) => cut === true || blackhole === true);
-}
 
 export function replayMoment(
   traceIndex: TraceIndex,

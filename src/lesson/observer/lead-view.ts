@@ -12,7 +12,7 @@ import { brokenProperties } from '../lab-kit/property.ts';
 import { measured } from '../lab-kit/measure.ts';
 import type { RoundState } from '../lab-kit/round.ts';
 import { answersOf, answerCountsOf, type SettingsByName, settingValueText, variantOf } from '../lead/question.ts';
-import type { Activity, Measurement } from '../../room/activity/activity.ts';
+import type { LabWithResult, Measurement } from '../../room/activity/activity.ts';
 import { MAX_ACTIVITY_TEXT_LENGTH } from '../../room/activity/activity-schema.ts';
 import { shortened } from '../../node/trace/shortened.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
@@ -30,7 +30,7 @@ import { type PlayedRound, ROUND_FIELDS, type RoundResult } from './played-round
 
 export interface LeadViewInput {
   readonly lab: AnyLab;
-  readonly activity: Activity;
+  readonly activity: LabWithResult;
   readonly roundState: RoundState;
   readonly nodes: readonly (Pick<ObservedNode, 'id' | 'name' | 'isSimulated'> & Partial<Pick<ObservedNode, 'state'>>)[];
   /** The name of a node that has left the room. */
@@ -197,10 +197,10 @@ function latestReportOf({ reported, reportedAt }: PlayerView<AnyLabTypes>): Late
  */
 export function resultOf(
   lab: AnyLab,
-  activity: Pick<Activity, 'settings' | 'question' | 'isDisturbed'>,
+  activity: Pick<LabWithResult, 'settings' | 'question' | 'isDisturbed'>,
   groups: PlayerGroups<AnyLabTypes>,
   isEarly: boolean,
-): Pick<Activity, 'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed'> {
+): Pick<LabWithResult, 'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed'> {
   const { settings, question } = activity;
   const result = lab.result(groups, settings);
   const personalResults = groups.flatMap((group) =>
@@ -227,7 +227,7 @@ export function resultOf(
 
 function measurementsOf(
   lab: AnyLab,
-  { settings }: Pick<Activity, 'settings'>,
+  { settings }: Pick<LabWithResult, 'settings'>,
   groups: readonly PlayerGroup<AnyLabTypes>[],
 ): readonly Measurement[] {
   return Object.entries(lab.measures).flatMap(([name, measure]) => {
@@ -247,7 +247,7 @@ function scatterPlotOf({ chart }: AnyLab, groups: readonly PlayerGroup<AnyLabTyp
 /** Each cell shows the newest round with its settings. */
 function tableOf(
   { name, settings: allSettings, measures: labMeasures, chart: table }: AnyLab,
-  { settings, number, isCounted: isCurrentCounted }: Activity & Pick<TeacherActivityView, 'isCounted'>,
+  { settings, number, isCounted: isCurrentCounted }: LabWithResult & Pick<TeacherActivityView, 'isCounted'>,
   measures: readonly Measurement[],
   rounds: readonly PlayedRound[],
 ): SettingsTable | null {
@@ -292,7 +292,7 @@ function tableOf(
 /** A simulated run to replay, with everything that determines it. */
 function simulatedRunOf(
   lab: AnyLab,
-  { settings }: Activity,
+  { settings }: LabWithResult,
   [firstGroup]: readonly PlayerGroup<AnyLabTypes>[],
 ): TeacherActivityView['simulatedRun'] {
   const run = firstGroup ? (lab.uses?.simulator?.runToShow(firstGroup) ?? null) : null;
@@ -307,7 +307,7 @@ function simulatedRunOf(
  */
 function plotOf(
   lab: AnyLab,
-  { settings, number, isCounted: isCurrentCounted }: Activity & Pick<TeacherActivityView, 'isCounted'>,
+  { settings, number, isCounted: isCurrentCounted }: LabWithResult & Pick<TeacherActivityView, 'isCounted'>,
   groups: readonly PlayerGroup<AnyLabTypes>[],
   measures: readonly Measurement[],
   rounds: readonly PlayedRound[],

@@ -1,4 +1,4 @@
-import type { Activity } from '../../room/activity/activity.ts';
+import type { LabWithResult } from '../../room/activity/activity.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { TeacherActivityView } from './activity-view.ts';
 
@@ -43,8 +43,9 @@ export interface PlayedRound extends RoundResult {
   readonly settingTexts: readonly (readonly [label: string, value: string])[];
 }
 
-/** The teacher's page adds this to its recording whenever the activity (the open lab or question) changes. */
+/** The teacher's page adds this to its recording whenever the open lab or question changes. */
 export interface ActivityAnnotation {
-  readonly activity: Activity;
+  /** Null while no lab is open. */
+  readonly activity: LabWithResult | null;
   readonly simulatedIds: readonly NodeId[];
 }

@@ -4,7 +4,7 @@ import type { AnyLabTypes, PlayerGroup, PlayerGroups } from '../lab-kit/lab.ts';
 import { type TracedRound, storyOf } from '../lab-kit/story.ts';
 import type { RoundOutcome } from '../lead/state.ts';
 import { activityStorySchema } from '../../room/activity/activity-schema.ts';
-import type { TeamEnding, Activity } from '../../room/activity/activity.ts';
+import type { TeamEnding, LabWithResult } from '../../room/activity/activity.ts';
 import type { Timeline } from '../../room/activity/timeline.ts';
 import { examplesFirst, teamsOf } from '../lab-kit/endings.ts';
 import { withSummary } from '../lab-kit/run-summary.ts';
@@ -19,7 +19,7 @@ import { resultOf } from './lead-view.ts';
 
 /** What the teacher's page knows about a round at the moment when it ends. */
 export interface EndedRound extends Pick<TracedRound, 'lab' | 'trace' | 'rules' | 'nameOf'> {
-  readonly activity: Activity;
+  readonly activity: LabWithResult;
   readonly groups: PlayerGroups<AnyLabTypes>;
   /** The node of somebody who learns alone, among simulated students. The story is then about that node. */
   readonly learner?: NodeId | undefined;
@@ -90,7 +90,7 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
 }
 
 /** A hostile tab can report what no story expects. Then the round still gets its result. */
-async function storyOrNothing(round: EndedRound, groups: PlayerGroups<AnyLabTypes>): Promise<Activity['story']> {
+async function storyOrNothing(round: EndedRound, groups: PlayerGroups<AnyLabTypes>): Promise<LabWithResult['story']> {
   const { number, settings } = round.activity;
   try {
     const simulator = round.lab.uses?.simulator;

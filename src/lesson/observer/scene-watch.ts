@@ -1,12 +1,13 @@
-import { bagOf, hasWrittenIn, offersFor } from '../board-scene/edits.ts';
+import { bagOf, offersFor } from '../board-scene/edits.ts';
 import { judgeDispute, judgeList } from '../board-scene/judge.ts';
-import { type SceneAct, type SceneClass, sideOf, STEPS } from '../board-scene/steps.ts';
-import { type BoardAction, hasSeenEdit, seenEditCount } from '../../protocols/merge/edit.ts';
+import { type SceneAct, type SceneClass, sideOf } from '../board-scene/steps.ts';
+import { type BoardAction, hasSeenEdit } from '../../protocols/merge/edit.ts';
 import type { EngineFactory } from '../../protocols/merge/engines.ts';
 import { type BoardScene, SCENE_CRDTS, type SceneCrdt } from '../../room/board-scene.ts';
 import { type Hidden, isHidden } from '../../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { TraceIndex } from '../../node/trace/trace-index.ts';
+import { sumOf } from '../lab-kit/lab.ts';
 import { boardsOf, liveClassOf } from './class-boards.ts';
 import { isRunning, type ObservedNode } from './observed.ts';
 
@@ -58,11 +59,6 @@ export class SceneWatch {
     };
   }
 
-  /** Whether anybody has written in the latest act that the class has reached. An act is one split and its merge. */
-  hasWritten(scene: BoardScene): boolean {
-    return hasWrittenIn(scene, STEPS[scene.reached]!.act, this.#liveClassOf(scene).edits);
-  }
-
   /** Whether the nodes have got each other's edits. Edits that only a sleeping phone has aren't waited for. */
   haveMerged(scene: BoardScene): boolean {
     const { edits, awake } = this.#liveClassOf(scene);
@@ -76,12 +72,18 @@ export class SceneWatch {
     return awake.filter(hasAll).length >= MERGED_SHARE * awake.length;
   }
 
-  /** Whether this page has been told of every edit that the awake nodes have. */
+  /**
+   * Whether this page has been told of every edit that the awake nodes have. Only an edit's author reports it, so after
+   * a reload it's no use waiting for the edits of somebody who has left or is asleep.
+   */
   hasAllEdits(scene: BoardScene): boolean {
     const { edits, awake } = this.#liveClassOf(scene);
     const board = this.#boardOf(scene);
-    const awakeEditCount = seenEditCount(board.seenBy(awake, this.#page.trueTime()));
-    return awake.some((id) => board.hasHeardFrom(id)) && edits.length >= awakeEditCount;
+    const seen = [...board.seenBy(awake, this.#page.trueTime())];
+    // An author's key begins with the id of its node.
+    const dueCount = sumOf(seen.flatMap(([author, count]) => (awake.some((id) => author.startsWith(id)) ? count : [])));
+    const reportedCount = edits.filter(({ author }) => awake.includes(author.node)).length;
+    return awake.some((id) => board.hasHeardFrom(id)) && reportedCount >= dueCount;
   }
 
   /** Merges an act's edits in each engine, and returns what each has kept. */

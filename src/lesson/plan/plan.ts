@@ -1,6 +1,8 @@
 import { EXAMPLES } from '../../protocols/merge/comparison/examples.ts';
 import { type Service, SERVICE_TITLES } from '../../room/protocol-options.ts';
-import type { Activity } from '../../room/activity/activity.ts';
+import type { LabActivity } from '../../room/activity/activity.ts';
+import { NO_ATTACHMENTS, type Upcoming } from '../../room/lesson.ts';
+import type { RoomState } from '../../room/room-state.ts';
 import type { AnyLab } from '../lab-kit/lab.ts';
 
 /**
@@ -22,14 +24,14 @@ export interface Plan {
 }
 
 export type Item = (LabItem | FreePlayItem | ExampleItem | PuzzleItem | QuestionItem) & {
-  /** The speaker's notes. They're never sent to the room. */
+  /** The speaker's notes. The server sends them to no student. */
   readonly notes?: string;
 };
 
 export interface LabItem {
   readonly lab: string;
   /** The settings that differ from the lab's defaults. */
-  readonly settings?: Activity['settings'];
+  readonly settings?: LabActivity['settings'];
 }
 
 /** The class plays freely with one service, such as gossip, while the projector shows what happens. */
@@ -95,4 +97,35 @@ export function minutesOf({ steps }: Plan): number {
 /** A copy of the plan that is safe to share with students. */
 export function withoutSpeakerNotes({ title, steps }: Plan): Plan {
   return { title, steps: steps.map(({ notes: _notes, ...item }) => item) };
+}
+
+type PlannedRoom = Pick<RoomState, 'plan' | 'lesson'>;
+
+/** The plan that is being taught. A teacher's page has checked it before it went into the room's state. */
+export const planOf = ({ plan }: PlannedRoom): Plan | null => plan as unknown as Plan | null;
+
+/** Null without a plan, before its first item and after its last. */
+export const currentItemOf = (room: PlannedRoom): Item | null => planOf(room)?.steps[room.lesson.planIndex] ?? null;
+
+/** Where the class is in a changed version of its plan: at the same item if that's still there, or else just before. */
+export function itemIndexAfterRevision(room: PlannedRoom, { steps }: Plan, catalogue: Catalogue): number {
+  const [current, { planIndex }] = [currentItemOf(room), room.lesson];
+  if (current === null) return -1;
+  const isCurrent = (item: Item) =>
+    titleOf(item, catalogue) === titleOf(current, catalogue) && kindOf(item) === kindOf(current);
+  const distance = (index: number) => Math.abs(index - planIndex);
+  const matches = steps.flatMap((item, index) => (isCurrent(item) ? index : []));
+  return matches.sort((a, b) => distance(a) - distance(b))[0] ?? Math.min(planIndex, steps.length) - 1;
+}
+
+/** What pages have to download for a plan. Students get this, so it says nothing about questions, settings or notes. */
+export function upcomingOf(plan: Plan | null): Upcoming {
+  if (plan === null) return NO_ATTACHMENTS.upcoming;
+  const distinct = <Name>(nameOf: (item: Item) => Name | []) => [...new Set(plan.steps.flatMap(nameOf) as Name[])];
+  return {
+    labs: distinct((item) => ('lab' in item ? item.lab : [])),
+    services: distinct((item) => ('watch' in item ? item.watch : [])),
+    puzzles: distinct((item) => ('puzzle' in item ? item.puzzle : [])),
+    hasExamples: plan.steps.some((item) => 'example' in item),
+  };
 }

@@ -20,7 +20,7 @@ import type { RefusalCode } from './refusals.ts';
  */
 
 /** Raise this when a message below or the room state changes. The server admits no page of another version. */
-export const SIGNALING_VERSION = 39;
+export const SIGNALING_VERSION = 40;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
 export const roomCodeSchema = v.custom<RoomCode>(
@@ -29,8 +29,8 @@ export const roomCodeSchema = v.custom<RoomCode>(
 );
 /** How many times a node has been started. */
 export const incarnationSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION));
-/** The teacher's key: 128 bits in hexadecimal. */
-const teacherKeySchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
+/** The teacher's key, or the remote's: 128 bits in hexadecimal. */
+export const keySchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
 
 /** This many bytes in base64, without padding. */
 function base64Schema(bytes: number) {
@@ -100,13 +100,15 @@ export const enterSchema = v.object({
   name: nameSchema,
   role: roleSchema,
   /** The teacher's key. Observers need it, unless everybody may watch the whole class. */
-  key: v.optional(teacherKeySchema),
+  key: v.optional(keySchema),
   plugged: v.boolean(),
   /**
    * Lets the tab replace another connection with the same id. Duplicating a browser tab copies its id, so a tab only
    * sets this if it can't be such a copy: it has had this seat before, or it's the newest tab on a phone.
    */
   takesOver: v.optional(v.boolean()),
+  /** A teacher's page that has just been opened leads the lesson, unless the page that leads it is connected. */
+  offersToLead: v.optional(v.boolean()),
 });
 export type EnterRequest = v.InferOutput<typeof enterSchema>;
 
@@ -143,6 +145,7 @@ export const settingsSchema = v.object({
   locked: v.optional(v.boolean()),
   capacity: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_ROOM_CAPACITY))),
   godView: v.optional(v.boolean()),
+  remoteRevocations: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
   listed: listedSchema,
 });
 export type SettingsUpdate = v.InferOutput<typeof settingsSchema>;
@@ -184,6 +187,8 @@ export const roomInfoSchema = v.object({
   capacity: v.number(),
   /** Everybody may watch the whole class: observers need no key. */
   godView: v.boolean(),
+  /** How often the key of the teacher's remote control was revoked. It only rises, and each value gives another key. */
+  remoteRevocations: v.number(),
 });
 export type RoomInfo = v.InferOutput<typeof roomInfoSchema>;
 

@@ -1,10 +1,5 @@
 import * as v from 'valibot';
-import {
-  DEFAULT_OPTIONS,
-  MAX_EDITION,
-  MAX_SHORT_TEXT_LENGTH,
-  type ProtocolOptions,
-} from '../../room/protocol-options.ts';
+import { DEFAULT_OPTIONS, MAX_EDITION, MAX_SHORT_TEXT_LENGTH, type NodeOptions } from '../../room/protocol-options.ts';
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
@@ -49,10 +44,7 @@ type Rumour = v.InferOutput<typeof rumour>;
 export type RumourId = Pick<Rumour, 'number' | 'origin'>;
 
 /** The teacher's options. Nodes only pull if `antiEntropy` is on and the class is `watching` the topic 'gossip'. */
-export type EpidemicOptions = Pick<
-  ProtocolOptions,
-  'watching' | 'fanout' | 'roundMs' | 'rumourEdition' | 'antiEntropy'
->;
+export type EpidemicOptions = Pick<NodeOptions, 'watching' | 'fanout' | 'roundMs' | 'rumourEdition' | 'antiEntropy'>;
 
 /** The newest rumour that a node has, and how it got it. */
 export interface KnownRumour {

@@ -4,7 +4,7 @@ import {
   isFullMesh,
   slowdownOf,
   type MeshSizeOptions,
-  type ProtocolOptions,
+  type NodeOptions,
 } from '../../room/protocol-options.ts';
 import type { Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
@@ -23,7 +23,7 @@ export interface LinkControl {
 }
 
 /** `activeView` is the number of links that a node aims for: two in each ring. */
-export type OverlayOptions = MeshSizeOptions & Pick<ProtocolOptions, 'activeView'>;
+export type OverlayOptions = MeshSizeOptions & Pick<NodeOptions, 'activeView' | 'teams'>;
 
 /** How many links to Raft's members a node keeps that isn't a member itself. */
 const LINKS_TO_RAFT = 2;
@@ -94,9 +94,7 @@ export class Overlay implements Protocol<never> {
     const connectTimeoutMs = CONNECT_TIMEOUT_MS * slowdownOf(contacts.length + 1) ** 2;
     const isResponsive = (id: NodeId) =>
       !this.isDead(id) && (linked.has(id) || now - (wantedLinks.get(id)?.since ?? now) < connectTimeoutMs);
-    // If a lab is open, `groups` play together in its current round, and `teams` will in its next one.
-    const { groups = [], teams = [] } = options.lesson ?? {};
-    const teammates = [...groups, ...teams].find((team) => team.includes(host.self)) ?? [];
+    const teammates = options.teams?.find((team) => team.includes(host.self)) ?? [];
     const raftMembers = this.raftMembers();
     const isContact = (id: NodeId) => contacts.includes(id);
     // Opening a link takes time, so prefer Raft members to which a link is open anyway.

@@ -3,13 +3,15 @@ import { isJson } from '../../node/wire/schema.ts';
 import { MAX_ROOM_CAPACITY } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 import { linkRuleSchema, MAX_RULES } from '../../node/network/link-rule.ts';
-import { PHASES, type Activity } from './activity.ts';
+import type { Json } from '../../node/vocabulary.ts';
+import { sceneFields } from '../board-scene-schema.ts';
+import { MAX_SHORT_TEXT_LENGTH, SERVICES } from '../protocol-options.ts';
+import { type Activity, type ExplainedRound, type LabResult, type LabWithResult, PHASES } from './activity.ts';
 import { timelineSchema } from './timeline.ts';
 
 /**
- * The schema with which the server checks an `Activity`: the open lab or question, and its current round, which is one
- * run of the lab. `activity.ts` has the details. Errors call the activity `lesson`, which is its key in the room's
- * state. Tabs trust the server, and don't check again.
+ * The schemas with which the server checks an activity and its result. `activity.ts` explains the fields. Tabs trust
+ * the server, and don't check again.
  */
 
 /** Longer than any sentence that a class reads. */
@@ -26,14 +28,14 @@ const MAX_CODE_LENGTH = 40_000;
 export const MAX_RECORDED_LENGTH = 200_000;
 
 const count = (name: string, max: number) =>
-  v.pipe(v.number(`lesson.${name} must be a number`), v.integer(), v.minValue(0), v.maxValue(max));
+  v.pipe(v.number(`${name} must be a number`), v.integer(), v.minValue(0), v.maxValue(max));
 const text = v.pipe(v.string(), v.maxLength(MAX_ACTIVITY_TEXT_LENGTH));
 const boundedRecord = <Value>(max: number, schema: v.GenericSchema<Record<string, Value>>) =>
   v.pipe(
     schema,
-    v.check((record) => Object.keys(record).length <= max, `a lesson has ${max} of these at most`),
+    v.check((record) => Object.keys(record).length <= max, `a lab has ${max} of these at most`),
   );
-const json = v.custom<Activity['secrets'][never]>(isJson);
+const json = v.custom<Json>(isJson);
 
 /** The timeline that explains a round's result, or a sentence that says why there is none. */
 export const activityStorySchema = v.nullable(v.union([text, timelineSchema]));
@@ -45,12 +47,21 @@ const groups = v.pipe(
   v.maxLength(MAX_ROOM_CAPACITY),
 );
 
-export const activitySchema: v.GenericSchema<unknown, Activity> = v.strictObject({
-  turn: count('turn', Number.MAX_SAFE_INTEGER), // The version of the activity.
-  lab: v.nullable(v.pipe(v.string(), v.regex(/^[a-z-]{1,40}$/, 'lesson.lab must be the name of a lab'))),
-  number: count('number', Number.MAX_SAFE_INTEGER), // The round's number.
-  phase: v.picklist(PHASES, `lesson.phase must be one of ${PHASES.join(', ')}`),
-  step: count('step', MAX_STEPS), // How far the round has got.
+const id = count('id', Number.MAX_SAFE_INTEGER);
+
+export const labNameSchema = v.pipe(v.string(), v.regex(/^[a-z-]{1,40}$/, 'lab must be the name of a lab'));
+
+export const exerciseNameSchema = v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH));
+
+const labFields = {
+  kind: v.literal('lab'),
+  id,
+  lab: labNameSchema,
+  number: count('number', Number.MAX_SAFE_INTEGER),
+  askedIn: id,
+  phase: v.picklist(PHASES, `phase must be one of ${PHASES.join(', ')}`),
+  step: count('step', MAX_STEPS),
+  slide: count('slide', MAX_STEPS),
   settings: boundedRecord(MAX_ENTRIES, v.record(text, json)),
   question: v.nullable(
     v.strictObject({
@@ -61,25 +72,33 @@ export const activitySchema: v.GenericSchema<unknown, Activity> = v.strictObject
     }),
   ),
   solution: v.nullable(v.strictObject({ right: v.pipe(v.array(text), v.maxLength(MAX_ENTRIES)), why: text })),
-  size: count('size', MAX_ROOM_CAPACITY), // The number of players.
+  size: count('size', MAX_ROOM_CAPACITY),
   groups,
-  teams: groups, // The groups of the next round.
-  // A student's version of the lab's protocol: its author, and the files that differ.
-  code: v.nullable(
-    v.strictObject({
-      by: text,
-      changed: boundedRecord(MAX_FILES, v.record(text, v.pipe(v.string(), v.maxLength(MAX_CODE_LENGTH)))),
-    }),
-  ),
-  isDisturbed: v.boolean(), // The teacher interfered with the round.
-  hasActed: v.boolean(), // The step's orders to nodes have been sent.
-  gone: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ROOM_CAPACITY)), // The nodes that have left.
-  // What the lab tells each node alone, such as that it's a traitor.
+  teams: groups,
+  isDisturbed: v.boolean(),
+  hasActed: v.boolean(),
+  gone: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ROOM_CAPACITY)),
   secrets: boundedRecord(MAX_ROOM_CAPACITY, v.record(nodeIdSchema, json)),
   links: v.pipe(v.array(linkRuleSchema), v.maxLength(MAX_RULES)),
   answers: v.nullable(boundedRecord(MAX_ENTRIES, v.record(text, v.number()))),
+};
+
+export const activitySchema: v.GenericSchema<unknown, Activity> = v.variant('kind', [
+  v.strictObject(labFields),
+  v.strictObject({ kind: v.literal('scene'), id, ...sceneFields }),
+  v.strictObject({ kind: v.literal('free play'), id, service: v.picklist(SERVICES) }),
+  v.strictObject({
+    kind: v.literal('exercise'),
+    id,
+    exercise: v.strictObject({ kind: v.picklist(['puzzle', 'example', 'merged example']), name: exerciseNameSchema }),
+  }),
+]) as never;
+
+const teamIndex = count('team', MAX_ROOM_CAPACITY);
+
+const resultFields = {
   result: v.nullable(text),
-  outcome: v.nullable(text), // The answer that turned out to be right.
+  outcome: v.nullable(text),
   broken: brokenPropertyNames,
   measures: v.nullable(
     v.pipe(
@@ -96,11 +115,10 @@ export const activitySchema: v.GenericSchema<unknown, Activity> = v.strictObject
     ),
   ),
   story: activityStorySchema,
-  // How the round ended in each team.
   endings: v.pipe(
     v.array(
       v.strictObject({
-        team: count('endings', MAX_ROOM_CAPACITY),
+        team: teamIndex,
         outcome: v.nullable(text),
         result: v.nullable(text),
         broken: brokenPropertyNames,
@@ -109,9 +127,32 @@ export const activitySchema: v.GenericSchema<unknown, Activity> = v.strictObject
     ),
     v.maxLength(MAX_ROOM_CAPACITY),
   ),
-  recorded: v.custom<unknown>(
-    (round) => isJson(round) && JSON.stringify(round).length <= MAX_RECORDED_LENGTH,
-    'lesson.recorded is too long',
-  ),
-  own: boundedRecord(MAX_ROOM_CAPACITY, v.record(nodeIdSchema, text)), // Each student's own result.
+  own: boundedRecord(MAX_ROOM_CAPACITY, v.record(nodeIdSchema, text)),
+};
+
+export const labResultSchema: v.GenericSchema<unknown, LabResult> = v.strictObject(resultFields) as never;
+
+export const explainedRoundSchema: v.GenericSchema<unknown, ExplainedRound> = v.strictObject({
+  source: v.picklist(['own', 'another team', 'simulator']),
+  team: v.nullable(teamIndex),
+  result: v.nullable(text),
+  story: activityStorySchema,
+}) as never;
+
+export const sharedCodeSchema = v.strictObject({
+  by: text,
+  changed: boundedRecord(MAX_FILES, v.record(text, v.pipe(v.string(), v.maxLength(MAX_CODE_LENGTH)))),
+});
+
+export const recordedSchema = v.custom<Json>(
+  (round) => isJson(round) && JSON.stringify(round).length <= MAX_RECORDED_LENGTH,
+  'recorded is too long',
+);
+
+/** A lab as a recording has it. */
+export const labWithResultSchema: v.GenericSchema<unknown, LabWithResult> = v.strictObject({
+  ...labFields,
+  ...resultFields,
+  code: v.nullable(sharedCodeSchema),
+  recorded: recordedSchema,
 }) as never;

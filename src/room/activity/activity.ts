@@ -1,13 +1,42 @@
 import type { Json, NodeId } from '../../node/vocabulary.ts';
 import type { LinkRule } from '../../node/network/link-rule.ts';
+import type { BoardScene } from '../board-scene.ts';
+import type { Service } from '../protocol-options.ts';
 import type { Timeline } from './timeline.ts';
 
 /**
- * An activity is one opened lab or question. In its phases, the class predicts, sees everybody's answers, plays a round
- * (one run of the lab's experiment), and sees the result. It's part of the room's state, so late or reloaded pages get
- * it immediately, and its changes have one order for all.
+ * An activity is what the class is doing, and a room has one at most. It's part of the room's state, so late or
+ * reloaded pages get it at once. It holds its own position and its own faults, so both end with it.
  */
+export type Activity = LabActivity | SceneActivity | FreePlay | ExerciseActivity;
 
+/** The guided exercise on the shared board. */
+export interface SceneActivity extends Omit<BoardScene, 'outcomes'> {
+  readonly kind: 'scene';
+  /** New for every opening, also if the same thing is opened again. */
+  readonly id: number;
+}
+
+/** The class plays with one service, such as gossip, for as long as the teacher likes. */
+export interface FreePlay {
+  readonly kind: 'free play';
+  readonly id: number;
+  readonly service: Service;
+}
+
+export interface ExerciseActivity {
+  readonly kind: 'exercise';
+  readonly id: number;
+  readonly exercise: Exercise;
+}
+
+/** A puzzle, or an example of conflicting edits before or after their merge. Everybody works on it by themselves. */
+export interface Exercise {
+  readonly kind: 'puzzle' | 'example' | 'merged example';
+  readonly name: string;
+}
+
+/** In a lab, the class predicts, sees everybody's answers, plays a round (one run of the experiment), and sees the result. */
 export const PHASES = ['ask', 'answers', 'play', 'result'] as const;
 export type Phase = (typeof PHASES)[number];
 
@@ -48,7 +77,7 @@ export interface SharedCode {
   readonly changed: { readonly [file: string]: string };
 }
 
-/** How a round ended in one team. `outcome`, `result` and `broken` mean the same as in `Activity`. */
+/** How a round ended in one team. `outcome`, `result` and `broken` mean the same as in `LabResult`. */
 export interface TeamEnding {
   /** The team's index in the activity's `groups`. */
   readonly team: number;
@@ -59,16 +88,20 @@ export interface TeamEnding {
   readonly story: Timeline | string | null;
 }
 
-export interface Activity {
-  /** A version number, which rises by one with each change. Of two concurrent changes, one is refused. */
-  readonly turn: number;
-  /** The name of the open lab, or null if none is open. */
-  readonly lab: string | null;
-  /** The round's number. */
+/** An open lab, or a question of the teacher's own. */
+export interface LabActivity {
+  readonly kind: 'lab';
+  readonly id: number;
+  readonly lab: string;
+  /** The round's number. It's the same as `id` until the first round begins, and no two rounds of a room share one. */
   readonly number: number;
+  /** The `id` of the activity in which the class has voted. A lab that is played again keeps its votes. */
+  readonly askedIn: number;
   readonly phase: Phase;
   /** The current step of the lab's script, the sequence of things that happen in a round. It counts from 0. */
   readonly step: number;
+  /** The furthest slide of the result that the projector has shown, from 0. */
+  readonly slide: number;
   /** Whether this step's orders, such as a crash, have been sent. If not, a reloaded teacher's page sends them. */
   readonly hasActed: boolean;
   readonly settings: { readonly [name: string]: Json };
@@ -89,14 +122,16 @@ export interface Activity {
   readonly gone: readonly NodeId[];
   /** What the lab tells each node alone, such as that it's a traitor. The server sends each secret only to its node. */
   readonly secrets: { readonly [id: NodeId]: Json };
-  /** A student's code, if the whole class plays it. */
-  readonly code: SharedCode | null;
   /** The teacher changed the room's state during this round, so its numbers say nothing about the lab. */
   readonly isDisturbed: boolean;
-  /** The faults that the lab gives to links. They apply on top of the room's own rules, and only during the round. */
+  /** The faults that the lab gives to links, on top of the teacher's. Empty unless a round is running. */
   readonly links: readonly LinkRule[];
   /** How many students chose each answer. Null until that's shown. */
   readonly answers: { readonly [text: string]: number } | null;
+}
+
+/** How a round has ended. */
+export interface LabResult {
   /** The sentence that tells the whole class the round's result. */
   readonly result: string | null;
   /** Which of the question's answers turned out to be right in this round. */
@@ -109,42 +144,65 @@ export interface Activity {
   readonly story: Timeline | string | null;
   /** How the round ended in each team, if there are several. The class sees the first, which is the most typical. */
   readonly endings: readonly TeamEnding[];
-  /** The data with which the simulator can repeat the round. Null if it can't do so faithfully. */
-  readonly recorded: Json;
   /** The sentence that tells each student their own result, if the lab has one for them. */
   readonly own: { readonly [id: NodeId]: string };
+}
+
+/** The round that a result's slides explain. It's another one if the class's own has missed the lab's point. */
+export interface ExplainedRound extends Pick<TeamEnding, 'result' | 'story'> {
+  readonly source: 'own' | 'another team' | 'simulator';
+  /** The team's index among the round's groups. Null if the class didn't play in teams. */
+  readonly team: number | null;
+}
+
+/** A lab together with its attachments (`../lesson.ts`), as views and recordings read it. */
+export interface LabWithResult extends LabActivity, LabResult {
+  readonly code: SharedCode | null;
+  readonly recorded: Json;
 }
 
 /** The fields that playing a round fills in, as they are before the round begins. */
 export const NOT_PLAYED = {
   step: 0,
+  slide: 0,
   hasActed: true, // There are no orders to send yet.
   groups: [],
   gone: [],
   secrets: {},
   isDisturbed: false,
   links: [],
+} satisfies Partial<LabActivity>;
+
+export const NO_RESULT: LabResult = {
   result: null,
   outcome: null,
   broken: [],
   measures: null,
   story: null,
   endings: [],
-  recorded: null,
   own: {},
-} satisfies Partial<Activity>;
+};
 
-export const NO_ACTIVITY: Activity = {
+/** A lab with nothing filled in yet. */
+export const BLANK_LAB: LabActivity = {
   ...NOT_PLAYED,
-  turn: 0,
-  lab: null,
+  kind: 'lab',
+  id: 0,
+  lab: '',
   number: 0,
+  askedIn: 0,
   phase: 'ask',
   settings: {},
   question: null,
   solution: null,
   size: 0,
   teams: [],
-  code: null,
   answers: null,
 };
+
+export function withResult(
+  activity: LabActivity,
+  { result, code, recorded }: { result?: LabResult | null; code?: SharedCode | null; recorded?: Json } = {},
+): LabWithResult {
+  return { ...activity, ...(result ?? NO_RESULT), code: code ?? null, recorded: recorded ?? null };
+}

@@ -1,7 +1,13 @@
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
-import type { ProtocolOptions } from '../protocol-options.ts';
-import { isLabOpen, LAB_IS_OPEN_TEXT, MAX_PULLED_AT_ONCE, type Pull, PULL_MS } from './pulled-plugs.ts';
+import {
+  isLabOpen,
+  LAB_IS_OPEN_TEXT,
+  MAX_PULLED_AT_ONCE,
+  type Pull,
+  type PullSettings,
+  PULL_MS,
+} from './pulled-plugs.ts';
 
 /**
  * When a student may pull a classmate's plug, which disconnects the classmate's node for `PULL_MS`. These limits
@@ -28,7 +34,7 @@ export interface PullRequest {
   readonly puller: { readonly id: NodeId; readonly joinedAt: Milliseconds };
   readonly victim: { readonly id: NodeId; readonly name: string; readonly plugged: boolean };
   /** The options that the teacher has set for the room. */
-  readonly choices: ProtocolOptions;
+  readonly roomState: PullSettings;
   readonly classSize: number;
   /** The plugs that are out now. In a pull, `id` is the victim, `by` the puller, and `at` the time. */
   readonly current: readonly Pull[];
@@ -38,15 +44,16 @@ export interface PullRequest {
 
 /** Why this pull is refused. Null if it's allowed. */
 export function objectionToPull(request: PullRequest, now: Milliseconds): Refusal | null {
-  const { puller, victim, choices, classSize, current, recent } = request;
+  const { puller, victim, roomState, classSize, current, recent } = request;
   const notAllowed = (message: string): Refusal => ({ code: 'not-allowed', message });
   const tooSoon = (reason: string, until: Milliseconds): Refusal => ({
     code: 'too-soon',
     message: `${reason} Try again in ${waitInWords(until - now)}.`,
   });
 
-  if (!choices.studentsMayUnplug) return notAllowed('Your teacher hasn’t allowed students to unplug each other.');
-  if (isLabOpen(choices)) return notAllowed(LAB_IS_OPEN_TEXT);
+  if (!roomState.choices.studentsMayUnplug)
+    return notAllowed('Your teacher hasn’t allowed students to unplug each other.');
+  if (isLabOpen(roomState)) return notAllowed(LAB_IS_OPEN_TEXT);
   if (victim.id === puller.id) return notAllowed('That’s your own plug. Choose a classmate.');
   if (!victim.plugged || current.some(({ id }) => id === victim.id))
     return notAllowed(`${victim.name} is unplugged already.`);

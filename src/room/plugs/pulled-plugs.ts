@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
+import type { Lesson } from '../lesson.ts';
 import type { ProtocolOptions } from '../protocol-options.ts';
 
 /**
@@ -27,9 +28,16 @@ export const pullSchema = v.object({
 });
 export type Pull = v.InferOutput<typeof pullSchema>;
 
-/** While a lab is open, students may cause no faults, because those would distort the lab's measurements. */
-export const isLabOpen = ({ lesson: activity }: ProtocolOptions): boolean => Boolean(activity?.lab);
+/** The parts of the room's state that say whether students may cause faults. */
+export interface PullSettings {
+  readonly lesson: Lesson;
+  readonly choices: ProtocolOptions;
+}
 
-export const mayPull = (options: ProtocolOptions): boolean => options.studentsMayUnplug && !isLabOpen(options);
+/** While a lab is open, students may cause no faults, because those would distort the lab's measurements. */
+export const isLabOpen = ({ lesson }: PullSettings): boolean => lesson.activity?.kind === 'lab';
+
+export const mayPull = (roomState: PullSettings): boolean =>
+  roomState.choices.studentsMayUnplug && !isLabOpen(roomState);
 
 export const LAB_IS_OPEN_TEXT = 'While a lab is open, the network belongs to the lab. Try again afterwards.';

@@ -36,7 +36,10 @@ export function titleOfOrder(order: NodeOrder, nameOf: NameOf): string {
 }
 
 /** Lists a node's faults: the rules of its outgoing links, and its `conditions`, such as a wrong clock. */
-export function faultsOf(self: NodeId, { rules, conditions }: Pick<RoomState, 'rules' | 'conditions'>): ActiveFaults {
+export function activeFaultsOf(
+  self: NodeId,
+  { rules, conditions }: Pick<RoomState, 'rules' | 'conditions'>,
+): ActiveFaults {
   const ownRules = canonicalRules(rules.filter(({ from }) => from === self));
   const { id: _, ...condition } = conditions.find(({ id }) => id === self) ?? { id: self };
   // Fields with an effect are never undefined, but the types don't know that.

@@ -1,6 +1,8 @@
 import { type LinkRule, effectiveRule } from '../../node/network/link-rule.ts';
 import type { NodeCondition } from '../../node/network/node-condition.ts';
 import { withOptions, SERVICE_TITLES, type ProtocolOptions, type SomeOptions } from '../protocol-options.ts';
+import type { Activity } from '../activity/activity.ts';
+import { isSameJson } from '../audience.ts';
 import { MAX_TITLE_LENGTH } from '../room-schemas.ts';
 import type { RoomChange, RoomState } from '../room-state.ts';
 import { aheadOrBack, type NameOf, roundedText, durationText } from './node-titles.ts';
@@ -14,7 +16,11 @@ import { aheadOrBack, type NameOf, roundedText, durationText } from './node-titl
 const MAX_LISTED_GROUPS = 8;
 
 /** @param before the state before the change */
-export function titleOfChange(change: RoomChange, before: RoomState, nameOf: NameOf): string {
+export function titleOfChange(
+  change: Exclude<RoomChange, { do: 'lesson' }>,
+  before: RoomState,
+  nameOf: NameOf,
+): string {
   switch (change.do) {
     case 'links':
       return clipToLimit(titleOfLinks(change.rules, nameOf));
@@ -121,20 +127,40 @@ const PHASE_TITLES = {
   result: 'the lab is over',
 } as const;
 
+/** Null if no student can notice the change, as when the projector shows another slide. */
+export function titleOfLesson(before: RoomState, after: RoomState): string | null {
+  if (after.lesson.classNumber !== before.lesson.classNumber) return 'begins a new class';
+  const noticeable = ({ lesson: { activity } }: RoomState) =>
+    activity?.kind === 'lab' ? { ...activity, slide: 0, hasActed: true } : activity;
+  if (!isSameJson(noticeable(before), noticeable(after)))
+    return titleOfActivity(after.lesson.activity, before.lesson.activity);
+  if (after.heals !== before.heals) return 'heals all links';
+  return isSameJson(before.choices.hidden, after.choices.hidden) ? null : OPTION_TITLES.hidden(after.choices);
+}
+
+function titleOfActivity(activity: Activity | null, before: Activity | null): string {
+  switch (activity?.kind) {
+    case undefined:
+      return before?.kind === 'lab' ? 'closes the lab' : 'clears the phones';
+    case 'lab':
+      return PHASE_TITLES[activity.phase];
+    case 'scene':
+      return activity.wall ? 'keeps the sides apart' : 'next step on the board';
+    case 'free play':
+      return `puts ‘${SERVICE_TITLES[activity.service]}’ on the phones`;
+    case 'exercise':
+      return `shows the ${activity.exercise.kind}`;
+  }
+}
+
 const OPTION_TITLES: {
   readonly [Option in keyof ProtocolOptions]: (options: ProtocolOptions) => string;
 } = {
-  // `lesson` holds the open lab or question.
-  lesson: ({ lesson: activity }) => (activity?.lab ? PHASE_TITLES[activity.phase] : 'closes the lab'),
-  watching: ({ watching }) => (watching ? `puts ‘${SERVICE_TITLES[watching]}’ on the phones` : 'clears the phones'),
-  exercise: ({ exercise }) => (exercise ? `shows the ${exercise.kind}` : 'clears the phones'),
   studentsMayUnplug: ({ studentsMayUnplug }) =>
     studentsMayUnplug ? 'lets students unplug each other' : 'stops students unplugging each other',
   boardEdition: () => 'begins a new board',
   boardCrdt: () => 'begins a new board with another CRDT',
   hidden: () => 'changes which words are hidden',
-  // A guided exercise on the shared board. It has a `wall` while it splits the class in two.
-  boardScene: ({ boardScene }) => (boardScene?.wall ? 'keeps the sides apart' : 'next step on the board'),
   fanout: ({ fanout }) => `lets each node tell a rumour to ${fanout}`,
   roundMs: ({ roundMs }) => `lets a rumour take ${durationText(roundMs)} for a hop`,
   rumourEdition: () => 'makes everybody forget the rumour',
@@ -145,6 +171,8 @@ const OPTION_TITLES: {
     antiEntropy ? 'lets neighbours compare what they have' : 'stops neighbours comparing',
   causal: ({ causal }) => (causal ? 'delivers causes before effects' : 'delivers as it comes'),
   inTeams: ({ inTeams }) => (inTeams ? 'plays in teams' : 'plays as a whole class'),
+  choiceTime: ({ choiceTime }) =>
+    `gives ${{ usual: 'the usual', double: 'twice the', unlimited: 'unlimited' }[choiceTime]} time for choices`,
   election: ({ election }) => (election === null ? 'elects nobody' : 'elects by Raft'),
   electionSlowness: ({ electionSlowness: times }) =>
     times === 1 ? 'lets elections go at full speed' : `slows elections down ${times} times`,

@@ -604,7 +604,9 @@ class SimulatedActivity {
     if (!member.isRunningOrPaused) return retry();
     if (order.do === 'decide')
       // The node may not know about the round yet. Then the order is retried.
-      member.node.dispatch(() => member.protocols.choose(order.question, order.choice as Json) || retry());
+      member.node.dispatch(
+        () => member.protocols.choose(order.question, order.choice as Json, /* isByNode */ true) || retry(),
+      );
     if (order.do === 'pause') {
       member.pause();
       time.after(order.ms, () => member.resume());

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { AnyLab, AnyLabTypes, PlayerGroups } from '../../lesson/lab-kit/lab.ts';
+import { CHOICE_TIMES } from '../../room/protocol-options.ts';
 import type { PlannedChoice } from '../../lesson/lab-kit/lab-node.ts';
 import { type Round, RoundState } from '../../lesson/lab-kit/round.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
@@ -38,7 +39,7 @@ export interface RecordedJourney {
   readonly copyAfterMs?: Milliseconds;
 }
 
-/** A button that a student pressed, `afterMs` after the page had asked `question`. */
+/** A choice that a student or their node made, `afterMs` after the page had asked `question`. */
 interface RecordedChoice extends PlannedChoice {
   readonly question: string;
 }
@@ -78,6 +79,8 @@ const MAX_SEED_LENGTH = 40;
 const choiceSchema = v.object({
   question: v.string(),
   choice: v.nullable(v.pipe(v.string(), v.maxLength(MAX_CHOICE_LENGTH))),
+  isByNode: v.optional(v.boolean()),
+  choiceTime: v.optional(v.picklist(CHOICE_TIMES)),
   afterMs: v.pipe(v.number(), v.finite(), v.minValue(0)),
 });
 const seedSchema = v.pipe(v.string(), v.maxLength(MAX_SEED_LENGTH));
@@ -155,10 +158,12 @@ const roundToHundredths = (ms: Milliseconds) => Math.round(100 * ms) / 100;
 /** The choice that an annotation records, in a list. The list is empty if it records none, or an invalid one. */
 function choicesIn({ kind, detail }: Annotation): RecordedChoice[] {
   if (kind !== 'chose' || !v.is(choiceSchema, detail)) return [];
-  const { question, choice: text, afterMs } = detail;
+  const { question, choice: text, afterMs, isByNode, choiceTime = 'usual' } = detail;
+  // Every page gets the record, so it only has these two where they're unusual.
+  const circumstances = { ...(isByNode && { isByNode }), ...(choiceTime !== 'usual' && { choiceTime }) };
   try {
     const choice: unknown = JSON.parse(text ?? 'null');
-    return isJson(choice) ? [{ question, choice: choice as Json, afterMs }] : [];
+    return isJson(choice) ? [{ question, choice: choice as Json, afterMs, ...circumstances }] : [];
   } catch {
     return [];
   }

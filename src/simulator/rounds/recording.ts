@@ -1,4 +1,4 @@
-import type { Activity } from '../../room/activity/activity.ts';
+import type { LabWithResult } from '../../room/activity/activity.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
 import { activityLine, writeTraceFile } from '../../node/trace/file/trace-file.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
@@ -7,7 +7,10 @@ import { ROOM } from '../machine.ts';
 /** Writes a simulated run as a recording: a trace file that the page /replay plays like that of a real class. */
 
 /** Reports every event, and every change of the activity (the open lab). Returns the time when the recording ends. */
-type RunSimulation = (onEvent: (event: TraceEvent) => void, onActivity: (activity: Activity) => void) => Milliseconds;
+type RunSimulation = (
+  onEvent: (event: TraceEvent) => void,
+  onActivity: (activity: LabWithResult) => void,
+) => Milliseconds;
 
 /** A simulated node's name. No student is called that, so nobody takes the node for a real one. */
 export const simulatedName = (index: number) => `Node ${index + 1}`;
@@ -19,7 +22,7 @@ export const simulatedName = (index: number) => `Node ${index + 1}`;
  */
 export function recordingOf(runSimulation: RunSimulation, names: readonly string[], beganAt: Milliseconds): string {
   const allEvents: TraceEvent[] = [];
-  let activity: Activity | null = null;
+  let activity: LabWithResult | null = null;
   const endsAt = runSimulation(
     (event) => allEvents.push(event),
     (newActivity) => (activity = newActivity),

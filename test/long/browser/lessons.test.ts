@@ -6,7 +6,7 @@ import { type Assumptions, GUARANTEE_TEXTS } from '#src/lesson/lab-kit/system-mo
 import pickYourModel from '#src/course/labs/pick-your-model/lab.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
-import { playLab, playToTheEnd, stepEnds } from '../../support/tabs/played-lab.ts';
+import { openLabOf, playLab, playToTheEnd, stepEnds } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { LAB, REPLAY, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { words } from '../../support/tabs/parts.ts';
@@ -88,7 +88,7 @@ describe('every lab, from the question to the result', () => {
     await teacher.callConsole('open', ['all-or-nothing']);
     await teacher.callConsole('next', []);
     await teacher.callConsole('next', []);
-    const coordinators = (await teacher.observe()).choices.lesson!.groups.map((group) => group[0]!);
+    const coordinators = (await openLabOf(teacher)).groups.map((group) => group[0]!);
     // They promise to pay, and never back out.
     const votes = (student: Student) =>
       student.until('a vote', (net, ids) => ids.includes(net.self().id!) || net.lab.choose('vote', true), coordinators);

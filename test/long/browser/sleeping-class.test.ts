@@ -4,7 +4,7 @@ import { LABS } from '#src/course/contents.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
-import { lessonOf, playToTheEnd } from '../../support/tabs/played-lab.ts';
+import { lessonOf, openLabOf, playToTheEnd } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 
@@ -20,7 +20,6 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
   let teacher: Teacher;
   const phones = new Map<NodeId, Phone>();
 
-  const sharedActivity = async () => (await teacher.observe()).choices.lesson!;
   const untilAsleep = (count: number) =>
     until(
       async () => {
@@ -56,7 +55,7 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
     await untilAsleep(sleepers.length);
     await teacher.callConsole('next', []);
 
-    const { groups } = await sharedActivity();
+    const { groups } = await openLabOf(teacher);
     expect(groups.flat().filter((id) => phones.has(id))).toEqual([lastId]);
     await until(async () => (await lessonOf(teacher))!.steps[0]!.done, { what: 'the first step', everyMs: 50 });
     await last.freeze();

@@ -257,6 +257,8 @@ describe('labs with two tabs, three simulated students and a teacher', () => {
     const { result } = await playToTheEnd(teacher, students);
     await first.until('the result', (net) => net.lab.state()?.result);
     await classroom.server.restart();
+    // A page that is opened before the leading one is back would take the lead.
+    await part(page, 'server-gone').waitFor({ state: 'detached', timeout: PLAYED_MS });
     const other = await classroom.teach();
     await words(other, result!).waitFor({ timeout: PLAYED_MS });
     await other.close();

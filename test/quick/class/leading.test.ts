@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { labOf } from '#src/room/lesson.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
 /** The teacher's page leads a lesson although replies are late, the class changes, or the server is gone. */
@@ -9,7 +10,7 @@ const CLASS = 7;
 async function classOfOne() {
   const room = await openClass();
   const [student] = await room.join(1);
-  const sharedActivity = () => room.server.roomState.choices.lesson!;
+  const sharedActivity = () => labOf(room.server.roomState.lesson)!;
   return { room, teacher: room.teacher, student, sharedActivity };
 }
 
@@ -23,8 +24,11 @@ describe('LEAD-1 a page that is out of step with the server catches up by itself
     await teacher.startLab('rumours');
     await room.pass(2_000);
     teacher.line.hold();
-    expect(await teacher.act(({ session }) => session.activity.endRound())).toMatch(/^closing: /);
-    expect(student.content.node.choices.lesson!.phase).toBe('result');
+    await teacher.click('end early');
+    await room.until(
+      'the result on the phone',
+      () => labOf(student.content.node.roomConnection.roomState.lesson)!.phase === 'result',
+    );
     teacher.line[fate]();
     await teacher.reaches('result');
     await teacher.order(({ close }) => close());
@@ -72,7 +76,7 @@ test('a round doesn’t begin if the lab was closed while the page waited for a 
   letThemJoin();
   await done;
   await room.pass(5_000);
-  expect(sharedActivity()).toMatchObject({ lab: null, phase: 'ask', groups: [] });
+  expect(sharedActivity()).toBeNull();
 });
 
 describe('LEAD-3 as many play as the question says', () => {
@@ -92,8 +96,7 @@ describe('LEAD-3 as many play as the question says', () => {
     await teacher.next('play');
     expect(sharedActivity().groups.flat()).toHaveLength(CLASS);
     expect(sharedActivity().groups.flat()).toContain(late.id);
-    await teacher.back();
-    await teacher.back();
+    await teacher.order(({ open }) => open('rumours'));
     expect(teacher.shows.activity).toMatchObject({ phase: 'ask', size: CLASS + 1 });
   });
 
@@ -114,7 +117,7 @@ describe('LEAD-3 as many play as the question says', () => {
     await student.close();
     await room.until('a class without that student', () => teacher.stateOf(student) === undefined);
     await room.killServer();
-    await teacher.press('PageDown');
+    await teacher.next('play');
     const { size, setup } = await teacher.reaches('ask');
     expect([size, setup]).toEqual([CLASS - 1, expect.stringContaining(`${CLASS - 1} of ${CLASS}`)]);
   });
@@ -125,6 +128,7 @@ test('PLAN-5 a page that is reloaded while it opens a step isn’t one step behi
   const steps = ['First?', 'Second?'].map((question) => ({ question, answers: ['Yes', 'No'] }));
   await teacher.order(({ plan }) => plan({ title: 'Two questions', steps }));
   for (const kind of ['step', 'answers', 'play'] as const) await teacher.next(kind);
+  await teacher.offers('step');
   teacher.line.hold();
   await teacher.press('PageDown');
   await room.until('the second question', () => student.shows.activity?.question === 'Second?');
@@ -148,18 +152,17 @@ test('a page whose server goes just after a reload has its lesson again when the
 });
 
 test('without the server, the open lab and its variants can be played, and the server catches up', async () => {
-  const { room, teacher, student, sharedActivity } = await classOfOne();
+  const { room, teacher, student } = await classOfOne();
   await teacher.startLab('two-generals');
   await room.until('a role', () => student.shows.activity?.role);
   await room.killServer();
   await teacher.reaches('result');
   await teacher.skipResult();
-  expect(teacher.clicker.lacksServer).toBe(true);
 
   await teacher.startLab('two-generals', { messages: 2 });
   const { result } = await teacher.reaches('result');
   expect(await student.reaches('result')).toMatchObject({ result, settings: { messages: 2 } });
   await room.server.start();
-  await room.until('the result on the server', () => sharedActivity().result === result);
+  await room.until('the result on the server', () => room.server.roomState.result?.result === result);
   expect(teacher.shows.rounds.map(({ name }) => name)).toEqual(['two-generals', 'two-generals']);
 });

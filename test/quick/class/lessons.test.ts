@@ -37,6 +37,7 @@ test('a window that has missed a round doesn’t take it out of the saved lesson
   await teacher.close();
   second.line.mend();
   await room.until('the server', () => second.shows.server === 'connected');
+  await second.order(({ lead }) => lead());
   await play(second, 'Second?');
   await second.reload();
   await room.until('the stored rounds', () => second.shows.rounds.length > 0);
@@ -55,20 +56,21 @@ test('a wall from a plan’s free play is gone in its next step', async () => {
   await room.isFullMesh();
 });
 
-test('the board’s scene keeps what was written over a look at something else, and ‘Start again’ wipes it', async () => {
+test('the board’s scene keeps what was written while the class plays something else, and ‘Start again’ wipes it', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [student] = await room.join(1, { playsAlong: false });
   const edits = () => student.content.node.board?.records.length;
-  await teacher.press('m');
+  await teacher.choose({ do: 'open', item: { watch: 'board' } });
   await room.until('the scene', () => student.content.screen()?.scene);
   await student.act((page) => page.screen()!.scene!.offers().add!('tent').forEach((action) => page.edit(action)));
-  for (const key of ['g', 'm']) {
-    await teacher.press(key);
+  for (const watch of ['gossip', 'board'] as const) {
+    await room.pass(2_000);
+    await teacher.choose({ do: 'open', item: { watch } });
     await room.pass(2_000);
   }
   expect(edits()).toBeGreaterThan(0);
-  await teacher.act(({ session }) => session.scene.restart());
+  await teacher.click('restart scene');
   await room.until('an empty board', () => edits() === 0, 5_000);
 });
 

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { CONFIRM_WITHIN_MS, RESULT_GUARD_MS } from '#client/pages/teacher/presenting/clicker.svelte.ts';
 import { STEPS } from '#src/lesson/board-scene/steps.ts';
 import { LABS } from '#src/course/contents.ts';
-import { shownScene } from '#src/room/shown-scene.ts';
+import { CONFIRMATION_MS, PAUSE_MS } from '#src/lesson/lead/next-and-back.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
 /** What ‘Next’ and ‘Back’ do, by the clicker's keys. */
@@ -19,10 +18,10 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     await teacher.next('unfold');
     await teacher.back();
     expect(teacher.shows.activity).toMatchObject({ phase: 'result', unfolding: { index: 0 } });
-    for (const _step of unfolding!.steps.slice(1)) await teacher.next('unfold');
+    await teacher.next('forward');
+    for (const _step of unfolding!.steps.slice(2)) await teacher.next('unfold');
     await teacher.next('step');
     expect(teacher.shows.activity).toMatchObject({ name: LABS[1]!.name, phase: 'ask' });
-    expect(teacher.clicker.backMove).toBeNull();
   });
 
   test('a plan that is chosen during a lab begins after it', async () => {
@@ -36,7 +35,7 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     expect(teacher.shows).toMatchObject({ plan: { itemIndex: 0 }, activity: { question: QUESTION.question } });
   });
 
-  test('a plan goes through a question, an example, a puzzle and free play, and back again', async () => {
+  test('a plan goes through a question, an example, a puzzle and free play, and ‘Back’ leaves the phones alone', async () => {
     const room = await openClass();
     const { teacher } = room;
     const [student] = await room.join(1);
@@ -48,19 +47,18 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
       return activity?.phase ?? exercise?.kind ?? watching;
     };
     const forwards = [];
-    await room.until('the plan', () => teacher.clicker.nextMove);
-    while (teacher.clicker.nextMove !== null) forwards.push(await teacher.next().then(onPhone));
+    await room.until('the plan', () => teacher.nextMove);
+    while (teacher.nextMove !== null) forwards.push(await teacher.next().then(onPhone));
     expect(forwards).toEqual(['ask', 'answers', 'result', 'example', 'merged example', 'puzzle', 'gossip', null]);
-    const backwards = [];
-    while (teacher.clicker.backMove !== null) backwards.push(await teacher.back().then(onPhone));
-    expect(backwards).toEqual(['gossip', 'puzzle', 'example', 'ask', null]);
+    await teacher.back();
+    expect([teacher.shows.service, teacher.controls!.back, await onPhone()]).toEqual(['gossip', null, null]);
   });
 
   test('the board’s scene goes on while a plan hasn’t begun, and ends on the free board', async () => {
     const room = await openClass();
     const { teacher } = room;
     const [student] = await room.join(2);
-    await teacher.press('m');
+    await teacher.choose({ do: 'open', item: { watch: 'board' } });
     await teacher.order(({ plan }) => plan({ title: 'Later', steps: [QUESTION] }));
     await room.pass(5_000);
     for (const _step of STEPS) await teacher.next('scene');
@@ -69,38 +67,27 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     await teacher.next('step');
     await student.reaches('ask');
   });
-
-  test('the clicker leaves the scene alone while the projector shows something else', async () => {
-    const room = await openClass();
-    const { teacher } = room;
-    await room.join(2);
-    await teacher.press('m');
-    await teacher.offers('scene');
-    await teacher.press('t');
-    await teacher.press('PageDown');
-    await room.pass(2_000);
-    expect(room.server.roomState.choices.boardScene!.step).toBe(0);
-  });
 });
 
-test('MOVE-2 ending a round early takes two presses in quick succession, and the next one skips nothing', async () => {
+test('MOVE-2 ending a round early takes two presses with a pause between them, and the next one skips nothing', async () => {
   const room = await openClass();
   const { teacher } = room;
   await room.join(1);
   await teacher.startLab('eight-fallacies');
-  await teacher.next('end early');
-  await room.pass(CONFIRM_WITHIN_MS + 100);
-  await teacher.next('end early');
-  expect([teacher.shows.activity!.phase, teacher.clicker.isConfirming]).toEqual(['play', true]);
-  await teacher.press('PageDown');
+  await room.pass(PAUSE_MS);
+  for (const gapMs of [CONFIRMATION_MS.max + 300, ...Array<number>(10).fill(CONFIRMATION_MS.min / 2)])
+    await teacher.choose('end early').then(() => room.pass(gapMs));
+  expect([teacher.shows.activity!.phase, teacher.controls!.confirmation?.kind]).toEqual(['play', 'end early']);
+  await room.pass(CONFIRMATION_MS.min);
+  await teacher.choose('end early');
   const { round } = await teacher.reaches('result');
-  await room.pass(RESULT_GUARD_MS / 2);
+  await room.pass(PAUSE_MS / 2);
   await teacher.press('PageDown');
   await room.pass(2_000);
   expect(teacher.shows.activity).toMatchObject({ round, phase: 'result', isDisturbed: true, unfolding: { index: 0 } });
 });
 
-test('MOVE-2 one press goes on without a student who doesn’t choose, and the round isn’t spoilt', async () => {
+test('MOVE-2 the teacher can go on without a student who doesn’t choose, and the round isn’t spoilt', async () => {
   const room = await openClass();
   const { teacher } = room;
   await room.join(7, { playsAlong: false });
@@ -116,12 +103,11 @@ test('MOVE-3 a press for a move that is no longer on offer is dropped', async ()
   await room.join(1);
   await teacher.order(({ plan }) => plan({ title: 'One question', steps: [QUESTION] }));
   await teacher.next('step');
-  const seen = await teacher.offers('answers');
-  await teacher.order(({ next }) => next());
-  await teacher.act(({ session }) => session.move('next', seen));
+  await teacher.offers('answers');
+  // The page hasn't been drawn between these two.
+  await teacher.act(({ netsplit, session }) => netsplit.teacher.next().then(() => session.press('next')));
+  await room.pass(2_000);
   expect(teacher.shows.activity!.phase).toBe('answers');
-  await teacher.order(({ back }) => back());
-  expect(teacher.shows.activity!.phase).toBe('ask');
 });
 
 test('‘End it now’ keeps the result of a round that has just ended by itself', async () => {
@@ -130,7 +116,7 @@ test('‘End it now’ keeps the result of a round that has just ended by itself
   await room.join(1);
   await teacher.startLab('did-it-arrive');
   await teacher.reaches('result');
-  await teacher.act(({ session }) => session.activity.endRound());
+  await teacher.choose('end early');
   await room.pass(1_000);
   expect(teacher.shows.activity?.phase).toBe('result');
 });
@@ -155,11 +141,11 @@ test('a move that has failed isn’t complained about once the class is somewher
   const room = await openClass();
   const { teacher } = room;
   await room.join(2);
-  await teacher.act(({ pageState }) => pageState.clicker.request.track(Promise.resolve('No answer.')));
-  expect(teacher.clicker.problem).toBe('No answer.');
-  await teacher.act(({ session }) => session.scene.open());
+  await teacher.choose({ do: 'open', item: { lab: 'no-such-lab' } });
+  await room.until('a complaint', () => teacher.controls!.problem?.includes('no-such-lab'));
+  await teacher.choose({ do: 'open', item: { watch: 'board' } });
   await teacher.offers('scene');
-  expect(teacher.clicker.problem).toBeNull();
+  expect(teacher.controls!.problem).toBeNull();
 });
 
 test('a page that is still loading its result doesn’t offer to skip it', async () => {
@@ -172,17 +158,17 @@ test('a page that is still loading its result doesn’t offer to skip it', async
   await teacher.reload();
   teacher.page.stallDownloads(/labs\/did-it-arrive/);
   await room.until('the plan', () => teacher.shows.plan && teacher.shows.phase.status === 'inside');
-  expect([teacher.shows.activity, teacher.clicker.isBusy]).toEqual([null, true]);
+  expect([teacher.shows.activity, teacher.controls!.waitsFor]).toEqual([null, 'a download']);
 });
 
-test('on the free board the clicker does nothing, and the console’s ‘next’ opens the scene', async () => {
+test('on the free board the clicker does nothing, and a button opens the scene', async () => {
   const room = await openClass();
   const { teacher } = room;
   await room.join(1);
   await teacher.order(({ choose }) => choose({ watching: 'board' }));
   await teacher.press('PageDown');
   await room.pass(1_000);
-  expect(shownScene(teacher.shows.roomState.choices)).toBeNull();
-  await teacher.order(({ next }) => next());
-  expect(shownScene(teacher.shows.roomState.choices)).toMatchObject({ step: 0 });
+  expect(teacher.shows.scene).toBeNull();
+  await teacher.click('open scene');
+  expect(teacher.shows.scene).toMatchObject({ step: 0 });
 });

@@ -72,7 +72,7 @@ test('LEAD-4 sleepers aren’t waited for and get no role, but a laptop’s hidd
 test('LEAD-5 those who woke up play next, and if one falls asleep, the page names it and goes on', async () => {
   const room = await openClass();
   const { teacher } = room;
-  const students = await room.join(4);
+  const students = [...(await room.join(1, { playsAlong: false })), ...(await room.join(3))] as const;
   for (const student of students) student.sleep();
   await teacher.order(({ open }) => open('two-generals'));
   for (const student of students) student.wake();

@@ -1,25 +1,23 @@
 import { expect, test } from 'vitest';
 import { openClass } from '../../support/virtual/open-class.ts';
 
-test('LEAD-10 a plan and rounds in another format are named on the page, and stay until new ones replace them', async () => {
+test('LEAD-10 rounds in another format are named on the page, and stay until new ones replace them', async () => {
   const room = await openClass();
   const { teacher } = room;
   const { localStorage } = teacher.device;
   const plan = { title: 'Today', steps: [{ lab: 'did-it-arrive' }] };
   const rounds = JSON.stringify([{ round: 1, at: 0 }]);
   await teacher.close();
-  localStorage.setItem('netsplit.taught-plans', JSON.stringify([[room.server.code, { plan, at: -1 }]]));
-  localStorage.setItem(`netsplit.rounds.${room.server.code}`, rounds);
+  localStorage.setItem(`netsplit.rounds.${room.server.code}.0`, rounds);
 
   teacher.open();
   await teacher.isInside();
   await room.pass(2_000);
   expect(teacher.shows).toMatchObject({
-    plan: null,
     rounds: [],
-    storageProblems: [expect.stringContaining('this room’s plan'), expect.stringContaining('this room’s rounds')],
+    storageProblems: [expect.stringContaining('this room’s rounds')],
   });
-  expect(localStorage.getItem(`netsplit.rounds.${room.server.code}`)).toBe(rounds);
+  expect(localStorage.getItem(`netsplit.rounds.${room.server.code}.0`)).toBe(rounds);
 
   await room.join(2);
   await teacher.order((console) => console.plan(plan));

@@ -71,7 +71,7 @@ test('SIG-60 killed in the middle of changes, it comes back with every one that 
       const named = await teacher.ask('settings', { name: String(number) });
       if (named.ok) acknowledged.name = Math.max(acknowledged.name, number);
       const laid = await screen.change({ do: 'node', condition: { id: a.id, slowMs: number } });
-      if (laid.ok) acknowledged.version = Math.max(acknowledged.version, laid.roomState.version);
+      if (laid.ok) acknowledged.version = Math.max(acknowledged.version, screen.roomState.version);
       if (number % 5 === 0) acknowledged.rooms.push((await openRoom(at)).code);
       return change();
     };
@@ -79,14 +79,14 @@ test('SIG-60 killed in the middle of changes, it comes back with every one that 
     // The server is killed before it answers the last ones.
     for (let i = 0; i < UNANSWERED; i++) change().catch(() => undefined);
     // It counts changes, not messages: one message may bring ten, and a tab may only make 60 in a burst.
-    while ((a.heard.network.at(-1)?.version ?? 0) < 15 + 5 * incarnation) await a.next('network');
+    while (a.roomState.version < 15 + 5 * incarnation) await a.next('network');
     await server.restart();
 
     const entered = await tab(at).enter(code, { role: 'observer', key });
     if (!entered.ok) expect.fail(entered.refusal.code);
     expect(sent).toBeGreaterThan(acknowledged.name);
     expect(Number(entered.room.name)).toBeGreaterThanOrEqual(acknowledged.name);
-    const told = Math.max(acknowledged.version, a.heard.network.at(-1)!.version);
+    const told = Math.max(acknowledged.version, a.roomState.version);
     expect(entered.roomState.version).toBeGreaterThanOrEqual(told);
     for (const room of acknowledged.rooms)
       expect((await fetch(`${server.origin}/rooms/${room}`)).status, room).toBe(200);

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, onTestFinished, test } from 'vitest';
 import { roomStateSchema } from '#src/room/room-schemas.ts';
-import { MAX_CHANGE_CHARACTERS, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
+import { MAX_CHANGE_CHARACTERS, INITIAL_ROOM_STATE, withUpdate } from '#src/room/room-state.ts';
 import { MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import type { ServerReply } from '#src/node/wire/signaling-messages.ts';
 import { MAX_STUDENT_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from '#signaling/limits/limits.ts';
@@ -177,9 +177,10 @@ test(`SIG-35 whatever a teacher’s page says of the network (seed ${SEED}), the
     'unknown-node',
   ]);
   await settled(a);
-  const roomStates = a.heard.network;
+  let roomState = INITIAL_ROOM_STATE;
+  const roomStates = a.heard.network.map((update) => (roomState = withUpdate(roomState, update)));
   expect(roomStates.length).toBeGreaterThan(0.02 * numRuns);
   const versions = roomStates.map(({ version }) => version);
   expect(versions).toEqual([...new Set(versions)].sort((a, b) => a - b));
-  for (const roomState of roomStates) expect(v.is(roomStateSchema, roomState)).toBe(true);
+  for (const each of roomStates) expect(v.is(roomStateSchema, each)).toBe(true);
 });

@@ -2,11 +2,9 @@ import { once } from 'node:events';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { linkToServer, SignalingClient } from '#client/platform/signaling/signaling-client.ts';
 import { MAX_STUDENT_MESSAGE_BYTES } from '#signaling/limits/limits.ts';
-import { Encoder } from '#signaling/transport/packets.ts';
 import { Room } from '#signaling/rooms/room.ts';
 import { Rooms } from '#signaling/rooms/rooms.ts';
 import type { SignalingServer } from '#signaling/server.ts';
-import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
 import { MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import { newIdentity } from '../../support/entering.ts';
 import { frame, OPCODE, type RawTab, repeated, SOCKET_PATH, UPGRADE_HEADERS } from '../../support/server/raw-tab.ts';
@@ -14,7 +12,6 @@ import { until } from '../../support/until.ts';
 import {
   classroom,
   intruder,
-  activityChange,
   openRoom,
   rawTab,
   serve,
@@ -191,13 +188,12 @@ describe('SIG-39 a room goes on', () => {
 
   test('with a lesson that lacks a field, which is refused', async () => {
     const { teacher } = await classroom(server);
-    const { endings: _endings, ...activity } = { ...NO_ACTIVITY, turn: 1 };
-    expect(verdict(await teacher.change({ do: 'choose', choices: { lesson: activity } }))).toBe('bad-rule');
+    expect(verdict(await teacher.openLab({ groups: undefined }))).toBe('bad-rule');
   });
 
   test('and can still be read, whatever version its teacher names', async () => {
     const { teacher } = await classroom(server);
-    const answer = await teacher.change({ do: 'choose', choices: { fanout: 3 }, since: Number.MAX_SAFE_INTEGER });
+    const answer = await teacher.openLab({}, { since: Number.MAX_SAFE_INTEGER });
     expect(verdict(answer)).toBe('bad-rule');
   });
 });
@@ -210,8 +206,8 @@ describe('SIG-33 bytes', () => {
     const { code, teacher } = await classroom(own);
     (await intruder(own, code)).tcp.pause();
     // The system's buffers take some megabytes first.
-    for (let turn = 1; turn <= 40 && own.counters.slowReadersDropped === 0; turn++)
-      await teacher.change(activityChange(turn, { settings: { x: 'x'.repeat(900_000) } }));
+    for (let step = 1; step <= 40 && own.counters.slowReadersDropped === 0; step++)
+      await teacher.openLab({ settings: { x: 'x'.repeat(900_000), step } });
     expect(own.counters.slowReadersDropped).toBe(1);
     expect(teacher.socket.connected).toBe(true);
   });
@@ -241,25 +237,15 @@ describe('SIG-33 bytes', () => {
   test('of a state are encoded once, even if each node has a secret in it', async () => {
     const own = await serve();
     const { teacher, a, b, c } = await classroom(own);
-    const [encode, stringify] = [vi.spyOn(Encoder.prototype, 'encode'), vi.spyOn(JSON, 'stringify')];
-    onTestFinished(() => [encode, stringify].forEach((spy) => spy.mockRestore()));
-    const roomStates = () => encode.mock.calls.filter(([{ data }]) => data?.[0] === 'network').length;
-
-    await teacher.change(activityChange(1, { solution: { right: [], why: 'Because.' } }));
-    await settled(a, b, c);
-    expect(roomStates(), 'one for the teacher, and one for all nodes').toBe(2);
+    const stringify = vi.spyOn(JSON, 'stringify');
+    onTestFinished(() => stringify.mockRestore());
 
     const secrets = { [a.id]: 1, [b.id]: 2, [c.id]: 3 };
-    await teacher.change(activityChange(2, { secrets, settings: { isLarge: true } }));
+    await teacher.openLab({ secrets, settings: { isLarge: true } });
     await settled(a, b, c);
     const [_sent, ...encodings] = stringify.mock.results.filter(({ value }) => value?.includes('isLarge'));
-    expect(b.heard.network.at(-1)!.choices.lesson).toEqual({
-      ...NO_ACTIVITY,
-      turn: 2,
-      secrets: { [b.id]: 2 },
-      settings: { isLarge: true },
-    });
-    expect(encodings.length, 'to compare it, to store it, and for all who get it').toBe(3);
+    expect(b.roomState.lesson.activity).toMatchObject({ secrets: { [b.id]: 2 }, settings: { isLarge: true } });
+    expect(encodings.length, 'to measure it, to store it, and for all who get it').toBe(3);
   });
 });
 

@@ -29,6 +29,7 @@ test('a tab that enters gets the roster, and the others get it as one delta', as
       locked: false,
       capacity: MAX_ROOM_CAPACITY,
       godView: false,
+      remoteRevocations: 0,
     },
     members: [expect.objectContaining({ id: first.id, name: 'Otter' }), lynx],
     ticket: expect.any(String),

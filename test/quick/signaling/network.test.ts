@@ -2,11 +2,11 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { MAX_REASON_LENGTH, type OrderAnswer } from '#src/room/control-plane.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { titleOfChange } from '#src/room/titles/titles.ts';
-import { type Activity, NO_ACTIVITY } from '#src/room/activity/activity.ts';
-import type { RoomChange } from '#src/room/room-state.ts';
-import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
+import { NO_RESULT } from '#src/room/activity/activity.ts';
+import { labOf } from '#src/room/lesson.ts';
 import {
   classroom,
+  labChange,
   openRoom,
   serve,
   serveAll,
@@ -30,55 +30,86 @@ test('SIG-70 a change reaches everyone in the room, and whoever enters later; no
   const rules = [{ cut: true, from: a.id, to: b.id }];
   const title = titleOfChange({ do: 'links', rules }, INITIAL_ROOM_STATE, (id) => (id === a.id ? 'Otter' : 'Heron'));
   expect(title).toMatchInlineSnapshot(`"cuts Otter → Heron"`);
-  const told = {
-    version: 1,
-    editedIn: 1,
-    rules,
-    conditions: [],
-    choices: DEFAULT_OPTIONS,
-    pulls: [],
-    heals: 0,
-    title,
-    at: expect.any(Number),
-  };
-  for (let i = 0; i < 2; i++)
-    expect(await teacher.change({ do: 'links', rules })).toEqual({ ok: true, roomState: told });
+  const update = { version: 1, editedIn: 1, rules, title, at: expect.any(Number) };
+  for (let i = 0; i < 2; i++) expect(await teacher.change({ do: 'links', rules })).toEqual({ ok: true });
   await settled(a, screen, teacher);
-  expect([a, screen, teacher].map(({ heard }) => heard.network)).toEqual([[told], [told], [told]]);
-  expect(await tab(server).enter(code)).toMatchObject({ roomState: told });
+  expect([a, screen, teacher].map(({ heard }) => heard.network)).toEqual([[update], [update], [update]]);
+  expect(await tab(server).enter(code)).toMatchObject({ roomState: { ...INITIAL_ROOM_STATE, ...update } });
+});
+
+test('SIG-76 a wall travels as two lists', async () => {
+  const { teacher, a, b, c } = await classroom(server);
+  await teacher.change({ do: 'partition', groups: [[a.id], [b.id, c.id]], style: 'cut' });
+  await settled(a);
+  expect(a.roomState.rules).toEqual([]);
+  expect(a.roomState.wall?.groups.map((group) => group.length).sort()).toEqual([1, 2]);
 });
 
 describe('SIG-75 a lesson', () => {
-  const ACTIVITY: Activity = {
-    ...NO_ACTIVITY,
-    turn: 1,
-    lab: 'traitors',
-    number: 1,
-    settings: { signed: false },
-    size: 7,
-  };
-  const goOn = (teacher: Tab, some: object) =>
-    teacher.change({ do: 'choose', choices: { lesson: { ...ACTIVITY, ...some } } } as RoomChange);
-
-  test('goes on one turn at a time: the second of two pages is refused', async () => {
-    const { teacher } = await classroom(server);
-    expect(verdict(await goOn(teacher, {}))).toBe('ok');
-    expect(verdict(await goOn(teacher, { phase: 'answers' }))).toBe('changed-meanwhile');
-    expect(verdict(await goOn(teacher, { turn: 2, phase: 'answers' }))).toBe('ok');
-    expect(verdict(await goOn(teacher, { turn: 3, phase: 'later' }))).toBe('bad-rule');
+  test('is written by the leading page alone, and a former leader is refused', async () => {
+    const { code, key, teacher, a } = await classroom(server);
+    const second = tab(server);
+    await second.enter(code, { role: 'observer', key });
+    expect(verdict(await teacher.openLab({}))).toBe('ok');
+    expect(verdict(await second.change(labChange({ phase: 'answers' })))).toBe('not-lead');
+    expect(verdict(await second.openLab({ phase: 'answers' }))).toBe('ok');
+    expect(verdict(await teacher.change(labChange({ phase: 'play' })))).toBe('not-lead');
+    expect(verdict(await second.openLab({ phase: 'later' }))).toBe('bad-rule');
+    expect(verdict(await a.ask('take-lead'))).toBe('not-teacher');
+    expect(a.roomState).toMatchObject({ lead: second.id, lesson: { activity: { phase: 'answers' } } });
   });
 
-  test('tells a secret to its node alone, and to teachers', async () => {
+  test('is led by a page that offers to, but only while no leader is connected', async () => {
+    const { code, key } = await openRoom(server);
+    const [first, second, third] = [tab(server), tab(server), tab(server)];
+    const offer = { role: 'observer', key, offersToLead: true };
+    await first.enter(code, offer);
+    await second.enter(code, offer);
+    expect(second.roomState.lead).toBe(first.id);
+    const isAway = second.next('member');
+    first.socket.disconnect();
+    await isAway;
+    expect(second.roomState.lead, 'the lead has no timer').toBe(first.id);
+    await third.enter(code, offer);
+    expect(third.roomState.lead).toBe(third.id);
+  });
+
+  test('tells a secret to its node alone, and the speaker’s notes to no student', async () => {
     const { code, key, teacher, a, b } = await classroom(server);
-    const screen = tab(server);
+    const [screen, onlooker] = [tab(server), tab(server)];
     await screen.enter(code, { role: 'observer', key });
+    await teacher.ask('settings', { godView: true });
+    expect(verdict(await onlooker.enter(code, { role: 'observer' }))).toBe('ok');
     const secrets = { [a.id]: { isTraitor: true }, [b.id]: { isTraitor: false } };
-    await goOn(teacher, { phase: 'play', groups: [[a.id, b.id]], secrets });
-    await settled(a, b, screen);
-    const heard = [a, b, screen].map(({ heard: { network } }) => network[0]!.choices.lesson!.secrets);
-    expect(heard).toEqual([{ [a.id]: secrets[a.id] }, { [b.id]: secrets[b.id] }, secrets]);
-    const late = await tab(server).enter(code);
-    expect(late.ok && late.roomState.choices.lesson!.secrets).toEqual({});
+    const plan = { notes: 'Say nothing yet.' };
+    await teacher.openLab({ phase: 'play', groups: [[a.id, b.id]], secrets }, { plan });
+    const late = tab(server);
+    await late.enter(code);
+    const tabs = [a, b, late, onlooker, screen];
+    await settled(...tabs);
+    const known = tabs.map(({ roomState }) => labOf(roomState.lesson)!.secrets);
+    expect(known).toEqual([{ [a.id]: secrets[a.id] }, { [b.id]: secrets[b.id] }, {}, {}, secrets]);
+    expect(tabs.map(({ roomState }) => roomState.plan)).toEqual([null, null, null, null, plan]);
+  });
+
+  test('SIG-76 sends a round’s groups once, however many steps it has', async () => {
+    const { teacher, a } = await classroom(server);
+    const lab = { phase: 'play', groups: [[a.id]] };
+    for (const step of [0, 1]) await teacher.openLab({ ...lab, step });
+    await settled(a);
+    expect([a.heard.network.at(-1)!.activity, a.heard.network.at(-1)!.lesson]).toEqual([{ step: 1 }, undefined]);
+    expect(a.roomState.lesson.activity).toMatchObject({ ...lab, step: 1 });
+  });
+
+  test('SIG-76 sends a result once, and next to nothing for another slide', async () => {
+    const { teacher, a } = await classroom(server);
+    const lab = { phase: 'result', groups: [[a.id]] };
+    const result = { ...NO_RESULT, result: 'The traitor has won.' };
+    await teacher.openLab(lab, { result });
+    await teacher.change({ ...labChange({ ...lab, slide: 1 }), result });
+    await settled(a);
+    expect(a.heard.network.at(-2)).toMatchObject({ result });
+    expect(Object.keys(a.heard.network.at(-1)!)).toEqual(['version']);
   });
 });
 

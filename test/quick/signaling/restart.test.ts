@@ -23,11 +23,10 @@ test('SIG-7 a class comes back to its locked and full room, with all that was la
   expect(verdict(await tab(second).enter(code))).toBe('room-locked');
   const page = tab(second);
   const entered = await page.enter(code, { role: 'observer', key });
-  expect(entered).toMatchObject({ members: [{ id: page.id }], roomState: last.roomState });
+  expect(entered).toMatchObject({ members: [{ id: page.id }], roomState: teacher.roomState });
   // The other node isn't back yet, but its seat is kept, and so are its conditions.
-  expect(await page.change({ do: 'heal' })).toMatchObject({
-    roomState: { version: 3, rules: [], conditions: last.roomState.conditions },
-  });
+  await page.change({ do: 'heal' });
+  expect(page.roomState).toMatchObject({ version: 3, rules: [], conditions: [{ id: b.id, slowMs: 20 }] });
   for (const each of [a, b, c]) expect(verdict(await tab(second, each).enter(code))).toBe('ok');
 });
 

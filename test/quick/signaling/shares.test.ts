@@ -5,16 +5,7 @@ import { SharedRate, FairShares } from '#signaling/limits/shares.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import { MAX_ROOM_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { until } from '../../support/until.ts';
-import {
-  intruder,
-  activityChange,
-  openRoom,
-  serve,
-  settled,
-  stranger,
-  tab,
-  verdict,
-} from '../../support/server/signaling.ts';
+import { intruder, openRoom, serve, settled, stranger, tab, verdict } from '../../support/server/signaling.ts';
 
 /** SIG-37 and SIG-38: when a pool is full, its largest holder gives way. */
 
@@ -174,13 +165,13 @@ describe('SIG-38 rooms', () => {
       const { code, key } = await openRoom(server, address);
       const teacher = tab(server);
       await teacher.enter(code, { role: 'observer', key });
-      await teacher.change(activityChange(1, { settings: { x: 'x'.repeat(characters) } }));
+      await teacher.openLab({ settings: { x: 'x'.repeat(characters) } });
       return teacher;
     };
     const teachers = [await teach('192.0.2.1', 400_000)];
     for (const characters of [200_000, 300_000, 200_000]) teachers.push(await teach('192.0.2.66', characters));
     await settled(...teachers);
-    const haveActivity = teachers.map(({ heard }) => 'x' in heard.network.at(-1)!.choices.lesson!.settings);
+    const haveActivity = teachers.map(({ roomState }) => roomState.lesson.activity !== null);
     expect(haveActivity).toEqual([true, true, false, true]);
   });
 });

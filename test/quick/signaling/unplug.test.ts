@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import type { RoomState } from '#src/room/room-state.ts';
-import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
 import {
   MAX_PULLS_PER_VICTIM,
   PULLER_COOLDOWN_MS,
@@ -27,9 +26,9 @@ async function classOf(size: number, { isAllowed = true } = {}) {
   if (isAllowed) await allow(true);
 
   async function currentState(): Promise<RoomState> {
-    const answer = await teacher.change({ do: 'choose', choices: {} });
-    if (!answer.ok) throw new Error(answer.refusal.message);
-    return answer.roomState;
+    // A change that changes nothing is answered after all earlier ones.
+    await teacher.change({ do: 'choose', choices: {} });
+    return teacher.roomState;
   }
   async function pass(ms: Milliseconds): Promise<void> {
     now += ms;
@@ -90,12 +89,12 @@ test('PULL-2 everybody is told who did it, whatever the puller claims, and the p
   const { title } = b.heard.network.at(-1)!;
   expect(title).toMatchInlineSnapshot(`"lets Node 0 unplug Node 1"`);
   const told = { pulls: [{ id: b.id, by: a.id, byName: 'Node 0' }], title, editedIn };
-  for (const { heard } of [b, c]) expect(heard.network.at(-1)).toMatchObject(told);
+  for (const { roomState } of [b, c]) expect(roomState).toMatchObject(told);
   await pass(PULL_MS - 1);
   expect(await pulled()).toEqual([b.id]);
   await pass(1);
   await settled(b);
-  expect(b.heard.network.at(-1)).toMatchObject({ pulls: [], editedIn });
+  expect(b.roomState).toMatchObject({ pulls: [], editedIn });
 });
 
 test('PULL-3 a node rests after each pull, and is left alone after a few, however many gang up on it', async () => {
@@ -161,11 +160,11 @@ test('PULL-6 healing and opening a lab put all plugs back, but the limits stay',
   expect(await pulled()).toEqual([]);
   expect(await refusalOf(c, b)).toMatchInlineSnapshot(`"Node 1 was unplugged a moment ago. Try again in 80 seconds."`);
   expect(await pull(c, a)).toBe('ok');
-  await teacher.change({ do: 'choose', choices: { lesson: { ...NO_ACTIVITY, turn: 1, lab: 'traitors', number: 1 } } });
+  await teacher.openLab({});
   expect(await pulled()).toEqual([]);
   await pass(VICTIM_COOLDOWN_MS);
   expect(await pull(a, b)).toBe(LAB_IS_OPEN_TEXT);
-  await teacher.change({ do: 'choose', choices: { lesson: { ...NO_ACTIVITY, turn: 2, number: 1 } } });
+  await teacher.openLab(null);
   expect(await pull(a, b)).toBe('ok');
 });
 

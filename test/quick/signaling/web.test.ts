@@ -18,7 +18,7 @@ async function makeDist(): Promise<string> {
   await writeFile(join(folder, 'secret.txt'), 'secret');
   const dist = join(folder, 'dist');
   await mkdir(join(dist, 'assets'), { recursive: true });
-  for (const page of ['index', 'student', 'teacher', 'replay', 'puzzles'])
+  for (const page of ['index', 'student', 'teacher', 'remote', 'replay', 'puzzles'])
     await writeFile(join(dist, `${page}.html`), `<!doctype html><title>${page}</title>`);
   await writeFile(join(dist, 'assets', 'a-abc123.js'), SCRIPT);
   await writeFile(join(dist, 'assets', 'a-abc123.js.br'), brotliCompressSync(SCRIPT));
@@ -63,6 +63,7 @@ describe('pages', () => {
     ['/puzzles', 'puzzles'],
     ['/r/ACDEFG', 'student'],
     ['/r/acdefg/teach', 'teacher'],
+    ['/r/acdefg/remote', 'remote'],
   ])('%s is a document of its own, never cached', async (path, title) => {
     const response = await get(path);
     expect(response.status).toBe(200);

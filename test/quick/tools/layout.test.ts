@@ -23,7 +23,10 @@ test('src/course/labs/ has only labs', () => {
 test.each([
   ['src/', ['course', 'lesson', 'node', 'protocols', 'room', 'simulator', 'workshop']],
   ['src/lesson/', ['board-scene', 'lab-kit', 'lead', 'observer', 'plan']],
-  ['client/session/', ['connection', 'loading', 'observer', 'publishing', 'replay', 'simulated', 'student', 'teacher']],
+  [
+    'client/session/',
+    ['connection', 'loading', 'observer', 'publishing', 'remote', 'replay', 'simulated', 'student', 'teacher'],
+  ],
 ])('all code in %s is in one of its folders', (parent, folders) => {
   const code = FILES.filter((file) => file.startsWith(parent) && file.endsWith('.ts'));
   expect([...new Set(code.map((file) => file.slice(parent.length).split('/')[0]))].sort()).toEqual(folders);

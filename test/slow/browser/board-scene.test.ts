@@ -20,7 +20,8 @@ import { Phone } from '../../support/phones/phone.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { boardOn, captainsOn, clickTo, misfitsOn, sceneOf } from '../../support/tabs/board-scene.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
-import { press } from '../../support/tabs/press.ts';
+import { press, pressTwice } from '../../support/tabs/press.ts';
+import { lookBack } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { BOARD, HIDING, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
@@ -194,13 +195,21 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
     expect(await misfitsOn(projector)).toEqual([]);
   });
 
-  step('SCENE-2 ‘Back’ shows the split as it was, and leaves the class whole', async () => {
-    for (const name of ['last write wins', 'predict', 'split'] as const) await clickTo(teacher, name, 'PageUp');
-    await words(blueList(), 'basil').waitFor();
-    await sees(pupils[0]!.page, 'own-list-over');
-    await pupils[0]!.phone.student.hasOpenLinks(3);
-    for (const name of ['predict', 'last write wins', 'crdt'] as const) await clickTo(teacher, name);
-  });
+  step(
+    'SCENE-2 ‘Back’ shows the split as it was, and leaves the class whole and its phones at the result',
+    async () => {
+      await lookBack(teacher, ['last write wins', 'predict', 'split'].length);
+      await sees(projector, 'looking-back');
+      await shows('lists-apart');
+      await words(blueList(), 'basil').waitFor();
+      expect(stepOf(await sceneOf(teacher)).name).toBe('crdt');
+      const [, inCrdt] = await ownResult(sides.blue[0]!);
+      await reads(sides.blue[0]!, inCrdt!.headline);
+      await pupils[0]!.phone.student.hasOpenLinks(3);
+      await lookBack(teacher, 0);
+      await says(explainCrdt(await listOutcome('split')).headline);
+    },
+  );
 
   step('the sides disagree, and each library decides', async () => {
     await clickTo(teacher, 'disagree');
@@ -298,8 +307,7 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
   step('on a new board, a wall that the teacher draws makes the sides', async () => {
     await press(projector, BOARD.task);
     await says(explainLastWriteWins(await listOutcome('clock'), naming).headline);
-    await press(projector, BOARD.startAgain);
-    await press(projector, BOARD.wipe);
+    await pressTwice(projector, BOARD.startAgain);
     await shows('writers', 0, 4);
     await press(projector, BOARD.drawWall);
     const node = projector.getByRole('group', { name: TEACHER.mesh }).getByLabel(TEACHER.node(pupils[0]!.name));

@@ -7,7 +7,7 @@ import { expectPageErrors } from '../../support/evidence.ts';
 import { TraceBuilder } from '../../support/traces/trace-builder.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { TEST_ROOM, testNodeId } from '../../support/node-ids.ts';
-import { press } from '../../support/tabs/press.ts';
+import { press, putOnPhones } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BROKEN, PAGE, REPLAY, ROOM, startingWith, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
@@ -125,9 +125,6 @@ describe('a class', () => {
   let hostile: HostileTab;
   const step = orderedSteps();
 
-  const show = (name: string) =>
-    projector.getByRole('group', { name: TEACHER.views }).getByRole('button', { name }).click();
-
   beforeAll(async () => {
     teacher = await Teacher.of(classroom);
     projector = teacher.page;
@@ -175,7 +172,7 @@ describe('a class', () => {
       [TEACHER.clocks, WATCH.note, WATCH.sendNote],
       [TEACHER.gossip, WATCH.newRumour, WATCH.startRumour],
     ] as const) {
-      await show(view);
+      await putOnPhones(projector, view);
       const { page } = hostile.student;
       await page.getByLabel(field).fill(TOWER);
       if (view === TEACHER.clocks) await page.getByLabel(WATCH.receiver, { exact: true }).selectOption('everybody');

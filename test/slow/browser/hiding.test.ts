@@ -6,7 +6,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { startLab } from '../../support/tabs/played-lab.ts';
-import { openFreeBoard, press } from '../../support/tabs/press.ts';
+import { openFreeBoard, press, putOnPhones } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, HIDING, LAB, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
@@ -120,14 +120,14 @@ describe('the teacher stays in charge of the projector', () => {
   });
 
   step('HIDE-1 a rumour and a note are hidden alike', async () => {
-    await press(projector, TEACHER.gossip);
+    await putOnPhones(projector, TEACHER.gossip);
     await rude.page.getByRole('textbox', { name: WATCH.newRumour }).fill('Mole cheats');
     await press(rude.page, WATCH.startRumour);
     await words(kind.page, 'Mole cheats').waitFor();
     await choose(words(projector, 'Mole cheats'), HIDING.hideWords);
     for (const page of [projector, kind.page]) await lacks(page, 'cheats');
 
-    await press(projector, TEACHER.clocks);
+    await putOnPhones(projector, TEACHER.clocks);
     await rude.page.getByRole('textbox', { name: WATCH.note }).fill('Go away, loser');
     await press(rude.page, WATCH.sendNote);
     await words(kind.page, 'Go away, loser').first().waitFor();

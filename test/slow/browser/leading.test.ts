@@ -3,13 +3,14 @@ import { LABS } from '#src/course/contents.ts';
 import twoGenerals from '#src/course/labs/two-generals/lab.ts';
 import { sample } from '../../support/matrix.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
-import { lessonOf, playToTheEnd } from '../../support/tabs/played-lab.ts';
+import { lessonOf, openLabOf, playToTheEnd } from '../../support/tabs/played-lab.ts';
 import { ServerLine } from '../../support/tabs/server-line.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { LAB, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
-import { press } from '../../support/tabs/press.ts';
+import { button, press, pressTwice } from '../../support/tabs/press.ts';
+import { click, offers } from '../../support/tabs/taught-plan.ts';
 
 /** What the teacher's page says and offers when a lesson meets trouble. `quick/class/leading.test.ts` has the logic. */
 
@@ -40,7 +41,8 @@ const pageShows = (phase: string) =>
 const phoneShows = (phase: string) =>
   student.until(`‘${phase}’`, (net, wanted) => net.lab.state()?.phase === wanted, phase);
 
-test('LEAD-1 a page complains when a reply is late, and stops once it has caught up', async () => {
+test('LEAD-1 a page goes on while the server’s replies are late, and the server catches up', async () => {
+  const { page } = teacher;
   await open('two-generals');
   await phoneShows('ask');
   // This tab never gets the next lab, so the round waits for it, and only the teacher changes the lesson.
@@ -48,34 +50,41 @@ test('LEAD-1 a page complains when a reply is late, and stops once it has caught
   await open('rumours');
   await next();
   await next();
-  await teacher.page.getByRole('button', { name: LAB.endRound }).waitFor();
+  await button(page, LAB.endRound).waitFor();
   line.hold();
-  await teacher.page.getByRole('button', { name: LAB.endRound }).click();
+  await pressTwice(page, LAB.endRound);
   await phoneShows('result');
-  const complaint = teacher.page.locator('aside').getByRole('alert');
-  await complaint.waitFor();
-  line.deliverHeld();
   await pageShows('result');
-  await complaint.waitFor({ state: 'hidden' });
+  await words(page, (await lessonOf(teacher))!.result!)
+    .first()
+    .waitFor();
+  expect(await page.getByRole('alert').count()).toBe(0);
+  line.deliverHeld();
 
-  // This reply comes when the panel that waits for it has gone.
-  const close = teacher.page.getByRole('button', { name: LAB.close });
+  // This reply comes when the panel that has asked has gone.
   line.hold({ onlyReplies: true });
-  await close.click();
-  await close.waitFor({ state: 'detached' });
+  await press(page, LAB.close);
+  await button(page, LAB.close).waitFor({ state: 'detached' });
   line.deliverHeld();
   await student.until('no lab', (net) => net.lab.state() === null);
   await teacher.watches(1);
 });
 
-test('LEAD-3 the panel goes back to the answers and to the question, which counts a latecomer', async () => {
+test('LEAD-3 ‘Back’ only shows the question, and ‘Ask again’ asks it anew, which counts a latecomer', async () => {
+  const { page } = teacher;
   await open('rumours');
   await next();
   await classroom.join(1, undefined, withoutFrames);
   await teacher.watches(CLASS + 1);
-  await next();
-  for (const back of [LAB.backToAnswers, LAB.askAgain]) await press(teacher.page, back);
-  await words(teacher.page.getByRole('heading'), new RegExp(`\\b${CLASS + 1}\\b`)).waitFor();
+  const questionFor = (size: number) => words(page.getByRole('heading'), new RegExp(`\\b${size}\\b`)).waitFor();
+  await offers(teacher, LAB.play);
+  await press(page, LAB.back);
+  await sees(page, 'looking-back');
+  await questionFor(CLASS);
+  expect(await student.run((net) => net.lab.state()?.phase)).toBe('answers');
+  for (const name of [LAB.next(LAB.forward), LAB.askAgain]) await press(page, name);
+  await questionFor(CLASS + 1);
+  await phoneShows('ask');
 });
 
 /** The server takes 60 changes at once from one page, and a lab takes four. On an idle machine, this test is that fast. */
@@ -125,13 +134,16 @@ test('without the server, the page says what can’t be done, and the open lab a
   expect(await page.getByRole('button', { name: TEACHER.wall }).isDisabled()).toBe(true);
   await playToTheEnd(teacher, [student]);
   await page.getByRole('button', { name: LAB.skipResult }).click();
-  await page.getByRole('button', { name: LAB.anyNext, disabled: true }).waitFor();
+  await click(teacher, LABS[LABS.findIndex(({ name }) => name === twoGenerals.name) + 1]!.title);
+  await page.getByRole('region', { name: LAB.bar }).getByRole('alert').waitFor();
+  expect(await openLabOf(teacher)).toMatchObject({ lab: twoGenerals.name, phase: 'result' });
 
   await press(page, Object.keys(twoGenerals.variants)[0]!);
-  for (const button of [LAB.showAnswers, LAB.play]) await press(page, LAB.next(button));
+  for (const label of [LAB.showAnswers, LAB.play]) await press(page, LAB.next(label));
   await student.until('a role', (net) => net.lab.state()?.phase === 'play' && net.lab.state()?.role);
-  expect((await teacher.observe()).choices.lesson!.settings).toMatchObject({ messages: 2 });
-  await page.getByRole('button', { name: LAB.close }).click();
+  expect((await openLabOf(teacher)).settings).toMatchObject({ messages: 2 });
+  await button(page, LAB.endRound).waitFor();
+  await pressTwice(page, LAB.close);
   await sees(page, 'labs-need-server');
   await page.getByRole('button', { name: TEACHER.beliefs }).click();
   await sees(page, 'not-fetched');

@@ -1,7 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { sample } from '../../support/matrix.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
-import { lessonOf, type LessonState, playLab, playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
+import {
+  lessonOf,
+  type LessonState,
+  openLabOf,
+  playLab,
+  playToTheEnd,
+  startLab,
+} from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { LAB } from '../../support/tabs/controls.ts';
@@ -70,10 +77,10 @@ describe('students’ own code in a class', () => {
     test('LAB-20 students’ code and the lab’s own protocol accept each other’s signatures', async () => {
       // Four of the six play, so the group has both kinds of node.
       await write(students.slice(0, 3), 'the-lying-leader', ['/**', '// mine\n/**']);
-      const { authors } = await playLab(teacher, students, 'the-lying-leader');
+      const { authors, broken } = await playLab(teacher, students, 'the-lying-leader');
       expect(authors.length).toBeGreaterThan(0);
       // Every node has served the orders. A slow one may have given up on the leader, so the messages aren't counted here.
-      expect((await teacher.observe()).choices.lesson).toMatchObject({ isDisturbed: false, broken: [] });
+      expect({ ...(await openLabOf(teacher)), broken }).toMatchObject({ isDisturbed: false, broken: [] });
       await teacher.callConsole('close', []);
     });
 

@@ -4,7 +4,7 @@ import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
-import { press } from '../../support/tabs/press.ts';
+import { press, pressTwice } from '../../support/tabs/press.ts';
 import { click, nextButton, skipResult } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -92,11 +92,14 @@ describe('a lecturer teaches two labs with a clicker and a mouse', () => {
     const { count } = (await lessonOf(teacher))!.moment!;
     const [second] = await Promise.all([page.context().waitForEvent('page'), press(page, TEACHER.secondWindow)]);
     await showsStep(second, count - 1);
+    expect(await controlsOn(second)).toContain(LAB.close);
     await second.keyboard.press('PageUp');
     await showsStep(page, count - 2);
-    expect(await controlsOn(second)).toContain(LAB.close);
+
     await second.reload();
     await showsStep(second, count - 2);
+    await click(new Teacher(second), LAB.forward);
+    await showsStep(page, count - 1);
     await second.close();
   });
 
@@ -119,6 +122,7 @@ describe('a lecturer teaches two labs with a clicker and a mouse', () => {
     await page.keyboard.press('h');
     await until(async () => (await teacher.observe()).rules.length === 0, { what: 'the heal' });
     await until(async () => !(await controlsOn(page)).includes(TEACHER.wall), { what: 'no tools' });
-    await press(page, LAB.close);
+    await pressTwice(page, LAB.close);
+    await until(async () => (await lessonOf(teacher)) === null, { what: 'no lab' });
   });
 });

@@ -6,7 +6,7 @@ import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
 import { BOARD, LEARN, LOBBY, ROOM, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
-import { openFreeBoard, press } from '../../support/tabs/press.ts';
+import { openFreeBoard, press, putOnPhones } from '../../support/tabs/press.ts';
 import { guideOf, learnLab } from '../../support/tabs/taught-plan.ts';
 import { simulatedStudentsIn, Teacher } from '../../support/tabs/teacher.ts';
 
@@ -31,7 +31,7 @@ describe('a teacher tries it alone, by clicks', () => {
     teacher = new Teacher(page);
     simulatedStudents = await simulatedStudentsIn(page, CLASS);
     await fullMesh(simulatedStudents);
-    await press(page, TEACHER.gossip);
+    await putOnPhones(page, TEACHER.gossip);
     await sees(page, 'knowers', CLASS, CLASS);
     await press(page, TEACHER.takeAway);
   });

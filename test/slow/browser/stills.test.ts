@@ -188,16 +188,18 @@ test('the projector says who has pulled a plug, below the mesh, a rumour, the bo
   const { teacher } = room;
   const [ada, ben] = await room.join(3);
   await teacher.order(({ choose }) => choose({ studentsMayUnplug: true }));
+  // Opening the scene would end the pull, so that comes first.
+  await teacher.choose({ do: 'open', item: { watch: 'board' } });
   await room.isFullMesh();
   expect(await ada.act(({ session }) => session.unplugClassmate(ben.id))).toBeNull();
   for (const [watching, hasScene] of [
-    [null, false],
+    ['board', true],
     ['gossip', false],
     ['board', false],
-    ['board', true],
+    [null, false],
   ] as const) {
     await teacher.order(({ choose }) => choose({ watching }));
-    if (hasScene) await teacher.order(({ next }) => next());
+
     await room.pass(1_000);
     await draw(teacher);
     if (hasScene) await button(page, LAB.anyNext).waitFor();

@@ -5,7 +5,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { HostileTab } from '../../support/attacks/hostile-tab.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student } from '../../support/tabs/classroom.ts';
 import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
-import { press } from '../../support/tabs/press.ts';
+import { button, press } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -113,6 +113,7 @@ describe('students break the network', () => {
 
   step('below something to watch it works, too, and ‘Heal all’ undoes cuts and plugs at once', async () => {
     await press(projector, WATCH.spreadRumour);
+    await button(projector, TEACHER.takeAway).waitFor();
     const gossip = ben.page.getByRole('heading', { name: TEACHER.gossip });
     await gossip.waitFor();
     await press(projector.getByRole('group', { name: TEACHER.views }), TEACHER.picture);

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { REPLAY, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
-import { press } from '../../support/tabs/press.ts';
+import { button, press, putOnPhones } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -63,20 +63,27 @@ describe('gossip, clocks and the election, by taps alone', () => {
     return (await until(agreed, { what: 'one leader, and its name on the projector' })).index;
   }
 
-  step('one click brings gossip to every phone, and a rumour misses a student who is unplugged', async () => {
-    const [first, second, third] = students;
-    await press(projector, TEACHER.gossip);
-    await press(third.page, STUDENT.unplug);
-    await sees(first.page, 'own-reach', 1, 2);
-    await startRumour(first, 'No exam');
-    await sees(second.page, 'heard-rumour', 'No exam');
-    await sees(second.page, 'rumour-route', names[0]);
-    await sees(projector, 'headline', names[2]);
-    await sees(projector, 'knowers', 2, 3);
-    await press(third.page, STUDENT.plugIn);
-    await sees(third.page, 'heard-rumour', 'No exam');
-    await sees(projector, 'knowers', 3, 3);
-  });
+  step(
+    'a look at gossip changes no phone, one more click does, and a rumour misses a student who is unplugged',
+    async () => {
+      const [first, second, third] = students;
+      await press(projector, TEACHER.gossip);
+      await button(projector, TEACHER.putOnPhones).waitFor();
+      expect((await teacher.observe()).lesson.activity).toBeNull();
+      await press(projector, TEACHER.putOnPhones);
+      await sees(third.page, 'no-rumour');
+      await press(third.page, STUDENT.unplug);
+      await sees(first.page, 'own-reach', 1, 2);
+      await startRumour(first, 'No exam');
+      await sees(second.page, 'heard-rumour', 'No exam');
+      await sees(second.page, 'rumour-route', names[0]);
+      await sees(projector, 'headline', names[2]);
+      await sees(projector, 'knowers', 2, 3);
+      await press(third.page, STUDENT.plugIn);
+      await sees(third.page, 'heard-rumour', 'No exam');
+      await sees(projector, 'knowers', 3, 3);
+    },
+  );
 
   step(
     'the next rumour waits in the queue until the teacher picks it, and ‘Start again’ clears the phones',
@@ -96,7 +103,7 @@ describe('gossip, clocks and the election, by taps alone', () => {
   );
 
   step('the teacher sets the clocks back', async () => {
-    await press(projector, TEACHER.clocks);
+    await putOnPhones(projector, TEACHER.clocks);
     await sendNote(0, 1, 'Hello');
     await sees(projector, 'headline', names[0]);
     await press(projector, WATCH.startAgain);
@@ -118,16 +125,19 @@ describe('gossip, clocks and the election, by taps alone', () => {
     await sees(projector, 'other-order-1-after');
   });
 
-  step('one click elects a leader, and every phone says what its node believes and how it voted', async () => {
-    await press(projector, TEACHER.leader);
-    await part(projector, 'votes-needed', 2, 3).waitFor(PATIENT);
-    leader = await shownLeader(students);
-    for (const student of students.toSpliced(leader, 1)) {
-      await words(ownElection(student).getByRole('status'), names[leader]!).waitFor();
-      await sees(student.page, 'own-vote', names[leader]!);
-    }
-    expect(await projector.getByRole('timer').count()).toBe(0);
-  });
+  step(
+    'on the phones, the class elects a leader, and every phone says what its node believes and how it voted',
+    async () => {
+      await putOnPhones(projector, TEACHER.leader);
+      await part(projector, 'votes-needed', 2, 3).waitFor(PATIENT);
+      leader = await shownLeader(students);
+      for (const student of students.toSpliced(leader, 1)) {
+        await words(ownElection(student).getByRole('status'), names[leader]!).waitFor();
+        await sees(student.page, 'own-vote', names[leader]!);
+      }
+      expect(await projector.getByRole('timer').count()).toBe(0);
+    },
+  );
 
   step('the logs and the store are a click away', async () => {
     await students[0].run((net) => net.kv.put('colour', 'green'));

@@ -54,6 +54,8 @@ const VISITS: readonly Visit[] = [
   { folder: 'lobby', path: site.check, sight: ['main ul > li.good:first-child'] },
   { folder: 'teacher', path: site.home, sight: ['#make'], clicks: [[LOBBY.makeRoom, ['[data-testid="empty-room"]']]] },
   { folder: 'teacher', path: site.home, sight: ['#make'], clicks: [[LOBBY.tryAlone, ['button', TEACHER.classOf(6)]]] },
+  // No room has this key, and only the server can say so.
+  { folder: 'remote', path: site.remote('ACDEFG', '0'.repeat(32)), sight: ['[data-testid="refusal-unknown-room"]'] },
   { folder: 'replay', path: site.replay, sight: ['main', REPLAY.open] },
   { folder: 'plan', path: site.plan, sight: ['main li', LESSONS[0]!.plan.title] },
   { folder: 'learn', path: site.learn, sight: ['[data-testid="course-progress"]', String(COURSE.steps.length)] },

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { playLab } from '../../support/tabs/played-lab.ts';
-import { Teacher } from '../../support/tabs/teacher.ts';
+import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
 import { PUZZLE, WHAT_IF } from '../../support/tabs/controls.ts';
 import { sees } from '../../support/tabs/parts.ts';
 import { button } from '../../support/tabs/press.ts';
@@ -37,20 +37,24 @@ test('WHATIF-8 after a round with a student’s own code, every page offers a si
   expect(isSimulated).toBe(true);
   expect(messages.map(({ from }) => from)).toContain(authors[0]);
 
+  // A newcomer sees no result, so it has no round to change.
   const [latecomer] = (await classroom.join(1)) as [Student];
-  const visitors = [latecomer.page, await classroom.replay(teacher.page)];
-  for (const page of [...visitors, teacher.page, student.page]) {
+  await waitForRoomState([latecomer], (await teacher.observe()).version);
+  expect(await latecomer.run((net) => net.lab.state())).toBeNull();
+  await latecomer.page.context().close();
+
+  const replay = await classroom.replay(teacher.page);
+  for (const page of [replay, teacher.page, student.page]) {
     await button(page, WHAT_IF.open).click();
     await sees(page, 'simulated-round', 7);
     await sees(page, 'marks-of-messages');
-    // All pages search alike, so the visitors only wait for their first mark.
-    if (!visitors.includes(page))
-      await button(page, WHAT_IF.stopLooking).waitFor({ state: 'detached', timeout: SEARCH_MS });
+    // All pages search alike, so the replay only waits for its first mark.
+    if (page !== replay) await button(page, WHAT_IF.stopLooking).waitFor({ state: 'detached', timeout: SEARCH_MS });
     expect(await page.locator('figure .diamond').count()).toBeGreaterThan(0);
     await button(page, WHAT_IF.nextMarked).click();
     await page.getByTitle(WHAT_IF.changesEnding).first().click();
     await page.getByRole('region', { name: WHAT_IF.section }).locator('del').waitFor();
-    if (visitors.includes(page)) await page.context().close();
+    if (page === replay) await page.context().close();
   }
 
   // The puzzle's solution would be among the marks.

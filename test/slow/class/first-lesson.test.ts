@@ -1,6 +1,8 @@
+import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
+import type { MoveKind } from '#src/lesson/lead/press.ts';
 import { OWN_QUESTION } from '#src/room/activity/activity.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
@@ -15,6 +17,19 @@ test('28 students get through the first lesson with one key, while another third
   const { plan } = LESSONS.find(({ name }) => name === 'first-lesson')!;
   await teacher.order((orders) => orders.plan(plan));
 
+  /** Presses ‘Next’. Unless that brings a result, it costs no phone more than 3 kB (SIG-76). */
+  async function next(kind?: MoveKind): Promise<void> {
+    await teacher.offers(kind);
+    const [{ result, sceneResult }, before] = [room.server.roomState, students.map(({ line }) => line.roomStateBytes)];
+    await teacher.next(kind);
+    const { roomState } = room.server;
+    const bringsResult =
+      (roomState.result !== null && result === null) ||
+      !isDeepStrictEqual(roomState.sceneResult?.outcomes ?? {}, sceneResult?.outcomes ?? {});
+    const mostBytes = Math.max(...students.map(({ line }, seat) => line.roomStateBytes - before[seat]!));
+    if (!bringsResult) expect(mostBytes, roomState.title).toBeLessThanOrEqual(3_000);
+  }
+
   for (const index of plan.steps.keys()) {
     const asleep = students.filter((_, seat) => seat % 3 === index % 3);
     const awake = students.filter((student) => !asleep.includes(student));
@@ -23,30 +38,29 @@ test('28 students get through the first lesson with one key, while another third
     await room.until('a projector that knows who sleeps', () =>
       students.every((student) => teacher.stateOf(student) === (asleep.includes(student) ? 'asleep' : 'joined')),
     );
-    await teacher.next('step');
+    await next('step');
     expect(teacher.shows.plan!.itemIndex).toBe(index);
 
     if (teacher.shows.activity !== null) {
       await room.until('all answers', () => teacher.shows.activity!.answeredCount === awake.length, ANSWERING_MS);
       expect(teacher.shows.activity).toMatchObject({ unansweredNames: [], awayCount: asleep.length });
-      await teacher.next('answers');
-      await teacher.next('play');
+      await next('answers');
+      await next('play');
       const { name, players, outcome, isDisturbed, dropoutNames } = await teacher.reaches('result');
       expect({ name, isDisturbed, dropoutNames }).toEqual({ name, isDisturbed: false, dropoutNames: [] });
       if (name !== OWN_QUESTION) expect(outcome, name).not.toBeNull();
       expect(asleep.filter(({ id }) => players.flat().includes(id))).toEqual([]);
       for (const student of awake) await student.reaches('result');
     }
-    while (!['step', undefined].includes(teacher.clicker.nextMove?.kind)) {
-      const { boardScene } = teacher.shows.roomState.choices;
-      if (teacher.clicker.nextMove!.kind === 'scene' && (boardScene!.wall || boardScene!.step === 0))
-        await room.pass(WRITING_MS);
-      await teacher.next();
+    while (!['step', undefined].includes(teacher.nextMove?.kind)) {
+      const { scene } = teacher.shows;
+      if (teacher.nextMove!.kind === 'scene' && (scene!.wall || scene!.step === 0)) await room.pass(WRITING_MS);
+      await next();
     }
   }
-  await teacher.next('step');
+  await next('step');
 
-  const { things, crdts } = room.server.roomState.choices.boardScene!.outcomes.split!;
+  const { things, crdts } = room.server.roomState.sceneResult!.outcomes.split!;
   expect(things.length).toBeGreaterThanOrEqual(18);
   expect(things.filter(({ fate }) => fate === 'kept').length).toBeLessThan(things.length);
   expect(crdts).toEqual(['crdt', 'yjs', 'automerge', 'loro'].map((name) => ({ engine: name, kept: things.length })));

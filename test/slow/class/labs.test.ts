@@ -103,9 +103,9 @@ test('PLAN-5 one key plays two labs and the board, and a reload in a round goes 
     await teacher.next('scene');
   }
   // The plan has told the simulated students to write.
-  expect(room.server.roomState.choices.boardScene!.outcomes.split!.things.length).toBeGreaterThan(1);
+  expect(room.server.roomState.sceneResult!.outcomes.split!.things.length).toBeGreaterThan(1);
   await teacher.next('step');
   await room.until('a phone without the board', () => student.shows.watching === null);
-  expect([teacher.shows.plan!.itemIndex, teacher.clicker.nextMove]).toEqual([steps.length, null]);
+  expect([teacher.shows.plan!.itemIndex, teacher.nextMove]).toEqual([steps.length, null]);
   expect(teacher.shows.rounds.map(({ name }) => name)).toEqual(['did-it-arrive', 'two-generals']);
 });

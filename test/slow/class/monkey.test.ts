@@ -2,19 +2,16 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { describe, expect, test } from 'vitest';
-import { OWN_QUESTION } from '#src/room/activity/activity.ts';
+import { expect, test } from 'vitest';
 import { REPOSITORY } from '../../support/repository.ts';
 import { tries } from '../../support/tries.ts';
-import { KNOWN_FAULTS } from '../../support/virtual/monkey/known-faults.ts';
-import { newFaultsOf, play } from '../../support/virtual/monkey/monkey.ts';
+import { play } from '../../support/virtual/monkey/monkey.ts';
 import {
   type ActionKind,
   shrink,
   type ActionSequence,
   sequenceOf,
 } from '../../support/virtual/monkey/action-sequence.ts';
-import { openClass } from '../../support/virtual/open-class.ts';
 import { VirtualClass } from '../../support/virtual/virtual-class.ts';
 
 /** `npm run soak -- monkey` plays many more runs. */
@@ -35,78 +32,41 @@ const A_ROUND: readonly Beat[] = [
   ['next', 15_000],
 ];
 
-describe('the known faults are still there. If one of these fails, take its fault off the list', () => {
-  const RACE = 'if two windows open a step at once, the loser sets the plan back';
+/** Each is the shortest sequence with which the monkey has once found a fault. */
+const SEQUENCES: { readonly [story: string]: ActionSequence } = {
+  'a look at Gossip during a split': inFirstLesson(BOARD, ['tap', 2_000], ['next', 2_000], ['look', 5_000]),
+  '‘Back’ at a result': inFirstLesson(DID_IT_ARRIVE, ['wake', 2_000], ...A_ROUND, ['back', 1_000]),
+  'a second window that presses without the server, and closes': inFirstLesson(
+    QUESTION,
+    ['second window', 3_000],
+    ['server', 1_000],
+    ['next', 1_000, 1],
+    ['second window', 1_000],
+  ),
+  'a reload before the returning server has heard of a move': inFirstLesson(
+    QUESTION,
+    ['server', 2_000],
+    ['next', 20_000],
+    ['server', 0],
+    ['reload window', 1_000],
+  ),
+};
 
-  const SEQUENCES: { readonly [Name in Exclude<(typeof KNOWN_FAULTS)[number]['name'], typeof RACE>]: ActionSequence } =
-    {
-      'a look takes the wall down': inFirstLesson(BOARD, ['next', 2_000], ['look', 1_000]),
-      'Back takes a result away': inFirstLesson(DID_IT_ARRIVE, ...A_ROUND, ['back', 1_000]),
-      'a second window takes simulated students for people': inFirstLesson(DID_IT_ARRIVE, ['second window', 2_000]),
-      'without the server, each window leads alone': inFirstLesson(
-        QUESTION,
-        ['second window', 3_000],
-        ['server', 1_000],
-        ['next', 1_000, 1],
-      ),
-      'phones stay with a window that has led them alone, and closed': inFirstLesson(
-        QUESTION,
-        ['second window', 3_000],
-        ['server', 1_000],
-        ['next', 1_000, 1],
-        ['second window', 1_000],
-      ),
-      'a reload forgets the moves that the returning server hasn’t heard of': inFirstLesson(
-        QUESTION,
-        ['server', 1_000],
-        ['next', 20_000],
-        ['server', 0],
-        ['reload window', 1_000],
-      ),
-    };
-
-  test.for(KNOWN_FAULTS.filter((fault) => fault.name !== RACE))('$name', async ({ name, breaks }) => {
-    const run = await play(SEQUENCES[name]);
-    expect([...run.broken.keys()], run.log.join('\n')).toContain(breaks[0]);
-    expect(newFaultsOf(run), run.log.join('\n')).toEqual([]);
-  });
-
-  // The monkey seldom hits these few milliseconds, so here the server's replies are held back.
-  test(RACE, async () => {
-    const room = await openClass();
-    const windows = [room.teacher, room.openWindow()];
-    await windows[1]!.isInside();
-    await room.teacher.order(({ plan }) =>
-      plan({ title: 'A race', steps: [{ question: 'Who?', answers: ['A', 'B'] }] }),
-    );
-    for (const window of windows) await window.offers('step');
-    for (const window of windows) window.line.hold();
-    for (const window of windows) {
-      await window.press('PageDown');
-      await room.pass(200);
-    }
-    for (const window of windows) {
-      window.line.deliverHeld();
-      await room.pass(200);
-    }
-    await room.pass(10_000);
-    expect([room.server.roomState.choices.lesson?.lab, room.teacher.shows.plan!.itemIndex]).toEqual([OWN_QUESTION, -1]);
-  });
+test.for(Object.keys(SEQUENCES))('%s breaks no invariant', async (story) => {
+  const { broken, log } = await play(SEQUENCES[story]!);
+  expect([...broken.keys()], log.join('\n')).toEqual([]);
 });
 
 const SEED = 'ci';
 const RUNS = tries(3, 200);
 const hashes: string[] = [];
 
-test.for([...Array(RUNS).keys()])(
-  `run %i of the seed ‘${SEED}’ breaks no invariant, except by a known fault`,
-  async (number) => {
-    const run = await play(sequenceOf(`${SEED}-${number}`));
-    hashes[number] = run.hash;
-    const hint = `For its shortest sequence: npm run soak -- monkey --seed ${SEED} --first ${number} --runs 1`;
-    expect(newFaultsOf(run), [...run.log, hint].join('\n')).toEqual([]);
-  },
-);
+test.for([...Array(RUNS).keys()])(`run %i of the seed ‘${SEED}’ breaks no invariant`, async (number) => {
+  const run = await play(sequenceOf(`${SEED}-${number}`));
+  hashes[number] = run.hash;
+  const hint = `For its shortest sequence: npm run soak -- monkey --seed ${SEED} --first ${number} --runs 1`;
+  expect([...run.broken.keys()], [...run.log, hint].join('\n')).toEqual([]);
+});
 
 test('the command plays the last of those runs alike, in a fresh process', async () => {
   const options = ['--seed', SEED, '--first', `${RUNS - 1}`, '--runs', '1'];

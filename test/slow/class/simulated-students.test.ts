@@ -40,9 +40,9 @@ describe('a teacher tries it alone', () => {
   test('they offer rumours and pass notes by themselves', async () => {
     const { room, teacher } = await seminar();
     const annotationsOf = (protocol: string) => teacher.classSnapshot.traceIndex.annotationsOf(protocol);
-    await teacher.press('g');
+    await teacher.choose({ do: 'open', item: { watch: 'gossip' } });
     await room.until('a rumour', () => annotationsOf('epidemic').some(({ kind }) => kind === 'queued'), 20_000);
-    await teacher.press('k');
+    await teacher.choose({ do: 'open', item: { watch: 'clocks' } });
     await room.until('two notes', () => writtenNotesOf(annotationsOf('notes'), null).length >= 2, 20_000);
   });
 

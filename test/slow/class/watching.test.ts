@@ -12,7 +12,7 @@ async function threeWhoWatch(watching: 'gossip' | 'clocks' | 'leader') {
   const room = await openClass();
   const [ada, ben, cem] = await room.join(3, { playsAlong: false });
   await room.isFullMesh();
-  await room.teacher.act(({ pageState }) => pageState.openService(watching));
+  await room.teacher.choose({ do: 'open', item: { watch: watching } });
   await room.until('the phones', () => room.students.every(({ shows }) => shows.watching === watching));
   return { room, ada, ben, cem };
 }
@@ -159,14 +159,4 @@ test('where each node has two neighbours, a rumour and a note go over several ho
   expect(await passNote(student, stranger, 'Hello')).toEqual([1, 0, 0, 0, 0, 0, 0, 0]);
   await room.until('the note on the projector', () => notesOn(room)[0]?.readers.has(stranger.id));
   await room.elect();
-});
-
-test('the projector stays with the teacher’s last click, even if the server confirms an earlier one later', async () => {
-  const room = await openClass();
-  const { teacher } = room;
-  const [student] = await room.join(1);
-  await teacher.act(({ pageState }) => ['gossip', null].forEach((view) => pageState.toggleView(view)));
-  await room.until('gossip', () => [student.shows, teacher.shows.roomState.choices].every((each) => each.watching));
-  await room.pass(1_000);
-  expect(teacher.content.pageState.view).toBeNull();
 });

@@ -61,7 +61,7 @@ describe.skipIf(excuse !== null)(
     test('are whole again after a restart of Redis', async () => {
       await fleet.redis.kill();
       const teacher = fleet.classes[0]!.tabs[0]!.client;
-      expect(await teacher.settings({ locked: true })).toMatchObject({
+      expect(await teacher.request('settings', { locked: true })).toMatchObject({
         refusal: { code: 'not-saved' },
       });
       // Tabs that join now must wait for Redis.

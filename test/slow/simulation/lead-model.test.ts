@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { hasFinished } from '#src/lesson/lab-kit/director.ts';
 import { pickRandom } from '#src/lesson/lab-kit/lab.ts';
 import { MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
+import { labOf } from '#src/room/lesson.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { sample } from '../../support/matrix.ts';
 import {
@@ -20,7 +21,7 @@ const LESSONS_PER_BATCH = 250;
 /** What the class is promised, from the moment when the teacher's page can know. */
 const MAX_WAIT_MS: Milliseconds = 10_000;
 
-/** The model's changes take up to 300 ms each, and one whose answer is lost holds up the next for a second. */
+/** The model's changes take up to 150 ms each, or a second if the server is silent. */
 const SLACK_MS: Milliseconds = 2_000;
 
 /** A round takes under ten seconds, and a few new starts take a minute or two. */
@@ -30,7 +31,7 @@ const MAX_LAB_MS: Milliseconds = 300_000;
 type Seen = Set<string>;
 
 function makeTrouble(room: LedClass, seen: Seen): void {
-  const { time, random, pages } = room;
+  const { time, random } = room;
   const student = room.people[random.below(room.people.length)]!;
   const away = (status: ModelStudent['status'], forMs: Milliseconds, isAnnounced = true) => {
     if (student.status !== 'awake') return;
@@ -45,12 +46,12 @@ function makeTrouble(room: LedClass, seen: Seen): void {
     'a student’s reload': () => away('closed', room.between(200, 3_000)),
     'a closed tab': () => away('closed', sleep()),
     'a latecomer': () => void room.join(room.between(200, 4_000)),
-    'a teacher’s reload': () => void (room.isServerUp && random.next() < 0.4 && room.reload(pages.at(-1)!)),
+    'a teacher’s reload': () => void (room.isServerUp && random.next() < 0.4 && room.reload()),
+    'another leader': () => void (room.isServerUp && random.next() < 0.1 && room.takeOver()),
     'a lost server': () => {
-      // Without a server, nothing keeps two pages in step.
-      if (pages.length > 1 || !room.isServerUp || random.next() > 0.4) return;
+      if (!room.isServerUp || random.next() > 0.4) return;
       room.isServerUp = false;
-      time.after(room.between(1_000, 30_000), () => room.restartServer());
+      time.after(room.between(1_000, 30_000), () => (room.isServerUp = true));
     },
   };
   const [what, cause] = Object.entries(troubles)[random.below(Object.keys(troubles).length)]!;
@@ -61,9 +62,8 @@ function makeTrouble(room: LedClass, seen: Seen): void {
 
 /** LEAD-5: a player who isn't there, and whom the round has waited for longer than it may. */
 function overdueIn(room: LedClass, roundBeganAt: Milliseconds): string | null {
-  const { activity, pages, time } = room;
-  const page = pages[0]!;
-  if (activity.phase !== 'play' || page.state.activity.turn !== activity.turn || page.state.task !== null) return null;
+  const { activity, leader: page, time } = room;
+  if (activity.phase !== 'play' || labOf(page.roomState.lesson) !== activity || page.state.task !== null) return null;
   const reports = room.reportsOf(page)!;
   for (const group of reports.groups()) {
     if (reports.areReady && hasFinished(labNamed(activity.lab)!, activity.settings, activity.step, group)) continue;
@@ -73,7 +73,7 @@ function overdueIn(room: LedClass, roundBeganAt: Milliseconds): string | null {
       if (student.status === 'hidden' && student.part?.choosesAt === null) continue;
       const noticedAt = Math.max(student.since, student.unnoticedUntil, roundBeganAt, page.loadedAt);
       const isUnknown = page.load > 0 && student.since < page.loadedAt + NOTICED_AFTER_MS;
-      const allowedMs = (isUnknown ? MAX_ARRIVING_MS : MAX_WAIT_MS) + (room.answersLost > 0 ? SLACK_MS : 0);
+      const allowedMs = (isUnknown ? MAX_ARRIVING_MS : MAX_WAIT_MS) + (room.slowWrites > 0 ? SLACK_MS : 0);
       if (time.now() - noticedAt > allowedMs + (isUnknown ? SLACK_MS : 0)) return `${id} is ${student.status}`;
     }
   }
@@ -83,18 +83,16 @@ function overdueIn(room: LedClass, roundBeganAt: Milliseconds): string | null {
 /** A teacher who presses ‘Next’ when there's something to press, and now and then when there isn't. */
 function teachLab(room: LedClass, seen: Seen): void {
   const { random, time } = room;
-  const page = room.pages[0]!;
   const lab = pickRandom(Object.values(MODEL_LABS), random.next);
   const { number: before } = room.activity;
   const deadline = time.now() + MAX_LAB_MS;
   while (room.activity.number === before || room.activity.phase !== 'result') {
     const { number, phase } = room.activity;
-    const isStuck = phase === 'play' && room.reportsOf(page)?.groups().length === 0;
-    if (page.waiting.size === 0) {
-      if (number === before) room.press({ do: 'open', lab, settings: {} });
-      else if (random.next() < (phase !== 'play' ? 0.2 : isStuck ? 0.05 : 0.002)) room.press({ do: 'next' });
-      else if (random.next() < 0.001) room.press({ do: 'back' });
-    } else if (number !== before && random.next() < 0.02) room.press({ do: 'next' }, room.pages.at(-1));
+    const isStuck = phase === 'play' && room.reportsOf(room.leader)?.groups().length === 0;
+    const isUpToDate = (labOf(room.leader.roomState.lesson) ?? room.activity) === room.activity;
+    if (number === before && isUpToDate) room.open(lab);
+    else if (isUpToDate && random.next() < (phase !== 'play' ? 0.2 : isStuck ? 0.05 : 0.002)) room.press('next');
+    else if (random.next() < 0.001) room.press('back');
     time.runFor(200);
 
     const began = room.history.find(
@@ -103,16 +101,14 @@ function teachLab(room: LedClass, seen: Seen): void {
     const overdue = overdueIn(room, began?.at ?? 0);
     if (overdue !== null) throw new Error(`The round still waits, and ${overdue}.`);
     if (time.now() > deadline) throw new Error(`The lab never ends: it's at ‘${phase}’.`);
-    // A second press has closed the lab right after its result.
-    if (room.activity.lab === null && room.activity.number !== before) return;
   }
   if (room.activity.gone.length > 0) seen.add('a result without somebody');
 }
 
 function teach(seed: number, seen: Seen): void {
   const people = [2, 4, 9, 9, 14, 28][seed % 6]!;
-  const room = new LedClass(seed, { people, pages: seed % 5 === 0 ? 2 : 1 });
-  room.answersLost = seed % 7 === 0 ? 0.1 : 0;
+  const room = new LedClass(seed, { people });
+  room.slowWrites = seed % 7 === 0 ? 0.1 : 0;
   makeTrouble(room, seen);
   for (let lab = 0; lab < 2; lab++) teachLab(room, seen);
 
@@ -121,7 +117,6 @@ function teach(seed: number, seen: Seen): void {
   const ends = activities.filter(({ phase }, i) => phase === 'result' && activities[i - 1]?.phase !== 'result');
   expect(ends.map(({ number }) => number)).toEqual([...new Set(ends.map(({ number }) => number))]);
   if (room.pages.every(({ load }) => load === 0)) expect(room.carriedOut).toEqual([...new Set(room.carriedOut)]);
-  expect(room.runUntil(() => room.pages.every(({ waiting }) => waiting.size === 0))).not.toBeNull();
   if (activities.some(({ phase }, i) => phase === 'answers' && activities[i - 1]!.gone.length > 0))
     seen.add('a new start');
 }
@@ -140,6 +135,6 @@ test.each(sample(batches, { name: 'model lessons', oneIn: 4, foldersOf }))(
       } catch (cause) {
         throw new Error(`Seed ${seed}: ${(cause as Error).message}`, { cause });
       }
-    expect(seen.size, [...seen].join(', ')).toBe(10);
+    expect(seen.size, [...seen].join(', ')).toBe(11);
   },
 );

@@ -1,12 +1,12 @@
 import type { JSHandle } from 'playwright-core';
 import { fetchLab } from '#client/session/loading/guarded-lab.ts';
-import { actToJudge } from '#src/lesson/board-scene/steps.ts';
+
 import { scriptOf } from '#src/lesson/lab-kit/director.ts';
-import type { Activity } from '#src/room/activity/activity.ts';
+import type { LabActivity } from '#src/room/activity/activity.ts';
 import type { ConsoleEvent } from '#src/node/trace/console-event.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { LAB } from '../../support/tabs/controls.ts';
+
 import type { Teacher } from '../../support/tabs/teacher.ts';
 import { awaitedInRound, roundStateOf, type Wait } from './waits.ts';
 import { traceEventOf } from '../../support/traces/from-console.ts';
@@ -15,11 +15,11 @@ import { traceEventOf } from '../../support/traces/from-console.ts';
 export interface Glance {
   /** The index of the plan's step. */
   readonly at: number;
-  /** What the key will do. Null once the plan is over. */
+  /** What the key will do. Null while the page is busy, and once the plan is over. */
   readonly next: string | null;
   /** The page is still carrying out the last key. */
   readonly isBusy: boolean;
-  readonly activity: Activity | null;
+  readonly activity: LabActivity | null;
   /** The index of the result's step, if a result is shown. */
   readonly moment: number | null;
   /** The class writes on the board, passes notes or the like. */
@@ -60,13 +60,8 @@ export class ClassWatch {
   async glance(): Promise<Glance> {
     const { page } = this.#teacher;
     const fetched = await (this.#fetched ??= page.evaluateHandle(() => new Set<string>()));
-    const { nodes, news, boardScene, ...shown } = await page.evaluate(readTeachersPage, {
-      fetched,
-      planBar: LAB.planBar,
-    });
-    const { next, activity, missingAnswers } = shown;
-    // The page draws that it's busy a moment after it has healed the board.
-    const isBusy = shown.isBusy || (boardScene !== null && actToJudge(boardScene) !== null);
+    const { nodes, news, ...shown } = await page.evaluate(readTeachersPage, fetched);
+    const { isBusy, activity, missingAnswers } = shown;
     this.#events.push(...news.map(traceEventOf));
     const sleepers = this.#sleepingPhones();
     for (const { id, name } of nodes) this.#names.set(id, name);
@@ -88,7 +83,7 @@ export class ClassWatch {
       const isQuiet = !news.some(({ type }) => type === 'note');
       const { label } = scriptOf(lab, activity.settings)[activity.step]!;
       wait = waitOf(`The round, at ‘${label}’,`, awaitedInRound(lab, activity, this.#events, absent, isQuiet));
-    } else if (isBusy) wait = waitOf(`‘${next}’`, absent);
+    } else if (isBusy) wait = waitOf('‘Next’', absent);
     else if (lab && activity?.phase === 'ask') {
       const answers = roundStateOf(lab, activity, this.#events).answers(activity.question?.answers ?? []);
       const silent = nodes.map(({ id }) => id).filter((id) => !answers.has(id));
@@ -96,17 +91,17 @@ export class ClassWatch {
       // A projector that leaves the absent out of its count isn't waiting for them.
       if (missingAnswers > silent.length - awaited.length) wait = waitOf('The question', awaited);
     }
-    return { ...shown, isBusy, wait };
+    return { ...shown, wait };
   }
 }
 
 /** Runs in the teacher's page, and reads everything at the same moment. */
-async function readTeachersPage({ fetched, planBar }: { fetched: Set<string>; planBar: string }) {
+async function readTeachersPage(fetched: Set<string>) {
   const { teacher, trace } = window.netsplit!;
-  const { at, next } = (await teacher!.plan())!;
+  const { at, next, steps } = (await teacher!.plan())!;
   const moment = (await teacher!.lesson())?.moment?.index ?? null;
-  const { nodes, choices } = teacher!.observe();
-  const activity = choices.lesson?.lab ? choices.lesson : null;
+  const { nodes, choices, lesson } = teacher!.observe();
+  const activity = lesson.activity?.kind === 'lab' ? lesson.activity : null;
   const keyOf = ({ node, incarnation, sequence }: ConsoleEvent) => `${node} ${incarnation} ${sequence}`;
   const news = trace({ limit: Infinity }).filter(
     (event) =>
@@ -115,10 +110,9 @@ async function readTeachersPage({ fetched, planBar }: { fetched: Set<string>; pl
   );
   for (const event of news) fetched.add(keyOf(event));
   const [answered = 0, of = 0] = document.querySelector('[data-testid="answered"]')?.textContent?.match(/\d+/g) ?? [];
-  const isBusy = document.querySelector(`[aria-label="${planBar}"] [aria-busy="true"]`) !== null;
-  const { boardScene, watching } = choices;
-  const showsResult = watching === 'board' && boardScene !== null && boardScene.step > 0 && boardScene.wall === null;
-  const isFreePlay = activity === null && watching !== null && !showsResult;
+  const isBusy = next === null && at < steps.length;
+  const showsResult = lesson.activity?.kind === 'scene' && lesson.activity.step > 0 && lesson.activity.wall === null;
+  const isFreePlay = choices.watching !== null && !showsResult;
   return {
     at,
     next,
@@ -126,7 +120,6 @@ async function readTeachersPage({ fetched, planBar }: { fetched: Set<string>; pl
     moment,
     nodes,
     news,
-    boardScene,
     isBusy,
     isFreePlay,
     missingAnswers: Number(of) - Number(answered),

@@ -6,8 +6,9 @@ import { type Plan, titleOf } from '#src/lesson/plan/plan.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { type Classroom, Student } from '../../support/tabs/classroom.ts';
+import { part } from '../../support/tabs/parts.ts';
 import { press } from '../../support/tabs/press.ts';
-import { ROUND_MS } from '../../support/tabs/taught-plan.ts';
+import { readyButton, ROUND_MS } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { shoot, type Shot } from '../../support/tabs/camera.ts';
 import { ClassWatch, type Glance } from './class-watch.ts';
@@ -176,13 +177,14 @@ export class RehearsedClass {
     let startsOver = 0;
     while (this.#now.at === index) {
       const glance = this.#now;
-      if (isRunning(glance)) await this.#watchRound();
+      if (glance.isBusy) await this.#waitUntil(() => !this.#now.isBusy, Infinity);
+      else if (isRunning(glance)) await this.#watchRound();
       else if (glance.next === LAB.startOver) {
         const givesUp = ++startsOver > MAX_STARTS_OVER;
         const remedy = givesUp ? 'closed the lab, which the key can’t do' : 'started over';
         this.#step.add('stuck', `The round couldn’t finish without somebody who had left. The teacher ${remedy}.`);
         await this.#takePicture('The round can’t finish');
-        await this.#moveOn(glance, givesUp ? () => press(this.teacher.page, LAB.close) : undefined);
+        await this.#moveOn(glance, givesUp ? () => this.#twice(() => press(this.teacher.page, LAB.close)) : undefined);
       } else {
         await this.#letClassWork(glance);
         await this.#takePicture(glance.next === null ? 'The end' : `Before ‘${glance.next}’`);
@@ -213,17 +215,16 @@ export class RehearsedClass {
       await this.#waitUntil(() => hasEnded() || offersToGoOn(), timeLeftMs());
       if (await this.#waitUntil(() => !offersToGoOn(), Math.min(patienceMs, timeLeftMs()))) continue;
       await this.#takePicture(`Before ‘${LAB.stopWaiting}’`);
-      if (offersToGoOn()) await this.#pressKey();
+      if (offersToGoOn()) await this.#twice(() => this.#pressKey());
       await this.#waitUntil(() => !offersToGoOn(), KEY_COUNTS_WITHIN_MS);
     }
     if (hasEnded()) return;
 
     this.#step.add('stuck', `The round was still running after ${inSeconds(roundMs)}, so the teacher ended it.`);
     await this.#takePicture('The round doesn’t end');
-    // The first press only asks whether the teacher means it. If somebody has to choose, it doesn't even do that.
-    await this.#moveOn(round, async () => {
-      await (offersToGoOn() ? press(this.teacher.page, LAB.endRound) : this.#pressKey().then(() => this.#pressKey()));
-    });
+    // If somebody has to choose, the key wouldn't end the round.
+    const end = () => (offersToGoOn() ? press(this.teacher.page, LAB.endRound) : this.#pressKey());
+    await this.#moveOn(round, () => this.#twice(end));
   }
 
   /** Presses the key until the lesson has moved on from this position. */
@@ -239,8 +240,17 @@ export class RehearsedClass {
     }
   }
 
-  #pressKey(): Promise<void> {
-    return this.teacher.page.keyboard.press('PageDown');
+  async #pressKey(): Promise<void> {
+    const { page } = this.teacher;
+    await readyButton(page).waitFor({ timeout: ROUND_MS });
+    await page.keyboard.press('PageDown');
+  }
+
+  /** The first press only asks whether the teacher means it. If the lesson has moved on meanwhile, nothing asks. */
+  async #twice(pressOnce: () => Promise<void>): Promise<void> {
+    await pressOnce();
+    const prompt = part(this.teacher.page, 'confirmation').waitFor({ timeout: KEY_COUNTS_WITHIN_MS });
+    await prompt.then(pressOnce, () => {});
   }
 
   /** @returns whether it came true in time */

@@ -17,7 +17,7 @@ const CRDTS = new Map(SCENE_CRDTS.map((name) => [name, EVERY_ENGINE[name]]));
 
 /** Real boards in virtual time, taken through the scene. The teacher only knows the nodes' annotations. */
 export class SceneClass extends RankedClass<Board> {
-  scene: BoardScene = { ...newScene(0, DEFAULT_TASK), turn: 1 };
+  scene: BoardScene = newScene(0, DEFAULT_TASK);
   /** Every edit that was made, in the order of making, with the true facts about it. */
   readonly made = new Map<Edit, { readonly at: number; readonly wasUnplugged: boolean }>();
   readonly wording: Wording = {

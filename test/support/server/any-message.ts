@@ -25,6 +25,7 @@ export function anyOrder(id: fc.Arbitrary<string>): AnyMessage {
     condition: fc.record({ id, slowMs: figure, unplugged: fc.boolean() }),
     conditions: fc.array(fc.record({ id, driftPpm: figure }), { maxLength: 2 }),
     choices: fc.constantFrom(DEFAULT_OPTIONS, { relay: 'often' }, { oracle: true }),
+    wall: fc.constant(null),
     editedIn: fc.nat(3),
     ms: figure,
     keepDisk: fc.boolean(),

@@ -153,13 +153,12 @@ export class Fleet {
     await until(areIn, { what: 'all tabs to enter' });
     for (const { tabs, removed } of this.classes) {
       const { client } = tabs[0]!;
-      assert.ok((await client.remove([removed.id])).ok);
-      const changed = await client.changeRoom({
+      assert.ok((await client.request('remove', { ids: [removed.id] })).ok);
+      const changed = await client.request('network', {
         do: 'links',
         rules: [{ from: tabs[1]!.id, to: tabs[2]!.id, loss: 0.5 }],
       });
       assert.ok(changed.ok);
-      tabs[0]!.roomState = changed.roomState;
     }
     await this.allWhole();
   }

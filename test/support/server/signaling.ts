@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { io, type Socket } from 'socket.io-client';
 import { afterAll, onTestFinished } from 'vitest';
 import type { Admission, ServerToTab } from '#src/room/control-plane.ts';
-import type { RoomState } from '#src/room/room-state.ts';
-import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import { NO_LESSON } from '#src/room/lesson.ts';
+import { INITIAL_ROOM_STATE, type RoomState, type RoomUpdate, withUpdate } from '#src/room/room-state.ts';
+import { BLANK_LAB } from '#src/room/activity/activity.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
 import { type ServerReply, SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
@@ -75,11 +76,14 @@ export class Tab {
     room: [],
     signal: [],
     network: [],
+    'ask-lead': [],
     act: [],
     there: [],
     refused: [],
     out: [],
   };
+  /** The state of its admission, with all updates since. */
+  roomState: RoomState = INITIAL_ROOM_STATE;
 
   constructor({ port }: Listening, { id, keys }: Identity, extraHeaders: Record<string, string> = {}) {
     this.id = id;
@@ -87,6 +91,7 @@ export class Tab {
     const url = `http://127.0.0.1:${port}`;
     this.socket = io(url, { transports: ['websocket'], forceNew: true, reconnection: false, extraHeaders });
     for (const [event, all] of Object.entries(this.heard)) this.socket.on(event, (value) => all.push(value as never));
+    this.socket.on('network', (update: RoomUpdate) => (this.roomState = withUpdate(this.roomState, update)));
   }
 
   ask<Value = object>(event: string, ...args: readonly unknown[]): Promise<ServerReply<Value>> {
@@ -102,11 +107,22 @@ export class Tab {
   async enter(room: RoomCode, more: object = {}): Promise<ServerReply<Admission>> {
     const proof = proofOf(this, room, this.socket.id ?? (await this.connected()));
     const usual = { version: SIGNALING_VERSION, name: 'Otter', role: 'node', incarnation: 1, plugged: true };
-    return this.ask('enter', { room, ...proof, ...usual, ...more });
+    return new Promise((resolve) =>
+      this.socket.emit('enter', { room, ...proof, ...usual, ...more }, (answer: ServerReply<Admission>) => {
+        if (answer.ok) this.roomState = answer.roomState;
+        resolve(answer);
+      }),
+    );
   }
 
-  change(change: object): Promise<ServerReply<{ roomState: RoomState }>> {
+  change(change: object): Promise<ServerReply<object>> {
     return this.ask('network', change);
+  }
+
+  /** Takes the lead, and makes a lab with these fields the room's activity. With null, it closes the activity. */
+  async openLab(fields: object | null, attachments: object = {}): Promise<ServerReply<object>> {
+    await this.ask('take-lead');
+    return this.change({ ...labChange(fields), ...attachments });
   }
 
   signal(to: { readonly id: NodeId }, nonce: string, signal: object = OFFER): void {
@@ -188,9 +204,9 @@ export async function intruder(server: Listening, code: RoomCode, claim: object 
 
 export const UNLIMITED = { burst: 1e9, perSecond: 1e9 };
 
-/** The change that makes this the activity's next turn. */
-export function activityChange(turn: number, more: object) {
-  return { do: 'choose', choices: { lesson: { ...NO_ACTIVITY, turn, ...more } } };
+/** What a leading page sends to open a lab with these fields or, with null, to close the activity. */
+export function labChange(fields: object | null) {
+  return { do: 'lesson', lesson: { ...NO_LESSON, activity: fields && { ...BLANK_LAB, lab: 'traitors', ...fields } } };
 }
 
 /** As if its process were stopped: the connection stays open, but the tab neither sends nor reads. */

@@ -14,8 +14,8 @@ import { type AnyLab, defaultSettings, sumOf, answerTextOf } from '#src/lesson/l
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 import { type Round, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { type AppliedRules, storyOf } from '#src/lesson/lab-kit/story.ts';
-import { activitySchema } from '#src/room/activity/activity-schema.ts';
-import { type Activity, NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import { labWithResultSchema } from '#src/room/activity/activity-schema.ts';
+import { type LabWithResult, BLANK_LAB, withResult } from '#src/room/activity/activity.ts';
 import type { Timeline } from '#src/room/activity/timeline.ts';
 import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import { timelineOfRun } from '#src/course/system-models/timeline.ts';
@@ -49,7 +49,7 @@ export interface Findings {
   readonly endings: number;
   readonly pictures: number;
   /** The result at each moment, if nobody has left. */
-  readonly results: readonly Activity[];
+  readonly results: readonly LabWithResult[];
 }
 
 /** The teacher's page after it has got this many events. */
@@ -75,7 +75,7 @@ export async function endEverywhere(name: string, plan: Plan): Promise<Findings>
   // The pages catch what a lab throws, and report it like this.
   vi.stubGlobal('reportError', complainOf);
   const lab = withSystemModels((await fetchLab(name))!);
-  const results: Activity[] = [];
+  const results: LabWithResult[] = [];
   let [endings, pictures] = [0, 0];
   try {
     const played = record(lab, plan);
@@ -169,7 +169,7 @@ class Page {
   readonly #events: TraceEvent[] = [];
   readonly #rules: AppliedRules[] = [];
   #late: TraceEvent[] = [];
-  #moment: Moment = { events: 0, progress: NO_ACTIVITY };
+  #moment: Moment = { events: 0, progress: BLANK_LAB };
   #now: Milliseconds = 0;
 
   constructor(lab: AnyLab, played: Played, { lagging, isReloaded = false }: Plan) {
@@ -208,7 +208,7 @@ class Page {
   }
 
   /** Presses ‘End it now’. If the round can't end without those who left, it stays as it is. */
-  async end(leavers: readonly NodeId[], complain: (problem: string) => void): Promise<Activity> {
+  async end(leavers: readonly NodeId[], complain: (problem: string) => void): Promise<LabWithResult> {
     const [lab, trace, rules] = [this.#lab, this.#trace, this.#rules];
     const { round, nameOf } = this.#played;
     const playing = this.#activityWithout(leavers);
@@ -235,7 +235,7 @@ class Page {
     });
     // If the server refused it, the round would never end.
     const sent: unknown = JSON.parse(JSON.stringify({ ...playing, phase: 'result', links: [], ...outcome }));
-    const activity = v.parse(activitySchema, sent);
+    const activity = v.parse(labWithResultSchema, sent);
 
     const view = leadView({ lab, activity, roundState, nodes, rounds: [] });
     check('the teacher’s page', view);
@@ -262,13 +262,13 @@ class Page {
     return activity;
   }
 
-  #activityWithout(leavers: readonly NodeId[]): Activity {
+  #activityWithout(leavers: readonly NodeId[]): LabWithResult {
     const { round } = this.#played;
     const { progress } = this.#moment;
     const size = round.groups[0]!.length;
     const { setup, question: text, answers } = this.#lab.question(round.settings, size);
     return {
-      ...NO_ACTIVITY,
+      ...withResult(BLANK_LAB),
       ...round,
       ...progress,
       lab: this.#lab.name,

@@ -4,23 +4,25 @@ import { REPORT_KIND } from '#src/lesson/lab-kit/report.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import { update } from '#src/lesson/lead/lead.ts';
 import type { Attendee, Availability } from '#src/lesson/lead/presence.ts';
-import { type LeadCommand, type LeadEffect, type LeadEvent, type LeadState, newLead } from '#src/lesson/lead/state.ts';
-import { linkRuleSchema } from '#src/node/network/link-rule.ts';
+import type { Press } from '#src/lesson/lead/press.ts';
+import { type LeadEffect, type LeadEvent, type LeadState, newLead } from '#src/lesson/lead/state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import { ownQuestion } from '#src/lesson/plan/own-question.ts';
-import { applyChange } from '#src/room/change.ts';
-import { type Activity, NO_ACTIVITY, NOT_PLAYED } from '#src/room/activity/activity.ts';
+import { withLead, withLesson } from '#src/room/change.ts';
+import { BLANK_LAB, type LabActivity, NO_RESULT } from '#src/room/activity/activity.ts';
+import { labOf, type LessonChange } from '#src/room/lesson.ts';
 import { type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Refusal } from '#src/node/wire/signaling-messages.ts';
+import { CATALOGUE } from '#src/course/catalogue.ts';
 import { testNodeId } from '../node-ids.ts';
 
 /**
- * A model of everything around the lead: a server, teacher's pages and students, in virtual time. The lead and the
- * server's `applyChange` are the real ones. Students only do what the model labs need.
+ * A model of everything around the lead: a server, teacher's pages and students, in virtual time. The lead is the real
+ * one. Students only do what the model labs need.
  */
 
 export const TICK_MS: Milliseconds = 200;
@@ -28,7 +30,9 @@ export const TICK_MS: Milliseconds = 200;
 /** How long a page that falls silent without a word still looks awake. */
 export const NOTICED_AFTER_MS: Milliseconds = 4_000;
 
-const NO_ANSWER: Refusal = { code: 'closing', message: 'The server does not answer.' };
+/** How long the leading page waits for a silent server before it tells the nodes by itself. */
+const SLOW_WRITE_MS: Milliseconds = 1_000;
+
 const REFUSED: Refusal = { code: 'unknown-node', message: 'The node couldn’t do this.' };
 
 /** Everybody chooses, the script pauses the first node of each group, and then everybody hears from that node. */
@@ -60,6 +64,8 @@ export const MODEL_LABS = {
   compared: modelLab('compared', { groups: () => [3, 4] }),
 };
 
+const LABS_BY_NAME = new Map(Object.values(MODEL_LABS).map((lab) => [lab.name, lab]));
+
 export class ModelStudent {
   readonly id: NodeId;
   /** The page that a simulated student lives in. */
@@ -88,12 +94,11 @@ export class ModelStudent {
 /** A teacher's page. It lasts through reloads, each of which makes a new lead. */
 export class ModelPage {
   state!: LeadState;
+  /** While it leads, this includes the writes that are still on their way. */
   roomState = INITIAL_ROOM_STATE;
   /** Answers for an earlier load are lost. */
   load = 0;
   loadedAt: Milliseconds = 0;
-  /** The commands of this load that have had no reply. */
-  waiting = new Set<number>();
   /** The round whose result is being worked out. */
   concluding: number | null = null;
   reports: { readonly round: string; readonly state: RoundState; read: number } | null = null;
@@ -103,34 +108,37 @@ export class LedClass {
   readonly time = new VirtualTime();
   readonly random: Random;
   readonly students: ModelStudent[] = [];
-  readonly pages: readonly ModelPage[];
+  readonly pages = [new ModelPage(), new ModelPage()] as const;
+  /** The page that leads. */
+  leader = this.pages[0];
   /** Every activity that the class has been told, in order. */
-  readonly history: { readonly at: Milliseconds; readonly activity: Activity }[] = [];
+  readonly history: { readonly at: Milliseconds; readonly activity: LabActivity }[] = [];
   /** What the lead has done that it never may. */
   readonly violations: string[] = [];
-  readonly problems: string[] = [];
   /** Each order of a script that a node has carried out, as its round and its node. */
   readonly carriedOut: string[] = [];
-  /** The share of accepted changes whose answer never arrives. */
-  answersLost = 0;
+  /** The share of writes for which the server is silent. */
+  slowWrites = 0;
   canSimulatedJoin = true;
   isServerUp = true;
-  #server: RoomState = INITIAL_ROOM_STATE;
+  /** The state as the students have it. */
+  #delivered: RoomState = INITIAL_ROOM_STATE;
+  /** When the latest write reaches them. Writes and orders keep their order. */
+  #deliveredAt: Milliseconds = 0;
+  #takeOvers = 0;
   readonly #events: TraceEvent[] = [];
   #lastId = 0;
-  #lastRequest = 0;
 
-  constructor(seed: number, { people = 7, pages = 1 } = {}) {
+  constructor(seed: number, { people = 7 } = {}) {
     this.random = new Random(`led class ${seed}`);
-    this.pages = Array.from({ length: pages }, () => new ModelPage());
     for (let i = 0; i < people; i++) this.join(0);
-    for (const page of this.pages) page.state = newLead(`${this.random.next()}`, 0);
+    this.#startLead(this.leader);
     this.#tick();
   }
 
   /** The activity as the students have it. */
-  get activity(): Activity {
-    return this.history.at(-1)?.activity ?? NO_ACTIVITY;
+  get activity(): LabActivity {
+    return this.history.at(-1)?.activity ?? BLANK_LAB;
   }
 
   get people(): ModelStudent[] {
@@ -155,10 +163,13 @@ export class LedClass {
     return this.time.now() - began;
   }
 
-  press(command: LeadCommand, page = this.pages[0]!): void {
-    const request = ++this.#lastRequest;
-    page.waiting.add(request);
-    this.#dispatch(page, { type: 'command', request, command });
+  /** As the console presses: no guard holds it back. */
+  press(move: Press['move']): void {
+    this.#dispatch(this.leader, { type: 'press', press: { move, seen: null } });
+  }
+
+  open(lab: AnyLab): void {
+    this.press({ do: 'open', item: { lab: lab.name } });
   }
 
   join(linksAfterMs: Milliseconds, home: ModelPage | null = null): ModelStudent {
@@ -175,25 +186,34 @@ export class LedClass {
     Object.assign(student, { status, since: now, unnoticedUntil: isAnnounced ? 0 : now + NOTICED_AFTER_MS });
   }
 
-  reload(page: ModelPage): void {
-    const now = this.time.now();
-    Object.assign(page, { load: page.load + 1, loadedAt: now, waiting: new Set(), concluding: null, reports: null });
-    page.state = newLead(`${this.random.next()}`, now);
+  reload(): void {
+    const page = this.leader;
+    this.#startLead(page);
     for (const student of this.students.filter(({ home }) => home === page)) {
       this.put(student, 'closed');
       this.put(student, 'awake');
     }
   }
 
-  /** The first page has gone on alone, and now brings the server up to date. */
-  restartServer(): void {
-    this.isServerUp = true;
-    if (this.pages[0]!.roomState.version > this.#server.version) this.#server = this.pages[0]!.roomState;
+  /** The other page takes the lead. Writes that are still on their way are refused. */
+  takeOver(): void {
+    this.#takeOvers++;
+    this.leader.load++;
+    this.leader = this.pages.find((page) => page !== this.leader)!;
+    this.leader.roomState = withLead({ ...this.#delivered, lead: testNodeId(0) }, testNodeId(0));
+    this.#startLead(this.leader);
+  }
+
+  #startLead(page: ModelPage): void {
+    const now = this.time.now();
+    Object.assign(page, { load: page.load + (now > 0 ? 1 : 0), loadedAt: now, concluding: null, reports: null });
+    const seed = `${this.random.next()}`;
+    page.state = newLead({ seed, catalogue: CATALOGUE, hasProjector: false, now, wallClockMs: now });
   }
 
   /** What the players have reported so far. */
   reportsOf(page: ModelPage): RoundState | null {
-    const activity = page.roomState.choices.lesson ?? NO_ACTIVITY;
+    const activity = labOf(page.roomState.lesson) ?? BLANK_LAB;
     const lab = labNamed(activity.lab);
     if (lab === undefined) return null;
     const round = `${activity.number} ${activity.groups.length}`;
@@ -207,7 +227,7 @@ export class LedClass {
   #tick(): void {
     this.time.after(TICK_MS, () => this.#tick());
     for (const student of this.students) if (student.isRunning) this.#play(student);
-    for (const page of this.pages) this.#dispatch(page, { type: 'time', now: this.time.now() });
+    this.#dispatch(this.leader, { type: 'tick' });
   }
 
   #play(student: ModelStudent): void {
@@ -257,7 +277,7 @@ export class LedClass {
   }
 
   #dispatch(page: ModelPage, event: LeadEvent): void {
-    const { choices } = page.roomState;
+    const [now, room] = [this.time.now(), page.roomState];
     const reports = this.reportsOf(page);
     const nodes = this.students.map((student): Attendee => ({
       id: student.id,
@@ -266,13 +286,11 @@ export class LedClass {
     }));
     const count = nodes.filter(({ isSimulated }) => isSimulated).length;
     const simulated = { count, pendingCount: 0, spareCount: this.isServerUp ? 100 - count : 0 };
-    const areLinked = (teams: Activity['teams']) => teams.flat().every((id) => this.student(id)?.isRunning);
-    const events: LeadEvent[] = [
-      { type: 'room', choices, openLab: reports && { lab: labNamed(choices.lesson!.lab)!, reports } },
-      { type: 'presence', presence: { nodes, simulated, areLinked } },
-      event,
-    ];
-    for (const each of events) {
+    const areLinked = (teams: LabActivity['teams']) => teams.flat().every((id) => this.student(id)?.isRunning);
+    const openLab = reports && { lab: labNamed(labOf(room.lesson)!.lab)!, reports };
+    const presence = { nodes, simulated, areLinked, hasServer: this.isServerUp };
+    const observation = { now, wallClockMs: now, room, presence, labs: LABS_BY_NAME, openLab, board: null };
+    for (const each of [{ type: 'observed', observation } as const, event]) {
       const { state, effects } = update(page.state, each);
       page.state = state;
       for (const effect of effects) this.#carryOut(page, effect);
@@ -285,12 +303,15 @@ export class LedClass {
       this.time.after(afterMs, () => page.load === load && this.#dispatch(page, event));
     switch (effect.type) {
       case 'write':
-        return this.#write(page, effect.activity, (afterMs, refusal) => answer(afterMs, { type: 'written', refusal }));
+        return this.#write(page, effect.change);
       case 'order': {
-        const student = this.student(effect.order.id);
-        const refusal = student?.isRunning ? this.#obey(student, effect.order) : REFUSED;
-        const { key } = effect;
-        return void answer(this.between(5, 300), { type: 'ordered', key, refusal });
+        const { key, order } = effect;
+        return void this.time.after(Math.max(0, this.#deliveredAt - this.time.now()) + 1, () => {
+          if (page.load !== load) return;
+          const student = this.student(order.id);
+          const refusal = student?.isRunning ? this.#obey(student, order) : REFUSED;
+          if (key !== null) answer(this.between(5, 300), { type: 'ordered', key, refusal });
+        });
       }
       case 'simulate': {
         const own = this.students.filter(({ home }) => home === page);
@@ -303,17 +324,15 @@ export class LedClass {
         const { round } = effect;
         if (page.concluding === round) this.violations.push(`The end of round ${round} was entered twice.`);
         page.concluding = round;
-        const { outcome, broken, measures, own, isDisturbed, story, endings } = NOT_PLAYED;
-        const shown = { result: 'It worked.', outcome, broken, measures, own, isDisturbed, story, endings };
+        const shown = { ...NO_RESULT, result: 'It worked.', isDisturbed: false };
         const takesMs = this.between(0, 1_500);
         this.time.after(takesMs, () => page.load === load && page.concluding === round && (page.concluding = null));
         return void answer(takesMs, { type: 'concluded', round, outcome: shown });
       }
-      case 'reply':
-        if (!page.waiting.delete(effect.request)) this.violations.push(`Request ${effect.request} got two replies.`);
-        if (effect.problem !== null) this.problems.push(effect.problem);
-        break;
-      case 'shown':
+      case 'load':
+      case 'find example':
+      case 'judge':
+        throw new Error(`The model labs need no ‘${effect.type}’.`);
     }
   }
 
@@ -330,41 +349,22 @@ export class LedClass {
     return null;
   }
 
-  #write(page: ModelPage, activity: Activity, answer: (afterMs: Milliseconds, refusal: Refusal | null) => void): void {
-    if (activity.phase === 'play' && activity.number !== this.activity.number) this.#checkCast(activity);
-    if (!this.isServerUp) {
-      const { roomState } = page;
-      page.roomState = {
-        ...roomState,
-        version: roomState.version + 1,
-        choices: { ...roomState.choices, lesson: activity },
-      };
-      this.history.push({ at: this.time.now(), activity });
-      return answer(0, null);
-    }
-    this.time.after(this.between(5, 150), () => {
-      if (!this.isServerUp) return answer(0, NO_ANSWER);
-      // The server's schema puts the fields of a rule in its own order.
-      const checked = { ...activity, links: activity.links.map((rule) => v.parse(linkRuleSchema, rule)) };
-      const changed = applyChange(
-        this.#server,
-        { do: 'choose', choices: { lesson: checked } },
-        new Map(),
-        this.time.now(),
-      );
-      if (!changed.ok) return answer(this.between(5, 150), { code: changed.code, message: changed.message });
-      const { roomState } = changed;
-      this.#server = roomState;
-      this.history.push({ at: this.time.now(), activity });
-      const tell = (each: ModelPage) => roomState.version > each.roomState.version && (each.roomState = roomState);
-      tell(page);
-      for (const each of this.pages) this.time.after(this.between(5, 150), () => tell(each));
-      if (this.random.next() < this.answersLost) answer(1_000, NO_ANSWER);
-      else answer(this.between(5, 150), null);
+  #write(page: ModelPage, change: LessonChange): void {
+    const [now, takeOvers, before] = [this.time.now(), this.#takeOvers, labOf(page.roomState.lesson)];
+    const roomState = withLesson(page.roomState, change, now);
+    const activity = labOf(roomState.lesson) ?? BLANK_LAB;
+    page.roomState = roomState;
+    if (activity.phase === 'play' && activity.number !== before?.number) this.#checkCast(activity);
+    const takesMs = this.random.next() < this.slowWrites ? SLOW_WRITE_MS : this.between(5, 150);
+    this.#deliveredAt = Math.max(this.#deliveredAt + 0.001, now + takesMs);
+    this.time.after(this.#deliveredAt - now, () => {
+      if (takeOvers !== this.#takeOvers) return;
+      this.#delivered = roomState;
+      if (activity !== this.activity) this.history.push({ at: this.time.now(), activity });
     });
   }
 
-  #checkCast({ number, groups, lab, size }: Activity): void {
+  #checkCast({ number, groups, lab, size }: LabActivity): void {
     for (const id of groups.flat()) {
       const student = this.student(id);
       if (student?.status !== 'awake' && !(student && this.time.now() < student.unnoticedUntil))
@@ -377,5 +377,4 @@ export class LedClass {
   }
 }
 
-export const labNamed = (name: string | null): AnyLab | undefined =>
-  Object.values(MODEL_LABS).find((lab) => lab.name === name);
+export const labNamed = (name: string): AnyLab | undefined => LABS_BY_NAME.get(name);

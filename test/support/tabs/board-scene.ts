@@ -1,8 +1,9 @@
 import type { Page } from 'playwright-core';
-import { type SceneStepName, stepOf } from '#src/lesson/board-scene/steps.ts';
+import { type SceneStepName, stepOf, STEPS } from '#src/lesson/board-scene/steps.ts';
 import type { BoardScene } from '#src/room/board-scene.ts';
 import { until } from '../until.ts';
 import { shoot } from './camera.ts';
+import { click, nextButton, ROUND_MS } from './taught-plan.ts';
 import type { Teacher } from './teacher.ts';
 import { BOARD } from './controls.ts';
 
@@ -20,15 +21,14 @@ export const boardOn = (projector: Page) => projector.getByRole('region', { name
 /** While the sides disagree, each captain stands among the things, but isn't a student's words. */
 export const captainsOn = (projector: Page) => boardOn(projector).locator('.lists li[data-by]:not([data-words])');
 
-/** Presses the clicker once, and waits until this step is shown and the page is ready for the next press. */
-export async function clickTo(teacher: Teacher, name: SceneStepName, key = 'PageDown'): Promise<void> {
+/** Presses the clicker once, and waits until this step is shown, with its outcome if it has one. */
+export async function clickTo(teacher: Teacher, name: SceneStepName): Promise<void> {
   const { page } = teacher;
-  await page.keyboard.press(key);
+  const { label } = STEPS.find((step) => step.name === name)!;
+  await click(teacher, label);
   await until(async () => stepOf(await sceneOf(teacher)).name === name, { what: `the step ‘${name}’` });
-  await until(async () => (await page.locator('[aria-busy="true"]').count()) === 0, {
-    what: 'a page that isn’t busy',
-    deadlineMs: 120_000,
-  });
+  await nextButton(page, label).waitFor({ state: 'detached' });
+  await nextButton(page).waitFor({ timeout: ROUND_MS });
 }
 
 /** What is out of sight, covered, or too small for the last row in the scene's picture, on either size of projector. */

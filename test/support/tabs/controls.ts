@@ -55,6 +55,7 @@ export const TEACHER = {
   leader: 'Leader',
   beliefs: 'Who believes whom',
   beliefsTable: 'Who believes whom dead',
+  putOnPhones: 'Put it on the phones',
   takeAway: 'Take it away',
   tools: 'Tools',
   select: 'Select',
@@ -106,7 +107,6 @@ export const ROOM = {
 /** Leading a lab or a plan. */
 export const LAB = {
   bar: /^The (plan|lab)$/,
-  planBar: 'The plan',
   anyNext: /^Next: /,
   showAnswers: 'Show the answers',
   showSolution: 'Show the solution',
@@ -130,7 +130,8 @@ export const LAB = {
   /** In the table of all settings. What was measured follows. */
   cell: (settings: readonly string[]) => startingWith(`${settings.join(', ')}.`),
   playCodeOf: (name: string) => `Let everybody play ${name}’s code`,
-  backToAnswers: 'Back to the answers',
+  back: 'Back',
+  forward: 'Go on',
   askAgain: 'Ask again',
 };
 
@@ -357,4 +358,15 @@ export const EDITOR = {
   brokenCrdtStep: (title: string) => `✗ ${title}`,
   showCrdtHint: (number: number, count: number) => `Show hint ${number} of ${count}`,
   shownBy: (name: string) => `${name} shows`,
+};
+
+/** The teacher's phone as a remote control, and its dialog in the second window. */
+export const REMOTE = {
+  offer: 'Phone remote',
+  revoke: 'Revoke',
+  confirmRevoking: 'Yes, revoke it',
+  notes: 'Your notes',
+  hideList: 'Hide words',
+  closeList: 'Close',
+  hide: (words: string) => `Hide ${words}`,
 };

@@ -1,4 +1,5 @@
 import { LABS } from '#src/course/contents.ts';
+import { labOf } from '#src/room/lesson.ts';
 import type { Student } from './classroom.ts';
 import type { Teacher } from './teacher.ts';
 import { until } from '../until.ts';
@@ -17,6 +18,7 @@ export interface LessonState {
   readonly canEnd: boolean;
   readonly result: string | null;
   readonly outcome: string | null;
+  readonly broken: readonly unknown[];
   readonly teams: readonly { readonly members: readonly string[]; readonly outcome: string | null }[];
   readonly authors: readonly string[];
   readonly sharedBy: string | null;
@@ -31,6 +33,9 @@ export interface LessonState {
 export const labTitle = (name: string): string => LABS.find((lab) => lab.name === name)!.title;
 
 export const lessonOf = (teacher: Teacher) => teacher.callConsole('lesson', []) as Promise<LessonState | null>;
+
+/** The open lab, as the room's state has it. */
+export const openLabOf = async (teacher: Teacher) => labOf((await teacher.observe()).lesson)!;
 
 export const stepEnds = (teacher: Teacher, step: number) =>
   until(async () => (await lessonOf(teacher))?.steps[step]?.done, {

@@ -1,11 +1,26 @@
 import type { Locator, Page } from 'playwright-core';
-import { BOARD } from './controls.ts';
+import { BOARD, TEACHER } from './controls.ts';
+import { sees } from './parts.ts';
 
 /** The button with exactly this name. */
 export const button = (within: Page | Locator, name: string | RegExp): Locator =>
   within.getByRole('button', { name, exact: true });
 
 export const press = (within: Page | Locator, name: string | RegExp) => button(within, name).click();
+
+/** For a move that can't be undone. Its button is disabled until a second press counts, and a click waits for that. */
+export async function pressTwice(page: Page, name: string): Promise<void> {
+  await press(page, name);
+  await sees(page, 'confirmation');
+  await press(page, name);
+}
+
+/** Looks at a service, such as gossip, and opens it for the class. */
+export async function putOnPhones(projector: Page, view: string): Promise<void> {
+  await press(projector.getByRole('group', { name: TEACHER.views }), view);
+  await press(projector, TEACHER.putOnPhones);
+  await button(projector, TEACHER.takeAway).waitFor();
+}
 
 /** The board opens with its task. The text, the list and the counter are one click further. */
 export async function openFreeBoard(projector: Page): Promise<void> {

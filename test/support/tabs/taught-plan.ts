@@ -1,4 +1,5 @@
 import type { Page } from 'playwright-core';
+import { until } from '../until.ts';
 import type { Teacher } from './teacher.ts';
 import { LAB, LEARN } from './controls.ts';
 import { sees } from './parts.ts';
@@ -15,14 +16,32 @@ interface PlanState {
 
 export const planOf = (teacher: Teacher) => teacher.callConsole('plan', []) as Promise<PlanState | null>;
 
-/** The button that moves on, in a plan or a lab, once it can be pressed. While a round runs, it says something else. */
+/** The bar's button that moves on. While a round runs, or the lesson waits for something, it says something else. */
 export const nextButton = (page: Page, label = '') =>
   page.getByRole('region', { name: LAB.bar }).getByRole('button', { name: LAB.next(label) });
 
+/** The same button, whatever it says, while a press would count. A key doesn't wait for that as a click does. */
+export const readyButton = (page: Page) => page.locator('.onward [aria-disabled="false"][aria-busy="false"]');
+
+/** Waits until the button offers this, and a press would count. */
+export const offers = ({ page }: Teacher, label: string): Promise<void> =>
+  nextButton(page, label).and(readyButton(page)).waitFor({ timeout: ROUND_MS });
+
 /** Waits until the button offers this, and presses the clicker once. */
-export async function click({ page }: Teacher, label: string): Promise<void> {
-  await nextButton(page, label).waitFor({ timeout: ROUND_MS });
-  await page.keyboard.press('PageDown');
+export async function click(teacher: Teacher, label: string): Promise<void> {
+  await offers(teacher, label);
+  await teacher.page.keyboard.press('PageDown');
+}
+
+/** Presses the leading page's clicker until the projector is this many screens behind the class. */
+export async function lookBack(teacher: Teacher, screens: number): Promise<void> {
+  // A press is dropped until the page has drawn the one before.
+  const isThere = async () => {
+    const { back } = (await teacher.observe()).lesson;
+    if (back !== screens) await teacher.page.keyboard.press(back < screens ? 'PageUp' : 'PageDown');
+    return back === screens;
+  };
+  await until(isThere, { what: `a projector that is ${screens} screens behind` });
 }
 
 /** Waits for a round's result, and skips to its last step with one key. */

@@ -5,7 +5,8 @@ import type { NetsplitConsole } from '#client/session/student/console/console.ts
 import type { StudentActivityView } from '#client/session/student/snapshot/activity-view.ts';
 import type { StudentSnapshot } from '#client/session/student/snapshot/student-snapshot.ts';
 import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
-import type { NextMove } from '#client/session/teacher/moves.ts';
+import { CONFIRMATION_MS } from '#src/lesson/lead/next-and-back.ts';
+import { type Controls, type Move, type MoveKind, moveOfKind, type Press } from '#src/lesson/lead/press.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import type { ServerRoomRecord } from '#signaling/rooms/stored-room.ts';
@@ -27,13 +28,16 @@ const PAGE_LOAD_MS = [100, 600] as const;
 /** A phone runs a hidden page for a moment longer. */
 const FREEZES_AFTER_MS: Milliseconds = 50;
 
+/** A press has reached the leading page by then, and the server, and has been drawn. */
+const REACTION_MS: Milliseconds = 150;
+
 const DATA_FOLDER = '/data';
 
 export class VirtualClass {
   readonly world: World;
   readonly network: Network;
   readonly server: Server;
-  /** The teacher's windows, which are all on one laptop. */
+  /** The teacher's windows. They're on one laptop, unless a test says otherwise. */
   readonly windows: TeacherWindow[] = [];
   readonly students: Student[] = [];
   readonly #laptop: Device;
@@ -58,11 +62,35 @@ export class VirtualClass {
     return this.windows[0]!;
   }
 
-  openWindow(): TeacherWindow {
-    const window = new TeacherWindow(this, this.#laptop, this.windows.length);
+  /** The first window is the projector's, and later ones are second windows, unless they open the Teach link itself. */
+  openWindow({ isTeachLink = this.windows.length === 0, isOnOtherComputer = false } = {}): TeacherWindow {
+    const device = isOnOtherComputer ? new Device(this.network) : this.#laptop;
+    const window = new TeacherWindow(this, device, this.windows.length, isTeachLink);
     this.windows.push(window);
     window.open();
     return window;
+  }
+
+  /** The lid closes: the laptop's pages and their workers stand still, and nobody is told. */
+  closeLaptop(): void {
+    for (const page of this.#laptopPages()) page.freeze();
+  }
+
+  /** After a long sleep, the server has long given up on the laptop's sockets. */
+  openLaptop({ areSocketsDead = true } = {}): void {
+    for (const page of this.#laptopPages()) {
+      page.thaw();
+      if (!areSocketsDead) continue;
+      page.line.cut();
+      page.line.mend();
+    }
+  }
+
+  #laptopPages(): Page[] {
+    const pages = this.windows
+      .filter(({ device, page }) => device === this.#laptop && page.isAlive)
+      .map(({ page }) => page);
+    return pages.flatMap((page) => [page, ...page.workers]);
   }
 
   /** A student scans the code. It doesn't wait for the page. */
@@ -328,8 +356,8 @@ export class Student extends Tab<StudentPage> {
 }
 
 export class TeacherWindow extends Tab<TeacherPage> {
-  constructor(room: VirtualClass, laptop: Device, index: number) {
-    const path = `/r/${room.server.code}/teach${index === 0 ? '' : SECOND_WINDOW_QUERY}`;
+  constructor(room: VirtualClass, laptop: Device, index: number, isTeachLink: boolean) {
+    const path = `/r/${room.server.code}/teach${isTeachLink ? '' : SECOND_WINDOW_QUERY}`;
     super(room, laptop, `window ${index + 1}`, path);
   }
 
@@ -340,6 +368,10 @@ export class TeacherWindow extends Tab<TeacherPage> {
 
   get shows(): TeacherSnapshot {
     return this.content.session.snapshot;
+  }
+
+  get id(): NodeId {
+    return this.content.netsplit.self().id;
   }
 
   /** What its pictures of the class are drawn from. */
@@ -362,8 +394,13 @@ export class TeacherWindow extends Tab<TeacherPage> {
     return this.page.workers.flatMap(({ window }) => (Reflect.get(window, 'classmates') ?? []) as NetsplitConsole[]);
   }
 
-  get clicker() {
-    return this.content.pageState.clicker;
+  /** What its buttons offer. Null while no page is known to lead. */
+  get controls(): Controls | null {
+    return this.shows.controls;
+  }
+
+  get nextMove(): Move | null {
+    return this.controls?.next ?? null;
   }
 
   stateOf({ id }: Student) {
@@ -375,22 +412,40 @@ export class TeacherWindow extends Tab<TeacherPage> {
     return this.act((content) => content.pressKey(key));
   }
 
-  /** Waits until ‘Next’ offers this kind of move, presses the clicker once, and waits until the page has done it. */
-  async next(kind?: NextMove['kind']): Promise<void> {
-    await this.offers(kind);
-    await this.#click('PageDown');
+  /** Waits until ‘Next’ offers this kind of move, makes it by the clicker as a calm teacher would, and waits for it. */
+  async next(kind?: MoveKind): Promise<void> {
+    await this.#make(await this.offers(kind), () => this.press('PageDown'));
   }
 
   async back(): Promise<void> {
-    await this.#isReady();
-    await this.#click('PageUp');
+    await this.#make(await this.#offersButton('back'), () => this.press('PageUp'));
   }
 
-  offers(kind?: NextMove['kind']): Promise<NextMove> {
+  /** Makes a move that has a button of its own. */
+  async click(kind: MoveKind): Promise<void> {
+    await this.#make(await this.#offersButton(kind), () => this.choose(kind));
+  }
+
+  /** Clicks once, on a button or on an item of a list, whatever the page shows. */
+  choose(move: Press['move']): Promise<void> {
+    return this.act(({ pageState }) => pageState.press(move));
+  }
+
+  offers(kind?: MoveKind): Promise<Move> {
     return this.room.until(`‘Next’ to offer ${kind ?? 'something'}`, () => {
-      const { nextMove, isBusy } = this.clicker;
-      return !isBusy && (kind === undefined || nextMove?.kind === kind) && nextMove;
+      const next = this.isLoaded ? this.nextMove : null;
+      return (kind === undefined || next?.kind === kind) && this.#unlessPausing(next);
     });
+  }
+
+  #offersButton(kind: MoveKind): Promise<Move> {
+    return this.room.until(`a button for ‘${kind}’`, () =>
+      this.#unlessPausing(this.controls && moveOfKind(this.controls, kind)),
+    );
+  }
+
+  #unlessPausing(move: Move | null): Move | null {
+    return move && (move.guard === 'none' || !this.controls!.isPausing) ? move : null;
   }
 
   /** Uses `netsplit.teacher`, and waits until the page shows what has come of it. */
@@ -415,18 +470,18 @@ export class TeacherWindow extends Tab<TeacherPage> {
 
   /** Goes to the last step of a result. */
   async skipResult(): Promise<void> {
-    await this.offers('unfold');
-    await this.#click('End');
+    await this.#make(await this.#offersButton('last slide'), () => this.press('End'));
     await this.offers('step');
   }
 
-  async #click(key: 'PageDown' | 'PageUp' | 'End'): Promise<void> {
-    await this.press(key);
-    await this.#isReady();
-    if (this.clicker.problem !== null) throw new Error(`the button said: ${this.clicker.problem}`);
-  }
-
-  async #isReady(): Promise<void> {
-    await this.room.until('a page that isn’t busy', () => !this.clicker.isBusy);
+  async #make({ guard }: Move, pressOnce: () => Promise<void>): Promise<void> {
+    await pressOnce();
+    if (guard === 'twice') {
+      await this.room.pass(CONFIRMATION_MS.min + REACTION_MS);
+      await pressOnce();
+    }
+    await this.room.pass(REACTION_MS);
+    await this.room.until('a page that isn’t busy', () => this.controls?.waitsFor === null);
+    if (this.controls!.problem !== null) throw new Error(`the bar said: ${this.controls!.problem}`);
   }
 }

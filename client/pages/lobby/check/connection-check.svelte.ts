@@ -83,7 +83,7 @@ export class ConnectionCheck {
     // `admission` is the server's answer to joining the room.
     const { ice, joinUrls } = admission!;
     // Only the page that created the room has the teacher's key in its hash. Others can join once it has set this name.
-    if (location.hash !== '') await signaling.settings({ name: ROOM_NAME });
+    if (location.hash !== '') await signaling.request('settings', { name: ROOM_NAME });
     const publicUrls = joinUrls.filter((url) => new URL(url).hostname !== 'localhost');
     // A student's address, /r/CODE, becomes the check's.
     this.#update({ ice, urls: publicUrls.map((url) => url.replace('/r/', '/check/')) });

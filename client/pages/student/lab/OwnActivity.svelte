@@ -2,7 +2,7 @@
   import Boundary from '../../../ui/Boundary.svelte';
   import { isLearningAlone } from '../learning-alone.ts';
   import Countdown from './Countdown.svelte';
-  import { answerFeedback, teamScopeHint, withOwnRowMarked } from './own-result.ts';
+  import { answerFeedback, nodeChoicesText, teamScopeHint, withOwnRowMarked } from './own-result.ts';
   import BrokenProperties from '../../../views/round/BrokenProperties.svelte';
   import Diagram from '../../../views/timeline/diagrams/Diagram.svelte';
   import TimelinePicture from '../../../views/timeline/TimelinePicture.svelte';
@@ -31,6 +31,7 @@
   /** In the phase 'ask', students answer. In 'answers', the projector shows how the class has answered. */
   const isQuestionShown = $derived(activity.phase === 'ask' || activity.phase === 'answers');
   const teamHint = $derived(isOnLearnPage ? null : teamScopeHint(activity));
+  const nodeChoices = $derived(nodeChoicesText(activity));
 </script>
 
 <section class="lesson" aria-labelledby="lesson">
@@ -68,6 +69,7 @@
     {#if activity.result === null && activity.role !== null}
       <p class="role">{activity.role.text}</p>
     {/if}
+    {#if nodeChoices !== null}<p role="status">{nodeChoices}</p>{/if}
     {#if activity.hasSimulatorFailed}<SimulatorFailed />{/if}
     <!-- `ownCode` is set if code that the student wrote runs in place of the lab's protocol. -->
     {#if activity.ownCode?.problem}

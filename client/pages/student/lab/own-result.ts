@@ -33,6 +33,15 @@ export function answerFeedback({
   ].join(' ');
 }
 
+/** Says what the node did about the choices that its student didn't make. Null if there were none. */
+export function nodeChoicesText({ nodeChoiceLabels }: Pick<StudentActivityView, 'nodeChoiceLabels'>): string | null {
+  if (nodeChoiceLabels.length === 0) return null;
+  const quoted = nodeChoiceLabels.flatMap((label) => (label === null ? [] : `‘${label}’`));
+  return quoted.length === 0
+    ? 'You left a choice open, so your node went on without it.'
+    : `You hadn’t chosen yet, so your node chose ${quoted.join(' and ')}.`;
+}
+
 export const withOwnRowMarked = (timeline: Timeline, self: NodeId): Timeline => ({
   ...timeline,
   rows: timeline.rows.map((row) => (row.id === self ? { ...row, name: `${row.name} (you)` } : row)),

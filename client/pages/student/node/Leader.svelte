@@ -1,7 +1,7 @@
 <script lang="ts">
   import { MIN_VISIBLE_TIMEOUT_MS } from '#src/node/trace/election-annotations.ts';
   import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
-  import { leaderSentence } from './about-me.ts';
+  import { leaderSentence } from './leader-sentence.ts';
 
   /** Says which node this one believes to be the Raft leader, and explains the ring that shows its election timeout. */
   const { snapshot }: { snapshot: StudentSnapshot } = $props();

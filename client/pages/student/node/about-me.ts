@@ -3,7 +3,7 @@ import { linkCountText } from '../../../session/student/arrival.ts';
 import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
 import { shortNameList } from '../../../views/words/sentences.ts';
 
-/** The sentences in which a student's node describes itself: its state, its links, and who it believes leads. */
+/** The sentences in which a student's node describes itself: its state and its links. */
 
 /** A node's status in the first person: ordinary text, and perhaps a warning that is highlighted after it. */
 export interface OwnStatusText {
@@ -82,22 +82,4 @@ function remainingTimeClause(ms: Milliseconds | null): string {
   if (ms === null) return '';
   const seconds = Math.ceil(ms / 1_000);
   return seconds < 120 ? `, in ${seconds} s` : `, in ${Math.ceil(seconds / 60)} minutes`;
-}
-
-export function leaderSentence({
-  election: raftState,
-  self,
-  peers,
-}: Pick<StudentSnapshot, 'election' | 'peers'> & {
-  readonly self: Pick<StudentSnapshot['self'], 'id'>;
-}): string {
-  if (raftState === null) return '';
-  const { role, leader, term } = raftState;
-  const inTerm = term === 0 ? '' : ` in term ${term}`;
-  if (leader === self.id) return `I lead${inTerm}.`;
-  if (role === 'candidate') return `I want to lead${inTerm}.`;
-  if (leader === null) return 'I know of no leader.';
-  const name = peers.find(({ id }) => id === leader)?.name ?? 'Somebody I don’t know';
-  // A learner is a member of Raft's cluster without a vote.
-  return role === 'learner' ? `${name} leads${inTerm}. I learn from it, and have no vote.` : `${name} leads${inTerm}.`;
 }

@@ -1,5 +1,5 @@
 import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
-import { leaderSentence } from '../node/about-me.ts';
+import { leaderSentence } from '../node/leader-sentence.ts';
 
 /** The sentences in a student's view of Raft's leader election. */
 

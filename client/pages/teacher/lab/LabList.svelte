@@ -1,6 +1,5 @@
 <script lang="ts">
   import { CHAPTERS, LABS } from '#src/course/contents.ts';
-  import type { Service } from '#src/room/protocol-options.ts';
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
@@ -13,12 +12,10 @@
     classSnapshot: ClassSnapshot;
     actions: TeacherActions;
     offline: boolean;
-    /** Opens a service, such as gossip, on the projector and the phones. */
-    onservice: (name: Service) => void;
     /** Opens the panel of lesson plans. */
     onplan: () => void;
   }
-  const { snapshot, classSnapshot, actions, offline, onservice, onplan }: Props = $props();
+  const { snapshot, classSnapshot, actions, offline, onplan }: Props = $props();
 
   const SERVICE_BUTTONS = [
     ['board', 'Open the board'],
@@ -28,16 +25,15 @@
   ] as const;
 
   let openingLabName = $state<string | null>(null);
-  let problem = $state<string | null>(null);
   const playedLabNames = $derived(new Set(snapshot.rounds.map(({ name }) => name)));
   const nextLab = $derived(LABS.find(({ name }) => !playedLabNames.has(name)) ?? LABS[0]!);
   /** Whether the class has got a result in the guided exercise on the shared text board, which isn't a lab. */
-  const hasBoardResult = $derived(snapshot.roomState.choices.boardScene?.outcomes.split !== undefined);
-  const disabled = $derived(offline || openingLabName !== null);
+  const hasBoardResult = $derived(snapshot.roomState.sceneResult?.outcomes.split !== undefined);
+  const disabled = $derived(openingLabName !== null);
 
   async function openLab(name: string): Promise<void> {
     openingLabName = name;
-    problem = await actions.activity.open(name);
+    await actions.press({ do: 'open', item: { lab: name } });
     openingLabName = null;
   }
 </script>
@@ -55,15 +51,18 @@
     <Button onclick={onplan}>{snapshot.plan ? 'Show the plan' : 'Plan a lesson'}</Button>
   </p>
   {#if offline}<p data-testid="labs-need-server" class="muted">
-      Labs are loaded from the server, so you can’t open one until it’s back.
+      Labs are loaded from the server, so until it’s back you can only open those that are here already: your plan’s,
+      and those that you have played.
     </p>{/if}
-  {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
 </section>
 <section class="stack" aria-label="Free play">
   <p class="muted">Or play freely, while students pull plugs and cut links. The phones follow.</p>
   <p class="flex-row wrap">
     {#each SERVICE_BUTTONS as [service, label] (service)}
-      <Button disabled={disabled || snapshot.nodes.length === 0} onclick={() => onservice(service)}>{label}</Button>
+      <Button
+        disabled={disabled || snapshot.nodes.length === 0}
+        onclick={() => void actions.press({ do: 'open', item: { watch: service } })}>{label}</Button
+      >
     {/each}
   </p>
   <UnplugSwitch {snapshot} {actions} />

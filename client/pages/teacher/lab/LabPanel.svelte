@@ -6,11 +6,12 @@
   import Code from '../../../views/code/Code.svelte';
   import ScatterPlot from '../../../views/round/charts/ScatterPlot.svelte';
   import { formatMeasurement, rightAnswerCount } from '../../../views/round/format-measurement.ts';
-  import type { TeacherActivityView, ActivityActions } from '#src/lesson/observer/activity-view.ts';
+  import type { Controls, Press } from '#src/lesson/lead/press.ts';
+  import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import Button from '../../../ui/Button.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
   import StepList from '../../../views/round/StepList.svelte';
-  import { ActivityRequest } from '../activity-request.svelte.ts';
+  import MoveButton from '../presenting/MoveButton.svelte';
 
   /**
    * The side panel of the open activity: a lab, or a question of the teacher's own. Its content follows the phases:
@@ -19,23 +20,18 @@
   interface Props {
     activity: TeacherActivityView;
     /** Null in a recording. */
-    actions: ActivityActions | null;
-    /** The server is away, so no other lab can be loaded. */
-    offline?: boolean;
+    lesson: {
+      readonly controls: Controls | null;
+      /** The panel shows an earlier screen. Its buttons would act on where the class is, so they're left out. */
+      readonly isLookingBack: boolean;
+      press(move: Press['move']): unknown;
+    } | null;
     /** More buttons, for the bottom of the panel. */
     children?: Snippet;
   }
-  const { activity, actions, offline = false, children }: Props = $props();
-
-  const BACK_LABELS = {
-    answers: 'Ask again',
-    play: 'Back to the answers',
-    result: 'Play it again',
-  } as const;
-
-  // A reply may come after the lab has closed. This panel is gone by then, and its activity is null.
-  const request = new ActivityRequest(() => [activity?.round, activity?.phase]);
-  const isBusy = $derived(request.isPending);
+  const { activity, lesson, children }: Props = $props();
+  const controls = $derived(lesson?.isLookingBack ? null : (lesson?.controls ?? null));
+  const onpress = (move: Press['move']) => lesson?.press(move);
 
   /** A question of the teacher's own has no round to play. */
   const isQuestion = $derived(activity.name === OWN_QUESTION);
@@ -84,9 +80,9 @@
     {/if}
     {#if sharedCodeAuthor}
       <p>You all played {sharedCodeAuthor}’s code, so this round isn’t in the plots.</p>
-      {#if actions}
+      {#if controls}
         <p>
-          <Button disabled={isBusy} onclick={() => void request.track(actions.playCodeOf(null))}
+          <Button aria-disabled={controls.isPausing} onclick={() => onpress({ do: 'play code', author: null })}
             >Play the lab’s own protocol</Button
           >
         </p>
@@ -95,10 +91,12 @@
       <p data-testid="authors" class="muted">
         {shortNameList(codeAuthorNames)} used their own code, so this round isn’t in the plots.
       </p>
-      {#if actions}
+      {#if controls}
         {#each activity.authors as { id, name } (id)}
           <p>
-            <Button disabled={isBusy} onclick={() => void request.track(actions.playCodeOf(id))}
+            <Button
+              aria-disabled={controls.isPausing}
+              onclick={() => onpress({ do: 'play code', author: { id, name } })}
               >Let everybody play {name}’s code</Button
             >
           </p>
@@ -157,32 +155,25 @@
 {#if !isQuestion && (activity.phase === 'play' || activity.phase === 'result')}
   <section><Code lab={activity.name} selected={null} /></section>
 {/if}
-{#if actions && activity.phase === 'result' && activity.variants.length > 0}
+{#if controls && activity.phase === 'result' && activity.variants.length > 0}
   <section class="go">
     <h2>Try a variant</h2>
     {#each activity.variants as { label, settings } (label)}
-      <Button disabled={isBusy} onclick={() => void request.track(actions.open(activity.name, settings))}
+      <Button
+        aria-disabled={controls.isPausing}
+        onclick={() => onpress({ do: 'open', item: { lab: activity.name, settings } })}
         >{label === activity.variant ? `✓ ${label}` : label}</Button
       >
     {/each}
   </section>
 {/if}
-{#if actions}
+{#if lesson}
   <section class="go main">
-    {#if activity.phase === 'play' && activity.canEnd}
-      <Button disabled={isBusy} onclick={() => void request.track(actions.endRound())}>End it now</Button>
-    {/if}
-    {#if activity.phase !== 'ask'}
-      <Button look="plain" disabled={isBusy} onclick={() => void request.track(actions.back())}
-        >{isQuestion && activity.phase === 'result' ? 'Hide the solution' : BACK_LABELS[activity.phase]}</Button
-      >
-    {/if}
+    <MoveButton kind="end early" look="normal" {controls} {onpress} />
+    <MoveButton kind="ask again" {controls} {onpress} />
+    <MoveButton kind="play again" {controls} {onpress} />
     {@render children?.()}
-    <Button look="plain" disabled={isBusy} onclick={() => void request.track(actions.close())}
-      >Close the {isQuestion ? 'question' : 'lab'}</Button
-    >
-    {#if offline}<p class="muted small">Once you close this lab, you need the server to open one.</p>{/if}
-    {#if request.problem}<p class="alarm" role="alert">{request.problem}</p>{/if}
+    <MoveButton kind="close" {controls} {onpress} />
   </section>
 {/if}
 

@@ -2,8 +2,10 @@
 // for the server. A wall is a partition: the teacher draws it as a line between nodes, or as a lasso around some.
 
 import type { NodeId } from '#src/node/vocabulary.ts';
-import type { VersionedRules } from '#src/node/network/link-rule.ts';
-import { rulesOf } from '#src/lesson/observer/class-moment.ts';
+import { LinkRules } from '#src/node/network/link-rule.ts';
+import { sceneWallOf, teacherRulesOf } from '#src/room/faults.ts';
+import { labOf } from '#src/room/lesson.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import type { PartitionStyle } from '../../../session/teacher/teacher-snapshot.ts';
 import { groupsOf } from '../../../views/mesh/drawn-mesh.ts';
 import type { Box, Point } from '../../../views/mesh/layout/geometry.ts';
@@ -46,6 +48,9 @@ type Sides = ReadonlyMap<NodeId, 'one' | 'other'>;
 /** During a pause of this length, the others suspect a node, but don't declare it dead yet. */
 const PAUSE_MS = 4_000;
 
+/** Long enough to read which faults a heal has left. The sentence keeps the tools on the projector, so it mustn't stay. */
+const REMAINING_FAULTS_SHOWN_MS = 5_000;
+
 export class NetworkTools implements StageTools {
   tool = $state<Tool>('select');
   /** Whether the next partition closes the connections (`cut`) or silently drops their frames (`blackhole`). */
@@ -56,7 +61,7 @@ export class NetworkTools implements StageTools {
   /** Why the latest change has failed. It's shown next to the tools. */
   problem = $state<string | null>(null);
   readonly selection: Selection;
-  readonly #roomState: () => VersionedRules;
+  readonly #roomState: () => RoomState;
   readonly #actions: () => RoomActions;
   /** Called when the server has accepted a partition that the teacher has drawn. */
   readonly #onSplit: () => void;
@@ -64,9 +69,10 @@ export class NetworkTools implements StageTools {
   /** The ids of all nodes, sorted by the nodes' names. */
   readonly nodeIds: readonly NodeId[] = $derived.by(() => this.#nodes().map(({ id }) => id));
   readonly #nodes: () => readonly { readonly id: NodeId }[];
+  readonly #teacherRules = $derived.by(() => teacherRulesOf(this.#roomState()));
   /** Looks up the rules that the teacher has set, without those of an open lab. */
   readonly ruleOf: RuleLookup = $derived.by(() => {
-    const rules = rulesOf(this.#roomState());
+    const rules = new LinkRules({ version: 0, rules: this.#teacherRules });
     return ({ from, to }) => rules.rule(from, to) ?? {};
   });
   readonly sideCounts = $derived.by(() => {
@@ -78,7 +84,7 @@ export class NetworkTools implements StageTools {
   constructor(
     selection: Selection,
     nodes: () => readonly { readonly id: NodeId }[],
-    roomState: () => VersionedRules,
+    roomState: () => RoomState,
     actions: () => RoomActions,
     onSplit: () => void = () => {},
   ) {
@@ -110,7 +116,13 @@ export class NetworkTools implements StageTools {
   }
 
   async heal(): Promise<void> {
-    this.problem = await this.#actions().change({ do: 'heal' });
+    const refusal = await this.#actions().change({ do: 'heal' });
+    const remaining = remainingFaultsText(this.#roomState());
+    this.problem = refusal ?? remaining;
+    if (remaining === null) return;
+    setTimeout(() => {
+      if (this.problem === remaining) this.problem = null;
+    }, REMAINING_FAULTS_SHOWN_MS);
   }
 
   async undo(): Promise<void> {
@@ -181,7 +193,7 @@ export class NetworkTools implements StageTools {
       this.problem = 'All nodes are on one side. Draw the line between nodes.';
       return;
     }
-    const groups = splitGroups(groupsOf(this.nodeIds, this.#roomState().rules), {
+    const groups = splitGroups(groupsOf(this.nodeIds, this.#teacherRules), {
       one,
       other,
     }) as NodeId[][];
@@ -215,4 +227,10 @@ export class NetworkTools implements StageTools {
   #areAllCut(directions: readonly LinkDirection[]): boolean {
     return directions.every((direction) => this.ruleOf(direction).cut === true);
   }
+}
+
+/** Healing only clears the teacher's and the students' faults. Null if the activity has none of its own. */
+function remainingFaultsText(roomState: RoomState): string | null {
+  if (sceneWallOf(roomState)) return 'The board’s own wall stays until ‘Next’ heals it.';
+  return labOf(roomState.lesson)?.links.length ? 'The lab’s own faults stay until its round ends.' : null;
 }

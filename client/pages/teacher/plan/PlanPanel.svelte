@@ -5,7 +5,8 @@
   import PlanChooser from '../../../views/plan-editor/PlanChooser.svelte';
   import PlanEditor from '../../../views/plan-editor/PlanEditor.svelte';
   import { site } from '../../../route.ts';
-  import type { PlanActions, PlanView } from '../../../session/teacher/plan/plan-view.ts';
+  import type { Controls } from '#src/lesson/lead/press.ts';
+  import type { PlanView, TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
 
@@ -13,20 +14,20 @@
    * The side panel for lesson plans. It lists the items (`steps`: labs, questions and so on) of the plan that's being
    * taught, or, while `view` is null, the plans to choose from.
    */
-  const { view, actions }: { view: PlanView | null; actions: PlanActions } = $props();
+  interface Props {
+    view: PlanView | null;
+    controls: Controls | null;
+    actions: Pick<TeacherActions, 'press' | 'teach'>;
+  }
+  const { view, controls, actions }: Props = $props();
 
   /** The plan that is open in the editor. */
   let draft = $state.raw<PlanDraft | null>(null);
   let problem = $state<string | null>(null);
 
-  /** While a plan is being taught, `revise` replaces it and stays at the current item. */
   async function teach(plan: Plan): Promise<void> {
-    problem = await (view ? actions.revise(plan) : actions.use(plan));
+    problem = await actions.teach(plan);
     draft = null;
-  }
-
-  async function goTo(index: number): Promise<void> {
-    problem = await actions.goTo(index);
   }
 </script>
 
@@ -40,8 +41,8 @@
           <button
             type="button"
             aria-current={index === view.itemIndex ? 'step' : undefined}
-            disabled={view.isBusy}
-            onclick={() => void goTo(index)}
+            aria-disabled={controls?.isPausing}
+            onclick={() => void actions.press({ do: 'enter item', index })}
           >
             <span class="muted">{index + 1}</span>
             <!-- The class may be looking, so a question isn't given away before its turn. -->
@@ -63,7 +64,9 @@
     </p>
     <p class="flex-row wrap">
       <Button onclick={() => (draft = new PlanDraft(view.plan))}>Edit</Button>
-      <Button look="plain" onclick={() => void actions.use(null)}>Choose another plan</Button>
+      <Button look="plain" onclick={() => void actions.press({ do: 'use plan', plan: null })}
+        >Choose another plan</Button
+      >
     </p>
   {:else}
     {#key draft}<PlanChooser onteach={teach} onedit={(chosen) => (draft = chosen)} />{/key}

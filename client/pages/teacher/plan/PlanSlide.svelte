@@ -1,29 +1,24 @@
 <script lang="ts">
   import { CATALOGUE } from '#src/course/catalogue.ts';
   import { titleOf } from '#src/lesson/plan/plan.ts';
-  import type { PlanView } from '../../../session/teacher/plan/plan-view.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Fitted from '../../../ui/Fitted.svelte';
   import HowToJoin from '../room/HowToJoin.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
   /**
-   * The first and the last slide of a lesson plan: how to join while the class arrives, and what it has done once the
-   * plan is over. A plan is a list of items (`steps`), such as labs, and `itemIndex` is -1 before the first.
+   * The slide before a lesson and after it: how to join while a class arrives, and what it has done once its plan is
+   * over. A plan is a list of items (`steps`), such as labs, and `itemIndex` is -1 before the first.
    */
-  interface Props {
-    plan: PlanView;
-    snapshot: TeacherSnapshot;
-    pageState: TeacherPageState;
-  }
-  const { plan, snapshot, pageState }: Props = $props();
-  const { title, steps } = $derived(plan.plan);
+  const { snapshot, pageState }: { snapshot: TeacherSnapshot; pageState: TeacherPageState } = $props();
+  const { plan } = $derived(snapshot);
+  const title = $derived(plan?.plan.title);
   const topics = $derived(
-    new Set(steps.filter((item) => !('question' in item)).map((item) => titleOf(item, CATALOGUE))),
+    new Set(plan?.plan.steps.filter((item) => !('question' in item)).map((item) => titleOf(item, CATALOGUE))),
   );
 </script>
 
-{#if plan.itemIndex < 0}
+{#if plan === null || plan.itemIndex < 0 || pageState.hasClassEnded}
   <section class="slide arrival" aria-label="How to join"><HowToJoin {snapshot} {pageState} {title} /></section>
 {:else}
   <section class="slide" aria-labelledby="plan-is-over">

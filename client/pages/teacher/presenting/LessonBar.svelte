@@ -1,54 +1,65 @@
 <script lang="ts">
   import { CATALOGUE } from '#src/course/catalogue.ts';
-  import { titleOf } from '#src/lesson/plan/plan.ts';
-  import { currentItemOf } from '../../../session/teacher/plan/taught-plans.ts';
+  import { nextButtonText, type Press, problemText } from '#src/lesson/lead/press.ts';
+  import { currentItemOf, titleOf } from '#src/lesson/plan/plan.ts';
+  import { labOf } from '#src/room/lesson.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
-  import BackButton from './BackButton.svelte';
+  import MoveButton from './MoveButton.svelte';
   import NextButton from './NextButton.svelte';
+  import SecondWindowButton from './SecondWindowButton.svelte';
 
   /**
-   * The bar at the bottom of the page while a lab or a lesson plan runs: the plan's current item, the head count and
+   * The bar at the bottom of the page while a lesson runs: the plan's current item, the head count and the page's only
    * ‘Next’. The other buttons have the class `tool`, so they fade out while unused, and the bar is then `quiet`.
    */
   interface Props {
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
     pageState: TeacherPageState;
-    /**
-     * The URL of a second teacher's window, for the teacher's own screen. Null on a site without a server, where that
-     * window would start simulated students of its own.
-     */
+    /** The URL of a second teacher's window, for the teacher's own screen. Null on a site without a server. */
     secondWindowUrl: (() => string) | null;
   }
   const { snapshot, actions, pageState, secondWindowUrl }: Props = $props();
-  /** The `clicker` carries out ‘Next’ and ‘Back’. A `nextMove` of kind 'step' leads to another item or lab. */
-  const { presenter, clicker, areToolsFadedOut } = $derived(pageState);
-  const { activity, plan: taughtPlan, nodes } = $derived(snapshot);
-  const item = $derived(currentItemOf(taughtPlan));
+  const { presenter, areToolsFadedOut, hasClassEnded } = $derived(pageState);
+  const { activity, plan: taughtPlan, nodes, controls, roomState } = $derived(snapshot);
+  const item = $derived(currentItemOf(roomState));
   const asleepCount = $derived(nodes.filter(({ state }) => state === 'asleep').length);
   const { showsSpeakerNotes } = $derived(presenter);
+  const isNextUnconfirmed = $derived(controls?.confirmation && controls.confirmation.kind === controls.next?.kind);
+  const onpress = (move: Press['move']) => pageState.press(move);
+
+  const WHILE_LOOKING_BACK = { ask: 'The vote is still open.', play: 'The round runs on.', answers: '', result: '' };
+  const meanwhileText = $derived.by(() => {
+    const { lesson } = roomState;
+    if (lesson.activity?.kind === 'scene') return lesson.activity.wall ? 'The class is still split.' : '';
+    return WHILE_LOOKING_BACK[labOf(lesson)?.phase ?? 'result'];
+  });
 </script>
 
 <section class="bar" class:quiet={areToolsFadedOut} aria-label={taughtPlan ? 'The plan' : 'The lab'}>
   {#if showsSpeakerNotes && taughtPlan}<p class="notes">{item?.notes ?? 'This step has no notes.'}</p>{/if}
-  {#if clicker.problem}<p class="alarm" role="alert">{clicker.problem}</p>{/if}
-  {#if taughtPlan?.isStored === false}<p class="alarm">
-      This browser can’t store the plan, so don’t reload this page.
-    </p>{/if}
+  {#if controls?.problem}<p class="alarm" role="alert">{problemText(controls.problem)}</p>{/if}
   <div class="flex-row line">
     <p class="where truncate" role="status" title={item && titleOf(item, CATALOGUE)}>
-      {#if taughtPlan && item}
+      <!-- If it's ‘Next’ that needs a second press, that button says so itself. -->
+      {#if controls?.confirmation && !isNextUnconfirmed}
+        <strong class="alarm" data-testid="confirmation">{controls.confirmation.prompt}.</strong>
+      {:else if hasClassEnded}
+        <span>This room still has an earlier lesson.</span>
+      {:else if roomState.lesson.back > 0}
+        <strong class="looking-back" data-testid="looking-back">Looking back. {meanwhileText}</strong>
+      {:else if taughtPlan && item}
         <span data-testid="plan-step" class="muted">{taughtPlan.itemIndex + 1} of {taughtPlan.plan.steps.length}</span>
         <b>{titleOf(item, CATALOGUE)}</b>
       {:else if activity}
         <b>{activity.title}</b>
-      {:else if taughtPlan}
+      {:else if taughtPlan && roomState.lesson.activity === null}
         <b>{taughtPlan.plan.title}</b>
         {#if taughtPlan.itemIndex >= 0}
           <span class="muted" data-testid="plan-over">is over.</span>
-        {:else if clicker.nextMove?.kind === 'step'}
+        {:else}
           <span class="muted">· Press Next, → or your clicker. If you are alone, simulated students join.</span>
         {/if}
       {/if}
@@ -63,11 +74,7 @@
             onclick={() => (pageState.panel = pageState.panel === 'plan' ? 'lab' : 'plan')}>All steps</Button
           >{/if}
         {#if secondWindowUrl && !presenter.isSecondWindow}
-          <Button
-            look="plain"
-            title="It has all tools and your notes. Move it to your own screen"
-            onclick={() => open(secondWindowUrl(), '_blank', 'popup,noopener')}>Second window</Button
-          >
+          <SecondWindowButton url={secondWindowUrl} look="plain" />
         {/if}
         {#if taughtPlan && (item?.notes || showsSpeakerNotes)}
           <Button
@@ -78,20 +85,16 @@
             >{showsSpeakerNotes ? 'Hide notes' : 'Show notes here'}</Button
           >
         {/if}
-        <!-- `unfold` reveals the next part of a lab's result. -->
-        {#if clicker.nextMove?.kind === 'unfold'}
-          <Button look="plain" title="The whole picture (End)" onclick={() => clicker.skipToEnd()}
-            >Skip to the end</Button
-          >
-        {/if}
-        <BackButton {clicker} />
+        <MoveButton kind="keep class" {controls} {onpress} />
+        <MoveButton kind="last slide" title="The whole picture (End)" {controls} {onpress} />
+        <MoveButton kind="back" title="← or Page Up" {controls} {onpress} />
       </div>
     </div>
-    <div class="onward">
-      {#if clicker.nextMove}
-        <NextButton {clicker} />
-      {:else}
-        <Button onclick={() => void actions.plan.use(null)}>Put the plan away</Button>
+    <div class="onward" class:confirming={isNextUnconfirmed}>
+      {#if controls && nextButtonText(controls) !== null}
+        <NextButton {controls} onpress={() => onpress('next')} />
+      {:else if controls && taughtPlan}
+        <Button onclick={() => void actions.press({ do: 'use plan', plan: null })}>Put the plan away</Button>
       {/if}
     </div>
   </div>
@@ -117,6 +120,10 @@
 
   .where {
     flex: 1 1 12rem;
+  }
+
+  .looking-back {
+    color: var(--accent);
   }
 
   .middle {
@@ -152,6 +159,12 @@
     border-color: transparent;
     background: none;
     color: var(--text-muted);
+  }
+
+  /* A teacher with a clicker mustn't miss that a second press is needed. */
+  .quiet .onward.confirming :global(button) {
+    color: var(--alarm);
+    font-weight: 700;
   }
 
   @media (max-width: 899px) {

@@ -1,21 +1,17 @@
 <script lang="ts">
+  import { type Controls, nextButtonText } from '#src/lesson/lead/press.ts';
   import Button from '../../../ui/Button.svelte';
-  import type { Clicker } from './clicker.svelte.ts';
 
   /** The ‘Next’ button, which does the same as Page Down on a presentation clicker. */
-  const { clicker }: { clicker: Clicker } = $props();
-
-  const label = $derived.by(() => {
-    if (clicker.isBusy) return 'One moment…';
-    if (!clicker.wouldEndRound) return `Next: ${clicker.nextMove?.label}`;
-    return clicker.isConfirming ? 'Press again to end the round early' : 'The round is running…';
-  });
+  const { controls, onpress }: { controls: Controls; onpress: () => void } = $props();
+  const { next, waitsFor, isPausing, confirmation } = $derived(controls);
 </script>
 
 <Button
-  look={clicker.wouldEndRound ? 'normal' : 'main'}
-  title="→ or Page Down"
-  disabled={clicker.lacksServer}
-  aria-busy={clicker.isBusy}
-  onclick={() => clicker.press('next')}>{label}</Button
+  look={next?.kind === 'end early' ? 'normal' : 'main'}
+  title={waitsFor ? `Waiting for ${waitsFor}` : '→ or Page Down'}
+  data-testid={confirmation !== null && confirmation.kind === next?.kind ? 'confirmation' : undefined}
+  aria-busy={waitsFor !== null}
+  aria-disabled={isPausing && next?.guard !== 'none'}
+  onclick={onpress}>{nextButtonText(controls)}</Button
 >

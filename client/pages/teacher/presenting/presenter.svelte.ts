@@ -7,13 +7,15 @@ const TOOLS_TIMEOUT_MS: Milliseconds = 5_000;
 /** The query string of the teacher's second window, which always shows its tools and opens the speaker's notes. */
 export const SECOND_WINDOW_QUERY = '?notes';
 
+export const isSecondWindow = (): boolean => location.search === SECOND_WINDOW_QUERY;
+
 /**
  * Decides whether the teacher's tools (all elements with the class `tool`) are visible while the projector presents a
  * lesson. Like a video player's controls, they appear when the pointer moves, and fade out again. They are only ever
  * made transparent, so the keyboard and screen readers reach them at any time.
  */
 export class Presenter {
-  readonly isSecondWindow = location.search === SECOND_WINDOW_QUERY;
+  readonly isSecondWindow = isSecondWindow();
   areToolsPinned = $state(this.isSecondWindow);
   /** Closed at first, because this page is usually on the projector. */
   showsSpeakerNotes = $state(this.isSecondWindow);

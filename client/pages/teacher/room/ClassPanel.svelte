@@ -6,6 +6,8 @@
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
   import HiddenList from '../hiding/HiddenList.svelte';
+  import LeadNotice from '../presenting/LeadNotice.svelte';
+  import MoveButton from '../presenting/MoveButton.svelte';
   import FieldReport from './FieldReport.svelte';
   import RecordingPanel from './RecordingPanel.svelte';
   import RoomSettings from './RoomSettings.svelte';
@@ -85,6 +87,13 @@
     {#if pageState.removalProblem}<p class="alarm small">{pageState.removalProblem}</p>{/if}
   </div>
 </section>
+<section class="stack">
+  <p class="muted">A new class starts afresh in this room: without results, faults or simulated students.</p>
+  <p>
+    <MoveButton kind="new class" look="normal" controls={snapshot.controls} onpress={(kind) => actions.press(kind)} />
+  </p>
+</section>
+<LeadNotice place="panel" {snapshot} {actions} />
 <RecordingPanel recording={snapshot.recording} {now} onexport={() => actions.exportRecording()} />
 <FieldReport createReport={() => actions.fieldReport()} />
 {#if snapshot.room}
@@ -92,6 +101,7 @@
     room={snapshot.room}
     simulatedSettings={snapshot.simulatedSettings}
     inTeams={snapshot.roomState.choices.inTeams}
+    choiceTime={snapshot.roomState.choices.choiceTime}
     {actions}
     {offline}
   />

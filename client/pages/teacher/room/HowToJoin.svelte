@@ -14,7 +14,7 @@
     snapshot: TeacherSnapshot;
     pageState: TeacherPageState;
     /** The lesson's title. */
-    title?: string;
+    title?: string | undefined;
   }
   const { snapshot, pageState, title }: Props = $props();
   const { code, joinUrls } = $derived(snapshot);

@@ -1,9 +1,11 @@
 <script lang="ts">
   import { MAX_ROOM_CAPACITY, MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
   import type { RoomInfo, SettingsUpdate } from '#src/node/wire/signaling-messages.ts';
+  import type { ChoiceTime } from '#src/room/protocol-options.ts';
   import { type SimulatedSettings, MAX_SIMULATED_STUDENTS } from '../../../session/simulated/settings.ts';
   import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
   import { site } from '../../../route.ts';
+  import Choice from '../../../ui/Choice.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import EditableText from '../../../ui/EditableText.svelte';
@@ -20,10 +22,11 @@
     simulatedSettings: SimulatedSettings;
     /** Whether labs are played in teams even if the class is small. */
     inTeams: boolean;
+    choiceTime: ChoiceTime;
     actions: TeacherActions;
     offline: boolean;
   }
-  const { room, simulatedSettings, inTeams, actions, offline }: Props = $props();
+  const { room, simulatedSettings, inTeams, choiceTime, actions, offline }: Props = $props();
 
   const roomChanges = new PendingChanges<SettingsUpdate>(
     () => room,
@@ -33,8 +36,8 @@
     () => simulatedSettings,
     (changes) => actions.setSimulated(changes),
   );
-  const optionChanges = new PendingChanges<{ inTeams: boolean }>(
-    () => ({ inTeams }),
+  const optionChanges = new PendingChanges<{ inTeams: boolean; choiceTime: ChoiceTime }>(
+    () => ({ inTeams, choiceTime }),
     (choices) => actions.change({ do: 'choose', choices }),
   );
   /** `godView` lets students see the whole mesh, as the teacher does. */
@@ -49,6 +52,11 @@
     min: 0,
     max: MAX_SIMULATED_STUDENTS,
   };
+  const CHOICE_TIME_OPTIONS = [
+    { value: 'usual', name: 'Usual' },
+    { value: 'double', name: 'Double' },
+    { value: 'unlimited', name: 'No limit' },
+  ] as const;
 </script>
 
 <section aria-labelledby="room">
@@ -108,6 +116,16 @@
     disabled={offline}
     onchange={(inTeams) => void optionChanges.set({ inTeams })}
   />
+  <div class="flex-row">
+    Time to choose
+    <Choice
+      label="Time to choose in a lab"
+      options={CHOICE_TIME_OPTIONS}
+      chosen={optionChanges.current.choiceTime}
+      disabled={offline}
+      onchoose={(choiceTime) => void optionChanges.set({ choiceTime })}
+    />
+  </div>
   {#if site.hasServer}
     <CopyButton
       text={() => actions.teachUrl()}

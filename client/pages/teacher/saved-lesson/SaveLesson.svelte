@@ -22,7 +22,7 @@
   const hasBoards = $derived(snapshot.rounds.some(({ usesBoard }) => usesBoard));
   const boardImport = $derived(hasBoards ? import('./SavedBoard.svelte').catch(() => null) : null);
   /** The board's scene is a guided exercise: the class writes a list, is split in two, and merges it again. */
-  const scene = $derived(snapshot.roomState.choices.boardScene);
+  const scene = $derived(snapshot.roomState.sceneResult);
   const hasSceneResult = $derived(scene?.outcomes.split !== undefined);
   const sceneImport = $derived(hasSceneResult ? import('./SavedScene.svelte').catch(() => null) : null);
   let SavedScene = $state.raw<typeof import('./SavedScene.svelte').default | null>(null);

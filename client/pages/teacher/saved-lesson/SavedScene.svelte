@@ -9,14 +9,12 @@
 
   /**
    * For the saved lesson: the results of the board's scene, a guided exercise in which a split class writes one list.
-   * It covers the steps up to `scene.reached`, the furthest that the class has got to.
+   * It has every result that the class has got.
    */
   const { scene, nameOf }: { scene: BoardScene; nameOf: (id: NodeId) => string | undefined } = $props();
   const wordsHiddenByTeacher = getHidden();
   const pictures = $derived(
-    STEPS.slice(0, scene.reached + 1).flatMap(
-      (_, step) => resultPictureOf({ ...scene, step }, sceneWording(wordsHiddenByTeacher(), nameOf)) ?? [],
-    ),
+    STEPS.flatMap((_, step) => resultPictureOf({ ...scene, step }, sceneWording(wordsHiddenByTeacher(), nameOf)) ?? []),
   );
 </script>
 

@@ -1,22 +1,23 @@
 <script lang="ts">
   import type { Service } from '#src/room/protocol-options.ts';
+  import { serviceOf } from '#src/room/lesson.ts';
+  import MoveButton from '../presenting/MoveButton.svelte';
   import Button from '../../../ui/Button.svelte';
   import type { TeacherControls } from './service-view.ts';
 
   /**
-   * A button that shows a service (gossip, clocks, leader or board) on the students' phones, or takes it away. It's
-   * hidden during a lab. The room's option `watching` names the service that the phones show.
+   * A button that opens a service (gossip, clocks, leader or board) for the class, or takes it away. It's hidden during
+   * a lab.
    */
   const { name, teacher }: { name: Service; teacher: TeacherControls } = $props();
-  const { snapshot, pageState } = $derived(teacher);
-  const offline = $derived(snapshot.server !== 'connected');
+  const { snapshot, actions } = $derived(teacher);
+  const { activity } = $derived(snapshot.roomState.lesson);
 </script>
 
-{#if snapshot.activity === null}
-  {#if snapshot.roomState.choices.watching === name}
-    <Button look="plain" disabled={offline} onclick={() => void pageState.openService(null)}>Take it away</Button>
-  {:else}
-    <Button look="main" disabled={offline} onclick={() => void pageState.openService(name)}>Put it on the phones</Button
-    >
-  {/if}
+{#if serviceOf(activity) === name}
+  <MoveButton kind="close" controls={snapshot.controls} onpress={(kind) => actions.press(kind)} />
+{:else if activity?.kind !== 'lab'}
+  <Button look="main" onclick={() => void actions.press({ do: 'open', item: { watch: name } })}
+    >Put it on the phones</Button
+  >
 {/if}

@@ -3,7 +3,8 @@ import { editIdOf, type Edit, type EditId } from '#src/protocols/merge/edit.ts';
 import type { EditRecord } from '#src/protocols/merge/comparison/ledger.ts';
 import type { TimeSync } from '#src/protocols/timesync/time-sync.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import { coalesced, type Timers } from '../../../platform/time/timers.ts';
+import { coalesced } from '../../../platform/time/coalesced.ts';
+import type { Timers } from '../../../platform/time/timers.ts';
 
 /**
  * Estimates how wrong an author's wall clock was for each edit of the shared board. Last write wins compares wall

@@ -45,6 +45,8 @@ export interface StudentActivityView extends Pick<
   }[];
   /** When the first of `choices` is made automatically, by the device's real clock. Null if none has a time limit. */
   readonly choicesEndAt: Milliseconds | null;
+  /** The labels of the choices that the node has made for this student. Null where it went on without choosing. */
+  readonly nodeChoiceLabels: readonly (string | null)[];
   /** Such as 'Team 2', as on the projector. Null if the class plays as one, and for students who watch. */
   readonly team: string | null;
   /** Whether the result is that of one team. Otherwise it counts the whole class. */

@@ -1,5 +1,6 @@
 import type { BoardScene } from '#src/room/board-scene.ts';
-import type { Exercise, Service } from '#src/room/protocol-options.ts';
+import type { Exercise } from '#src/room/activity/activity.ts';
+import type { Service } from '#src/room/protocol-options.ts';
 import type { Hidden } from '#src/room/hidden.ts';
 import type { KnownRumour } from '#src/protocols/epidemic/epidemic.ts';
 import type { Note } from '#src/protocols/notes/notes.ts';

@@ -2,7 +2,7 @@
 // it. `student-snapshot.ts` describes each field and action.
 
 import type { Cancel } from '#src/node/runtime/host.ts';
-import { shownScene } from '#src/room/shown-scene.ts';
+import { sceneOf } from '#src/room/lesson.ts';
 import { shownName } from '#src/room/hidden.ts';
 import { cleanName, problemWithName } from '#src/room/identity/names.ts';
 import { mayPull } from '#src/room/plugs/pulled-plugs.ts';
@@ -196,6 +196,8 @@ export class StudentSession implements StudentActions {
     const ice = admission?.ice;
     const peers = studentNode.peers();
     const { disk } = studentNode.lifecycle;
+    const { roomState } = studentNode.roomConnection;
+    const openActivity = roomState.lesson.activity;
     return {
       phase: roomConnection.phase,
       server: roomConnection.server,
@@ -209,7 +211,7 @@ export class StudentSession implements StudentActions {
         declaredDead: studentNode.loadedConsensus?.fencing.isDeclaredDead ?? false,
       },
       imposedFaults: imposedFaultsOf(studentNode),
-      mayUnplug: mayPull(studentNode.choices),
+      mayUnplug: mayPull(roomState),
       peers,
       isPartial: studentNode.isPartial,
       election: studentNode.loadedConsensus?.elections.view() ?? null,
@@ -225,9 +227,9 @@ export class StudentSession implements StudentActions {
       withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
       relayPlace: relayPlaceOf(ice),
       activity: studentNode.activity?.view() ?? null,
-      watching: studentNode.choices.watching,
-      exercise: studentNode.choices.exercise,
-      scene: shownScene(studentNode.choices),
+      watching: studentNode.choices.watching ?? null,
+      exercise: openActivity?.kind === 'exercise' ? openActivity.exercise : null,
+      scene: sceneOf(roomState),
       hidden: studentNode.choices.hidden,
       isReadyForRumours: studentNode.isReadyForRumours,
       rumour: studentNode.rumour,

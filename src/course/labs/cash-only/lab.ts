@@ -83,12 +83,14 @@ export default {
   // The round has no result if the shop or the bank leaves.
   specialRoleCount: 2,
   links: ([shop, bank]) => (bank.reported.isSilent ? linkRulesBetween(shop.id, bank.id, { blackhole: true }) : []),
+  // The shop closes after a fixed time. By then, the bank must be silent, and customers must have paid by card.
   choices: {
     pays: {
+      hasFixedLimit: true,
       label: (payment) => (payment === 'cash' ? 'Pay cash' : 'Pay by card'),
       simulatedChoice: (_from, random) => randomPayment(random),
     },
-    unplug: { label: () => 'Pull the plug', simulatedChoice: () => true },
+    unplug: { hasFixedLimit: true, label: () => 'Pull the plug', simulatedChoice: () => true },
   },
   script: () => [
     { label: 'You all go shopping', until: ([, bank]) => bank.reported.isSilent === true },

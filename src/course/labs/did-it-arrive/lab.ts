@@ -184,7 +184,9 @@ export default {
       ? 'arrived, but no reply came in time'
       : 'never arrived';
     const guessText =
-      guess === 'nobody can know' ? 'You were right: nobody could know.' : 'You couldn’t have known that.';
+      guess === 'nobody can know'
+        ? 'You were right: nobody could know.'
+        : `${guess ? 'You couldn’t' : 'Nobody could'} have known that.`;
     return attemptCount === 1
       ? attemptsText
       : `${attemptsText}${soldText} Your first request ${firstRequestText}. ${guessText}`;
@@ -229,9 +231,7 @@ export default {
       share: (players, settings) =>
         buyersOf(players).flatMap((buyer) => {
           const { guess } = buyer.reported;
-          return guess === undefined || guess === 'nobody can know'
-            ? []
-            : guess === trueCauseOf(players, buyer, settings);
+          return !guess || guess === 'nobody can know' ? [] : guess === trueCauseOf(players, buyer, settings);
         }),
     },
   },

@@ -22,14 +22,14 @@ const reports = {
   /** Reported by a buyer: how often it has asked so far, how that ended, and what its student thinks went wrong. */
   attemptCount: v.number(),
   hasTicket: v.boolean(),
-  guess,
+  guess: v.nullable(guess),
 };
 
 export type LabTypes = {
   /** `loss` is the share of messages lost. A shop that `remembers` deduplicates, and one that `falls` crashes. */
   settings: { loss: number; remembers: boolean; falls: boolean };
-  /** A buyer's student guesses why the first request got no reply. */
-  choices: { fate: SilenceGuess };
+  /** A buyer's student guesses why the first request got no reply. Null if they don't: a node never guesses. */
+  choices: { fate: SilenceGuess | null };
   /** Each node saves what it reports, except the guess, so that it can go on after a crash. */
   persisted: {
     ticketsSold: readonly number[];
@@ -97,7 +97,7 @@ function buy(host: LabHost<LabTypes>): Player<LabTypes> {
     if (persisted.attemptCount === 1) return;
     host.choose('fate', [...SILENCE_CAUSES, 'nobody can know'], (guess) => host.report({ guess }), {
       withinMs: GUESS_WITHIN_MS,
-      otherwise: () => 'nobody can know',
+      otherwise: () => null,
     });
   };
 

@@ -34,8 +34,8 @@ const itemSchema = v.object({
 export type ShopItem = v.InferOutput<typeof itemSchema>;
 
 export const messages = defineMessages({
-  /** From the second shop to a customer: fetch the list, and reply with your guess. */
-  go: { body: { round: v.number() }, answer: { guess: v.picklist(FALLACIES) } },
+  /** From the second shop to a customer: fetch the list, and reply with your guess, or null if you have none. */
+  go: { body: { round: v.number() }, answer: { guess: v.nullable(v.picklist(FALLACIES)) } },
   /** From a customer to a shop: `count` items, starting at position `from`, which counts from 1. */
   get: {
     body: { round: v.number(), from: v.number(), count },
@@ -48,7 +48,11 @@ export const messages = defineMessages({
 export const reports = {
   /** Reported by the second shop: how many rounds are over. */
   finishedRoundCount: v.number(),
-  /** A customer reports these four. `lastFallacy` is the previous round's, and `currentGuess` is for this round. */
+  /**
+   * A customer reports these five: how many fallacies it has been told, at how many of them its student has guessed,
+   * and how often rightly. `lastFallacy` is the previous round's, and `currentGuess` is for this round.
+   */
+  revealedCount: v.number(),
   guessCount: v.number(),
   rightGuessCount: v.number(),
   lastFallacy: v.picklist(FALLACIES),
@@ -77,9 +81,17 @@ export type LabTypes = {
   /** In which order the fallacies are shown. Only the two shops know it. */
   secret: { order: readonly Fallacy[] };
   // The teacher's page chooses `begin`, with a round's number, to start that round. A student chooses `guess`.
-  choices: { begin: number; guess: Fallacy };
+  // It's null if they don't: a node never guesses.
+  choices: { begin: number; guess: Fallacy | null };
   /** The second shop saves its current round, and the last one that has begun. A customer saves its guesses. */
-  persisted: { round: number; begunRound: number; guess: Fallacy; rightGuessCount: number; guessCount: number };
+  persisted: {
+    round: number;
+    begunRound: number;
+    guess: Fallacy | null;
+    revealedCount: number;
+    rightGuessCount: number;
+    guessCount: number;
+  };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };

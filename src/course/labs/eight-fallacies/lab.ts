@@ -37,8 +37,8 @@ const END_TO_END_TEXT =
   'Every device on the way found the message whole. Only you could see that the price was wrong. This is called the end-to-end argument.';
 
 const customers = ([, , ...others]: PlayerGroup<LabTypes>) => others;
-const haveGuessed = (players: PlayerGroup<LabTypes>, rounds: number) =>
-  customers(players).every(({ reported }) => (reported.guessCount ?? 0) >= rounds);
+const haveHeardFallacies = (players: PlayerGroup<LabTypes>, rounds: number) =>
+  customers(players).every(({ reported }) => (reported.revealedCount ?? 0) >= rounds);
 
 const faultsText = (count: number) => `${count} ${count === 1 ? 'fault' : 'faults'}`;
 
@@ -100,7 +100,8 @@ export default {
       label: `Fault ${round + 1} of ${FALLACIES.length}: what is wrong?`,
       // The teacher's page makes this choice for the second shop. By then, `links` has switched to this round's fault.
       onStart: (orders, [, secondShop]) => orders.choose(secondShop.id, 'begin', round),
-      until: (players) => haveGuessed(players, round + 1) && (players[1].reported.finishedRoundCount ?? 0) > round,
+      until: (players) =>
+        haveHeardFallacies(players, round + 1) && (players[1].reported.finishedRoundCount ?? 0) > round,
     })),
   // The number that the projector shows while the class plays, and its label.
   live: (players) => [totalReported(players, 'rightGuessCount'), 'fallacies named'],
@@ -110,7 +111,7 @@ export default {
     const lastFaultText =
       reported.lastFallacy !== undefined && `Last time: ${FALLACY_LABELS[reported.lastFallacy].toLowerCase()}.`;
     const moral = reported.lastFallacy === 'secure' && END_TO_END_TEXT;
-    const fetchingText = (reported.guessCount ?? 0) < FALLACIES.length && 'You are fetching the list.';
+    const fetchingText = (reported.revealedCount ?? 0) < FALLACIES.length && 'You are fetching the list.';
     if (reported.currentGuess)
       return {
         title: 'A customer',
@@ -123,7 +124,7 @@ export default {
         : joinSentences([lastFaultText, moral, fetchingText]),
     };
   },
-  hasEarlyResult: (players) => customers(players).some(({ reported }) => reported.guessCount),
+  hasEarlyResult: (players) => customers(players).some(({ reported }) => reported.revealedCount),
   result: ([players]) => {
     const [oneByOneSeconds, singleSeconds] = [
       meanSecondsOf(players, 'highLatencySeconds'),
@@ -132,7 +133,8 @@ export default {
     if (singleSeconds > 0)
       return `${ITEM_COUNT} small requests took ${oneByOneSeconds.toFixed(1)} seconds. One request for all ${ITEM_COUNT} items took only ${singleSeconds.toFixed(1)} seconds.`;
     const bestScore = Math.max(...customers(players).map(({ reported }) => reported.rightGuessCount ?? 0));
-    const faultCount = Math.max(...customers(players).map(({ reported }) => reported.guessCount ?? 0));
+    const faultCount = Math.max(...customers(players).map(({ reported }) => reported.revealedCount ?? 0));
+    if (totalReported(players, 'guessCount') === 0) return 'Nobody had guessed at a fault yet.';
     return `The best of you spotted ${bestScore} of ${faultsText(faultCount)}.`;
   },
   // Which of the question's answers came true.

@@ -1,5 +1,5 @@
 import type { Milliseconds } from '../../../node/vocabulary.ts';
-import { pickRandom, type LabHost, type LabProtocol, type Player } from '../../../lesson/lab-kit/lab.ts';
+import type { LabHost, LabProtocol, Player } from '../../../lesson/lab-kit/lab.ts';
 import {
   FALLACIES,
   messages,
@@ -75,7 +75,7 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
   /** The last round that has begun. Before the first one, it's -1. */
   let round = -1;
   /** Replies to `go` that wait for this round's guess. There are two if the shop has restarted and asked again. */
-  const pendingReplies: ((body: { guess: Fallacy }) => void)[] = [];
+  const pendingReplies: ((body: { guess: Fallacy | null }) => void)[] = [];
   /** How long it took to fetch the latest list. */
   let seconds = 0;
   /** Which shop to ask: 0 or 1, by its index in the group. */
@@ -122,7 +122,7 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
   return {
     go(_from, body, answer) {
       // The shop has restarted and asks again, but this customer has already guessed.
-      if (body.round === round && pendingReplies.length === 0) return answer({ guess: persisted.guess! });
+      if (body.round === round && pendingReplies.length === 0) return answer({ guess: persisted.guess ?? null });
       pendingReplies.push(answer);
       if (pendingReplies.length > 1) return;
       round = body.round;
@@ -138,18 +138,20 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
           },
           {
             withinMs: GUESS_WITHIN_MS,
-            otherwise: () => pickRandom(FALLACIES, () => host.random()),
+            otherwise: () => null,
           },
         ),
       );
     },
     was(_from, { fallacy, ...body }, answer) {
       answer({});
-      if ((persisted.guessCount ?? 0) > body.round) return;
+      if ((persisted.revealedCount ?? 0) > body.round) return;
       const rightGuessCount = (persisted.rightGuessCount ?? 0) + (persisted.guess === fallacy ? 1 : 0);
-      const guessCount = body.round + 1;
-      host.persist({ guessCount, rightGuessCount });
-      host.report({ guessCount, rightGuessCount, lastFallacy: fallacy, currentGuess: null, itemCount: 0 });
+      const guessCount = (persisted.guessCount ?? 0) + (persisted.guess ? 1 : 0);
+      const revealedCount = body.round + 1;
+      host.persist({ revealedCount, guessCount, rightGuessCount });
+      host.report({ guessCount, rightGuessCount });
+      host.report({ revealedCount, lastFallacy: fallacy, currentGuess: null, itemCount: 0 });
       if (fallacy === 'bandwidth') host.report({ lowBandwidthSeconds: seconds });
       if (fallacy !== 'latency') return;
       host.report({ highLatencySeconds: seconds });

@@ -101,7 +101,8 @@ export default {
       label: (payeeChoice) => `Pay ${payeeChoice}`,
       simulatedChoice: (from, random, { count }) => (count === 'with marks' ? pickRandom(from, random) : 'anyone'),
     },
-    count: { label: () => 'Count the money', simulatedChoice: () => true },
+    // The inspector has to count before the others stop paying.
+    count: { hasFixedLimit: true, label: () => 'Count the money', simulatedChoice: () => true },
   },
   // The round starts over if somebody leaves, because their money would be missing.
   needsEverybody: true,

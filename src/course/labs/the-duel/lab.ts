@@ -75,7 +75,8 @@ export default {
     return proposers.flatMap((proposer) => acceptors.flatMap(({ id }) => linksBetween(proposer.id, id)));
   },
   choices: {
-    colour: { label: (colour) => `Propose ${colour}`, simulatedChoice: pickRandom },
+    // Proposers give up after a fixed time, and need most of it to compete.
+    colour: { hasFixedLimit: true, label: (colour) => `Propose ${colour}`, simulatedChoice: pickRandom },
     delay: { label: (id, nameOf) => `Delay ${nameOf(id)}`, simulatedChoice: pickRandom },
   },
   script: ({ saboteurs }) => [

@@ -5,6 +5,7 @@ import {
   type PlayerGroup,
   type Lab,
   type PlayerView,
+  youOrYourNode,
 } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
@@ -106,9 +107,11 @@ export default {
   personalResult: (self, players) => {
     const { indexInGroup, id, reported } = self;
     const endText = haveListsDiverged(players) ? 'the others’ lists differ' : 'the others’ lists are the same';
-    if (indexInGroup === 0) return reported.lie ? `Your lie was ‘${LIE_LABELS[reported.lie]}’, and ${endText}.` : null;
+    const whose = self.nodeChoices.lie === undefined ? 'Your' : 'Your node’s';
+    if (indexInGroup === 0)
+      return reported.lie ? `${whose} lie was ‘${LIE_LABELS[reported.lie]}’, and ${endText}.` : null;
     const dish = listOf(self).find(({ customer }) => customer === id)?.dish;
-    return dish ? `You ordered ${dish}, and it’s on your list.` : null;
+    return dish ? `${youOrYourNode(self, 'order')} ordered ${dish}, and it’s on your list.` : null;
   },
   properties: () => [always('The honest lists never differ', (players) => !haveListsDiverged(players))],
   measures: {

@@ -4,6 +4,7 @@ import {
   markedRight,
   type PlayerGroup,
   type Lab,
+  youOrYourNode,
 } from '../../../lesson/lab-kit/lab.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { generals, RIDE_MS, type LabTypes } from './generals.ts';
@@ -59,7 +60,8 @@ export default {
   // The sizes of the groups into which the class is divided.
   groups: () => [2],
   links: ([a, b], { loss }) => linkRulesBetween(a.id, b.id, { latencyMs: RIDE_MS, loss }),
-  choices: { attack: { label: (attacks) => (attacks ? 'Attack' : 'Stay at home') } },
+  // The time limit is dawn, which has to come before a late messenger does.
+  choices: { attack: { hasFixedLimit: true, label: (attacks) => (attacks ? 'Attack' : 'Stay at home') } },
   script: ({ messages }) => [
     {
       label: `Each pair exchanges up to ${messages} messages`,
@@ -101,12 +103,13 @@ export default {
       : null,
   labels,
   concept,
-  personalResult: ({ reported }, pair) => {
-    if (attackerCount(pair) === 2) return 'You and your partner both attacked, and won.';
-    if (reported.attacks) return 'You attacked alone, and lost.';
+  personalResult: (self, pair) => {
+    const subject = youOrYourNode(self, 'attack');
+    if (attackerCount(pair) === 2) return `${subject} and your partner both attacked, and won.`;
+    if (self.reported.attacks) return `${subject} attacked alone, and lost.`;
     return attackerCount(pair) === 1
-      ? 'You stayed at home, and your partner attacked alone.'
-      : 'You and your partner both stayed at home.';
+      ? `${subject} stayed at home, and your partner attacked alone.`
+      : `${subject} and your partner both stayed at home.`;
   },
   properties: () => [
     // No protocol can promise this and still attack: that is the Two Generals’ Problem.

@@ -43,8 +43,9 @@ export const story: StoryBuilder<LabTypes> = (
 
   const beganAt = Math.min(firstMessage?.sentAt ?? reports[0]?.at ?? dawnAt, aDecidedAt, bDecidedAt);
   // A general whose student presses no button decides at dawn, by the plan. A hasty one decided before all messengers
-  // had time to arrive.
+  // had time to arrive: its student chose to, or the teacher went on without waiting.
   const hastyGenerals = pair.filter(({ reportedAt }) => reportedAt.attacks! < beganAt + lastNumber * RIDE_MS);
+  const impatientGenerals = hastyGenerals.filter(({ nodeChoices }) => nodeChoices.attack === undefined);
   const isLastLost = isLost && keyNumber === lastNumber && sender.reported.lastSent === lastNumber;
   /** This case gives the story one more moment, and pages show the pair whose story has the most. */
   const didSenderAttackAlone = isLastLost && attackers.length === 1 && attackers[0] === sender;
@@ -53,8 +54,11 @@ export const story: StoryBuilder<LabTypes> = (
     attackers.length
   ]!;
   const highestReceived = Math.max(...pair.map(({ reported }) => reported.lastReceived ?? 0));
+  const hastyText = impatientGenerals[0]
+    ? `But ${nameOf(impatientGenerals[0].id)} chose to ${impatientGenerals[0].reported.attacks ? 'attack' : 'stay at home'} at once. `
+    : 'But the generals had to decide before dawn. ';
   const causeText = hastyGenerals[0]
-    ? `But ${nameOf(hastyGenerals[0].id)} chose to ${hastyGenerals[0].reported.attacks ? 'attack' : 'stay at home'} at once. `
+    ? hastyText
     : isLost
       ? `Message ${keyNumber} was ${lossWord}${keyNumber < lastNumber ? ', so no more were sent' : ''}. `
       : highestReceived === lastNumber
@@ -130,7 +134,7 @@ export const story: StoryBuilder<LabTypes> = (
     // All messages are drawn bold.
     keyMessages: messages,
     stateLabel: (id, { attacks, lastReceived, lastSent }) => {
-      if (attacks !== undefined && hastyGenerals.some((general) => general.id === id))
+      if (attacks !== undefined && impatientGenerals.some((general) => general.id === id))
         return attacks ? 'chose to attack' : 'chose to stay home';
       if (attacks !== undefined) return attacks ? 'attacks' : 'stays home';
       return lastReceived === lastNumber

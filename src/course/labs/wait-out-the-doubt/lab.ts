@@ -6,6 +6,7 @@ import {
   type PlayerGroup,
   type Lab,
   type Measure,
+  youOrYourNode,
 } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
@@ -25,9 +26,9 @@ const HAND_OVER_MS = 45;
 const secondsText = (ms: Milliseconds) => `${Number((ms / 1_000).toFixed(2))} s`;
 
 const WAIT_TEXTS: { readonly [wait: number]: string } = {
-  0: 'You didn’t wait.',
-  1: 'You waited as long as a clock can be wrong.',
-  2: 'You waited twice as long as a clock can be wrong.',
+  0: 'didn’t wait.',
+  1: 'waited as long as a clock can be wrong.',
+  2: 'waited twice as long as a clock can be wrong.',
 };
 
 /** All writers but the first: each has compared its time with that of the write before. */
@@ -134,11 +135,12 @@ export default {
   },
   labels,
   concept,
-  personalResult: ({ indexInGroup, reported }, all) => {
+  personalResult: (self, all) => {
+    const { indexInGroup, reported } = self;
     const isNextLater = all.find((other) => other.indexInGroup > indexInGroup)?.reported.isLater;
     return reported.wait === undefined || isNextLater === undefined
       ? null
-      : `${WAIT_TEXTS[reported.wait]} The next write got ${isNextLater ? 'a later time than yours, as it should.' : 'an earlier time than yours.'}`;
+      : `${youOrYourNode(self, 'wait')} ${WAIT_TEXTS[reported.wait]} The next write got ${isNextLater ? 'a later time than yours, as it should.' : 'an earlier time than yours.'}`;
   },
   properties: () => [
     always('After a wait of twice the error, the next write gets a later time', (all) =>

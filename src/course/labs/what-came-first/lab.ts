@@ -114,7 +114,7 @@ export default {
       ].join('\n'),
     };
   },
-  badge: ({ guess, order }) => (guess === undefined ? null : guess === order ? 'green' : 'red'),
+  badge: ({ guess, order }) => (guess ? (guess === order ? 'green' : 'red') : null),
   hasEarlyResult: (all) => all.some(({ reported }) => reported.answerCount),
   result: ([all], { clocks }) => {
     const reversalFlags = reversedAnswers(all, 'wallClockReversals');
@@ -149,7 +149,7 @@ export default {
   personalResult: ({ reported: { guess, order } }) =>
     order === undefined
       ? null
-      : `You said ‘${ORDER_LABELS[guess!]}’. ${order === 'nobody can say' ? 'No messages linked the two events, so nobody can say which came first.' : `${order === 'before' ? 'Your event' : 'The other event'} came first.`}`,
+      : `${guess ? `You said ‘${ORDER_LABELS[guess]}’. ` : ''}${order === 'nobody can say' ? 'No messages linked the two events, so nobody can say which came first.' : `${order === 'before' ? 'Your event' : 'The other event'} came first.`}`,
   properties: () => [
     always(
       'By Lamport clock, no answer comes before its question',
@@ -182,8 +182,7 @@ export default {
       label: 'Right guesses',
       // That's what guessing at random achieves.
       theory: () => 1 / ORDERS.length,
-      share: (all) =>
-        all.flatMap(({ reported }) => (reported.guess === undefined ? [] : reported.guess === reported.order)),
+      share: (all) => all.flatMap(({ reported }) => (reported.guess ? reported.guess === reported.order : [])),
     },
   },
   explanation:

@@ -72,8 +72,8 @@ const reports = {
   vectorCounts: v.array(v.number()),
   /** Whether the Lamport clock gives the two events different times. */
   doLamportTimesDiffer: v.boolean(),
-  /** The student's answer to the quiz. */
-  guess: v.picklist(ORDERS),
+  /** The student's answer to the quiz. Null if they gave none: a node never guesses. */
+  guess: v.nullable(v.picklist(ORDERS)),
 };
 
 export type LabTypes = {
@@ -81,7 +81,7 @@ export type LabTypes = {
   settings: { clocks: 'one ahead' | 'all right' | 'all off' };
   /** The lab tells each node how far its clock is ahead with the setting 'one ahead', and with 'all off'. */
   secret: { oneAheadMs: Milliseconds; allOffMs: Milliseconds };
-  choices: { order: QuizOrder };
+  choices: { order: QuizOrder | null };
   persisted: { vector: Timestamps['vector'] };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -179,7 +179,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       host.report({ doLamportTimesDiffer: ownEvent.stamp.lamport !== otherEvent.stamp.lamport });
       host.choose('order', ORDERS, (guess) => host.report({ guess, order }), {
         withinMs: GUESS_WITHIN_MS,
-        otherwise: () => 'nobody can say',
+        otherwise: () => null,
       });
     });
   };

@@ -5,6 +5,7 @@ import {
   type PlayerGroup,
   type Lab,
   type PlayerView,
+  youOrYourNode,
 } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { beliefs, type LabTypes } from './beliefs.ts';
@@ -122,7 +123,8 @@ export default {
   ],
   // The count that the projector shows during the round, and its caption.
   live: (all) => [reportedCountText(all.slice(1), 'isDead'), 'declare the leader dead'],
-  role: ({ indexInGroup, group, reported }, _settings, nameOf) => {
+  role: (self, _settings, nameOf) => {
+    const { indexInGroup, group, reported } = self;
     const { leads, believedDeadCount, silentSeconds = 0, isDead } = reported;
     if (indexInGroup === 0) {
       const hearingText = believedDeadCount
@@ -137,7 +139,9 @@ export default {
         ? `You hear ${leaderName} every second.`
         : `You last heard from ${leaderName} ${silentSeconds}\u00a0s ago.`;
     const voteText =
-      isDead === undefined ? `${leaderName} leads.` : `You said that ${leaderName} was ${isDead ? 'dead' : 'alive'}.`;
+      isDead === undefined
+        ? `${leaderName} leads.`
+        : `${youOrYourNode(self, 'belief')} said that ${leaderName} was ${isDead ? 'dead' : 'alive'}.`;
     return { title: 'A follower', text: `${voteText} ${hearingText}` };
   },
   badge: ({ leads, silentSeconds = 0, isDead }) => {
@@ -155,11 +159,12 @@ export default {
       leads === false && !isOutvoted(all) ? 'A majority' : `${deadVoteCount(all)} of ${all.length - 1}`;
     return `${votersText} declared the leader dead. It was alive, ${beliefText}, and ${leads === false ? 'had to step down' : 'stayed the leader'}.`;
   },
-  personalResult: ({ indexInGroup, reported: { leads, isSilent, isDead } }) => {
-    if (indexInGroup === 0)
+  personalResult: (self) => {
+    const { leads, isSilent, isDead } = self.reported;
+    if (self.indexInGroup === 0)
       return `You were alive, ${leads === false ? 'but the majority declared you dead. You had to step down' : 'and stayed the leader'}.`;
     if (isDead === undefined) return null;
-    return `You ${isSilent ? 'couldn’t hear the leader' : 'heard the leader'}, and said that it was ${isDead ? 'dead' : 'alive'}. It was alive.`;
+    return `${youOrYourNode(self, 'belief')} ${isSilent ? 'couldn’t hear the leader' : 'heard the leader'}, and said that it was ${isDead ? 'dead' : 'alive'}. It was alive.`;
   },
   measures: {
     silent: {

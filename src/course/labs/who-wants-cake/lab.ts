@@ -6,6 +6,7 @@ import {
   type PlayerGroup,
   type Lab,
   type PlayerView,
+  youOrYourNode,
 } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
@@ -133,13 +134,16 @@ export default {
       : null,
   labels,
   concept,
-  personalResult: ({ id, indexInGroup, reported }, all) => {
-    if (reported.isMisled) return 'On your phone, they had offered to clean up, and you sent somebody to do it.';
-    if (indexInGroup === 0) return 'You asked about the cake.';
+  personalResult: (self, all) => {
+    const { id, indexInGroup, reported } = self;
+    if (reported.isMisled)
+      return `On your phone, they had offered to clean up, and ${youOrYourNode(self, 'cleaner').toLowerCase()} sent somebody to do it.`;
+    if (indexInGroup === 0) return `${youOrYourNode(self, 'ask')} asked about the cake.`;
     if (reported.firstCaller !== id) return 'On your phone, somebody else was first.';
+    const firstText = self.nodeChoices.cake === undefined ? 'You were first' : 'Your node was first';
     return ownerCount(all) === 1
-      ? 'You were first, and the cake is yours.'
-      : 'You were first on your phone, so the cake is yours. Others think the same.';
+      ? `${firstText}, and the cake is yours.`
+      : `${firstText} on your phone, so the cake is yours. Others think the same.`;
   },
   // A property isn't required where the chosen `order` breaks it on purpose.
   properties: ({ order }) => [

@@ -8,6 +8,7 @@ import {
   markedRight,
   type PlayerView,
   answerTextOf,
+  youOrYourNode,
 } from '../../../lesson/lab-kit/lab.ts';
 import { clocks, SET_BACK_MS, REPLY_DELAY_MS, type LabTypes, WATCH_SECONDS } from './clocks.ts';
 import { concept, offsetErrorMs, msText, secondsText, story, askersWithDrift, labels } from './story.ts';
@@ -188,7 +189,7 @@ export default {
     if (errorMs === undefined) return null;
     return reported.adjustsClock
       ? `You misjudged your clock by ${msText(errorMs)}, adjusted it, and made it wrong.`
-      : `You misjudged your clock by ${msText(errorMs)}, but left it alone.`;
+      : `${youOrYourNode(self, 'sets')} misjudged your clock by ${msText(errorMs)}, but left it alone.`;
   },
   // The lab's statistics, which have nothing to do with the setting of the same name.
   measures: {

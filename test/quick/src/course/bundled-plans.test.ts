@@ -3,8 +3,10 @@ import { labNamed, LABS } from '#src/course/contents.ts';
 import { BUNDLED_PLANS, COURSE, LESSONS, TOPIC_OF } from '#src/course/bundled-plans.ts';
 import { resultTextOf } from '#src/lesson/plan/own-question.ts';
 import { minutesOf } from '#src/lesson/plan/plan.ts';
-import { roomStateFor, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
-import { NO_ACTIVITY, OWN_QUESTION } from '#src/room/activity/activity.ts';
+import { roomStateFor } from '#src/room/audience.ts';
+import { NO_LESSON } from '#src/room/lesson.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
+import { BLANK_LAB, OWN_QUESTION } from '#src/room/activity/activity.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 /** `long/browser/bundled-plans.test.ts` plays each of them to its end in real tabs. */
@@ -27,9 +29,9 @@ test('the first two lessons fit into 45 minutes, and the chapter into two lectur
 });
 
 test('PLAN-4 no node gets the solution of a question', () => {
-  const activity = { ...NO_ACTIVITY, lab: OWN_QUESTION, solution: { right: ['No'], why: 'Messages get lost.' } };
-  const document = { ...INITIAL_ROOM_STATE, choices: { ...INITIAL_ROOM_STATE.choices, lesson: activity } };
-  expect(roomStateFor(testNodeId(1), document).choices.lesson).toEqual({ ...activity, solution: null });
+  const activity = { ...BLANK_LAB, lab: OWN_QUESTION, solution: { right: ['No'], why: 'Messages get lost.' } };
+  const document = { ...INITIAL_ROOM_STATE, lesson: { ...NO_LESSON, activity } };
+  expect(roomStateFor(testNodeId(1), document).lesson.activity).toEqual({ ...activity, solution: null });
 });
 
 test.each([

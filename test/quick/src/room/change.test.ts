@@ -12,9 +12,11 @@ import {
 } from '#src/room/room-state.ts';
 import type { NodeCondition } from '#src/node/network/node-condition.ts';
 import { DEFAULT_OPTIONS, type SomeOptions } from '#src/room/protocol-options.ts';
-import { MAX_RULES } from '#src/node/network/link-rule.ts';
+import { canonicalRules, MAX_RULES } from '#src/node/network/link-rule.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import { BLANK_LAB } from '#src/room/activity/activity.ts';
+import { teacherRulesOf } from '#src/room/faults.ts';
+import { NO_LESSON } from '#src/room/lesson.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { rule } from '../../../support/relative-error.ts';
 
@@ -43,8 +45,8 @@ const node = (condition: NodeCondition): RoomChange => ({ do: 'node', condition 
 const choose = (choices: SomeOptions): RoomChange => ({ do: 'choose', choices });
 const cut = (...groups: NodeId[][]): RoomChange => ({ do: 'partition', groups, style: 'cut' });
 const restore = (editedIn: number, before: RoomState): RoomChange => {
-  const { rules, conditions, choices } = before;
-  return { do: 'restore', editedIn, rules, conditions, choices };
+  const { rules, wall, conditions, choices } = before;
+  return { do: 'restore', editedIn, rules, wall, conditions, choices };
 };
 
 describe('whatever is changed', () => {
@@ -69,7 +71,7 @@ describe('whatever is changed', () => {
       fc.property(someDocument, someChange, (before, change) => {
         const written = JSON.stringify(before);
         const after = changed(before, change);
-        const laid = ({ rules, conditions }: RoomState) => JSON.stringify([rules, conditions]);
+        const laid = ({ rules, wall, conditions }: RoomState) => JSON.stringify([rules, wall, conditions]);
         const isHealing = change.do === 'heal';
         if (laid(after) === laid(before) && !isHealing) expect(after).toBe(before);
         else expect(after.version).toBe(before.version + 1);
@@ -88,7 +90,7 @@ describe('whatever is changed', () => {
       fc.property(someDocument, someChange, (before, change) => {
         const after = changed(before, change);
         const back = changed(after, restore(after.editedIn, before));
-        expect([back.rules, back.conditions]).toEqual([before.rules, before.conditions]);
+        expect([back.rules, back.wall, back.conditions]).toEqual([before.rules, before.wall, before.conditions]);
       }),
     );
     const after = changed(INITIAL_ROOM_STATE, links(rule({ cut: true })));
@@ -98,11 +100,11 @@ describe('whatever is changed', () => {
 
   test('NET-6 it can be taken back while a lab goes on, and the lab stays where it is', () => {
     const walled = changed(INITIAL_ROOM_STATE, links(rule({ cut: true })));
-    const activity = { ...NO_ACTIVITY, turn: 1, lab: 'two-kings' };
-    const later = changed(walled, choose({ lesson: activity }));
+    const activity = { ...BLANK_LAB, lab: 'two-kings' };
+    const later = changed(walled, { do: 'lesson', lesson: { ...NO_LESSON, activity } });
     expect(later.version).toBe(2);
     const back = changed(later, restore(later.editedIn, INITIAL_ROOM_STATE));
-    expect([back.rules, back.choices.lesson]).toEqual([[], activity]);
+    expect([back.rules, back.lesson.activity]).toEqual([[], activity]);
   });
 
   test('a state has one writing, which passes its schema', () => {
@@ -129,7 +131,7 @@ describe('links and nodes', () => {
     const rules = [rule({ cut: true, loss: 0.1 }), rule({ blackhole: true }, 1, 5)];
     const before = changed(INITIAL_ROOM_STATE, links(...rules));
     const split = changed(before, cut([a, b], [c]));
-    expect(split.rules).toEqual([
+    expect(canonicalRules(teacherRulesOf(split))).toEqual([
       rule({ loss: 0.1 }),
       rule({ cut: true }, 1, 3),
       rule({ blackhole: true }, 1, 5),
@@ -183,7 +185,7 @@ describe('links and nodes', () => {
     const halves = cut(all.slice(0, 30), all.slice(30));
     const slowed = changed(INITIAL_ROOM_STATE, links(...everywhere(rich)), full);
     const split = changed(slowed, halves, full);
-    expect(split.rules).toHaveLength(60 * 59 + 2 * 30 * 30);
+    expect(teacherRulesOf(split)).toHaveLength(60 * 59 + 2 * 30 * 30);
     expect(v.is(roomChangeSchema, restore(split.version, slowed))).toBe(true);
 
     const tooMany = Array.from({ length: 20 }, (_, i) => everywhere({ loss: i / 20 })).flat();
@@ -218,9 +220,8 @@ describe('choices', () => {
     const split = changed(INITIAL_ROOM_STATE, { do: 'partition', groups: [[a], [b]], style: 'cut' });
     const hidden = { authors: [a], names: [], words: [] };
     const hiding = changed(split, { do: 'choose', choices: { hidden } });
-    const { rules, conditions, choices } = INITIAL_ROOM_STATE;
-    const undone = changed(hiding, { do: 'restore', editedIn: split.editedIn, rules, conditions, choices });
-    expect(undone).toMatchObject({ rules: [], choices: { hidden } });
+    const undone = changed(hiding, restore(split.editedIn, INITIAL_ROOM_STATE));
+    expect(undone).toMatchObject({ wall: null, choices: { hidden } });
   });
 
   test('a configuration that is given up: another is founded', () => {

@@ -2,11 +2,12 @@ import { expect, test } from 'vitest';
 import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { objectionToPull, PULL_WINDOW_MS } from '#src/room/plugs/pull-rules.ts';
 import { type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { tries } from '../../../support/tries.ts';
 
-const CHOICES = { ...DEFAULT_OPTIONS, studentsMayUnplug: true };
+const ROOM_STATE = { ...INITIAL_ROOM_STATE, choices: { ...DEFAULT_OPTIONS, studentsMayUnplug: true } };
 
 /** For half an hour, a gang tries to pull plugs all the time, and opens more tabs. Returns the pulls that it got. */
 function gangUp(random: Random): Pull[] {
@@ -20,7 +21,7 @@ function gangUp(random: Random): Pull[] {
     const request = {
       puller,
       victim: { id, name: 'Ada', plugged: true },
-      choices: CHOICES,
+      roomState: ROOM_STATE,
       classSize: tabs.length,
       current: within(PULL_MS),
       recent: within(PULL_WINDOW_MS),

@@ -16,7 +16,7 @@ const NAMES = new Map([
   [wren, 'Wren'],
 ]);
 const nameOf = (id: NodeId) => NAMES.get(id) ?? id;
-const titleOf = (change: RoomChange, before = INITIAL_ROOM_STATE) => titleOfChange(change, before, nameOf);
+const titleOf = (change: Extract<RoomChange, { do: 'partition' }>) => titleOfChange(change, INITIAL_ROOM_STATE, nameOf);
 const ids = (count: number, from = 1) => Array.from({ length: count }, (_, i) => testNodeId(from + i));
 
 test('a partition has the sizes of its groups', () => {

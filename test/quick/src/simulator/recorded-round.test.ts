@@ -3,7 +3,9 @@ import allOrNothing from '#src/course/labs/all-or-nothing/lab.ts';
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import inspector from '#src/course/labs/fool-the-inspector/lab.ts';
 import howLong from '#src/course/labs/how-long/lab.ts';
+import rumours from '#src/course/labs/rumours/lab.ts';
 import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { reproduceRound, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../../support/simulated/record-round.ts';
 
@@ -27,6 +29,16 @@ test.for<AnyLab>([howLong, inspector])('WHATIF-6 $name can be repeated although 
 test('WHATIF-6 a round with many messages can be repeated although its recording hides when timers fired', () => {
   const recorded = recordRound(inspector, defaultSettings(inspector), 0)!;
   expect(reproduceRound(inspector, recorded)?.replay.result).toBe(recorded.result);
+});
+
+test('WHATIF-6 a choice that took longer than usual is repeated if the teacher had given more time', () => {
+  const recorded = recordRound(rumours, defaultSettings(rumours), 1, {}, (event) =>
+    event.type === 'annotation' && event.kind === 'chose'
+      ? { ...event, detail: { ...event.detail, afterMs: 15_000, choiceTime: 'double' } }
+      : event,
+  )!;
+  const { groups } = playRound(rumours, recorded.settings, 1, { nodes: 5, reportLossShare: 0, recorded });
+  expect(groups[0]![0].nodeChoices).toEqual({});
 });
 
 test('WHATIF-6 a round that would end in another way can’t be repeated', () => {

@@ -1,9 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { actToJudge, sideOf } from '#src/lesson/board-scene/steps.ts';
-import { OWN_QUESTION } from '#src/room/activity/activity.ts';
-import { type RoomState, roomStateFor } from '#src/room/room-state.ts';
-import { shownScene } from '#src/room/shown-scene.ts';
+import { OWN_QUESTION, PHASES } from '#src/room/activity/activity.ts';
+import { roomStateFor } from '#src/room/audience.ts';
+import { labOf, sceneOf, serviceOf } from '#src/room/lesson.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { StudentPage } from '../pages/student.ts';
 import type { Student, TeacherWindow, VirtualClass } from '../virtual-class.ts';
 
@@ -14,10 +16,13 @@ type Problem = string | false | null | undefined;
 /** These hold at every moment. */
 export type Always =
   | 'no page reports an error'
-  | 'no message crosses a wall'
-  | 'a wall stands until it’s healed'
+  | 'while pages say ‘split’, nothing crosses'
   | 'a round has one result'
-  | 'a result stays until the class goes on';
+  | 'no navigation loses a result or a vote'
+  | 'at most one page leads';
+
+/** News from the server or the leading page has reached every page that is awake and connected by then. */
+const NEWS_MS: Milliseconds = 2_000;
 
 export type Invariant = Always | keyof typeof EVENTUALLY | 'two windows agree without a server' | 'Next goes on';
 
@@ -27,9 +32,17 @@ export class Checker {
   readonly broken = new Map<Invariant, string>();
   /** The results that the projector has shown, by round. */
   readonly shownResults = new Map<number, string>();
+  /** The teacher has used a button that may take the class somewhere else than the plan's item. */
+  hasLeftPlan = false;
   readonly #room: VirtualClass;
   readonly #tell: (line: string) => void;
   #before: RoomState;
+  /** When each of these was last untrue: the projector says ‘split’, two pages lead, a phone can get news. */
+  #notSplitAt: Milliseconds = 0;
+  #oneLeaderAt: Milliseconds = 0;
+  /** A class that has ended leaves nothing to look back at. */
+  #hasClassEnded = false;
+  readonly #unreachableAt = new Map<Student, Milliseconds>();
 
   constructor(room: VirtualClass, tell: (line: string) => void) {
     this.#room = room;
@@ -43,17 +56,20 @@ export class Checker {
     this.#tell(`BROKEN: ${invariant}: ${problem}`);
   }
 
-  /** The receiver must have heard of the wall, so a message that was on its way doesn't count. */
-  followMessagesOf({ node }: StudentPage): void {
+  /** A message that was on its way when the wall went up doesn't count. */
+  followMessagesOf(student: Student, { node }: StudentPage): void {
     const { record } = node.recorder;
     const check = (event: TraceEvent): void => {
       record(event);
       if (event.type !== 'receive') return;
-      const scene = shownScene(node.choices);
+      const { world, teacher } = this.#room;
+      const hasHadNews =
+        world.now - Math.max(this.#notSplitAt, this.#unreachableAt.get(student) ?? world.now) > NEWS_MS;
+      const scene = hasHadNews && teacher.isLoaded ? teacher.shows.scene : sceneOf(node.roomConnection.roomState);
       if (!scene?.wall) return;
       const [own, other] = [sideOf(scene, event.node), sideOf(scene, event.from)];
       if (own && other && own !== other)
-        this.fail('no message crosses a wall', `${event.protocol}, to the ${own} side`);
+        this.fail('while pages say ‘split’, nothing crosses', `${event.protocol}, to the ${own} side`);
     };
     Object.assign(node.recorder, { record: check });
   }
@@ -62,39 +78,73 @@ export class Checker {
     const { world, server, teacher } = this.#room;
     const [first] = world.errors;
     if (first) this.fail('no page reports an error', `${first.where}: ${(first.error as Error)?.stack ?? first.error}`);
-    const activity = teacher.isLoaded ? teacher.shows.activity : null;
-    if (activity?.phase === 'result' && activity.name !== OWN_QUESTION)
-      this.shownResults.set(activity.round, activity.result!);
+    const isConnected = ({ isLoaded }: Student | TeacherWindow, { server: link }: { server: string }) =>
+      isLoaded && server.isUp && link === 'connected';
+    const leaders = openWindows(this.#room).filter(
+      (each) => isConnected(each, each.shows) && each.shows.leadPlace === 'here' && !each.line.refusesNewSockets,
+    );
+    if (leaders.length < 2) this.#oneLeaderAt = world.now;
+    if (world.now - this.#oneLeaderAt > NEWS_MS)
+      this.fail('at most one page leads', leaders.map(({ title }) => title).join(' and '));
+
+    // A page that has lost the lead without knowing it shows a lesson of its own, which nobody follows.
+    const shows =
+      teacher.isLoaded && (teacher.shows.leadPlace !== 'here' || teacher.id === server.roomState.lead)
+        ? teacher.shows
+        : null;
+    if (!shows?.scene?.wall || !isConnected(teacher, shows)) this.#notSplitAt = world.now;
+    for (const student of this.#room.students)
+      if (!student.isLoaded || student.isHidden || !isConnected(student, student.shows))
+        this.#unreachableAt.set(student, world.now);
+
+    this.#hasClassEnded ||= openWindows(this.#room).some(({ nextMove }) => nextMove?.kind === 'new class');
     if (server.roomState !== this.#before) this.#compare(this.#before, server.roomState);
     this.#before = server.roomState;
+    const isStored = shows?.roomState.version === server.roomState.version;
+    if (isStored && shows.activity?.phase === 'result' && shows.activity.name !== OWN_QUESTION)
+      this.shownResults.set(shows.activity.round, shows.activity.result!);
   }
 
-  #compare({ choices: before }: RoomState, { choices: now }: RoomState): void {
-    const [was, is] = [before.lesson, now.lesson];
-    const isSameRound = was?.lab && was.lab === is?.lab && was.number === is.number;
-    if (isSameRound && was.phase === 'result' && is.phase === 'result' && was.result !== is.result)
-      this.fail('a round has one result', `‘${was.result}’ became ‘${is.result}’`);
-    if (isSameRound && was.phase === 'result' && is.phase !== 'result' && was.lab !== OWN_QUESTION)
-      this.fail('a result stays until the class goes on', `the result of ${was.lab} is gone`);
-    const isAnotherView = now.watching !== null && now.watching !== 'board';
-    if (shownScene(before)?.wall && now.boardScene?.wall && isAnotherView)
-      this.fail('a wall stands until it’s healed', `the phones show ${now.watching}`);
+  #compare(before: RoomState, now: RoomState): void {
+    if (before.lesson.classNumber !== now.lesson.classNumber) return this.shownResults.clear();
+    const lose = (what: string) => this.fail('no navigation loses a result or a vote', what);
+    const [was, is] = [before.lesson.activity, now.lesson.activity];
+    // Several moves may have reached the server at once. Then only the saved lesson has this activity.
+    const kept = was?.id === is?.id ? { ...now, activity: is, outcomes: sceneOf(now)?.outcomes } : now.previous;
+    if (was === null || kept?.activity?.id !== was.id) {
+      if (was !== null && !this.#hasClassEnded && now.lesson.lastNumber === before.lesson.lastNumber + 1)
+        lose('nothing to look back at');
+      return;
+    }
+    const { activity, result, outcomes } = kept;
+    if (was.kind === 'scene' && activity.kind === 'scene') {
+      if (activity.step < was.step) lose(`the scene went back from step ${was.step}`);
+      for (const [act, outcome] of Object.entries(sceneOf(before)!.outcomes))
+        if (!isDeepStrictEqual(outcome, Reflect.get(outcomes!, act))) lose(`the outcome of ‘${act}’`);
+    }
+    if (was.kind !== 'lab' || activity.kind !== 'lab') return;
+    const hasStartedOver = was.phase === 'play' && activity.phase === 'answers';
+    if (PHASES.indexOf(activity.phase) < PHASES.indexOf(was.phase) && !hasStartedOver) lose(`the phase ‘${was.phase}’`);
+    if (was.answers && !isDeepStrictEqual(was.answers, activity.answers)) lose(`the votes of ${was.lab}`);
+    if (before.result && before.result.result !== result?.result)
+      this.fail('a round has one result', `‘${before.result.result}’ became ‘${result?.result}’`);
   }
 }
 
 /** Once the class is left alone, these come true one after the other. */
 export const EVENTUALLY = {
-  'every press is answered': (room) =>
-    openWindows(room).some(({ clicker, shows }) => clicker.isBusy || shows.plan?.isBusy) && 'a window is still busy',
+  'a page leads': (room) => openWindows(room).find(({ controls }) => controls === null)?.title,
 
-  'a round ends': ({ server }) => {
-    const { lesson: activity } = server.roomState.choices;
-    return activity?.phase === 'play' && `${activity.lab} is still at its step ${activity.step}`;
+  'every press is answered': (room) => openWindows(room).find(({ controls }) => controls?.waitsFor)?.controls!.waitsFor,
+
+  'a round ends': (room) => {
+    const lab = labOf(room.server.roomState.lesson);
+    return lab?.phase === 'play' && !hasClassEnded(room) && `${lab.lab} is still at its step ${lab.step}`;
   },
 
-  'a heal is judged': ({ server }) => {
-    const scene = shownScene(server.roomState.choices);
-    return scene && actToJudge(scene);
+  'a heal is judged': (room) => {
+    const scene = sceneOf(room.server.roomState);
+    return scene && !hasClassEnded(room) && actToJudge(scene);
   },
 
   'every phone is in the room': (room) =>
@@ -108,46 +158,58 @@ export const EVENTUALLY = {
     const { roomState } = room.server;
     const isSame = (a: object, b: object) => isDeepStrictEqual(a, JSON.parse(JSON.stringify(b)));
     const phone = openPhones(room).find(
-      ({ id, content }) => !isSame(roomStateFor(id, roomState).choices, content.node.choices),
+      ({ id, content }) => !isSame(roomStateFor(id, roomState), content.node.roomConnection.roomState),
     );
-    return (phone ?? openWindows(room).find(({ shows }) => !isSame(roomState.choices, shows.roomState.choices)))?.title;
+    return (phone ?? openWindows(room).find(({ shows }) => !isSame(roomState, shows.roomState)))?.title;
   },
 
-  'every page shows the open lab': (room) => {
-    const { lesson: activity } = room.server.roomState.choices;
-    const wanted = activity?.lab ? `${activity.lab} ${activity.phase}` : null;
-    const pages = [...openWindows(room), ...openPhones(room)];
-    const late = pages.find(
-      ({ shows }) => (shows.activity && `${shows.activity.name} ${shows.activity.phase}`) !== wanted,
-    );
-    return late && `${late.title} doesn’t show ${wanted}`;
+  'all screens agree': (room) => {
+    const { roomState } = room.server;
+    const nameOf = (lab: { name: string; phase: string } | null) => lab && `${lab.name} ${lab.phase}`;
+    const wantedIn = ({ lesson }: RoomState) =>
+      nameOf(labOf(lesson) && { ...labOf(lesson)!, name: labOf(lesson)!.lab });
+    const phone = openPhones(room).find(({ id, shows }) => {
+      const own = roomStateFor(id, roomState);
+      return nameOf(shows.activity) !== wantedIn(own) || shows.scene?.step !== sceneOf(own)?.step;
+    });
+    const showsLesson = roomState.lesson.back === 0 && !hasClassEnded(room);
+    const window = openWindows(room).find(({ shows }) => showsLesson && nameOf(shows.activity) !== wantedIn(roomState));
+    const late = phone ?? window;
+    return late ? `${late.title} doesn’t show ${wantedIn(roomState)}` : disagreementOf(openWindows(room));
+  },
+
+  'every vote is counted': (room) => {
+    const { activity } = room.teacher.shows;
+    if (labOf(room.server.roomState.lesson)?.phase !== 'ask' || room.server.roomState.lesson.back > 0 || !activity)
+      return;
+    const votes = openPhones(room).filter(({ shows }) => shows.activity?.chosen).length;
+    return activity.answeredCount < votes && `${activity.answeredCount} of ${votes}`;
   },
 
   'boards converge without a wall': (room) => {
-    const { choices, rules } = room.server.roomState;
-    if (choices.watching !== 'board' || choices.lesson?.lab || shownScene(choices)?.wall || rules.length > 0) return;
-    const plugged = openPhones(room).filter(({ shows }) => shows.self.plugged);
+    const { roomState } = room.server;
+    const isSplit = sceneOf(roomState)?.wall || roomState.wall || roomState.rules.length > 0;
+    if (serviceOf(roomState.lesson.activity) !== 'board' || isSplit) return;
+    const plugged = openPhones(room).filter(({ shows }) => shows.self.plugged && shows.watching === 'board');
     const counts = plugged.map(({ content }) => content.node.board?.records.length);
     return (new Set(counts).size > 1 || counts.includes(undefined)) && `the phones have ${counts.join(', ')} edits`;
   },
 
   'no node stays down after its lab': (room) =>
-    !room.server.roomState.choices.lesson?.lab &&
+    !labOf(room.server.roomState.lesson) &&
     openPhones(room).find(({ shows }) => shows.self.state === 'crashed' || shows.self.state === 'paused')?.title,
-
-  'two windows agree': disagreementOfWindows,
 
   'every window knows the simulated students': (room) => {
     const counts = openWindows(room).map(({ shows }) => shows.nodes.filter((node) => node.isSimulated).length);
     return new Set(counts).size > 1 && `the windows count ${counts.join(' and ')}`;
   },
 
-  'the plan is where the class is': ({ teacher, server }) => {
+  'the plan is where the class is': ({ teacher, server }, { hasLeftPlan }) => {
     const { plan } = teacher.shows;
     const item = plan?.plan.steps[plan.itemIndex];
-    if (item === undefined) return;
+    if (item === undefined || hasLeftPlan) return;
     const planned = 'lab' in item ? item.lab : 'question' in item ? OWN_QUESTION : null;
-    const open = server.roomState.choices.lesson?.lab ?? null;
+    const open = labOf(server.roomState.lesson)?.lab ?? null;
     return planned !== open && `the plan is at ${planned}, and the class at ${open}`;
   },
 
@@ -162,15 +224,25 @@ export const openWindows = ({ windows }: VirtualClass): TeacherWindow[] => windo
 
 export const openPhones = ({ students }: VirtualClass): Student[] => students.filter(({ isLoaded }) => isLoaded);
 
-export function positionOf({ shows: { plan, activity, roomState } }: TeacherWindow): string {
-  const { choices } = roomState;
-  const doing = choices.lesson?.lab
-    ? `${choices.lesson.lab}, round ${choices.lesson.number}, ${choices.lesson.phase} ${activity?.unfolding?.index ?? ''}`
-    : `${choices.watching ?? choices.exercise?.kind} ${shownScene(choices)?.step ?? ''}`;
-  return `step ${plan?.itemIndex}, ${doing.trim()}`;
+const hasClassEnded = ({ teacher }: VirtualClass) => teacher.nextMove?.kind === 'new class';
+
+/** What a window shows of the lesson. */
+export function positionOf({ shows: { plan, activity, scene, service, exercise, roomState } }: TeacherWindow): string {
+  const doing = activity
+    ? `${activity.name}, round ${activity.round}, ${activity.phase} ${activity.unfolding?.index ?? ''}`
+    : `${service ?? exercise?.kind} ${scene?.step ?? ''}`;
+  return `class ${roomState.lesson.classNumber}, step ${plan?.itemIndex}, ${doing.trim()}, ${roomState.lesson.back} back`;
 }
 
-export function disagreementOfWindows(room: VirtualClass): Problem {
-  const positions = openWindows(room).map(positionOf);
+function disagreementOf(windows: readonly TeacherWindow[]): Problem {
+  const positions = windows.map(positionOf);
   return new Set(positions).size > 1 && positions.join(' beside ');
+}
+
+/** Windows on the leading page's computer need no server to follow it. */
+export function disagreementOnLaptop(room: VirtualClass): Problem {
+  const leader = openWindows(room).find(({ id }) => id === room.server.roomState.lead);
+  return disagreementOf(
+    openWindows(room).filter(({ device, shows }) => device === leader?.device && shows.phase.status === 'inside'),
+  );
 }

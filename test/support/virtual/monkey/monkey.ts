@@ -1,7 +1,9 @@
+import { CONFIRMATION_MS } from '#src/lesson/lead/next-and-back.ts';
+import type { Press } from '#src/lesson/lead/press.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { type Student, type TeacherWindow, VirtualClass } from '../virtual-class.ts';
 import {
-  disagreementOfWindows,
+  disagreementOnLaptop,
   EVENTUALLY,
   type Invariant,
   openPhones,
@@ -9,7 +11,6 @@ import {
   positionOf,
   Checker,
 } from './invariants.ts';
-import { type Circumstance, knownFaultOf } from './known-faults.ts';
 import { type Action, PLANS, type ActionSequence } from './action-sequence.ts';
 
 /** A teacher and a class that do anything at any time. Afterwards all is quiet, and everything has to come right. */
@@ -19,7 +20,6 @@ export interface Run {
   readonly timingHash: string;
   /** The invariants that broke, with what was wrong. */
   readonly broken: ReadonlyMap<Invariant, string>;
-  readonly circumstances: ReadonlySet<Circumstance>;
   /** What happened, a line for each action. */
   readonly log: readonly string[];
 }
@@ -38,6 +38,8 @@ const ROUND_MS: Milliseconds = 300_000;
 /** After this long, the teacher goes on without the students whom a round waits for. */
 const PATIENCE_MS: Milliseconds = 20_000;
 
+const LAPTOP_SLEEPS_MS: readonly Milliseconds[] = [2_000, 8_000, 40_000];
+
 /** Gossip, the board, clocks, the leader, and the table of links. */
 const VIEW_KEYS = ['g', 'm', 'k', 'e', 't'];
 
@@ -50,16 +52,12 @@ export async function play(sequence: ActionSequence): Promise<Run> {
   }
 }
 
-/** The invariants that broke without a known fault to explain it. */
-export function newFaultsOf({ broken, circumstances }: Run): Invariant[] {
-  return [...broken.keys()].filter((invariant) => knownFaultOf(invariant, circumstances) === undefined);
-}
-
 class Monkey {
   readonly #room: VirtualClass;
   readonly #checker: Checker;
   readonly #log: string[] = [];
-  readonly #circumstances = new Set<Circumstance>();
+  /** The windows that can't reach the server, although it may be up. */
+  readonly #offline = new Set<TeacherWindow>();
 
   constructor(room: VirtualClass) {
     this.#room = room;
@@ -71,7 +69,8 @@ class Monkey {
     for (let seat = 0; seat < students; seat++) this.#scan();
     await this.#pass(3_000);
     const { plan } = PLANS.find((each) => each.name === name)!;
-    await teacher.act(({ session }) => session.plan.use(plan).then(() => session.plan.goTo(itemIndex)));
+    await teacher.act(({ session }) => session.teach(plan));
+    await teacher.choose({ do: 'enter item', index: itemIndex });
     this.#tell(`${students} students are at step ${itemIndex + 1} of ‘${name}’`);
     await this.#pass(500);
     for (const action of actions) {
@@ -81,7 +80,7 @@ class Monkey {
     }
     await this.#calmDown();
     const { hash, timingHash } = world;
-    return { hash, timingHash, broken: this.#checker.broken, circumstances: this.#circumstances, log: this.#log };
+    return { hash, timingHash, broken: this.#checker.broken, log: this.#log };
   }
 
   /** @returns what was done. Nothing if that isn't possible now: without its server, for one, no page loads */
@@ -97,34 +96,52 @@ class Monkey {
       case 'next twice':
         return window && `${await this.#press(window, 'PageDown')}, and ${await this.#press(window, 'PageDown')}`;
       case 'back':
-        this.#circumstances.add('Back');
         return window && this.#press(window, 'PageUp');
       case 'look':
-        this.#circumstances.add('a look');
         return window && this.#press(window, oneOf(VIEW_KEYS)!);
       case 'heal all':
         return window && this.#press(window, 'h');
       case 'go to step': {
         const plan = window?.shows.plan;
-        if (!plan || plan.isBusy) return;
+        if (!plan) return;
         const index = pick % plan.plan.steps.length;
-        this.#noticeRace(window);
-        await window.act(({ session }) => void session.plan.goTo(index));
+        await this.#confirm(window, { do: 'enter item', index });
         return `${window.title} goes to step ${index + 1}`;
+      }
+      case 'another button': {
+        const move = oneOf(window?.controls?.more ?? []);
+        if (!window || !move) return;
+        this.#checker.hasLeftPlan = true;
+        await this.#confirm(window, move.kind);
+        return `${window.title} clicks ‘${move.label}’`;
+      }
+      case 'take the lead':
+        await window?.act(({ session }) => void session.takeLead());
+        return window && `${window.title} takes the lead`;
+      case 'window offline':
+        if (!window) return;
+        if (this.#offline.delete(window)) window.line.mend();
+        else this.#offline.add(window) && window.line.cut();
+        return `${window.title} is ${this.#offline.has(window) ? 'cut off from' : 'back at'} the server`;
+      case 'laptop sleeps': {
+        const sleepMs = oneOf(LAPTOP_SLEEPS_MS)!;
+        room.closeLaptop();
+        await room.pass(sleepMs);
+        room.openLaptop({ areSocketsDead: sleepMs > 30_000 && this.#offline.size === 0 });
+        return `the laptop has slept for ${sleepMs} ms`;
       }
       case 'reload window':
       case 'reload phone': {
         const tab = kind === 'reload window' ? window : student;
-        if (!tab || !server.isUp) return;
-        if (tab === window && window.shows.roomState.version > server.roomState.version)
-          this.#circumstances.add('a reload ahead of the server');
+        if (!tab || !server.isUp || (tab === window && this.#offline.has(window))) return;
         await tab.close();
         tab.open();
         return `${tab.title} reloads`;
       }
       case 'second window': {
         const second = room.windows.slice(1).find(({ page }) => page.isAlive);
-        if (second === undefined) return server.isUp ? `${room.openWindow().title} opens` : undefined;
+        if (second === undefined)
+          return server.isUp ? `${room.openWindow({ isOnOtherComputer: pick % 2 === 1 }).title} opens` : undefined;
         if (pick % 3 > 0) return;
         await second.close();
         return `${second.title} closes`;
@@ -153,16 +170,16 @@ class Monkey {
   }
 
   async #press(window: TeacherWindow, key: string): Promise<string> {
-    const { nextMove, isBusy } = window.clicker;
-    const what = key === 'PageDown' ? `Next (${isBusy ? 'busy' : nextMove?.label})` : key === 'PageUp' ? 'Back' : key;
-    if (key === 'PageDown' || key === 'PageUp') this.#noticeRace(window);
+    const what = key === 'PageDown' ? `Next (${window.nextMove?.label})` : key === 'PageUp' ? 'Back' : key;
     await window.press(key);
     return `${window.title} presses ${what}`;
   }
 
-  #noticeRace(mover: TeacherWindow): void {
-    if (openWindows(this.#room).some((other) => other !== mover && other.clicker.isBusy))
-      this.#circumstances.add('two windows move at once');
+  /** Clicks, and does so again if the page asks for that. */
+  async #confirm(window: TeacherWindow, move: Press['move']): Promise<void> {
+    await window.choose(move);
+    await this.#pass(CONFIRMATION_MS.min + 2 * LOOK_EVERY_MS);
+    if (window.controls?.confirmation) await window.choose(move);
   }
 
   /** Students answer, choose and write by themselves. This is whatever else their page offers. */
@@ -181,7 +198,7 @@ class Monkey {
 
   #scan(): Student {
     const student = this.#room.scan();
-    student.onLoad = (content) => this.#checker.followMessagesOf(content);
+    student.onLoad = (content) => this.#checker.followMessagesOf(student, content);
     return student;
   }
 
@@ -189,31 +206,34 @@ class Monkey {
     const room = this.#room;
     const { server, teacher } = room;
     if (!server.isUp) {
-      await this.#expect('two windows agree without a server', () => disagreementOfWindows(room), PATIENCE_MS);
+      await this.#expect('two windows agree without a server', () => disagreementOnLaptop(room), PATIENCE_MS);
       await server.start();
     }
+    for (const { line } of this.#offline) line.mend();
     this.#tell('all wake up and plug in, and all is quiet');
     for (const student of openPhones(room)) {
       student.wake();
       await student.act(({ session }) => session.plug());
     }
     await this.#pass(SETTLING_MS);
+    if (!openWindows(room).some(({ id }) => id === server.roomState.lead)) {
+      await room.until('the server', () => teacher.shows.server === 'connected');
+      this.#tell((await this.#act({ kind: 'take the lead', pick: 0, waitMs: 0 }))!);
+    }
     for (const [name, problemIn] of Object.entries(EVENTUALLY))
       await this.#expect(
         name as Invariant,
         () => problemIn(room, this.#checker),
         name === 'a round ends' ? ROUND_MS : EVENTUALLY_MS,
       );
-    const { nextMove } = teacher.clicker;
-    if (nextMove === null || nextMove.kind === 'end early' || this.#checker.broken.has('every press is answered'))
-      return;
+    if (teacher.nextMove === null || this.#checker.broken.size > 0) return;
+    if ((await teacher.offers()).guard === 'twice') return;
     const before = positionOf(teacher);
-    await room.until('a page that isn’t busy', () => !teacher.clicker.isBusy);
     this.#tell(await this.#press(teacher, 'PageDown'));
     // If a class has shrunk, ‘Play’ asks its question again. That moves it, too.
     await this.#expect(
       'Next goes on',
-      () => positionOf(teacher) === before && `${teacher.clicker.problem}`,
+      () => positionOf(teacher) === before && `${teacher.controls?.problem}`,
       EVENTUALLY_MS,
     );
   }
@@ -225,8 +245,10 @@ class Monkey {
       if (waitedMs > withinMs) return this.#checker.fail(invariant, String(problem()));
       await this.#pass(LOOK_EVERY_MS);
       if (invariant !== 'a round ends' || waitedMs % PATIENCE_MS > 0) continue;
-      const kind = teacher.clicker.nextMove?.kind;
-      if (kind === 'stop waiting' || kind === 'start over') this.#tell(await this.#press(teacher, 'PageDown'));
+      const kind = teacher.nextMove?.kind;
+      if (kind !== 'stop waiting' && kind !== 'start over' && kind !== 'forward') continue;
+      await this.#confirm(teacher, kind);
+      this.#tell(`the teacher clicks ‘${kind}’`);
     }
   }
 
@@ -234,9 +256,6 @@ class Monkey {
     for (let leftMs = ms; leftMs > 0; leftMs -= LOOK_EVERY_MS) {
       await this.#room.pass(Math.min(leftMs, LOOK_EVERY_MS));
       this.#checker.look();
-      if (openWindows(this.#room).length < 2) continue;
-      this.#circumstances.add('two windows');
-      if (!this.#room.server.isUp) this.#circumstances.add('two windows without a server');
     }
   }
 

@@ -3,6 +3,7 @@ import { startStudentRoutines, randomPauseMs, type PhoneUser } from '#client/ses
 import { NodeUser } from '#client/session/simulated/node-user.ts';
 import { studentDevice } from '#client/session/connection/device.ts';
 import { consoleOf } from '#client/session/student/console/console.ts';
+import { fetchNodeAhead } from '#client/session/student/fetch-node-ahead.ts';
 import { StudentSession } from '#client/session/student/snapshot/student.svelte.ts';
 import { StudentNode } from '#client/session/student/student-node.ts';
 import { Random } from '#src/node/runtime/random.ts';
@@ -25,6 +26,7 @@ export class StudentPage extends NodeUser implements PhoneUser {
     this.netsplit = consoleOf(this.node);
     this.session = new StudentSession(this.node);
     this.session.start();
+    fetchNodeAhead(this.node);
   }
 
   /** From now on, the student answers and writes as a simulated one would, and taps one of the choices on offer. */

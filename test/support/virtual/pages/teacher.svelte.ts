@@ -1,3 +1,4 @@
+import { isSecondWindow } from '#client/pages/teacher/presenting/presenter.svelte.ts';
 import { TeacherPageState } from '#client/pages/teacher/teacher-page-state.svelte.ts';
 import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
 import { TeacherSession } from '#client/session/teacher/teacher.svelte.ts';
@@ -10,7 +11,7 @@ export class TeacherPage {
   readonly netsplit: TeacherConsole;
 
   constructor(code: RoomCode, key: string) {
-    this.session = new TeacherSession(code, key);
+    this.session = new TeacherSession(code, key, { offersToLead: !isSecondWindow() });
     this.pageState = new TeacherPageState(
       () => this.session,
       () => this.session.snapshot,

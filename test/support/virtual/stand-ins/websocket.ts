@@ -26,6 +26,8 @@ export class ServerLine {
   /** Messages from the server that fit this never arrive. */
   loses: RegExp | null = null;
   refusesNewSockets = false;
+  /** How many bytes of the room's state the server has sent. */
+  roomStateBytes = 0;
   readonly sockets = new Set<VirtualWebSocket>();
 
   hold(): void {
@@ -99,6 +101,7 @@ export class VirtualWebSocket extends Listeners {
 
   #sendPacket(data: string): void {
     if (this.#line.loses?.test(data)) return;
+    if (data.startsWith(`${EVENT}["network"`)) this.#line.roomStateBytes += Buffer.byteLength(data);
     const deliver = () =>
       this.#sendToPage(() => {
         this.#page.world.noteDelivery(data);
@@ -163,7 +166,11 @@ class ServerSession {
     else if (type !== EVENT) this.#end();
     else {
       const [event, ...args] = data as [string, ...unknown[]];
-      const acknowledge = (...answer: unknown[]) => this.#send(ACK + number + JSON.stringify(answer));
+      // Events leave the server in a microtask, and a reply mustn't overtake one that was sent before it.
+      const acknowledge = (...answer: unknown[]) => {
+        const reply = ACK + number + JSON.stringify(answer);
+        queueMicrotask(() => this.#send(reply));
+      };
       this.#socket?.receive(event, number ? [...args, acknowledge] : args);
     }
   }

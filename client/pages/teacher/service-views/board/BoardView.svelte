@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { shownScene } from '#src/room/shown-scene.ts';
   import ClassBoard from '../../../../views/board/ClassBoard.svelte';
   import { unpluggerOf } from '../../../../views/mesh/drawn-mesh.ts';
   import PulledPlugs from '../../../../views/stage/PulledPlugs.svelte';
@@ -13,7 +12,7 @@
    * `PulledPlugs` says which student has disconnected whose node.
    */
   const { classSnapshot, teacher }: ServiceViewProps = $props();
-  const scene = $derived(teacher && shownScene(teacher.snapshot.roomState.choices));
+  const scene = $derived(teacher?.snapshot.scene);
   const nodes = $derived(
     classSnapshot.classMoment.nodes.map((node) => ({ id: node.id, name: node.name, unpluggedBy: unpluggerOf(node) })),
   );

@@ -10,6 +10,7 @@
   import ConfirmButton from '../../../../ui/ConfirmButton.svelte';
   import { PRESETS } from '../../network/presets.ts';
   import UnplugSwitch from '../../network/UnplugSwitch.svelte';
+  import MoveButton from '../../presenting/MoveButton.svelte';
   import OnPhones from '../OnPhones.svelte';
   import { activeSimulatedStudents, type TeacherControls } from '../service-view.ts';
   import Erasures from './Erasures.svelte';
@@ -25,9 +26,9 @@
   const { classSnapshot, teacher }: Props = $props();
   const { snapshot, actions, pageState } = $derived(teacher);
   const { networkTools } = $derived(pageState);
-  const { watching: serviceOnPhones, boardEdition, boardCrdt } = $derived(snapshot.roomState.choices);
+  const { boardEdition, boardCrdt } = $derived(snapshot.roomState.choices);
   const offline = $derived(snapshot.server !== 'connected');
-  const isInLab = $derived(snapshot.activity !== null);
+  const isInLab = $derived(snapshot.roomState.lesson.activity?.kind === 'lab');
   const cannotSplit = $derived(offline || snapshot.nodes.length < 2);
   const simulatedNodes = $derived(activeSimulatedStudents(snapshot));
   let nextBoardCrdt = $derived(boardCrdt);
@@ -53,7 +54,7 @@
   }
 
   const emptyHint = $derived(
-    serviceOnPhones === 'board' || isInLab
+    snapshot.service === 'board' || isInLab
       ? 'Write something on your phones. Then split the class, go on writing on both sides, and heal it.'
       : 'Put it on the phones, and everybody can write.',
   );
@@ -93,12 +94,12 @@
           </select>
         </ConfirmButton>
       {/if}
-      <!-- `scene` is ‘The task’: a guided exercise on the board. -->
-      {#if !isInLab && serviceOnPhones === 'board'}
-        <Button disabled={offline} onclick={async () => (networkTools.problem = await actions.scene.open())}
-          >The task</Button
-        >
-      {/if}
+      <MoveButton
+        kind="open scene"
+        look="normal"
+        controls={snapshot.controls}
+        onpress={(kind) => actions.press(kind)}
+      />
       <OnPhones name="board" {teacher} />
       <UnplugSwitch {snapshot} {actions} />
     {/if}

@@ -5,20 +5,19 @@
   import type { NodeId } from '#src/node/vocabulary.ts';
   import { liveClassOf } from '#src/lesson/observer/class-boards.ts';
   import type { ClassSnapshot } from '../../../../session/observer/class-view.svelte.ts';
-  import { currentItemOf } from '../../../../session/teacher/plan/taught-plans.ts';
+  import type { MoveKind } from '#src/lesson/lead/press.ts';
+  import { currentItemOf } from '#src/lesson/plan/plan.ts';
   import Button from '../../../../ui/Button.svelte';
-  import ConfirmButton from '../../../../ui/ConfirmButton.svelte';
   import SceneView from '../../../../views/board/scene/SceneView.svelte';
   import { sceneWording } from '../../../../views/board/scene/wording.ts';
   import UnplugSwitch from '../../network/UnplugSwitch.svelte';
-  import BackButton from '../../presenting/BackButton.svelte';
-  import NextButton from '../../presenting/NextButton.svelte';
+  import MoveButton from '../../presenting/MoveButton.svelte';
   import OnPhones from '../OnPhones.svelte';
   import type { TeacherControls } from '../service-view.ts';
 
   /**
    * The board's scene on the projector, with the teacher's buttons below it. The scene is a guided exercise: the class
-   * writes a list for a `task`, is split in two, and merges it again. `scene.reached` is its furthest step so far.
+   * writes a list for a `task`, is split in two, and merges it again.
    */
   interface Props {
     scene: BoardScene;
@@ -39,31 +38,20 @@
     return pictureOf(scene, liveClass, sceneWording(snapshot.roomState.choices.hidden, nameOf));
   });
 
-  const { clicker } = $derived(pageState);
-  const { isPending } = $derived(clicker.request);
+  const { controls } = $derived(snapshot);
+  const { problem } = $derived(pageState.networkTools);
+  const onpress = (kind: MoveKind) => actions.press(kind);
+  const isBeforeSplit = $derived(scene.step === 0 && snapshot.roomState.lesson.back === 0);
   /** The text in the task's input. Null unless the teacher is editing the task. */
   let taskDraft = $state<string | null>(null);
 
-  /** Sends a request unless one is pending, from this toolbar or the `clicker`, which handles ‘Next’ and ‘Back’. */
-  async function sendIfIdle(sendRequest: () => Promise<string | null>): Promise<void> {
-    if (!isPending) await clicker.request.track(sendRequest());
-  }
-
-  /** With a lesson plan, the bar at the bottom of the page has ‘Next’ and ‘Back’, and says what went wrong. */
-  const hasOwnNavigation = $derived(snapshot.plan === null);
-  const problem = $derived((hasOwnNavigation ? clicker.problem : null) ?? pageState.networkTools.problem);
-
   /** A task that was refused stays in its input. */
-  function saveTask(event: SubmitEvent): void {
+  async function saveTask(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    const text = taskDraft!.trim();
-    if (text === '') taskDraft = null;
-    else
-      void sendIfIdle(async () => {
-        const refusal = await actions.scene.setTask(text);
-        if (refusal === null) taskDraft = null;
-        return refusal;
-      });
+    const task = taskDraft!.trim();
+    const problem = task === '' ? null : await actions.press({ do: 'set task', task });
+    // The teacher may have typed on meanwhile.
+    if (problem === null && taskDraft?.trim() === task) taskDraft = null;
   }
 </script>
 
@@ -73,22 +61,20 @@
   {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
   <div class="flex-row wrap tool" role="toolbar" aria-label="Tools for the board">
     {#if taskDraft !== null}
-      <form class="flex-row" onsubmit={saveTask}>
+      <form class="flex-row" onsubmit={(event) => void saveTask(event)}>
         <input
           aria-label="The task"
           maxlength={MAX_TASK_LENGTH}
           bind:value={taskDraft}
           {@attach (input) => input.select()}
         />
-        <Button type="submit" disabled={isPending}>{isPending ? 'One moment…' : 'Set the task'}</Button>
+        <Button type="submit">Set the task</Button>
         <Button look="plain" onclick={() => (taskDraft = null)}>Cancel</Button>
       </form>
-    {:else}
-      <Button look="plain" disabled={offline} onclick={() => void sendIfIdle(actions.scene.showFreeBoard)}
-        >Free board</Button
-      >
-      {#if scene.reached === 0}
-        <Button look="plain" disabled={offline} onclick={() => (taskDraft = scene.task)}>Change the task</Button>
+    {:else if snapshot.roomState.lesson.back === 0}
+      <MoveButton kind="free board" {controls} {onpress} />
+      {#if isBeforeSplit}
+        <Button look="plain" onclick={() => (taskDraft = scene.task)}>Change the task</Button>
         <Button
           look="plain"
           disabled={offline}
@@ -96,22 +82,9 @@
           onclick={() => pageState.pickTool('wall')}>Draw a wall</Button
         >
       {/if}
-      <ConfirmButton
-        look="plain"
-        label="Start again"
-        question="This wipes the board on every phone."
-        confirm="Wipe it"
-        disabled={offline}
-        onconfirm={() => void sendIfIdle(actions.scene.restart)}
-      />
-      {#if currentItemOf(snapshot.plan) === null}<OnPhones name="board" {teacher} />{/if}
-      {#if scene.reached === 0}<UnplugSwitch {snapshot} {actions} />{/if}
-      {#if hasOwnNavigation}
-        <span class="onward flex-row">
-          <BackButton {clicker} />
-          <NextButton {clicker} />
-        </span>
-      {/if}
+      <MoveButton kind="restart scene" {controls} {onpress} />
+      {#if currentItemOf(snapshot.roomState) === null}<OnPhones name="board" {teacher} />{/if}
+      {#if isBeforeSplit}<UnplugSwitch {snapshot} {actions} />{/if}
     {/if}
   </div>
 </div>
@@ -139,10 +112,6 @@
 
   [role='toolbar'] > :global(:first-child:not(form)) {
     margin-inline-start: -15px;
-  }
-
-  .onward {
-    margin-inline-start: auto;
   }
 
   form {

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { MAX_ELECTION_SLOWNESS, type ProtocolOptions } from '#src/room/protocol-options.ts';
   import type { ClassSnapshot } from '../../../../session/observer/class-view.svelte.ts';
+  import { serviceOf } from '#src/room/lesson.ts';
   import Button from '../../../../ui/Button.svelte';
   import type { NumberFieldSpec } from '../../../../ui/field.ts';
   import NumberField from '../../../../ui/NumberField.svelte';
@@ -42,7 +43,7 @@
   };
 
   /** The phones show the election, and no lab is open. */
-  const isFreePlay = $derived(options.watching === 'leader' && snapshot.activity === null);
+  const isFreePlay = $derived(serviceOf(snapshot.roomState.lesson.activity) === 'leader');
   const mustElect = $derived(
     isFreePlay && !disabled && needsElection(classSnapshot.classMoment, classSnapshot.traceIndex, options.election),
   );

@@ -4,7 +4,7 @@ import { MemoryStore, Recording, type RecordingOptions, SAME_LESSON_MS } from '#
 import type { RecordingInfo } from '#client/platform/storage/recording-store.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import { TRACE_FILE_VERSION, writeTraceFile } from '#src/node/trace/file/trace-file.ts';
+import { writeTraceFile } from '#src/node/trace/file/trace-file.ts';
 import { readTraceFile } from '../../../../support/traces/read-trace-file.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { CHECK_EVERY_MS, Sleepers } from '#src/lesson/observer/sleepers.ts';
 import { Heartbeats } from '#client/session/student/reporting/heartbeat.ts';
-import { availabilityOf } from '#client/session/teacher/activity/class-presence.ts';
+import { availabilityOf } from '#client/session/teacher/lesson/class-presence.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 

@@ -3,7 +3,7 @@ import { MAX_FILE_BYTES, MAX_ACTIVITY_CHANGES, MAX_FILE_NODES } from '#client/se
 import { ReplaySession } from '#client/session/replay/replay.svelte.ts';
 import { labNamed } from '#src/course/contents.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
-import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import { BLANK_LAB, withResult } from '#src/room/activity/activity.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { endLine, eventLine, headLine, activityLine } from '#src/node/trace/file/trace-file.ts';
@@ -16,7 +16,7 @@ const [A, B] = [testNodeId(0), testNodeId(1)];
 const EVENTS = new TraceBuilder().did(A, 100, { type: 'start' }).did(B, 200, { type: 'start' }).events;
 const SETTINGS = defaultSettings((await labNamed('two-generals'))!);
 const ACTIVITY = {
-  ...NO_ACTIVITY,
+  ...withResult(BLANK_LAB),
   lab: 'two-generals',
   phase: 'result',
   settings: SETTINGS,

@@ -179,15 +179,17 @@ describe('a tab under the teacher’s network', () => {
     await lifecycle.start();
     const rules = [{ from: SELF, to: OTHER, latencyMs: 9 }];
     const conditions = [{ id: SELF, slowMs: 5 }];
-    take({ version: 1, rules: [{ from: OTHER, to: SELF, loss: 1 }] });
-    for (const version of [2, 2, 3]) take({ version, rules, conditions });
-    take({ version: 4 });
+    take({ version: 1, at: 1, rules: [{ from: OTHER, to: SELF, loss: 1 }] });
+    for (const version of [2, 2, 3]) take({ version, at: version, rules, conditions });
+    // Another slide changes nothing that a node could notice.
+    take({ version: 4, at: 3, rules, conditions });
+    take({ version: 5, at: 5 });
     const under = { links: [{ to: OTHER, rule: { latencyMs: 9 } }], node: { slowMs: 5 } };
     expect(orders()).toMatchObject([
       { version: 1, under: null },
       { version: 2, under },
       { version: 3, under: null },
-      { version: 4, under: { links: [], node: {} } },
+      { version: 5, under: { links: [], node: {} } },
     ]);
   });
 
@@ -198,7 +200,7 @@ describe('a tab under the teacher’s network', () => {
     let rangAt = 0;
     lifecycle.protocols!.host.after(1_000, () => (rangAt = time.now()));
     const clocks = { wallOffsetMs: 5_000, driftPpm: 100_000 };
-    take({ version: 5, conditions: [{ id: SELF, ...clocks }] });
+    take({ version: 5, title: 'sets a clock', conditions: [{ id: SELF, ...clocks }] });
     expect(lifecycle.wallClock.error).toBeGreaterThanOrEqual(5_000);
     time.runFor(2_000);
     // A clock that runs 10% too fast shows 1,000 ms after 909.

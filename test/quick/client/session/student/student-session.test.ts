@@ -3,6 +3,7 @@ import { MAX_GAP_MS } from '#client/session/publishing/publisher.ts';
 import { StudentSession } from '#client/session/student/snapshot/student.svelte.ts';
 import type { NodeChange, StudentNode } from '#client/session/student/student-node.ts';
 import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 
 const FRAME_MS = 16;
 
@@ -25,7 +26,7 @@ function drawnPage() {
   const mesh = { openingLinkCount: 0 };
   let notify: (change: NodeChange) => void = () => {};
   const studentNode = {
-    roomConnection: { mesh, self: { id: 'self' }, phase: { status: 'inside' } },
+    roomConnection: { mesh, self: { id: 'self' }, phase: { status: 'inside' }, roomState: INITIAL_ROOM_STATE },
     lifecycle: { disk: { state: 'ready' }, wallClock: { now: Date.now } },
     teacherOrders: { condition: {} },
     studentFaults: {},

@@ -10,7 +10,7 @@ import {
   defaultSettings,
   sumOf,
 } from '#src/lesson/lab-kit/lab.ts';
-import { type Activity, type Measurement, NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import { type LabWithResult, type Measurement, BLANK_LAB } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../../../../support/tries.ts';
 
@@ -200,7 +200,7 @@ test.each(LABS)('the headline and the table of $name count the same', async ({ n
     if (groups.length === 0) return;
     const [first, ...others] = groups;
     const seen = way === 'own code' ? [first!.map((one) => ({ ...one, ownCode: '{}' })), ...others] : groups;
-    const activity = { ...NO_ACTIVITY, settings: settings as Activity['settings'] };
+    const activity = { ...BLANK_LAB, settings: settings as LabWithResult['settings'] };
     const { result, measures, own } = resultOf(lab, activity, seen as unknown as PlayerGroups<AnyLabTypes>, false);
     const where = `‘${variant}’ with ${size}, ${way}`;
     for (const text of [result!, ...Object.values(own)])

@@ -13,8 +13,8 @@ import {
   answerTextOf,
 } from '#src/lesson/lab-kit/lab.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
-import { activitySchema } from '#src/room/activity/activity-schema.ts';
-import { type Activity, NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import { labWithResultSchema } from '#src/room/activity/activity-schema.ts';
+import { type LabWithResult, BLANK_LAB, withResult } from '#src/room/activity/activity.ts';
 import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
@@ -60,14 +60,14 @@ async function play(name: string, some: Partial<RoundConditions>) {
   const settings = defaultSettings(lab);
   const played = playRound(lab, settings, 1, { ...CLASS, ...some });
   const question = { title: lab.title, setup: '', text: '', answers: answersOf(lab) };
-  const activity: Activity = { ...NO_ACTIVITY, lab: name, phase: 'result', settings, question };
+  const activity: LabWithResult = { ...withResult(BLANK_LAB), lab: name, phase: 'result', settings, question };
   const result = resultOf(lab, activity, played.groups as PlayerGroups<AnyLabTypes>, false);
   return { ...played, activity: { ...activity, ...result } };
 }
 
 const answersOf = (lab: AnyLab) => lab.question(defaultSettings(lab), CLASS.nodes).answers.map(answerTextOf);
-const problemsOf = (activity: Activity) =>
-  v.safeParse(activitySchema, activity).issues?.map(({ message }) => message) ?? [];
+const problemsOf = (activity: LabWithResult) =>
+  v.safeParse(labWithResultSchema, activity).issues?.map(({ message }) => message) ?? [];
 
 test.each(LABS)('LAB-12 $name goes on without a node that reports nonsense', async ({ name }) => {
   const place = LABS.findIndex((lab) => lab.name === name);
@@ -96,7 +96,7 @@ test('only answers on offer are counted', async () => {
   const lab = (await fetchLab('did-it-arrive'))!;
   const [offered] = answersOf(lab);
   const question = { title: lab.title, setup: '', text: '', answers: answersOf(lab) };
-  const activity: Activity = { ...NO_ACTIVITY, lab: lab.name, question };
+  const activity: LabWithResult = { ...withResult(BLANK_LAB), lab: lab.name, question };
   const roundState = new RoundState(lab, activity);
   [offered!, offered!, 'constructor', '__proto__', 'x'.repeat(30_000), 7].forEach((text, i) => {
     const detail = { round: 0, text };

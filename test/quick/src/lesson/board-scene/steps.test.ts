@@ -1,39 +1,28 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { listKey, MAX_EDITS_PER_AUTHOR } from '#src/lesson/board-scene/edits.ts';
-import {
-  backward,
-  CLOCK_AHEAD_MS,
-  forward,
-  isOpen,
-  newScene,
-  nextLabel,
-  stepOf,
-  STEPS,
-} from '#src/lesson/board-scene/steps.ts';
+import { CLOCK_AHEAD_MS, forward, newScene, nextLabel, STEPS } from '#src/lesson/board-scene/steps.ts';
 import { withLatecomers } from '#src/lesson/board-scene/steps.ts';
 import { MAX_POSITION } from '#src/protocols/merge/edit.ts';
 import { boardSceneSchema, SCENE_STEP_COUNT } from '#src/room/board-scene-schema.ts';
 import { type BoardScene, MAX_THING_LENGTH } from '#src/room/board-scene.ts';
-import { withSceneFaults } from '#src/room/shown-scene.ts';
-import { applyChange } from '#src/room/change.ts';
-import { DEFAULT_OPTIONS, type SomeOptions, withOptions } from '#src/room/protocol-options.ts';
-import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
-import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
+import { faultsOf } from '#src/room/faults.ts';
+import { NO_LESSON } from '#src/room/lesson.ts';
+import { INITIAL_ROOM_STATE, type RoomState } from '#src/room/room-state.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { SceneClass } from '../../../../support/merge/scene-class.ts';
 
 const [a, b, c, d, e] = [1, 2, 3, 4, 5].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId, NodeId];
-const BEGUN: BoardScene = { ...newScene(0, 'Add one.'), turn: 1 };
+const BEGUN: BoardScene = newScene(0, 'Add one.');
 const SPLIT = forward(BEGUN, { nodes: [a, b, c], disputable: null });
 
-const stateWith = (boardScene: BoardScene, changes: SomeOptions = {}) => ({
+const stateWith = (scene: BoardScene): RoomState => ({
   ...INITIAL_ROOM_STATE,
-  choices: withOptions(DEFAULT_OPTIONS, { watching: 'board', boardScene, ...changes }),
+  lesson: { ...NO_LESSON, activity: { ...scene, kind: 'scene', id: 1 } },
 });
 const cutsOf = (self: NodeId, state = stateWith(SPLIT)) =>
-  withSceneFaults(state, self).rules.flatMap(({ from, to }) => (from === self ? to : []));
+  faultsOf(state, self).rules.flatMap(({ from, to }) => (from === self ? to : []));
 
 /** A class of four in which everybody has added a thing in the first two steps. */
 function splitClass(): SceneClass {
@@ -58,61 +47,36 @@ describe('SCENE-1 the wall', () => {
     expect(withLatecomers(seated, [a, d])).toBe(seated);
   });
 
-  test.each<SomeOptions>([
-    { watching: 'gossip' },
-    { boardEdition: 1 },
-    { boardScene: { ...SPLIT, isShown: false } },
-    { lesson: { ...NO_ACTIVITY, lab: 'rumours' } },
-    { exercise: { kind: 'puzzle', name: 'any' } },
-  ])('is gone as soon as the class does something else (%#)', (changes) => {
-    expect(cutsOf(a, stateWith(SPLIT, changes))).toEqual([]);
-  });
-
   test('sets only the blue side’s clocks ahead, and keeps a node’s other faults', () => {
     const scene = { ...SPLIT, wall: { blueAheadMs: CLOCK_AHEAD_MS } };
     const state = { ...stateWith(scene), conditions: [{ id: a, slowMs: 5 }] };
-    expect([a, b].map((id) => withSceneFaults(state, id).conditions)).toEqual([
+    expect([a, b].map((id) => faultsOf(state, id).conditions)).toEqual([
       [{ id: a, slowMs: 5, wallOffsetMs: CLOCK_AHEAD_MS }],
       [{ id: b }],
     ]);
   });
 
   test('parts the class anew if one side has left', () => {
-    const healed = { ...SPLIT, step: 0, reached: 0, wall: null };
+    const healed = { ...SPLIT, step: 0, wall: null };
     expect(forward(healed, { nodes: [a, c], disputable: null }).sides).toEqual({ blue: [a], pink: [c] });
   });
 });
 
-describe('SCENE-2 ‘Back’', () => {
-  test('takes a split back in which nobody has written', () => {
-    expect(backward(SPLIT, false)).toMatchObject({ step: 0, reached: 0, wall: null });
-    expect(backward(SPLIT, true)).toMatchObject({ step: 0, reached: 1, wall: SPLIT.wall });
-  });
+test('SCENE-2 a healed act is shown as it was, whatever is written later', () => {
+  const mesh = splitClass();
+  const apart = mesh.picture().lists.map(({ chips }) => chips);
+  for (const _step of ['predict', 'heal']) mesh.next();
+  const result = mesh.picture();
+  mesh.write(0, [{ do: 'insert', key: listKey('split'), position: MAX_POSITION, item: 'late' }]);
+  expect(mesh.ownResult(0)).toMatchInlineSnapshot(
+    `"Your ‘apart 0’ is gone. Student3 saved the pink list 6 seconds later, and it lacked yours because you had been cut off from each other. The rule ‘last write wins’ kept only that list. Your ‘late’ came too late to be counted."`,
+  );
 
-  test('shows a healed act as it was, without a wall, and whatever is written later', () => {
-    const mesh = splitClass();
-    const apart = mesh.picture().lists.map(({ chips }) => chips);
-    for (const _step of ['predict', 'heal']) mesh.next();
-    const result = mesh.picture();
-    mesh.write(0, [{ do: 'insert', key: listKey('split'), position: MAX_POSITION, item: 'late' }]);
-    expect(mesh.ownResult(0)).toMatchInlineSnapshot(
-      `"Your ‘apart 0’ is gone. Student3 saved the pink list 6 seconds later, and it lacked yours because you had been cut off from each other. The rule ‘last write wins’ kept only that list. Your ‘late’ came too late to be counted."`,
-    );
-
-    mesh.scene = backward(backward(mesh.scene, true), true);
-    expect([stepOf(mesh.scene).name, mesh.scene.wall, isOpen(mesh.scene)]).toEqual(['split', null, false]);
-    expect(nextLabel(mesh.scene)).toMatchInlineSnapshot(`"Go on"`);
-    expect([mesh.picture().lists.map(({ chips }) => chips), mesh.offers(1).add]).toEqual([apart, null]);
-    for (const _step of ['predict', 'heal']) mesh.next();
-    expect(mesh.picture()).toEqual(result);
-  });
-});
-
-test('SCENE-3 of two changes from the same scene, the room only takes the first', () => {
-  const change = { do: 'choose', choices: { boardScene: { ...SPLIT, turn: 2 } } } as const;
-  const first = applyChange(stateWith(BEGUN), change, new Map(), 0);
-  expect(first).toMatchObject({ ok: true, roomState: { editedIn: 0 } });
-  expect(first.ok && applyChange(first.roomState, change, new Map(), 0)).toMatchObject({ code: 'changed-meanwhile' });
+  expect(mesh.picture()).toEqual(result);
+  // The projector looks back at the split.
+  mesh.scene = { ...mesh.scene, step: 1 };
+  expect(mesh.picture().lists.map(({ chips }) => chips)).toEqual(apart);
+  expect(mesh.picture()).toMatchObject({ headline: expect.stringContaining('were split'), why: null });
 });
 
 test('a page offers a few things, and one more to a student who is unplugged', () => {

@@ -10,18 +10,18 @@ import { LedClass, MODEL_LABS } from '../../../../support/simulated/led-class.ts
 const TEN_SECONDS = 10_000;
 
 const reach = (room: LedClass, phase: Phase) =>
-  expect(room.runUntil(() => room.activity.phase === phase && room.pages[0]!.waiting.size === 0)).not.toBeNull();
+  expect(room.runUntil(() => room.activity.phase === phase)).not.toBeNull();
 
 function ask(room: LedClass, lab: AnyLab): LedClass {
-  room.press({ do: 'open', lab, settings: {} });
-  reach(room, 'ask');
-  room.press({ do: 'next' });
+  room.open(lab);
+  room.time.runFor(1_000);
+  room.press('next');
   reach(room, 'answers');
   return room;
 }
 
 function play(room: LedClass): LedClass {
-  room.press({ do: 'next' });
+  room.press('next');
   reach(room, 'play');
   return room;
 }
@@ -47,7 +47,7 @@ describe('LEAD-4 sleepers get no role', () => {
     for (const student of sleepers) room.put(student, 'awake');
     play(ask(room, MODEL_LABS.counted));
     expect(new Set(players(room))).toEqual(new Set(room.people));
-    room.press({ do: 'close', minNodes: 0 });
+    room.press('close');
     reach(room, 'ask');
     expect(room.students).toHaveLength(9);
   });
@@ -73,8 +73,8 @@ describe('LEAD-5 a round goes on within ten seconds if a player falls asleep', (
     expect(room.activity.number).toBe(number);
   });
 
-  test('from the start with a simulated student, if it had a special role, and only one of two pages does that', () => {
-    const room = play(ask(new LedClass(1, { pages: 2 }), MODEL_LABS.counted));
+  test('from the start with a simulated student, if it had a special role', () => {
+    const room = play(ask(new LedClass(1), MODEL_LABS.counted));
     const { number } = room.activity;
     room.put(players(room)[0]!, 'suspended');
     expect(room.runUntil(() => room.activity.phase === 'answers')).toBeLessThanOrEqual(TEN_SECONDS);
@@ -93,7 +93,7 @@ describe('LEAD-5 a round goes on within ten seconds if a player falls asleep', (
     room.put(last, 'suspended');
     expect(room.runUntil(() => room.activity.phase === 'answers')).toBeLessThanOrEqual(TEN_SECONDS);
     reach(room, 'play');
-    expect(room.pages[0]!.state.startOvers?.lostPlayers).toEqual([last.id]);
+    expect(room.leader.state.startOvers?.lostPlayers).toEqual([last.id]);
     reach(room, 'result');
     expect(room.activity).toMatchObject({ number: number + 1, gone: [] });
   });
@@ -130,7 +130,7 @@ describe('LEAD-5 a round goes on within ten seconds if a player falls asleep', (
       room.put(players(room)[0]!, 'suspended');
       expect(room.runUntil(() => room.activity.number > number) !== null).toBe(start < MAX_START_OVERS);
     }
-    room.press({ do: 'next' });
+    room.press('next');
     reach(room, 'result');
   });
 });
@@ -145,39 +145,30 @@ describe('‘Play’ waits', () => {
   test('only briefly for one who never gets a link', () => {
     const room = ask(new LedClass(1), MODEL_LABS.anySize);
     room.join(Infinity);
-    room.press({ do: 'next' });
+    room.press('next');
     expect(room.runUntil(() => room.activity.phase === 'play')).toBeLessThan(WAIT_FOR_ARRIVALS_MS + 1_000);
   });
 
   test('not for simulated students who can’t be loaded', () => {
     const room = new LedClass(1, { people: 4 });
     room.canSimulatedJoin = false;
-    ask(room, MODEL_LABS.anySize).press({ do: 'next' });
+    ask(room, MODEL_LABS.anySize).press('next');
     expect(room.runUntil(() => room.activity.phase === 'play')).toBeLessThan(2_000);
   });
 });
 
-test('‘End it now’ doesn’t close a lab whose round has just ended by itself', () => {
-  const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
-  const page = room.pages[0]!;
-  while (page.state.pendingWrite?.followUp?.do !== 'announce') room.time.runFor(1);
-  room.press({ do: 'next' });
-  room.time.runFor(2_000);
-  expect([room.activity.phase, page.waiting.size]).toEqual(['result', 0]);
-});
-
 test('LEAD-8 a reloaded page sends the orders that the page before it owed', () => {
   const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
-  while (room.activity.step < 2) room.time.runFor(1);
-  room.reload(room.pages[0]!);
+  while (room.activity.step < 2) room.time.runFor(0.5);
+  room.reload();
   expect(room.runUntil(() => room.activity.phase === 'result')).toBeLessThan(TEN_SECONDS);
   expect(room.carriedOut).toHaveLength(1);
 });
 
-test('LEAD-8 so does a page that has begun a step, and never heard that it had', () => {
+test('LEAD-8 so does a page that takes the lead', () => {
   const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
-  room.answersLost = 1;
-  room.runUntil(() => room.activity.step === 2);
+  while (room.activity.step < 2) room.time.runFor(0.5);
+  room.takeOver();
   expect(room.runUntil(() => room.activity.phase === 'result')).toBeLessThan(TEN_SECONDS);
   expect(room.carriedOut).toHaveLength(1);
 });
@@ -186,7 +177,7 @@ test('LEAD-7 the activity isn’t changed while nothing happens', () => {
   const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
   room.put(players(room)[0]!, 'hidden');
   room.runUntil(() => room.activity.step === 1);
-  const { turn } = room.activity;
+  const { activity } = room;
   room.time.runFor(5_000);
-  expect(room.activity.turn).toBe(turn);
+  expect(room.activity).toBe(activity);
 });

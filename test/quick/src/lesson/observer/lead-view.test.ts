@@ -5,20 +5,20 @@ import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import shop from '#src/course/labs/did-it-arrive/lab.ts';
 import lab from '#src/course/labs/rumours/lab.ts';
 import traitors from '#src/course/labs/traitors/lab.ts';
-import { NO_ACTIVITY, type Activity } from '#src/room/activity/activity.ts';
+import { BLANK_LAB, type LabWithResult, withResult } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 test('a page that has missed what nodes reported shows the measures that were saved with the result', () => {
   const ids = Array.from({ length: 7 }, (_, i) => testNodeId(i));
   const missed = { name: 'missed', label: 'Never heard it', isShare: false, value: 1, theory: 0 };
-  const activity: Activity = {
-    ...NO_ACTIVITY,
+  const activity: LabWithResult = {
+    ...withResult(BLANK_LAB),
     lab: lab.name,
     phase: 'result',
     size: 7,
     groups: [ids],
-    settings: defaultSettings(lab) as Activity['settings'],
+    settings: defaultSettings(lab) as LabWithResult['settings'],
     measures: [missed],
   };
   const nodes = ids.map((id) => ({ id, name: id, isSimulated: true }));
@@ -28,12 +28,12 @@ test('a page that has missed what nodes reported shows the measures that were sa
 });
 
 test('a round that the teacher ends early confirms no answer, and isn’t in the plots', () => {
-  const settings = defaultSettings(shop) as Activity['settings'];
+  const settings = defaultSettings(shop) as LabWithResult['settings'];
   const { groups } = playRound(shop, settings, 1, { nodes: 7, reportLossShare: 0 });
   const answers = shop.question(settings as never, 7).answers.map(answerTextOf);
   const question = { title: '', setup: '', text: '', answers };
   const endedWith = (isEarly: boolean) =>
-    resultOf(shop, { ...NO_ACTIVITY, settings, question }, groups as never, isEarly);
+    resultOf(shop, { ...withResult(BLANK_LAB), settings, question }, groups as never, isEarly);
   expect(endedWith(false)).toMatchObject({ outcome: answers[2], isDisturbed: false });
   expect(endedWith(true)).toMatchObject({ outcome: null, isDisturbed: true });
   expect(endedWith(true).result).toMatchInlineSnapshot(
@@ -42,7 +42,7 @@ test('a round that the teacher ends early confirms no answer, and isn’t in the
 });
 
 test('a team waits for its sleeper, unless it has finished and everybody is ready', () => {
-  const settings = defaultSettings(shop) as Activity['settings'];
+  const settings = defaultSettings(shop) as LabWithResult['settings'];
   const { groups: finished } = playRound(shop, settings, 1, { nodes: 7, reportLossShare: 0 });
   const begun = finished.map((group) => group.map((player) => ({ ...player, reported: {} })));
   const ids = finished[0]!.map(({ id }) => id);
@@ -50,8 +50,8 @@ test('a team waits for its sleeper, unless it has finished and everybody is read
     (id, nth) => ({ id, name: `S${nth}`, isSimulated: false, state: nth ? 'joined' : 'asleep' }) as const,
   );
   const question = { title: '', setup: '', text: '', answers: [] };
-  const activity: Activity = {
-    ...NO_ACTIVITY,
+  const activity: LabWithResult = {
+    ...withResult(BLANK_LAB),
     lab: shop.name,
     phase: 'play',
     step: 1,
@@ -76,11 +76,18 @@ test('a team waits for its sleeper, unless it has finished and everybody is read
 });
 
 test('the projector names a commander who dawdles, but doesn’t give a traitor away', () => {
-  const settings = defaultSettings(traitors) as Activity['settings'];
+  const settings = defaultSettings(traitors) as LabWithResult['settings'];
   const { groups } = playRound(traitors, settings, 1, { nodes: 7, reportLossShare: 0 });
   const ids = groups.map((group) => group.map(({ id }) => id));
   const nodes = ids.flat().map((id, nth) => ({ id, name: `S${nth}`, isSimulated: false }));
-  const activity: Activity = { ...NO_ACTIVITY, lab: traitors.name, phase: 'play', size: 7, groups: ids, settings };
+  const activity: LabWithResult = {
+    ...withResult(BLANK_LAB),
+    lab: traitors.name,
+    phase: 'play',
+    size: 7,
+    groups: ids,
+    settings,
+  };
   const open = [
     { id: ids[1]![1], question: 'say' },
     { id: ids[1]![1], question: 'say' },

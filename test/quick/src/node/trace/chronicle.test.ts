@@ -4,7 +4,7 @@ import { ByTime } from '#src/node/trace/by-time.ts';
 import type { EventBody, TraceEvent } from '#src/node/trace/event.ts';
 import { StateAnnotations } from '#src/node/trace/state-annotations.ts';
 import { MAX_TRACKED_NODES } from '#src/node/trace/metrics.ts';
-import { ObservedClock } from '#src/node/trace/recorder.ts';
+import { ObservedClock } from '#src/node/trace/observed-clock.ts';
 import { extraLevelsOf, samplingLevelOf, type BatchSummary } from '#src/node/trace/batch-summary.ts';
 import { LOST_AFTER_MS, TraceIndex } from '#src/node/trace/trace-index.ts';
 import { TracedIncarnation, receiptFrom, sendTo } from '../../../../support/traces/incarnation.ts';

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { MAX_INCARNATION, MAX_VECTOR_ENTRIES } from '#src/node/clocks/vector-clock.ts';
 import { orderAnswerSchema } from '#src/room/control-plane.ts';
 import { roomChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
+import { remoteMessageSchema } from '#src/room/remote.ts';
 import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
 import { channels } from '#src/protocols/channels/channels.ts';
 import { PART_BYTES } from '#src/protocols/channels/messages.ts';
@@ -81,14 +82,14 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 39, signaling.SIGNALING_VERSION, '717ff2a2abcdc6a9'] as const),
+    ...(['signaling', 40, signaling.SIGNALING_VERSION, 'a76dd2d6419ae2e1'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
-      [roomStateSchema, roomChangeSchema, nodeOrderSchema, orderAnswerSchema],
+      [roomStateSchema, roomChangeSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
     ],
   ],
   [
-    ...(['trace files', 7, TRACE_FILE_VERSION, '726860717a63da40'] as const),
+    ...(['trace files', 8, TRACE_FILE_VERSION, '56b950d216c4db1c'] as const),
     [headSchema, eventSchema, summarySchema, activityAtSchema, endSchema],
   ],
 ];

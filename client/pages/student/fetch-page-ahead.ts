@@ -1,0 +1,27 @@
+import { type Download, onlyIf, type PlanNeeds, puzzleDownloads } from '../../session/loading/fetch-ahead.ts';
+import { fetchNodeAhead } from '../../session/student/fetch-node-ahead.ts';
+import type { StudentNode } from '../../session/student/student-node.ts';
+
+/** From now on, downloads what the teacher's plan will need: first for the node, and then for its page. */
+export function fetchPageAhead(studentNode: StudentNode): void {
+  fetchNodeAhead(studentNode, viewDownloadsFor);
+}
+
+/** The views that every student's page fetches ahead, even without a plan, are in `vite.config.ts`. */
+function viewDownloadsFor(needs: PlanNeeds): Download[] {
+  const { labs, services, puzzles, hasExamples, usesBoard, hasBoardLab } = needs;
+  return [
+    ...onlyIf(usesBoard, () => import('./board/OwnBoard.svelte')),
+    ...onlyIf(services.length > 0, () => import('./service-views/OwnServiceView.svelte')),
+    ...onlyIf(labs.length > 0, () => import('./lab/AfterRound.svelte')),
+    ...onlyIf(puzzles.length > 0 || hasExamples, () => import('../../views/Exercise.svelte')),
+    ...onlyIf(puzzles.length > 0, () => import('../../views/puzzle/Puzzle.svelte')),
+    ...onlyIf(hasExamples, () => import('../../views/playground/ProjectedExample.svelte')),
+    ...onlyIf(
+      hasBoardLab,
+      () => import('../../views/board/comparison/RoundComparison.svelte'),
+      async () => (await import('./board/comparing/worker-comparisons.svelte.ts')).WorkerComparisons.prefetchWorker(),
+    ),
+    ...puzzleDownloads(needs),
+  ];
+}

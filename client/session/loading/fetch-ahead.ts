@@ -1,0 +1,106 @@
+import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import { boardEnginesOf } from '#src/lesson/lab-kit/services.ts';
+import type { EngineName } from '#src/protocols/merge/engine.ts';
+import { NO_ATTACHMENTS, type Upcoming } from '#src/room/lesson.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import type { RoomConnection } from '../connection/room-connection.ts';
+import { fetchLab } from './guarded-lab.ts';
+import { DOWNLOAD_RETRY_MS, retryDownload } from './retry-download.ts';
+
+/** Loads some code, without starting what is in it. It rejects if a file doesn't arrive. */
+export type Download = () => Promise<unknown>;
+
+/** What a plan names, and what its labs use besides. */
+export interface PlanNeeds extends Upcoming {
+  /** For a lab, or for free play. */
+  readonly usesBoard: boolean;
+  readonly hasBoardLab: boolean;
+  readonly usesElections: boolean;
+  /** Whether a lab has its nodes run the simulator. */
+  readonly usesSimulator: boolean;
+  /** The merge engines that the labs' boards run. */
+  readonly engines: readonly EngineName[];
+}
+
+export interface FetchAheadOptions {
+  /** What this page needs besides the labs, the most urgent first. */
+  readonly downloadsFor: (needs: PlanNeeds) => readonly Download[];
+  /** How long to wait before the first download. */
+  readonly delayMs: () => Milliseconds;
+}
+
+/**
+ * Downloads what the room's plan will need, so that the lesson can go on if the server dies. It takes one download at a
+ * time, which leaves the network to the nodes' messages, and retries each until it works.
+ */
+export class FetchAhead {
+  readonly #connection: Pick<RoomConnection, 'roomState' | 'timers'>;
+  readonly #options: FetchAheadOptions;
+  #upcoming = NO_ATTACHMENTS.upcoming;
+
+  constructor(connection: Pick<RoomConnection, 'roomState' | 'timers'>, options: FetchAheadOptions) {
+    this.#connection = connection;
+    this.#options = options;
+  }
+
+  /** Call it whenever the room's state may have changed. */
+  update(): void {
+    const { roomState, timers } = this.#connection;
+    const [before, upcoming] = [this.#upcoming, roomState.upcoming];
+    if (upcoming === before || JSON.stringify(upcoming) === JSON.stringify(before)) return;
+    this.#upcoming = upcoming;
+    const { labs, services, puzzles, hasExamples } = upcoming;
+    if (hasExamples || [...labs, ...services, ...puzzles].length > 0)
+      timers.after(this.#options.delayMs(), () => void this.#fetchAll(upcoming));
+  }
+
+  async #fetchAll(upcoming: Upcoming): Promise<void> {
+    // Once the plan has been replaced, the rest is skipped.
+    const retried = <Result>(download: () => Promise<Result>) =>
+      retryDownload(this.#connection.timers, DOWNLOAD_RETRY_MS, async () =>
+        upcoming === this.#upcoming ? download() : null,
+      );
+    const labs: AnyLab[] = [];
+    for (const name of upcoming.labs) {
+      const lab = await retried(() => fetchLab(name));
+      if (lab !== null) labs.push(lab);
+    }
+    for (const download of this.#options.downloadsFor(needsOf(upcoming, labs))) await retried(download);
+  }
+}
+
+function needsOf(upcoming: Upcoming, labs: readonly AnyLab[]): PlanNeeds {
+  const hasBoardLab = labs.some(({ uses }) => uses?.board);
+  return {
+    ...upcoming,
+    usesBoard: hasBoardLab || upcoming.services.includes('board'),
+    hasBoardLab,
+    usesElections: upcoming.services.includes('leader') || labs.some(({ uses }) => uses?.tree),
+    usesSimulator: labs.some(({ uses }) => uses?.simulator),
+    engines: [...new Set(labs.flatMap((lab) => boardEnginesOf(lab) ?? []))],
+  };
+}
+
+export const onlyIf = (isNeeded: boolean, ...downloads: Download[]): Download[] => (isNeeded ? downloads : []);
+
+/** The merge engines that are libraries. Our own come with the board. */
+const LIBRARIES: readonly EngineName[] = ['yjs', 'automerge', 'loro'];
+
+export const engineDownloads = (names: readonly EngineName[]): Download[] =>
+  LIBRARIES.filter((name) => names.includes(name)).map((name) => async () => {
+    const engines = new (await import('./engine-cache.ts')).EngineCache({});
+    await engines.load(name);
+    const failure = engines.failureOf(name);
+    if (failure && !failure.isFinal) throw new Error(failure.failed);
+  });
+
+/** A page draws each puzzle, and its simulator plays it. */
+export const puzzleDownloads = (upcoming: Upcoming): Download[] => [
+  ...upcoming.puzzles.map((name) => async () => (await import('#src/course/puzzles.ts')).PUZZLES.get(name)?.load()),
+  ...onlyIf(upcoming.puzzles.length > 0, simulatorDownload(upcoming)),
+];
+
+export const simulatorDownload =
+  ({ labs, puzzles }: Upcoming): Download =>
+  async () =>
+    (await import('./simulator.ts')).prepareSimulator(labs, puzzles);

@@ -1,0 +1,173 @@
+import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import { RoundState } from '#src/lesson/lab-kit/round.ts';
+import type { AppliedRules } from '#src/lesson/lab-kit/story.ts';
+import { recordOf } from '#src/lesson/lead/screens.ts';
+import type { OpenLab } from '#src/lesson/lead/state.ts';
+import { stepsOf } from '#src/lesson/lead/unfolding.ts';
+import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
+import type { ActivityAnnotation, PlayedRound } from '#src/lesson/observer/played-round.ts';
+import { ownQuestion } from '#src/lesson/plan/own-question.ts';
+import { type ExplainedRound, type LabActivity, type LabWithResult, withResult } from '#src/room/activity/activity.ts';
+import { isSameJson } from '#src/room/audience.ts';
+import { type ActivityRecord, labOf } from '#src/room/lesson.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { trueTime } from '../../../platform/time/true-time.ts';
+import { fetchLab } from '../../loading/guarded-lab.ts';
+import { retryDownload, URGENT_DOWNLOAD_RETRY_MS } from '../../loading/retry-download.ts';
+import type { TaughtRoom } from '../taught-room.ts';
+import { PlayedRounds } from './played-rounds.ts';
+
+/** This many rounds' reports are kept: the open lab's, and those of screens that the teacher looks back at. */
+const MAX_KEPT_ROUNDS = 3;
+
+/** Stands in while the simulator searches for a round to explain. */
+const UNFOUND_EXAMPLE: ExplainedRound = { source: 'simulator', team: null, result: null, story: null };
+
+/**
+ * Follows the class's labs in a teacher's page, whether or not that leads. It downloads them, collects what the nodes
+ * report in their rounds, works out what the page shows of them, and records them. It changes nothing in the room.
+ */
+export class LabWatch {
+  /** The loaded labs, by name. A teacher's own question is run as a built-in lab, `ownQuestion`. */
+  readonly labs = new Map<string, AnyLab>([[ownQuestion.name, ownQuestion]]);
+  readonly #room: TaughtRoom;
+  readonly #onChange: () => void;
+  /** The oldest first. */
+  readonly #reportsByRound = new Map<string, RoundState>();
+  readonly #awaitedLabs = new Set<string>();
+  #playedRounds: { readonly classNumber: number; readonly rounds: PlayedRounds } | null = null;
+  /**
+   * When the lab's link faults changed in this round, for the time diagram of the result. The times are approximate:
+   * the diagram takes exact ones from messages.
+   */
+  #ruleHistory: { readonly round: number; readonly applied: AppliedRules[] } = { round: 0, applied: [] };
+  #lastRecorded: LabWithResult | null = null;
+
+  constructor(room: TaughtRoom, onChange: () => void) {
+    this.#room = room;
+    this.#onChange = onChange;
+    room.observer.setEventListener((event) => {
+      for (const reports of this.#reportsByRound.values()) reports.add(event);
+    });
+  }
+
+  /** Rejects if the download fails. Resolves without adding to `labs` if there is no such lab. */
+  async load(name: string): Promise<void> {
+    const lab = this.labs.get(name) ?? (await fetchLab(name));
+    if (lab !== null) this.labs.set(name, lab);
+  }
+
+  /** Null if no lab is open, or if it's still loading. */
+  get openLab(): OpenLab | null {
+    const activity = labOf(this.#room.observer.roomState.lesson);
+    return activity && this.#withReports(activity);
+  }
+
+  get appliedRules(): readonly AppliedRules[] {
+    return this.#ruleHistory.applied;
+  }
+
+  /** The rounds that this class has played, as far as this browser has seen them. */
+  get rounds(): readonly PlayedRound[] {
+    return this.#storedRounds().all;
+  }
+
+  get storageProblem(): string | null {
+    return this.#storedRounds().problem;
+  }
+
+  /**
+   * One screen of a lab. Null if the screen is of something else, or if its lab is still loading.
+   * @param lostPlayers those whose loss has made the open lab's round start over
+   */
+  viewOf(record: ActivityRecord | null, lostPlayers: readonly NodeId[] = []): TeacherActivityView | null {
+    const { observer, simulatedSettings, hasProjector } = this.#room;
+    const openLab = record?.activity.kind === 'lab' ? this.#withReports(record.activity) : null;
+    if (record?.activity.kind !== 'lab' || openLab === null) return null;
+    const { activity, result, explained } = record;
+    const { lesson, code, recorded } = observer.roomState;
+    const isOpen = activity.id === lesson.activity?.id;
+    const view = leadView({
+      lab: openLab.lab,
+      activity: withResult(activity, { result, ...(isOpen && { code, recorded }) }),
+      roundState: openLab.reports,
+      rounds: this.rounds,
+      nodes: observer.nodes(),
+      formerNameOf: observer.formerNameOf,
+      doSimulatedStudentsAnswer: simulatedSettings.alive,
+      lostPlayers: isOpen ? lostPlayers : [],
+    });
+    if (activity.phase !== 'result' || activity.solution !== null || !hasProjector) return view;
+    const round = explained ?? UNFOUND_EXAMPLE;
+    return { ...view, unfolding: { round, steps: stepsOf(round), index: activity.slide } };
+  }
+
+  /**
+   * Records a change of the open lab: its link faults for the time diagram, its state for the recording, and its result
+   * for the summary of the lesson.
+   */
+  onRoomChange(): void {
+    const { observer } = this.#room;
+    const { roomState } = observer;
+    const activity = labOf(roomState.lesson);
+    if (activity?.phase === 'play') this.#recordLinks(activity);
+    const openLab = activity && this.#withReports(activity);
+    // A recording shows a result all at once.
+    const current = activity && withResult({ ...activity, slide: 0, hasActed: true }, roomState);
+    if ((activity !== null && openLab === null) || isSameJson(current, this.#lastRecorded)) return;
+    this.#lastRecorded = current;
+    const simulatedIds = observer.nodes().flatMap(({ id, isSimulated }) => (isSimulated ? id : []));
+    observer.recording?.addActivity({ activity: current, simulatedIds } satisfies ActivityAnnotation);
+    if (openLab === null || activity?.phase !== 'result' || this.#storedRounds().has(activity.number)) return;
+    this.#storedRounds().add(playedRound(this.viewOf(recordOf(roomState))!, openLab.lab, trueTime()));
+  }
+
+  #recordLinks({ number, links }: LabActivity): void {
+    if (this.#ruleHistory.round !== number) this.#ruleHistory = { round: number, applied: [] };
+    if (isSameJson(this.#ruleHistory.applied.at(-1)?.links, links)) return;
+    this.#ruleHistory.applied.push({ at: trueTime(), links });
+    this.#room.observer.collector.traceIndex.setLabLatencies(links);
+  }
+
+  #storedRounds(): PlayedRounds {
+    const { code, usesBrowserStorage, observer } = this.#room;
+    const { classNumber } = observer.roomState.lesson;
+    if (this.#playedRounds?.classNumber !== classNumber) {
+      const rounds = new PlayedRounds(usesBrowserStorage ? code : null, classNumber, trueTime());
+      this.#playedRounds = { classNumber, rounds };
+    }
+    return this.#playedRounds.rounds;
+  }
+
+  /** For a new round, recent events are read again, because this page may have been reloaded in the middle of it. */
+  #withReports(activity: LabActivity): { readonly lab: AnyLab; readonly reports: RoundState } | null {
+    const lab = this.labs.get(activity.lab);
+    if (lab === undefined) {
+      void this.#loadUntilHere(activity.lab);
+      return null;
+    }
+    const roundKey = `${activity.number} ${activity.groups.length}`;
+    const reports = this.#reportsByRound.get(roundKey) ?? this.#newReports(lab, activity);
+    // The one that was used last is forgotten last.
+    this.#reportsByRound.delete(roundKey);
+    this.#reportsByRound.set(roundKey, reports);
+    if (this.#reportsByRound.size > MAX_KEPT_ROUNDS)
+      this.#reportsByRound.delete(this.#reportsByRound.keys().next().value!);
+    for (const id of activity.gone) reports.leave(id);
+    return { lab, reports };
+  }
+
+  #newReports(lab: AnyLab, activity: LabActivity): RoundState {
+    const reports = new RoundState(lab, activity);
+    for (const event of this.#room.observer.collector.recentEvents.since(0, Infinity).events) reports.add(event);
+    return reports;
+  }
+
+  async #loadUntilHere(name: string): Promise<void> {
+    if (this.#awaitedLabs.has(name)) return;
+    this.#awaitedLabs.add(name);
+    await retryDownload(this.#room.observer.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, () => this.load(name));
+    this.#onChange();
+  }
+}

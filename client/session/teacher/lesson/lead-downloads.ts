@@ -1,0 +1,22 @@
+import { ALL_ENGINES } from '#src/protocols/merge/engine.ts';
+import {
+  type Download,
+  engineDownloads,
+  onlyIf,
+  type PlanNeeds,
+  puzzleDownloads,
+  simulatorDownload,
+} from '../../loading/fetch-ahead.ts';
+
+/** What a teacher's page needs to lead a plan, besides its labs and its views. */
+export function leadDownloadsFor(needs: PlanNeeds): Download[] {
+  const { labs, services, usesBoard, hasExamples } = needs;
+  return [
+    ...onlyIf(services.includes('board'), () => import('./start-scene-watch.ts')),
+    // The simulator finds the round that a result's slides explain.
+    ...onlyIf(labs.length > 0, simulatorDownload(needs)),
+    ...puzzleDownloads(needs),
+    // The projector compares all ways of merging.
+    ...engineDownloads(usesBoard || hasExamples ? ALL_ENGINES : []),
+  ];
+}

@@ -1,0 +1,105 @@
+import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
+import type { RoundOutcome } from '#src/lesson/lead/state.ts';
+import { endRound, hasGroups } from '#src/lesson/observer/round-end.ts';
+import { MAX_RECORDED_LENGTH } from '#src/room/activity/activity-schema.ts';
+import { type ExplainedRound, type LabActivity, withResult } from '#src/room/activity/activity.ts';
+import { labOf } from '#src/room/lesson.ts';
+import { extractRound } from '#src/simulator/rounds/recorded-round.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { trueTime } from '../../../platform/time/true-time.ts';
+import type { TaughtRoom } from '../taught-room.ts';
+import type { LabWatch } from './lab-watch.ts';
+
+/** The slow work at the end of a round, which the lead asks for. It takes the nodes' traces, or the simulator. */
+
+/** How long to wait for the nodes' last reports of a round before the result is shown without them. */
+const LAST_REPORTS_TIMEOUT_MS: Milliseconds = 5_000;
+const CHECK_REPORTS_EVERY_MS: Milliseconds = 200;
+
+/** If the simulator hasn't found a round after this long, the class's own round is explained. */
+const SEARCH_TIMEOUT_MS: Milliseconds = 10_000;
+
+export interface Conclusion {
+  readonly outcome: RoundOutcome;
+  /** The round with only the groups whose result the class sees. Null if the simulator can't play it. */
+  readonly repeatable: { readonly lab: AnyLab; readonly round: LabActivity } | null;
+}
+
+/** Waits for every event that a known one depends on, from the players that can still send them. */
+export async function waitForLastReports({ observer }: TaughtRoom, senders: () => NodeId[]): Promise<void> {
+  const { collector, roomConnection } = observer;
+  const { timers } = roomConnection;
+  const frontier = collector.causalFrontier();
+  const deadline = timers.now() + LAST_REPORTS_TIMEOUT_MS;
+  while (!collector.hasReceived(frontier, senders()) && timers.now() < deadline)
+    await new Promise<void>((resolve) => timers.after(CHECK_REPORTS_EVERY_MS, resolve));
+}
+
+/** Works out the result of the open lab's round. Null if that has been replaced, or has no groups. */
+export async function conclude(room: TaughtRoom, watch: LabWatch, roundNumber: number): Promise<Conclusion | null> {
+  const { observer, hasProjector } = room;
+  const [activity, { openLab }] = [labOf(observer.roomState.lesson), watch];
+  const groups = openLab?.reports.groups() ?? [];
+  if (openLab === null || activity?.number !== roundNumber || !hasGroups(groups)) return null;
+  const { lab } = openLab;
+  const { outcome, typicalGroups } = await endRound({
+    lab,
+    activity: withResult(activity),
+    groups,
+    trace: observer.collector.traceIndex,
+    rules: watch.appliedRules,
+    nameOf: nameLookupOf(room),
+    // Without a projector, one person is learning alone, and the result is about that person's node.
+    learner: hasProjector ? undefined : observer.nodes().find((node) => !node.isSimulated)?.id,
+    timelineOfRun: async (run) =>
+      (await import('../../loading/simulator.ts')).timelineOfRun(activity.settings as object as Assumptions, run),
+    onError: (error) => reportError(error),
+  });
+  // The simulator only knows the lab's own protocol, so it can't repeat a round in which a student's code ran.
+  const isRepeatable = typicalGroups.length > 0 && groups.flat().every(({ ownCode }) => ownCode === null);
+  const round = { ...activity, groups: typicalGroups.map(([{ group }]) => group) };
+  return { outcome, repeatable: isRepeatable ? { lab, round } : null };
+}
+
+/** The data for ‘What if?’. Null unless a repeat in the simulator has the same outcome as the class's round. */
+export async function recordingOf(
+  room: TaughtRoom,
+  { lab, round }: NonNullable<Conclusion['repeatable']>,
+): Promise<Json> {
+  const recorded = extractRound(lab, round, room.observer.collector.traceIndex, trueTime(), nameLookupOf(room));
+  if (recorded === null || JSON.stringify(recorded).length > MAX_RECORDED_LENGTH) return null;
+  // The server may be away, or go at any moment. That's no error: ‘What if?’ then takes a simulated round.
+  const simulator = await import('../../loading/simulator.ts').catch(() => null);
+  return (await simulator?.canRepeat(lab.name, recorded)) ? (recorded as unknown as Json) : null;
+}
+
+/** A simulated round with the same settings that has this outcome. Null if none is found in time. */
+export function findExample(
+  room: TaughtRoom,
+  activity: LabActivity,
+  outcome: string | null,
+): Promise<ExplainedRound | null> {
+  const { timers } = room.observer.roomConnection;
+  const timeout = new Promise<null>((resolve) => timers.after(SEARCH_TIMEOUT_MS, () => resolve(null)));
+  // Without the server, the simulator may not load.
+  return Promise.race([simulatedRoundLike(activity, outcome).catch(() => null), timeout]);
+}
+
+async function simulatedRoundLike(
+  { lab, settings, size }: LabActivity,
+  outcome: string | null,
+): Promise<ExplainedRound | null> {
+  const { playAgain, roundToChange } = await import('../../loading/simulator.ts');
+  // The simulated nodes get no names, because the students didn't do what these nodes do.
+  const names = Array.from({ length: size }, () => '');
+  const simulated = await roundToChange(lab, { settings, names, outcome, recorded: null });
+  // The round is played without changes to its messages, and without a baseline to compare it with.
+  const played = simulated && !simulated.hasOtherOutcome ? await playAgain(lab, simulated.round)([], null) : null;
+  return played?.story ? { source: 'simulator', team: null, result: played.result, story: played.story } : null;
+}
+
+function nameLookupOf({ observer }: TaughtRoom): (id: NodeId) => string {
+  const names = new Map(observer.nodes().map(({ id, name }) => [id, name]));
+  return (id) => names.get(id) ?? '';
+}

@@ -1,0 +1,254 @@
+import { actToJudge, nextLabel } from '../board-scene/steps.ts';
+import { currentItemOf, type Item, planOf, titleOf } from '../plan/plan.ts';
+import type { LabActivity } from '../../room/activity/activity.ts';
+import { isSameJson } from '../../room/audience.ts';
+import { labOf, sceneOf } from '../../room/lesson.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { hasClassEnded, isAwaitingClass } from './class.ts';
+import { runCommand } from './commands.ts';
+import { isAwaitingExample } from './example.ts';
+import { availabilityOf } from './presence.ts';
+import {
+  type Choice,
+  type Command,
+  type Controls,
+  type Guard,
+  type Move,
+  type MoveKind,
+  moveOfKind,
+  type Moves,
+  type Press,
+} from './press.ts';
+import { screensOf } from './screens.ts';
+import { type LeadState, type Transition, transition } from './state.ts';
+import { nextLabelOf, stepsOf } from './unfolding.ts';
+
+/**
+ * What ‘Next’ and ‘Back’ do: for the bar, the clicker, the console, the second window, the phone and /learn.
+ *
+ * ‘Next’ takes the open activity to its end, and then opens the plan's next item. Without a plan, that's the course's
+ * next lab. Opening something replaces the activity, and heals the network.
+ *
+ *     a lab         close the vote and show it ─► start the round ─► (it ends by itself, or is cut short) ─► each slide of its result
+ *     a question    close the vote and show it ─► show the solution
+ *     the board     each step of its scene: split the class, ask it, heal it, show what was lost
+ *     an example    merge its edits
+ *     a puzzle, or free play, has no steps
+ *
+ * ‘Back’ only looks back. The projector shows the screen before, as far as the previous activity's first, while the
+ * class stays where it is: a round runs on, and a vote stays open. ‘Next’ then returns, a screen at a time.
+ *
+ * A press is dropped if the lesson has moved since the teacher saw it. Beyond that, each move has a guard:
+ *
+ *     none     it can be undone, so it's made at once
+ *     pause    it closes a vote or a step, so it's ignored for the first second after the lesson has moved
+ *     twice    it cuts a round short or wipes something, so it takes a second press, after a pause
+ *
+ * The console's calls have seen no screen (`seen` is null), and no guard holds them back.
+ */
+
+/** The second half of a double press comes sooner than this, and nobody reads a screen any faster. */
+export const PAUSE_MS: Milliseconds = 1_000;
+
+/** A confirmation counts if it comes this long after the press before it. Hammering on the key never confirms. */
+export const CONFIRMATION_MS = { min: 600, max: 4_000 } as const;
+
+export function moves(state: LeadState): Moves {
+  // The next class mustn't be greeted with this one's result.
+  if (hasClassEnded(state)) {
+    const keep = move('keep class', 'Go on where it was', { do: 'keep class' }, 'none');
+    return { next: NEW_CLASS, waitsFor: null, back: null, more: [keep] };
+  }
+  const maxBack = screensOf(state.room).length - 1;
+  const screensBack = Math.min(state.room.lesson.back, maxBack);
+  const lookBack = (kind: MoveKind, label: string, screens: number) =>
+    move(kind, label, { do: 'look back', screens }, 'none');
+  const back = screensBack < maxBack ? lookBack('back', 'Back', screensBack + 1) : null;
+  const more = moreMoves(state);
+  if (screensBack > 0) return { next: lookBack('forward', 'Go on', screensBack - 1), waitsFor: null, back, more };
+  const waitsFor = whatNextWaitsFor(state);
+  return { next: waitsFor ? null : (nextInActivity(state) ?? nextActivity(state)), waitsFor, back, more };
+}
+
+function whatNextWaitsFor(state: LeadState): Moves['waitsFor'] {
+  const { room, task, opening, openLab, board } = state;
+  const scene = sceneOf(room);
+  if (opening !== null || (labOf(room.lesson) && openLab === null) || (scene && board === null)) return 'a download';
+  if (task?.kind === 'starting') return 'the players';
+  if (task?.kind === 'ending') return 'the round’s end';
+  if (isAwaitingClass(state)) return 'the class';
+  return isAwaitingExample(state) || (scene && actToJudge(scene)) ? 'the result' : null;
+}
+
+/** Null at the activity's end. */
+function nextInActivity(state: LeadState): Move | null {
+  const { activity } = state.room.lesson;
+  switch (activity?.kind) {
+    case 'lab':
+      return nextInLab(state, activity);
+    case 'scene': {
+      // The labels are such as ‘Split in two’, ‘What will be left?’ and ‘Heal’.
+      const label = nextLabel(activity);
+      return label === null ? null : move('scene', label, { do: 'next in scene' });
+    }
+    case 'exercise':
+      return activity.exercise.kind === 'example' ? move('merge', 'Merge', { do: 'merge example' }) : null;
+    case 'free play':
+    case undefined:
+      return null;
+  }
+}
+
+function nextInLab({ room, openLab, attendance }: LeadState, { phase, solution, slide }: LabActivity): Move | null {
+  switch (phase) {
+    case 'ask':
+      return move('answers', 'Show the answers', { do: 'show answers' });
+    case 'answers':
+      // Only a question that the teacher has written has a solution, and it has nothing to play.
+      return solution
+        ? move('play', 'Show the solution', { do: 'show solution' })
+        : move('play', 'Play', { do: 'start round' });
+    case 'play': {
+      const { reports } = openLab!;
+      // The round has lost nodes that it needs, and can't end.
+      if (reports.groups().length === 0) return move('start over', 'Start over', { do: 'start round' });
+      const isAwake = (id: NodeId) => !['hidden', 'suspended'].includes(availabilityOf(attendance, id));
+      // The nodes of the students who haven't chosen yet then choose for them.
+      return reports.openChoices.some(({ id }) => isAwake(id))
+        ? move('stop waiting', 'Go on without waiting', { do: 'choose for them' }, 'twice')
+        : END_EARLY;
+    }
+    case 'result': {
+      const nextSlide = room.explained && stepsOf(room.explained)[slide + 1];
+      // A press that was meant for the running round mustn't skip its headline.
+      const guard = slide === 0 ? 'pause' : 'none';
+      return nextSlide ? move('unfold', nextLabelOf(nextSlide), { do: 'show slide', slide: slide + 1 }, guard) : null;
+    }
+  }
+}
+
+function nextActivity({ room, catalogue }: LeadState): Move | null {
+  const { activity, planIndex } = room.lesson;
+  const plan = planOf(room);
+  // A scene that was opened by hand ends on the free board.
+  if (activity?.kind === 'scene' && currentItemOf(room) === null)
+    return move('scene', 'Write freely', { do: 'open free board' });
+  if (plan !== null && planIndex < plan.steps.length) {
+    const label = itemLabel(plan.steps[planIndex + 1], catalogue);
+    return move('step', label, { do: 'enter item', index: planIndex + 1 }, activity ? 'pause' : 'none');
+  }
+  if (activity?.kind !== 'lab') return null;
+  const index = catalogue.labs.findIndex(({ name }) => name === activity.lab);
+  const nextLab = index < 0 ? undefined : catalogue.labs[index + 1];
+  return nextLab
+    ? move('step', nextLab.title, { do: 'open', item: { lab: nextLab.name } })
+    : move('step', 'Finish', { do: 'close' });
+}
+
+function itemLabel(item: Item | undefined, catalogue: LeadState['catalogue']): string {
+  if (item === undefined) return 'Finish';
+  if ('question' in item) return 'A question';
+  return 'settings' in item ? `${titleOf(item, catalogue)} (a variant)` : titleOf(item, catalogue);
+}
+
+const END_EARLY = move('end early', 'End it now', { do: 'end round' }, 'twice');
+const NEW_CLASS = move('new class', 'A new class', { do: 'new class' }, 'twice');
+
+function moreMoves(state: LeadState): Move[] {
+  const { room, openLab, task } = state;
+  const { activity, back } = room.lesson;
+  const leaving = (kind: MoveKind, label: string, command: Command) =>
+    move(kind, label, command, guardOfLeaving(state));
+  const offered = [NEW_CLASS];
+  if (activity === null) return offered;
+  if (activity.kind === 'scene')
+    offered.push(
+      leaving('free board', 'Free board', { do: 'open free board' }),
+      move('restart scene', 'Start again', { do: 'restart scene' }, 'twice'),
+    );
+  if (activity.kind === 'free play' && activity.service === 'board')
+    offered.push(leaving('open scene', 'The task', { do: 'open', item: { watch: 'board' } }));
+  if (activity.kind !== 'lab') return [...offered, leaving('close', 'Take it away', { do: 'close' })];
+
+  const { phase, solution, slide } = activity;
+  const lastSlide = room.explained ? stepsOf(room.explained).length - 1 : 0;
+  if (phase === 'answers' && openLab) offered.push(leaving('ask again', 'Ask again', { do: 'ask again' }));
+  if (phase === 'play' && task === null && openLab?.reports.groups().length) offered.push(END_EARLY);
+  if (phase === 'result' && !solution) offered.push(leaving('play again', 'Play it again', { do: 'play again' }));
+  if (phase === 'result' && lastSlide > 0 && (slide < lastSlide || back > 0))
+    offered.push(move('last slide', 'Skip to the end', { do: 'show slide', slide: lastSlide }, 'none'));
+  return [...offered, leaving('close', solution ? 'Close the question' : 'Close the lab', { do: 'close' })];
+}
+
+/** The guard of whatever replaces the open activity. */
+function guardOfLeaving({ room: { lesson } }: LeadState): Guard {
+  const { activity } = lesson;
+  if (activity?.kind === 'lab') return activity.phase === 'play' ? 'twice' : 'pause';
+  if (activity?.kind === 'scene') return activity.wall ? 'twice' : 'pause';
+  return 'none';
+}
+
+function move(kind: MoveKind, label: string, command: Command, guard: Guard = 'pause'): Move {
+  return { kind, label, command, guard };
+}
+
+/** Makes the move that the teacher has pressed, unless its guard holds it back. */
+export function onPress(before: LeadState, { move: pressed, seen }: Press): Transition {
+  const state = { ...before, problem: null };
+  const { now, position, unconfirmed } = state;
+  const chosen = typeof pressed === 'string' ? moveOnOffer(state, pressed) : moveOfChoice(state, pressed);
+  if (chosen === null || (seen !== null && seen !== position.key)) return transition(state);
+  const { kind, command } = chosen;
+  const guard = seen === null ? 'none' : chosen.guard;
+  if (guard !== 'none' && now - position.since < PAUSE_MS) return transition(state);
+  const isConfirmed = isSameJson(unconfirmed?.command, command) && now - unconfirmed!.pressedAt >= CONFIRMATION_MS.min;
+  if (guard === 'twice' && !isConfirmed)
+    return transition({ ...state, unconfirmed: { kind, command, pressedAt: now } });
+  return runCommand({ ...state, unconfirmed: null }, command);
+}
+
+function moveOnOffer(state: LeadState, kind: 'next' | MoveKind): Move | null {
+  return kind === 'next' ? moves(state).next : moveOfKind(moves(state), kind);
+}
+
+function moveOfChoice(state: LeadState, command: Choice) {
+  const keepsActivity = command.do === 'set task' || command.do === 'use plan' || command.do === 'revise plan';
+  return { kind: null, command, guard: keepsActivity ? 'none' : guardOfLeaving(state) };
+}
+
+const CONSEQUENCES: { readonly [Name in Command['do']]?: string } = {
+  'end round': 'end the round early',
+  'choose for them': 'go on without waiting',
+  'restart scene': 'wipe the board on every phone',
+  'new class': 'clear this class’s results',
+};
+
+const promptOf = (command: Command) => `Press again to ${CONSEQUENCES[command.do] ?? 'leave without a result'}`;
+
+export function controlsOf(state: LeadState): Controls {
+  const { now, position, unconfirmed, problem } = state;
+  const isTooSoonToConfirm = unconfirmed !== null && now - unconfirmed.pressedAt < CONFIRMATION_MS.min;
+  const isPausing = now - position.since < PAUSE_MS || isTooSoonToConfirm;
+  const confirmation = unconfirmed && { kind: unconfirmed.kind, prompt: promptOf(unconfirmed.command) };
+  return { ...moves(state), position: position.key, isPausing, confirmation, problem };
+}
+
+/** Notes when the lesson has moved, and forgets a first press that has had no second. */
+export function withPosition(state: LeadState): LeadState {
+  const { now, position, unconfirmed } = state;
+  const key = positionOf(state);
+  if (key !== position.key) return { ...state, position: { key, since: now }, unconfirmed: null, problem: null };
+  return unconfirmed && now - unconfirmed.pressedAt > CONFIRMATION_MS.max ? { ...state, unconfirmed: null } : state;
+}
+
+/** A text that changes whenever the projector shows another screen. The steps of a running round are all one screen. */
+function positionOf(state: LeadState): string {
+  const { activity, classNumber, planIndex, back } = state.room.lesson;
+  const within =
+    activity?.kind === 'lab'
+      ? [activity.number, activity.phase, activity.slide]
+      : activity?.kind === 'scene'
+        ? [activity.step, actToJudge(sceneOf(state.room)!)]
+        : [activity?.kind === 'exercise' && activity.exercise.kind];
+  return [classNumber, planIndex, activity?.id, ...within, back, hasClassEnded(state)].join(' ');
+}

@@ -1,0 +1,118 @@
+import type { NodeId } from '../../node/vocabulary.ts';
+import type { Item, Plan } from '../plan/plan.ts';
+
+/** What pages send to the lead, and what they get back to draw. `next-and-back.ts` decides both. */
+
+/** Something that the teacher picks from a list or types, so it isn't among the moves on offer. */
+export type Choice =
+  /** Opens a lab, a question or the like by hand. The plan stays where it is. The board opens with its scene. */
+  | { readonly do: 'open'; readonly item: Item }
+  /** Opens the board without its scene. */
+  | { readonly do: 'open free board' }
+  /** Opens an item of the plan. An index beyond its last item ends it. */
+  | { readonly do: 'enter item'; readonly index: number }
+  /** Plays the lab again, with this student's code on every node. With null, it plays the lab's own protocol. */
+  | { readonly do: 'play code'; readonly author: { readonly id: NodeId; readonly name: string } | null }
+  | { readonly do: 'set task'; readonly task: string }
+  /** Chooses the plan to teach, without starting it. The plan has been checked. */
+  | { readonly do: 'use plan'; readonly plan: Plan | null }
+  /** Replaces the plan with a changed version of it, and stays at the same item if that's still there. */
+  | { readonly do: 'revise plan'; readonly plan: Plan };
+
+export type Command =
+  | Choice
+  /** Makes the projector show the screen that is this many before the class's own. */
+  | { readonly do: 'look back'; readonly screens: number }
+  | { readonly do: 'show slide'; readonly slide: number }
+  | {
+      readonly do:
+        | 'show answers'
+        | 'show solution'
+        | 'start round'
+        | 'choose for them'
+        | 'end round'
+        | 'ask again'
+        | 'play again'
+        | 'next in scene'
+        | 'restart scene'
+        | 'merge example'
+        | 'close'
+        | 'new class'
+        | 'keep class';
+    };
+
+/** What sort of move it is. `step` leads to another item of the plan, or another lab of the course. */
+export type MoveKind =
+  | 'back'
+  | 'forward'
+  | 'answers'
+  | 'play'
+  | 'stop waiting'
+  | 'end early'
+  | 'start over'
+  | 'unfold'
+  | 'last slide'
+  | 'ask again'
+  | 'play again'
+  | 'scene'
+  | 'open scene'
+  | 'free board'
+  | 'restart scene'
+  | 'merge'
+  | 'step'
+  | 'close'
+  | 'new class'
+  | 'keep class';
+
+/** How a move is protected from a slip of the thumb. */
+export type Guard = 'none' | 'pause' | 'twice';
+
+export interface Move {
+  readonly kind: MoveKind;
+  /** The button's text. The class may read it on the projector, so it gives no answer away. */
+  readonly label: string;
+  readonly command: Command;
+  readonly guard: Guard;
+}
+
+export interface Moves {
+  /** Null if there's nothing to go on to, or not yet. */
+  readonly next: Move | null;
+  /** What has to arrive before ‘Next’ can do anything. */
+  readonly waitsFor: 'a download' | 'the class' | 'the players' | 'the round’s end' | 'the result' | null;
+  readonly back: Move | null;
+  /** The moves that have buttons of their own. */
+  readonly more: readonly Move[];
+}
+
+export interface Press {
+  readonly move: 'next' | MoveKind | Choice;
+  /** The position that the teacher was looking at. Null for a script, whose calls need no guard. */
+  readonly seen: string | null;
+}
+
+/** All that a page needs to draw the lesson's buttons. */
+export interface Controls extends Moves {
+  readonly position: string;
+  /** A guarded move would come too soon: the lesson has only just moved, or has only just asked for a second press. */
+  readonly isPausing: boolean;
+  /** Asks for a move's second press. `kind` is null for a `Choice`. */
+  readonly confirmation: { readonly kind: MoveKind | null; readonly prompt: string } | null;
+  /** Why the latest move has failed. For the console, it may begin with a code and a colon. */
+  readonly problem: string | null;
+}
+
+/** The text of the button ‘Next’, on every page that has one. Null if it has nothing to offer. */
+export function nextButtonText({ next, waitsFor, confirmation }: Controls): string | null {
+  if (confirmation !== null && confirmation.kind === next?.kind) return confirmation.prompt;
+  if (waitsFor !== null) return 'One moment…';
+  if (next?.kind === 'end early') return 'The round is running…';
+  return next && `Next: ${next.label}`;
+}
+
+/** The sentence of a problem, for a page. */
+export const problemText = (problem: string): string => problem.replace(/^[a-z-]+: /, '');
+
+/** The move of this kind, if it's on offer. */
+export const moveOfKind = ({ next, back, more }: Moves, kind: MoveKind): Move | null =>
+  [next, back, ...more].find((move) => move?.kind === kind) ?? null;

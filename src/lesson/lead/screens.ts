@@ -1,0 +1,56 @@
+import { stepsUpTo } from '../board-scene/steps.ts';
+import { type Activity, type LabActivity, NOT_PLAYED } from '../../room/activity/activity.ts';
+import { type ActivityRecord, sceneOf } from '../../room/lesson.ts';
+import type { RoomState } from '../../room/room-state.ts';
+
+/**
+ * The screens that the projector has shown, which is what ‘Back’ goes through. Each is an activity as it was at that
+ * screen. They're worked out from the room's state, and nothing is ever set back to them.
+ */
+
+/** The open activity with its result. */
+export function recordOf(room: RoomState): ActivityRecord | null {
+  const { lesson, result, explained } = room;
+  return lesson.activity && { activity: lesson.activity, result, explained, outcomes: sceneOf(room)?.outcomes ?? {} };
+}
+
+/** The previous activity's screens, and then the open one's. The last is where the class is: null if nothing is open. */
+export function screensOf(room: RoomState): readonly (ActivityRecord | null)[] {
+  const { previous } = room;
+  const record = recordOf(room);
+  // A round that was left while it ran has nothing to show.
+  const isShowable = ({ activity }: ActivityRecord) => activity.kind !== 'lab' || activity.phase !== 'play';
+  const earlier = previous ? [...earlierScreensOf(previous), previous].filter(isShowable) : [];
+  return [...earlier, ...(record ? earlierScreensOf(record) : []), record];
+}
+
+/** What the projector shows now. */
+export function shownScreenOf(room: RoomState): ActivityRecord | null {
+  const screens = screensOf(room);
+  return screens[Math.max(0, screens.length - 1 - room.lesson.back)]!;
+}
+
+function earlierScreensOf(record: ActivityRecord): ActivityRecord[] {
+  const { activity } = record;
+  const as = (earlier: Activity) => ({ ...record, activity: earlier });
+  switch (activity.kind) {
+    case 'lab': {
+      const beforeRound = (phase: LabActivity['phase']) => ({
+        ...as({ ...activity, ...NOT_PLAYED, number: activity.askedIn, phase }),
+        result: null,
+        explained: null,
+      });
+      const slides = Array.from({ length: activity.slide }, (_, slide) => as({ ...activity, slide }));
+      if (activity.phase === 'ask') return [];
+      return [beforeRound('ask'), ...(activity.phase === 'answers' ? [] : [beforeRound('answers')]), ...slides];
+    }
+    case 'scene':
+      return stepsUpTo(activity).map((step) => as({ ...activity, step }));
+    case 'exercise': {
+      const { kind, name } = activity.exercise;
+      return kind === 'merged example' ? [as({ ...activity, exercise: { kind: 'example', name } })] : [];
+    }
+    case 'free play':
+      return [];
+  }
+}

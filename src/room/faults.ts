@@ -1,0 +1,56 @@
+import { type LinkRule, partition } from '../node/network/link-rule.ts';
+import type { NodeId } from '../node/vocabulary.ts';
+import type { RoomState, Wall } from './room-state.ts';
+
+/**
+ * Each fault is stored with whoever made it: the teacher's in `rules`, `wall` and `conditions`, the activity's in the
+ * activity, and the students' in `pulls` and in their own tabs. This file adds them up. It reads nothing about what a
+ * page shows, so looking at something never changes a fault.
+ */
+
+/** The teacher's and the scene's faults, as one node applies them. A lab's `links` come on top. */
+export function faultsOf(
+  { rules, wall, conditions, lesson: { activity } }: RoomState,
+  self: NodeId,
+): Pick<RoomState, 'rules' | 'conditions'> {
+  const rulesAgainst = (others: readonly NodeId[], style: Wall['style']) =>
+    others.flatMap((other) => [
+      { from: self, to: other, [style]: true },
+      { from: other, to: self, [style]: true },
+    ]);
+  const behindWall = [...new Set(wall?.groups.flat())].filter((other) => separates(wall!, self, other));
+  const teacherRules = wall ? [...rules, ...rulesAgainst(behindWall, wall.style)] : rules;
+  if (activity?.kind !== 'scene' || !activity.wall) return { rules: teacherRules, conditions };
+
+  // A latecomer is cut off from both sides until it's given one, so it can't be a bridge between them.
+  const otherSides = Object.values(activity.sides).flatMap((side) => (side.includes(self) ? [] : side));
+  // `wallOffsetMs` is the offset of the wall clock, and isn't named after the scene's `wall`.
+  const wallOffsetMs = activity.sides.blue.includes(self) ? activity.wall.blueAheadMs : 0;
+  return {
+    rules: [...teacherRules, ...rulesAgainst(otherSides, 'cut')],
+    conditions: [{ ...conditions.find(({ id }) => id === self), id: self, ...(wallOffsetMs > 0 && { wallOffsetMs }) }],
+  };
+}
+
+/** A node that is in no group keeps all its links. */
+export function separates({ groups }: Wall, a: NodeId, b: NodeId): boolean {
+  const groupsOfA = groups.filter((group) => group.includes(a));
+  const hasB = (group: readonly NodeId[]) => group.includes(b);
+  return groupsOfA.length > 0 && groups.some(hasB) && !groupsOfA.some(hasB);
+}
+
+/** The scene's split, if it stands. */
+export function sceneWallOf({ lesson: { activity } }: Pick<RoomState, 'lesson'>): Wall | null {
+  if (activity?.kind !== 'scene' || !activity.wall) return null;
+  return { groups: [[...activity.sides.blue], [...activity.sides.pink]], style: 'cut' };
+}
+
+const rulesByWall = new WeakMap<Wall, { readonly rules: readonly LinkRule[]; readonly all: LinkRule[] }>();
+
+/** All of the teacher's link rules, with the wall spelt out. The same faults give the same array. */
+export function teacherRulesOf({ rules, wall }: Pick<RoomState, 'rules' | 'wall'>): LinkRule[] {
+  if (wall === null) return rules;
+  if (rulesByWall.get(wall)?.rules !== rules)
+    rulesByWall.set(wall, { rules, all: [...rules, ...partition(wall.groups, wall.style)] });
+  return rulesByWall.get(wall)!.all;
+}

@@ -1,0 +1,354 @@
+import { describe, expect, test } from 'vitest';
+import { stepOf } from '#src/lesson/board-scene/steps.ts';
+import { CLASS_ENDS_AFTER_MS } from '#src/lesson/lead/class.ts';
+import { labOf, sceneOf } from '#src/room/lesson.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+import type { Student, VirtualClass } from '../../support/virtual/virtual-class.ts';
+
+/** What a nervous lecturer does with one try, a clicker, two windows and a shaky network. */
+
+const QUESTION = {
+  question: 'Is the network reliable?',
+  answers: ['Yes', 'No'],
+  right: 'No',
+  notes: 'Wait for hands.',
+};
+const SECOND_QUESTION = { question: 'Is latency zero?', answers: ['Yes', 'No'], right: 'No' };
+
+const labIn = ({ server }: VirtualClass) => labOf(server.roomState.lesson);
+const sceneIn = ({ server }: VirtualClass) => sceneOf(server.roomState);
+
+async function classAt(steps: readonly object[], size = 2) {
+  const room = await openClass();
+  const students = await room.join(size);
+  await room.teacher.order(({ plan }) => plan({ title: 'A plan', steps }));
+  await room.teacher.next('step');
+  return { room, teacher: room.teacher, students: students as [Student, Student, ...Student[]] };
+}
+
+async function secondWindowOf(room: VirtualClass, options?: Parameters<VirtualClass['openWindow']>[0]) {
+  const window = room.openWindow(options);
+  await room.until(
+    'a second window that knows the lead',
+    () => window.isLoaded && window.shows.leadPlace === 'elsewhere',
+  );
+  return window;
+}
+
+describe('MOVE-4 looking changes nothing', () => {
+  test('a glance at Gossip leaves the board’s wall standing, and so does ‘Heal all’, which says so', async () => {
+    const { room, teacher, students } = await classAt([{ watch: 'board' }], 4);
+    await teacher.next('scene');
+    await room.pass(2_000);
+    const linksBefore = students.map(({ openLinks }) => openLinks.length);
+    expect(linksBefore).toEqual([1, 1, 1, 1]);
+    for (const key of ['g', 'k', 'e', 'm', 'h']) {
+      await teacher.press(key);
+      await room.pass(3_000);
+      expect(
+        students.map(({ openLinks }) => openLinks.length),
+        key,
+      ).toEqual(linksBefore);
+    }
+    expect(students.map(({ shows }) => shows.scene?.wall)).toEqual(Array(4).fill({ blueAheadMs: 0 }));
+    expect(teacher.content.pageState.networkTools.problem).toContain('wall stays');
+  });
+
+  test('Back doesn’t abort a running round, or take its result away', async () => {
+    const { room, teacher, students } = await classAt([QUESTION, { lab: 'did-it-arrive' }]);
+    await room.until('the votes', () => teacher.shows.activity!.answeredCount === 2);
+    for (const kind of ['answers', 'play', 'step', 'answers', 'play'] as const) await teacher.next(kind);
+    const { number } = labIn(room)!;
+    const looked = [];
+    for (let press = 0; press < 7; press++) {
+      await teacher.press('PageUp');
+      await room.pass(100);
+      looked.push(`${teacher.shows.activity!.name} ${teacher.shows.activity!.phase}`);
+    }
+    expect([...new Set(looked)]).toEqual([
+      'did-it-arrive answers',
+      'did-it-arrive ask',
+      'own-question result',
+      'own-question answers',
+      'own-question ask',
+    ]);
+    expect(teacher.shows.activity!.answeredCount).toBe(2);
+    expect(students[0].shows.activity).toMatchObject({ round: number, phase: 'play' });
+    const { result } = await students[0].reaches('result');
+    while (teacher.nextMove?.kind === 'forward') await teacher.next('forward');
+    expect(teacher.shows.activity).toMatchObject({ round: number, phase: 'result', result, unfolding: { index: 0 } });
+    await teacher.back();
+    expect(teacher.shows.activity!.phase).toBe('answers');
+    expect([room.server.roomState.result!.result, students[0].shows.activity!.result]).toEqual([result, result]);
+  });
+});
+
+test('MOVE-2 a double press doesn’t skip a prediction', async () => {
+  const { room, teacher } = await classAt([QUESTION, SECOND_QUESTION]);
+  const screens = [];
+  for (let press = 0; press < 4; press++) {
+    await room.pass(2_000);
+    for (const gapMs of [250, 500]) await teacher.press('PageDown').then(() => room.pass(gapMs));
+    screens.push(`${labIn(room)!.question!.text} ${labIn(room)!.phase}`);
+  }
+  const [first, second] = [QUESTION.question, SECOND_QUESTION.question];
+  expect(screens).toEqual([`${first} answers`, `${first} result`, `${second} ask`, `${second} answers`]);
+});
+
+test('MOVE-1 with a plan chosen and the board open, there is one ‘Next’, and it’s the board’s', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  await room.join(2);
+  await teacher.choose({ do: 'open', item: { watch: 'board' } });
+  await teacher.order(({ plan }) => plan({ title: 'Later', steps: [QUESTION] }));
+  // The projector shows the table of links, so it's no matter of which component is on the page.
+  await teacher.press('t');
+  expect((await teacher.offers('scene')).label).toBe('Split in two');
+  await teacher.next('scene');
+  expect([stepOf(sceneIn(room)!).name, teacher.shows.plan!.itemIndex]).toEqual(['split', -1]);
+  expect(teacher.content.pageState.view).toBe('board');
+});
+
+test('SCENE-9 a heal is quick after a writer has left and the projector was reloaded', async () => {
+  const { room, teacher, students } = await classAt([{ watch: 'board' }], 5);
+  await room.until('everybody’s things', () =>
+    students.every(({ content }) => (content.node.board?.records.length ?? 0) >= 5),
+  );
+  await students[0].close();
+  await teacher.reload();
+  for (const _step of ['split', 'predict']) await teacher.next('scene');
+  await room.pass(15_000);
+  await teacher.offers('scene');
+  await teacher.press('PageDown');
+  await room.until('the outcome', () => teacher.shows.scene!.outcomes.split, 7_000);
+});
+
+test('MOVE-4 the board’s scene keeps its result when it’s opened again', async () => {
+  const { room, teacher } = await classAt([{ watch: 'board' }], 4);
+  for (const _step of ['split', 'predict', 'heal']) await teacher.next('scene');
+  const { outcomes, step, edition } = sceneIn(room)!;
+  for (const watch of ['gossip', 'clocks', 'board'] as const) {
+    await room.pass(2_000);
+    await teacher.choose({ do: 'open', item: { watch } });
+  }
+  await room.until('the scene', () => sceneIn(room));
+  expect(sceneIn(room)).toMatchObject({ outcomes: { split: outcomes.split! }, step, edition });
+});
+
+describe('LEAD-9 one page leads', () => {
+  test('without the server, the projector follows the second window’s presses', async () => {
+    const { room, teacher, students } = await classAt([{ lab: 'two-generals' }]);
+    const second = await secondWindowOf(room);
+    await room.until(
+      'the simulated students',
+      () => teacher.shows.nodes.filter(({ state }) => state === 'joined').length === 7,
+    );
+    await second.reaches('ask');
+    await room.killServer();
+    for (const kind of ['answers', 'play'] as const) await second.next(kind);
+    const { round } = await teacher.reaches('play');
+    const { result } = await teacher.reaches('result');
+    expect(await second.reaches('result')).toMatchObject({ round, result });
+    expect(await students[0].reaches('result')).toMatchObject({ round });
+    expect([teacher.shows.leadPlace, second.shows.leadPlace]).toEqual(['here', 'elsewhere']);
+  });
+
+  test.each([false, true])(
+    'a second window knows who is simulated (on another computer: %s)',
+    async (isOnOtherComputer) => {
+      const { room, teacher } = await classAt([{ lab: 'two-generals' }]);
+      const second = await secondWindowOf(room, { isOnOtherComputer });
+      await room.until(
+        'five simulated students',
+        () => second.shows.nodes.filter(({ isSimulated }) => isSimulated).length === 5,
+      );
+      await second.order(({ classmates }) => classmates(6));
+      expect(teacher.shows.simulatedSettings.count).toBe(6);
+      expect([teacher.simulatedConsoles.length, second.simulatedConsoles.length]).toEqual([6, 0]);
+    },
+  );
+
+  test('two windows that press at once make one move', async () => {
+    const { room, teacher } = await classAt([QUESTION]);
+    const second = await secondWindowOf(room, { isOnOtherComputer: true });
+    for (const window of [teacher, second]) await window.offers('answers');
+    second.line.hold();
+    for (const window of [second, teacher]) await window.press('PageDown');
+    await room.pass(1_500);
+    second.line.deliverHeld();
+    await room.pass(3_000);
+    expect(labIn(room)!.phase).toBe('answers');
+  });
+
+  test('a former leader that wakes up is fenced off, even while it can’t reach the server', async () => {
+    const { room, teacher, students } = await classAt([QUESTION, SECOND_QUESTION]);
+    const other = await secondWindowOf(room, { isOnOtherComputer: true });
+    teacher.line.cut();
+    await room.until('a page without its server', () => teacher.shows.server === 'gone');
+    await other.order(({ lead }) => lead());
+    // The former leader runs ahead, and its links to the phones still work.
+    for (const kind of ['answers', 'play', 'step'] as const) await teacher.next(kind);
+    await teacher.act(({ session }) => session.act({ do: 'crash', id: students[0].id }));
+    await room.pass(2_000);
+    expect(teacher.shows.activity!.question).toBe(SECOND_QUESTION.question);
+    expect(students[0].shows).toMatchObject({
+      self: { state: 'joined' },
+      activity: { question: QUESTION.question, phase: 'ask' },
+    });
+    teacher.line.mend();
+    await room.until('a page that follows', () => teacher.shows.leadPlace === 'elsewhere');
+    expect(teacher.shows.activity).toMatchObject({ question: QUESTION.question, phase: 'ask' });
+    await teacher.next('answers');
+    await students[0].reaches('answers');
+    expect(room.server.roomState.lead).toBe(other.content.netsplit.self().id);
+  });
+
+  test('the Teach link leads if the leading page is closed, and a second window only if it’s told to', async () => {
+    const { room, teacher } = await classAt([QUESTION]);
+    const second = await secondWindowOf(room);
+    await teacher.close();
+    await second.reload();
+    await room.until('a window that says so', () => second.shows.leadPlace === 'silent');
+    const reopened = room.openWindow({ isTeachLink: true });
+    await reopened.next('answers');
+    await room.until('a window that follows', () => second.shows.leadPlace === 'elsewhere');
+    expect([reopened.shows.leadPlace, reopened.shows.plan!.itemIndex]).toEqual(['here', 0]);
+  });
+
+  test('a reload keeps the moves that the returning server hasn’t heard of', async () => {
+    const { room, teacher, students } = await classAt([QUESTION]);
+    await room.killServer();
+    await teacher.next('answers');
+    teacher.line.refusesNewSockets = true;
+    await room.server.start();
+    await teacher.close();
+    teacher.line.refusesNewSockets = false;
+    teacher.open();
+    await room.until('the answers on the server', () => labIn(room)!.phase === 'answers');
+    await teacher.next('play');
+    await students[0].reaches('result');
+  });
+
+  test('a slow server gets no writes while nothing happens', async () => {
+    const { room, teacher } = await classAt([QUESTION]);
+    await teacher.offers('answers');
+    const versions = [];
+    teacher.line.hold();
+    await teacher.press('PageDown');
+    for (let reply = 0; reply < 5; reply++) {
+      await room.pass(1_500);
+      teacher.line.deliverHeld();
+      teacher.line.hold();
+      versions.push(room.server.roomState.version);
+    }
+    expect(new Set(versions.slice(2)).size).toBe(1);
+  });
+
+  test('the speaker’s notes reach no student', async () => {
+    const { room, students } = await classAt([QUESTION]);
+    const second = await secondWindowOf(room, { isOnOtherComputer: true });
+    expect(JSON.stringify(second.shows.plan)).toContain(QUESTION.notes);
+    expect(JSON.stringify(students[0].content.node.roomConnection.roomState)).not.toContain(QUESTION.notes);
+  });
+});
+
+describe('LEAD-11 the next class isn’t greeted with the last one’s result', () => {
+  async function finishedQuestion() {
+    const all = await classAt([QUESTION, SECOND_QUESTION]);
+    for (const kind of ['answers', 'play'] as const) await all.teacher.next(kind);
+    await all.students[0].reaches('result');
+    return all;
+  }
+
+  test('if that has left, the projector says how to join, and ‘Next’ starts afresh', async () => {
+    const { room, teacher, students } = await finishedQuestion();
+    await teacher.order(({ node }) => node(students[0].id, { wallOffsetMs: 1_000 }));
+    const { choices } = room.server.roomState;
+    for (const student of students) await student.close();
+    await teacher.reload();
+    const newcomer = room.scan();
+    await room.until('the offer', () => {
+      if (newcomer.isLoaded) expect(newcomer.shows.activity).toBeNull();
+      expect(teacher.shows.activity).toBeNull();
+      return teacher.nextMove?.kind === 'new class' && newcomer.isLoaded && teacher.stateOf(newcomer) === 'joined';
+    });
+    expect(teacher.content.pageState.cover.isShown).toBe(true);
+    await teacher.next('new class');
+    expect(teacher.shows).toMatchObject({ rounds: [], plan: { itemIndex: -1 }, controls: { back: null } });
+    expect(room.server.roomState).toMatchObject({
+      result: null,
+      conditions: [],
+      choices: { boardEdition: choices.boardEdition + 1, notesEdition: 1, rumourEdition: 1 },
+    });
+    await teacher.next('step');
+    expect((await newcomer.reaches('ask')).question).toBe(QUESTION.question);
+  });
+
+  test('a teacher who rehearsed with simulated students the evening before is offered it', async () => {
+    const room = await openClass();
+    const { teacher } = room;
+    await teacher.startLab('two-generals');
+    await teacher.reaches('result');
+    await teacher.close();
+    await room.pass(CLASS_ENDS_AFTER_MS + 60_000);
+    teacher.open();
+    await teacher.isInside();
+    const [newcomer] = await room.join(1);
+    expect([teacher.shows.activity, newcomer.shows.activity]).toEqual([null, null]);
+    await teacher.next('new class');
+    await room.until('a class without simulated students', () => teacher.shows.nodes.length === 1);
+  });
+
+  test('a newcomer sees no result while the old class is still there, and the teacher can go on with it', async () => {
+    const { room, teacher, students } = await finishedQuestion();
+    const [late] = await room.join(1);
+    await room.pass(5_000);
+    expect([late.shows.activity, teacher.shows.activity!.phase]).toEqual([null, 'result']);
+    for (const student of students) await student.close();
+    await teacher.offers('new class');
+    await teacher.click('keep class');
+    await late.reaches('result');
+  });
+});
+
+describe('LEAD-12 the lesson goes on after the teacher’s laptop has slept for two minutes', () => {
+  async function sleep(room: VirtualClass): Promise<void> {
+    room.closeLaptop();
+    await room.pass(120_000);
+    room.openLaptop();
+  }
+
+  test('during the vote, the answers, the round and the result', async () => {
+    const room = await openClass();
+    const { teacher } = room;
+    const students = await room.join(3, { playsAlong: false });
+    await teacher.order(({ open }) => open('two-generals'));
+    room.closeLaptop();
+    for (const student of students) {
+      const { answers } = await student.reaches('ask');
+      await student.act(({ session }) => session.answer(answers[0]!));
+    }
+    await sleep(room);
+    await teacher.next('answers');
+    expect(teacher.shows.activity!.answeredCount).toBe(3);
+    await sleep(room);
+    await teacher.next('play');
+    const { round } = await teacher.reaches('play');
+    await sleep(room);
+    const ended = await teacher.reaches('result');
+    expect(ended).toMatchObject({ round, dropoutNames: [], isDisturbed: false });
+    await sleep(room);
+    await teacher.next('unfold');
+    expect(teacher.shows.activity).toMatchObject({ round, result: ended.result, unfolding: { index: 1 } });
+    await students[0].reaches('result');
+  });
+
+  test('and the board’s wall stands meanwhile', async () => {
+    const { room, teacher, students } = await classAt([{ watch: 'board' }], 4);
+    await teacher.next('scene');
+    await sleep(room);
+    expect(students.map(({ openLinks }) => openLinks.length)).toEqual([1, 1, 1, 1]);
+    for (const _step of ['predict', 'heal']) await teacher.next('scene');
+    expect(teacher.shows.scene!.outcomes.split!.things).toHaveLength(4);
+  });
+});

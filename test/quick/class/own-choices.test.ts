@@ -1,0 +1,130 @@
+import { expect, test } from 'vitest';
+import { nodeChoicesText } from '#client/pages/student/lab/own-result.ts';
+import { MIN_NODES } from '#src/lesson/lead/casting.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+import type { Student } from '../../support/virtual/virtual-class.ts';
+import { EPOCH } from '../../support/virtual/world.ts';
+
+/**
+ * What happens if students don't tap in a round, and how much time they have. In a class of `MIN_NODES`, no
+ * simulated students join.
+ */
+
+const IDLE = { playsAlong: false };
+
+const noticeOf = ({ shows }: Student) => shows.activity && nodeChoicesText(shows.activity);
+const hasButtons = ({ shows }: Student) => (shows.activity?.choices.length ?? 0) > 0;
+
+/** Presses a button. */
+function tap(student: Student, label: string): Promise<void> {
+  const { question, value } = student.shows.activity!.choices.find((choice) => choice.label === label)!;
+  return student.act(({ session }) => session.decide(question, value));
+}
+
+test('LAB-27 only a student who has guessed is told that they were right', async () => {
+  const room = await openClass();
+  const students = await room.join(MIN_NODES, IDLE);
+  await room.teacher.startLab('did-it-arrive', { loss: 0.5 });
+  const [guesser, idler] = await room.until('two who may guess', () => {
+    const asked = students.filter(hasButtons);
+    return asked.length > 1 && asked;
+  });
+
+  await tap(guesser!, 'Nobody can know');
+
+  expect((await guesser!.reaches('result')).own).toContain('You were right');
+  expect((await idler!.reaches('result')).own).toContain('Nobody could have known that.');
+  expect([guesser!, idler!].map(noticeOf)).toEqual([null, 'You left a choice open, so your node went on without it.']);
+});
+
+test('LAB-27 a quiz that no student answers has no guesses', async () => {
+  const room = await openClass();
+  const students = await room.join(MIN_NODES, IDLE);
+  await room.teacher.startLab('what-came-first');
+
+  await room.until('all results', () => students.every(({ shows }) => shows.activity?.own));
+  expect(students.filter(({ shows }) => shows.activity!.own!.includes('You said'))).toHaveLength(0);
+  const { measures } = await room.teacher.reaches('result');
+  expect(measures.find(({ label }) => label === 'Right guesses')?.value ?? null).toBeNull();
+});
+
+test('LAB-27 a phone says what its node chose when the teacher went on, even after a reload', async () => {
+  const room = await openClass();
+  const students = await room.join(MIN_NODES, IDLE);
+  await room.teacher.startLab('who-is-there');
+  await room.until('the vote', () => students.filter(hasButtons).length === MIN_NODES - 1);
+  const [voter, idler] = students.filter(hasButtons) as [Student, Student];
+  await tap(voter, 'The leader is dead');
+
+  await room.teacher.next('stop waiting');
+
+  expect((await voter.reaches('result')).own).toMatch(/^You (heard|couldn’t)/);
+  expect((await idler.reaches('result')).own).toMatch(/^Your node /);
+  await idler.reload();
+  await room.until('the notice', () => noticeOf(idler), 10_000);
+  expect(noticeOf(idler)).toMatch(/^You hadn’t chosen yet, so your node chose ‘The leader is (dead|alive)’\.$/);
+  expect(noticeOf(voter)).toBeNull();
+});
+
+test('LAB-27 the script’s choice isn’t the student’s, and nobody is waited for to break the rules', async () => {
+  const room = await openClass();
+  const students = await room.join(MIN_NODES, IDLE);
+  await room.teacher.startLab('all-or-nothing');
+  await room.until(
+    'the vote',
+    () =>
+      students.filter(
+        ({ shows }) => shows.activity?.role?.text === 'Will you pay?' && shows.activity.choices.length > 0,
+      ).length ===
+      MIN_NODES - 1,
+  );
+  expect(students.flatMap((student) => noticeOf(student) ?? [])).toEqual([
+    'You hadn’t chosen yet, so your node chose ‘Ask everyone to pay’.',
+  ]);
+  for (const student of students.filter(hasButtons)) await tap(student, 'Yes, I’ll pay');
+
+  await room.until('a way out', () => students.some(({ shows }) => shows.activity?.choices[0]?.label === 'Back out'));
+  await room.pass(2_000);
+
+  expect(room.teacher.shows.activity).toMatchObject({ phase: 'play', awaitedNames: [] });
+});
+
+test.for([
+  ['rumours', 20_000],
+  ['the-duel', 8_000],
+] as const)('LAB-28 with double time, a choice in %s is open for %i ms', async ([lab, limitMs]) => {
+  const room = await openClass();
+  const students = await room.join(MIN_NODES, IDLE);
+  await room.teacher.order(({ choose }) => choose({ choiceTime: 'double' }));
+  await room.teacher.startLab(lab);
+  const chooser = await room.until('a choice', () => students.find(hasButtons));
+  const { choicesEndAt } = chooser.shows.activity!;
+  const askedAt = EPOCH + room.world.now;
+
+  await room.pass(limitMs - 2_000);
+  expect(hasButtons(chooser)).toBe(true);
+  await room.until('the node’s choice', () => noticeOf(chooser), 2_500);
+
+  expect(choicesEndAt! - askedAt).toBeCloseTo(limitMs, -3.5);
+});
+
+test('LAB-28 without a limit, a round waits until the teacher goes on, but not for a hidden page', async () => {
+  const room = await openClass();
+  const students = await room.join(MIN_NODES, IDLE);
+  await room.teacher.order(({ choose }) => choose({ choiceTime: 'unlimited' }));
+  await room.teacher.startLab('where-is-my-post');
+  await room.until('the choices', () => students.every(hasButtons));
+
+  students[0].sleep();
+  await room.pass(500);
+  // Some phones keep running a hidden page.
+  students[0].page.thaw();
+  await room.pass(20_000);
+  students[0].wake();
+  await room.pass(1_000);
+
+  expect(students.map(hasButtons)).toEqual(students.map((_student, seat) => seat > 0));
+  expect(students[1].shows.activity!.choicesEndAt).toBeNull();
+  await room.teacher.next('stop waiting');
+  await room.teacher.reaches('result');
+});

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { LABS } from '#src/course/contents.ts';
+import {
+  type AnyLab,
+  defaultSettings,
+  type LabHost,
+  type AnyLabTypes,
+  type PlayerGroups,
+} from '#src/lesson/lab-kit/lab.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
+
+const CLASS = { nodes: 7, reportLossShare: 0, isBrief: true };
+
+/** This outlasts the protocols' own timers, but no step takes so long that the simulator calls it stuck. */
+const SLOWDOWN = 4;
+const MAX_CHOICE_MS = 80_000;
+
+/** For labs in which only a variant has a timer that races against a choice. */
+const SETTINGS_THAT_RACE: { readonly [lab: string]: object } = { 'two-generals': { loss: 0, isLate: true } };
+
+type LimitOf = (question: string, usualMs: number) => number;
+
+const labs = (await Promise.all(LABS.map(async ({ load }) => (await load()).default as AnyLab))).filter(
+  ({ choices }) => choices,
+);
+
+/** The lab for students who leave every choice with a time limit to their nodes. */
+function withIdleStudents(lab: AnyLab, limitOf: LimitOf): AnyLab {
+  const create = (host: LabHost<AnyLabTypes>) => {
+    const choose: typeof host.choose = (question, options, onChoice, limit) =>
+      limit
+        ? host.after(limitOf(String(question), limit.withinMs), () => onChoice(limit.otherwise()))
+        : host.choose(question, options, onChoice);
+    return lab.protocol.create({ ...host, choose });
+  };
+  return { ...lab, protocol: { ...lab.protocol, create } };
+}
+
+test.for(labs)('LAB-28 $name shows the same if students take much longer, and can choose for them', (lab) => {
+  const settings = { ...defaultSettings(lab), ...lab.shortRoundSettings, ...SETTINGS_THAT_RACE[lab.name] };
+  const outcomeWith = (limitOf: LimitOf) => {
+    const { stuckStep, groups } = playRound(withIdleStudents(lab, limitOf), settings, 1, CLASS);
+    expect(stuckStep).toBeNull();
+    return lab.outcome(groups as PlayerGroups<AnyLabTypes>, settings);
+  };
+  const extendedQuestions = new Set<string>();
+
+  const slowOutcome = outcomeWith((question, usualMs) => {
+    if (lab.choices![question]!.hasFixedLimit) return usualMs;
+    extendedQuestions.add(question);
+    return Math.min(SLOWDOWN * usualMs, MAX_CHOICE_MS);
+  });
+
+  expect(slowOutcome).toBe(outcomeWith((_question, usualMs) => usualMs));
+  // The teacher's page only orders a hidden page to choose if the lab has a `simulatedChoice`.
+  expect([...extendedQuestions].filter((question) => !lab.choices![question]!.simulatedChoice)).toEqual([]);
+});
+
+test('LAB-27 no customer in ‘Eight fallacies’ spots a fault without guessing', () => {
+  const lab = withIdleStudents(
+    labs.find(({ name }) => name === 'eight-fallacies')!,
+    (_question, usualMs) => usualMs,
+  );
+  const [players] = playRound(lab, {}, 1, { ...CLASS, nodes: 3 }).groups;
+  expect(players!.map((player) => lab.personalResult!(player, players!))).toEqual([null, null, null]);
+});

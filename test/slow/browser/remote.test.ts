@@ -1,0 +1,104 @@
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { orderedSteps } from '../../support/ordered-steps.ts';
+import { Classroom, type Student } from '../../support/tabs/classroom.ts';
+import { REMOTE, TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { part, sees, words } from '../../support/tabs/parts.ts';
+import { lessonOf } from '../../support/tabs/played-lab.ts';
+import { button, press } from '../../support/tabs/press.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
+import { until } from '../../support/until.ts';
+
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+
+const NOTES = 'Wait for a rumour.';
+const INSULT = 'Teachers smell';
+const PLAN = { title: 'A plan', steps: [{ watch: 'gossip', notes: NOTES }, { lab: 'rumours' }, { watch: 'board' }] };
+
+describe('a teacher leads from their phone, until the server dies', () => {
+  let classroom: Classroom;
+  let teacher: Teacher;
+  let secondWindow: Page;
+  let remote: Page;
+  let student: Student;
+  const downloads: string[] = [];
+  const step = orderedSteps();
+
+  beforeAll(async () => {
+    classroom = await Classroom.open();
+    teacher = await Teacher.of(classroom);
+    student = await classroom.enter();
+    student.page.on('requestfinished', (request) => downloads.push(request.url()));
+    // With these, the plan's lab needs no newcomer.
+    await teacher.classmates(5);
+    remote = await (await classroom.browser.newContext(PHONE)).newPage();
+  });
+  afterAll(() => classroom?.close());
+
+  const next = () => part(remote, 'next');
+  const offeredLink = async () => (await part(secondWindow, 'remote-link').textContent())!;
+
+  step('only the second window offers the link, even before a lesson', async () => {
+    const projector = teacher.page;
+    await press(projector.getByRole('group', { name: TEACHER.panels }), TEACHER.classPanel);
+    const opened = projector.context().waitForEvent('page');
+    await press(projector, TEACHER.secondWindow);
+    secondWindow = await opened;
+    await press(secondWindow, REMOTE.offer);
+    const link = await offeredLink();
+    expect(classroom.server.output).toContain(`Remote ${link}`);
+    expect(await projector.content()).not.toContain(new URL(link).hash.slice(1));
+    expect(await button(projector, REMOTE.offer).count()).toBe(0);
+    await remote.goto(link);
+  });
+
+  step('it survives a reload without the key in its address, and a tap moves the class', async () => {
+    await teacher.callConsole('plan', [PLAN]);
+    await remote.reload();
+    expect(new URL(remote.url()).hash).toBe('');
+    const placeBefore = await next().boundingBox();
+    await next().tap();
+    await words(remote.getByRole('region', { name: REMOTE.notes }), NOTES).waitFor();
+    await sees(teacher.page, 'plan-step', 1, 3);
+    expect(await next().boundingBox()).toEqual(placeBefore);
+  });
+
+  step('it hides words that are on the projector', async () => {
+    await student.page.getByRole('textbox', { name: WATCH.newRumour }).fill(INSULT);
+    await press(student.page, WATCH.startRumour);
+    await words(teacher.page, INSULT).first().waitFor();
+    await button(remote, REMOTE.hideList).tap();
+    await button(remote, REMOTE.hide(INSULT)).tap();
+    await words(teacher.page, INSULT).first().waitFor({ state: 'detached' });
+    await button(remote, REMOTE.closeList).tap();
+  });
+
+  step('a revoked link says so, and the new one works in the same tab', async () => {
+    await press(secondWindow, REMOTE.revoke);
+    await press(secondWindow, REMOTE.confirmRevoking);
+    await sees(remote, 'refusal-remote-revoked');
+    await remote.goto(await offeredLink());
+    await sees(remote, 'plan-step', 1, 3);
+    await secondWindow.close();
+  });
+
+  step('without the server, it says that it’s cut off', async () => {
+    // This is the last thing that a phone fetches ahead for this plan.
+    await until(() => downloads.some((url) => url.includes('AfterRound')), { what: 'the plan’s files' });
+    await classroom.server.kill();
+    await sees(remote, 'remote-cut-off');
+    expect(await next().isDisabled()).toBe(true);
+  });
+
+  step('the projector and the phone still show a lab and the board, which neither has opened before', async () => {
+    await teacher.callConsole('next', []);
+    const answer = await student.until('the question', ({ lab }) => lab.state()?.answers[0]);
+    await press(student.page, answer);
+    await until(async () => ((await lessonOf(teacher))?.answered ?? 0) > 0, { what: 'the answer' });
+    await words(teacher.page, answer).first().waitFor();
+    for (const call of ['close', 'next']) await teacher.callConsole(call, []);
+    await sees(teacher.page, 'lists-together');
+    await student.page.getByRole('textbox').first().waitFor();
+    for (const page of [teacher.page, student.page]) expect(await part(page, 'not-fetched').count()).toBe(0);
+  });
+});

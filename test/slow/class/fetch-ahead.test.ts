@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { LESSONS } from '#src/course/bundled-plans.ts';
+import type { Plan } from '#src/lesson/plan/plan.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+
+/** Pages download what a plan needs as soon as it's chosen, so the lesson outlives its server. */
+
+const SERVER_DIES_AFTER_MS: Milliseconds = 8_000;
+
+/** How long the teacher gives the class to write on the board. */
+const WRITING_MS: Milliseconds = 18_000;
+
+/** No lab of these plans needs more, so none has to wait for a newcomer. */
+const [STUDENT_COUNT, SIMULATED_COUNT] = [4, 4];
+
+async function classWithoutServer(plan: Plan) {
+  const room = await openClass();
+  const students = await room.join(STUDENT_COUNT);
+  await room.teacher.order(({ classmates }) => classmates(SIMULATED_COUNT, { alive: true }));
+  await room.teacher.order((orders) => orders.plan(plan));
+  await room.pass(SERVER_DIES_AFTER_MS);
+  await room.killServer();
+  return { room, teacher: room.teacher, students };
+}
+
+test('the first lesson plays to its end, although the server dies just after it was chosen', async () => {
+  const { plan } = LESSONS[0]!;
+  const { room, teacher, students } = await classWithoutServer(plan);
+
+  for (const [index, item] of plan.steps.entries()) {
+    await teacher.next('step');
+    expect(teacher.shows.plan!.itemIndex).toBe(index);
+    if (teacher.shows.activity !== null) {
+      await room.until('all answers', () => teacher.shows.activity!.answeredCount === STUDENT_COUNT + SIMULATED_COUNT);
+      await teacher.next('answers');
+      await teacher.next('play');
+      const { name, outcome, dropoutNames } = await teacher.reaches('result');
+      expect(dropoutNames, name).toEqual([]);
+      if ('lab' in item) expect(outcome, name).not.toBeNull();
+      for (const student of students) await student.reaches('result');
+    }
+    while ((await teacher.offers()).kind !== 'step') {
+      if (teacher.nextMove!.kind === 'scene') await room.pass(WRITING_MS);
+      await teacher.next();
+    }
+  }
+  await teacher.next('step');
+
+  const { things, crdts } = teacher.shows.roomState.sceneResult!.outcomes.split!;
+  expect(things.length).toBeGreaterThanOrEqual(STUDENT_COUNT);
+  expect(crdts).toEqual(['crdt', 'yjs', 'automerge', 'loro'].map((engine) => ({ engine, kept: things.length })));
+  expect(teacher.shows.rounds).toHaveLength(plan.steps.length - 1);
+});
+
+test('protocols that were fetched ahead only start when their step comes', async () => {
+  const steps = [{ watch: 'gossip' }, { watch: 'leader' }, { lab: 'mend-the-typo' }] as const;
+  const { room, teacher, students } = await classWithoutServer({ title: 'Services', steps });
+  const nodes = students.map(({ content }) => content.node);
+  const running = nodes.flatMap((node) => [node.isReadyForRumours, node.loadedConsensus, node.tabBoard, node.activity]);
+  expect(running.filter(Boolean)).toEqual([]);
+
+  await teacher.next('step');
+  await room.until('gossip', () => nodes.every((node) => node.isReadyForRumours));
+  await teacher.next('step');
+  await students[0]!.act(({ netsplit }) => netsplit.election.use('raft'));
+  await room.until('an election', () => nodes.every((node) => node.loadedConsensus));
+  await teacher.next('step');
+  await room.until('boards with Automerge', () => nodes.every((node) => node.activity?.boardEngines && node.board));
+  expect(nodes.flatMap((node) => node.tabBoard!.missingEngines)).toEqual([]);
+});
