@@ -22,7 +22,7 @@ import { until } from '../../support/until.ts';
 
 /**
  * No slip of the thumb, and no laptop that falls asleep, costs a class a vote, a round or a result. The teacher leads by
- * keys alone. `quick/class/one-lead.test.ts` has the same stories in virtual time.
+ * keys alone. `slow/class/one-lead.test.ts` has the same stories in virtual time.
  */
 
 const STUDENTS = 2;
