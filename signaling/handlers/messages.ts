@@ -3,7 +3,7 @@ import { remoteMessageSchema } from '#src/room/remote.ts';
 import type { Json } from '#src/node/vocabulary.ts';
 import { isJson } from '#src/node/wire/schema.ts';
 import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
-import { roomChangeSchema } from '#src/room/room-schemas.ts';
+import { leadRequestSchema, roomChangeSchema } from '#src/room/room-schemas.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
 import {
@@ -68,7 +68,7 @@ const eventHandlers = new Map<unknown, EventHandler>([
   ['act', withPayload(nodeOrderSchema, forwardOrder, rejectionOfTeacherRequest)],
   ['ask-lead', withPayload(v.custom<Json>(isJson), askLeadForWindow)],
   ['remote', withPayload(remoteMessageSchema, askLeadForRemote, rejectionOfFirstMessage)],
-  ['take-lead', withoutPayload(takeLead)],
+  ['take-lead', withPayload(leadRequestSchema, takeLead)],
   ['end', withoutPayload(endRoom)],
   [
     'leave',
@@ -179,7 +179,7 @@ function extraWorkUnits(event: unknown, payload: unknown, { seatCount, stateByte
     return Array.isArray(ids) ? ids.length * seatCount * WORK_COSTS.message : 0;
   }
   if (event === 'ask-lead') return memorySizeOf(payload) * WORK_COSTS.stateByte;
-  if (event !== 'network' && event !== 'unplug') return 0;
+  if (event !== 'network' && event !== 'unplug' && event !== 'take-lead') return 0;
   const payloadBytes = memorySizeOf(payload);
   return payloadBytes * WORK_COSTS.stateByte + (stateBytes + payloadBytes) * seatCount * WORK_COSTS.sentByte;
 }

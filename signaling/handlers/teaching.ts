@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { orderAnswerSchema } from '#src/room/control-plane.ts';
-import type { RoomChange } from '#src/room/room-state.ts';
+import type { LeadRequest, RoomChange } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import type { RemoveRequest, SettingsUpdate } from '#src/node/wire/signaling-messages.ts';
 import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
@@ -85,18 +85,19 @@ export function changeRoomState(context: ServerContext, socket: TabSocket, chang
   );
 }
 
-/** The page that has led so far is fenced off, whether or not it's connected. */
-export function takeLead(context: ServerContext, socket: TabSocket, reply: AnyReply): void {
+/** If the request is granted, the page that has led so far is fenced off. */
+export function takeLead(context: ServerContext, socket: TabSocket, request: LeadRequest, reply: AnyReply): void {
   const seating = socket.data.seating;
   if (seating?.kind === 'node') return refuse(context, socket, 'not-teacher', reply);
   changeRoom(
     context,
     socket,
     reply,
-    (room) => room.grantLead(seating!.id),
-    (_result, room) => {
+    (room) => room.grantLead(seating!.id, request, context.clock()),
+    (refusal, room) => {
       sendRoomState(socket, room);
-      reply({ ok: true });
+      if (refusal) refuse(context, socket, refusal, reply);
+      else reply({ ok: true });
     },
   );
 }

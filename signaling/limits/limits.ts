@@ -63,6 +63,12 @@ export const DEFAULT_LIMITS = {
   /** How long a disconnected tab keeps its seat: enough for a device to change its access point or network. */
   awayGraceMs: 60 * SECOND_MS,
 
+  /**
+   * How long a newly opened teacher's page waits for a disconnected leader, as after a restart of the server. A page
+   * tries to reconnect every three seconds at the latest.
+   */
+  leadReconnectsWithinMs: 6 * SECOND_MS,
+
   /** How long a sleeping device keeps its seat. A phone may stay locked for as long as the teacher talks. */
   sleepGraceMs: 30 * 60 * SECOND_MS,
 

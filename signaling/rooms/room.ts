@@ -1,5 +1,5 @@
-import { applyChange, type ChangeResult, withLead, withPulls } from '#src/room/change.ts';
-import { type RoomChange, type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
+import { applyChange, type ChangeResult, hasLeadPassedSince, withLead, withPulls } from '#src/room/change.ts';
+import { type LeadRequest, type RoomChange, type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { NO_ATTACHMENTS } from '#src/room/lesson.ts';
 import { freeName, problemWithName } from '#src/room/identity/names.ts';
 import { objectionToPull, PULL_WINDOW_MS } from '#src/room/plugs/pull-rules.ts';
@@ -22,7 +22,7 @@ import { memorySizeOf } from './memory-size.ts';
 /** A tab's request for a seat. Its signature has already been verified. */
 export interface SeatRequest extends Pick<
   EnterRequest,
-  'id' | 'publicKey' | 'incarnation' | 'name' | 'role' | 'plugged' | 'offersToLead'
+  'id' | 'publicKey' | 'incarnation' | 'name' | 'role' | 'plugged'
 > {
   /** The tab's public key, signed by the room. It proves to other tabs that this one was admitted. */
   readonly ticket: string;
@@ -182,20 +182,41 @@ export class Room {
     const member = { id, name, role, incarnation, plugged, present: true, ticket, ...teaches };
     this.#departedIds = this.#departedIds.filter((other) => other !== id);
     this.#putSeat({ id, publicKey, kind, member, session, awaySince: now });
-    if (kind === 'observer' && request.offersToLead && this.leadSession === null) this.grantLead(id);
     return null;
   }
 
   /** Where the page that leads the lesson is connected. Null if it isn't. */
   get leadSession(): Session | null {
-    const { lead } = this.roomState;
-    const seat = lead === null ? undefined : this.#seats.get(lead);
-    return seat?.kind === 'observer' ? seat.session : null;
+    return this.#leadSeat?.session ?? null;
   }
 
-  /** The lead has no timer, because that would make a second leader whenever the Wi-Fi fails. */
-  grantLead(id: NodeId): void {
-    if (this.roomState.lead !== id) this.#updateRecord({ roomState: withLead(this.roomState, id) });
+  get #leadSeat(): Seat | null {
+    const { lead } = this.roomState;
+    const seat = lead === null ? undefined : this.#seats.get(lead);
+    return seat?.kind === 'observer' ? seat : null;
+  }
+
+  /**
+   * The lead only passes when a page asks for it: if it expired, a failing Wi-Fi would make a second leader. The former
+   * leader's unconfirmed moves are applied in the same change, so no node sees the lesson go back.
+   *
+   * @returns why the request was refused, or null
+   */
+  grantLead(id: NodeId, { isOffer, unconfirmed }: LeadRequest, now: Milliseconds): RefusalCode | null {
+    if (this.roomState.lead === id) return null;
+    const leadSeat = this.#leadSeat;
+    if (isOffer && leadSeat?.session) return 'not-lead';
+    if (isOffer && leadSeat && now - leadSeat.awaySince < this.#limits.leadReconnectsWithinMs) return 'no-lead';
+    if (unconfirmed && this.#isLeadersLatest(unconfirmed)) this.applyRoomChange(unconfirmed.write, now);
+    this.#updateRecord({ roomState: withLead(this.roomState, id) });
+    return null;
+  }
+
+  #isLeadersLatest({ lead, write: { since = 0 } }: NonNullable<LeadRequest['unconfirmed']>): boolean {
+    const { roomState } = this;
+    // A connected leader may have sent this write itself by now, and later ones.
+    const mayBeOvertaken = this.leadSession !== null && roomState.version > since;
+    return lead === roomState.lead && !hasLeadPassedSince(since, roomState) && !mayBeOvertaken;
   }
 
   #reasonToRefuse(request: SeatRequest): RefusalCode | null {

@@ -17,6 +17,9 @@ export const SCENE_STEP_COUNT = 11;
 /** The most items in any list of the scene. It allows for four things from each node of a full room. */
 export const MAX_SCENE_LIST_LENGTH = 4 * MAX_ROOM_CAPACITY;
 
+/** A room keeps the results of this many scenes before its latest. A lesson has time for no more. */
+export const MAX_EARLIER_SCENES = 3;
+
 const MAX_PREDICTION_ANSWERS = 8;
 
 const countUpTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(max));

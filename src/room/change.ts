@@ -1,7 +1,13 @@
 import type { Milliseconds, NodeId } from '../node/vocabulary.ts';
 import type { RefusalCode } from '../node/wire/refusals.ts';
 import { canonicalRules, type LinkRule, MAX_RULES, effectiveFields } from '../node/network/link-rule.ts';
-import { MAX_ROOM_STATE_CHARACTERS, type RoomChange, type RoomState, type Wall } from './room-state.ts';
+import {
+  type LessonWrite,
+  MAX_ROOM_STATE_CHARACTERS,
+  type RoomChange,
+  type RoomState,
+  type Wall,
+} from './room-state.ts';
 import type { NodeCondition } from '../node/network/node-condition.ts';
 import { withOptions, type ProtocolOptions } from './protocol-options.ts';
 import { isSameJson } from './audience.ts';
@@ -29,13 +35,17 @@ export type ChangeResult =
 
 type EditableState = Pick<RoomState, 'rules' | 'wall' | 'conditions' | 'choices'>;
 
-type TeacherChange = Exclude<RoomChange, { do: 'lesson' }>;
+type TeacherChange = Exclude<RoomChange, LessonWrite>;
 
 /**
  * A page that takes the lead raises the version by this much. That's more than the former leader can have counted up
  * on its own, and nodes ignore older versions, so it's fenced off.
  */
-export const VERSIONS_PER_LEAD = 100_000;
+const VERSIONS_PER_LEAD = 100_000;
+
+/** Whether the lead has passed to another page since that version, even if it has come back. */
+export const hasLeadPassedSince = (earlierVersion: number, { version }: RoomState): boolean =>
+  version > earlierVersion + VERSIONS_PER_LEAD / 2;
 
 /** The numbers of rounds jump, too, so that the new leader repeats none that nodes have played with the former one. */
 const ROUNDS_PER_LEAD = 1_000;
@@ -86,7 +96,7 @@ export function applyChange(
 
 function applyLessonChange(
   before: RoomState,
-  { do: _do, since = 0, ...change }: Extract<RoomChange, { do: 'lesson' }>,
+  { do: _do, since = 0, ...change }: LessonWrite,
   now: Milliseconds,
 ): ChangeResult {
   const after = withLesson(before, change, now);

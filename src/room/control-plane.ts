@@ -14,7 +14,7 @@ import type {
   Signal,
 } from '../node/wire/signaling-messages.ts';
 import type { RemoteMessage, RemoteRequest } from './remote.ts';
-import type { RoomChange, RoomState, RoomUpdate } from './room-state.ts';
+import type { LeadRequest, RoomChange, RoomState, RoomUpdate } from './room-state.ts';
 import type { NodeOrder } from '../node/network/node-condition.ts';
 
 /**
@@ -77,8 +77,11 @@ export interface TabToServer {
   end(reply: Acknowledge<object>): void;
   /** Changes the room's state. The tab gets the new state before the reply. */
   network(change: RoomChange, reply: Acknowledge<object>): void;
-  /** Makes this page the one that leads the lesson. */
-  'take-lead'(reply: Acknowledge<object>): void;
+  /**
+   * Makes this page the one that leads the lesson. A mere offer is refused with `not-lead` if the leading page is
+   * connected, and with `no-lead` for as long as that may be reconnecting.
+   */
+  'take-lead'(request: LeadRequest, reply: Acknowledge<object>): void;
   /** Passes a request on to the leading page, and replies with that page's answer. */
   'ask-lead'(request: Json, reply: Acknowledge<{ answer: Json }>): void;
   /** Asks the server to pass an order on to one node. */

@@ -1,5 +1,12 @@
 import type { Json, Milliseconds, NodeId } from '../node/vocabulary.ts';
-import type { Activity, ExplainedRound, LabActivity, LabResult, SharedCode } from './activity/activity.ts';
+import type {
+  Activity,
+  ExplainedRound,
+  LabActivity,
+  LabResult,
+  SceneActivity,
+  SharedCode,
+} from './activity/activity.ts';
 import type { BoardScene } from './board-scene.ts';
 import type { Service, SomeOptions } from './protocol-options.ts';
 
@@ -40,6 +47,8 @@ export interface Attachments {
   readonly code: SharedCode | null;
   /** This class's latest scene, as it was at its last outcome, or when it was left. It outlasts the activity, for the saved lesson. */
   readonly sceneResult: BoardScene | null;
+  /** This class's scenes before that one, if they had a result. The oldest is first. */
+  readonly earlierScenes: readonly BoardScene[];
   /** The activity before this one, which the teacher can look back at. */
   readonly previous: ActivityRecord | null;
   /** The plan that is being taught (`src/lesson/plan/plan.ts`), with the speaker's notes. */
@@ -85,6 +94,7 @@ export const NO_ATTACHMENTS: Attachments = {
   recorded: null,
   code: null,
   sceneResult: null,
+  earlierScenes: [],
   previous: null,
   plan: null,
   upcoming: { labs: [], services: [], puzzles: [], hasExamples: false },
@@ -99,13 +109,25 @@ export function serviceOf(activity: Activity | null): Service | null {
   return activity?.kind === 'free play' ? activity.service : null;
 }
 
+/** A scene's outcomes are bulky, so its activity goes without them. */
+export function sceneActivityOf({ outcomes: _outcomes, ...fields }: BoardScene, id: number): SceneActivity {
+  return { ...fields, kind: 'scene', id };
+}
+
+/** All of this class's scenes that have had a result, the oldest first. */
+export function playedScenesOf({ earlierScenes, sceneResult }: Attachments): readonly BoardScene[] {
+  return sceneResult?.outcomes.split ? [...earlierScenes, sceneResult] : earlierScenes;
+}
+
 const joinedScenes = new WeakMap<object, BoardScene>();
 
 /** The open scene with its outcomes. It's the same object for the same state, because pages redraw what is new. */
 export function sceneOf(roomState: { readonly lesson: Lesson } & Pick<Attachments, 'sceneResult'>): BoardScene | null {
   const { activity } = roomState.lesson;
   if (activity?.kind !== 'scene') return null;
-  if (!joinedScenes.has(roomState))
-    joinedScenes.set(roomState, { ...activity, outcomes: roomState.sceneResult?.outcomes ?? {} });
+  if (!joinedScenes.has(roomState)) {
+    const { kind: _kind, id: _id, ...fields } = activity;
+    joinedScenes.set(roomState, { ...fields, outcomes: roomState.sceneResult?.outcomes ?? {} });
+  }
   return joinedScenes.get(roomState)!;
 }

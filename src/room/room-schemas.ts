@@ -12,7 +12,7 @@ import {
   recordedSchema,
   sharedCodeSchema,
 } from './activity/activity-schema.ts';
-import { boardSceneSchema, outcomesSchema } from './board-scene-schema.ts';
+import { boardSceneSchema, MAX_EARLIER_SCENES, outcomesSchema } from './board-scene-schema.ts';
 import type { Attachments, Lesson, LessonChange } from './lesson.ts';
 import { foundingSchema } from './founding.ts';
 import type { FaultNamed } from '../node/network/fault.ts';
@@ -65,6 +65,7 @@ const attachmentFields: { readonly [Name in keyof Attachments]: v.GenericSchema<
   recorded: recordedSchema,
   code: v.nullable(sharedCodeSchema),
   sceneResult: v.nullable(boardSceneSchema),
+  earlierScenes: v.pipe(v.array(boardSceneSchema), v.maxLength(MAX_EARLIER_SCENES)),
   previous: v.nullable(
     v.strictObject({
       activity: activitySchema,
@@ -120,6 +121,25 @@ export const roomStateSchema = v.strictObject({
   at: v.number(),
 });
 
+/** Moves the lesson. Only the leading page may do that. */
+const lessonWriteSchema = v.object({
+  do: v.literal('lesson'),
+  ...lessonChangeFields,
+  /** The newest version that tabs have, if their teacher continued the lesson while the server was down. */
+  since: v.optional(wholeNumber(0, MAX_VERSION_SINCE)),
+});
+
+/** A teacher's page asks to lead the lesson. */
+export const leadRequestSchema = v.object({
+  /** A page that has just been opened only offers to lead, and gives way to the page that does. */
+  isOffer: v.boolean(),
+  /**
+   * What a leading page has left in the same browser, because the server never confirmed it. If it's invalid, it's
+   * dropped: otherwise no page of that browser could ever lead.
+   */
+  unconfirmed: v.fallback(v.nullable(v.object({ lead: nodeIdSchema, write: lessonWriteSchema })), null),
+});
+
 export const roomChangeSchema = v.variant('do', [
   /** Each rule replaces the one for the same direction of a link. A rule without faults clears that direction. */
   v.object({
@@ -138,13 +158,7 @@ export const roomChangeSchema = v.variant('do', [
   v.object({ do: v.literal('node'), condition: nodeConditionSchema }),
   /** Sets the options that `choices` names. */
   v.object({ do: v.literal('choose'), choices: someOptionsSchema }),
-  /** Moves the lesson. Only the leading page may do that. */
-  v.object({
-    do: v.literal('lesson'),
-    ...lessonChangeFields,
-    /** The newest version that tabs have, if their teacher continued the lesson while the server was down. */
-    since: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(MAX_VERSION_SINCE))),
-  }),
+  lessonWriteSchema,
   /** Gives up a Raft cluster that has lost its majority: the node `by` starts another with the data it has. */
   v.object({
     do: v.literal('refound'),

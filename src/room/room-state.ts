@@ -2,7 +2,7 @@ import type * as v from 'valibot';
 import type { Activity } from './activity/activity.ts';
 import { NO_ATTACHMENTS, NO_LESSON } from './lesson.ts';
 import { DEFAULT_OPTIONS } from './protocol-options.ts';
-import type { roomChangeSchema, roomStateSchema } from './room-schemas.ts';
+import type { leadRequestSchema, roomChangeSchema, roomStateSchema } from './room-schemas.ts';
 
 /**
  * The room's state has the lesson, the teacher's faults of links and nodes, and the protocols' options (`choices`). The
@@ -19,6 +19,8 @@ export const MAX_CHANGE_CHARACTERS = MAX_ROOM_STATE_CHARACTERS + 1_024;
 
 export type RoomState = v.InferOutput<typeof roomStateSchema>;
 export type RoomChange = v.InferOutput<typeof roomChangeSchema>;
+export type LessonWrite = Extract<RoomChange, { do: 'lesson' }>;
+export type LeadRequest = v.InferOutput<typeof leadRequestSchema>;
 export type Wall = NonNullable<RoomState['wall']>;
 
 /**

@@ -217,7 +217,7 @@ export class Raid {
     const { code, key } = this.room;
     // Every two tabs want the same name.
     const name = anyName(this.#random.fork(`name ${Math.ceil(this.tabs.length / 2)}`));
-    const role = stage === 'teacher' && key ? { role: 'observer', key, offersToLead: true } : { name };
+    const role = stage === 'teacher' && key ? { role: 'observer', key } : { name };
     const arrive = async (): Promise<void> => {
       await tab.opened;
       if (stage === 'tcp') return;
@@ -227,6 +227,7 @@ export class Raid {
       if (stage === 'stranger') return;
       if (!(await tab.ask('enter', tab.claim(code, role, identity)))?.ok) return;
       this.seated++;
+      if (stage === 'teacher') await tab.ask('take-lead', { isOffer: false, unconfirmed: null });
       if (stage === 'student') this.#ids.push(identity.id);
     };
     await Promise.race([arrive(), delay(2 * PATIENCE_MS)]);

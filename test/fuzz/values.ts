@@ -93,6 +93,10 @@ function anyChange(knowledge: Knowledge): object {
   ])();
 }
 
+function anyLessonWrite(knowledge: Knowledge): object {
+  return { do: 'lesson', since: 0, lesson: { ...NO_LESSON, activity: anyActivity(knowledge) } };
+}
+
 /** By a name of the fuzzer's own. */
 export const EVENTS: Readonly<Record<string, (knowledge: Knowledge) => unknown[]>> = {
   enter: (knowledge) => ['enter', knowledge.claim()],
@@ -108,11 +112,12 @@ export const EVENTS: Readonly<Record<string, (knowledge: Knowledge) => unknown[]
   end: () => ['end'],
   act: ({ random, ids }) => ['act', { id: pick(random, ids), do: 'crash' }],
   change: (knowledge) => ['network', anyChange(knowledge)],
-  lesson: (knowledge) => [
-    'network',
-    { do: 'lesson', since: 0, lesson: { ...NO_LESSON, activity: anyActivity(knowledge) } },
-  ],
-  'take-lead': () => ['take-lead'],
+  lesson: (knowledge) => ['network', anyLessonWrite(knowledge)],
+  'take-lead': (knowledge) => {
+    const { random, ids } = knowledge;
+    const unconfirmed = { lead: pick(random, ids), write: anyLessonWrite(knowledge) };
+    return ['take-lead', { isOffer: random.next() < 0.5, unconfirmed }];
+  },
   'ask-lead': () => ['ask-lead', HOLE],
   remote: ({ remote }) => ['remote', { ...remote, request: { do: 'look' } }],
   unknown: ({ random }) => [pick(random, [...WORDS, 'error', 'disconnect', 7]), HOLE],

@@ -124,6 +124,7 @@ export const PLAIN_TEACHERS: ReadonlyMap<string, TeacherSnapshot> = new Map([
   ['sixty', snapshot(60)],
   ['server-gone', snapshot(6, { server: 'gone' })],
   ['silent-lead', snapshot(6, { leadPlace: 'silent', controls: null })],
+  ['awaited-lead', snapshot(6, { leadPlace: 'awaited', controls: null })],
   ['led-elsewhere', snapshot(6, { leadPlace: 'elsewhere' })],
   ['locked', snapshot(6, { room: { ...ROOM, locked: true, godView: true, name: LONG_NAME } })],
   ['entering', snapshot(0, { phase: { status: 'entering' }, server: 'connecting', room: null })],

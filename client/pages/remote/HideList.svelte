@@ -29,7 +29,7 @@
   </ul>
 {/snippet}
 
-<Dialog title="Hide words" fullScreen {onclose}>
+<Dialog title="Hide rude words" fullScreen {onclose}>
   <p class="muted">To show something again, look under ‘Class’ on your computer.</p>
   <div class="lists">
     {#if hideables}

@@ -25,9 +25,9 @@
     <p class="alarm">{contact.refusal.message}</p>
   {:else if controls?.problem}
     <p class="alarm">{problemText(controls.problem)}</p>
-  {:else if controls?.confirmation && controls.confirmation.kind !== controls.next?.kind}
+  {:else if controls?.confirmation && !controls.confirmation.isForNext}
     <p><b class="alarm">{controls.confirmation.prompt}.</b> Your computer is asking this.</p>
-  {:else if controls?.next?.kind === 'new class'}
+  {:else if controls?.hasClassEnded}
     <p><b>This room still has an earlier lesson.</b> To save it or go on with it, use your computer.</p>
   {:else if controls?.next?.kind === 'forward'}
     <p data-testid="looking-back"><b class="looking-back">Looking back.</b> Only the projector has gone back.</p>

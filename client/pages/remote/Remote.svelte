@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { nextButtonText } from '#src/lesson/lead/press.ts';
+  import { isTooSoonFor, nextButtonText } from '#src/lesson/lead/press.ts';
   import type { RoomCode } from '#src/node/vocabulary.ts';
   import { RemoteSession } from '../../session/remote/remote.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -18,7 +18,6 @@
   const { contact, prompter } = $derived(session);
   const isConnected = $derived(contact.status === 'connected');
   const controls = $derived(prompter?.controls);
-  const isConfirming = $derived(controls?.confirmation && controls.confirmation.kind === controls.next?.kind);
   let isHideListOpen = $state(false);
 
   onMount(() => {
@@ -57,7 +56,7 @@
           · <span data-testid="plan-step">{prompter.planItem.number} of {prompter.planItem.count}</span>
         {/if}
       </p>
-      <Button disabled={!isConnected} onclick={openHideList}>Hide words</Button>
+      <Button disabled={!isConnected} onclick={openHideList}>Hide rude words</Button>
     </header>
     <h1>{prompter ? (prompter.title ?? 'Nothing is open') : 'Your remote'}</h1>
     {#key prompter?.planItem?.number}
@@ -73,7 +72,7 @@
       </section>
     {/key}
     {#if prompter?.upcomingTitle}
-      <p class="upcoming"><span class="muted">Coming up:</span> {prompter.upcomingTitle}</p>
+      <p class="upcoming"><span class="muted">Later in the plan:</span> {prompter.upcomingTitle}</p>
     {/if}
     <LessonStatus {contact} {prompter} />
     <button type="button" class="back" disabled={!isConnected || !controls?.back} onclick={() => session.press('back')}>
@@ -83,11 +82,11 @@
       type="button"
       class="next"
       class:waiting={!controls?.next || controls.next.kind === 'end early'}
-      class:confirming={isConfirming}
+      class:confirming={controls?.confirmation?.isForNext}
       data-testid="next"
       disabled={!isConnected || !controls || nextButtonText(controls) === null}
       aria-busy={Boolean(controls?.waitsFor)}
-      aria-disabled={controls?.isPausing && controls.next?.guard !== 'none'}
+      aria-disabled={controls && isTooSoonFor(controls.next, controls)}
       onclick={() => session.press('next')}>{(controls && nextButtonText(controls)) ?? 'Next'}</button
     >
   </main>

@@ -1,6 +1,7 @@
 import { type Download, onlyIf, type PlanNeeds, puzzleDownloads } from '../../session/loading/fetch-ahead.ts';
 import { fetchNodeAhead } from '../../session/student/fetch-node-ahead.ts';
 import type { StudentNode } from '../../session/student/student-node.ts';
+import { exerciseViewDownloads } from '../../views/exercise-downloads.ts';
 
 /** From now on, downloads what the teacher's plan will need: first for the node, and then for its page. */
 export function fetchPageAhead(studentNode: StudentNode): void {
@@ -9,14 +10,12 @@ export function fetchPageAhead(studentNode: StudentNode): void {
 
 /** The views that every student's page fetches ahead, even without a plan, are in `vite.config.ts`. */
 function viewDownloadsFor(needs: PlanNeeds): Download[] {
-  const { labs, services, puzzles, hasExamples, usesBoard, hasBoardLab } = needs;
+  const { labs, services, usesBoard, hasBoardLab } = needs;
   return [
     ...onlyIf(usesBoard, () => import('./board/OwnBoard.svelte')),
     ...onlyIf(services.length > 0, () => import('./service-views/OwnServiceView.svelte')),
     ...onlyIf(labs.length > 0, () => import('./lab/AfterRound.svelte')),
-    ...onlyIf(puzzles.length > 0 || hasExamples, () => import('../../views/Exercise.svelte')),
-    ...onlyIf(puzzles.length > 0, () => import('../../views/puzzle/Puzzle.svelte')),
-    ...onlyIf(hasExamples, () => import('../../views/playground/ProjectedExample.svelte')),
+    ...exerciseViewDownloads(needs),
     ...onlyIf(
       hasBoardLab,
       () => import('../../views/board/comparison/RoundComparison.svelte'),

@@ -11,6 +11,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import LazyComponent from '../../ui/LazyComponent.svelte';
   import Help from '../../views/page/Help.svelte';
+  import FullPageNotice from '../../views/page/FullPageNotice.svelte';
   import PageHeader from '../../views/page/PageHeader.svelte';
   import Notice from '../../views/notices/Notice.svelte';
   import PhaseNotice from '../../views/notices/PhaseNotice.svelte';
@@ -235,7 +236,12 @@
   {/if}
 {/snippet}
 
-{#if snapshot.phase.status === 'inside'}
+{#if snapshot.phase.status === 'inside' && snapshot.leadPlace === 'awaited' && !offline}
+  <FullPageNotice
+    title="Your lesson is back in a few seconds"
+    explanation="Another tab or computer was leading it, and may still reconnect. If it doesn’t, this tab takes over. You needn’t do anything."
+  />
+{:else if snapshot.phase.status === 'inside'}
   <div class="room-layout" class:presenting={isPresenting} class:tools-away={areToolsFadedOut}>
     <div class="header tool">
       <PageHeader

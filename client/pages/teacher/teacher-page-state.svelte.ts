@@ -29,7 +29,7 @@ export const VIEWS = [
 export class TeacherPageState extends StageState {
   readonly networkTools: NetworkTools;
   /** The lesson is an earlier class's, so the projector says how to join. */
-  readonly hasClassEnded = $derived.by(() => hasClassEnded(this.#snapshot()));
+  readonly hasClassEnded = $derived.by(() => this.#snapshot().controls?.hasClassEnded ?? false);
   /** Whether the bar with ‘Next’ is on the page. It's there whenever it has something to offer or to say. */
   readonly hasLessonBar = $derived.by(() => {
     const { plan, activity, controls } = this.#snapshot();
@@ -262,8 +262,6 @@ export class TeacherPageState extends StageState {
   }
 }
 
-const hasClassEnded = ({ controls }: TeacherSnapshot) => controls?.next?.kind === 'new class';
-
 /**
  * A key that identifies the slide that says how to join, or a plan's last one. Null if neither is due. A plan has a
  * slide before its first item and after its last, unless the class is busy with something else.
@@ -271,7 +269,7 @@ const hasClassEnded = ({ controls }: TeacherSnapshot) => controls?.next?.kind ==
 function planSlideKey(snapshot: TeacherSnapshot): string | null {
   const { plan, nodes, roomState } = snapshot;
   if (nodes.length === 0) return null;
-  if (hasClassEnded(snapshot)) return 'new class';
+  if (snapshot.controls?.hasClassEnded) return 'new class';
   const isBusy = roomState.lesson.activity !== null || roomState.lesson.back > 0;
   return plan === null || currentItemOf(roomState) !== null || isBusy ? null : `${plan.itemIndex} ${plan.plan.title}`;
 }

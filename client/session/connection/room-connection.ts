@@ -67,8 +67,6 @@ export interface RoomConnectionOptions extends Pick<
   readonly device: Device;
   /** The teacher's key. An observer without it can only watch. */
   readonly key?: string;
-  /** Whether a teacher's page takes the lead when it's opened, if the page that has it isn't connected. */
-  readonly offersToLead?: boolean;
   /** Returns the name to join with. It's called once the identity has been claimed. */
   readonly name: (identityHolder: IdentityHolder) => string;
   /** Called once the tab has claimed its identity, before it joins the room. */
@@ -218,11 +216,10 @@ export class RoomConnection implements SignalingListener {
     this.leaveIfSuperseded();
     if (!this.#hasClaimedIdentity || this.server !== 'connected' || this.phase.status === 'out') return;
     const { room, key, device } = this.#options;
-    const offersToLead = this.admission ? false : this.#options.offersToLead;
     // This tab knows that it's no duplicate, so it may replace another connection that has its id.
     const takesOver = this.admission !== null || device.phoneStorage !== undefined;
     const { id, incarnation, name, role, plugged } = this.self;
-    const request = { room, id, incarnation, name, role, plugged, takesOver, offersToLead, key };
+    const request = { room, id, incarnation, name, role, plugged, takesOver, key };
     const answer = await this.signaling.enter(request, this.identityHolder.keys);
     if (this.#isStopped || (this.phase as JoinPhase).status === 'out') return;
     if (answer.ok) this.#onAdmission(answer, name);

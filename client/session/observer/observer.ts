@@ -21,10 +21,7 @@ import { EventCollector } from './event-collector.ts';
 /** More devices than a room sees in a day. The reports of later ones aren't kept. */
 const MAX_DEVICES = 1_000;
 
-export interface ObserverOptions extends Pick<
-  RoomConnectionOptions,
-  'onReady' | 'onAdmitted' | 'onRoomState' | 'offersToLead'
-> {
+export interface ObserverOptions extends Pick<RoomConnectionOptions, 'onReady' | 'onAdmitted' | 'onRoomState'> {
   readonly room: RoomCode;
   /** The room's secret key, which only a teacher's page has. */
   readonly key?: string;
@@ -80,7 +77,6 @@ export class Observer {
       room,
       ...(key === undefined ? {} : { key }),
       kind: 'observer',
-      offersToLead: options.offersToLead ?? false,
       device: tabDevice(room, 'observer', pageNetwork()),
       name: () => name,
       onReady: () => {

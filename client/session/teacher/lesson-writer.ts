@@ -1,7 +1,7 @@
 import { roomStateFor } from '#src/room/audience.ts';
-import { VERSIONS_PER_LEAD, withLesson } from '#src/room/change.ts';
+import { hasLeadPassedSince, withLesson } from '#src/room/change.ts';
 import type { LessonChange } from '#src/room/lesson.ts';
-import { MAX_CHANGE_CHARACTERS, type RoomChange, type RoomState } from '#src/room/room-state.ts';
+import { type LeadRequest, MAX_CHANGE_CHARACTERS, type RoomChange, type RoomState } from '#src/room/room-state.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { encodeLinkMessage, MAX_LINK_MESSAGE_BYTES } from '#src/node/wire/link-messages.ts';
@@ -11,6 +11,7 @@ import type { Refusal } from '#src/node/wire/signaling-messages.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import type { RoomConnection, TeacherMessage } from '../connection/room-connection.ts';
 import type { Observer } from '../observer/observer.ts';
+import { loadUnconfirmed, storeUnconfirmed, type UnconfirmedWrites } from './unconfirmed-writes.ts';
 
 /**
  * Only the leading page writes the lesson, so it never has to ask. A write counts in this page at once, and is kept,
@@ -21,19 +22,10 @@ import type { Observer } from '../observer/observer.ts';
 /** A server on a LAN confirms within milliseconds. After this long, the class shouldn't wait for it. */
 const SLOW_SERVER_MS: Milliseconds = 1_000;
 
-const RETRY_MS: Milliseconds = 1_000;
+export const RETRY_MS: Milliseconds = 1_000;
 
-/** After any other refusal, only a later write can help. */
-const PASSING_REFUSALS: ReadonlySet<RefusalCode> = new Set(['closing', 'too-fast', 'not-saved', 'not-entered']);
-
-const STORAGE_KEY = 'netsplit.unconfirmed';
-
-/** `version` is the highest that this page had seen or told the nodes. */
-interface StoredWrites {
-  readonly room: string;
-  readonly version: number;
-  readonly change: LessonChange;
-}
+/** After any other refusal, it's no use repeating the same request. */
+export const PASSING_REFUSALS: ReadonlySet<RefusalCode> = new Set(['closing', 'too-fast', 'not-saved', 'not-entered']);
 
 export class LessonWriter {
   /** Why the server refuses this page's lesson. */
@@ -57,8 +49,21 @@ export class LessonWriter {
     this.#connection = observer.roomConnection;
     this.#usesBrowserStorage = usesBrowserStorage;
     this.#onChange = onChange;
-    const stored = usesBrowserStorage ? loadWrites() : null;
-    if (stored?.room === observer.room) [this.#waiting, this.#toldVersion] = [stored.change, stored.version];
+  }
+
+  /** Takes up this page's writes from before a reload. Call it once the page knows its id, and before it joins. */
+  start(): void {
+    const stored = this.#loadStored();
+    if (stored?.lead === this.#connection.mesh.self)
+      [this.#waiting, this.#toldVersion] = [stored.change, stored.version];
+  }
+
+  /** What a leading page has left unconfirmed in this browser, for this page to hand in with its request to lead. */
+  inheritedWrites(): LeadRequest['unconfirmed'] {
+    const stored = this.#loadStored();
+    if (stored === null) return null;
+    const write = { do: 'lesson', ...stored.change, since: stored.version } as const;
+    return isTooLargeToSend(write) ? null : { lead: stored.lead, write };
   }
 
   /** As far as this page knows. Without the server, it may have lost the lead, but then no node obeys it. */
@@ -94,15 +99,15 @@ export class LessonWriter {
   }
 
   /** Must be called with each new state of the room. */
-  onRoomState({ version }: RoomState): void {
-    // Each change of the lead raises the version by a leap. After one, even two, this page's writes are out of date.
-    const hasLostLead = !this.isLeading || version > this.#toldVersion + VERSIONS_PER_LEAD / 2;
-    if (hasLostLead) [this.#sending, this.#waiting, this.problem] = [null, null, null];
+  onRoomState(roomState: RoomState): void {
+    const { version } = roomState;
+    const areWritesOutdated = !this.isLeading || hasLeadPassedSince(this.#toldVersion, roomState);
+    if (areWritesOutdated) [this.#sending, this.#waiting, this.problem] = [null, null, null];
     // A server that refuses this page's lesson has just given the nodes its own, older one.
     const isOverruled = this.problem !== null && version > this.#toldVersion;
     this.#toldVersion = Math.max(this.#toldVersion, version);
     if (isOverruled) this.#tellNodes();
-    if (hasLostLead) this.#changed();
+    if (areWritesOutdated) this.#changed();
   }
 
   onAdmitted(): void {
@@ -175,10 +180,23 @@ export class LessonWriter {
     if (roomState) sendDirectly(this.#connection, id, { roomState });
   }
 
-  #changed(): void {
+  #loadStored(): UnconfirmedWrites | null {
+    return this.#usesBrowserStorage ? loadUnconfirmed(this.#observer.room) : null;
+  }
+
+  /** This browser's pages share the storage, so one that doesn't lead only clears away what a former leader has left. */
+  #store(): void {
+    if (!this.#usesBrowserStorage) return;
+    const { mesh, roomState, code } = this.#connection;
     const change = this.#unconfirmed;
-    if (this.#usesBrowserStorage)
-      saveWrites(change && { room: this.#observer.room, version: this.#toldVersion, change });
+    if (this.isLeading)
+      return storeUnconfirmed(code, change && { lead: mesh.self, version: this.#toldVersion, change });
+    const stored = this.#loadStored();
+    if (stored && hasLeadPassedSince(stored.version, roomState)) storeUnconfirmed(code, null);
+  }
+
+  #changed(): void {
+    this.#store();
     if (this.isSettled) for (const resolve of this.#onSettled.splice(0)) resolve();
     this.#onChange();
   }
@@ -204,31 +222,16 @@ function merged(earlier: LessonChange | null, later: LessonChange): LessonChange
   return { ...earlier, ...later, ...(hasChoices && { choices: { ...earlier?.choices, ...later.choices } }) };
 }
 
+/** The server would close the connection on so large a message, without an answer. */
+const isTooLargeToSend = (change: RoomChange) => JSON.stringify(change).length > MAX_CHANGE_CHARACTERS;
+
 /** Asks the server for a change of the room's state. If that works, the new state has arrived by the time this resolves. */
 export async function requestChange({ signaling }: RoomConnection, change: RoomChange): Promise<Refusal | null> {
-  // The server would close the connection on so large a message, without an answer.
-  if (JSON.stringify(change).length > MAX_CHANGE_CHARACTERS) return { code: 'too-large', message: TOO_LARGE_TEXT };
+  if (isTooLargeToSend(change)) return { code: 'too-large', message: TOO_LARGE_TEXT };
   const answer = await signaling.request('network', change);
   return answer.ok ? null : answer.refusal;
 }
 
 export function sendDirectly({ mesh }: RoomConnection, id: NodeId, message: TeacherMessage): void {
   mesh.link(id)?.sendManagement({ type: 'teach', body: message as Json });
-}
-
-function loadWrites(): StoredWrites | null {
-  try {
-    return JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null') as StoredWrites | null;
-  } catch {
-    return null;
-  }
-}
-
-function saveWrites(writes: StoredWrites | null): void {
-  try {
-    if (writes === null) sessionStorage.removeItem(STORAGE_KEY);
-    else sessionStorage.setItem(STORAGE_KEY, JSON.stringify(writes));
-  } catch {
-    // The storage is full. That only matters if the page is reloaded before the server has confirmed.
-  }
 }

@@ -105,9 +105,10 @@ export class RoomCommands {
     return null;
   }
 
-  /** Makes this page the one that leads the lesson. */
-  async takeLead(): Promise<Refusal | null> {
-    const answer = await this.#connection.signaling.request('take-lead');
+  /** Makes this page the one that leads the lesson. With `isOffer`, it only does so if no other page leads. */
+  async takeLead({ isOffer = false } = {}): Promise<Refusal | null> {
+    const unconfirmed = this.#writer.inheritedWrites();
+    const answer = await this.#connection.signaling.request('take-lead', { isOffer, unconfirmed });
     return answer.ok ? null : answer.refusal;
   }
 

@@ -4,7 +4,7 @@ import type { SimulatedSettings } from '../simulated/settings.ts';
 import { SimulatedStudents } from '../simulated/simulated-students.ts';
 import type { FieldData } from './field-report.ts';
 import { Observer } from '../observer/observer.ts';
-import { LessonWriter } from './lesson-writer.ts';
+import { LessonWriter, PASSING_REFUSALS, RETRY_MS } from './lesson-writer.ts';
 import { RoomCommands } from './room-commands.ts';
 import { UnlinkedNodes } from './unlinked-nodes.ts';
 
@@ -40,6 +40,10 @@ export class TaughtRoom {
   leadersSimulated: SimulatedRoster | null = null;
   /** Called whenever the room's state may have changed, also by this page's own writes. */
   onRoomChange: () => void = () => {};
+  /** This page has offered to lead, and the server is giving the leading page a few seconds to reconnect. */
+  isAwaitingLeader = false;
+  /** Resolves once this page is in its room, and knows whether it leads. Null from then on. */
+  joining: Promise<void> | null;
   readonly code: RoomCode;
   readonly key: string;
   readonly usesBrowserStorage: boolean;
@@ -63,7 +67,6 @@ export class TaughtRoom {
       key,
       name: 'Teacher',
       usesBrowserStorage,
-      offersToLead,
       onChange,
       withOwnWrites: (roomState) => this.writer.withOwnWrites(roomState),
       simulatedStudentOf: (id) => {
@@ -71,6 +74,7 @@ export class TaughtRoom {
         return habit === undefined ? this.simulatedStudents.viewOf(id) : { habit };
       },
       onReady: () => {
+        this.writer.start();
         this.unlinked.start();
         this.#pollSleepers();
       },
@@ -98,6 +102,10 @@ export class TaughtRoom {
         onChange();
       },
     });
+    this.joining = this.observer.roomConnection.whenAdmitted.then(async () => {
+      if (offersToLead) await this.#offerToLead(onChange);
+      this.joining = null;
+    });
   }
 
   start(): void {
@@ -112,6 +120,22 @@ export class TaughtRoom {
 
   get simulatedSettings(): SimulatedSettings {
     return (this.leadersSimulated ?? this.simulatedStudents).settings;
+  }
+
+  /** Asks until this page leads, or another one is known to. */
+  async #offerToLead(onChange: () => void): Promise<void> {
+    const { timers, signaling } = this.observer.roomConnection;
+    while (!this.writer.isLeading) {
+      if (signaling.connected) {
+        const refusal = await this.commands.takeLead({ isOffer: true });
+        this.isAwaitingLeader = refusal?.code === 'no-lead';
+        onChange();
+        const isUndecided = refusal !== null && (this.isAwaitingLeader || PASSING_REFUSALS.has(refusal.code));
+        if (!isUndecided) break;
+      }
+      await new Promise<void>((resolve) => timers.after(RETRY_MS, resolve));
+    }
+    this.isAwaitingLeader = false;
   }
 
   /** Simulated students move with the lead. In the new page they're other nodes, but just as many. */

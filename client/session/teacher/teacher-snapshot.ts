@@ -34,8 +34,8 @@ export interface Screen {
 
 export const NO_SCREEN: Screen = { activity: null, scene: null, service: null, exercise: null };
 
-/** Which page leads the lesson. `silent` is another page that doesn't answer. */
-export type LeadPlace = 'here' | 'elsewhere' | 'silent' | 'unknown';
+/** Which page leads the lesson. `silent` is another page that doesn't answer, and `awaited` one that may be reconnecting. */
+export type LeadPlace = 'here' | 'elsewhere' | 'silent' | 'awaited' | 'unknown';
 
 export interface PlanView {
   readonly plan: Plan;

@@ -16,6 +16,7 @@ import { remoteKeyOf } from '#src/room/remote.ts';
 import type { TaughtLesson } from './lesson/taught-lesson.ts';
 import { openTeacherConsole } from './console-teacher.ts';
 import type { Observer } from '../observer/observer.ts';
+import { NO_LEAD } from './room-commands.ts';
 import { TaughtRoom } from './taught-room.ts';
 import { fieldReport } from './field-report.ts';
 import { Publisher } from '../publishing/publisher.ts';
@@ -89,9 +90,14 @@ export class TeacherSession implements TeacherActions {
     this.#room.stop();
   }
 
-  press(move: Press['move']): Promise<string | null> {
-    const seen = this.snapshot.controls?.position ?? null;
-    return this.#withLesson((lesson) => lesson.press({ move, seen }));
+  async press(move: Press['move']): Promise<string | null> {
+    const drawn = this.snapshot.controls;
+    // Until the page has drawn its controls, nobody can know what ‘Next’ would do. A choice from a list says so itself.
+    if (drawn === null && typeof move === 'string') return null;
+    return this.#withLesson(async (lesson) => {
+      const controls = drawn ?? (await lesson.settledControls());
+      return controls ? lesson.press({ move, seen: controls.position }) : NO_LEAD.message;
+    });
   }
 
   /** For a page that leads its class by itself. Unlike `press`, it needs no pause and no confirmation. */

@@ -86,6 +86,12 @@ export function forward(scene: BoardScene, { nodes, disputable }: SceneClass): B
   return reach({ ...scene, disputed, sides: beginsSplit ? sidesFor(nodes, scene.sides) : scene.sides }, step);
 }
 
+/** Skips to the step at which the sides have met again. A scene that isn't split stays where it is. */
+export function healed(scene: BoardScene): BoardScene {
+  const step = STEPS.findIndex(({ isApart }, index) => index >= scene.step && !isApart);
+  return reach(scene, step);
+}
+
 /** The indexes of the steps that the class has been through before this one. */
 export function stepsUpTo({ step, disputed }: Pick<BoardScene, 'step' | 'disputed'>): number[] {
   return STEPS.slice(0, step).flatMap((each, index) => (isPlayed(each, disputed) ? index : []));

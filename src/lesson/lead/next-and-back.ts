@@ -65,7 +65,10 @@ export function moves(state: LeadState): Moves {
     move(kind, label, { do: 'look back', screens }, 'none');
   const back = screensBack < maxBack ? lookBack('back', 'Back', screensBack + 1) : null;
   const more = moreMoves(state);
-  if (screensBack > 0) return { next: lookBack('forward', 'Go on', screensBack - 1), waitsFor: null, back, more };
+  if (screensBack > 0) {
+    const label = screensBack === 1 ? 'Forward to where you were' : `Forward (${screensBack} screens to go)`;
+    return { next: lookBack('forward', label, screensBack - 1), waitsFor: null, back, more };
+  }
   const waitsFor = whatNextWaitsFor(state);
   return { next: waitsFor ? null : (nextInActivity(state) ?? nextActivity(state)), waitsFor, back, more };
 }
@@ -229,8 +232,12 @@ export function controlsOf(state: LeadState): Controls {
   const { now, position, unconfirmed, problem } = state;
   const isTooSoonToConfirm = unconfirmed !== null && now - unconfirmed.pressedAt < CONFIRMATION_MS.min;
   const isPausing = now - position.since < PAUSE_MS || isTooSoonToConfirm;
-  const confirmation = unconfirmed && { kind: unconfirmed.kind, prompt: promptOf(unconfirmed.command) };
-  return { ...moves(state), position: position.key, isPausing, confirmation, problem };
+  const offered = moves(state);
+  const confirmation = unconfirmed && {
+    isForNext: unconfirmed.kind === offered.next?.kind,
+    prompt: promptOf(unconfirmed.command),
+  };
+  return { ...offered, position: position.key, hasClassEnded: hasClassEnded(state), isPausing, confirmation, problem };
 }
 
 /** Notes when the lesson has moved, and forgets a first press that has had no second. */

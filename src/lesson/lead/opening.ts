@@ -1,10 +1,20 @@
-import { DEFAULT_TASK, isOver, newScene, sideOf } from '../board-scene/steps.ts';
+import { DEFAULT_TASK, healed, isOver, newScene, sideOf } from '../board-scene/steps.ts';
 import { type AnyLab, defaultSettings, sumOf } from '../lab-kit/lab.ts';
 import { ownQuestion } from '../plan/own-question.ts';
 import type { Item, LabItem } from '../plan/plan.ts';
 import type { Activity, LabActivity } from '../../room/activity/activity.ts';
+import { MAX_EARLIER_SCENES } from '../../room/board-scene-schema.ts';
 import type { BoardScene } from '../../room/board-scene.ts';
-import { type ActivityRecord, labOf, type LessonChange, NO_ATTACHMENTS, NO_LESSON } from '../../room/lesson.ts';
+import {
+  type ActivityRecord,
+  labOf,
+  type LessonChange,
+  NO_ATTACHMENTS,
+  NO_LESSON,
+  playedScenesOf,
+  sceneActivityOf,
+  sceneOf,
+} from '../../room/lesson.ts';
 import { MAX_EDITION } from '../../room/protocol-options.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { MIN_NODES } from './casting.ts';
@@ -64,12 +74,7 @@ export function replaceActivity(
 }
 
 /** The open scene, or else the one that was left last. */
-function latestSceneOf({ room }: LeadState): BoardScene | null {
-  const { activity } = room.lesson;
-  if (activity?.kind !== 'scene') return room.sceneResult;
-  const { kind: _kind, id: _id, ...scene } = activity;
-  return { ...scene, outcomes: room.sceneResult?.outcomes ?? {} };
-}
+const latestSceneOf = ({ room }: LeadState): BoardScene | null => sceneOf(room) ?? room.sceneResult;
 
 /** Votes that haven't been shown yet are counted now, so they can still be looked at. */
 function recordToKeep({ room, openLab }: LeadState): ActivityRecord | null {
@@ -149,32 +154,31 @@ export function askLabQuestion(
 }
 
 /**
- * Continues the class's latest scene, so that opening the board again loses nothing. That's impossible if it was left
- * while split, because its sides have met since.
+ * Continues the class's latest scene, so that opening the board again loses nothing. If it was left while split,
+ * its sides have met since, so it goes on with the result of that.
  */
 function openScene(state: LeadState, task: string | undefined, planIndex: number | null): Transition {
   const latest = latestSceneOf(state);
   const wantedTask = task ?? (planIndex === null ? latest?.task : null) ?? DEFAULT_TASK;
   const canContinue =
     latest?.edition === state.room.choices.boardEdition &&
-    latest.wall === null &&
     latest.task === wantedTask &&
     (planIndex === null || !isOver(latest)) &&
     (latest.step === 0 || state.attendance.nodes.some(({ id }) => sideOf(latest, id) !== null));
   if (!canContinue) return beginScene(state, wantedTask, planIndex);
-  const { outcomes: _outcomes, ...scene } = latest;
-  return replaceActivity(state, { ...scene, kind: 'scene', id: nextActivityId(state) }, planIndex);
+  const scene = sceneOf(state.room) ?? healed(latest);
+  return replaceActivity(state, sceneActivityOf(scene, nextActivityId(state)), planIndex);
 }
 
-/** The board is only wiped if a scene has been played on it. */
+/** The board is only wiped if a scene has been played on it. That one's results are kept. */
 export function beginScene(state: LeadState, task: string, planIndex: number | null = null): Transition {
   const { choices, sceneResult } = state.room;
   const edition =
     sceneResult?.edition === choices.boardEdition ? nextEdition(choices.boardEdition) : choices.boardEdition;
   const scene = newScene(edition, task);
-  const { outcomes: _outcomes, ...fields } = scene;
-  const others = { sceneResult: scene, choices: { boardEdition: edition } };
-  return replaceActivity(state, { ...fields, kind: 'scene', id: nextActivityId(state) }, planIndex, others);
+  const earlierScenes = playedScenesOf(state.room).slice(-MAX_EARLIER_SCENES);
+  const others = { sceneResult: scene, earlierScenes, choices: { boardEdition: edition } };
+  return replaceActivity(state, sceneActivityOf(scene, nextActivityId(state)), planIndex, others);
 }
 
 export const nextEdition = (edition: number): number => Math.min(edition + 1, MAX_EDITION);

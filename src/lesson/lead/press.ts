@@ -94,21 +94,27 @@ export interface Press {
 /** All that a page needs to draw the lesson's buttons. */
 export interface Controls extends Moves {
   readonly position: string;
+  /** The lesson is an earlier class's, so pages show nothing of it. */
+  readonly hasClassEnded: boolean;
   /** A guarded move would come too soon: the lesson has only just moved, or has only just asked for a second press. */
   readonly isPausing: boolean;
-  /** Asks for a move's second press. `kind` is null for a `Choice`. */
-  readonly confirmation: { readonly kind: MoveKind | null; readonly prompt: string } | null;
+  /** Asks for a move's second press. */
+  readonly confirmation: { readonly isForNext: boolean; readonly prompt: string } | null;
   /** Why the latest move has failed. For the console, it may begin with a code and a colon. */
   readonly problem: string | null;
 }
 
 /** The text of the button ‘Next’, on every page that has one. Null if it has nothing to offer. */
 export function nextButtonText({ next, waitsFor, confirmation }: Controls): string | null {
-  if (confirmation !== null && confirmation.kind === next?.kind) return confirmation.prompt;
+  if (confirmation?.isForNext) return confirmation.prompt;
   if (waitsFor !== null) return 'One moment…';
   if (next?.kind === 'end early') return 'The round is running…';
   return next && `Next: ${next.label}`;
 }
+
+/** Whether a press of this move would be ignored just now. */
+export const isTooSoonFor = (move: Move | null, { isPausing }: Controls): boolean =>
+  isPausing && move?.guard !== 'none';
 
 /** The sentence of a problem, for a page. */
 export const problemText = (problem: string): string => problem.replace(/^[a-z-]+: /, '');

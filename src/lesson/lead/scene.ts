@@ -3,7 +3,7 @@ import { sidesOf } from '../../node/network/connected-components.ts';
 import { LinkRules } from '../../node/network/link-rule.ts';
 import type { BoardScene } from '../../room/board-scene.ts';
 import { teacherRulesOf } from '../../room/faults.ts';
-import { type LessonChange, sceneOf } from '../../room/lesson.ts';
+import { type LessonChange, sceneActivityOf, sceneOf } from '../../room/lesson.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { moveOn } from './class.ts';
 import { nextActivityId, replaceActivity } from './opening.ts';
@@ -42,12 +42,8 @@ export function nextInScene(state: LeadState): Transition {
   return writeScene(state, next, scene.wall && !next.wall ? { heals: room.heals + 1 } : {});
 }
 
-function writeScene(
-  state: LeadState,
-  { outcomes: _outcomes, ...scene }: BoardScene,
-  others?: LessonChange,
-): Transition {
-  return moveOn(state, { ...scene, kind: 'scene', id: state.room.lesson.activity!.id }, others);
+function writeScene(state: LeadState, scene: BoardScene, others?: LessonChange): Transition {
+  return moveOn(state, sceneActivityOf(scene, state.room.lesson.activity!.id), others);
 }
 
 /** Does what needs no button. */
@@ -87,12 +83,11 @@ function judgeOnceMerged(state: LeadState, scene: BoardScene, board: BoardReport
 
 /** @param outcomes null if judging has failed. It's then tried again */
 export function onJudged(state: LeadState, activityId: number, outcomes: BoardScene['outcomes'] | null): Transition {
-  const { activity } = state.room.lesson;
-  if (activity?.kind !== 'scene' || activity.id !== activityId) return transition(state);
+  const scene = sceneOf(state.room);
+  if (scene === null || state.room.lesson.activity?.id !== activityId) return transition(state);
   const idle = { ...state, task: null };
   if (outcomes === null) return transition(idle);
-  const { kind: _kind, id: _id, ...scene } = activity;
-  return write(idle, {}, { sceneResult: { ...scene, outcomes: { ...state.room.sceneResult?.outcomes, ...outcomes } } });
+  return write(idle, {}, { sceneResult: { ...scene, outcomes: { ...scene.outcomes, ...outcomes } } });
 }
 
 /** In a plan, simulated students who do nothing by themselves are told to write, so that there's something to merge. */

@@ -20,7 +20,7 @@ import type { RefusalCode } from './refusals.ts';
  */
 
 /** Raise this when a message below or the room state changes. The server admits no page of another version. */
-export const SIGNALING_VERSION = 40;
+export const SIGNALING_VERSION = 41;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
 export const roomCodeSchema = v.custom<RoomCode>(
@@ -107,8 +107,6 @@ export const enterSchema = v.object({
    * sets this if it can't be such a copy: it has had this seat before, or it's the newest tab on a phone.
    */
   takesOver: v.optional(v.boolean()),
-  /** A teacher's page that has just been opened leads the lesson, unless the page that leads it is connected. */
-  offersToLead: v.optional(v.boolean()),
 });
 export type EnterRequest = v.InferOutput<typeof enterSchema>;
 

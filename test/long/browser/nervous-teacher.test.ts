@@ -42,6 +42,7 @@ beforeAll(async () => void (phones = await launchBrowser()));
 afterAll(() => phones?.close());
 
 interface TaughtClass {
+  readonly classroom: Classroom;
   readonly teacher: Teacher;
   readonly laptop: BrowserProcesses;
   readonly students: readonly Student[];
@@ -64,7 +65,7 @@ async function openClass(plan: Plan, { onTestFinished }: TestContext): Promise<T
   }
   await teacher.watches(STUDENTS);
   await teacher.callConsole('plan', [plan]);
-  return { teacher, laptop, students };
+  return { classroom, teacher, laptop, students };
 }
 
 async function vote({ students }: TaughtClass): Promise<void> {
@@ -282,3 +283,24 @@ test.concurrent.for(PHASES)(
     for (const student of students) await student.until('no lab', ({ lab }) => lab.state() === null);
   },
 );
+
+test('LEAD-1 a Teach link goes on where a page that was closed without its server had got to', async (context) => {
+  const steps = ['Is it up?', 'Is it down?'].map((question) => ({ question, answers: ['Yes', 'No'], right: ['Yes'] }));
+  const taught = await openClass({ title: 'A power cut', steps }, context);
+  const { classroom, teacher } = taught;
+  await click(teacher, LAB.question);
+  await vote(taught);
+  await sees(teacher.page, 'answered', STUDENTS, STUDENTS);
+  await classroom.server.kill();
+  for (const label of [LAB.showAnswers, LAB.showSolution, LAB.question]) await click(teacher, label);
+  await vote(taught);
+  const reopened = new Teacher(await teacher.page.context().newPage());
+  await teacher.page.close();
+
+  await classroom.server.start();
+  await reopened.page.goto(classroom.teachUrl);
+  await sees(reopened.page, 'plan-step', 2, 2);
+  await sees(reopened.page, 'answered', STUDENTS, STUDENTS);
+  for (const label of [LAB.showAnswers, LAB.showSolution]) await click(reopened, label);
+  await resultIsShown({ ...taught, teacher: reopened });
+});

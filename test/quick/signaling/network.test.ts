@@ -55,24 +55,65 @@ describe('SIG-75 a lesson', () => {
     expect(verdict(await second.openLab({ phase: 'answers' }))).toBe('ok');
     expect(verdict(await teacher.change(labChange({ phase: 'play' })))).toBe('not-lead');
     expect(verdict(await second.openLab({ phase: 'later' }))).toBe('bad-rule');
-    expect(verdict(await a.ask('take-lead'))).toBe('not-teacher');
+    expect(verdict(await a.takeLead())).toBe('not-teacher');
     expect(a.roomState).toMatchObject({ lead: second.id, lesson: { activity: { phase: 'answers' } } });
   });
 
-  test('is led by a page that offers to, but only while no leader is connected', async () => {
-    const { code, key } = await openRoom(server);
-    const [first, second, third] = [tab(server), tab(server), tab(server)];
-    const offer = { role: 'observer', key, offersToLead: true };
-    await first.enter(code, offer);
-    await second.enter(code, offer);
-    expect(second.roomState.lead).toBe(first.id);
-    const isAway = second.next('member');
-    first.socket.disconnect();
-    await isAway;
-    expect(second.roomState.lead, 'the lead has no timer').toBe(first.id);
-    await third.enter(code, offer);
-    expect(third.roomState.lead).toBe(third.id);
+  /** Two teacher's pages, of which the first leads. */
+  async function twoPages(own = server) {
+    const { code, key, teacher: first, a: node } = await classroom(own);
+    const second = tab(own);
+    await second.enter(code, { role: 'observer', key });
+    await first.takeLead({ isOffer: true });
+    async function disconnectFirst(): Promise<void> {
+      const isAway = second.next('member');
+      first.socket.disconnect();
+      await isAway;
+    }
+    return { first, second, node, disconnectFirst };
+  }
+
+  test.each([
+    [60_000, 'no-lead'],
+    [0, 'ok'],
+  ])(
+    'answers an offer to lead, if a leader has %i ms to reconnect, with ‘%s’',
+    async (leadReconnectsWithinMs, answer) => {
+      const { first, second, disconnectFirst } = await twoPages(await serve({ limits: { leadReconnectsWithinMs } }));
+      expect(verdict(await second.takeLead({ isOffer: true }))).toBe('not-lead');
+      await disconnectFirst();
+      expect(second.roomState.lead, 'the lead has no timer').toBe(first.id);
+      expect(verdict(await second.takeLead({ isOffer: true }))).toBe(answer);
+      expect(second.roomState.lead).toBe(answer === 'ok' ? second.id : first.id);
+    },
+  );
+
+  const unconfirmedBy = ({ id, roomState }: Tab, phase = 'answers') => ({
+    lead: id,
+    write: { ...labChange({ phase }), since: roomState.version },
   });
+
+  test('gives the nodes a new leader and the former one’s unconfirmed moves in one change', async () => {
+    const { first, second, node, disconnectFirst } = await twoPages();
+    await disconnectFirst();
+    await second.takeLead({ unconfirmed: unconfirmedBy(first) });
+    await settled(node);
+    expect(node.heard.network.at(-1)).toMatchObject({ lead: second.id, lesson: { activity: { phase: 'answers' } } });
+  });
+
+  test.each(['are invalid', 'aren’t the leader’s', 'were overtaken', 'are from before a change of the lead'] as const)(
+    'grants the lead, but drops unconfirmed moves that %s',
+    async (flaw) => {
+      const { first, second, disconnectFirst } = await twoPages();
+      const author = flaw === 'aren’t the leader’s' ? second : first;
+      const unconfirmed = unconfirmedBy(author, flaw === 'are invalid' ? 'later' : 'answers');
+      if (flaw === 'are from before a change of the lead') await second.takeLead();
+      await first.openLab({ phase: 'play' });
+      if (flaw !== 'were overtaken') await disconnectFirst();
+      await second.takeLead({ unconfirmed });
+      expect(second.roomState).toMatchObject({ lead: second.id, lesson: { activity: { phase: 'play' } } });
+    },
+  );
 
   test('tells a secret to its node alone, and the speaker’s notes to no student', async () => {
     const { code, key, teacher, a, b } = await classroom(server);

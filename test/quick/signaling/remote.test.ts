@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CONTROL_PACKET_RATE } from '#signaling/limits/limits.ts';
+import { CONTROL_PACKET_RATE, REMOTE_CHANGE_RATE_PER_ROOM } from '#signaling/limits/limits.ts';
 import type { LeadQuestion } from '#src/room/control-plane.ts';
 import { remoteKeyOf } from '#src/room/remote.ts';
 import { SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
@@ -18,7 +18,7 @@ async function ledRoom() {
     questions.push(question);
     reply('an answer');
   });
-  await room.teacher.ask('take-lead');
+  await room.teacher.takeLead();
   const remoteKey = remoteKeyOf(room.key, 0);
   const phone = tab(server);
   const ask = (request: object, { key = remoteKey, from = phone } = {}) =>
@@ -42,7 +42,7 @@ test.for([
   ['network', { do: 'heal' }],
   ['settings', { locked: true }],
   ['ask-lead', LOOK],
-  ['take-lead'],
+  ['take-lead', { isOffer: false, unconfirmed: null }],
   ['end'],
 ] as const)('neither a remote nor a student with its key may send ‘%s’', async ([event, ...payload]) => {
   const { ask, phone, a: student, questions } = await ledRoom();
@@ -78,4 +78,12 @@ test('a flood from many remotes doesn’t get the leading page disconnected', as
   expect(new Set(replies.map(verdict))).toEqual(new Set(['ok', 'too-fast']));
   expect(questions.length).toBeLessThan(CONTROL_PACKET_RATE.burst);
   expect(verdict(await teacher.ask('settings', { locked: true }))).toBe('ok');
+});
+
+test('a flood of presses is refused before the remote’s looks are', async () => {
+  const { ask } = await ledRoom();
+  const { burst } = REMOTE_CHANGE_RATE_PER_ROOM;
+  const presses = Array.from({ length: 1.5 * burst }, () => ask({ do: 'press', move: 'next', seen: 'here' }));
+  const [look, ...replies] = (await Promise.all([ask(LOOK), ...presses])).map(verdict);
+  expect([new Set(replies), look]).toEqual([new Set(['ok', 'too-fast']), 'ok']);
 });

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { stepOf } from '#src/lesson/board-scene/steps.ts';
 import { CLASS_ENDS_AFTER_MS } from '#src/lesson/lead/class.ts';
-import { labOf, sceneOf } from '#src/room/lesson.ts';
+import { labOf, playedScenesOf, sceneOf } from '#src/room/lesson.ts';
+import { MAX_ROOM_STATE_CHARACTERS } from '#src/room/room-state.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
-import type { Student, VirtualClass } from '../../support/virtual/virtual-class.ts';
+import type { Student, TeacherWindow, VirtualClass } from '../../support/virtual/virtual-class.ts';
 
 /** What a nervous lecturer does with one try, a clicker, two windows and a shaky network. */
 
@@ -133,6 +134,115 @@ test('MOVE-4 the board’s scene keeps its result when it’s opened again', asy
   }
   await room.until('the scene', () => sceneIn(room));
   expect(sceneIn(room)).toMatchObject({ outcomes: { split: outcomes.split! }, step, edition });
+});
+
+test('MOVE-4 a scene that was left while split goes on with what its sides’ meeting has kept', async () => {
+  const { room, teacher, students } = await classAt([{ watch: 'board' }, QUESTION], 4);
+  async function leaveAndReturn(): Promise<void> {
+    await room.pass(20_000);
+    for (const index of [1, 0]) {
+      await teacher.act(({ session }) => session.perform({ do: 'enter item', index }));
+      await room.pass(5_000);
+    }
+  }
+  await teacher.next('scene');
+  await leaveAndReturn();
+  const { split } = sceneIn(room)!.outcomes;
+  expect(stepOf(sceneIn(room)!).name).toBe('last write wins');
+  expect(new Set(split!.things.map(({ by }) => by))).toEqual(new Set(students.map(({ id }) => id)));
+  expect(split!.things.map(({ fate }) => fate)).toContain('lost');
+
+  for (const _step of ['crdt', 'disagree']) await teacher.next('scene');
+  await leaveAndReturn();
+  expect(stepOf(sceneIn(room)!).name).toBe('decided');
+  expect(students[0].shows.scene).toMatchObject({ wall: null, outcomes: { split, dispute: {} } });
+});
+
+test('MOVE-4 the saved lesson keeps a scene’s results when another scene begins, until a new class does', async () => {
+  const { room, teacher } = await classAt([{ watch: 'board' }], 4);
+  const savedOutcomes = () => playedScenesOf(teacher.shows.roomState).map(({ outcomes }) => outcomes);
+  const shownOutcomes = [];
+  for (const _scene of ['first', 'second']) {
+    for (const _step of ['split', 'predict', 'heal']) await teacher.next('scene');
+    shownOutcomes.push(sceneIn(room)!.outcomes);
+    await teacher.click('restart scene');
+  }
+  await teacher.click('restart scene');
+  expect(savedOutcomes()).toEqual(shownOutcomes);
+  await teacher.click('new class');
+  expect(savedOutcomes()).toEqual([]);
+});
+
+test('MOVE-3 presses on a page that is still loading its lesson do nothing', async () => {
+  const { room, teacher } = await classAt([QUESTION, SECOND_QUESTION]);
+  await teacher.next('answers');
+  await teacher.reload();
+  expect(teacher.controls).toBeNull();
+  for (const _press of ['once', 'twice']) await teacher.choose('next');
+  await room.pass(5_000);
+  expect(labIn(room)).toMatchObject({ question: { text: QUESTION.question }, phase: 'answers' });
+});
+
+describe('LEAD-1 moves that were made without the server outlast a newly opened Teach link', () => {
+  /** The server has only heard of the first question, and the class has voted on the second. */
+  async function classAheadOfServer() {
+    const all = await classAt([QUESTION, SECOND_QUESTION]);
+    const { room, teacher, students } = all;
+    // Phones that have voted have downloaded all that a question needs.
+    await room.until('the first votes', () => teacher.shows.activity!.answeredCount === 2);
+    await room.killServer();
+    for (const kind of ['answers', 'play', 'step'] as const) await teacher.next(kind);
+    await room.until('the votes', () => teacher.shows.activity!.answeredCount === 2);
+    async function goesOnFrom(window: TeacherWindow): Promise<void> {
+      await room.until('a server that has caught up', () => {
+        for (const { shows } of students) expect(shows.activity!.question).toBe(SECOND_QUESTION.question);
+        return labIn(room)!.question!.text === SECOND_QUESTION.question;
+      });
+      await window.next('answers');
+      expect(window.shows.activity).toMatchObject({ question: SECOND_QUESTION.question, answeredCount: 2 });
+      expect(teacher.device.localStorage.getItem(`netsplit.unconfirmed.${room.server.code}`)).toBeNull();
+    }
+    return { ...all, goesOnFrom };
+  }
+
+  test.each([false, true])('it waits for the leader (on another computer: %s)', async (isOnOtherComputer) => {
+    const { room, teacher, goesOnFrom } = await classAheadOfServer();
+    teacher.line.cut();
+    await room.server.start();
+    const opened = room.openWindow({ isTeachLink: true, isOnOtherComputer });
+    await room.until('a page that says so', () => opened.isLoaded && opened.shows.leadPlace === 'awaited');
+    expect(opened.shows.activity).toBeNull();
+    teacher.line.mend();
+    await goesOnFrom(opened);
+    expect([teacher.shows.leadPlace, opened.shows.leadPlace]).toEqual(['here', 'elsewhere']);
+  });
+
+  test.each(['closed', 'still cut off'])('it takes over the moves of a leader that is %s', async (fate) => {
+    const { room, teacher, goesOnFrom } = await classAheadOfServer();
+    if (fate === 'closed') await teacher.close();
+    else teacher.line.cut();
+    await room.server.start();
+    const opened = room.openWindow({ isTeachLink: true });
+    await goesOnFrom(opened);
+    expect(opened.shows.leadPlace).toBe('here');
+  });
+});
+
+test('LEAD-1 if the server refuses a lesson for good, the page says so, and the class goes on', async () => {
+  const { room, teacher, students } = await classAt([QUESTION]);
+  const revise = (notes: string) => {
+    const { plan } = teacher.shows.plan!;
+    // This goes around the check of a plan, which would refuse such notes.
+    const revised = { ...plan, steps: plan.steps.map((item) => ({ ...item, notes })) };
+    return teacher.act(({ session }) => session.perform({ do: 'revise plan', plan: revised }));
+  };
+  await revise('x'.repeat(MAX_ROOM_STATE_CHARACTERS));
+  await teacher.next('answers');
+  await students[0].reaches('answers');
+  expect([labIn(room)!.phase, teacher.shows.storageProblems.length]).toEqual(['ask', 1]);
+  await revise(QUESTION.notes);
+  await room.until('a page without a warning', () => teacher.shows.storageProblems.length === 0);
+  expect(labIn(room)!.phase).toBe('answers');
 });
 
 describe('LEAD-9 one page leads', () => {

@@ -54,7 +54,7 @@ test('ending a round early takes a second tap, which the remote asks for', async
   const { room, remote, phase } = await classWithRemote([{ lab: 'how-long' }]);
   for (const kind of ['answers', 'play', 'end early'] as const) await remote.next(kind);
   await room.pass(CONFIRMATION_MS.min);
-  expect([remote.session.prompter!.controls.confirmation?.kind, phase()]).toEqual(['end early', 'play']);
+  expect([remote.session.prompter!.controls.confirmation, phase()]).toMatchObject([{ isForNext: true }, 'play']);
   await remote.tap('next');
   await room.until('the result', () => phase() === 'result', 3_000);
 });

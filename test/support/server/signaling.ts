@@ -119,9 +119,13 @@ export class Tab {
     return this.ask('network', change);
   }
 
+  takeLead(request: object = {}): Promise<ServerReply<object>> {
+    return this.ask('take-lead', { isOffer: false, unconfirmed: null, ...request });
+  }
+
   /** Takes the lead, and makes a lab with these fields the room's activity. With null, it closes the activity. */
   async openLab(fields: object | null, attachments: object = {}): Promise<ServerReply<object>> {
-    await this.ask('take-lead');
+    await this.takeLead();
     return this.change({ ...labChange(fields), ...attachments });
   }
 

@@ -131,7 +131,7 @@ export const LAB = {
   cell: (settings: readonly string[]) => startingWith(`${settings.join(', ')}.`),
   playCodeOf: (name: string) => `Let everybody play ${name}’s code`,
   back: 'Back',
-  forward: 'Go on',
+  forward: 'Forward',
   askAgain: 'Ask again',
 };
 
@@ -366,7 +366,7 @@ export const REMOTE = {
   revoke: 'Revoke',
   confirmRevoking: 'Yes, revoke it',
   notes: 'Your notes',
-  hideList: 'Hide words',
+  hideList: 'Hide rude words',
   closeList: 'Close',
   hide: (words: string) => `Hide ${words}`,
 };

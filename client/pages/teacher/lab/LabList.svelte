@@ -1,5 +1,6 @@
 <script lang="ts">
   import { CHAPTERS, LABS } from '#src/course/contents.ts';
+  import { playedScenesOf } from '#src/room/lesson.ts';
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
@@ -28,7 +29,7 @@
   const playedLabNames = $derived(new Set(snapshot.rounds.map(({ name }) => name)));
   const nextLab = $derived(LABS.find(({ name }) => !playedLabNames.has(name)) ?? LABS[0]!);
   /** Whether the class has got a result in the guided exercise on the shared text board, which isn't a lab. */
-  const hasBoardResult = $derived(snapshot.roomState.sceneResult?.outcomes.split !== undefined);
+  const hasBoardResult = $derived(playedScenesOf(snapshot.roomState).length > 0);
   const disabled = $derived(openingLabName !== null);
 
   async function openLab(name: string): Promise<void> {

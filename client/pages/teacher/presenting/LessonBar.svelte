@@ -27,7 +27,6 @@
   const item = $derived(currentItemOf(roomState));
   const asleepCount = $derived(nodes.filter(({ state }) => state === 'asleep').length);
   const { showsSpeakerNotes } = $derived(presenter);
-  const isNextUnconfirmed = $derived(controls?.confirmation && controls.confirmation.kind === controls.next?.kind);
   const onpress = (move: Press['move']) => pageState.press(move);
 
   const WHILE_LOOKING_BACK = { ask: 'The vote is still open.', play: 'The round runs on.', answers: '', result: '' };
@@ -44,12 +43,14 @@
   <div class="flex-row line">
     <p class="where truncate" role="status" title={item && titleOf(item, CATALOGUE)}>
       <!-- If it's ‘Next’ that needs a second press, that button says so itself. -->
-      {#if controls?.confirmation && !isNextUnconfirmed}
+      {#if controls?.confirmation && !controls.confirmation.isForNext}
         <strong class="alarm" data-testid="confirmation">{controls.confirmation.prompt}.</strong>
       {:else if hasClassEnded}
         <span>This room still has an earlier lesson.</span>
       {:else if roomState.lesson.back > 0}
-        <strong class="looking-back" data-testid="looking-back">Looking back. {meanwhileText}</strong>
+        <strong class="looking-back" data-testid="looking-back"
+          >Looking back. {meanwhileText || 'The phones don’t go back.'}</strong
+        >
       {:else if taughtPlan && item}
         <span data-testid="plan-step" class="muted">{taughtPlan.itemIndex + 1} of {taughtPlan.plan.steps.length}</span>
         <b>{titleOf(item, CATALOGUE)}</b>
@@ -90,7 +91,7 @@
         <MoveButton kind="back" title="← or Page Up" {controls} {onpress} />
       </div>
     </div>
-    <div class="onward" class:confirming={isNextUnconfirmed}>
+    <div class="onward" class:confirming={controls?.confirmation?.isForNext}>
       {#if controls && nextButtonText(controls) !== null}
         <NextButton {controls} onpress={() => onpress('next')} />
       {:else if controls && taughtPlan}

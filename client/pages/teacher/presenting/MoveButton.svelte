@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { type Controls, type MoveKind, moveOfKind } from '#src/lesson/lead/press.ts';
+  import { type Controls, isTooSoonFor, type MoveKind, moveOfKind } from '#src/lesson/lead/press.ts';
   import Button from '../../../ui/Button.svelte';
 
   /** The button for one kind of move. It's only there while the lead offers that move. */
@@ -15,7 +15,7 @@
 </script>
 
 {#if move}
-  <Button {look} {title} aria-disabled={controls?.isPausing && move.guard !== 'none'} onclick={() => onpress(kind)}
+  <Button {look} {title} aria-disabled={controls && isTooSoonFor(move, controls)} onclick={() => onpress(kind)}
     >{move.label}</Button
   >
 {/if}

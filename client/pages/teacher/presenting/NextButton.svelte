@@ -1,17 +1,17 @@
 <script lang="ts">
-  import { type Controls, nextButtonText } from '#src/lesson/lead/press.ts';
+  import { type Controls, isTooSoonFor, nextButtonText } from '#src/lesson/lead/press.ts';
   import Button from '../../../ui/Button.svelte';
 
   /** The ‘Next’ button, which does the same as Page Down on a presentation clicker. */
   const { controls, onpress }: { controls: Controls; onpress: () => void } = $props();
-  const { next, waitsFor, isPausing, confirmation } = $derived(controls);
+  const { next, waitsFor, confirmation } = $derived(controls);
 </script>
 
 <Button
   look={next?.kind === 'end early' ? 'normal' : 'main'}
   title={waitsFor ? `Waiting for ${waitsFor}` : '→ or Page Down'}
-  data-testid={confirmation !== null && confirmation.kind === next?.kind ? 'confirmation' : undefined}
+  data-testid={confirmation?.isForNext ? 'confirmation' : undefined}
   aria-busy={waitsFor !== null}
-  aria-disabled={isPausing && next?.guard !== 'none'}
+  aria-disabled={isTooSoonFor(next, controls)}
   onclick={onpress}>{nextButtonText(controls)}</Button
 >

@@ -116,10 +116,10 @@
     disabled={offline}
     onchange={(inTeams) => void optionChanges.set({ inTeams })}
   />
-  <div class="flex-row">
-    Time to choose
+  <div class="flex-row wrap choice-time">
+    Students’ time for each move in a lab
     <Choice
-      label="Time to choose in a lab"
+      label="Students’ time for each move in a lab"
       options={CHOICE_TIME_OPTIONS}
       chosen={optionChanges.current.choiceTime}
       disabled={offline}
@@ -159,6 +159,11 @@
 
   .flex-row {
     justify-content: space-between;
+  }
+
+  .choice-time {
+    row-gap: 0;
+    margin-block: var(--gap-2) var(--gap-3);
   }
 
   section > :global(.confirm) {

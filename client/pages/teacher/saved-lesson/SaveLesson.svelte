@@ -4,6 +4,8 @@
   import { fileName, saveFile } from '../../../platform/save-file.ts';
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
+  import type { BoardScene } from '#src/room/board-scene.ts';
+  import { playedScenesOf } from '#src/room/lesson.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
 
@@ -22,8 +24,8 @@
   const hasBoards = $derived(snapshot.rounds.some(({ usesBoard }) => usesBoard));
   const boardImport = $derived(hasBoards ? import('./SavedBoard.svelte').catch(() => null) : null);
   /** The board's scene is a guided exercise: the class writes a list, is split in two, and merges it again. */
-  const scene = $derived(snapshot.roomState.sceneResult);
-  const hasSceneResult = $derived(scene?.outcomes.split !== undefined);
+  const scenes = $derived(playedScenesOf(snapshot.roomState));
+  const hasSceneResult = $derived(scenes.length > 0);
   const sceneImport = $derived(hasSceneResult ? import('./SavedScene.svelte').catch(() => null) : null);
   let SavedScene = $state.raw<typeof import('./SavedScene.svelte').default | null>(null);
   // A derived value is lazy, so this effect reads the two imports to start them.
@@ -39,7 +41,7 @@
     SavedScene = (await sceneImport)?.default ?? null;
     saveFile(
       await renderSavedLesson(
-        { title: room?.name || `Room ${code}`, rounds, boards, scene: SavedScene && sceneResults },
+        { title: room?.name || `Room ${code}`, rounds, boards, scenes: SavedScene ? scenes : [], sceneResults },
         context,
       ),
       fileName(code, new Date(), 'html'),
@@ -51,8 +53,8 @@
   {#if round.usesBoard && SavedBoard}<SavedBoard {classSnapshot} {round} />{/if}
 {/snippet}
 
-{#snippet sceneResults()}
-  {#if scene && SavedScene}<SavedScene {scene} nameOf={(id) => classSnapshot.formerNameOf?.(id)} />{/if}
+{#snippet sceneResults(scene: BoardScene)}
+  {#if SavedScene}<SavedScene {scene} nameOf={(id) => classSnapshot.formerNameOf?.(id)} />{/if}
 {/snippet}
 
 <Button {look} onclick={() => void save()}>Save the lesson</Button>

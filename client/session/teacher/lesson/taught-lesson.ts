@@ -102,7 +102,7 @@ export class TaughtLesson {
 
   get leadPlace(): LeadPlace {
     if (this.#runner) return 'here';
-    if (this.#heard === null) return 'unknown';
+    if (this.#heard === null) return this.#room.isAwaitingLeader ? 'awaited' : 'unknown';
     return this.#heard.status ? 'elsewhere' : 'silent';
   }
 
@@ -114,7 +114,8 @@ export class TaughtLesson {
   /** What the projector shows. That's nothing of an earlier class, and so nothing until it's known whose lesson this is. */
   screen(): Screen {
     const status = this.#status();
-    if (this.leadPlace === 'unknown' || status?.controls.next?.kind === 'new class') return NO_SCREEN;
+    const isLeadKnown = this.#runner !== null || this.#heard !== null;
+    if (!isLeadKnown || status?.controls.hasClassEnded) return NO_SCREEN;
     const record = shownScreenOf(this.#room.observer.roomState);
     if (record === null) return NO_SCREEN;
     const { activity, outcomes } = record;
@@ -179,7 +180,7 @@ export class TaughtLesson {
    */
   async setSimulated(changes: Partial<SimulatedSettings>): Promise<SimulatedConsole[]> {
     checkedSettings({ ...this.#room.simulatedSettings, ...changes });
-    await this.#room.observer.roomConnection.whenAdmitted;
+    await this.#room.joining;
     if (this.#room.writer.isLeading) return this.#room.simulatedStudents.set(changes);
     const refusal = await this.#send({ do: 'simulate', changes });
     if (refusal) throw new Error(refusal.message);
@@ -258,15 +259,14 @@ export class TaughtLesson {
   }
 
   async #look(): Promise<void> {
-    const { timers, admission } = this.#room.observer.roomConnection;
-    if (this.#isLooking || admission === null) return;
+    const { timers } = this.#room.observer.roomConnection;
+    if (this.#isLooking || this.#room.joining) return;
     [this.#isLooking, this.#lookedAt] = [true, timers.now()];
     await this.#send({ do: 'look' }).finally(() => (this.#isLooking = false));
   }
 
   async #send(request: WindowRequest): Promise<Refusal | null> {
-    const { roomConnection } = this.#room.observer;
-    if (roomConnection.admission === null) await roomConnection.whenAdmitted;
+    if (this.#room.joining) await this.#room.joining;
     if (this.#runner) return this.#carryOut(request, this.#runner);
     const askNumber = ++this.#lastAskNumber;
     const answer = await this.#line.ask(request);

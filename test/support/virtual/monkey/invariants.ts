@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { actToJudge, sideOf } from '#src/lesson/board-scene/steps.ts';
 import { OWN_QUESTION, PHASES } from '#src/room/activity/activity.ts';
 import { roomStateFor } from '#src/room/audience.ts';
-import { labOf, sceneOf, serviceOf } from '#src/room/lesson.ts';
+import { labOf, playedScenesOf, sceneOf, serviceOf } from '#src/room/lesson.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
@@ -97,7 +97,7 @@ export class Checker {
       if (!student.isLoaded || student.isHidden || !isConnected(student, student.shows))
         this.#unreachableAt.set(student, world.now);
 
-    this.#hasClassEnded ||= openWindows(this.#room).some(({ nextMove }) => nextMove?.kind === 'new class');
+    this.#hasClassEnded ||= openWindows(this.#room).some(({ controls }) => controls?.hasClassEnded);
     if (server.roomState !== this.#before) this.#compare(this.#before, server.roomState);
     this.#before = server.roomState;
     const isStored = shows?.roomState.version === server.roomState.version;
@@ -108,6 +108,10 @@ export class Checker {
   #compare(before: RoomState, now: RoomState): void {
     if (before.lesson.classNumber !== now.lesson.classNumber) return this.shownResults.clear();
     const lose = (what: string) => this.fail('no navigation loses a result or a vote', what);
+    const scene = playedScenesOf(before).at(-1);
+    const savedOutcomes = playedScenesOf(now).find(({ edition }) => edition === scene?.edition)?.outcomes ?? {};
+    for (const act of Object.keys(scene?.outcomes ?? {}))
+      if (!(act in savedOutcomes)) lose(`the saved lesson’s outcome of ‘${act}’`);
     const [was, is] = [before.lesson.activity, now.lesson.activity];
     // Several moves may have reached the server at once. Then only the saved lesson has this activity.
     const kept = was?.id === is?.id ? { ...now, activity: is, outcomes: sceneOf(now)?.outcomes } : now.previous;
@@ -224,7 +228,7 @@ export const openWindows = ({ windows }: VirtualClass): TeacherWindow[] => windo
 
 export const openPhones = ({ students }: VirtualClass): Student[] => students.filter(({ isLoaded }) => isLoaded);
 
-const hasClassEnded = ({ teacher }: VirtualClass) => teacher.nextMove?.kind === 'new class';
+const hasClassEnded = ({ teacher }: VirtualClass) => teacher.controls?.hasClassEnded === true;
 
 /** What a window shows of the lesson. */
 export function positionOf({ shows: { plan, activity, scene, service, exercise, roomState } }: TeacherWindow): string {

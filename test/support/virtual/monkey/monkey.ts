@@ -140,8 +140,8 @@ class Monkey {
       }
       case 'second window': {
         const second = room.windows.slice(1).find(({ page }) => page.isAlive);
-        if (second === undefined)
-          return server.isUp ? `${room.openWindow({ isOnOtherComputer: pick % 2 === 1 }).title} opens` : undefined;
+        const options = { isOnOtherComputer: pick % 2 === 1, isTeachLink: pick % 4 >= 2 };
+        if (second === undefined) return server.isUp ? `${room.openWindow(options).title} opens` : undefined;
         if (pick % 3 > 0) return;
         await second.close();
         return `${second.title} closes`;
