@@ -1,10 +1,6 @@
-import * as v from 'valibot';
 import type { NodeId } from '../node/vocabulary.ts';
-import { MAX_ROOM_CAPACITY, MAX_NAME_LENGTH } from '../node/wire/signaling-limits.ts';
-import { nodeIdSchema } from '../node/wire/signaling-messages.ts';
+import type { Founding } from './founding.ts';
 import type { Hidden } from './hidden.ts';
-import { integerInRange } from '../node/network/link-rule.ts';
-import { foundingSchema } from './founding.ts';
 
 /**
  * The options that a teacher sets for the protocols. They're part of the room's state, so all nodes share them. The
@@ -39,22 +35,6 @@ export const MAX_HIDDEN_LENGTH = 200;
 
 export const NOTHING_HIDDEN: Hidden = { authors: [], names: [], words: [] };
 
-const hiddenList = <Item extends v.GenericSchema>(item: Item) =>
-  v.pipe(
-    v.array(item),
-    v.maxLength(MAX_HIDDEN, `a room hides ${MAX_HIDDEN} phrases at most: hide all of their author’s`),
-  );
-
-const phrasesSchema = hiddenList(
-  v.strictObject({ by: nodeIdSchema, text: v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_HIDDEN_LENGTH)) }),
-);
-
-const hiddenSchema: v.GenericSchema<Hidden> = v.strictObject({
-  authors: hiddenList(nodeIdSchema),
-  names: phrasesSchema,
-  words: phrasesSchema,
-});
-
 /** The services that a class can watch and play with, without a lab. */
 export const SERVICES = ['gossip', 'clocks', 'leader', 'board'] as const;
 export type Service = (typeof SERVICES)[number];
@@ -74,52 +54,41 @@ export type BoardCrdt = (typeof BOARD_CRDTS)[number];
 export const CHOICE_TIMES = ['usual', 'double', 'unlimited'] as const;
 export type ChoiceTime = (typeof CHOICE_TIMES)[number];
 
-export const protocolOptionsSchema = v.strictObject({
+export interface ProtocolOptions {
   /** Up to this many nodes, every node is linked to every other. */
-  fullMeshUpTo: integerInRange('fullMeshUpTo', 0, MAX_ROOM_CAPACITY),
+  readonly fullMeshUpTo: number;
   /** In a larger room, the size of each node's partial view: how many neighbours it has besides its team in a lab. */
-  activeView: integerInRange('activeView', 1, MAX_ACTIVE_VIEW),
+  readonly activeView: number;
   /** Neighbours sync now and then, and exchange what is missing. */
-  antiEntropy: v.boolean('antiEntropy must be true or false'),
+  readonly antiEntropy: boolean;
   /** A broadcast is held back until everything its sender knew has arrived. */
-  causal: v.boolean('causal must be true or false'),
+  readonly causal: boolean;
   /** Labs are played in teams, even if the class is small enough to play as a whole. */
-  inTeams: v.boolean('inTeams must be true or false'),
+  readonly inTeams: boolean;
   /** It applies to real students, from their next choice on, unless that choice `hasFixedLimit`. */
-  choiceTime: v.picklist(CHOICE_TIMES, `choiceTime must be one of ${CHOICE_TIMES.join(', ')}`),
+  readonly choiceTime: ChoiceTime;
   /** The node (`by`) that was last told to start a Raft cluster and lead it. Null if the class doesn't run Raft. */
-  election: v.nullable(
-    v.strictObject({
-      algorithm: v.literal('raft', 'algorithm must be raft'),
-      ...foundingSchema.entries,
-    }),
-  ),
+  readonly election: ({ readonly algorithm: 'raft' } & Founding) | null;
   /** How many times slower than usual elections are. */
-  electionSlowness: integerInRange('electionSlowness', 1, MAX_ELECTION_SLOWNESS),
+  readonly electionSlowness: number;
   /** A student's implementation of Raft that the class runs, with its author's name. Null for the built-in one. */
-  raft: v.nullable(
-    v.strictObject({
-      by: v.pipe(v.string('raft.by must be a name'), v.maxLength(MAX_NAME_LENGTH)),
-      code: v.pipe(v.string('raft.code must be a text'), v.maxLength(MAX_RAFT_CODE, 'raft.code is too long')),
-    }),
-  ),
+  readonly raft: { readonly by: string; readonly code: string } | null;
   /** Students may disconnect each other's nodes for a while, within the limits of `plugs/pull-rules.ts`. */
-  studentsMayUnplug: v.boolean('studentsMayUnplug must be true or false'),
+  readonly studentsMayUnplug: boolean;
   /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
-  boardEdition: integerInRange('boardEdition', 0, MAX_EDITION),
+  readonly boardEdition: number;
   /** The CRDT that merges the board's edits, for comparison with last write wins. Changing it wipes the board. */
-  boardCrdt: v.picklist(BOARD_CRDTS, `boardCrdt must be one of ${BOARD_CRDTS.join(', ')}`),
+  readonly boardCrdt: BoardCrdt;
   /** The students' words and names that the teacher has hidden, so that no page draws them. */
-  hidden: hiddenSchema,
+  readonly hidden: Hidden;
   /** Gossip: to how many neighbours a node passes a rumour in each round, and how long a round takes. */
-  fanout: integerInRange('fanout', 1, MAX_FANOUT),
-  roundMs: integerInRange('roundMs', ROUND_MS.min, ROUND_MS.max),
+  readonly fanout: number;
+  readonly roundMs: number;
   /** How often the class was made to forget its rumour. */
-  rumourEdition: integerInRange('rumourEdition', 0, MAX_EDITION),
+  readonly rumourEdition: number;
   /** How often the notes that students send each other were cleared, with their vector clocks. It only rises. */
-  notesEdition: integerInRange('notesEdition', 0, MAX_EDITION),
-});
-export type ProtocolOptions = v.InferOutput<typeof protocolOptionsSchema>;
+  readonly notesEdition: number;
+}
 
 /** The options, and what a node's protocols need to know about the room's activity. */
 export interface NodeOptions extends ProtocolOptions {
@@ -130,8 +99,7 @@ export interface NodeOptions extends ProtocolOptions {
 }
 
 /** A change of some options. Those that it leaves out keep their values. */
-export const someOptionsSchema = v.partial(protocolOptionsSchema);
-export type SomeOptions = v.InferOutput<typeof someOptionsSchema>;
+export type SomeOptions = { readonly [Name in keyof ProtocolOptions]?: ProtocolOptions[Name] | undefined };
 
 export const DEFAULT_OPTIONS: ProtocolOptions = {
   // Tested: this many tabs with 23 connections each, on one machine with two cores.

@@ -18,7 +18,8 @@ import { foundingSchema } from './founding.ts';
 import type { FaultNamed } from '../node/network/fault.ts';
 import { linkRuleSchema, MAX_RULES, versionedRulesSchema } from '../node/network/link-rule.ts';
 import { nodeConditionSchema } from '../node/network/node-condition.ts';
-import { protocolOptionsSchema, SERVICES, someOptionsSchema } from './protocol-options.ts';
+import { protocolOptionsSchema, someOptionsSchema } from './protocol-options-schema.ts';
+import { SERVICES } from './protocol-options.ts';
 import { MAX_PULLED_AT_ONCE, pullSchema } from './plugs/pulled-plugs.ts';
 
 /**

@@ -6,7 +6,7 @@ import { CATALOGUE } from '#src/course/catalogue.ts';
 import { controlsOf, PAUSE_MS } from '#src/lesson/lead/next-and-back.ts';
 import type { Controls } from '#src/lesson/lead/press.ts';
 import { type LeadState, newLead } from '#src/lesson/lead/state.ts';
-import { someOptionsSchema } from '#src/room/protocol-options.ts';
+import { someOptionsSchema } from '#src/room/protocol-options-schema.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { REFUSALS, type RefusalCode } from '#src/node/wire/refusals.ts';
 import { ANIMALS, CODE, idOf, LONG_NAME, ROOM } from './names.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
-import { someOptionsSchema } from '#src/room/protocol-options.ts';
+import { someOptionsSchema } from '#src/room/protocol-options-schema.ts';
 import type { Hidden } from '#src/room/hidden.ts';
 import type { HiddenChange } from '#src/room/hiding.ts';
 import { type RoomChange, type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { MAX_HIDDEN, NOTHING_HIDDEN, someOptionsSchema } from '#src/room/protocol-options.ts';
+import { someOptionsSchema } from '#src/room/protocol-options-schema.ts';
+import { MAX_HIDDEN, NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
 import { roundWithShownNames, shownLetters } from '#src/room/hidden-text.ts';
 import { isHidden, shownName, shownWords } from '#src/room/hidden.ts';
 import { hideAuthor, hideName, hideWords, showAuthor, showWords } from '#src/room/hiding.ts';
