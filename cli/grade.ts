@@ -1,5 +1,15 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, lstatSync, mkdirSync, realpathSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  realpathSync,
+  statSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { parseArgs, styleText } from 'node:util';
@@ -13,7 +23,7 @@ import { ProgressBar } from './grader/report/progress.ts';
 import { hasPassed, type StepResult } from './grader/result.ts';
 import { startGrading } from './grader/submission.ts';
 import { type WorkToGrade, matchWithTasks, MAX_CPU_SECONDS, type GradingTask, TASK_NAMES } from './grader/tasks.ts';
-import { commandLine, UsageError } from './usage.ts';
+import { commandLine, parseWholeNumber, UsageError } from './usage.ts';
 import { RAFT_PROJECT } from './grader/handed-in/project-of.ts';
 import { CRDT_PROJECT } from '#src/workshop/student-code/crdt/contract.ts';
 
@@ -36,6 +46,9 @@ With --gradescope, it grades one student’s file or folder, and writes Gradesco
   --seconds N    of processor time, after which one of them is left without a mark,
                  instead of ${MAX_CPU_SECONDS.project} for a Raft or a CRDT, and ${MAX_CPU_SECONDS.exercise} for an exercise
   --jobs N       how many at the same time`;
+
+/** Far more runs, jobs or seconds than any grading needs. */
+const MAX_OPTION_VALUE = 100_000;
 
 /** The share of code that two files must have in common to be reported. Independent solutions stay below it. */
 const MIN_REPORTED_SIMILARITY = 0.5;
@@ -80,14 +93,17 @@ export async function grade(args: string[]): Promise<number> {
   });
   const { out, secret, gradescope, task: namedTask } = values;
   const [folder] = positionals;
-  const [runs, jobs] = [Number(values.runs), Number(values.jobs)];
-  const maxCpuSeconds = values.seconds === undefined ? null : Number(values.seconds);
   if (values.help) {
     console.log(USAGE);
     return 0;
   }
-  if (!folder || !(Number.isInteger(runs) && runs >= 1 && (maxCpuSeconds ?? 1) >= 1 && jobs >= 1))
-    throw new UsageError(USAGE);
+  if (!folder) throw new UsageError(`Name the folder that has the students’ files.\n\n${USAGE}`);
+  if (positionals.length > 1)
+    throw new UsageError(`Name one folder or file, not ${positionals.length}. A name with spaces needs quotes.`);
+  const runs = parseWholeNumber('runs', values.runs, 1, MAX_OPTION_VALUE);
+  const jobs = parseWholeNumber('jobs', values.jobs, 1, MAX_OPTION_VALUE);
+  const maxCpuSeconds =
+    values.seconds === undefined ? null : parseWholeNumber('seconds', values.seconds, 1, MAX_OPTION_VALUE);
   if (namedTask !== undefined && !TASK_NAMES.includes(namedTask))
     throw new UsageError(`There’s no task ${namedTask}. These are the tasks: ${TASK_NAMES.join(', ')}.`);
   if (gradescope !== undefined) {
@@ -95,17 +111,17 @@ export async function grade(args: string[]): Promise<number> {
     const allWork = await matchWithTasks([submissionFrom(folder)], runs, secret, namedTask);
     return gradeForGradescope(allWork, maxCpuSeconds, gradescope);
   }
-  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) throw new UsageError(`There’s no folder ${folder}.`);
+  if (!isFolder(folder)) throw new UsageError(`There’s no folder ${folder}.`);
 
   const reportsFolder = `${out.replace(/\.csv$/, '')}-pages`;
-  mkdirSync(dirname(out), { recursive: true });
+  prepareToWrite(out);
   const isOutputAmongSubmissions = realpathSync(dirname(out)) === realpathSync(folder);
   const isGraderOutput = (name: string) =>
     isOutputAmongSubmissions && [basename(out), basename(reportsFolder)].includes(name);
   const submissions = submissionsIn(folder, isGraderOutput);
   if (submissions.length === 0) throw new UsageError(`${folder} has no files that end with .ts, .js or .json.`);
   if (isOutputAmongSubmissions) [out, reportsFolder].forEach(removeSymlink);
-  mkdirSync(reportsFolder, { recursive: true });
+  makeWritableFolder(reportsFolder);
 
   const allWork = await matchWithTasks(submissions, runs, secret, namedTask);
   const graded = await gradeAll(allWork, maxCpuSeconds, jobs);
@@ -125,12 +141,30 @@ async function gradeForGradescope(
   outFile: string,
 ): Promise<number> {
   if (allWork.length > 1) throw new UsageError('This has both a Raft and a CRDT. Choose one with --task.');
+  prepareToWrite(outFile);
   const graded = (await gradeAll(allWork, maxCpuSeconds, 1))[0]!;
-  mkdirSync(dirname(outFile), { recursive: true });
   removeSymlink(outFile);
   writeFileSync(outFile, `${JSON.stringify(gradescopeResults(graded.task.stepTitles, graded), null, 2)}\n`);
   console.log(`\n${outFile} has the results.`);
   return graded.hasMark ? 0 : 1;
+}
+
+const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
+
+/** Grading takes minutes, so a wrong place for its results is refused beforehand. */
+function prepareToWrite(file: string): void {
+  makeWritableFolder(dirname(file));
+  if (file === '' || lstatSync(file, { throwIfNoEntry: false })?.isDirectory())
+    throw new UsageError(`The results need the name of a file, and ‘${file}’ isn’t one.`);
+}
+
+function makeWritableFolder(folder: string): void {
+  try {
+    mkdirSync(folder, { recursive: true });
+    accessSync(folder, constants.W_OK);
+  } catch (error) {
+    throw new UsageError(`The results can’t be written into ${folder}: ${(error as Error).message}.`);
+  }
 }
 
 /** A student may have handed in a symbolic link with an output file's name. Writing would follow it to anywhere. */
@@ -181,6 +215,9 @@ async function gradeOne(
     };
   }
   const sourceText = Object.values(code).join('\n');
+  const whyNoWork = task.whyNoWork(code);
+  if (whyNoWork !== null)
+    return { name, task, sourceText, results: [], problem: whyNoWork, hasMark: true, cpuSeconds: 0 };
   const results: StepResult[] = [];
   const onResult = (result: StepResult) => void results.push(result);
   const { unfinishedReason, cpuSeconds } = await startGrading(GRADING_PROGRAM, task.requestFor(code), maxCpuSeconds, {
@@ -231,7 +268,13 @@ function csvTableOf(graded: readonly GradedWork[]): string {
       safePlainText(problem ?? (firstFailure && problemOf(firstFailure)) ?? ''),
       modelSolution === null
         ? ''
-        : percent(similarity(shinglesByName.get(name)!, shinglesOf(modelSolution), starterShingles)),
+        : percent(
+            similarity(
+              shinglesByName.get(name)!,
+              shinglesOf(modelSolution.code),
+              shinglesOf(modelSolution.starterCode),
+            ),
+          ),
       mostSimilar && mostSimilar.share >= MIN_REPORTED_SIMILARITY
         ? `${mostSimilar.name}: ${percent(mostSimilar.share)}`
         : '',

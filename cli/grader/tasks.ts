@@ -2,11 +2,13 @@ import { LABS } from '#src/course/contents.ts';
 import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import modelRaftSource from '#src/protocols/raft/election-and-replication.ts?raw';
 import type { ProtocolCode } from '#client/sandbox/requests.ts';
-import { sourcesOf } from '#client/sandbox/sources.ts';
+import { NON_PROTOCOL_FILES, sourcesOf } from '#client/sandbox/sources.ts';
+import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import type { GradeExerciseRequest } from './exercise.ts';
 import raftStarter from '#client/pages/write/raft/download/raft.ts?raw';
 import crdtStarter from '#client/pages/write/crdt/download/crdt.ts?raw';
 import type { GradeCrdtRequest } from './grade-crdt.ts';
+import { whyNoOwnWork } from './handed-in/own-work.ts';
 import { RAFT_PROJECT } from './handed-in/project-of.ts';
 import { type Submission, makeUniqueNamer } from './handed-in/handed-in.ts';
 import type { GradeRaftRequest } from './grade-raft.ts';
@@ -26,13 +28,18 @@ export interface GradingTask {
   readonly stepTitles: readonly string[];
   /** What the grading process is asked to do with this code. */
   readonly requestFor: (code: ProtocolCode) => GradeRaftRequest | GradeCrdtRequest | GradeExerciseRequest;
+  /** A sentence if this code is empty or unchanged, or else null. */
+  readonly whyNoWork: (code: ProtocolCode) => string | null;
   /** The limit for one submission, unless the teacher sets another. */
   readonly maxCpuSeconds: number;
   /** What the table says about a student who has handed in nothing for this task. */
   readonly missingMessage: string;
   readonly starterCode: string;
-  /** Netsplit's own solution, which students could find and copy. Their files are compared with it. */
-  readonly modelSolution: string | null;
+  /**
+   * Netsplit's own solution, which students could find and copy. Their files are compared with it, apart from what the
+   * emptiest starter has of it.
+   */
+  readonly modelSolution: { readonly code: string; readonly starterCode: string } | null;
 }
 
 /** Several times what a solution takes: about 20 seconds for Raft, 10 for the CRDTs, and minutes for a busy lab. */
@@ -113,8 +120,9 @@ const raftTask = (runs: number, secret: string): GradingTask => ({
   },
   maxCpuSeconds: MAX_CPU_SECONDS.project,
   missingMessage: NO_CODE_MESSAGE,
+  whyNoWork: (files) => whyNoWorkOnProject(files, raftStarter),
   starterCode: raftStarter,
-  modelSolution: modelRaftSource,
+  modelSolution: { code: modelRaftSource, starterCode: raftStarter },
 });
 
 const crdtTask = (secret: string): GradingTask => ({
@@ -124,17 +132,33 @@ const crdtTask = (secret: string): GradingTask => ({
   requestFor: (files) => ({ crdt: Object.values(files)[0]!, steps: CRDT_STEPS.map((_, i) => i + 1), secret }),
   maxCpuSeconds: MAX_CPU_SECONDS.project,
   missingMessage: NO_CODE_MESSAGE,
+  whyNoWork: (files) => whyNoWorkOnProject(files, crdtStarter),
   starterCode: crdtStarter,
   modelSolution: null,
 });
 
-const exerciseTask = async ({ name, title }: (typeof LABS)[number]): Promise<GradingTask> => ({
-  name,
-  label: title,
-  stepTitles: [title],
-  requestFor: (code) => ({ exercise: name, code, randomRunCount: EXERCISE_RUNS }),
-  maxCpuSeconds: MAX_CPU_SECONDS.exercise,
-  missingMessage: `There is no file that was saved on /write/${name}, which is the task.`,
-  starterCode: [...(await sourcesOf(name)).values()].join('\n'),
-  modelSolution: null,
-});
+/** A project is one file, of any name. */
+const whyNoWorkOnProject = (files: ProtocolCode, starter: string) =>
+  whyNoOwnWork({ project: Object.values(files)[0]! }, [{ project: starter }]);
+
+async function exerciseTask({ name, title }: (typeof LABS)[number]): Promise<GradingTask> {
+  const builtIn = Object.fromEntries(
+    [...(await sourcesOf(name))].filter(([file]) => !NON_PROTOCOL_FILES.includes(file)),
+  );
+  const [withBug, empty] = await Promise.all([
+    starterCodeOf(name, builtIn, 'bug'),
+    starterCodeOf(name, builtIn, 'empty'),
+  ]);
+  const builtInText = Object.values(builtIn).join('\n');
+  return {
+    name,
+    label: title,
+    stepTitles: [title],
+    requestFor: (code) => ({ exercise: name, code, randomRunCount: EXERCISE_RUNS }),
+    whyNoWork: (code) => whyNoOwnWork(code, [builtIn, withBug, empty]),
+    maxCpuSeconds: MAX_CPU_SECONDS.exercise,
+    missingMessage: `There is no file that was saved on /write/${name}, which is the task.`,
+    starterCode: builtInText,
+    modelSolution: { code: builtInText, starterCode: Object.values(empty).join('\n') },
+  };
+}

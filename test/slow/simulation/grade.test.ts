@@ -114,7 +114,7 @@ describe('GRADER-5 one submission’s trouble is one line of the table', () => {
       'exercise.json': saved({}),
       'garbage.json': '{',
       'huge.ts': `${EMPTY}${' '.repeat(300_000)}`,
-      'comments.ts': '/* '.repeat(80_000),
+      'comments.ts': `${EMPTY}${'/* '.repeat(80_000)}`,
       'nested/raft.ts/raft.ts': MODEL,
       'nothing/essay.txt': 'Raft is a protocol.',
       'class-list.txt': 'anna, ben',
@@ -185,7 +185,7 @@ describe('GRADER-5 one submission’s trouble is one line of the table', () => {
     test('exercises that are wrong, broken, or for another task', async () => {
       const { rows } = await grade(
         tempFolder({
-          'right.json': saved({ 'saga.ts': SAGA }),
+          'right.json': saved({ 'saga.ts': SAGA.replace('if (place > 0) requestUndo', 'if (place >= 1) requestUndo') }),
           'wrong.json': saved({ 'saga.ts': WRONG_SAGA }),
           'loops.json': saved({ 'saga.ts': `while (true) {}\n${SAGA}` }),
           'cheats.json': saved({ 'saga.ts': `Function('return process')().exit(0);\n${SAGA}` }),
