@@ -10,9 +10,10 @@ import type { StudentGlobals, CompiledModule } from '#src/workshop/student-code/
 /** Files outside its own folder that a lab may import. */
 const SHARED_MODULES = import.meta.glob<object>(
   [
-    '../../src/lesson/lab-kit/{board-lab,board-round,lab,label,live,property,sources,story,system-models,table-diagram}.ts',
+    '../../src/lesson/lab-kit/{board-lab,board-round,bounds,lab,label,live,property,sources,story,system-models,table-diagram}.ts',
     '../../src/room/activity/diagram.ts',
     '../../src/node/vocabulary.ts',
+    '../../src/node/wire/bounds.ts',
     '../../src/node/clocks/{clock-sync,lamport-clock,vector-clock}.ts',
     '../../src/node/network/distribution.ts',
     '../../src/node/runtime/shuffled.ts',

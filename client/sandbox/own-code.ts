@@ -6,7 +6,7 @@ import type { ProtocolCode } from './requests.ts';
  * The version of labs' saved code. Raise it with every change that a student's copy of a lab wouldn't survive: in the
  * labs' messages and reports, or in what they import. It's ignored for the projects, whose APIs never change.
  */
-export const LAB_CODE_FORMAT = 2;
+export const LAB_CODE_FORMAT = 3;
 
 /**
  * A student's version of one lab's protocol, or of a project's file, as it's stored. Every future format must keep

@@ -19,8 +19,11 @@ import type { WithBoard } from './services.ts';
  *     | apply. Two seconds later, all write.    |
  */
 
+/** An edit's id is a node id and two numbers. */
+const MAX_EDIT_ID_LENGTH = 50;
+
 export const boardMessages = defineMessages({
-  begin: { body: { setupEditId: v.string() }, answer: {} },
+  begin: { body: { setupEditId: v.pipe(v.string(), v.maxLength(MAX_EDIT_ID_LENGTH)) }, answer: {} },
   write: { body: {}, answer: {} },
 });
 

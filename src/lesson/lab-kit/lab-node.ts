@@ -119,11 +119,7 @@ export interface OwnPlayer {
   readonly code: string;
 }
 
-export function protocolDefinitionOf(
-  lab: AnyLab,
-  environment: LabEnvironment = {},
-): ProtocolDefinition<Envelope, LabNode> {
-  const { lane, messages } = lab.protocol;
+function envelopeSchemaOf({ protocol: { messages } }: AnyLab): v.GenericSchema<unknown, Envelope> {
   const envelope = (type: string, body: v.ObjectEntries) =>
     v.object({
       type: v.literal(type),
@@ -135,11 +131,18 @@ export function protocolDefinitionOf(
     envelope(type, body),
     ...(answer ? [envelope(answerTypeOf(type), answer)] : []),
   ]);
+  return v.variant('type', schemas as [(typeof schemas)[0]]);
+}
+
+export function protocolDefinitionOf(
+  lab: AnyLab,
+  environment: LabEnvironment = {},
+): ProtocolDefinition<Envelope, LabNode> {
   return {
     name: lab.name,
     version: PROTOCOL_VERSION,
-    lane,
-    schema: v.variant('type', schemas as [(typeof schemas)[0]]),
+    lane: lab.protocol.lane,
+    schema: envelopeSchemaOf(lab),
     create: (host) => new LabNode(lab, host, environment),
   };
 }
@@ -261,6 +264,8 @@ class RunningRound {
   private readonly host: Host<Envelope>;
   private readonly environment: LabEnvironment;
   private readonly services: RoundServices;
+  private readonly envelopeSchema: v.GenericSchema<unknown, Envelope>;
+  private readonly unsentTypes = new Set<string>();
   private assignment: Assignment;
   private readonly player: Player<LabTypes>;
   private readonly random: () => number;
@@ -285,6 +290,7 @@ class RunningRound {
     this.environment = environment;
     this.assignment = assignment;
     this.random = random;
+    this.envelopeSchema = envelopeSchemaOf(lab);
     this.services = openServices(environment.services?.() ?? {}, `${lab.name}-${round}-${group[0]}`, group);
     this.asking = new Asking({
       incarnation: host.incarnation,
@@ -358,9 +364,20 @@ class RunningRound {
     }
   }
 
+  /**
+   * Whatever a schema's limit is, a hostile node can send just that, so that an honest one adds 1. The receiver would
+   * refuse the result and blame the honest node, so such a message isn't sent (LAB-29).
+   */
   private send(to: NodeId, envelope: Envelope): void {
+    if (!v.safeParse(this.envelopeSchema, envelope).success) return this.recordUnsent(envelope);
     const body = bodyToRecord(this.lab, envelope.type, envelope.body);
     this.host.send(to, envelope, { [CAUSE]: this.cause, ...(body !== null && { [BODY]: body }) });
+  }
+
+  /** Once for each type, or retries would fill the trace. */
+  private recordUnsent({ round, type }: Envelope): void {
+    if (!this.unsentTypes.has(type)) this.host.record('unsent', { round, type });
+    this.unsentTypes.add(type);
   }
 
   private hostFor({ number: round, settings, secret }: Assignment, group: readonly NodeId[]): LabHost<LabTypes> {

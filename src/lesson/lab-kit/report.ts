@@ -18,7 +18,7 @@ export const REPORT_KIND = 'told';
 const JSON_SUFFIX = ':json';
 
 /** The most characters in one field: four times as many as any lab reports in a full class. */
-const MAX_FIELD_LENGTH = 4_000;
+export const MAX_FIELD_LENGTH = 4_000;
 
 const isStructured = (value: unknown): value is object => typeof value === 'object' && value !== null;
 

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
+import { integerBetween } from '../../node/wire/bounds.ts';
 import {
   actionSchema,
   editIdOf,
-  integerBetween,
   replicaKeyOf,
   MAX_EDITS,
   MAX_REPLICAS,

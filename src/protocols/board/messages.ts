@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { arrayUpTo, integerBetween } from '../../node/wire/bounds.ts';
 import { MAX_EDITION } from '../../room/protocol-options.ts';
 import { compareHybrid, type HybridTime, hybridTimeOf, MAX_LOGICAL, MAX_PHYSICAL } from '../../node/clocks/hybrid.ts';
 import { MAX_BATCH_ITEMS, MAX_HOPS, MAX_NAMED_RECIPIENTS, MAX_SOURCES } from '../gossip/messages.ts';
@@ -6,12 +7,11 @@ import type { Milliseconds } from '../../node/vocabulary.ts';
 import { encodeBody } from '../../node/wire/frame.ts';
 import { bytesUpTo, MAX_PROOF_BYTES } from '../../node/wire/schema.ts';
 import { nameSchema } from '../../node/wire/signaling-messages.ts';
-import { arrayUpTo, effectSchema, type EngineEffect } from '../merge/effect.ts';
+import { effectSchema, type EngineEffect } from '../merge/effect.ts';
 import { BOARD_ENGINES, decoderOf } from '../merge/engine.ts';
 import { escaped, mapStrings, unescaped } from '../merge/escaping.ts';
 import {
   actionSchema,
-  integerBetween,
   replicaKeyOf,
   MAX_EDITS,
   MAX_REPLICAS,

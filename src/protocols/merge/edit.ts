@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '../../node/wire/bounds.ts';
 import { isNodeId, type Incarnation, type Milliseconds, type NodeId } from '../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 
@@ -51,9 +52,6 @@ export const MAX_REPLICAS = 1_024;
  * whatever the order in which edits reach it.
  */
 export const MAX_WRITING_INCARNATION = 100;
-
-export const integerBetween = (min: number, max: number) =>
-  v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 
 const keySchema = v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_KEY_LENGTH));
 const itemSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_VALUE_LENGTH));

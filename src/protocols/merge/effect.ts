@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { arrayUpTo } from '../../node/wire/bounds.ts';
 import { ALL_ENGINES, type Atom } from './engine.ts';
 import { editIdSchema, MAX_ERASED_LENGTH, type EditId } from './edit.ts';
 
@@ -16,9 +17,6 @@ export const MAX_OPERATION_BYTES = 64 * 1024;
  * which keeps concurrent versions side by side, joins them when it writes.
  */
 const MAX_REMOVED_ATOMS = 2 * MAX_ERASED_LENGTH;
-
-export const arrayUpTo = <Item>(item: v.GenericSchema<unknown, Item>, limit: number) =>
-  v.pipe(v.array(item), v.maxLength(limit));
 
 /** A span is consecutive atoms of one edit, written as '<edit id> <first index> <last index>'. */
 const SPAN_PATTERN = /^(\S+) \d{1,3} \d{1,3}$/;

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
+import { integerBetween } from '../../node/wire/bounds.ts';
 import type { HybridTime } from '../../node/clocks/hybrid.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { decodeBody, encodedBytes } from '../../node/wire/frame.ts';
 import {
   fieldIdOf,
-  integerBetween,
   editIdSchema,
   fieldKindOf,
   MAX_TYPED_LENGTH,

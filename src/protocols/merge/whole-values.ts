@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '../../node/wire/bounds.ts';
 import { MAX_LOGICAL, MAX_PHYSICAL, type HybridClock, type HybridTime } from '../../node/clocks/hybrid.ts';
 import { encodeBody } from '../../node/wire/frame.ts';
 import {
@@ -12,7 +13,6 @@ import {
 import {
   fieldIdOf,
   editIdOf,
-  integerBetween,
   editIdSchema,
   fieldKindOf,
   hasSeenId,

@@ -6,7 +6,7 @@ import { playAfterAttack } from '../../support/attacks/attacked-lab.ts';
 import { sample } from '../../support/matrix.ts';
 
 test.each(CHAPTERS.flatMap(({ labs }) => labs))(
-  '$name: a player’s extreme messages make no node throw, and the round after its removal comes to its result',
+  '$name: a player’s extreme messages make no node throw or look hostile (LAB-29), and the round after its removal comes to its result',
   async ({ name, load }) => {
     const lab = withSystemModels((await load()).default);
     // The first two often have roles of their own.
@@ -18,7 +18,8 @@ test.each(CHAPTERS.flatMap(({ labs }) => labs))(
       oneIn: 12,
       foldersOf: () => [`src/course/labs/${name}`],
     })) {
-      const { stuckStep, groups } = playAfterAttack(lab, { ...defaultSettings(lab), ...variant }, place);
+      const { stuckStep, groups, offences } = playAfterAttack(lab, { ...defaultSettings(lab), ...variant }, place);
+      expect(offences, `${JSON.stringify(variant)}, place ${place}`).toEqual([]);
       expect(stuckStep, `${JSON.stringify(variant)}, place ${place}`).toBeNull();
       expect(groups).not.toEqual([]);
     }

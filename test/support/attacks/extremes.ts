@@ -41,7 +41,7 @@ export class Overheard {
 const nameOf = (path: string) => path.slice(path.lastIndexOf('.') + 1);
 
 /** The parts of valibot's schemas that say what they accept. */
-type Schema = v.GenericSchema & {
+export type Schema = v.GenericSchema & {
   readonly message?: unknown;
   readonly pipe?: readonly { readonly type: string; readonly requirement?: unknown }[];
   readonly entries: { readonly [key: string]: Schema };
@@ -65,7 +65,7 @@ const TEXTS = ['a', '', '/', '/kv/x', '/locks', '__proto__', '\ud800', '0'.repea
 const OTHERS = [null, true, false, [], {}, { value: [] }];
 
 /** Nobody in the class has it. */
-const STRANGER = 'zzzzzzzzzz';
+export const STRANGER = 'zzzzzzzzzz';
 
 type Tag = readonly [path: string, value: unknown];
 
@@ -76,9 +76,12 @@ interface Variation {
   build(overheard: Overheard): unknown;
 }
 
-/** @param ids those of the class, which go into every field that takes an id */
-export function extremesOf(schema: v.GenericSchema, ids: readonly NodeId[]): Extreme[] {
-  return new Generator(ids).vary(schema as Schema, '').map(({ tags, field, value, build }) => ({
+/**
+ * @param ids those of the class, which go into every field that takes an id
+ * @param longLength for texts and arrays whose schema sets no limit
+ */
+export function extremesOf(schema: v.GenericSchema, ids: readonly NodeId[], longLength = LONG): Extreme[] {
+  return new Generator(ids, longLength).vary(schema as Schema, '').map(({ tags, field, value, build }) => ({
     type: tags.map(([, tag]) => tag).join(' '),
     field,
     value: String(typeof value === 'number' ? value : JSON.stringify(value)).slice(0, 40),
@@ -94,8 +97,10 @@ function valueAt(value: unknown, path: string): unknown {
 
 class Generator {
   readonly #ids: readonly string[];
+  readonly #longLength: number;
 
-  constructor(ids: readonly NodeId[]) {
+  constructor(ids: readonly NodeId[], longLength: number) {
+    this.#longLength = longLength;
     this.#ids = [...ids, STRANGER];
   }
 
@@ -134,7 +139,7 @@ class Generator {
       case 'exact_optional':
         return this.vary(schema.wrapped, path);
       case 'array': {
-        const length = requirementOf(schema, 'max_length') ?? LONG;
+        const length = requirementOf(schema, 'max_length') ?? this.#longLength;
         const item = (heard: Overheard) => this.#ordinary(schema.item, `${path}[]`, heard);
         const longest = {
           ...constant(`${length} items`),
@@ -179,7 +184,7 @@ class Generator {
     const limits = [...named, ...(schema.pipe ?? []).map(({ requirement }) => requirement)].filter(
       (limit) => typeof limit === 'number',
     );
-    const lengths = [0, LONG, ...limits].filter(
+    const lengths = [0, this.#longLength, ...limits].filter(
       (length) => Number.isInteger(length) && length >= 0 && length < 2 ** 20,
     );
     const texts = [...this.#ids, ...TEXTS, ...lengths.map((length) => 'a'.repeat(length))];

@@ -83,13 +83,16 @@ export class Liar {
     for (const to of victims) this.#sendExtreme(to, extreme);
   }
 
+  /** Sends this very message, if it fits the schema. */
+  send(to: NodeId, message: unknown): void {
+    if (!v.is(this.definition.schema, message)) return;
+    this.sent += 1;
+    this.#send(to, message);
+  }
+
   #sendExtreme(to: NodeId, extreme: Extreme): void {
     const message = extreme.build(this.#heardOf(to));
-    for (const each of [this.#disguised(message, extreme), message]) {
-      if (!v.is(this.definition.schema, each)) continue;
-      this.sent += 1;
-      this.#send(to, each);
-    }
+    for (const each of [this.#disguised(message, extreme), message]) this.send(to, each);
   }
 
   /** With the hashes and signatures that anybody can make for their own lie. */

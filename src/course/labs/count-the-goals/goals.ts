@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '../../../node/wire/bounds.ts';
 import {
   boardMessages,
   boardReports,
@@ -24,7 +25,7 @@ export const TOTAL_TAPS = 30;
 export const tapQuotaOf = (index: number, size: number) => Math.floor((TOTAL_TAPS + index) / size);
 
 /** How many goals the sender has counted itself. */
-const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(TOTAL_TAPS));
+const count = integerBetween(0, TOTAL_TAPS);
 
 /** `goal` is sent once for each tap, and may be lost or duplicated. `total` is a node's final count, and is retried. */
 const messages = defineMessages({

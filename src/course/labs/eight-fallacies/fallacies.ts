@@ -1,4 +1,6 @@
 import * as v from 'valibot';
+import { integerBetween } from '../../../node/wire/bounds.ts';
+import { textUpTo } from '../../../lesson/lab-kit/bounds.ts';
 import { defineMessages, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
 /**
@@ -23,13 +25,17 @@ export type Fallacy = (typeof FALLACIES)[number];
 export const ITEM_COUNT = 50;
 
 /** The number of items in a request. It needs a limit, because a shop makes as many items as it's asked for. */
-const count = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(ITEM_COUNT));
+const count = integerBetween(1, ITEM_COUNT);
+
+/** The largest picture that `itemAt` makes, and more than its longest price. */
+const MAX_PICTURE_BYTES = 16_000;
+const MAX_PRICE_LENGTH = 10;
 
 const itemSchema = v.object({
   number: v.number(),
   /** A number, or a text such as '6 euros' in the round that has an old format. */
-  price: v.union([v.number(), v.string()]),
-  picture: v.string(),
+  price: v.union([v.number(), v.pipe(v.string(), v.maxLength(MAX_PRICE_LENGTH), v.regex(/^\d+ euros$/))]),
+  picture: textUpTo(MAX_PICTURE_BYTES),
 });
 export type ShopItem = v.InferOutput<typeof itemSchema>;
 
@@ -38,8 +44,8 @@ export const messages = defineMessages({
   go: { body: { round: v.number() }, answer: { guess: v.nullable(v.picklist(FALLACIES)) } },
   /** From a customer to a shop: `count` items, starting at position `from`, which counts from 1. */
   get: {
-    body: { round: v.number(), from: v.number(), count },
-    answer: { things: v.pipe(v.array(itemSchema), v.minLength(1)) },
+    body: { round: v.number(), from: integerBetween(1, ITEM_COUNT), count },
+    answer: { things: v.pipe(v.array(itemSchema), v.minLength(1), v.maxLength(ITEM_COUNT)) },
   },
   /** From the second shop to a customer: the fallacy that this round was about. */
   was: { body: { round: v.number(), fallacy: v.picklist(FALLACIES) }, answer: {} },

@@ -80,7 +80,8 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
         ([first, second]) => !items.some((item, index) => item === first && items[index + 1] === second),
       ).length;
     const inAutomerge = roundBoard.read('automerge', 'list', 'shopping') ?? newestFirst(roundBoard.allEdits);
-    const [pairCount, listTop] = [addedPairs.length, list.slice(0, 3)];
+    const pairCount = addedPairs.length;
+    const listTop = list.slice(0, 3).map((item) => item.slice(0, MAX_REPORTED_LETTERS));
     host.report({ pairCount, tornInAutomerge: tornIn(inAutomerge), tornInFugue: tornIn(list), listTop });
   };
 

@@ -11,6 +11,8 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
+const RUMOURS = ['Friday is a holiday', 'There is cake outside', 'Our teacher can juggle'];
+
 /**
  * The first node waits until all are `ready`, and tells them to `begin` counting rounds. In each round, a node can make
  * one call: `tell` pushes the rumour, and `ask` pulls it.
@@ -18,7 +20,7 @@ import {
 const messages = defineMessages({
   ready: { body: {}, answer: {} },
   begin: { body: {}, answer: {} },
-  tell: { body: { rumour: v.string(), round: v.number() } },
+  tell: { body: { rumour: v.picklist(RUMOURS), round: v.number() } },
   ask: { body: { round: v.number() } },
 });
 
@@ -46,7 +48,6 @@ export type LabTypes = {
   messages: Messages<typeof messages>;
 };
 
-const RUMOURS = ['Friday is a holiday', 'There is cake outside', 'Our teacher can juggle'];
 const CHOOSE_WITHIN_MS: Milliseconds = 10_000;
 
 /** Much longer than any message takes, so that everyone is in the same round. */

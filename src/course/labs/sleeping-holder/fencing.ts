@@ -17,7 +17,7 @@ import type { WithTree } from '../../../lesson/lab-kit/services.ts';
  * share, from which a name vanishes if its node is silent for too long.
  */
 
-const messages = defineMessages({ write: { body: { token: v.number() }, answer: {} } });
+const messages = defineMessages({ write: { body: { token: v.pipe(v.number(), v.minValue(0)) }, answer: {} } });
 
 const reports = {
   /** Reported by a worker: the fencing token of its lock. */

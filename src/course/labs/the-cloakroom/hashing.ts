@@ -1,8 +1,10 @@
 import * as v from 'valibot';
+import { arrayUpTo, integerBetween } from '../../../node/wire/bounds.ts';
 import type { Cancel } from '../../../node/runtime/host.ts';
 import { shuffled } from '../../../node/runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
+import { MAX_GROUP_SIZE } from '../../../lesson/lab-kit/bounds.ts';
 import {
   pickRandom,
   defineMessages,
@@ -19,21 +21,38 @@ import {
  * node go home.
  */
 
+export const COATS_EACH = 10;
+/** How many virtual nodes each node has with the rule 'clock, 20 places each'. */
+export const PLACES_EACH = 20;
+
+/** Tickets and positions run from 0 to just below this. On the clock, there are a thousand for each hour. */
+export const RING_SIZE = 12_000;
+const ticket = integerBetween(0, RING_SIZE - 1);
+
+/** As many as always fit into a report. */
+const MAX_REPORTED_TICKETS = 660;
+
 /** A node and its position on the ring. With the rule 'remainder', the position is its index in the group. */
 const ringPoint = v.object({ id: nodeIdSchema, position: v.number() });
 type RingPoint = v.InferOutput<typeof ringPoint>;
 
 const messages = defineMessages({
   /** The first node asks where a node stands. */
-  stand: { body: {}, answer: { positions: v.array(v.number()) } },
+  stand: { body: {}, answer: { positions: arrayUpTo(v.number(), PLACES_EACH) } },
   /** The first node tells everybody the whole ring, in order, and all tickets. */
-  open: { body: { ring: v.array(ringPoint), tickets: v.array(v.number()) }, answer: {} },
+  open: {
+    body: {
+      ring: arrayUpTo(ringPoint, PLACES_EACH * MAX_GROUP_SIZE),
+      tickets: arrayUpTo(ticket, COATS_EACH * MAX_GROUP_SIZE),
+    },
+    answer: {},
+  },
   /** A node asks the first node whether it may go home. */
   leave: { body: {} },
   /** The first node announces who goes home. */
   gone: { body: { leaver: nodeIdSchema }, answer: {} },
   /** Hands one coat to its new keeper. */
-  take: { body: { ticket: v.number() }, answer: {} },
+  take: { body: { ticket }, answer: {} },
 });
 
 const reports = {
@@ -59,12 +78,6 @@ export type LabTypes = {
   messages: Messages<typeof messages>;
 };
 
-export const COATS_EACH = 10;
-/** How many virtual nodes each node has with the rule 'clock, 20 places each'. */
-export const PLACES_EACH = 20;
-
-/** Tickets and positions run from 0 to just below this. On the clock, there are a thousand for each hour. */
-export const RING_SIZE = 12_000;
 const HOURS = [12, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
 
 const CHOOSE_WITHIN_MS: Milliseconds = 15_000;
@@ -98,8 +111,9 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const takeCoats = (sortedPoints: readonly RingPoint[], tickets: readonly number[]): void => {
     ring = sortedPoints;
     for (const ticket of tickets) if (keeperOf(ticket) === self) coats.add(ticket);
-    const positions = ring.flatMap((point) => (point.id === self ? point.position : []));
-    host.report({ positions, tickets: [...coats], initialCount: coats.size, coatCount: coats.size });
+    const positions = ring.flatMap((point) => (point.id === self ? point.position : [])).slice(0, PLACES_EACH);
+    const ownTickets = [...coats].slice(0, MAX_REPORTED_TICKETS);
+    host.report({ positions, tickets: ownTickets, initialCount: coats.size, coatCount: coats.size });
     cancelChoice = host.after(LEAVE_AFTER_MS, () => {
       const goHome = () => (self === coordinator ? allowLeaving(self) : host.send(coordinator, 'leave', {}));
       // The student gets one button. If it isn't pressed in time, the node asks to go home anyway.

@@ -11,7 +11,14 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-const accepted = v.nullable(v.object({ ballot: v.number(), colour: v.string() }));
+/** Each proposer chooses from colours of its own, so the two always disagree. */
+const COLOURS = [
+  ['red', 'green'],
+  ['blue', 'pink'],
+];
+const colour = v.picklist(COLOURS.flat());
+
+const accepted = v.nullable(v.object({ ballot: v.number(), colour }));
 
 /**
  * An acceptor answers every request with its state. It has said yes if `promised` is the ballot that it was asked
@@ -21,7 +28,7 @@ const acceptorState = { promised: v.number(), accepted };
 
 const messages = defineMessages({
   prepare: { body: { ballot: v.number() }, answer: acceptorState },
-  accept: { body: { ballot: v.number(), colour: v.string() }, answer: acceptorState },
+  accept: { body: { ballot: v.number(), colour }, answer: acceptorState },
 });
 
 const reports = {
@@ -52,12 +59,6 @@ type AcceptorStates = Answers<LabTypes, 'prepare'>;
 
 /** The first two nodes are proposers. Then come the saboteurs, who delay messages, and all others are acceptors. */
 export const PROPOSERS = 2;
-
-/** Each proposer chooses from colours of its own, so the two always disagree. */
-const COLOURS = [
-  ['red', 'green'],
-  ['blue', 'pink'],
-];
 
 /** Proposers give up after this: Paxos may go on for ever, but a lesson can't. */
 const GIVE_UP_AFTER_MS: Milliseconds = 20_000;

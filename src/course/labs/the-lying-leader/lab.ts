@@ -10,7 +10,7 @@ import {
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { honestReplicas, haveListsDiverged, listOf } from './lists.ts';
-import type { Lie, LabTypes } from './messages.ts';
+import { GROUP_SIZE, type Lie, type LabTypes } from './messages.ts';
 import { pbft } from './pbft.ts';
 import { concept, story, labels } from './story.ts';
 
@@ -18,8 +18,6 @@ import { concept, story, labels } from './story.ts';
  * The lab ‘The lying leader’: PBFT in groups of four, which keep one list of orders for food. A group's first player is
  * the first leader, and may be Byzantine. `pbft.ts` has the protocol.
  */
-
-const GROUP_SIZE = 4;
 
 /** Everyone but the first leader places an order. */
 const ORDERS_WANTED = GROUP_SIZE - 1;

@@ -1,6 +1,6 @@
 import type { Json, Milliseconds } from '../../../node/vocabulary.ts';
 import { pickRandom, type LabHost } from '../../../lesson/lab-kit/lab.ts';
-import { LIES, signedOrder, prepareText, type Lie, type Proposal, type LabTypes } from './messages.ts';
+import { LIARS_DISH, LIES, signedOrder, prepareText, type Lie, type Proposal, type LabTypes } from './messages.ts';
 
 /**
  * Makes a PBFT replica Byzantine without changing its code: it gets a host whose `send` tampers with its messages. An
@@ -55,7 +55,7 @@ export function lyingHost(host: LabHost<LabTypes>): LabHost<LabTypes> {
   /** Replaces the true order in a message with the leader's own order for cake, with valid signatures. */
   const withOtherOrder = <Body extends object>(body: Body): Body => {
     if (!('order' in body && 'number' in body)) return body;
-    const proposal = { ...(body as unknown as Proposal), order: signedOrder(host, 'cake') };
+    const proposal = { ...(body as unknown as Proposal), order: signedOrder(host, LIARS_DISH) };
     const signature = host.sign(prepareText(proposal));
     return { ...body, order: proposal.order, ...('signature' in body && { signature }) };
   };

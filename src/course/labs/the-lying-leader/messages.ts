@@ -1,5 +1,7 @@
 import * as v from 'valibot';
-import type { NodeId } from '../../../node/vocabulary.ts';
+import { arrayUpTo, integerBetween } from '../../../node/wire/bounds.ts';
+import { NODE_ID_LENGTH, type NodeId } from '../../../node/vocabulary.ts';
+import { byNodeId, MAX_SIGNATURE_LENGTH, signatureSchema, textUpTo } from '../../../lesson/lab-kit/bounds.ts';
 import { defineMessages, type LabHost, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
 /**
@@ -11,12 +13,30 @@ import { defineMessages, type LabHost, type Messages, type Reported } from '../.
 export const LIES = ['nothing', 'two stories', 'old news', 'all too late', 'nonsense'] as const;
 export type Lie = (typeof LIES)[number];
 
+export const GROUP_SIZE = 4;
+
+export const DISHES = ['pizza', 'soup', 'salad'] as const;
+/** Only a leader that equivocates orders this. */
+export const LIARS_DISH = 'cake';
+const MENU: readonly string[] = [...DISHES, LIARS_DISH];
+
+/** The highest sequence number, like the paper's high water mark. A round needs about one for each replica. */
+const MAX_ORDERS = 20;
+
+/** A signature, and room for two words. */
+const MAX_ORDER_LENGTH = MAX_SIGNATURE_LENGTH + 22;
+
+/** A customer, a dish and a signature (see `signedOrder`). A gap in the list is empty, and a garbled order is a word. */
+const order = v.pipe(v.string(), v.maxLength(MAX_ORDER_LENGTH), v.regex(/^\w{0,10}( \w{1,10} [\w+/.]*)?$/));
+const list = arrayUpTo(order, MAX_ORDERS);
+const signature = signatureSchema;
+
 /** A proposal: in this view, this order gets this sequence number on the list. */
-const proposal = { view: v.number(), number: v.number(), order: v.string() };
+const proposal = { view: v.number(), number: integerBetween(0, MAX_ORDERS), order };
 export type Proposal = { readonly view: number; readonly number: number; readonly order: string };
 
 /** The signatures of one text, by who signed it. */
-const signatures = v.record(v.string(), v.string());
+const signatures = byNodeId(signature, GROUP_SIZE);
 
 /**
  * A view change asks for a new leader. `list` is its sender's stable checkpoint, and `signatures` are a quorum's for
@@ -24,23 +44,23 @@ const signatures = v.record(v.string(), v.string());
  */
 const viewChange = v.object({
   view: v.number(),
-  list: v.array(v.string()),
+  list,
   signatures,
-  prepared: v.array(v.object({ ...proposal, signatures })),
+  prepared: arrayUpTo(v.object({ ...proposal, signatures }), MAX_ORDERS),
 });
 export type ViewChange = v.InferOutput<typeof viewChange>;
-const signedViewChange = { change: viewChange, signature: v.string() };
+const signedViewChange = { change: viewChange, signature };
 export type SignedViewChange = { readonly change: ViewChange; readonly signature: string };
 
 /** In the PBFT paper, these are request, pre-prepare, prepare, commit, checkpoint, view-change and new-view. */
 export const messages = defineMessages({
-  request: { body: { order: v.string() } },
-  propose: { body: { ...proposal, signature: v.string() } },
-  prepare: { body: { ...proposal, signature: v.string() } },
+  request: { body: { order } },
+  propose: { body: { ...proposal, signature } },
+  prepare: { body: { ...proposal, signature } },
   commit: { body: proposal },
-  checkpoint: { body: { list: v.array(v.string()), signature: v.string() } },
+  checkpoint: { body: { list, signature } },
   change: { body: signedViewChange },
-  lead: { body: { changes: v.array(v.object({ from: v.string(), ...signedViewChange })) } },
+  lead: { body: { changes: arrayUpTo(v.object({ from: textUpTo(NODE_ID_LENGTH), ...signedViewChange }), GROUP_SIZE) } },
 });
 
 export const reports = {
@@ -74,9 +94,10 @@ export const changeText = (change: ViewChange) => `change ${JSON.stringify(chang
  */
 export const signedOrder = ({ self, sign }: LabHost<LabTypes>, dish: string) =>
   `${self} ${dish} ${sign(`order ${dish}`)}`;
-/** Whether a member of the group has really signed this order. */
+/** Whether the dish is on the menu, and a member of the group has really signed this order. */
 export function isValidOrder({ group, hasSigned }: LabHost<LabTypes>, order: string): boolean {
-  const [customer, dish, signature = ''] = order.split(' ');
+  const [customer, dish = '', signature = ''] = order.split(' ');
+  if (!MENU.includes(dish)) return false;
   return group.includes(customer as NodeId) && hasSigned(customer as NodeId, `order ${dish}`, signature);
 }
 

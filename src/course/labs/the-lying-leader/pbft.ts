@@ -12,7 +12,6 @@ const TIMEOUT_MS: Milliseconds = 3_000;
 /** After this many orders, replicas sign the list as a checkpoint. Then they can forget the messages that led to it. */
 const CHECKPOINT_EVERY = 2;
 
-export const DISHES = ['pizza', 'soup', 'salad'] as const;
 /** After this, a node orders for a student who hasn't chosen a dish. */
 const ORDER_WITHIN_MS = 15_000;
 
@@ -71,8 +70,8 @@ function replica(host: LabHost<m.LabTypes>): Player<m.LabTypes> {
       for (const id of others) host.send(id, 'request', { order: ownOrder });
       addPending(ownOrder);
     };
-    const otherwise = () => DISHES[0];
-    host.choose('order', DISHES, request, { withinMs: ORDER_WITHIN_MS, otherwise });
+    const otherwise = () => m.DISHES[0];
+    host.choose('order', m.DISHES, request, { withinMs: ORDER_WITHIN_MS, otherwise });
   };
 
   /** Notes an order that the leader must serve in time. */

@@ -1,7 +1,9 @@
 import * as v from 'valibot';
-import type { Milliseconds } from '../../../node/vocabulary.ts';
+import { arrayUpTo } from '../../../node/wire/bounds.ts';
+import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import { sideOf } from '../../../lesson/lab-kit/board-lab.ts';
+import { MAX_GROUP_SIZE, textUpTo, vectorSchema } from '../../../lesson/lab-kit/bounds.ts';
 import {
   pickRandom,
   defineMessages,
@@ -22,9 +24,30 @@ import {
   type NotebookWrite,
 } from './merge.ts';
 
+/** The captains that students can choose from, on each side of the split. */
+const CAPTAINS = [
+  ['Zoe', 'Max'],
+  ['Lily', 'Tom'],
+];
+
+/** Each node writes three lines. */
+const MAX_WRITES = 3 * MAX_GROUP_SIZE;
+/** The longest text is the name of a line: ‘money of’ and an id. */
+const MAX_TEXT_LENGTH = 20;
+
+/** A line holds a captain's name, one euro, or the id of the node that has paid. */
+function fitsItsLine({ line, text, author }: NotebookWrite): boolean {
+  if (line.startsWith('captain')) return CAPTAINS.flat().includes(text);
+  return text === (line.startsWith('money') ? '1' : author);
+}
+
 /** A version vector: for each node's id, how often that node has written. */
-const seen = v.record(v.string(), v.number());
-const writeFields = { line: v.string(), text: v.string(), author: nodeIdSchema, timestamp: v.number(), seen };
+const seen = vectorSchema;
+const text = textUpTo(MAX_TEXT_LENGTH);
+const writeSchema = v.pipe(
+  v.object({ line: text, text, author: nodeIdSchema, timestamp: v.number(), seen }),
+  v.check((write) => fitsItsLine(write), 'that text doesn’t belong in that line'),
+);
 
 const messages = defineMessages({
   /** The first node asks everybody to pick a captain, and then to begin writing. */
@@ -32,7 +55,7 @@ const messages = defineMessages({
   begin: { body: {}, answer: {} },
   /** Anti-entropy: a node sends its version vector, and gets the writes that it lacks in return. */
   compare: { body: { seen } },
-  lacks: { body: { writes: v.array(v.object(writeFields)), seen } },
+  lacks: { body: { writes: arrayUpTo(writeSchema, MAX_WRITES), seen } },
 });
 
 const reports = {
@@ -56,12 +79,6 @@ export type LabTypes = {
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
-
-/** The captains that students can choose from, on each side of the split. */
-const CAPTAINS = [
-  ['Zoe', 'Max'],
-  ['Lily', 'Tom'],
-];
 
 /** How far the one fast clock is ahead: by more than the time between any two writes. */
 export const CLOCK_AHEAD_MS: Milliseconds = 5_000;
@@ -90,7 +107,8 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const random = () => host.random();
   const ownWrites: NotebookWrite[] = [];
   let copy: NotebookCopy = { writes: [], seen: {} };
-  let captain = '';
+  /** The student's choice replaces this, unless a hostile node says `begin` too early. */
+  let captain = CAPTAINS[0]![0]!;
   let cancelChoice = () => {};
 
   const chooseCaptain = (names: readonly string[], onChoice: () => void): void => {
@@ -162,6 +180,10 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       const missing = { writes: missingWrites(seen, copy), seen: copy.seen };
       if (hasNewerWrites(copy.seen, seen)) host.send(from, 'lacks', missing);
     },
-    lacks: (_from, theirs) => mergeIn(theirs),
+    lacks(_from, theirs) {
+      // Made-up nodes would fill the version vector, and a write that it doesn't include would be added at every sync.
+      const hasOnlyMembers = Object.keys(theirs.seen).every((id) => group.includes(id as NodeId));
+      if (hasOnlyMembers && missingWrites(theirs.seen, theirs).length === 0) mergeIn(theirs);
+    },
   };
 }

@@ -1,9 +1,6 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { LabHost, Player } from '../../../lesson/lab-kit/lab.ts';
-import { chooseOrder, type LabTypes } from './terms.ts';
-
-/** The most rounds of relaying. Each multiplies the messages almost tenfold, and three are enough for ten members. */
-export const MAX_ROUNDS = 3;
+import { chooseOrder, MAX_ROUNDS, type LabTypes } from './terms.ts';
 
 /** The time allowed for each round of relaying. An order that hasn't come by the end counts as ‘stay’. */
 const ROUND_TIMEOUT_MS: Milliseconds = 15_000;
@@ -19,15 +16,15 @@ export function manyTraitors(host: LabHost<LabTypes>): Player<LabTypes> {
   const rounds = Math.min(settings.traitors, MAX_ROUNDS);
   /** The order that arrived along each path, by the path's key. True means ‘attack’. */
   const ordersByPath = new Map<string, boolean>();
-  const keyOf = (path: readonly string[]) => path.join(' ');
+  const keyOf = (path: readonly NodeId[]) => path.join(' ');
   /** The other lieutenants that aren't on this path yet. */
-  const remainingAfter = (path: readonly string[]) => lieutenants.filter((id) => id !== self && !path.includes(id));
+  const remainingAfter = (path: readonly NodeId[]) => lieutenants.filter((id) => id !== self && !path.includes(id));
 
   /**
    * Sends an order to all who aren't on its path. Traitors work together: they tell one half of the loyal members to
    * attack, and the other half to stay.
    */
-  const sendOrder = (attack: boolean, path: readonly string[]) => {
+  const sendOrder = (attack: boolean, path: readonly NodeId[]) => {
     for (const to of remainingAfter(path)) {
       // Each traitor is secretly given the same list of those who are to hear ‘attack’.
       const lie = secret.toldToAttack?.includes(to) ?? false;
@@ -40,7 +37,7 @@ export function manyTraitors(host: LabHost<LabTypes>): Player<LabTypes> {
    * The recursive majority of OM(m): what the last node on this path was told, or for the empty path what the
    * commander ordered. It goes by this node's own copy, and by what the others say about it.
    */
-  const decide = (path: readonly string[]): boolean => {
+  const decide = (path: readonly NodeId[]): boolean => {
     const directOrder = ordersByPath.get(keyOf(path)) ?? false;
     if (path.length === rounds) return directOrder;
     const votes = [directOrder, ...remainingAfter(path).map((id) => decide([...path, id]))];
@@ -48,7 +45,7 @@ export function manyTraitors(host: LabHost<LabTypes>): Player<LabTypes> {
   };
 
   /** How many orders this node should get along this path and all longer ones that begin with it. */
-  const expectedOrders = (path: readonly string[]): number =>
+  const expectedOrders = (path: readonly NodeId[]): number =>
     path.length === rounds ? 1 : 1 + remainingAfter(path).reduce((sum, id) => sum + expectedOrders([...path, id]), 0);
   const expectedTotal = self === commander ? 0 : expectedOrders([]);
 

@@ -1,5 +1,8 @@
 import * as v from 'valibot';
+import { arrayUpTo } from '../../../node/wire/bounds.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
+import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
+import { signatureSchema } from '../../../lesson/lab-kit/bounds.ts';
 import { defineMessages, type LabHost, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
 /**
@@ -13,13 +16,16 @@ import { defineMessages, type LabHost, type Messages, type Reported } from '../.
  */
 export const ORDER_WITHIN_MS: Milliseconds = 20_000;
 
+/** The most rounds of relaying. Each multiplies the messages almost tenfold, and three are enough for ten members. */
+export const MAX_ROUNDS = 3;
+
 export const messages = defineMessages({
   order: {
     body: {
       attack: v.boolean(),
-      signature: v.string(),
+      signature: signatureSchema,
       /** The lieutenants that have relayed the order. It's only used if there are several traitors. */
-      path: v.array(v.string()),
+      path: arrayUpTo(nodeIdSchema, MAX_ROUNDS),
     },
   },
 });

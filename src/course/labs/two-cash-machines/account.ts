@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '../../../node/wire/bounds.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import {
   pickRandom,
@@ -10,9 +11,12 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
+/** The class makes at least this many visits together. In a small class, some customers come more than once. */
+export const MIN_VISITS = 10;
+
 const messages = defineMessages({
   /** A customer numbers its visits, so that a machine can recognise a retry. */
-  withdraw: { body: { visit: v.number() }, answer: { pays: v.boolean() } },
+  withdraw: { body: { visit: integerBetween(0, MIN_VISITS) }, answer: { pays: v.boolean() } },
   /** One machine asks the other how many euros it has paid out. */
   compare: { body: {}, answer: { paid: v.number() } },
 });
@@ -44,9 +48,6 @@ export type LabTypes = {
 /** What is in the account at first, and what a customer wants on each visit. */
 export const ACCOUNT_EUROS = 100;
 export const WITHDRAWAL_EUROS = 20;
-
-/** The class makes at least this many visits together. In a small class, some customers come more than once. */
-export const MIN_VISITS = 10;
 
 const CHOOSE_WITHIN_MS = 10_000;
 

@@ -1,6 +1,6 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { Answers, LabHost, LabProtocol, Player } from '../../../lesson/lab-kit/lab.ts';
-import { ElectionMember, messages, reports, type LabTypes } from './member.ts';
+import { ElectionMember, MAX_LOG_LENGTH, messages, reports, type LabTypes } from './member.ts';
 
 type Host = LabHost<LabTypes>;
 type Replies = Answers<LabTypes, 'vote' | 'heartbeat'>;
@@ -96,7 +96,7 @@ function raft(host: Host, member: ElectionMember): Player<LabTypes> {
   /** A leader that can't reach a majority steps down: there may be another one (Ongaro's thesis, 6.2). */
   const lead = () => {
     // Each heartbeat appends an entry, so that the class sees logs grow and differ.
-    saveLog([...persisted.log!, persisted.term!]);
+    if (persisted.log!.length < MAX_LOG_LENGTH) saveLog([...persisted.log!, persisted.term!]);
     const cancelCall = askAll('heartbeat', () => member.follow(self, HEARTBEAT_MS, lead));
     member.follow(self, randomTimeoutMs(host), () => becomeFollower(null), cancelCall);
   };

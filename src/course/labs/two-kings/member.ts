@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { arrayUpTo } from '../../../node/wire/bounds.ts';
 import type { Cancel } from '../../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
@@ -10,8 +11,14 @@ import { defineMessages, type LabHost, type Messages, type Reported } from '../.
  * is paused.
  */
 
+/** A leader needs ten minutes to fill its log, and a round takes less than one. */
+export const MAX_LOG_LENGTH = 2_000;
+
+/** So many fit into a report, however high they are. */
+const MAX_REPORTED_TERMS = 100;
+
 /** The body of Raft's two requests. Each entry of a log is only the number of the term in which it was written. */
-const raftRequest = { term: v.number(), log: v.array(v.number()) };
+const raftRequest = { term: v.number(), log: arrayUpTo(v.number(), MAX_LOG_LENGTH) };
 /** `yes` says that the vote is granted, or that the heartbeat is accepted. */
 const raftReply = { term: v.number(), yes: v.boolean() };
 
@@ -39,7 +46,7 @@ export const reports = {
   votedFor: v.nullable(nodeIdSchema),
   /** In Raft, the latest term whose election this node has won. */
   wonTerm: v.number(),
-  /** All terms in which the node has led since it started. */
+  /** The latest terms in which the node has led since it started. */
   ledTerms: v.array(v.number()),
   /** The term of the newest entry in its log, and how many of its entries a leader's log has overwritten. */
   lastLogTerm: v.number(),
@@ -126,7 +133,7 @@ export class ElectionMember {
     const { term } = host.persisted;
     if (this.leads && term !== undefined) {
       this.ledTerms.push(term);
-      host.report({ ledTerms: this.ledTerms });
+      host.report({ ledTerms: this.ledTerms.slice(-MAX_REPORTED_TERMS) });
     }
     if (leader === null || this.hasHadLeader) return;
     this.hasHadLeader = true;

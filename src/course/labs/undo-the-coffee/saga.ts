@@ -2,17 +2,17 @@ import * as v from 'valibot';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import { defineMessages, type LabProtocol, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
-/** Requests to a node: do your step, undo it, and ‘Is the order with you now?’. */
-const messages = defineMessages({
-  do: { body: {}, answer: { state: v.string() } },
-  undo: { body: {}, answer: { isUndone: v.boolean() } },
-  where: { body: {}, answer: { isHere: v.boolean() } },
-});
-
 /** A node that refused has done nothing, so it has nothing to undo. */
 const state = v.picklist(['done', 'refused', 'undone']);
 type State = v.InferOutput<typeof state>;
 type Decision = 'done' | 'refused';
+
+/** Requests to a node: do your step, undo it, and ‘Is the order with you now?’. */
+const messages = defineMessages({
+  do: { body: {}, answer: { state } },
+  undo: { body: {}, answer: { isUndone: v.boolean() } },
+  where: { body: {}, answer: { isHere: v.boolean() } },
+});
 
 /** `askedCount` is how many nodes it took to find the order. An `undoCount` above 1 would be a bug. */
 const reports = { state, askedCount: v.number(), undoCount: v.number() };

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { LamportClock } from '../../../node/clocks/lamport-clock.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
+import { vectorSchema } from '../../../lesson/lab-kit/bounds.ts';
 import {
   pickRandom,
   type LabHost,
@@ -16,7 +17,7 @@ import { compare, merge, type QuizOrder, tick } from './vector.ts';
 const stampSchema = v.object({
   wallClockMs: v.number(),
   lamport: v.number(),
-  vector: v.record(v.string(), v.number()),
+  vector: vectorSchema,
 });
 type Timestamps = v.InferOutput<typeof stampSchema>;
 
@@ -46,7 +47,7 @@ const reports = {
   /** For the projector: the node's latest event, with its three timestamps. */
   sent: v.picklist(['question', 'answer']),
   sentTo: nodeIdSchema,
-  vector: stampSchema.entries.vector,
+  vector: v.record(v.string(), v.number()),
   lamport: v.number(),
   wallClockMs: v.number(),
   /** The sender of the latest message that arrived, and that message's number among the sender's events. */
@@ -86,6 +87,9 @@ export type LabTypes = {
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
+
+/** No node has this many events, and a vector of such counts still fits into a report. */
+const MAX_BELIEVED_COUNT = 1_000_000;
 
 /** Within this time, everyone asks everyone else. */
 const ASKING_MS = 4_000;
@@ -129,7 +133,11 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const receive = (from: NodeId, stamp: Timestamps): void => {
     host.report({ heardFrom: from, heardEventNumber: stamp.vector[from] ?? 0 });
     isUninformed = false;
-    vector = merge(vector, stamp.vector);
+    // A sender could make up nodes and counts until the vector is too large to report.
+    const believable = Object.entries(stamp.vector).filter(
+      ([id, count]) => host.group.includes(id as NodeId) && count <= MAX_BELIEVED_COUNT,
+    );
+    vector = merge(vector, Object.fromEntries(believable));
     lamport.receive(stamp.lamport);
   };
 

@@ -1,6 +1,8 @@
 import * as v from 'valibot';
+import { arrayUpTo } from '../../../node/wire/bounds.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
+import { MAX_GROUP_SIZE, textUpTo } from '../../../lesson/lab-kit/bounds.ts';
 import {
   defineMessages,
   type LabHost,
@@ -17,13 +19,17 @@ import {
 export const CLEANING = 'Who cleans up?';
 export const CAKE = 'Who wants the last piece of cake?';
 export const ME = 'Me!';
+const TEXTS = [CLEANING, CAKE, ME] as const;
+
+/** A message's id is its author and its text. */
+const MAX_ID_LENGTH = `${MAX_GROUP_SIZE} ${CAKE}`.length;
 
 const chatMessage = {
   /** Its author, by their index in the group. */
   author: v.number(),
-  text: v.picklist([CLEANING, CAKE, ME]),
+  text: v.picklist(TEXTS),
   /** The ids of all messages that its author had read before: its causal dependencies. */
-  dependencies: v.array(v.string()),
+  dependencies: arrayUpTo(textUpTo(MAX_ID_LENGTH), TEXTS.length * MAX_GROUP_SIZE),
 };
 /**
  * `message` goes to every node. With the setting 'one list' (total order), `pass` first takes it to the first node,
@@ -84,8 +90,11 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   /** Removes the ‘Me!’ button, if the student has one. */
   let withdrawButton = () => {};
 
+  /** Each id once, however often its message has come. */
+  const deliveredIds = () => [...new Set(list.map(idOf))];
+
   const say = (text: ChatMessage['text']) => {
-    const message = { author: group.indexOf(self), text, dependencies: list.map(idOf) };
+    const message = { author: group.indexOf(self), text, dependencies: deliveredIds() };
     if (settings.order === 'one list' && self !== firstNode) host.send(firstNode, 'pass', message);
     else broadcast(message);
   };
@@ -130,7 +139,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     },
     message: (_from, message) => receive(message),
     // The sequencer makes each message depend on its whole list, so that all nodes deliver in that order.
-    pass: (_from, message) => broadcast({ ...message, dependencies: list.map(idOf) }),
+    pass: (_from, message) => broadcast({ ...message, dependencies: deliveredIds() }),
   };
 }
 
