@@ -9,6 +9,7 @@ import {
   sendHighestClocks,
   untilClassWorks,
 } from '../support/attacks/extremes-in-tabs.ts';
+import { forgiveAll } from '../support/attacks/forgiving.ts';
 import { HUGE_BROADCAST, longestFreeze, sendBombs, watchFreezes } from '../support/attacks/freezes.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { Classroom } from '../support/tabs/classroom.ts';
@@ -51,7 +52,7 @@ async function inFreshClasses<Result>(measure: (tabs: AttackedTabs) => Promise<R
   for (let i = 0; i < RUNS; i++) {
     const classroom = await Classroom.open();
     try {
-      results.push(await measure(await joinAttackedTabs(classroom)));
+      results.push(await measure(await joinAttackedTabs(classroom, forgiveAll)));
     } finally {
       await classroom.close();
     }

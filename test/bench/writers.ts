@@ -94,6 +94,7 @@ export const onBoard: MakeWriter<EditBatch> = (index, wallClock) => {
     random: () => 0,
     sign: () => new Uint8Array(64),
     hasSigned: () => true,
+    blame() {},
     authenticate: () => new Uint8Array(),
     hasAuthenticated: () => true,
     send(_, message) {

@@ -82,7 +82,7 @@ const ACTED: readonly Scene[] = [
   }),
   ...acted('teacher', ['six', 'two-leaders', 'same-term', 'voting', 'deserted'], 'logs', key('e')),
   ...acted('teacher', ['lab-split', 'lab-healed', 'six'], 'boards', key('m')),
-  ...acted('teacher', ['six', 'many', 'troubled', 'led-elsewhere'], 'class', key('c')),
+  ...acted('teacher', ['six', 'many', 'troubled', 'led-elsewhere', 'offender'], 'class', key('c')),
   ...acted('spacetime', ['split'], 'events', press(TEACHER.events)),
   ...acted('spacetime', ['selected'], 'clocks', press(TEACHER.clocksOfEvent)),
 ];

@@ -15,6 +15,7 @@ import { Recording } from './recording.ts';
 import { RoomConnection, type RoomConnectionOptions } from '../connection/room-connection.ts';
 import { activityRulesOf, type ObservedMesh } from '#src/lesson/observer/class-moment.ts';
 import type { Habit, ObservedLink, ObservedNode, LinkQueue } from '#src/lesson/observer/observed.ts';
+import { Offenders } from '#src/lesson/observer/offenders.ts';
 import { Sleepers } from '#src/lesson/observer/sleepers.ts';
 import { EventCollector } from './event-collector.ts';
 
@@ -49,10 +50,12 @@ export class Observer {
     subscribe: (node, request) => this.roomConnection.mesh.link(node)?.sendManagement(request),
     onEvent: (event) => {
       this.recording?.addEvent(event);
+      this.offenders.add(event);
       this.#eventListener?.(event);
     },
     onSummary: (node, summary) => this.recording?.addSummary(node, summary),
   });
+  readonly offenders = new Offenders((id) => this.roomConnection.mesh.member(id)?.role === 'node');
   /** Tracks which nodes' pages are hidden or suspended. */
   readonly sleepers: Sleepers;
   /** Each real device's latest report about itself, such as its browser. It's kept after the device has left. */

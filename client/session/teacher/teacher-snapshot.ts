@@ -69,6 +69,8 @@ export interface TeacherSnapshot extends Screen {
   readonly roomState: RoomState;
   /** Nodes that have had no link for a minute or more, the longest first. */
   readonly unlinked: readonly NodeId[];
+  /** The nodes whose messages are refused again and again, each with the number of nodes that say so. */
+  readonly offenders: ReadonlyMap<NodeId, number>;
   /** What each node's failure detector believes about the others. */
   readonly beliefs: ClassBeliefs;
   /** Whether this page has a change to undo. False once somebody else has changed the room's state. */

@@ -1,6 +1,7 @@
 // What the teacher's page reads and calls. It turns a `TaughtRoom` into reactive snapshots, and passes the teacher's
 // actions on to that room or to its `TaughtLesson`. `teacher-snapshot.ts` describes each field and action.
 
+import { trueTime } from '../../platform/time/true-time.ts';
 import { site } from '../../route.ts';
 import { roundWithShownNames } from '#src/room/hidden-text.ts';
 import type { HiddenChange } from '#src/room/hiding.ts';
@@ -197,6 +198,7 @@ export class TeacherSession implements TeacherActions {
       ...observed,
       roomState,
       unlinked: this.#room.unlinked.ids,
+      offenders: this.#observer.offenders.witnessCounts(trueTime()),
       beliefs: this.#observer.beliefs(observed.nodes),
       canUndo: this.#room.commands.canUndo,
       withoutStun: iceSettings !== undefined && iceSettings.stunPort === null && iceSettings.servers.length === 0,

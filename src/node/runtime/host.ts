@@ -41,6 +41,12 @@ export interface Host<Message> {
   hasAuthenticated(id: NodeId, text: string, proof: Uint8Array): boolean;
 
   /**
+   * Counts a message against the neighbour that has brought it, as if the frame had been invalid. Only call this for
+   * what no honest node would pass on: after too many, the node ignores that neighbour, and the teacher sees its name.
+   */
+  blame(neighbour: NodeId, reason: 'schema' | 'signature'): void;
+
+  /**
    * Best effort: the message can be lost, late, duplicated or out of order, and is lost without an open link.
    *
    * @param detail is added to the `send` event in the trace, and isn't sent

@@ -127,6 +127,9 @@ export function toHostedProtocol<Message, P extends Protocol<Message>>(
 export const MAX_GARBAGE_FRAMES = 50;
 export const GARBAGE_WINDOW_MS = 10_000;
 
+/** A false signature counts as this many invalid frames. It takes milliseconds to find, and is never a link's fault. */
+const FRAMES_PER_FALSE_SIGNATURE = 10;
+
 /** A quarantine is long enough to be noticed in class, and short enough that a reloaded tab is soon back. */
 export const QUARANTINE_MS = 30_000;
 
@@ -141,6 +144,7 @@ const GARBAGE_REASONS: ReadonlySet<DropReason> = new Set([
   'other-room',
   'impostor',
   'schema',
+  'signature',
 ]);
 
 interface GarbageTally {
@@ -165,7 +169,7 @@ export class Quarantine {
       tally.windowStart = now;
       tally.count = 0;
     }
-    tally.count += 1;
+    tally.count += reason === 'signature' ? FRAMES_PER_FALSE_SIGNATURE : 1;
     if (tally.count <= MAX_GARBAGE_FRAMES) return null;
     tally.count = 0;
     tally.ignoreUntil = now + QUARANTINE_MS;

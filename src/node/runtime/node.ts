@@ -244,6 +244,7 @@ export class Node implements TransportListener {
       hasSigned: (id, text, proof) => signer.hasSigned(id, scoped(text), proof),
       authenticate: (to, text) => signer.authenticate(to, scoped(text)),
       hasAuthenticated: (id, text, proof) => signer.hasAuthenticated(id, scoped(text), proof),
+      blame: (neighbour, reason) => this.#refuse(neighbour, { ok: false, hosted: hosted(), reason }),
       send: (to, message, detail) => {
         if (this.#alive) this.#outbox.send(hosted(), to, message, detail);
       },

@@ -115,6 +115,7 @@ export const DROP_REASONS = [
   'impostor',
   'unknown-protocol',
   'schema',
+  'signature',
   'stale-incarnation',
   'quarantined',
 ] as const;

@@ -33,14 +33,20 @@ export function headOf({ node, incarnation, first, last, hash, proof }: BatchHea
   return { node, incarnation, first, last, hash: hash.slice(), proof: proof.slice() };
 }
 
-export function isSameHash(a: Uint8Array, b: Uint8Array): boolean {
+export function isSameBytes(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte, i) => byte === b[i]);
+}
+
+/** Whether both name the same edits, with the same signature. */
+export function isSameHead(a: BatchHead, b: BatchHead): boolean {
+  const isSameSpan = a.node === b.node && a.incarnation === b.incarnation && a.first === b.first && a.last === b.last;
+  return isSameSpan && isSameBytes(a.hash, b.hash) && isSameBytes(a.proof, b.proof);
 }
 
 /** An honest author signs each edit once, so its batches never overlap. */
 export function isFork(a: BatchHead, b: BatchHead): boolean {
   const overlap = replicaKeyOf(a) === replicaKeyOf(b) && a.first <= b.last && b.first <= a.last;
-  return overlap && !(a.first === b.first && a.last === b.last && isSameHash(a.hash, b.hash));
+  return overlap && !(a.first === b.first && a.last === b.last && isSameBytes(a.hash, b.hash));
 }
 
 /** The batches that a node has, exactly as their authors signed them. */
@@ -112,7 +118,7 @@ export class BatchLog {
     const forkHeads = [...this.forks].flatMap(([key, fork]) => (knownForks.has(key) ? [] : fork));
     const differingHeads = chains.flatMap((chainEnd) => {
       const ownBatch = this.find(chainEnd, chainEnd.count);
-      return ownBatch === undefined || isSameHash(ownBatch.hash, chainEnd.hash) ? [] : headOf(ownBatch);
+      return ownBatch === undefined || isSameBytes(ownBatch.hash, chainEnd.hash) ? [] : headOf(ownBatch);
     });
     return [...forkHeads, ...differingHeads];
   }

@@ -41,7 +41,7 @@ import {
   type ReplicaKey,
   type VersionVector,
 } from '../merge/edit.ts';
-import { headOf, isFork, isSameHash, BatchLog, signedTextOf, type Fork } from './batches.ts';
+import { headOf, isFork, isSameBytes, BatchLog, signedTextOf, type Fork } from './batches.ts';
 import { EarlyBatches, type DecodedBatch } from './early-batches.ts';
 import { EditSender } from './spreading.ts';
 import type { ClockOffsetOf, Ledger } from '../merge/comparison/ledger.ts';
@@ -94,6 +94,12 @@ const QUICK_SYNC_MS: Milliseconds = 150;
 /** Others' edits are collected for this long, and stored in one write: about five of them in a typing class. */
 const STORE_WITHIN_MS: Milliseconds = 250;
 
+/**
+ * Why a batch wasn't taken. An `early` one depends on an edit that hasn't arrived yet. An `invalid` one is unreadable or
+ * falsely signed, and the rest of its message isn't read.
+ */
+type Obstacle = 'early' | 'invalid';
+
 export class Board implements Protocol<BoardMessage> {
   /** If each team of a lab has its own board: this team's members. Other nodes may read the board, but not write. */
   team: readonly NodeId[] | null = null;
@@ -116,10 +122,13 @@ export class Board implements Protocol<BoardMessage> {
   private readonly syncSchedule: SyncSchedule;
   /** Includes new neighbours, which may connect this node to a whole other part of the room. */
   private readonly syncSoonWith = new Set<NodeId>();
+  /** Since when all syncs have been with those. Null if the last one was with a random neighbour. */
+  private servesWaitingSince: Milliseconds | null = null;
   private syncCount = 0;
   private sender: EditSender;
   /** Holds back batches that have arrived before an edit that they depend on. */
   private readonly earlyBatches: EarlyBatches;
+  private cancelReleaseTimer: Cancel | null = null;
   /** The highest edition that `advanceToEdition` was given. */
   private wantedEdition = 0;
   private hasStarted = false;
@@ -455,26 +464,32 @@ export class Board implements Protocol<BoardMessage> {
 
   private receiveTell(from: NodeId, { batches }: BoardMessageOf<'tell'>): void {
     this.acceptMessage(from, batches.length, (newBatches) => {
-      for (const batch of batches) {
-        const decoded = this.decodeIfNew(from, batch);
-        if (decoded === null) this.handleVerifiedPush(from, batch);
-        else if (!this.acceptPushed(decoded, newBatches)) this.earlyBatches.hold(decoded);
-      }
+      for (const batch of batches) if (this.receivePushed(from, batch, newBatches) === 'invalid') return;
     });
   }
 
-  /** Returns false, without any effect, if the batch is early: it depends on an edit that hasn't arrived yet. */
-  private acceptPushed(decoded: DecodedBatch, newBatches: EditBatch[]): boolean {
+  private receivePushed(from: NodeId, batch: PushedBatch, newBatches: EditBatch[]): Obstacle | null {
+    const decoded = this.decodeIfNew(from, batch);
+    if (decoded === null) this.handleVerifiedPush(from, batch);
+    if (decoded === null || decoded === 'invalid') return decoded;
+    const obstacle = this.acceptPushed(decoded, newBatches);
+    if (obstacle !== 'early') return obstacle;
+    if (!this.isSigned(batch)) return this.refuseAndBlame(from, 'signature', batch);
+    this.earlyBatches.hold(decoded);
+    return 'early';
+  }
+
+  private acceptPushed(decoded: DecodedBatch, newBatches: EditBatch[]): Obstacle | null {
     const { from, batch } = decoded;
     const accepted = this.acceptBatch(decoded);
-    if (accepted === 'early') return false;
+    if (accepted === 'early' || accepted === 'invalid') return accepted;
     if (accepted !== null) {
       newBatches.push(accepted);
       for (let number = batch.first; number <= batch.last; number++)
         this.host.record('received', { edit: editIdOf({ author: batch, number }), from });
     }
     this.handleVerifiedPush(from, batch);
-    return true;
+    return null;
   }
 
   /**
@@ -483,7 +498,7 @@ export class Board implements Protocol<BoardMessage> {
    */
   private handleVerifiedPush(from: NodeId, pushed: PushedBatch): void {
     const ownCopy = this.batches.find(pushed, pushed.last);
-    if (ownCopy !== undefined && isSameHash(ownCopy.hash, pushed.hash)) this.sender.handlePush(from, ownCopy, pushed);
+    if (ownCopy !== undefined && isSameBytes(ownCopy.hash, pushed.hash)) this.sender.handlePush(from, ownCopy, pushed);
   }
 
   private receiveDigest(from: NodeId, digest: BoardMessageOf<'digest'>): void {
@@ -507,7 +522,9 @@ export class Board implements Protocol<BoardMessage> {
     this.acceptMessage(from, batches.length, (newBatches) => {
       for (const batch of batches) {
         const decoded = this.decodeIfNew(from, batch);
+        if (decoded === 'invalid') break;
         const accepted = decoded && this.acceptBatch(decoded);
+        if (accepted === 'invalid') break;
         if (accepted === 'early') this.syncSoon(from);
         else if (accepted !== null) repaired.push(accepted);
       }
@@ -522,21 +539,32 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   /**
-   * Takes in one message as one transaction, together with the early batches that were waiting for it.
+   * Takes in one message and, in a later step, the early batches that were waiting for it.
    *
    * @param accept applies the message's batches, and adds the new ones to `newBatches`
    */
   private acceptMessage(from: NodeId, batchCount: number, accept: (newBatches: EditBatch[]) => void): void {
     if (this.store.bytes >= MAX_BOARD_BYTES || this.log.typedLetterCount > 2 * FULL_BOARD_LETTERS)
       return void this.refuse(from, 'board', 'full', batchCount);
-    const newBatches: EditBatch[] = [];
-    this.inTransaction(() => {
-      accept(newBatches);
-      if (newBatches.length > 0) this.earlyBatches.release((early) => this.acceptPushed(early, newBatches));
+    const hasNews = this.acceptTogether(accept);
+    if (!hasNews || this.earlyBatches.isEmpty) return;
+    this.cancelReleaseTimer ??= this.host.after(0, () => {
+      this.cancelReleaseTimer = null;
+      this.acceptTogether((newBatches) =>
+        this.earlyBatches.release((early) => this.acceptPushed(early, newBatches) !== 'early'),
+      );
     });
-    if (newBatches.length > 0) this.storeSoon(newBatches);
+  }
+
+  /** Runs `accept` as one transaction, and stores and passes on what was new. Returns whether anything was. */
+  private acceptTogether(accept: (newBatches: EditBatch[]) => void): boolean {
+    const newBatches: EditBatch[] = [];
+    this.inTransaction(() => accept(newBatches));
+    const hasNews = newBatches.length > 0;
+    if (hasNews) this.storeSoon(newBatches);
     this.sender.sendDue();
-    if (newBatches.length > 0) this.notifyChanged();
+    if (hasNews) this.notifyChanged();
+    return hasNews;
   }
 
   private storeSoon(batches: readonly EditBatch[]): void {
@@ -544,14 +572,14 @@ export class Board implements Protocol<BoardMessage> {
     this.cancelStoreTimer ??= this.host.after(STORE_WITHIN_MS, () => this.storeNow());
   }
 
-  /** Null if this node has no use for the batch, or can't read it. */
-  private decodeIfNew(from: NodeId, received: PushedBatch): DecodedBatch | null {
+  /** Null if this node has no use for the batch. */
+  private decodeIfNew(from: NodeId, received: PushedBatch): DecodedBatch | 'invalid' | null {
     this.sender.learnFromBatch(from, received);
     if (!this.isNew(received)) return null;
     // The bytes are copied, because they're a view into the received message, which would stay in memory as a whole.
     const batch = { ...received, ...headOf(received), edits: received.edits.map((bytes) => bytes.slice()) };
     const edits = decodeEditsOf(batch);
-    return edits === null ? this.refuse(from, 'board', 'edit', encodedBytes(batch)) : { from, batch, edits };
+    return edits === null ? this.refuseAndBlame(from, 'edit', batch) : { from, batch, edits };
   }
 
   private isNew(batch: BatchHead): boolean {
@@ -560,11 +588,8 @@ export class Board implements Protocol<BoardMessage> {
     return !this.forks.has(replicaKeyOf(batch)) && batch.last > this.batches.editCountOf(batch);
   }
 
-  /**
-   * Takes all of a batch or nothing. Returns this node's own copy of it, 'early' if it depends on an edit that hasn't
-   * arrived yet, or null if it's refused or known.
-   */
-  private acceptBatch({ from, batch: received, edits }: DecodedBatch): EditBatch | 'early' | null {
+  /** Takes all of a batch or nothing. Returns this node's own copy of it, or null if it's known or doesn't fit. */
+  private acceptBatch({ from, batch: received, edits }: DecodedBatch): EditBatch | Obstacle | null {
     if (!this.isNew(received)) return null;
     const batch = { ...headOf(received), edits: received.edits };
     const status = this.log.classify({
@@ -576,11 +601,11 @@ export class Board implements Protocol<BoardMessage> {
       return this.refuse(from, 'board', 'full', edits.length);
     if (status === 'gap') return 'early';
     // The batch doesn't continue its author's chain of hashes, so the author may have forked. A sync finds out.
-    if (status !== 'new' || !isSameHash(batch.hash, this.batches.nextHash(batch, batch.edits))) {
+    if (status !== 'new' || !isSameBytes(batch.hash, this.batches.nextHash(batch, batch.edits))) {
       this.syncSoon(from);
       return null;
     }
-    if (!this.isSigned(batch)) return this.refuse(from, 'board', 'signature', encodedBytes(batch));
+    if (!this.isSigned(batch)) return this.refuseAndBlame(from, 'signature', batch);
     this.batches.add(batch);
     for (const wireEdit of edits) {
       this.addToLog(wireEdit);
@@ -591,7 +616,10 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   private isSigned(head: BatchHead): boolean {
-    return this.host.hasSigned(head.node, signedTextOf(head, this.edition), head.proof);
+    return (
+      this.earlyBatches.hasVerified(head) ||
+      this.host.hasSigned(head.node, signedTextOf(head, this.edition), head.proof)
+    );
   }
 
   /** Drops the edits of every author that these heads prove to have forked. */
@@ -602,7 +630,11 @@ export class Board implements Protocol<BoardMessage> {
       // If the two branches were cut into batches differently, this head may end beyond this node's branch.
       const ownCopy = this.batches.find(head, Math.min(head.last, this.batches.editCountOf(head)));
       const rival = [ownCopy ?? head, ...heads].find((candidate) => isFork(head, candidate));
-      if (rival === undefined || !this.isSigned(head) || !this.isSigned(rival)) continue;
+      if (rival === undefined) continue;
+      if (!this.isSigned(head) || !this.isSigned(rival)) {
+        this.refuseAndBlame(from, 'signature', head);
+        break;
+      }
       const fork = [headOf(head), headOf(rival)] as const;
       this.forks.set(replicaKeyOf(head), fork);
       this.store.append([encodeBody(fork)]);
@@ -668,9 +700,17 @@ export class Board implements Protocol<BoardMessage> {
     this.syncSchedule.bringForward(QUICK_SYNC_MS);
   }
 
-  /** Begins a sync with one neighbour, and returns the time until the next sync. */
+  /**
+   * Begins a sync with one neighbour, and returns the time until the next sync. Any neighbour can ask to be next, again
+   * and again, so after a period of those, the partner is a random one, whoever is waiting.
+   */
   private syncWithNeighbour(): Milliseconds {
-    const [partner = this.syncSchedule.pickPartner((id) => this.isInTeam(id))] = this.syncSoonWith;
+    const now = this.host.monotonic();
+    const [waiting] = this.syncSoonWith;
+    this.servesWaitingSince ??= now;
+    const isRandom = waiting === undefined || now - this.servesWaitingSince >= SYNC_PERIOD_MS;
+    if (isRandom) this.servesWaitingSince = null;
+    const partner = isRandom ? this.syncSchedule.pickPartner((id) => this.isInTeam(id)) : waiting;
     if (partner !== undefined) {
       this.syncSoonWith.delete(partner);
       this.syncSchedule.lastPartner = partner;
@@ -695,6 +735,13 @@ export class Board implements Protocol<BoardMessage> {
     this.refusedCount += 1;
     this.host.record('refused', { peer, engine, what: reason, bytes: size });
     return null;
+  }
+
+  /** Nodes only pass on what they have verified, byte for byte. So this neighbour has made it up. */
+  private refuseAndBlame(peer: NodeId, what: 'edit' | 'signature', item: BatchHead): 'invalid' {
+    this.refuse(peer, 'board', what, encodedBytes(item));
+    this.host.blame(peer, what === 'edit' ? 'schema' : 'signature');
+    return 'invalid';
   }
 
   private notifyChanged(): void {

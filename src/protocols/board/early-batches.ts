@@ -1,6 +1,7 @@
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { PushedBatch, WireEdit } from './messages.ts';
+import { isSameHead } from './batches.ts';
+import type { BatchHead, PushedBatch, WireEdit } from './messages.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 
 /**
@@ -20,7 +21,7 @@ const MAX_HELD_PER_NEIGHBOUR = { batches: 64, bytes: 64 * 1024 };
 /** How many batches are held for all neighbours together. Each batch takes one of the node's timers. */
 const MAX_HELD_BATCHES = 256;
 
-/** A batch that a neighbour has sent, and that hasn't been verified yet. */
+/** A batch that a neighbour has sent, and that isn't in the log yet. */
 export interface DecodedBatch {
   readonly from: NodeId;
   readonly batch: PushedBatch;
@@ -30,6 +31,9 @@ export interface DecodedBatch {
 /**
  * Each author's batches spread along a spanning tree of their own, so they can overtake another author's. Any batch
  * may be dropped: its sender still has it, and `onDropped` lets the board sync with that node.
+ *
+ * A tab charges each neighbour for the time that its messages take. So a batch's signature is checked before it's held,
+ * and it's released in a step of its own: the neighbour whose edit it has waited for mustn't pay for either.
  */
 export class EarlyBatches {
   private readonly host: Pick<Host<never>, 'after'>;
@@ -42,6 +46,16 @@ export class EarlyBatches {
     this.onDropped = onDropped;
   }
 
+  /** Whether a held batch has this very head, whose signature therefore needs no second check. */
+  hasVerified(head: BatchHead): boolean {
+    return [...this.held.keys()].some(({ batch }) => isSameHead(batch, head));
+  }
+
+  get isEmpty(): boolean {
+    return this.held.size === 0;
+  }
+
+  /** @param earlyBatch must have its author's signature */
   hold(earlyBatch: DecodedBatch): void {
     const sameSenderBatches = [...this.held.keys(), earlyBatch].filter(({ from }) => from === earlyBatch.from);
     const bytes = sameSenderBatches.reduce((sum, { batch }) => sum + encodedBytes(batch), 0);

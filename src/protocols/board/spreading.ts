@@ -3,7 +3,7 @@ import { EagerLinks, type BroadcastPath } from '../gossip/eager-links.ts';
 import { splitIntoMessages, MAX_HOPS } from '../gossip/messages.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { BoardMessage, EditCount, BoardMessageOf, PushedBatch, EditBatch } from './messages.ts';
-import { replicaKeyOf, type ReplicaKey } from '../merge/edit.ts';
+import { MAX_REPLICAS, replicaKeyOf, type ReplicaKey } from '../merge/edit.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 
 /**
@@ -75,6 +75,8 @@ export class EditSender {
   /** A neighbour that has sent this batch has all of that author's edits up to number `batch.last`. */
   learnFromBatch(neighbour: NodeId, batch: EditBatch): void {
     const counts = this.countsByNeighbour.get(neighbour) ?? new Map<ReplicaKey, number>();
+    // The batch hasn't been verified, so its author may be invented.
+    if (counts.size >= MAX_REPLICAS) counts.clear();
     this.countsByNeighbour.set(
       neighbour,
       counts.set(replicaKeyOf(batch), Math.max(batch.last, counts.get(replicaKeyOf(batch)) ?? 0)),

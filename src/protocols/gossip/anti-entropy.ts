@@ -58,6 +58,8 @@ export class AntiEntropy {
     NodeId,
     { readonly ranges: readonly SourceRange[]; readonly expiresAt: Milliseconds }
   >();
+  /** Since when this node has held back requests, because another neighbour had been asked for the same broadcasts. */
+  private holdsBackSince: Milliseconds = Infinity;
   /** By neighbour: the two summary hashes that last differed, and how many comparisons in a row found that pair. */
   private readonly lastMismatches = new Map<NodeId, { readonly hashes: string; readonly repeatCount: number }>();
 
@@ -185,16 +187,21 @@ export class AntiEntropy {
     });
   }
 
-  /** Asks for what is still missing and no other neighbour was asked for. */
+  /**
+   * Asks for what is still missing and no other neighbour was asked for. A liar could promise everything again and
+   * again, and never deliver, so a request to somebody else only holds this one back for a while.
+   */
   private pull(from: NodeId, available: readonly SourceRange[]): void {
     const now = this.host.monotonic();
     const unexpired = [...this.openRequests].filter(([, { expiresAt }]) => expiresAt > now);
     if (unexpired.some(([id]) => id === from)) return;
     const requestedRanges = unexpired.flatMap(([, { ranges }]) => ranges);
-    const ranges = available
-      .flatMap((range) => this.store.missingPartsOf(range))
-      .filter((range) => !requestedRanges.some((other) => overlap(range, other)))
-      .slice(0, MAX_RANGES);
+    const missing = available.flatMap((range) => this.store.missingPartsOf(range));
+    const unrequested = missing.filter((range) => !requestedRanges.some((other) => overlap(range, other)));
+    const hasWaitedEnough = now - this.holdsBackSince > REPAIR_TIMEOUT_MS;
+    if (unrequested.length < missing.length)
+      this.holdsBackSince = hasWaitedEnough ? Infinity : Math.min(this.holdsBackSince, now);
+    const ranges = (hasWaitedEnough ? missing : unrequested).slice(0, MAX_RANGES);
     if (ranges.length === 0) return;
     this.openRequests.set(from, { ranges, expiresAt: now + REPAIR_TIMEOUT_MS });
     this.host.send(from, { type: 'want', ranges });

@@ -8,6 +8,9 @@ import { MAX_NAMED_RECIPIENTS, MAX_SOURCES } from './messages.ts';
  * misses a broadcast takes another link into it (GRAFT). Unlike in the paper, a push names all its recipients whenever
  * they have changed. So those don't push to each other, and a full mesh has its tree after one broadcast.
  *
+ * Only a broadcast that the caller has accepted makes a tree. Anybody can name invented origins in a PRUNE, a GRAFT or
+ * a hint, and trees for those would evict the real ones.
+ *
  * This class sends nothing itself. Gossip (`plumtree.ts`) and the shared board each use it with their own messages.
  */
 
@@ -77,9 +80,9 @@ export class EagerLinks {
    */
   receiveDuplicate(origin: NodeId, firstPath: BroadcastPath | undefined, from: NodeId, hops: number): void {
     const { host } = this;
-    const tree = this.treeOf(origin);
-    if (origin === host.self) return this.prune(tree, origin, from);
+    if (origin === host.self) return this.prune(this.treeOf(origin), origin, from);
     if (firstPath === undefined) return;
+    const tree = this.treeOf(origin);
     const firstSender = firstPath.via !== null && host.neighbours().includes(firstPath.via) ? firstPath.via : null;
     if (firstSender === from) return;
     if (firstSender !== null) {
@@ -106,7 +109,8 @@ export class EagerLinks {
 
   receive(from: NodeId, type: 'graft' | 'prune', origins: readonly NodeId[]): void {
     for (const origin of origins) {
-      const tree = this.treeOf(origin);
+      const tree = this.trees.get(origin);
+      if (tree === undefined) continue;
       if (type === 'graft') {
         if (tree.lazy.delete(from)) tree.areRecipientsAnnounced = false;
       }
@@ -117,7 +121,7 @@ export class EagerLinks {
 
   /** The caller is sending this neighbour a GRAFT. */
   noteGraft(id: NodeId, origins: readonly NodeId[]): void {
-    for (const origin of origins) this.treeOf(origin).prunedAt.delete(id);
+    for (const origin of origins) this.trees.get(origin)?.prunedAt.delete(id);
   }
 
   /** Makes all links eager again for this origin. */

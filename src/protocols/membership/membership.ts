@@ -100,7 +100,7 @@ export class Membership implements Protocol<MembershipMessage> {
     const senderClaim: MemberClaim = { id: from, state, incarnation, refutations, proof, by: [], heardMs: 0 };
     for (const claim of [senderClaim, ...claims]) {
       // An honest node never forwards a forged claim, so the rest of this message is dropped too.
-      if (this.isForged(claim)) return;
+      if (this.isForged(claim)) return this.host.blame(from, 'signature');
       this.learn(claim, from);
     }
     // A roster is the sender's list of all nodes. The listener doesn't get it, because it comes in several parts, and

@@ -9,6 +9,7 @@ import {
   sendHighestClocks,
   untilClassWorks,
 } from '../../support/attacks/extremes-in-tabs.ts';
+import { forgiveAll } from '../../support/attacks/forgiving.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { playLab } from '../../support/tabs/played-lab.ts';
@@ -22,7 +23,7 @@ describe('a hostile tab that leads the store sends every extreme message over re
 
   beforeAll(async () => {
     classroom = await Classroom.open();
-    tabs = await joinAttackedTabs(classroom);
+    tabs = await joinAttackedTabs(classroom, forgiveAll);
     await letHostileLead(tabs);
   });
   afterAll(() => classroom?.close());

@@ -3,6 +3,7 @@ import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import lockLab from '#src/course/labs/one-lock-for-all/lab.ts';
 import { assignmentOf, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
+import { SENDERS_FAULTS } from '#src/lesson/observer/offenders.ts';
 import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
 import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
@@ -18,6 +19,7 @@ import type { Machine } from '#src/simulator/machine.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Extreme } from './extremes.ts';
+import { forgive } from './forgiving.ts';
 import { Liar, LIE_EVERY_MS } from './liar.ts';
 
 /** After the removal. */
@@ -65,6 +67,7 @@ export class AttackedClass {
       trace: (event) => this.#observe(event),
       protocols: (node, _incarnation, index) => {
         if (index === 0) this.liars = Liar.of(node);
+        else forgive(node, (id) => id === this.hostile.id);
         const protocols = addNodeProtocols(node, { classSize: () => 1, contacts: () => [], choose() {} });
         const consensus = addConsensus(node, protocols);
         const board = node.add(boardProtocolOf([...OUR_ENGINES, (world) => new YjsEngine(world)]));
@@ -222,7 +225,11 @@ export class AttackedClass {
 
   #observe(event: TraceEvent): void {
     this.#round?.add(event);
-    if (event.type === 'drop' && event.reason === 'schema' && ![event.node, event.peer].includes(this.hostile.id))
-      this.#garbage.push(`an honest node broke the schema of ${event.protocol}`);
+    if (
+      event.type === 'drop' &&
+      SENDERS_FAULTS.has(event.reason) &&
+      ![event.node, event.peer].includes(this.hostile.id)
+    )
+      this.#garbage.push(`an honest node was refused in ${event.protocol}: ${event.reason}`);
   }
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { type Classroom, fullMesh, idsOf, Student } from '../tabs/classroom.ts';
+import { type Classroom, fullMesh, idsOf, type Prepare, Student } from '../tabs/classroom.ts';
 import { Teacher } from '../tabs/teacher.ts';
 import { HostileTab } from './hostile-tab.ts';
 
@@ -14,11 +14,11 @@ export interface AttackedTabs {
   readonly hostile: HostileTab;
 }
 
-export async function joinAttackedTabs(classroom: Classroom): Promise<AttackedTabs> {
+export async function joinAttackedTabs(classroom: Classroom, prepareVictim?: Prepare): Promise<AttackedTabs> {
   const teacher = await Teacher.of(classroom);
   const teacherId = await teacher.page.evaluate<NodeId>('netsplit.self().id');
   const teacherErrors = new Student(teacher.page).errors;
-  const victims = await classroom.join(3);
+  const victims = await classroom.join(3, classroom.joinUrl, prepareVictim);
   const hostile = await HostileTab.join(classroom);
   await fullMesh(classroom.students);
   await teacher.watches(4);

@@ -28,6 +28,10 @@
   }
   const { snapshot, actions, pageState, offline, now, nameOf }: Props = $props();
   const openLinkCounts = $derived(countOpenLinks(snapshot.links));
+  /** Offenders come first, because a whole class doesn't fit on the screen. */
+  const listedNodes = $derived(
+    snapshot.nodes.toSorted((a, b) => Number(snapshot.offenders.has(b.id)) - Number(snapshot.offenders.has(a.id))),
+  );
   const peerCount = $derived(snapshot.nodes.length - 1);
   const unlinkedNames = $derived(
     snapshot.nodes.filter(({ id }) => snapshot.unlinked.includes(id)).map(({ name }) => name),
@@ -48,7 +52,7 @@
     <p class="muted">Nobody yet.</p>
   {/if}
   <ul>
-    {#each snapshot.nodes as node (node.id)}
+    {#each listedNodes as node (node.id)}
       {@const openCount = openLinkCounts.get(node.id) ?? 0}
       {@const selected = pageState.selection.nodes.includes(node.id)}
       <li class:selected>
@@ -69,6 +73,12 @@
             {/if}
           </span>
         </button>
+        {#if snapshot.offenders.has(node.id)}
+          <p class="alarm small offence" data-testid="offender">
+            {snapshot.offenders.get(node.id)} other nodes say that {node.name} keeps sending invalid messages. To remove this
+            node, select its name.
+          </p>
+        {/if}
       </li>
     {/each}
   </ul>
@@ -136,6 +146,10 @@
   b {
     flex: none;
     max-width: 60%;
+  }
+
+  .offence {
+    margin-bottom: var(--gap-2);
   }
 
   .links {

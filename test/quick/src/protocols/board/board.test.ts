@@ -316,6 +316,19 @@ describe('authors', () => {
     expect(mesh.annotations('refused')).toMatchObject([{ detail: { what: 'signature' } }]);
   });
 
+  test('BOARD-28 an early batch is verified once, on arrival, and a false one ends its message', () => {
+    const { mesh, liar, say } = withLiar();
+    const checks = vi.spyOn(mesh.board(1)['host'], 'hasSigned');
+    const answer = { ...editOf(liar, 1, 'answer'), newlySeen: [{ node: mesh.id(0), incarnation: 1, count: 1 }] };
+    const [signed, forged] = [liar.node, mesh.id(2)].map((signer) => signedBatches([[answer]], signer)[0]!);
+    say(1, { type: 'tell', batches: [signed!, signed!, forged!, forged!] });
+    expect(checks.mock.results.map(({ value }) => value)).toEqual([true, false]);
+    expect(mesh.events.filter(({ type }) => type === 'drop')).toMatchObject([{ peer: liar.node, reason: 'signature' }]);
+    mesh.board(0).edit(add('question'));
+    mesh.runFor(150);
+    expect([mesh.items(1).length, checks.mock.calls.length]).toEqual([2, 3]);
+  });
+
   test('BOARD-12 a node that passes a batch on can’t change it', () => {
     const { mesh, say } = withLiar();
     const author = { node: mesh.id(0), incarnation: 1 };

@@ -5,6 +5,8 @@ import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import { MAX_HOLD_MS } from '#src/protocols/board/early-batches.ts';
 import type { BoardMessage } from '#src/protocols/board/messages.ts';
 import { TREE_IDLE_TIMEOUT_MS } from '#src/protocols/board/spreading.ts';
+import { MAX_SOURCES } from '#src/protocols/gossip/messages.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
 import { add } from '../../../../support/merge/actions.ts';
 import { DELAY_MS, RankedClass } from '../../../../support/simulated/ranked-class.ts';
 
@@ -157,6 +159,21 @@ test('BOARD-23 no edit is lost while a node prunes, grafts and restarts every tr
   expect(writers.editCounts.toSpliced(1, 1)).toEqual(Array(27).fill(2 * 28));
 });
 
+test('TREE-10 prunes and grafts for invented authors cost no copies', () => {
+  const writers = new Writers(8);
+  const origins = Array.from({ length: MAX_SOURCES }, (_, i) => testNodeId(i));
+  writers.write(0);
+  for (const type of ['prune', 'graft'] as const) {
+    writers.runFor(PUSH_MS);
+    for (const rank of writers.ranks.slice(2))
+      writers.step(rank, (board) => board.receive(writers.id(1), { type, origins }));
+    writers.copies = 0;
+    writers.write(0);
+    writers.runFor(PUSH_MS);
+    expect(writers.copies, type).toBe(7);
+  }
+});
+
 describe('an answer that arrives before its question', () => {
   /** The third node gets the second's answer, but the first's question is held up. */
   function answeredEarly() {
@@ -175,9 +192,11 @@ describe('an answer that arrives before its question', () => {
     return { writers, question: heldUp[0]! };
   }
 
-  test('waits for it', () => {
+  test('BOARD-28 waits for it, and is applied in a step for which the question’s sender doesn’t pay', () => {
     const { writers, question } = answeredEarly();
     writers.step(2, (board) => board.receive(writers.id(0), question));
+    expect(writers.editCounts).toEqual([2, 2, 1]);
+    writers.runFor(1);
     expect(writers.editCounts).toEqual([2, 2, 2]);
   });
 

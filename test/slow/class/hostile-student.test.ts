@@ -1,0 +1,136 @@
+import { expect, test, vi } from 'vitest';
+import type { LabNode } from '#src/lesson/lab-kit/lab-node.ts';
+import type { Board } from '#src/protocols/board/board.ts';
+import { type BoardMessage, encodeEdit } from '#src/protocols/board/messages.ts';
+import { MAX_BATCH_ITEMS, MAX_SOURCES } from '#src/protocols/gossip/messages.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import { add } from '../../support/merge/actions.ts';
+import { testNodeId } from '../../support/node-ids.ts';
+import { tries } from '../../support/tries.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+import type { Student } from '../../support/virtual/virtual-class.ts';
+
+/** One student has opened the console, and sends what the schemas allow. */
+
+const LIE_EVERY_MS: Milliseconds = 140;
+
+const boardOf = ({ content }: Student): Board => content.node.board!;
+
+const write = (student: Student) => student.act(({ netsplit }) => netsplit.board.add('things', student.name));
+
+/** Everybody is linked to everybody, so that the liar reaches them all. */
+async function classAtBoard(size: number) {
+  const room = await openClass();
+  await room.teacher.order(({ choose }) => choose({ fullMeshUpTo: size }));
+  const [mallory, ...honest] = (await room.join(size, { playsAlong: false })) as [Student, ...Student[]];
+  await room.teacher.choose({ do: 'open free board' });
+  await room.isFullMesh();
+  await room.until('all boards', () => room.students.every(({ content }) => content.node.board));
+  // Each board first syncs with all of its new neighbours.
+  await room.pass(6_000);
+  const board = boardOf(mallory);
+  board.receive = () => {};
+  /** Goes on until the test ends. */
+  function keepSending(lie: () => BoardMessage, victims = honest): void {
+    const send = () => {
+      for (const { id } of victims) board['send'](id, lie());
+      mallory.page.after(LIE_EVERY_MS, send);
+    };
+    mallory.page.after(0, send);
+  }
+  return { room, teacher: room.teacher, mallory, honest, keepSending };
+}
+
+/** Adds up the board's bytes, in both directions, and its signature checks on these phones. */
+function meter(students: readonly Student[], isCounted: (peer: string) => boolean) {
+  const cost = { bytes: 0, checks: 0 };
+  for (const student of students) {
+    const { recorder } = student.content.node;
+    const [host, { record }] = [boardOf(student)['host'], recorder];
+    const { hasSigned } = host;
+    host.hasSigned = (...args) => {
+      cost.checks += 1;
+      return hasSigned(...args);
+    };
+    const count: typeof record = (event) => {
+      record(event);
+      const isPaid = event.type === 'send' || (event.type === 'receive' && isCounted(event.from));
+      if (isPaid && event.protocol === 'board') cost.bytes += event.bytes;
+    };
+    Object.assign(recorder, { record: count });
+  }
+  return cost;
+}
+
+test('BOARD-23 among 28, boards agree within five seconds of a heal while one always asks to be synced with', async () => {
+  const { room, teacher, honest, keepSending } = await classAtBoard(28);
+  keepSending(() => ({ type: 'repair', batches: [], hasMore: true }));
+  const ids = honest.map(({ id }) => id);
+  await teacher.order(({ partition }) => partition([ids.slice(0, 13), ids.slice(13)], { style: 'blackhole' }));
+  await room.pass(500);
+  for (const student of honest) await write(student);
+  await room.pass(500);
+  const editCounts = () => new Set(honest.map((student) => boardOf(student).records.length));
+  expect(editCounts()).toEqual(new Set([13, 14]));
+  await teacher.order(({ heal }) => heal());
+  await room.pass(5_000);
+  expect(editCounts()).toEqual(new Set([27]));
+});
+
+test('BOARD-28 false signatures and invented trees don’t double what honest edits cost, and name their sender', async () => {
+  const { room, teacher, mallory, honest, keepSending } = await classAtBoard(tries(8, 28));
+  const [typist, ...readers] = honest as [Student, ...Student[]];
+  // No phone can keep the liar's own bytes from arriving.
+  const cost = meter(readers, (peer) => peer !== mallory.id);
+  async function costOfTyping() {
+    Object.assign(cost, { bytes: 0, checks: 0 });
+    for (let key = 0; key < 20; key++) await write(typist).then(() => room.pass(200));
+    return { ...cost };
+  }
+  const usual = await costOfTyping();
+
+  const origins = Array.from({ length: MAX_SOURCES }, (_, i) => testNodeId(i));
+  keepSending(() => ({ type: 'prune', origins }), readers);
+  const whilePruned = await costOfTyping();
+  keepSending(() => {
+    const [board, author] = [boardOf(mallory), { node: mallory.id, incarnation: 2 }];
+    const nextKey = { node: typist.id, incarnation: 1, count: boardOf(typist).records.length + 1 };
+    const edits = [
+      encodeEdit({ ...author, number: 1, newlySeen: [nextKey], wallClockMs: 0, action: add('x'), effects: [] }),
+    ];
+    const head = { ...author, first: 1, last: 1, hash: board['batches'].nextHash(author, edits) };
+    return {
+      type: 'tell',
+      batches: Array(MAX_BATCH_ITEMS).fill({ ...head, edits, proof: board['host'].sign('other') }),
+    };
+  }, readers);
+  const whileForged = await costOfTyping();
+
+  for (const { bytes, checks } of [whilePruned, whileForged]) {
+    expect(bytes / usual.bytes).toBeLessThan(2);
+    expect(checks / usual.checks).toBeLessThan(2);
+  }
+  expect([...teacher.shows.offenders]).toEqual([[mallory.id, readers.length]]);
+});
+
+test('an overlong rumour throws nobody out and names its sender, after whose removal the round is played again', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [mallory, ada] = await room.join(3);
+  const addProtocol = vi.spyOn(mallory.content.node.node!, 'add');
+  await teacher.startLab('rumours');
+  const { round } = await mallory.reaches('play');
+  await mallory.act(() => {
+    const index = addProtocol.mock.calls.findIndex(([{ name }]) => name === 'rumours');
+    const host = (addProtocol.mock.results[index]!.value as LabNode)['host'];
+    const body = { rumour: 'x'.repeat(4_001), round: 1 };
+    for (const id of host.neighbours()) host.send(id, { type: 'tell', round, id: null, body });
+  });
+  expect(await teacher.reaches('result')).toMatchObject({ round, dropoutNames: [] });
+  expect([...teacher.shows.offenders.keys()]).toEqual([mallory.id]);
+
+  await teacher.act(({ session }) => session.removeNodes([mallory.id]));
+  await teacher.click('play again');
+  await ada.reaches('play');
+  expect(await teacher.reaches('result')).toMatchObject({ dropoutNames: [] });
+});
