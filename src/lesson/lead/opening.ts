@@ -76,9 +76,10 @@ export function replaceActivity(
 /** The open scene, or else the one that was left last. */
 const latestSceneOf = ({ room }: LeadState): BoardScene | null => sceneOf(room) ?? room.sceneResult;
 
-/** Votes that haven't been shown yet are counted now, so they can still be looked at. */
+/** Its faults end with it. Votes that haven't been shown yet are counted now, so they can still be looked at. */
 function recordToKeep({ room, openLab }: LeadState): ActivityRecord | null {
   const [record, lab] = [recordOf(room), labOf(room.lesson)];
+  if (record?.activity.kind === 'scene') return { ...record, activity: { ...record.activity, wall: null } };
   if (record === null || lab === null) return record;
   const answers = lab.phase === 'ask' && openLab ? answerCountsOf(openLab.reports, lab) : {};
   const counted = Object.keys(answers).length > 0 ? ({ phase: 'answers', answers } as const) : {};

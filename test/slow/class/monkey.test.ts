@@ -35,6 +35,13 @@ const A_ROUND: readonly Beat[] = [
 /** Each is the shortest sequence with which the monkey has once found a fault. */
 const SEQUENCES: { readonly [story: string]: ActionSequence } = {
   'a look at Gossip during a split': inFirstLesson(BOARD, ['tap', 2_000], ['next', 2_000], ['look', 5_000]),
+  '‘Back’ after leaving a split': inFirstLesson(
+    BOARD,
+    ['wake', 2_000],
+    ['next', 2_000],
+    ['go to step', 2_000, QUESTION],
+    ['back', 6_000],
+  ),
   '‘Back’ at a result': inFirstLesson(DID_IT_ARRIVE, ['wake', 2_000], ...A_ROUND, ['back', 1_000]),
   'a second window that presses without the server, and closes': inFirstLesson(
     QUESTION,

@@ -131,7 +131,7 @@ export const LAB = {
   cell: (settings: readonly string[]) => startingWith(`${settings.join(', ')}.`),
   playCodeOf: (name: string) => `Let everybody play ${name}’s code`,
   back: 'Back',
-  forward: 'Forward',
+  forward: 'Forward to where you were',
   askAgain: 'Ask again',
 };
 

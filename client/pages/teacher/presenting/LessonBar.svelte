@@ -1,5 +1,6 @@
 <script lang="ts">
   import { CATALOGUE } from '#src/course/catalogue.ts';
+  import { stepOf } from '#src/lesson/board-scene/steps.ts';
   import { nextButtonText, type Press, problemText } from '#src/lesson/lead/press.ts';
   import { currentItemOf, titleOf } from '#src/lesson/plan/plan.ts';
   import { labOf } from '#src/room/lesson.ts';
@@ -32,7 +33,8 @@
   const WHILE_LOOKING_BACK = { ask: 'The vote is still open.', play: 'The round runs on.', answers: '', result: '' };
   const meanwhileText = $derived.by(() => {
     const { lesson } = roomState;
-    if (lesson.activity?.kind === 'scene') return lesson.activity.wall ? 'The class is still split.' : '';
+    if (lesson.activity?.kind === 'scene' && lesson.activity.wall) return 'The class is still split.';
+    if (snapshot.scene && stepOf(snapshot.scene).isApart) return 'This split is over.';
     return WHILE_LOOKING_BACK[labOf(lesson)?.phase ?? 'result'];
   });
 </script>
@@ -49,7 +51,7 @@
         <span>This room still has an earlier lesson.</span>
       {:else if roomState.lesson.back > 0}
         <strong class="looking-back" data-testid="looking-back"
-          >Looking back. {meanwhileText || 'The phones don’t go back.'}</strong
+          >Looking back. {meanwhileText || 'The class is past this.'}</strong
         >
       {:else if taughtPlan && item}
         <span data-testid="plan-step" class="muted">{taughtPlan.itemIndex + 1} of {taughtPlan.plan.steps.length}</span>
@@ -123,8 +125,16 @@
     flex: 1 1 12rem;
   }
 
+  /* An earlier question mustn't pass for an open vote. */
   .looking-back {
-    color: var(--accent);
+    display: block;
+    width: fit-content;
+    padding: 2px var(--gap-3);
+    border-radius: var(--radius);
+    background: var(--accent);
+    color: var(--surface);
+    font-size: var(--size-large);
+    white-space: normal;
   }
 
   .middle {

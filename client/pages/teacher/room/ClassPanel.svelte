@@ -75,8 +75,8 @@
         </button>
         {#if snapshot.offenders.has(node.id)}
           <p class="alarm small offence" data-testid="offender">
-            {snapshot.offenders.get(node.id)} other nodes say that {node.name} keeps sending invalid messages. To remove this
-            node, select its name.
+            {snapshot.offenders.get(node.id)} other nodes say that {node.name} keeps sending invalid messages, which can spoil
+            a round. Select its name to get the button that removes it.
           </p>
         {/if}
       </li>
