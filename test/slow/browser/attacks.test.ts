@@ -1,10 +1,11 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { gossip } from '#src/protocols/gossip/gossip.ts';
 import { withHash } from '#src/protocols/raft/configuration.ts';
 import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/protocols/store/tree.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
-import { words } from '../../support/tabs/parts.ts';
+import { part, sees, words } from '../../support/tabs/parts.ts';
 import { get, put } from '../../support/tabs/store-tabs.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import type { Teacher } from '../../support/tabs/teacher.ts';
@@ -66,6 +67,15 @@ describe('a class of four with a teacher, and a student who has the developer to
         await hostile.send(id, 'stream', hostile.frames('election', raftProtocol(new Tree()).version, begin));
     for (const victim of victims) expect(await get(victim, 'x')).toEqual({ ok: true, value: 'safe' });
     expect(await put(victims[1]!, 'x', 'changed')).toEqual({ ok: true });
+  });
+
+  step('‘Class’ names it, and nobody else, once its classmates have refused a few of its messages', async () => {
+    const chunks = ['a', 'b', 'c'].flatMap((type) => hostile.frames(gossip.name, gossip.version, { type }));
+    for (const id of ids) await hostile.send(id, 'stream', chunks);
+    await teacher.page.keyboard.press('c');
+    await sees(teacher.page, 'offender', ids.length, (await hostile.student.call('self')).name);
+    expect(await part(teacher.page, 'offender').count()).toBe(1);
+    await teacher.page.keyboard.press('c');
   });
 
   step('it can’t pose as the teacher, nor as a classmate', async () => {

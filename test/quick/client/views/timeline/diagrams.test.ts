@@ -64,7 +64,9 @@ describe('LAB-21 an arrow says what it carries', () => {
     };
     for (const recorded of ['{', 'null', '{"ballot":"7"}', 7]) expect(labelFor(recorded)).toBe('accept');
     expect(labelFor('{}', 'constructor')).toBe('constructor');
-    expect(labelFor(JSON.stringify({ ballot: 7, colour: 'x'.repeat(500) }))).toMatch(/^accept 7: x{21}…$/);
+    const long = { ballot: 7, colour: 'x'.repeat(500) };
+    expect(labelFor(JSON.stringify(long))).toBe('accept');
+    expect(labelOf(duel, { ...message, body: long })).toMatch(/^accept 7: x{21}…$/);
   });
 
   test.each(['did-it-arrive', 'all-or-nothing', 'rumours', 'two-kings'])(

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { MAX_INCARNATION, MAX_VECTOR_ENTRIES } from '#src/node/clocks/vector-clock.ts';
 import { orderAnswerSchema } from '#src/room/control-plane.ts';
-import { roomChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
+import { leadRequestSchema, roomChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
 import { remoteMessageSchema } from '#src/room/remote.ts';
 import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
 import { channels } from '#src/protocols/channels/channels.ts';
@@ -82,14 +82,14 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 40, signaling.SIGNALING_VERSION, 'a76dd2d6419ae2e1'] as const),
+    ...(['signaling', 41, signaling.SIGNALING_VERSION, 'ce4bdf13c6d3c670'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
-      [roomStateSchema, roomChangeSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
+      [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
     ],
   ],
   [
-    ...(['trace files', 8, TRACE_FILE_VERSION, '56b950d216c4db1c'] as const),
+    ...(['trace files', 9, TRACE_FILE_VERSION, '852e701e216916da'] as const),
     [headSchema, eventSchema, summarySchema, activityAtSchema, endSchema],
   ],
 ];
