@@ -138,6 +138,8 @@ describe('the election', () => {
     const leader = await room.elect();
     // A page that freezes takes the reports with it that it hasn't sent yet.
     await room.until('the votes', () => electionOn(room).tallies[0]?.voterCount === 3);
+    // To add voters, a leader steps down and is elected again. That must be over, and reported.
+    await room.pass(5_000);
     leader.page.freeze();
     await room.until('a sleeper', () => room.teacher.stateOf(leader) === 'asleep');
     await room.until('a stopwatch that has stopped', () => electionOn(room).stopwatch?.stoppedAt);
