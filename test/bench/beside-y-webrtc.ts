@@ -55,8 +55,8 @@ export interface Side {
   readonly linked: (pages: readonly Page[]) => Promise<void>;
   /** Runs in a page: whether it shows all of itself and has fetched all its files. Ours does once its links are open. */
   readonly isLoaded: () => boolean;
-  /** Resolves once all of these show a text, and have loaded everything for it. */
-  readonly showText: (browser: Browser, pages: readonly Page[], crdt: BoardCrdt) => Promise<void>;
+  /** Resolves once all of these show a text, and have loaded everything for it. Ours gives the teacher's page. */
+  readonly showText: (browser: Browser, pages: readonly Page[], crdt: BoardCrdt) => Promise<Page | null>;
 }
 
 /**
@@ -89,7 +89,7 @@ export async function besideYWebrtc<Run>(
           prepare: null,
           linked,
           isLoaded: () => true,
-          showText: async () => {},
+          showText: async () => null,
         }),
       );
       const made = await fetch(`${server.origin}/rooms`, { method: 'POST' });
@@ -100,6 +100,7 @@ export async function besideYWebrtc<Run>(
         await teacher.order('choose', { watching: 'board', boardCrdt });
         for (const isReady of [hasFetchedAhead, hasFastSignatures])
           await Promise.all(pages.map((page) => holds(page, isReady, undefined, LIMIT)));
+        return teacher.page;
       };
       ours.push(await measure({ url, prepare: writeThroughConsole, linked, isLoaded: hasFetchedAhead, showText }));
       const nobody = {

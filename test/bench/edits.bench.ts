@@ -8,7 +8,8 @@ import { compare, type Row } from './section.ts';
 
 /**
  * What one edit costs a phone that only reads, compared with Yjs over y-webrtc. Both pages show their text, and ours is
- * watched by the teacher's page. What a page spends while nobody types is taken off.
+ * watched by the teacher's page. y-webrtc has no such page, so the projector is compared with its reader, too. What a
+ * page spends while nobody types is taken off.
  */
 
 const RUNS = 3;
@@ -39,22 +40,28 @@ export async function run(): Promise<Row[]> {
   for (const crdt of BOARD_CRDTS.filter((name) => name !== 'yjs')) {
     const both = await besideYWebrtc(RUNS, (side) => measure(side, crdt));
     const bar = (atMost: number) => (crdt === 'crdt' ? { atMost } : null);
-    const [processor, bytes] = [both(({ processorMs }) => processorMs), both(({ bytes }) => bytes)];
+    const [processor, bytes] = [both(({ phone }) => phone.processorMs), both(({ phone }) => phone.bytes)];
+    const [writing, projecting] = [
+      both(({ typist }) => typist.processorMs),
+      both(({ projector }) => projector.processorMs),
+    ];
     rows.push(
       compare(`${crdt}: a receiver’s processor time for each edit`, 'ms', processor, bar(0.8)),
       compare(`${crdt}: bytes received for each edit`, 'B', bytes, bar(1.2)),
+      compare(`${crdt}: a typist’s processor time for each edit`, 'ms', writing, null),
+      compare(`${crdt}: the projector’s processor time for each edit`, 'ms', projecting, null),
     );
   }
   return rows;
 }
 
-async function measure(side: Side, crdt: BoardCrdt): Promise<Spent> {
+async function measure(side: Side, crdt: BoardCrdt): Promise<Record<'phone' | 'typist' | 'projector', Spent>> {
   const browser = await launchBrowser();
   try {
     const pages = await openClass({ ...side, more: rememberConnections }, browser, TABS);
     for (const page of pages) await page.setViewportSize(PHONE);
     const [reader, ...typists] = pages as [Page, ...Page[]];
-    await side.showText(browser, pages, crdt);
+    const measured = [reader, typists[0]!, (await side.showText(browser, pages, crdt)) ?? reader];
     let letters = 0;
     const arrived = (more: number) =>
       holds(reader, (count) => document.querySelector('textarea')!.value.length >= count, (letters += more), LIMIT);
@@ -67,32 +74,42 @@ async function measure(side: Side, crdt: BoardCrdt): Promise<Spent> {
       );
     await allType(LETTERS_EACH.warmUp);
     await arrived(LETTERS_EACH.warmUp * typists.length);
-    const idle = await spentBy(reader, () => delay(IDLE_MS));
-    const busy = await spentBy(reader, () => allType(LETTERS_EACH.measured));
+    const idle = await spentBy(measured, () => delay(IDLE_MS));
+    const busy = await spentBy(measured, () => allType(LETTERS_EACH.measured));
     const edits = LETTERS_EACH.measured * typists.length;
     await arrived(edits);
-    const forEach = (cost: keyof Spent) => (busy[cost] - (idle[cost] * busy.lastedMs) / idle.lastedMs) / edits;
-    return { processorMs: forEach('processorMs'), bytes: forEach('bytes') };
+    const forEachEdit = (nth: number): Spent => {
+      const net = (cost: keyof Spent) =>
+        (busy.byPage[nth]![cost] - (idle.byPage[nth]![cost] * busy.lastedMs) / idle.lastedMs) / edits;
+      return { processorMs: net('processorMs'), bytes: net('bytes') };
+    };
+    return { phone: forEachEdit(0), typist: forEachEdit(1), projector: forEachEdit(2) };
   } finally {
     await browser.close();
   }
 }
 
-/** Of the page's whole process, so WebRTC's threads count. Bytes include SCTP and DTLS. */
-async function spentBy(page: Page, meanwhile: () => Promise<unknown>): Promise<Spent & { readonly lastedMs: number }> {
+/** Of each page's whole process, so WebRTC's threads count. Bytes include SCTP and DTLS. */
+async function spentBy(pages: readonly Page[], meanwhile: () => Promise<unknown>) {
+  const clocks = await Promise.all(pages.map(processorClockOf));
+  const readClocks = () => Promise.all(clocks.map((read) => read()));
+  const readBytes = () => Promise.all(pages.map((page) => page.evaluate(receivedBytes)));
+  // Counting the bytes takes time, too, so it's outside.
+  const [bytesBefore, msBefore, startedAt] = [await readBytes(), await readClocks(), performance.now()];
+  await meanwhile();
+  const [lastedMs, msAfter, bytesAfter] = [performance.now() - startedAt, await readClocks(), await readBytes()];
+  const byPage = pages.map((_, nth): Spent => ({
+    processorMs: msAfter[nth]! - msBefore[nth]!,
+    bytes: bytesAfter[nth]! - bytesBefore[nth]!,
+  }));
+  return { lastedMs, byPage };
+}
+
+async function processorClockOf(page: Page): Promise<() => Promise<number>> {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable');
-  const processorMs = async () =>
+  return async () =>
     1_000 * (await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ProcessTime')!.value;
-  // Counting the bytes takes time, too, so it's outside.
-  const [bytesBefore, msBefore, startedAt] = [
-    await page.evaluate(receivedBytes),
-    await processorMs(),
-    performance.now(),
-  ];
-  await meanwhile();
-  const [lastedMs, msAfter] = [performance.now() - startedAt, await processorMs()];
-  return { lastedMs, processorMs: msAfter - msBefore, bytes: (await page.evaluate(receivedBytes)) - bytesBefore };
 }
 
 /** Runs in the page, before its own code. */
@@ -109,7 +126,7 @@ function rememberConnections(): void {
 /** Runs in the page. */
 async function receivedBytes(): Promise<number> {
   let sum = 0;
-  for (const connection of window.connections!.filter(({ connectionState }) => connectionState === 'connected'))
+  for (const connection of (window.connections ?? []).filter(({ connectionState }) => connectionState === 'connected'))
     (await connection.getStats()).forEach((stats: RTCTransportStats) => {
       if (stats.type === 'transport') sum += stats.bytesReceived ?? 0;
     });

@@ -8,6 +8,10 @@ import type { BoardAction, EditId } from '#src/protocols/merge/edit.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { boardsOf } from '#src/lesson/observer/class-boards.ts';
+import { copyEdits } from '../support/merge/copy-edits.ts';
 import { COMPARISONS_IN_THREAD } from '../support/merge/comparisons-in-thread.ts';
 import type { LessonTrace } from '../support/traces/lesson-trace.ts';
 import { ANIMALS, LONG_NAME } from './names.ts';
@@ -24,10 +28,11 @@ class BoardClass {
   readonly names: readonly string[];
   readonly annotations: TraceEvent[] = [];
 
-  constructor(names: readonly string[]) {
+  constructor(names: readonly string[], ids: readonly NodeId[] = []) {
     this.names = names;
     this.cluster = new Cluster<Board>({
       nodes: names.length,
+      ids,
       seed: 'gallery',
       protocols: (node) => node.add(boardProtocolOf([...OUR_ENGINES, (world) => new YjsEngine(world)])),
       trace: (event) => void ((event.type === 'annotation' || event.type === 'order') && this.annotations.push(event)),
@@ -105,15 +110,14 @@ const type = (text: string, position = 99): BoardAction => ({
 });
 const goal: BoardAction = { do: 'increment', key: 'goals', by: 1 };
 
-function begun(names: readonly string[] = ANIMALS.slice(0, 4)): BoardClass {
-  const board = new BoardClass(names);
+function begun(names: readonly string[] = ANIMALS.slice(0, 4), ids?: readonly NodeId[]): BoardClass {
+  const board = new BoardClass(names, ids);
   board.edit(2, set('captain', 'Ida'), goal, add('fruit', 'apple'), add('fruit', 'pear'));
   board.edit(3, type('it rained '), last('order', 'warm up'), last('order', 'play'), goal);
   return board;
 }
 
-function parted(): BoardClass {
-  const board = begun();
+function parted(board = begun()): BoardClass {
   board.split();
   board.edit(2, set('captain', 'Noor'), goal, goal, add('fruit', 'kiwi'), type('at half time '));
   board.edit(0, set('captain', 'Mia'), goal, { do: 'remove', key: 'fruit', item: 'pear' });
@@ -123,8 +127,7 @@ function parted(): BoardClass {
   return board;
 }
 
-function healed(): BoardClass {
-  const board = parted();
+function healed(board = parted()): BoardClass {
   board.heal();
   return board;
 }
@@ -158,10 +161,15 @@ function flood(): BoardClass {
   return board;
 }
 
-/** The events from which the teacher's page draws all four boards. */
-export function boardEvents(when: 'split' | 'healed'): LessonTrace {
-  const { cluster, annotations } = when === 'split' ? parted() : healed();
-  return { events: annotations, nodes: cluster.members.map(({ id }) => id) };
+/** The events from which the teacher's page draws all four boards. Their edits go straight to the boards of `past`. */
+export function boardEvents(when: 'split' | 'healed', ids: readonly NodeId[], past: TraceIndex): LessonTrace {
+  const apart = parted(begun(ANIMALS.slice(0, 4), ids));
+  const { cluster, annotations } = when === 'split' ? apart : healed(apart);
+  copyEdits(
+    cluster.members.map(({ protocols }) => protocols),
+    boardsOf(past),
+  );
+  return { events: annotations, nodes: ids };
 }
 
 const LACKS =

@@ -198,7 +198,7 @@ function election(): TraceEvent[] {
 const four = [heron, ibex, tern, otter];
 
 /** Each room, with its nodes' events if it needs more than a split lesson. */
-const ROOMS: readonly (readonly [string, TeacherSnapshot, (() => TraceEvent[])?])[] = [
+const ROOMS: readonly (readonly [string, TeacherSnapshot, ((past: TraceIndex) => TraceEvent[])?])[] = [
   ['played', snapshot(6, { rounds: ROUNDS })],
   ['partitioned', partitioned],
   ['every-rule', everyRule],
@@ -229,9 +229,9 @@ const ROOMS: readonly (readonly [string, TeacherSnapshot, (() => TraceEvent[])?]
   [
     'lab-split',
     ruled(nodesOf(4), partition([four.slice(0, 2), four.slice(2)], 'cut')),
-    () => eventsAsNodes(boardEvents('split'), four),
+    (past) => eventsAsNodes(boardEvents('split', four, past), four),
   ],
-  ['lab-healed', snapshot(4), () => eventsAsNodes(boardEvents('healed'), four)],
+  ['lab-healed', snapshot(4), (past) => eventsAsNodes(boardEvents('healed', four, past), four)],
 ];
 
 export const TEACHERS: ReadonlyMap<string, TeacherSnapshot> = new Map([
@@ -244,7 +244,7 @@ export function pastOf(given: TeacherSnapshot): TraceIndex {
   const told = ROOMS.find(([, room]) => room === given)?.[2];
   const isSplit = given.nodes.length === eight.length && given.roomState.version > 0;
   const past = new TraceIndex();
-  for (const event of told?.() ?? []) past.add(event);
+  for (const event of told?.(past) ?? []) past.add(event);
   if (isSplit) for (const event of eventsAsNodes(splitLesson(), [...five, ...three])) past.add(event);
   return past;
 }

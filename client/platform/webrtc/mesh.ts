@@ -55,6 +55,8 @@ export interface TelemetryListener {
   subscribed?(via: NodeId, request: WatchRequest): void;
   /** `batch` holds encoded events, and hasn't been validated yet. */
   eventsReceived?(via: NodeId, batch: Uint8Array): void;
+  /** The only frames between an observer and a node are those with which it fetches the shared board's edits. */
+  boardFrameReceived?(via: NodeId, frame: Uint8Array): void;
 }
 
 export interface MeshOptions {
@@ -494,6 +496,7 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
 
   onFrame(link: Link, bytes: Uint8Array, lane: Lane): void {
     if (this.#areBothNodes(link.id)) this.#nodeListener?.receive(link.id, bytes, lane);
+    else this.#options.telemetry?.boardFrameReceived?.(link.id, bytes);
   }
 
   changed(): void {

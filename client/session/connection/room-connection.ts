@@ -79,7 +79,7 @@ export interface RoomConnectionOptions extends Pick<
   /** The server has lost its connection to that node. */
   readonly onMemberDisconnected?: (id: NodeId) => void;
   /** The teacher has just removed somebody. */
-  readonly onRemoved?: () => void;
+  readonly onRemoved?: (ids: readonly NodeId[]) => void;
   /** The page is closing. Messages sent now may still arrive. */
   readonly onLeaving?: () => void;
   /** A newer tab has taken over this node. */
@@ -253,7 +253,7 @@ export class RoomConnection implements SignalingListener {
   /** The teacher has removed these members. */
   removed(ids: readonly NodeId[]): void {
     this.mesh.banMembers(ids);
-    this.#options.onRemoved?.();
+    this.#options.onRemoved?.(ids);
   }
 
   /** The server has dropped a member that stayed away. `onMemberDisconnected` was already called for it. */
@@ -339,7 +339,7 @@ export class RoomConnection implements SignalingListener {
     this.roomInfo = admission.room;
     this.mesh.ice = iceSetupFor(admission.ice, serverAddress(location, admission.joinUrls));
     this.receiveRoomState(admission.roomState);
-    if (this.mesh.banMembers(admission.removed)) this.#options.onRemoved?.();
+    if (this.mesh.banMembers(admission.removed)) this.#options.onRemoved?.(admission.removed);
     this.mesh.setRoster(admission.members);
     // A restart of the server has ended all links through its relay.
     if (relayBefore && relayBefore.instance !== admission.ice.relay?.instance) this.mesh.renewRelayedLinks();

@@ -27,6 +27,9 @@ const MAX_REPORTING_NODES = MAX_VECTOR_ENTRIES;
  */
 const MAX_BURST_EVENTS = 2 * MAX_RECORDED_EVENTS;
 
+/** A usual event takes about this much memory. A batch of larger ones uses up more of its node's rate. */
+const USUAL_EVENT_BYTES = 1_000;
+
 /** No lesson takes longer. An event that claims to be older, or from the future, would ruin a replay's scale. */
 const MAX_AGE_MS: Milliseconds = 12 * 3_600_000;
 
@@ -104,7 +107,7 @@ export class EventCollector {
     const isKnown = (id: string) =>
       (knownIds ??= new Set<string>([...this.#reporters.keys(), ...this.#options.linkedNodes()])).has(id);
     const accepted = events.slice(0, Math.max(0, rateLimit.refill(now)));
-    rateLimit.spend(accepted.length);
+    rateLimit.spend(accepted.length * Math.max(1, bytes.length / USUAL_EVENT_BYTES / Math.max(1, events.length)));
     for (const event of accepted)
       this.#addIfNew({
         // This cuts overlong texts and lists.
@@ -123,6 +126,19 @@ export class EventCollector {
     };
     this.traceIndex.addSummary(node, summary);
     this.#options.onSummary(node, summary);
+  }
+
+  /**
+   * Frees the unusually large details of a removed node's events. They're emptied in place, because many indexes hold
+   * each event. The events themselves stay, since they're part of the class's past, and their number is bounded.
+   */
+  freeEventsOf(node: NodeId): void {
+    const isLarge = (part: unknown) => JSON.stringify(part).length > USUAL_EVENT_BYTES;
+    for (const event of this.traceIndex.causality.eventsOf(node)) {
+      if ('detail' in event && isLarge(event.detail)) Object.assign(event, { detail: {} });
+      if (event.type === 'order' && event.under && isLarge(event.under))
+        Object.assign(event.under, { links: [], node: {} });
+    }
   }
 
   /** For each node, the highest tick that a recent event depends on. Once those have arrived, no cause is missing. */

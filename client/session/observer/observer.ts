@@ -22,6 +22,17 @@ import { EventCollector } from './event-collector.ts';
 /** More devices than a room sees in a day. The reports of later ones aren't kept. */
 const MAX_DEVICES = 1_000;
 
+/** Fetches the shared board's signed edits from the nodes. */
+export interface BoardReading {
+  receive(from: NodeId, frame: Uint8Array): void;
+  /** Looks at every node's last report again, because it may have been about a board that this page didn't know yet. */
+  considerAll(): void;
+  /** Frees what only this node has made the page keep. */
+  forget(node: NodeId): void;
+  /** All edits that this page has, as a recording holds them. */
+  recordedTexts(): string[];
+}
+
 export interface ObserverOptions extends Pick<RoomConnectionOptions, 'onReady' | 'onAdmitted' | 'onRoomState'> {
   readonly room: RoomCode;
   /** The room's secret key, which only a teacher's page has. */
@@ -30,6 +41,8 @@ export interface ObserverOptions extends Pick<RoomConnectionOptions, 'onReady' |
   /** Whether the trace events are saved, for a replay. */
   readonly usesBrowserStorage?: boolean;
   readonly onChange: () => void;
+  /** Only a teacher's page shows the board. */
+  readonly startBoardReading?: (observer: Observer) => BoardReading;
   /** Called when a link to a node has opened. */
   readonly onLinked?: (id: NodeId) => void;
   /** Adds what this page has written to the lesson, and the server hasn't confirmed yet. */
@@ -69,6 +82,7 @@ export class Observer {
   readonly room: RoomCode;
   readonly #simulatedStudentOf: NonNullable<ObserverOptions['simulatedStudentOf']>;
   readonly #withOwnWrites: NonNullable<ObserverOptions['withOwnWrites']>;
+  readonly #boardReading: BoardReading | undefined;
   #eventListener: ((event: TraceEvent) => void) | null = null;
 
   constructor(options: ObserverOptions) {
@@ -91,7 +105,16 @@ export class Observer {
         this.collector.rebalance();
         onChange();
       },
-      onRoomState: (roomState) => options.onRoomState?.(roomState),
+      onRoomState: (roomState) => {
+        options.onRoomState?.(roomState);
+        this.#boardReading?.considerAll();
+      },
+      onRemoved: (ids) => {
+        for (const id of ids) {
+          this.collector.freeEventsOf(id);
+          this.#boardReading?.forget(id);
+        }
+      },
       onAdmitted: () => options.onAdmitted?.(),
       telemetry: {
         linked: (to) => {
@@ -102,6 +125,7 @@ export class Observer {
           this.#heardFrom(node);
           this.collector.receiveBatch(node, batch);
         },
+        boardFrameReceived: (node, frame) => this.#boardReading?.receive(node, frame),
       },
       reported: (from, report) => {
         this.#heardFrom(from, report.type === 'heartbeat' ? report.isHidden : undefined);
@@ -126,6 +150,7 @@ export class Observer {
     const nodes = () =>
       mesh.members().map(({ id, incarnation }) => ({ id, incarnation, isLinked: mesh.link(id)?.open ?? false }));
     this.sleepers = new Sleepers({ timers, nodes, onChange });
+    this.#boardReading = options.startBoardReading?.(this);
   }
 
   #heardFrom(id: NodeId, isHidden?: boolean): void {
@@ -222,7 +247,7 @@ export class Observer {
   async exportRecording(): Promise<string | null> {
     if (!this.recording) return 'Only the teacher’s page records.';
     try {
-      const { room, file } = await this.recording.export();
+      const { room, file } = await this.recording.export(() => this.#boardReading?.recordedTexts() ?? []);
       saveFile(file, fileName(room, new Date(trueTime()), 'ndjson'));
       return null;
     } catch (error) {

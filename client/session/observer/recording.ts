@@ -10,6 +10,7 @@ import {
   headLine,
   type ActivityAt,
   activityLine,
+  boardLine,
   MAX_FILE_EVENTS,
   summaryLine,
   TRACE_FILE_VERSION,
@@ -152,6 +153,11 @@ export class Recording {
     this.#unsavedLines.addActivity({ at: this.#options.trueTime(), state });
   }
 
+  /** Records some of the shared board's signed edits. The text is stored unread. */
+  addBoardText(text: string): void {
+    this.#unsavedLines.addBoardText(text);
+  }
+
   /** Records how many events a node has reported in one batch, and how many it has sampled out or lost. */
   addSummary(node: NodeId, summary: BatchSummary): void {
     this.#unsavedLines.addSummary(node, summary);
@@ -176,7 +182,13 @@ export class Recording {
     };
   }
 
-  async export(): Promise<{ readonly room: RoomCode; readonly file: Blob }> {
+  /**
+   * @param allBoardTexts the board's edits that the page still has. They go into a file that has lost lines, because no
+   * edit can be read without those before it
+   */
+  async export(
+    allBoardTexts: () => readonly string[] = () => [],
+  ): Promise<{ readonly room: RoomCode; readonly file: Blob }> {
     await this.save();
     const info = this.#info;
     if (info === null) throw new Error('The recording has not begun yet. Try again in a moment.');
@@ -192,7 +204,8 @@ export class Recording {
     }
     const names = Object.fromEntries(this.#nodeNames);
     const head = headLine({ room: info.room, exportedAt: this.#options.trueTime(), names });
-    const lines = [head, ...pieces, endLine(eventCount, summaryCount)];
+    const boardLines = this.view().dropped > 0 ? allBoardTexts().map(boardLine) : [];
+    const lines = [head, ...boardLines, ...pieces, endLine(eventCount, summaryCount)];
     return { room: info.room, file: new Blob(lines, { type: 'application/x-ndjson' }) };
   }
 
@@ -337,6 +350,10 @@ class RecordingLines {
 
   addActivity(activity: ActivityAt): void {
     this.#putLine(activityLine(activity));
+  }
+
+  addBoardText(text: string): void {
+    this.#putLine(boardLine(text));
   }
 
   addSummary(node: NodeId, summary: BatchSummary): void {

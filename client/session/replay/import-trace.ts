@@ -6,6 +6,8 @@ import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/time/next-task.ts';
 import { boundedEvent } from '#src/lesson/observer/bounded-event.ts';
+import { boardsOf } from '#src/lesson/observer/class-boards.ts';
+import { addRecordedText } from '#src/protocols/board/recorded.ts';
 
 /**
  * Reads a recording of a lesson from a trace file, for the replay page. Anybody can have written the file, so its size,
@@ -47,6 +49,7 @@ export async function importTrace(file: Blob, onProgress: (share: number) => voi
   const reader = new TraceFileReader();
   // Enough for the largest file, so no event is evicted.
   const traceIndex = new TraceIndex(MAX_FILE_EVENTS);
+  const boards = boardsOf(traceIndex);
   const activities: ActivityAt[] = [];
   const nodeIds = new Set<NodeId>();
 
@@ -60,6 +63,8 @@ export async function importTrace(file: Blob, onProgress: (share: number) => voi
       return `It has more than ${MAX_FILE_NODES} nodes, so it was damaged or made by hand.`;
     if (activities.push(...portion.activities) > MAX_ACTIVITY_CHANGES)
       return `Its lesson changes more than ${MAX_ACTIVITY_CHANGES} times, so it was damaged or made by hand.`;
+    if (!portion.boardTexts.every((text) => addRecordedText(boards, text)))
+      return 'Its board can’t be read, or is larger than any lesson’s, so it was damaged or made by hand.';
     for (const event of events) traceIndex.add(boundedEvent(event));
     for (const { node, summary } of summaries) traceIndex.addSummary(node, summary);
     return null;

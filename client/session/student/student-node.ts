@@ -116,6 +116,7 @@ export class StudentNode {
       telemetry: {
         linked: (to) => this.#onLinked(to),
         subscribed: (observer, request) => void this.#subscribeObserver(observer, request),
+        boardFrameReceived: (observer, frame) => this.tabBoard?.answerObserver(observer, frame),
       },
       // Whether the node will pick a few neighbours, instead of linking to all.
       willChoose: (classSize) => !isFullMesh(classSize, this.choices),

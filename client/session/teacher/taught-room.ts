@@ -3,6 +3,7 @@ import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { SimulatedSettings } from '../simulated/settings.ts';
 import { SimulatedStudents } from '../simulated/simulated-students.ts';
 import type { FieldData } from './field-report.ts';
+import { startBoardReading } from './board-reading.ts';
 import { Observer } from '../observer/observer.ts';
 import { LessonWriter, PASSING_REFUSALS, RETRY_MS } from './lesson-writer.ts';
 import { RoomCommands } from './room-commands.ts';
@@ -63,6 +64,7 @@ export class TaughtRoom {
     this.usesBrowserStorage = usesBrowserStorage;
     this.hasProjector = hasProjector;
     this.observer = new Observer({
+      startBoardReading,
       room: code,
       key,
       name: 'Teacher',

@@ -69,7 +69,7 @@
   /** A new `classMoment` arrives four times a second, but the boards are only drawn again if `redrawKey` changes. */
   const latestState = $derived.by(() => {
     const sides = currentSides(board, classMoment);
-    const edits = board.edits(classMoment.at);
+    const { edits } = board;
     const editsSoFar = edits.filter((edit) => board.madeAt(edit) <= classMoment.at && isShown(edit));
     const absences = absencesOf(board, editsSoFar, traceIndex, classMoment.nodes.length);
     const redrawKey = JSON.stringify(
@@ -114,7 +114,7 @@
     return colouredBySide(classAuthors(namesById, formerNameOf), nodesBySide, namesById.size);
   });
   const missingEditCount = $derived(
-    board.unreportedEditCount(
+    board.missingEditCount(
       classMoment.nodes.map(({ id }) => id),
       classMoment.at,
     ),
@@ -287,8 +287,8 @@
     />{/if}
   {#if missingEditCount > 0}
     <p class="alarm">
-      This page lacks {missingEditCount} of the edits, so phones may show something else. Their authors left before it began
-      to watch, or wrote more than it shows. A new board mends that.
+      This page lacks {missingEditCount} of the edits, so phones may show something else. Either they’re still on their way,
+      or somebody wrote more than it shows, and then a new board mends that.
     </p>
   {/if}
 </section>

@@ -21,7 +21,7 @@
   }
   const props: Props = $props();
   const { classMoment, formerNameOf } = $derived(props.classSnapshot);
-  /** The board in each of its editions, rebuilt from the trace. Each reset of the board starts a new edition. */
+  /** The board in each of its editions. Each reset of the board starts a new edition. */
   const boards = boardsOf(untrack(() => props.classSnapshot.traceIndex));
 
   /** `authorOf` gives a node's name and colour. It's derived from a string, so it only changes when a name does. */
@@ -38,7 +38,7 @@
   });
   /** How many of the team's edits have never reached this page. */
   const missingEditCount = $derived(
-    boards.edition(boards.editionAt(classMoment.at) ?? 0).unreportedEditCount(props.team, classMoment.at),
+    boards.edition(boards.editionAt(classMoment.at) ?? 0).missingEditCount(props.team, classMoment.at),
   );
 </script>
 

@@ -11,10 +11,10 @@ import type { ClassMoment, MomentLink } from '#src/lesson/observer/class-moment.
 /**
  * Finds out which nodes are cut off from each other now, and which edits of the shared board were made while their
  * authors were cut off. Only injected faults count, never lag: a wall (the teacher's partition of the class) or an
- * unplugged node. A `WatchedBoard` is the board as the teacher's page rebuilds it from the nodes' traces.
+ * unplugged node. A `WatchedBoard` is the board as the teacher's page knows it.
  */
 
-/** Nodes that can reach each other. `seen` covers every edit that any of them has. */
+/** Nodes that can reach each other. `seen` covers the edits that have spread among them. */
 export interface BoardSide {
   readonly nodes: readonly NodeId[];
   readonly seen: VersionVector;

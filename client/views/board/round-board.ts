@@ -30,15 +30,15 @@ export interface RoundToCompare {
 }
 
 /**
- * The edits that any of these nodes had at `time`, as far as the observing page knows at the later time `now`. They
- * come from the edition of the board that was in use then: each reset of the board starts a new edition.
+ * The edits that this team had at `time`. They come from the edition of the board that was in use then: each reset
+ * of the board starts a new edition.
  */
-export function editsOfTeam(boards: WatchedBoards, team: readonly NodeId[], time: Milliseconds, now = time): Edit[] {
+export function editsOfTeam(boards: WatchedBoards, team: readonly NodeId[], time: Milliseconds): Edit[] {
   const edition = boards.editionAt(time);
   if (edition === null) return [];
   const board = boards.edition(edition);
   const teamVersion = board.seenBy(team, time);
-  return board.edits(now).filter((edit) => hasSeenEdit(teamVersion, edit));
+  return board.edits.filter((edit) => hasSeenEdit(teamVersion, edit));
 }
 
 /** Wraps `authorOf`, so that the initial content, which `compareRound` gives to `INITIAL_AUTHOR`, has no author. */

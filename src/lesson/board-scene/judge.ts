@@ -1,16 +1,18 @@
-import { Replay } from '../../protocols/merge/comparison/replay.ts';
+import type { EditRecord } from '../../protocols/merge/comparison/ledger.ts';
+import { READER_REPLICA, Replay } from '../../protocols/merge/comparison/replay.ts';
 import {
   type Edit,
   type EditId,
   fieldId,
   type FieldKind,
   editIdOf,
+  hasSeenEdit,
   mergeSeen,
   type ReplicaKey,
   type VersionVector,
 } from '../../protocols/merge/edit.ts';
 import type { MergeEngine } from '../../protocols/merge/engine.ts';
-import type { EngineFactory } from '../../protocols/merge/engines.ts';
+import { BoardEngine, type EngineFactory } from '../../protocols/merge/engines.ts';
 import { compareTimestamps, LastWriteWins } from '../../protocols/merge/last-write-wins.ts';
 import type { BoardScene, DisputeOutcome, ListOutcome, SceneCrdt, Thing, ThingFate } from '../../room/board-scene.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
@@ -20,8 +22,9 @@ import { sideOf } from './steps.ts';
 
 /**
  * Works out the result of one act of the board's scene, a guided exercise in which two sides add short texts (‘things’)
- * to a list while they're split. It replays the act's real edits in the real merge engines. That takes seconds for a
- * large class, so the slow functions are generators that pause after each edit.
+ * to a list while they're split. Last write wins gets the operations that the authors signed, as on every phone. No
+ * phone runs all the CRDTs, so the act's edits are replayed in those. That takes seconds for a large class,
+ * so the slow functions are generators that pause after each edit.
  */
 
 /** What the teacher's page, or a replay, knows of the board. */
@@ -32,6 +35,11 @@ export interface Evidence {
   madeAt(edit: Edit): Milliseconds;
   /** Whether its author was cut off from all other nodes when it was made. */
   wasUnplugged(edit: Edit): boolean;
+}
+
+export interface SignedEvidence extends Evidence {
+  /** The same edits, each with the operations that its author signed. */
+  readonly records: readonly EditRecord[];
 }
 
 export type Crdts = ReadonlyMap<SceneCrdt, EngineFactory>;
@@ -56,18 +64,20 @@ export function keptByLastWriteWins(act: ListAct, edits: readonly ThingEdit[]): 
 export function* judgeList(
   scene: BoardScene,
   act: 'split' | 'clock',
-  evidence: Evidence,
+  evidence: SignedEvidence,
   crdts: Crdts,
 ): Generator<void, ListOutcome> {
   const edits = thingEdits(evidence.edits, act);
   const editedThings = edits.map((edit) => ({ edit, thing: thingOf(scene, act, edit, evidence) }));
-  const lww = yield* replayed(LWW, edits);
-  // Null stands for a reader who has seen all edits.
-  const listAt = (version: VersionVector | null) => editsIn(lww.read(version).engine, 'list', listKey(act));
-  const mergedList = listAt(null);
-  const editsOfSide = (side: Thing['place']) =>
-    editedThings.flatMap(({ edit, thing }) => (thing.place === side ? edit : []));
-  const sideLists = { blue: listAt(seenByAny(editsOfSide('blue'))), pink: listAt(seenByAny(editsOfSide('pink'))) };
+  const records = evidence.records.filter(({ edit }) => edit.action.key === listKey(act));
+  const mergedList = editsIn(yield* lastWriteWinsOf(records), 'list', listKey(act));
+  function* listOfSide(side: 'blue' | 'pink') {
+    const seen = seenByAny(editedThings.flatMap(({ edit, thing }) => (thing.place === side ? edit : [])));
+    // No edit crosses the wall, whatever an author claims to have seen.
+    const ofSide = records.filter(({ edit }) => sideOf(scene, edit.author.node) === side && hasSeenEdit(seen, edit));
+    return editsIn(yield* lastWriteWinsOf(ofSide), 'list', listKey(act));
+  }
+  const sideLists = { blue: yield* listOfSide('blue'), pink: yield* listOfSide('pink') };
   // A `lost` thing disappeared in the merge. An `overwritten` one was already missing from its own side's list.
   const fateOf = (edit: Edit, { place }: Thing): ThingFate => {
     if (mergedList.has(editIdOf(edit))) return 'kept';
@@ -93,20 +103,31 @@ export function* judgeList(
  */
 export function* judgeDispute(
   thing: string,
-  { edits: allEdits }: Evidence,
+  { edits: allEdits, records }: SignedEvidence,
   crdts: Crdts,
 ): Generator<void, DisputeOutcome> {
   const edits = disputeEdits(allEdits, thing);
-  const engines = new Map<SceneCrdt | 'lww', EngineFactory>([['lww', LWW], ...crdts]);
-  const decisions = yield* readEach(engines, edits, (engine) => {
+  const decisionOf = (engine: MergeEngine) => {
     // The captain is taken from the edit's author and not from its value, which could be any text.
     const visibleEdits = editsIn(engine, 'value', CAPTAIN_KEY);
     return {
       hasThing: engine.value().set.get(BAG_KEY)?.includes(thing) ?? false,
       captains: [...new Set(edits.flatMap((edit) => (visibleEdits.has(editIdOf(edit)) ? edit.author.node : [])))],
     };
-  });
+  };
+  const lww = yield* lastWriteWinsOf(records.filter(({ edit }) => [BAG_KEY, CAPTAIN_KEY].includes(edit.action.key)));
+  const decisions = [{ engine: 'lww', ...decisionOf(lww) } as const, ...(yield* readEach(crdts, edits, decisionOf))];
   return { ...disputeOf(allEdits, thing), decisions, guesses: guessCountsOf(allEdits, 'dispute') };
+}
+
+/** The engine of a phone that has received these edits. */
+function* lastWriteWinsOf(records: readonly EditRecord[]): Generator<void, MergeEngine> {
+  const phone = new BoardEngine(LWW({ self: READER_REPLICA, wallClock: () => 0 }), () => 0);
+  for (const record of records) {
+    phone.receiveAll([record]);
+    yield;
+  }
+  return phone.engine;
 }
 
 /** Gives the edits to each engine, and reads it. An engine that throws is left out. */

@@ -44,6 +44,10 @@ export const CONFLICT_RULES: {
 /** The real times of edits on different phones are only estimates, so smaller differences than this mean nothing. */
 const CLEARLY_EARLIER_MS: Milliseconds = 1_000;
 
+/** With the scene's buttons, the thing with the latest timestamp is always kept. */
+const CHANGED_BY_HAND =
+  'Somebody changed this list from their console, so the split alone doesn’t explain what is left.';
+
 export const quoted = (phrase: AuthoredText, naming: Naming): string => `‘${naming.textOf(phrase)}’`;
 
 /** The question that the class predicts: before the plain split is healed, or before the conflicting edits are. */
@@ -66,6 +70,11 @@ export function explainLastWriteWins({ things }: ListOutcome, naming: Naming): C
     return {
       headline: 'Nobody wrote while you were split.',
       why: 'So there was nothing to merge, and nothing to lose.',
+    };
+  if (winner.fate !== 'kept')
+    return {
+      headline: `Last write wins kept ${things.filter(({ fate }) => fate === 'kept').length} of ${counted(things.length, 'thing')}.`,
+      why: CHANGED_BY_HAND,
     };
   const lost = things.filter(({ fate }) => fate === 'lost');
   const name = naming.nameOf(winner.by);
@@ -158,6 +167,8 @@ export function explainOwnThing(thing: JudgedThing, { things }: ListOutcome, nam
   const yours = `Your ${quoted(thing, naming)}`;
   const name = winner.by === thing.by ? 'You' : naming.nameOf(winner.by);
   const list = winner.place === 'blue' || winner.place === 'pink' ? `the ${winner.place} list` : 'a list';
+  if (winner.fate !== 'kept')
+    return { headline: `${yours} is ${thing.fate === 'kept' ? 'still there' : 'gone'}.`, why: CHANGED_BY_HAND };
   switch (thing.fate) {
     case 'kept':
       return {

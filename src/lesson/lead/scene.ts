@@ -21,8 +21,14 @@ const CONVERGE_TIMEOUT_MS: Milliseconds = 6_000;
 /** An edit that was made just before the heal takes this long to be reported. */
 const LAST_EDITS_MS: Milliseconds = 400;
 
-/** How long a page that has just been reloaded waits until the authors who are awake have reported their edits again. */
+/** How long a page that has just been reloaded may take to fetch the edits again. */
 const ALL_EDITS_TIMEOUT_MS: Milliseconds = 15_000;
+
+/**
+ * Once the sides have merged, a student who was unplugged gets this much longer to pass their edits on. Somebody who
+ * holds an edit back looks the same, so it's short.
+ */
+export const LONE_EDITS_TIMEOUT_MS: Milliseconds = 2_000;
 
 /**
  * How many simulated students of each side are told to add a thing in one step. One is enough in the act `dispute`,
@@ -69,15 +75,22 @@ function judgeOnceMerged(state: LeadState, scene: BoardScene, board: BoardReport
   const { task, now, room } = state;
   if (task === null) return transition({ ...state, task: { kind: 'merging', startedAt: now } });
   if (task.kind !== 'merging') return transition(state);
-  const waitedMs = now - task.startedAt;
-  const mustWait =
-    waitedMs < LAST_EDITS_MS ||
-    (waitedMs < CONVERGE_TIMEOUT_MS && !board.haveMerged(scene)) ||
-    (waitedMs < ALL_EDITS_TIMEOUT_MS && !board.hasAllEdits(scene));
-  if (mustWait) return transition(state);
+  if (task.mergedAt === undefined && isStillMerging(scene, board, now - task.startedAt)) return transition(state);
+  const { mergedAt = now } = task;
+  if (now - mergedAt < LONE_EDITS_TIMEOUT_MS && board.hasLoneEdits(scene))
+    return transition({ ...state, task: { ...task, mergedAt } });
   return transition(
     { ...state, task: { kind: 'judging' } },
     { type: 'judge', activityId: room.lesson.activity!.id, scene, act: actToJudge(scene)! },
+  );
+}
+
+function isStillMerging(scene: BoardScene, board: BoardReports, waitedMs: Milliseconds): boolean {
+  const dueAgoMs = waitedMs - LAST_EDITS_MS;
+  return (
+    dueAgoMs < 0 ||
+    (waitedMs < CONVERGE_TIMEOUT_MS && !board.haveMerged(scene, dueAgoMs)) ||
+    (waitedMs < ALL_EDITS_TIMEOUT_MS && !board.hasAllEdits(scene, dueAgoMs))
   );
 }
 

@@ -33,10 +33,12 @@ export interface OpenLab {
 /** What the nodes have reported about the shared board, for its scene. */
 export interface BoardReports {
   sceneClassOf(scene: BoardScene): SceneClass;
-  /** Whether the nodes have got each other's edits. */
-  haveMerged(scene: BoardScene): boolean;
-  /** Whether this page has all edits that anybody who is awake can still report. */
-  hasAllEdits(scene: BoardScene): boolean;
+  /** Whether the nodes have got the edits that two of them had `dueAgoMs` ago. */
+  haveMerged(scene: BoardScene, dueAgoMs: Milliseconds): boolean;
+  /** Whether this page has them, too. */
+  hasAllEdits(scene: BoardScene, dueAgoMs: Milliseconds): boolean;
+  /** Whether somebody who is awake may have edits that no other node has yet. */
+  hasLoneEdits(scene: BoardScene): boolean;
   /** What a simulated student would write if it were told to. Each `promptNumber` gives other words. */
   editsFor(scene: BoardScene, id: NodeId, promptNumber: number): BoardAction[];
 }
@@ -114,8 +116,8 @@ export type LeadTask =
       readonly linkingSince: Milliseconds | null;
     }
   | { readonly kind: 'ending' | 'finding example' | 'judging' }
-  /** The sides of the scene have met, and exchange their edits. */
-  | { readonly kind: 'merging'; readonly startedAt: Milliseconds };
+  /** The sides of the scene have met, and exchange their edits. From `mergedAt` on, only lone edits are waited for. */
+  | { readonly kind: 'merging'; readonly startedAt: Milliseconds; readonly mergedAt?: Milliseconds };
 
 /** An order that its node hasn't accepted yet. */
 export interface PendingOrder {

@@ -8,9 +8,9 @@ const MAX_DETAIL_LENGTH = 1_000;
 
 /**
  * These annotations stay whole, and the code that reads them checks them. In this order, they hold a lab's report, a
- * student's code, a student's message with its vector clock, an edit of the board, and which edits a node has.
+ * student's code, a student's message with its vector clock, and which edits of the board a node has.
  */
-const LONG_ANNOTATION_KINDS = ['told', 'own code', 'wrote', 'edit', 'has'];
+const LONG_ANNOTATION_KINDS = ['told', 'own code', 'wrote', 'has'];
 
 /** The most entries in a list or an object. An honest node's longest list has two fault rules for each link. */
 const MAX_ENTRIES = 2 * MAX_ROOM_CAPACITY;

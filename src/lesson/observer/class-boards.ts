@@ -7,13 +7,13 @@ import { memoized } from './memoized.ts';
 import { isRunning, type ObservedNode } from './observed.ts';
 
 /**
- * What the teacher's page, or a replay, knows of the shared board. Each node records its edits in its trace, so the
- * boards can be rebuilt from the index of all traces. Wiping the board begins a new edition.
+ * What the teacher's page, or a replay, knows of the shared board. The index of all traces says which node had which
+ * edits, and the page adds the signed edits themselves. Wiping the board begins a new edition.
  */
 
 /**
- * All editions of the board in a trace. From the first call on, they get each new event of the index. They keep an edit
- * even after the index has dropped its event to save memory.
+ * All editions of the board in a trace. From the first call on, they get each new event of the index. They keep a
+ * node's report even after the index has dropped its event to save memory.
  */
 export const boardsOf = memoized((traceIndex: TraceIndex): WatchedBoards => {
   const boards = new WatchedBoards();
@@ -34,7 +34,7 @@ export function liveClassOf(
   const pluggedIds = nodes.flatMap(({ id, plugged: isPlugged }) => (isPlugged ? id : []));
   let editsSeenByPlugged;
   return {
-    edits: board.edits(now),
+    edits: board.edits,
     awake: nodes.filter(isRunning).map(({ id }) => id),
     madeAt: (edit) => board.madeAt(edit),
     wasUnplugged: (edit) => traceIndex.faultsAt(edit.author.node, board.madeAt(edit)).node['unplugged'] === true,

@@ -1,18 +1,17 @@
 import { bagOf, offersFor } from '../board-scene/edits.ts';
-import { judgeDispute, judgeList } from '../board-scene/judge.ts';
+import { judgeDispute, judgeList, type SignedEvidence } from '../board-scene/judge.ts';
 import { type SceneAct, type SceneClass, sideOf } from '../board-scene/steps.ts';
-import { type BoardAction, hasSeenEdit } from '../../protocols/merge/edit.ts';
+import { type BoardAction, hasSeenAll, hasSeenEdit, parseReplicaKey } from '../../protocols/merge/edit.ts';
 import type { EngineFactory } from '../../protocols/merge/engines.ts';
 import { type BoardScene, SCENE_CRDTS, type SceneCrdt } from '../../room/board-scene.ts';
 import { type Hidden, isHidden } from '../../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { TraceIndex } from '../../node/trace/trace-index.ts';
-import { sumOf } from '../lab-kit/lab.ts';
 import { boardsOf, liveClassOf } from './class-boards.ts';
 import { isRunning, type ObservedNode } from './observed.ts';
 
-/** The sides count as merged once this share of the awake nodes has every edit, so one slow phone holds nobody up. */
-const MERGED_SHARE = 0.9;
+/** The sides count as merged although this share of the awake nodes, or at least one, still lacks edits. */
+const STRAGGLER_SHARE = 0.1;
 
 /** What the teacher's page supplies: what it observes, its clock, and what only a browser can do. */
 export interface SceneEnvironment {
@@ -52,45 +51,46 @@ export class SceneWatch {
     const hidden = this.#page.hidden();
     // The bag has the first few texts that students added. Later, one side removes one of them (the disputed one) while
     // the other adds it again.
-    const bag = bagOf(this.#liveClassOf(scene).edits);
+    const bag = bagOf(this.#evidenceOf(scene).edits);
     return {
       nodes: this.#page.nodes().map(({ id }) => id),
       disputable: bag.find(({ by, text }) => !isHidden(hidden, by, text)) ?? bag[0] ?? null,
     };
   }
 
-  /** Whether the nodes have got each other's edits. Edits that only a sleeping phone has aren't waited for. */
-  haveMerged(scene: BoardScene): boolean {
-    const { edits, awake } = this.#liveClassOf(scene);
-    const [board, now] = [this.#boardOf(scene), this.#page.trueTime()];
-    const seenByAny = board.seenBy(awake, now);
-    const dueEdits = edits.filter((edit) => hasSeenEdit(seenByAny, edit));
-    const hasAll = (id: NodeId) => {
-      const versionVector = board.seenBy([id], now);
-      return dueEdits.every((edit) => hasSeenEdit(versionVector, edit));
-    };
-    return awake.filter(hasAll).length >= MERGED_SHARE * awake.length;
+  /**
+   * Whether nearly all awake nodes have got the edits that were due. Those are the ones that two nodes had `dueAgoMs` ago,
+   * so neither one node's claim nor its later edits are waited for.
+   */
+  haveMerged(scene: BoardScene, dueAgoMs: Milliseconds): boolean {
+    const [board, awake] = [this.#boardOf(scene), this.#awakeIds()];
+    const due = board.dueAt(awake, this.#page.trueTime() - dueAgoMs);
+    const stragglers = awake.filter((id) => !board.hasHeardFrom(id) || !hasSeenAll(board.claimOf(id), due));
+    return stragglers.length <= Math.max(1, STRAGGLER_SHARE * awake.length);
   }
 
-  /**
-   * Whether this page has been told of every edit that the awake nodes have. Only an edit's author reports it, so after
-   * a reload it's no use waiting for the edits of somebody who has left or is asleep.
-   */
-  hasAllEdits(scene: BoardScene): boolean {
-    const { edits, awake } = this.#liveClassOf(scene);
+  /** Whether this page has fetched those edits. After a reload, it begins with none. */
+  hasAllEdits(scene: BoardScene, dueAgoMs: Milliseconds): boolean {
+    const [board, awake] = [this.#boardOf(scene), this.#awakeIds()];
+    const isAnyHeard = awake.some((id) => board.hasHeardFrom(id));
+    return isAnyHeard && hasSeenAll(board.log.signed.edits.seen, board.dueAt(awake, this.#page.trueTime() - dueAgoMs));
+  }
+
+  /** Whether an awake node has a signed edit that nobody has witnessed, or hasn't been asked for its edits yet. */
+  hasLoneEdits(scene: BoardScene): boolean {
     const board = this.#boardOf(scene);
-    const seen = [...board.seenBy(awake, this.#page.trueTime())];
-    // An author's key begins with the id of its node.
-    const dueCount = sumOf(seen.flatMap(([author, count]) => (awake.some((id) => author.startsWith(id)) ? count : [])));
-    const reportedCount = edits.filter(({ author }) => awake.includes(author.node)).length;
-    return awake.some((id) => board.hasHeardFrom(id)) && reportedCount >= dueCount;
+    const { signed, witnessed } = board.log;
+    const unwitnessed = [...signed.edits.seen].filter(([key, count]) => count > (witnessed.get(key) ?? 0));
+    return this.#awakeIds().some((id) => {
+      if (!board.syncedNodes.has(id) && board.isWorthAsking(id)) return true;
+      const claim = board.claimOf(id);
+      return unwitnessed.some(([key]) => (claim.get(key) ?? 0) > (witnessed.get(key) ?? 0));
+    });
   }
 
   /** Merges an act's edits in each engine, and returns what each has kept. */
   async judge(scene: BoardScene, act: Exclude<SceneAct, 'together'>): Promise<BoardScene['outcomes']> {
-    const liveClass = this.#liveClassOf(scene);
-    // The observer's list of edits goes on growing while the engines work.
-    const evidence = { ...liveClass, edits: [...liveClass.edits] };
+    const evidence = this.#evidenceOf(scene);
     await this.loadLibraries();
     const { engines } = this.#page;
     const crdts = new Map(SCENE_CRDTS.flatMap((name) => (engines.get(name) ? [[name, engines.get(name)!]] : [])));
@@ -106,8 +106,8 @@ export class SceneWatch {
     if (!board.hasHeardFrom(id) || !nodes.some((node) => node.id === id && isRunning(node))) return [];
     // While the class is split (`wall`), a node without a side doesn't write.
     if (scene.wall !== null && sideOf(scene, id) === null) return [];
-    const versionVector = board.seenBy([id], this.#page.trueTime());
-    const edits = this.#liveClassOf(scene).edits.filter((edit) => hasSeenEdit(versionVector, edit));
+    const versionVector = board.claimOf(id);
+    const edits = board.edits.filter((edit) => hasSeenEdit(versionVector, edit));
     // The edits behind the buttons that a real student's page would show now.
     const { add, disagree, becomeCaptain } = offersFor(scene, { id, edits, isPlugged: true, classSize: nodes.length });
     // The captain is a register that both sides write, to cause a conflict. A simulated student only writes it if its
@@ -120,7 +120,23 @@ export class SceneWatch {
     return boardsOf(this.#page.traceIndex()).edition(edition);
   }
 
-  #liveClassOf({ edition }: BoardScene) {
-    return liveClassOf(this.#page.traceIndex(), edition, this.#page.nodes(), this.#page.trueTime());
+  #awakeIds(): NodeId[] {
+    return this.#page.nodes().flatMap((node) => (isRunning(node) ? node.id : []));
+  }
+
+  /**
+   * The edits that count: those that a node other than their author has witnessed. Somebody who is alone on their side
+   * can't have a witness before the heal, so their own word has to do.
+   */
+  #evidenceOf(scene: BoardScene): SignedEvidence {
+    const live = liveClassOf(this.#page.traceIndex(), scene.edition, this.#page.nodes(), this.#page.trueTime());
+    const { signed, witnessed } = this.#boardOf(scene).log;
+    const isAlone = (author: NodeId) =>
+      sideOf(scene, author) !== null &&
+      live.awake.every((id) => id === author || sideOf(scene, id) !== sideOf(scene, author));
+    const ofLoneAuthors = [...signed.edits.seen].filter(([key]) => isAlone(parseReplicaKey(key).node));
+    const counted = signed.edits.causalPastOf([...witnessed, ...ofLoneAuthors]);
+    const records = signed.edits.records.filter(({ edit }) => hasSeenEdit(counted, edit));
+    return { ...live, records, edits: records.map(({ edit }) => edit) };
   }
 }

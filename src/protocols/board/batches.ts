@@ -1,6 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeBody } from '../../node/wire/frame.ts';
+import { MAX_BATCH_ITEMS } from '../gossip/messages.ts';
 import { HASH_BYTES, type BatchHead, type BoardMessageOf, type EditBatch } from './messages.ts';
 import { replicaKeyOf, type Replica, type ReplicaKey } from '../merge/edit.ts';
 
@@ -33,6 +34,11 @@ export function headOf({ node, incarnation, first, last, hash, proof }: BatchHea
   return { node, incarnation, first, last, hash: hash.slice(), proof: proof.slice() };
 }
 
+/** A batch that shares no memory with the message in which it came. */
+export function copyOf(batch: EditBatch): EditBatch {
+  return { ...headOf(batch), edits: batch.edits.map((bytes) => bytes.slice()) };
+}
+
 export function isSameBytes(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }
@@ -51,7 +57,6 @@ export function isFork(a: BatchHead, b: BatchHead): boolean {
 
 /** The batches that a node has, exactly as their authors signed them. */
 export class BatchLog {
-  /** In causal order. */
   private readonly batches: EditBatch[] = [];
   /** Each author's batches, from its first edit on, without a gap. */
   private readonly chains = new Map<ReplicaKey, EditBatch[]>();
@@ -59,6 +64,11 @@ export class BatchLog {
 
   constructor(forks: ReadonlyMap<ReplicaKey, Fork>) {
     this.forks = forks;
+  }
+
+  /** In causal order. */
+  get all(): readonly EditBatch[] {
+    return this.batches;
   }
 
   /** How many of this author's edits are in batches. */
@@ -111,7 +121,7 @@ export class BatchLog {
 
   /**
    * The heads that prove forks to a node with this digest: both heads of each fork that it doesn't know, and this
-   * node's head wherever the digest has a different hash.
+   * node's head wherever the digest has a different hash. It stops at as many as fit into one message.
    */
   evidenceFor({ chains, forked }: Digest): BatchHead[] {
     const knownForks = new Set(forked.map(replicaKeyOf));
@@ -120,7 +130,7 @@ export class BatchLog {
       const ownBatch = this.find(chainEnd, chainEnd.count);
       return ownBatch === undefined || isSameBytes(ownBatch.hash, chainEnd.hash) ? [] : headOf(ownBatch);
     });
-    return [...forkHeads, ...differingHeads];
+    return [...forkHeads, ...differingHeads].slice(0, MAX_BATCH_ITEMS);
   }
 
   /** Whether a node with this digest has edits, or knows of forks, that this log lacks. */

@@ -10,6 +10,7 @@ import { nameSchema } from '../../node/wire/signaling-messages.ts';
 import {
   boardSchema,
   decodeEditsOf,
+  decodeObserverSync,
   encodeEdit,
   hybridFieldOf,
   MAX_BATCH_EDITS,
@@ -18,6 +19,7 @@ import {
   type WireEdit,
   type BatchHead,
   type BoardMessageOf,
+  type ObserverSync,
   type PushedBatch,
   type EditBatch,
 } from './messages.ts';
@@ -41,12 +43,13 @@ import {
   type ReplicaKey,
   type VersionVector,
 } from '../merge/edit.ts';
-import { headOf, isFork, isSameBytes, BatchLog, signedTextOf, type Fork } from './batches.ts';
+import { copyOf, headOf, isSameBytes, type BatchLog, signedTextOf } from './batches.ts';
+import { type IsSigned, SignedLog } from './signed-log.ts';
 import { EarlyBatches, type DecodedBatch } from './early-batches.ts';
 import { EditSender } from './spreading.ts';
 import type { ClockOffsetOf, Ledger } from '../merge/comparison/ledger.ts';
-import { EditLog, EditStore, type LoggedEdit, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from './log.ts';
-import { editAnnotationDetail, seenAnnotationDetail, OBSERVED_NODE_LIMITS, OFFER_KIND } from './annotations.ts';
+import { type EditLog, EditStore, type LoggedEdit, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from './log.ts';
+import { editAnnotationDetail, seenAnnotationDetail, OFFER_KIND } from './annotations.ts';
 
 /**
  * The shared board: a document of fields, such as texts and counters, that every node replicates and edits. This
@@ -111,10 +114,7 @@ export class Board implements Protocol<BoardMessage> {
   private factories: readonly EngineFactory[];
   /** Ticks even if no running engine uses it, because a later replay of the edits may need it. */
   private readonly hybridClock = new HybridClock(() => this.host.wallClock());
-  /** The authors that have forked, each with the two heads that prove it. */
-  private readonly forks = new Map<ReplicaKey, Fork>();
-  private log = this.newLog();
-  private batches = new BatchLog(this.forks);
+  private signed = new SignedLog();
   /** By author: encoded edits that are in no batch yet. Other nodes' edits only pass through during `load`. */
   private readonly unsignedEdits = new Map<ReplicaKey, Uint8Array[]>();
   private readonly store: EditStore;
@@ -178,7 +178,6 @@ export class Board implements Protocol<BoardMessage> {
     this.sender = this.newSender();
     this.earlyBatches.clear();
     this.unsignedEdits.clear();
-    this.forks.clear();
     this.store.wipe(edition);
     this.reload();
   }
@@ -211,12 +210,13 @@ export class Board implements Protocol<BoardMessage> {
       ...this.nameFieldIfChanged(),
       ...hybridFieldOf(this.hybridClock.tick(), edit.wallClockMs),
     };
-    this.addToLog(wireEdit);
+    this.log.append(wireEdit);
+    this.addToLedgers(this.log.records.at(-1)!);
     const bytes = encodeEdit(wireEdit);
     this.addUnsigned(wireEdit, bytes);
     this.store.append([bytes]);
     this.ownEditCount += 1;
-    this.host.record('edit', editAnnotationDetail(this.edition, edit, /* agoMs */ 0));
+    this.host.record('edit', editAnnotationDetail(this.edition, edit));
     this.sender.sendOwnEdit();
     this.host.disk.whenDurable(() => {
       this.durableEditCount += 1;
@@ -304,20 +304,21 @@ export class Board implements Protocol<BoardMessage> {
 
   /** Records in the trace which edits this node has, for observers such as the teacher's page. */
   recordSeenEdits(): void {
-    this.host.record('has', seenAnnotationDetail(this.edition, this.seen));
+    this.host.record('has', seenAnnotationDetail(this.edition, this.seen, this.signed.forks.size));
   }
 
   /**
-   * Records this node's own edits in the trace again, for an observer that has just connected. The node only keeps its
-   * recent events, so the original ones may be gone.
+   * Answers the digest of a teacher's page with the first batches that it lacks. It only tells what is on the disk, as
+   * to any node. Evidence of a fork is all that it takes from the page.
    */
-  recordOwnEditsAgain(): void {
-    const ownRecords = this.records.filter(({ edit }) => edit.author.node === this.self.node);
-    for (const { edit } of ownRecords.slice(0, OBSERVED_NODE_LIMITS.edits))
-      this.host.record(
-        'edit',
-        editAnnotationDetail(this.edition, edit, Math.max(0, this.host.wallClock() - edit.wallClockMs)),
-      );
+  answerObserver(observer: NodeId, frame: Uint8Array, reply: (frame: Uint8Array) => void): void {
+    const question = decodeObserverSync(frame);
+    if (question?.edition !== this.edition) return;
+    this.receiveEvidence(observer, question.heads);
+    const [batches = []] = splitIntoMessages(this.batches.missing(question).slice(0, MAX_BATCH_ITEMS), encodedBytes);
+    const heads = this.batches.evidenceFor(question);
+    const answer: ObserverSync = { edition: this.edition, ...this.batches.digest(), heads, batches };
+    this.host.disk.whenDurable(() => reply(encodeBody(answer)));
   }
 
   /** Sends the teacher's page the source of a CRDT that this node's student has written. Null withdraws it. */
@@ -370,20 +371,24 @@ export class Board implements Protocol<BoardMessage> {
     this.host.send(to, message);
   }
 
-  private newLog(): EditLog {
-    return new EditLog((author) => this.forks.has(replicaKeyOf(author)));
+  private get log(): EditLog {
+    return this.signed.edits;
+  }
+
+  private get batches(): BatchLog {
+    return this.signed.batches;
   }
 
   /** Gives everything on the disk to empty logs and engines. Its signatures were checked before it was stored. */
   private load(): void {
     const stored = this.store.load();
-    for (const entry of stored) if ('fork' in entry) this.forks.set(replicaKeyOf(entry.fork[0]), entry.fork);
+    for (const entry of stored) if ('fork' in entry) this.signed.forks.set(replicaKeyOf(entry.fork[0]), entry.fork);
     this.inTransaction(() => {
       for (const entry of stored) {
         if ('head' in entry && this.unsignedEdits.has(replicaKeyOf(entry.head))) this.closeBatch(entry.head);
-        if (!('edit' in entry) || this.forks.has(replicaKeyOf(entry.edit)) || !this.addToLog(entry.edit)) continue;
+        if (!('edit' in entry) || this.signed.hasForked(entry.edit) || !this.log.append(entry.edit)) continue;
         this.addUnsigned(entry.edit, entry.bytes);
-        this.applyNewestEdit();
+        this.applyRecord(this.log.records.at(-1)!);
       }
     });
     // An earlier incarnation may have crashed before it could sign its last edits.
@@ -391,11 +396,8 @@ export class Board implements Protocol<BoardMessage> {
     this.measureContent();
   }
 
-  /** Adds an edit to the log and to each engine's ledger. Returns false, without any effect, if it isn't new. */
-  private addToLog(wireEdit: WireEdit): boolean {
-    if (!this.log.append(wireEdit)) return false;
-    for (const { ledgerKeeper } of this.engines) ledgerKeeper.add(this.log.records.at(-1)!);
-    return true;
+  private addToLedgers(record: LoggedEdit): void {
+    for (const { ledgerKeeper } of this.engines) ledgerKeeper.add(record);
   }
 
   private addUnsigned(author: Replica, bytes: Uint8Array): void {
@@ -440,7 +442,7 @@ export class Board implements Protocol<BoardMessage> {
       throw new EditRefused(
         `This node has started more than ${MAX_WRITING_INCARNATION} times, so it can only read. Join in a new tab to write.`,
       );
-    if (this.forks.has(replicaKeyOf(this.self)))
+    if (this.signed.hasForked(this.self))
       throw new EditRefused('Two different edits of this node have the same number. Reload the page to write again.');
     const { records, typedLetterCount } = this.log;
     const formatCount = (limit: number) => limit.toLocaleString('en');
@@ -505,7 +507,7 @@ export class Board implements Protocol<BoardMessage> {
     this.sender.learnFromDigest(from, digest.chains);
     // Send waiting edits first. Otherwise the reply would repeat them.
     this.sender.flush();
-    const heads = this.batches.evidenceFor(digest).slice(0, MAX_BATCH_ITEMS);
+    const heads = this.batches.evidenceFor(digest);
     if (heads.length > 0) this.send(from, { type: 'evidence', heads });
     const parts = splitIntoMessages(this.batches.missing(digest), encodedBytes);
     for (const [i, batches] of parts.slice(0, MAX_REPAIR_MESSAGES).entries()) {
@@ -576,8 +578,7 @@ export class Board implements Protocol<BoardMessage> {
   private decodeIfNew(from: NodeId, received: PushedBatch): DecodedBatch | 'invalid' | null {
     this.sender.learnFromBatch(from, received);
     if (!this.isNew(received)) return null;
-    // The bytes are copied, because they're a view into the received message, which would stay in memory as a whole.
-    const batch = { ...received, ...headOf(received), edits: received.edits.map((bytes) => bytes.slice()) };
+    const batch = { ...received, ...copyOf(received) };
     const edits = decodeEditsOf(batch);
     return edits === null ? this.refuseAndBlame(from, 'edit', batch) : { from, batch, edits };
   }
@@ -585,62 +586,38 @@ export class Board implements Protocol<BoardMessage> {
   private isNew(batch: BatchHead): boolean {
     // Nobody else can have edits of this node's incarnation that it doesn't know.
     if (batch.node === this.self.node && batch.incarnation >= this.self.incarnation) return false;
-    return !this.forks.has(replicaKeyOf(batch)) && batch.last > this.batches.editCountOf(batch);
+    return this.signed.isNew(batch);
   }
 
   /** Takes all of a batch or nothing. Returns this node's own copy of it, or null if it's known or doesn't fit. */
   private acceptBatch({ from, batch: received, edits }: DecodedBatch): EditBatch | Obstacle | null {
     if (!this.isNew(received)) return null;
     const batch = { ...headOf(received), edits: received.edits };
-    const status = this.log.classify({
-      ...batch,
-      number: batch.first,
-      newlySeen: edits.flatMap(({ newlySeen }) => newlySeen),
-    });
-    if (status === 'full' || this.log.records.length + edits.length > MAX_EDITS)
-      return this.refuse(from, 'board', 'full', edits.length);
-    if (status === 'gap') return 'early';
-    // The batch doesn't continue its author's chain of hashes, so the author may have forked. A sync finds out.
-    if (status !== 'new' || !isSameBytes(batch.hash, this.batches.nextHash(batch, batch.edits))) {
-      this.syncSoon(from);
-      return null;
-    }
-    if (!this.isSigned(batch)) return this.refuseAndBlame(from, 'signature', batch);
-    this.batches.add(batch);
-    for (const wireEdit of edits) {
-      this.addToLog(wireEdit);
-      for (const { engine, operation } of this.applyNewestEdit())
+    const refusal = this.signed.append(batch, edits, this.isSigned);
+    if (refusal === 'early') return 'early';
+    if (refusal === 'full') return this.refuse(from, 'board', 'full', edits.length);
+    if (refusal === 'forged') return this.refuseAndBlame(from, 'signature', batch);
+    // A sync finds out whether its author has forked.
+    if (refusal === 'diverges') this.syncSoon(from);
+    if (refusal !== null) return null;
+    for (const record of this.log.records.slice(-edits.length))
+      for (const { engine, operation } of this.applyRecord(record))
         this.refuse(from, engine, 'operation', operation!.length);
-    }
     return batch;
   }
 
-  private isSigned(head: BatchHead): boolean {
-    return (
-      this.earlyBatches.hasVerified(head) ||
-      this.host.hasSigned(head.node, signedTextOf(head, this.edition), head.proof)
-    );
-  }
+  private readonly isSigned: IsSigned = (head) =>
+    this.earlyBatches.hasVerified(head) || this.host.hasSigned(head.node, signedTextOf(head, this.edition), head.proof);
 
   /** Drops the edits of every author that these heads prove to have forked. */
   private receiveEvidence(from: NodeId, heads: readonly BatchHead[]): void {
-    const forkCountBefore = this.forks.size;
-    for (const head of heads) {
-      if (this.forks.has(replicaKeyOf(head)) || this.forks.size === MAX_REPLICAS) continue;
-      // If the two branches were cut into batches differently, this head may end beyond this node's branch.
-      const ownCopy = this.batches.find(head, Math.min(head.last, this.batches.editCountOf(head)));
-      const rival = [ownCopy ?? head, ...heads].find((candidate) => isFork(head, candidate));
-      if (rival === undefined) continue;
-      if (!this.isSigned(head) || !this.isSigned(rival)) {
-        this.refuseAndBlame(from, 'signature', head);
-        break;
-      }
-      const fork = [headOf(head), headOf(rival)] as const;
-      this.forks.set(replicaKeyOf(head), fork);
+    const { newForks, forged } = this.signed.noteForks(heads, this.isSigned);
+    for (const fork of newForks) {
       this.store.append([encodeBody(fork)]);
-      this.host.record('forked', { author: head.node, incarnation: head.incarnation, from });
+      this.host.record('forked', { author: fork[0].node, incarnation: fork[0].incarnation, from });
     }
-    if (this.forks.size === forkCountBefore) return;
+    if (forged !== null) this.refuseAndBlame(from, 'signature', forged);
+    if (newForks.length === 0) return;
     // No engine can undo an edit, so all are rebuilt without the forked authors.
     this.sender.flush();
     this.reload();
@@ -650,8 +627,7 @@ export class Board implements Protocol<BoardMessage> {
   private reload(): void {
     for (const { engine } of this.engines) engine.dispose();
     this.engines = this.factories.map((factory) => this.newEngine(factory));
-    this.log = this.newLog();
-    this.batches = new BatchLog(this.forks);
+    this.signed = new SignedLog();
     this.load();
     this.notifyChanged();
     this.syncSchedule.bringForward(QUICK_SYNC_MS);
@@ -676,9 +652,10 @@ export class Board implements Protocol<BoardMessage> {
     });
   }
 
-  /** Gives the newest edit to all engines, and returns the effects whose operations are invalid. */
-  private applyNewestEdit(): readonly EngineEffect[] {
-    const { edit, effects, hybridTime } = this.log.records.at(-1)!;
+  /** Gives an edit from the log to all engines, and returns the effects whose operations are invalid. */
+  private applyRecord(record: LoggedEdit): readonly EngineEffect[] {
+    const { edit, effects, hybridTime } = record;
+    this.addToLedgers(record);
     this.hybridClock.receive(hybridTime);
     return effects.filter(
       ({ engine, operation }) => operation !== null && this.engine(engine)?.receive(edit, operation) === false,

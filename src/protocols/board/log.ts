@@ -4,10 +4,12 @@ import type { ProtocolDisk } from '../../node/runtime/host.ts';
 import { fromBase64, toBase64 } from '../../node/wire/base64.ts';
 import { encodeBody } from '../../node/wire/frame.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
-import { headSchema, fromWireEdit, decodeEdit, type WireEdit, type BatchHead } from './messages.ts';
+import { headSchema, decodeEdit, type WireEdit, type BatchHead } from './messages.ts';
 import { decoderOf } from '../merge/engine.ts';
 import {
+  type Edit,
   fieldIdOf,
+  mergeSeen,
   replicaKeyOf,
   MAX_EDITS,
   MAX_REPLICAS,
@@ -46,8 +48,8 @@ export class EditLog {
   private readonly editedFields = new Set<`${NodeId} ${string}`>();
   /** How many edits of each author the log holds. */
   private readonly counts = new Map<ReplicaKey, number>();
-  /** What each author had seen at its newest known edit. */
-  private readonly seenByAuthor = new Map<ReplicaKey, VersionVector>();
+  /** Each author's edits, from its first on. */
+  private readonly editsByAuthor = new Map<ReplicaKey, Edit[]>();
 
   private readonly isDropped: (author: Replica) => boolean;
 
@@ -64,8 +66,19 @@ export class EditLog {
     return this.editCountOf(author) > 0 || this.counts.size < MAX_REPLICAS;
   }
 
+  /** What an author had seen at its newest known edit. */
   seenBy(author: Replica): VersionVector {
-    return this.seenByAuthor.get(replicaKeyOf(author)) ?? new Map();
+    return this.editsByAuthor.get(replicaKeyOf(author))?.at(-1)?.seen ?? new Map();
+  }
+
+  /** Those of these edits that the log has, with all that they depend on. */
+  causalPastOf(counts: Iterable<readonly [ReplicaKey, number]>): Map<ReplicaKey, number> {
+    const past = new Map<ReplicaKey, number>();
+    for (const [key, count] of counts) {
+      const edits = this.editsByAuthor.get(key) ?? [];
+      if (count > (past.get(key) ?? 0)) mergeSeen(past, edits[Math.min(count, edits.length) - 1]?.seen);
+    }
+    return past;
   }
 
   /**
@@ -85,9 +98,10 @@ export class EditLog {
   /** Returns false, without any effect, if the edit isn't new. */
   append(wireEdit: WireEdit): boolean {
     if (this.classify(wireEdit) !== 'new') return false;
-    const edit = fromWireEdit(wireEdit, this.seenBy(wireEdit));
-    this.counts.set(replicaKeyOf(wireEdit), wireEdit.number);
-    this.seenByAuthor.set(replicaKeyOf(wireEdit), edit.seen);
+    const [key, edit] = [replicaKeyOf(wireEdit), this.editOf(wireEdit)];
+    this.counts.set(key, edit.number);
+    if (!this.editsByAuthor.has(key)) this.editsByAuthor.set(key, []);
+    this.editsByAuthor.get(key)!.push(edit);
     // An edit only carries its hybrid time if that differs from the wall clock's.
     const record = { edit, effects: wireEdit.effects, hybridTime: wireEdit.hybrid ?? hybridTimeOf(edit.wallClockMs) };
     this.records.push(record);
@@ -97,6 +111,17 @@ export class EditLog {
     if (wireEdit.name !== undefined) this.names.set(wireEdit.node, wireEdit.name);
     if (wireEdit.action.do === 'type') this.typedLetterCount += wireEdit.action.text.length;
     return true;
+  }
+
+  /**
+   * An author can sign that it has seen an answer without its question, or less than before. A replay would then give an
+   * engine edits out of order, so `seen` is completed here, in the same way at every node.
+   */
+  private editOf({ node, incarnation, number, newlySeen, wallClockMs, action }: WireEdit): Edit {
+    const author = { node, incarnation };
+    const dependencies = [{ ...author, count: number - 1 }, ...newlySeen];
+    const seen = this.causalPastOf(dependencies.map((other) => [replicaKeyOf(other), other.count] as const));
+    return { author, number, seen: seen.set(replicaKeyOf(author), number), wallClockMs, action };
   }
 
   private editCountOf(author: Replica): number {

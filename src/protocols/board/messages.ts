@@ -178,6 +178,15 @@ export const editionSchema = integerBetween(0, MAX_EDITION);
 /** Which board a message is about. The number rises whenever the board is cleared. 0 is left out to save bytes. */
 const optionalEditionSchema = v.exactOptional(editionSchema);
 
+const digestEntries = {
+  /** For each author: how many of its edits the sender has, and the hash of the last batch. */
+  chains: arrayUpTo(v.object({ ...countSchema.entries, hash: hashSchema }), MAX_REPLICAS),
+  /** The authors whose edits the sender has dropped, because they signed contradicting batches (a fork). */
+  forked: arrayUpTo(replicaSchema, MAX_REPLICAS),
+};
+
+const headsSchema = arrayUpTo(headSchema, MAX_BATCH_ITEMS);
+
 export const boardSchema = v.variant('type', [
   /** Plumtree's GOSSIP: new batches, on their way along their authors' spanning trees. */
   v.object({
@@ -192,23 +201,26 @@ export const boardSchema = v.variant('type', [
   v.object({
     type: v.literal('digest'),
     edition: optionalEditionSchema,
-    /** For each author: how many of its edits the sender has, and the hash of the last batch. */
-    chains: arrayUpTo(v.object({ ...countSchema.entries, hash: hashSchema }), MAX_REPLICAS),
-    /** The authors whose edits the sender has dropped, because they signed contradicting batches (a fork). */
-    forked: arrayUpTo(replicaSchema, MAX_REPLICAS),
+    ...digestEntries,
     isReply: v.boolean(),
   }),
   /** Anti-entropy: batches that the receiver's digest lacked, and whether there are more. */
   v.object({ type: v.literal('repair'), edition: optionalEditionSchema, batches: batchesSchema, hasMore: v.boolean() }),
   /** Evidence of a fork: two heads that contradict each other, or one that contradicts the receiver's digest. */
-  v.object({
-    type: v.literal('evidence'),
-    edition: optionalEditionSchema,
-    heads: arrayUpTo(headSchema, MAX_BATCH_ITEMS),
-  }),
+  v.object({ type: v.literal('evidence'), edition: optionalEditionSchema, heads: headsSchema }),
 ]);
 export type BoardMessage = v.InferOutput<typeof boardSchema>;
 export type BoardMessageOf<Type extends BoardMessage['type']> = Extract<BoardMessage, { type: Type }>;
+
+/** A part of a board's log: evidence of forks, and batches in causal order. Recordings hold these. */
+export const logPartSchema = v.object({ edition: editionSchema, heads: headsSchema, batches: batchesSchema });
+export type LogPart = Omit<v.InferOutput<typeof logPartSchema>, 'edition'>;
+export const decodeLogPart = decoderOf(logPartSchema);
+
+/** Between the teacher's page and a node, each way: the sender's digest, with what the other lacks (`reader.ts`). */
+export const observerSyncSchema = v.object({ ...logPartSchema.entries, ...digestEntries });
+export type ObserverSync = v.InferOutput<typeof observerSyncSchema>;
+export const decodeObserverSync = decoderOf(observerSyncSchema);
 
 /** The wire form only lists what the author has newly seen since its previous edit, which every receiver has. */
 export function toWireEdit(
@@ -221,16 +233,6 @@ export function toWireEdit(
     .filter(([key, count]) => key !== self && count > (seenBefore.get(key) ?? 0))
     .map(([key, count]) => ({ ...parseReplicaKey(key), count }));
   return { ...author, number, newlySeen, wallClockMs, action, effects };
-}
-
-/** @param seenBefore what the author had seen at its previous edit */
-export function fromWireEdit(
-  { node, incarnation, number, newlySeen, wallClockMs, action }: WireEdit,
-  seenBefore: VersionVector,
-): Edit {
-  const author = { node, incarnation };
-  const seen = new Map([...seenBefore, ...newlySeen.map((other) => [replicaKeyOf(other), other.count] as const)]);
-  return { author, number, seen: seen.set(replicaKeyOf(author), number), wallClockMs, action };
 }
 
 /** An edit's `hybrid` field for this reading of the hybrid clock. It's left out if the wall clock reads the same. */

@@ -24,6 +24,10 @@ export class CrdtOffers {
     this.latestByNode.set(node, { tick: tickOf(event), code: isOffer ? code : null });
   }
 
+  forget(node: NodeId): void {
+    this.latestByNode.delete(node);
+  }
+
   /** Returns each node's offered code, in the order of `nodes`. Nodes without an offer are left out. */
   codeByNode(nodes: readonly NodeId[]): ReadonlyMap<NodeId, string> {
     return new Map(

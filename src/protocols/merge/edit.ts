@@ -215,6 +215,11 @@ export function mergeSeen(seen: Map<ReplicaKey, number>, other: VersionVector | 
   for (const [key, count] of other ?? []) seen.set(key, Math.max(count, seen.get(key) ?? 0));
 }
 
+/** Whether `seen` has all the edits that `other` has. */
+export function hasSeenAll(seen: VersionVector, other: VersionVector): boolean {
+  return [...other].every(([key, count]) => count <= (seen.get(key) ?? 0));
+}
+
 export function seenEditCount(seen: VersionVector): number {
   return [...seen.values()].reduce((sum, count) => sum + count, 0);
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { LoroDoc } from 'loro-crdt';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import * as Y from 'yjs';
 import { compareRound, editsOfTeam } from '#client/views/board/round-board.ts';
 import { replayFor } from '#src/protocols/merge/comparison/aligned-replay.ts';
@@ -18,6 +18,8 @@ import { editIdOf, hasSeenEdit, type Edit } from '#src/protocols/merge/edit.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
 import type { MergeCase } from '#src/protocols/merge/comparison/merge-case.ts';
 import { WatchedBoards } from '#src/protocols/board/watched.ts';
+import { Board } from '#src/protocols/board/board.ts';
+import { copyEdits } from '../../support/merge/copy-edits.ts';
 import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import { BARE } from '../../support/merge/bare-libraries.ts';
 import { EVERY_ENGINE } from '../../support/merge/every-engine.ts';
@@ -34,6 +36,7 @@ function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Ro
   const settings = { ...defaultSettings(lab), ...variant };
   const focus = lab.boardFocus!(settings);
   const boards = new WatchedBoards();
+  const starts = vi.spyOn(Board.prototype, 'start');
   const { groups, stuckStep } = playRound(lab, settings, seed, {
     nodes: 4 + (seed % 5),
     reportLossShare: 0,
@@ -42,6 +45,10 @@ function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Ro
     onEvent: (event) => void (event.type === 'annotation' && boards.add(event)),
   });
   expect(stuckStep).toBeNull();
+  const nodeBoards = [...starts.mock.contexts] as Board[];
+  starts.mockRestore();
+  for (const board of nodeBoards) board.recordSeenEdits();
+  copyEdits(nodeBoards, boards);
   return groups.map((all) => {
     const known = editsOfTeam(boards, all[0].group, Infinity);
     const opener = all[0].id;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { runToEnd } from '#client/platform/time/slices.ts';
 import { bagOf, type Offers, offersFor } from '#src/lesson/board-scene/edits.ts';
-import { judgeDispute, judgeList } from '#src/lesson/board-scene/judge.ts';
+import { judgeDispute, judgeList, type SignedEvidence } from '#src/lesson/board-scene/judge.ts';
 import { ownResultPartsOf } from '#src/lesson/board-scene/own-result.ts';
 import { type LiveClass, pictureOf, type Wording } from '#src/lesson/board-scene/picture.ts';
 import { actToJudge, DEFAULT_TASK, forward, newScene, sideOf } from '#src/lesson/board-scene/steps.ts';
@@ -10,12 +10,13 @@ import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
 import { type BoardScene, SCENE_CRDTS } from '#src/room/board-scene.ts';
 import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import { WatchedBoards } from '#src/protocols/board/watched.ts';
+import { copyEdits } from './copy-edits.ts';
 import { EVERY_ENGINE } from './every-engine.ts';
 import { RankedClass } from '../simulated/ranked-class.ts';
 
 const CRDTS = new Map(SCENE_CRDTS.map((name) => [name, EVERY_ENGINE[name]]));
 
-/** Real boards in virtual time, taken through the scene. The teacher only knows the nodes' annotations. */
+/** Real boards in virtual time, taken through the scene. The teacher only knows the signed edits, and their times. */
 export class SceneClass extends RankedClass<Board> {
   scene: BoardScene = newScene(0, DEFAULT_TASK);
   /** Every edit that was made, in the order of making, with the true facts about it. */
@@ -25,6 +26,7 @@ export class SceneClass extends RankedClass<Board> {
     textOf: ({ text }) => text,
     timeOf: (wallClockMs) => `t${Math.round(wallClockMs)}`,
   };
+  readonly #watched = new WatchedBoards();
   readonly #unplugged = new Set<number>();
   readonly #skewsMs = new Map<number, number>();
 
@@ -46,7 +48,9 @@ export class SceneClass extends RankedClass<Board> {
     for (const action of actions ?? []) {
       this.step(rank, (board) => board.edit(action));
       this.made.set(this.editsOf(rank).at(-1)!, { at: this.time.now(), wasUnplugged: this.#unplugged.has(rank) });
+      this.#watched.add(this.annotations('edit', rank).at(-1)!);
     }
+    copyEdits([this.machine(rank).protocols], this.#watched);
   }
 
   setPlug(rank: number, isIn: boolean): void {
@@ -75,14 +79,15 @@ export class SceneClass extends RankedClass<Board> {
     this.scene = v.parse(boardSceneSchema, { ...this.scene, outcomes: { ...this.scene.outcomes, [act]: outcome } });
   }
 
-  live(): LiveClass {
-    const boards = new WatchedBoards();
-    for (const annotation of this.annotations('edit')) boards.add(annotation);
-    const board = boards.edition(0);
+  live(): LiveClass & SignedEvidence {
+    // An edit that follows another at once is only signed a moment later.
+    for (const { protocols } of this.cluster.members) copyEdits([protocols], this.#watched);
+    const board = this.#watched.edition(0);
     const away = new Set([...this.made].flatMap(([edit, { wasUnplugged }]) => (wasUnplugged ? editIdOf(edit) : [])));
     const plugged = this.ranks.filter((rank) => !this.#unplugged.has(rank));
     return {
-      edits: board.edits(this.time.now()),
+      edits: board.edits,
+      records: board.log.signed.edits.records,
       awake: this.ranks.map((rank) => this.id(rank)),
       madeAt: (edit) => board.madeAt(edit),
       wasUnplugged: (edit) => away.has(editIdOf(edit)),

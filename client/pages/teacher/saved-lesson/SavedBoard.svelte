@@ -32,7 +32,7 @@
     const { traceIndex, classMoment } = classSnapshot;
     // `players` has each team's ids, and `endings` the teams' results. Only the team of the first result is shown.
     const team = round.players[round.endings[0]?.team ?? 0] ?? [];
-    const edits = editsOfTeam(boardsOf(traceIndex), team, round.at, classMoment.at);
+    const edits = editsOfTeam(boardsOf(traceIndex), team, round.at);
     if (edits.length === 0) return null;
     const replays = enginesOf(round).flatMap((name) => {
       const createEngine = engines.get(name);

@@ -94,7 +94,7 @@ export class TabBoard {
     });
     board.ownName = () => mesh.nameOf(mesh.self);
     trackAuthorClocks(board, () => clockOffsetsOf(mesh.self, timeSync), timers);
-    const reportOwnEditsAgain = reportKnownEdits(board, node, timers);
+    const reportAgain = reportKnownEdits(board, node, timers);
     // A student can offer the code of a CRDT that they've written, for the teacher to try. It's sent as a trace event.
     const repeatOffer = () => {
       const code = offeredCrdt(mesh.self);
@@ -103,7 +103,7 @@ export class TabBoard {
     // After a reload, the teacher's page may have begun to watch before the board was loaded.
     timers.after(REPORT_EDITS_EVERY_MS, repeatOffer);
     const onWatched = () => {
-      reportOwnEditsAgain();
+      reportAgain();
       repeatOffer();
     };
     this.#running = { node, board, onWatched };
@@ -133,6 +133,15 @@ export class TabBoard {
   /** Call it when a teacher's page has subscribed to this node's events, perhaps after a reload. */
   watchedByTeacher(): void {
     this.#running?.onWatched();
+  }
+
+  /** Only the teacher's page gets an answer. */
+  answerObserver(observer: NodeId, frame: Uint8Array): void {
+    const { node, roomConnection } = this.#tab;
+    const { mesh } = roomConnection;
+    if (!mesh.member(observer)?.teaches) return;
+    const reply = (answer: Uint8Array) => mesh.link(observer)?.send(answer, 'stream');
+    node?.dispatch(() => this.#board?.answerObserver(observer, frame, reply));
   }
 
   consoleOf(board: Board): BoardConsole {
@@ -216,29 +225,18 @@ function deferred(): { readonly promise: Promise<void>; readonly resolve: () => 
 /** Often enough for the projector to follow the class's typing. */
 export const REPORT_EDITS_EVERY_MS: Milliseconds = 400;
 
-/**
- * Tells observers which edits this node has, after each change. Returns a function to call when a teacher's page begins
- * to watch: the next report then repeats this node's own edits.
- */
+/** Tells observers which edits this node has, after each change, and after each call of the returned function. */
 function reportKnownEdits(board: Board, node: Pick<Node, 'dispatch'>, timers: Timers): () => void {
-  let mustRepeatEdits = true;
   const report = coalesced(
     timers,
     () => REPORT_EDITS_EVERY_MS,
     () => {
-      node.dispatch(() => {
-        if (mustRepeatEdits) board.recordOwnEditsAgain();
-        mustRepeatEdits = false;
-        board.recordSeenEdits();
-      });
+      node.dispatch(() => board.recordSeenEdits());
       // True would ask `coalesced` to run this again.
       return false;
     },
   );
   board.onChange(report);
   report();
-  return () => {
-    mustRepeatEdits = true;
-    report();
-  };
+  return report;
 }

@@ -137,8 +137,9 @@ export class LeadRunner {
     if (activity.step > 0) void watch.loadLibraries();
     return {
       sceneClassOf: (scene) => watch.sceneClassOf(scene),
-      haveMerged: (scene) => watch.haveMerged(scene),
-      hasAllEdits: (scene) => watch.hasAllEdits(scene),
+      haveMerged: (scene, dueAgoMs) => watch.haveMerged(scene, dueAgoMs),
+      hasAllEdits: (scene, dueAgoMs) => watch.hasAllEdits(scene, dueAgoMs),
+      hasLoneEdits: (scene) => watch.hasLoneEdits(scene),
       // Simulated students that are `alive` write by themselves.
       editsFor: (scene, id, promptNumber) =>
         this.#room.simulatedSettings.alive ? [] : watch.editsFor(scene, id, THINGS[promptNumber % THINGS.length]!),

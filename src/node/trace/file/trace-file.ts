@@ -7,18 +7,20 @@ import { MAX_COUNTED_PROTOCOLS } from '../metrics.ts';
 /**
  * The format of a recorded trace, and its writer. A file has one JSON value per line: a header, the events, and a last
  * line that counts them, so that a truncated file can be recognised. Between the events are nodes' summaries of what
- * they left out by sampling, and `lesson` lines that say which activity (a lab or a question) was open.
+ * they left out by sampling, `lesson` lines that say which activity (a lab or a question) was open, and `board` lines
+ * with the shared board's signed edits.
  *
  *     {"format":"netsplit-trace","version":7,"room":"ACDEFG","exportedAt":1700000000000,"names":{}}
  *     {"node":"k3f9x0a2bc","incarnation":1,"sequence":1, … ,"type":"start"}
  *     {"summary":{"node":"k3f9x0a2bc", … ,"level":0,"events":1,"lost":0,"leftOut":[]}}
  *     {"lesson":{"at":1700000000000,"state":{"lab":"traitors", … }}}
+ *     {"board":"g6dlZGl0aW9uAK … "}
  *     {"end":true,"events":1,"summaries":1}
  */
 export const TRACE_FORMAT = 'netsplit-trace';
 
 /** Raise the version whenever the format changes, or what events and activities hold. No other version is read. */
-export const TRACE_FILE_VERSION = 9;
+export const TRACE_FILE_VERSION = 10;
 
 /** A vector clock of 256 entries takes 7 kB. The rest is room for what protocols record in annotations. */
 export const MAX_LINE_CHARACTERS = 1024 * 1024;
@@ -81,6 +83,9 @@ export const activityAtSchema = v.strictObject({
   lesson: v.strictObject({ at: v.number('must be a number'), state: v.unknown() }),
 });
 
+/** The trace doesn't interpret the text. */
+export const boardTextSchema = v.strictObject({ board: v.string('must be a text') });
+
 export const endSchema = v.strictObject({
   end: v.literal(true),
   events: v.number(),
@@ -124,6 +129,10 @@ export function summaryLine({ node, summary }: NodeSummary): string {
 
 export function activityLine(activity: ActivityAt): string {
   return toLine({ lesson: activity });
+}
+
+export function boardLine(text: string): string {
+  return toLine({ board: text });
 }
 
 export function endLine(events: number, summaries: number): string {

@@ -6,6 +6,7 @@ import {
   endSchema,
   headSchema,
   activityAtSchema,
+  boardTextSchema,
   MAX_FILE_EVENTS,
   MAX_LINE_CHARACTERS,
   parseLine,
@@ -38,6 +39,8 @@ interface Entries {
   readonly summaries: readonly NodeSummary[];
   /** Which lab or question was open, and from when. */
   readonly activities: readonly ActivityAt[];
+  /** The shared board's signed edits. */
+  readonly boardTexts: readonly string[];
 }
 
 /** The result at the end of a file: its header, and the entries that `push` hasn't returned yet. */
@@ -82,12 +85,14 @@ export class TraceFileReader {
     const events: TraceEvent[] = [];
     const summaries: NodeSummary[] = [];
     const activities: ActivityAt[] = [];
+    const boardTexts: string[] = [];
     try {
       for (const line of lines) {
         this.lineCount += 1;
         const entry = this.readEntry(line);
         if (entry === null) continue;
-        if ('summary' in entry) summaries.push(entry);
+        if (typeof entry === 'string') boardTexts.push(entry);
+        else if ('summary' in entry) summaries.push(entry);
         else if ('state' in entry) activities.push(entry);
         else events.push(entry);
       }
@@ -95,7 +100,7 @@ export class TraceFileReader {
         this.lineCount += 1;
         throw new InvalidLine(TOO_LONG_TEXT);
       }
-      return { ok: true, events, summaries, activities };
+      return { ok: true, events, summaries, activities, boardTexts };
     } catch (error) {
       if (!(error instanceof InvalidLine)) throw error;
       return this.refuse(`Line ${this.lineCount} ${error.message}`);
@@ -107,7 +112,7 @@ export class TraceFileReader {
     return this.failure;
   }
 
-  private readEntry(line: string): TraceEvent | NodeSummary | ActivityAt | null {
+  private readEntry(line: string): TraceEvent | NodeSummary | ActivityAt | string | null {
     if (line.length > MAX_LINE_CHARACTERS) throw new InvalidLine(TOO_LONG_TEXT);
     if (this.hasEnded) throw new InvalidLine('comes after the line that closes the file.');
     if (this.head === null) {
@@ -125,6 +130,7 @@ export class TraceFileReader {
     }
     // In a file, the key of an activity's line is `lesson`.
     if (isRecord(value) && 'lesson' in value) return readActivity(value);
+    if (isRecord(value) && 'board' in value) return readBoardText(value);
     this.eventCount += 1;
     if (this.eventCount > MAX_FILE_EVENTS) {
       throw new InvalidLine(`is one more than the ${MAX_FILE_EVENTS} events that a file may have.`);
@@ -179,6 +185,12 @@ function readActivity(value: unknown): ActivityAt {
   const checked = v.safeParse(activityAtSchema, value, FIRST_ISSUE_ONLY);
   if (!checked.success) throw new InvalidLine(`is no lesson: ${describeIssue(checked.issues[0])}.`);
   return checked.output.lesson;
+}
+
+function readBoardText(value: unknown): string {
+  const checked = v.safeParse(boardTextSchema, value, FIRST_ISSUE_ONLY);
+  if (!checked.success) throw new InvalidLine(`is no part of a board: ${describeIssue(checked.issues[0])}.`);
+  return checked.output.board;
 }
 
 function parseOrThrow(line: string): unknown {

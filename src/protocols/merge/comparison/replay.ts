@@ -60,7 +60,7 @@ export class Replay {
   /**
    * Edits must come in causal order.
    *
-   * @param hybridTime the author's hybrid logical clock, which a node's log has, but the teacher's page doesn't
+   * @param hybridTime the author's hybrid logical clock, if the caller knows it
    */
   add(edit: Edit, hybridTime?: HybridTime): void {
     const authorReplica = this.prepareAuthor(edit);

@@ -43,9 +43,11 @@
   onDestroy(() => replays.stop());
 
   const board = $derived(boards.edition(boardEdition));
-  const edits = $derived(board.edits(classMoment.at));
-  /** The array of edits grows in place, so only its length tells Svelte that it has changed. */
-  const editCount = $derived(board.edits(classMoment.at).length);
+  /** The array of edits grows in place, so it's read again at each moment, and its length tells Svelte of a change. */
+  const { edits, editCount } = $derived.by(() => {
+    void classMoment;
+    return { edits: board.edits, editCount: board.edits.length };
+  });
   const erasures = $derived.by(() => {
     void [editCount, replayedSliceCount];
     if (!mayHaveErasure(edits)) return [];

@@ -1,4 +1,8 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { boardsOf } from '#src/lesson/observer/class-boards.ts';
+import { recordedTextsOf } from '#src/protocols/board/recorded.ts';
+import { plus } from '../../../../support/merge/actions.ts';
+import { AnnotatingClass } from '../../../../support/simulated/annotating-class.ts';
 import { importTrace } from '#client/session/replay/import-trace.ts';
 import { MemoryStore, Recording, type RecordingOptions, SAME_LESSON_MS } from '#client/session/observer/recording.ts';
 import type { RecordingInfo } from '#client/platform/storage/recording-store.ts';
@@ -144,6 +148,19 @@ describe('a recording', () => {
     expect(sut.view().problem).toMatchInlineSnapshot(
       `"The recording is full. It keeps the newest 10 events, as many as a file may have: export it if you need the older ones."`,
     );
+  });
+
+  test.each([100, 4])('WATCHED-1 the board’s edits are in the file, which keeps %i of 8 events', async (maxEvents) => {
+    const mesh = new AnnotatingClass(2);
+    const sut = await recorded([], { limits: { maxBytes: 1e9, maxEvents } });
+    for (const rank of mesh.ranks) {
+      mesh.write(rank, plus(1));
+      sut.addBoardText(mesh.page.recordedTexts.at(-1)!);
+      for (const event of EVENTS.slice(4 * rank, 4 * rank + 4)) sut.addEvent(event);
+      await sut.save();
+    }
+    const opened = await importTrace((await sut.export(() => recordedTextsOf(0, mesh.page.board.log.content))).file);
+    expect(opened.ok && boardsOf(opened.traceIndex).edition(0).edits).toHaveLength(2);
   });
 
   test('REC-4 where the browser keeps nothing it lasts as long as the page, and says so', async () => {

@@ -1,4 +1,6 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { toBase64 } from '#src/node/wire/base64.ts';
+import { encodeBody } from '#src/node/wire/frame.ts';
 import { MAX_FILE_BYTES, MAX_ACTIVITY_CHANGES, MAX_FILE_NODES } from '#client/session/replay/import-trace.ts';
 import { ReplaySession } from '#client/session/replay/replay.svelte.ts';
 import { labNamed } from '#src/course/contents.ts';
@@ -6,7 +8,7 @@ import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { BLANK_LAB, withResult } from '#src/room/activity/activity.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import { endLine, eventLine, headLine, activityLine } from '#src/node/trace/file/trace-file.ts';
+import { boardLine, endLine, eventLine, headLine, activityLine } from '#src/node/trace/file/trace-file.ts';
 import { mutate } from '../../../../support/attacks/mutations.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
 import { tries } from '../../../../support/tries.ts';
@@ -31,13 +33,15 @@ interface Parts {
   readonly head?: object;
   readonly events?: readonly TraceEvent[];
   readonly activities?: readonly unknown[];
+  readonly boardTexts?: readonly string[];
 }
 
-function fileOf({ head, events = EVENTS, activities = [ACTIVITY] }: Parts): File {
+function fileOf({ head, events = EVENTS, activities = [ACTIVITY], boardTexts = [] }: Parts): File {
   const lines = [
     headLine({ room: TEST_ROOM, exportedAt: 0, names: {}, ...head }),
     ...events.map(eventLine),
     ...activities.map((activity) => activityLine({ at: 100, state: { activity, simulatedIds: [] } })),
+    ...boardTexts.map(boardLine),
     endLine(events.length, 0),
   ];
   return new File([lines.join('')], 'lesson.ndjson');
@@ -63,6 +67,15 @@ describe('REC-6 a recording that no lesson can have left is refused with a reaso
     ['an event at the end of time', { events: [startOf(0, Infinity)] }],
     ['an event before all time', { events: [startOf(0, -1e17)] }],
     ['too many nodes', { events: Array.from({ length: MAX_FILE_NODES + 1 }, (_, i) => startOf(i)) }],
+    ['a damaged board', { boardTexts: ['AAAA'] }],
+    [
+      'too many boards',
+      {
+        boardTexts: Array.from({ length: 1_001 }, (_, edition) =>
+          toBase64(encodeBody({ edition, heads: [], batches: [] })),
+        ),
+      },
+    ],
     ['too many lessons', { activities: Array(MAX_ACTIVITY_CHANGES + 1).fill(null) }],
   ])('%s', async (_, parts) => {
     const { at, problem } = await open(fileOf(parts));

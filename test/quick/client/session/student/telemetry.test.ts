@@ -13,9 +13,8 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { encodeEventBatch } from '#src/node/wire/event-batch.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
-import { replicaKeyOf, MAX_TYPED_LENGTH } from '#src/protocols/merge/edit.ts';
+import { replicaKeyOf } from '#src/protocols/merge/edit.ts';
 import {
-  editAnnotationDetail,
   seenAnnotationDetail,
   MAX_OFFER_BYTES,
   OFFER_KIND,
@@ -257,22 +256,27 @@ test('TELL-9 only the teacher’s page gets a CRDT that a student offers, and it
   expect(offer(Object.assign(new Tab(1), { isWatchedByTeacher: false }))).toEqual([]);
 });
 
-test('WATCHED-1 the longest edit of a board arrives whole, and so does what a node has of a hundred authors', () => {
+test('WATCHED-8 large events use up their node’s rate by their size', () => {
   const tab = new Tab(0);
-  const author = { node: tab.node, incarnation: 1 };
+  link(tab);
+  const detail = { seen: 'x'.repeat(30_000) };
+  for (let nth = 0; nth < 800; nth++) tab.did({ type: 'annotation', protocol: 'board', kind: 'has', detail });
+  settle();
+  expect(eventsOf(tab).length).toBeLessThan(700);
+});
+
+test('WATCHED-1 what a node has of a hundred authors arrives whole', () => {
+  const tab = new Tab(0);
   const seen = new Map(
     Array.from({ length: 100 }, (_, nth) => [replicaKeyOf({ node: testNodeId(nth), incarnation: 1 }), 1]),
   );
-  const action = { do: 'type', key: 'note', position: 0, text: '\ud83d'.repeat(MAX_TYPED_LENGTH) } as const;
-  const edit = { author, number: 1, seen, wallClockMs: 0, action };
   link(tab);
-  tab.did({ type: 'annotation', protocol: 'board', kind: 'edit', detail: editAnnotationDetail(0, edit, 0) });
-  tab.did({ type: 'annotation', protocol: 'board', kind: 'has', detail: seenAnnotationDetail(0, seen) });
+  tab.did({ type: 'annotation', protocol: 'board', kind: 'has', detail: seenAnnotationDetail(0, seen, 0) });
   settle();
   const annotations = eventsOf(tab).flatMap((event) =>
     event.type === 'annotation' ? [readBoardAnnotation(event)] : [],
   );
-  expect(annotations).toMatchObject([{ edit }, { seen }]);
+  expect(annotations).toMatchObject([{ seen }]);
 });
 
 test('TELL-2 a teacher’s page that comes late gets the last round, though the recorder has dropped it', () => {

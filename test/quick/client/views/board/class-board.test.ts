@@ -21,14 +21,14 @@ class FaultyClass extends AnnotatingClass {
       state: 'joined',
       plugged: !unplugged.includes(rank),
     }));
-    return currentSides(this.watched().edition(0), { at: this.time.now(), nodes, links } as unknown as ClassMoment);
+    return currentSides(this.page.board, { at: this.time.now(), nodes, links } as unknown as ClassMoment);
   }
 
   absences() {
-    const board = this.watched().edition(0);
+    const { board } = this.page;
     const faultsAt = (node: string, time: number) =>
       this.#faults.findLast(({ rank, at }) => this.id(rank) === node && at <= time)?.faults ?? { links: [], node: {} };
-    return absencesOf(board, board.edits(this.time.now()), { faultsAt }, this.ranks.length);
+    return absencesOf(board, board.edits, { faultsAt }, this.ranks.length);
   }
 
   ranksOf(ids: readonly Parameters<AnnotatingClass['rankOf']>[0][]) {

@@ -13,6 +13,7 @@ import { MAX_PAYLOAD_BYTES } from '#src/protocols/gossip/messages.ts';
 import { membership } from '#src/protocols/membership/membership.ts';
 import { overlayProtocol } from '#src/protocols/membership/overlay.ts';
 import { boardProtocolOf } from '#src/protocols/board/board.ts';
+import { logPartSchema, observerSyncSchema } from '#src/protocols/board/messages.ts';
 import { MAX_PATH_LENGTH, MAX_VALUE_BYTES } from '#src/protocols/store/commands.ts';
 import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/protocols/store/tree.ts';
@@ -23,6 +24,7 @@ import {
   endSchema,
   headSchema,
   activityAtSchema,
+  boardTextSchema,
   summarySchema,
   TRACE_FILE_VERSION,
 } from '#src/node/trace/file/trace-file.ts';
@@ -78,8 +80,8 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['links', 19, LINK_VERSION, '02ff5a1d5aa79c72'] as const),
-    [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
+    ...(['links', 20, LINK_VERSION, 'ee1919c0afbbe788'] as const),
+    [linkMessageSchema, observerSyncSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
     ...(['signaling', 41, signaling.SIGNALING_VERSION, 'ce4bdf13c6d3c670'] as const),
@@ -89,8 +91,8 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['trace files', 9, TRACE_FILE_VERSION, '852e701e216916da'] as const),
-    [headSchema, eventSchema, summarySchema, activityAtSchema, endSchema],
+    ...(['trace files', 10, TRACE_FILE_VERSION, '14523ddd7f8a7c77'] as const),
+    [headSchema, eventSchema, summarySchema, activityAtSchema, boardTextSchema, logPartSchema, endSchema],
   ],
 ];
 

@@ -4,6 +4,7 @@ import { ALL_ENGINES, BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
 import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
 import { WatchedBoards } from '#src/protocols/board/watched.ts';
+import { copyEdits } from '../../../../support/merge/copy-edits.ts';
 import { anyWords, KNOWN_WORDS, writingOf } from '../../../../support/merge/any-text.ts';
 import { EVERY_ENGINE } from '../../../../support/merge/every-engine.ts';
 import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
@@ -26,9 +27,9 @@ test('BOARD-19 any string reaches a classmate, the disk and an observer as it wa
           expect(mesh.machine(rank).protocols.engine(name)!.engine.value(), name).toEqual(board);
 
       const watched = new WatchedBoards();
-      for (const event of mesh.events) if (event.type === 'annotation') watched.add(event);
+      copyEdits([mesh.machine(0).protocols], watched);
       for (const name of ALL_ENGINES) {
-        const played = replay(EVERY_ENGINE[name], watched.edition(0).edits(mesh.time.now()));
+        const played = replay(EVERY_ENGINE[name], watched.edition(0).edits);
         expect(played.read().engine.value(), name).toEqual(board);
         played.dispose();
       }

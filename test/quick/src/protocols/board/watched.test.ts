@@ -1,13 +1,34 @@
 import { describe, expect, test } from 'vitest';
 import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
 import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
-import { editIdOf, type BoardAction } from '#src/protocols/merge/edit.ts';
+import { type BoardAction, MAX_REPLICAS, MAX_TYPED_LENGTH, replicaKeyOf } from '#src/protocols/merge/edit.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
-import { OBSERVED_NODE_LIMITS, MAX_OFFER_BYTES, OFFER_KIND } from '#src/protocols/board/annotations.ts';
-import { ANNOTATION_DELAY_MS } from '#src/protocols/board/watched.ts';
+import {
+  OBSERVED_NODE_LIMITS,
+  MAX_OFFER_BYTES,
+  OFFER_KIND,
+  seenAnnotationDetail,
+} from '#src/protocols/board/annotations.ts';
+import type { EditBatch } from '#src/protocols/board/messages.ts';
+import { REST_MS } from '#src/protocols/board/reader.ts';
+import { addRecordedText } from '#src/protocols/board/recorded.ts';
+import { SeenReports } from '#src/protocols/board/seen-reports.ts';
+import { FETCHED_WITHIN_MS, WatchedBoards } from '#src/protocols/board/watched.ts';
 import type { Annotation } from '#src/node/trace/trace-index.ts';
+import { encodeBody } from '#src/node/wire/frame.ts';
 import { erase, plus, type } from '../../../../support/merge/actions.ts';
-import { AnnotatingClass } from '../../../../support/simulated/annotating-class.ts';
+import { signedBatch } from '../../../../support/merge/signed-batch.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+import { AnnotatingClass, WatchingPage } from '../../../../support/simulated/annotating-class.ts';
+
+const idsOf = (mesh: AnnotatingClass, ranks: readonly number[] = mesh.ranks) => ranks.map((rank) => mesh.id(rank));
+
+function fromRecording({ recordedTexts }: WatchingPage) {
+  const boards = new WatchedBoards();
+  // A page that is reloaded records everything again.
+  for (const text of [...recordedTexts, ...recordedTexts]) expect(addRecordedText(boards, text)).toBe(true);
+  return boards.edition(0);
+}
 
 /** 0 and 1 on one side, 2 and 3 on the other. */
 function healed() {
@@ -24,22 +45,27 @@ function healed() {
   return { mesh, whileApart, now: mesh.time.now() };
 }
 
-test.each([
-  ['in order', (annotations: Annotation[]) => annotations],
-  ['backwards, and twice', (annotations: Annotation[]) => [...annotations, ...annotations].reverse()],
-])('WATCHED-1 from annotations that come %s, an observer gets the boards that the nodes have', (_, mix) => {
-  const { mesh, now } = healed();
-  const edits = mesh.watched(mix(mesh.boardAnnotations)).edition(0).edits(now);
-  for (const make of OUR_ENGINES) {
-    const { engine } = replay(make, edits).read();
-    expect(engine.value()).toEqual(mesh.machine(0).protocols.engine(engine.name)!.engine.value());
-  }
+test('WATCHED-1 an observer and its recording have the boards that the nodes have', () => {
+  const { mesh } = healed();
+  mesh.write(0, type(0, '\ud83d'.repeat(MAX_TYPED_LENGTH)));
+  for (const { edits } of [mesh.page.board, fromRecording(mesh.page)])
+    for (const make of OUR_ENGINES) {
+      const { engine } = replay(make, edits).read();
+      expect(engine.value()).toEqual(mesh.machine(0).protocols.engine(engine.name)!.engine.value());
+    }
+});
+
+test('it asks nobody while nothing changes', () => {
+  const { mesh } = healed();
+  mesh.page.asked.length = 0;
+  mesh.pass(4_000);
+  expect(mesh.page.asked).toEqual([]);
 });
 
 test('it knows what any nodes had at any time', () => {
   const { mesh, whileApart, now } = healed();
-  const board = mesh.watched().edition(0);
-  const played = replay(() => new CrdtEngine(), board.edits(now));
+  const { board } = mesh.page;
+  const played = replay(() => new CrdtEngine(), board.edits);
   const textOf = (ranks: number[], time: number) => {
     const nodes = ranks.map((rank) => mesh.id(rank));
     return played.read(board.seenBy(nodes, time)).engine.value().text.get('k');
@@ -48,73 +74,154 @@ test('it knows what any nodes had at any time', () => {
   expect(textOf([2], now)).toBe(textOf([0, 1, 2, 3], whileApart));
 });
 
-test('WATCHED-3 an observer that came late is told of each node’s own edits again, and counts the others', () => {
+test('WATCHED-3 an observer that comes late gets all edits within a second, also those of an author who has left', () => {
   const { mesh } = healed();
-  const before = mesh.boardAnnotations.length;
-  for (const rank of [0, 2, 3]) mesh.step(rank, (board) => board.recordOwnEditsAgain());
-  mesh.pass(2 * ANNOTATION_DELAY_MS);
-  const board = mesh.watched(mesh.boardAnnotations.slice(before)).edition(0);
-  const now = mesh.time.now();
-  expect(board.edits(now).map(editIdOf)).toEqual([0, 2, 3].map((rank) => `${mesh.id(rank)}/1/1`));
-  expect(
-    board.unreportedEditCount(
-      mesh.ranks.map((rank) => mesh.id(rank)),
-      now,
-    ),
-  ).toBe(1);
+  for (let nth = 0; nth < 100; nth++) {
+    mesh.step(1, (board) => board.edit(plus(1)));
+    mesh.runFor(50);
+  }
+  mesh.pass(2_000);
+  mesh.crash(1);
+  mesh.page = new WatchingPage(mesh);
+  mesh.pass(800);
+  expect(mesh.page.board.edits).toHaveLength(104);
 });
 
 describe('WATCHED-4 a node that lies', () => {
-  /** Node 3's annotation of its erasing, changed. */
-  function lying(...lies: Annotation['detail'][]) {
-    const { mesh, now } = healed();
-    const [annotation] = mesh.annotations('edit', 3) as [Annotation];
-    const others = mesh.boardAnnotations.filter((other) => other !== annotation);
-    const boards = mesh.watched([
-      ...others,
-      ...lies.map((lie) => ({ ...annotation, detail: { ...annotation.detail, ...lie } })),
-    ]);
-    return { mesh, boards, now, edits: boards.edition(0).edits(now) };
+  /** From now on, node 3 claims 99,999 edits of everybody. */
+  function lying() {
+    const { mesh } = healed();
+    const liar = mesh.machine(3).protocols;
+    const seen = new Map(idsOf(mesh).map((node) => [replicaKeyOf({ node, incarnation: 1 }), 99_999]));
+    liar.recordSeenEdits = () => liar['host'].record('has', seenAnnotationDetail(0, seen, 0));
+    function showPage(...batches: EditBatch[]): void {
+      liar.answerObserver = (_page, _frame, reply) =>
+        reply(encodeBody({ edition: 0, chains: [], forked: [], heads: [], batches }));
+      mesh.pass(800);
+    }
+    function showPeers(...batches: EditBatch[]): void {
+      for (const id of idsOf(mesh, [0, 1, 2])) mesh.step(3, () => liar['send'](id, { type: 'tell', batches }));
+      mesh.pass(3 * FETCHED_WITHIN_MS);
+    }
+    return { mesh, liar, board: mesh.page.board, showPage, showPeers };
   }
 
-  test.each([
-    { action: '{"do":"fly"}' },
-    { action: '{' },
-    { seen: '[["x",1,1]]' },
-    { number: 0 },
-    { wallClockMs: 'now' },
-    { edition: -1 },
-  ])('is ignored if it records %j', (lie) => {
-    expect(lying(lie).edits).toHaveLength(3);
+  test('can’t hold up the edits of others by never answering, and raises no alarm', () => {
+    const { mesh, liar, board } = lying();
+    liar.answerObserver = () => {};
+    for (let count = 5; count < 12; count++) {
+      mesh.write(0, plus(1));
+      expect(board.edits).toHaveLength(count);
+    }
+    expect(board.missingEditCount(idsOf(mesh), mesh.time.now())).toBe(0);
   });
 
-  test('only speaks in its own name, and has only seen edits that exist', () => {
-    const honest = healed().mesh;
-    const { mesh, edits } = lying({
-      edit: `${honest.id(0)}/1/9`,
-      seen: JSON.stringify([[honest.id(2), 1, 99_999]]),
-    });
-    const { author, seen } = edits.at(-1)!;
-    expect(author.node).toBe(mesh.id(3));
+  test('can’t put an edit from behind the wall, or one that only the page has, on its side’s board', () => {
+    const { mesh, liar, board, showPage } = lying();
+    mesh.split([0]);
+    mesh.write(0, plus(1));
+    showPage(signedBatch(liar, [{ action: erase(0, 9) }]));
+    expect(board.edits).toHaveLength(6);
+    expect(board.seenBy(idsOf(mesh, [1, 2, 3]), mesh.time.now())).toEqual(mesh.machine(1).protocols.seen);
+  });
+
+  test('isn’t asked for half a minute after a false signature, and nothing after that is read', () => {
+    const { mesh, liar, board, showPage } = lying();
+    const inOthersName = signedBatch(mesh.machine(0).protocols, [{ action: plus(1) }]);
+    const own = signedBatch(liar, [{ action: plus(1) }]);
+    showPage({ ...inOthersName, proof: own.proof }, own);
+    mesh.page.asked.length = 0;
+    mesh.page.reader.receive(mesh.id(3), encodeBody({ edition: 0, chains: [], forked: [], heads: [], batches: [own] }));
+    mesh.pass(REST_MS.invalid - 2_000);
+    expect([board.edits.length, mesh.page.asked]).toEqual([4, []]);
+  });
+
+  test('has only seen edits that exist, and all that those had seen', () => {
+    const { mesh, liar, board, showPage } = lying();
+    const having = (count: number) => [{ action: plus(1), newlySeen: [{ node: mesh.id(2), incarnation: 1, count }] }];
+    showPage(signedBatch(liar, having(99)));
+    expect(board.edits).toHaveLength(4);
+    showPage(signedBatch(liar, having(1)));
     // Node 2 had seen node 0's edit.
-    expect(seen).toEqual(new Map([0, 2, 3].map((rank) => [`${mesh.id(rank)}/1`, 1])));
+    expect([...board.edits[4]!.seen.keys()]).toEqual([`${mesh.id(0)}/1`, `${mesh.id(2)}/1`, `${mesh.id(3)}/2`]);
   });
 
-  test('can’t make the observer replay more than its share', () => {
-    const flood = (count: number, actionOf: (nth: number) => BoardAction) =>
-      lying(...Array.from({ length: count }, (_, nth) => ({ number: nth + 1, action: JSON.stringify(actionOf(nth)) })))
-        .edits.length - 3;
-    expect(flood(50, () => type(0, 'x'.repeat(1_000)))).toBe(OBSERVED_NODE_LIMITS.letters / 1_000);
-    expect(flood(50, (nth) => ({ ...plus(1), key: `${nth}` }))).toBe(OBSERVED_NODE_LIMITS.fields);
-    expect(flood(OBSERVED_NODE_LIMITS.edits + 1, () => plus(1))).toBe(OBSERVED_NODE_LIMITS.edits);
+  test.each([1, 2])(
+    'BOARD-13 loses its edits everywhere if it shows the class one, and the page %i others',
+    (length) => {
+      const { mesh, liar, board, showPage, showPeers } = lying();
+      showPage(signedBatch(liar, Array(length).fill({ action: plus(1) })));
+      expect(board.edits).toHaveLength(4 + length);
+      showPeers(signedBatch(liar, [{ action: plus(2) }]));
+      expect(board.log.witnessed.has(replicaKeyOf({ ...liar.self, incarnation: 2 }))).toBe(false);
+      for (const edits of [board.edits, fromRecording(mesh.page).edits, mesh.machine(0).protocols.records])
+        expect(edits).toHaveLength(4);
+    },
+  );
+
+  // Its honest edit counts, too.
+  test.each<[string, number, (nth: number) => BoardAction, number]>([
+    ['letters', 50, () => type(0, 'x'.repeat(1_000)), OBSERVED_NODE_LIMITS.letters / 1_000],
+    ['fields', 50, (nth) => ({ ...plus(1), key: `${nth}` }), OBSERVED_NODE_LIMITS.fields - 1],
+    ['edits', 1_600, () => plus(1), OBSERVED_NODE_LIMITS.edits - 1],
+  ])('can’t make the observer replay more than its share of %s', (what, length, actionOf, share) => {
+    const { liar, board, showPage } = lying();
+    const edits = Array.from({ length }, (_, nth) => ({ action: actionOf(nth) }));
+    showPage(...(what === 'edits' ? [2, 3] : [2]).map((incarnation) => signedBatch(liar, edits, incarnation)));
+    expect(board.edits).toHaveLength(4 + share);
   });
+
+  test('beyond its share, only gets edits into the log that the class has, and those are counted as missing', () => {
+    const { mesh, liar, board, showPage, showPeers } = lying();
+    const further = signedBatch(liar, [{ action: plus(1) }], 3);
+    showPage(signedBatch(liar, Array(31).fill({ action: type(0, 'x'.repeat(1_000)) })), further);
+    expect(board.log.signed.isNew(further)).toBe(true);
+    showPeers(further);
+    mesh.write(0, plus(1));
+    expect(board.edits.at(-1)!.author.node).toBe(mesh.id(0));
+    expect(board.missingEditCount(idsOf(mesh), mesh.time.now())).toBe(1);
+  });
+
+  test('WATCHED-8 once it’s removed, leaves only the edits that the class has', () => {
+    const { mesh, liar, board, showPage } = lying();
+    showPage(signedBatch(liar, [{ action: plus(1) }]));
+    expect(board.edits).toHaveLength(5);
+    mesh.page.boards.forget(mesh.id(3));
+    expect(board.log.signed.edits.seen).toEqual(mesh.machine(0).protocols.seen);
+  });
+
+  test('WATCHED-8 can only make the observer keep a few large reports, over all editions, and one after its removal', () => {
+    const reports = new SeenReports(0);
+    const keys = Array.from({ length: MAX_REPLICAS }, (_, nth) =>
+      replicaKeyOf({ node: testNodeId(nth), incarnation: 1 }),
+    );
+    const editions = Array.from({ length: 150 }, (_, edition) => edition);
+    for (const edition of editions)
+      reports.add(0, { edition, forkCount: 0, seen: new Map(keys.reverse().map((key) => [key, 1])) });
+    const keptCount = () => editions.filter((edition) => reports.firstReport(edition)).length;
+    expect(keptCount()).toBeLessThan(110);
+    reports.shrink();
+    expect(keptCount()).toBe(1);
+  });
+
+  test.each([{ seen: '{' }, { seen: '[["x",1,1]]' }, { edition: -1 }, { forkCount: 'none' }])(
+    'is ignored if it records %j',
+    (lie) => {
+      const [annotation] = new AnnotatingClass(1).annotations('has', 0) as [Annotation];
+      const boards = new WatchedBoards();
+      boards.add({ ...annotation, detail: { ...annotation.detail, ...lie } });
+      expect(boards.editionAt(Infinity)).toBeNull();
+    },
+  );
 
   test('can’t choose which board a recording shows', () => {
-    const { mesh, boards, now } = lying({ edition: 7 });
-    expect(boards.editionAt(now)).toBe(0);
+    const { mesh } = healed();
+    mesh.step(3, (board) => board.advanceToEdition(7));
+    mesh.pass(400);
+    const before = mesh.time.now();
     for (const rank of mesh.ranks) mesh.step(rank, (board) => board.advanceToEdition(1));
     mesh.pass(400);
-    expect([now, mesh.time.now()].map((time) => mesh.watched().editionAt(time))).toEqual([0, 1]);
+    expect([before, mesh.time.now()].map((time) => mesh.page.boards.editionAt(time))).toEqual([0, 1]);
   });
 });
 
@@ -123,7 +230,9 @@ test('WATCHED-6 a node’s latest offer counts in whatever order the annotations
   const offers = [['old', 'new'], ['taken back', null], ['x'.repeat(MAX_OFFER_BYTES + 1)]];
   for (const [rank, codes] of offers.entries())
     for (const code of codes) mesh.machine(rank).protocols.recordOffer(code);
-  const nodes = mesh.boardAnnotations.filter(({ kind }) => kind === OFFER_KIND).map(({ node }) => node);
+  const annotations = mesh.annotations(OFFER_KIND);
+  for (const annotation of annotations.toReversed()) mesh.page.boards.add(annotation);
+  const nodes = annotations.map(({ node }) => node);
   expect(nodes).toHaveLength(5);
-  expect([...mesh.watched(mesh.boardAnnotations.toReversed()).offers.codeByNode(nodes)]).toEqual([[nodes[0], 'new']]);
+  expect([...mesh.page.boards.offers.codeByNode(nodes)]).toEqual([[nodes[0], 'new']]);
 });
