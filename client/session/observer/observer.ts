@@ -29,6 +29,8 @@ export interface BoardReading {
   considerAll(): void;
   /** Frees what only this node has made the page keep. */
   forget(node: NodeId): void;
+  /** The name that a node's edits carry, unless that would pass for somebody else's. */
+  authorNameOf(node: NodeId): string | undefined;
   /** All edits that this page has, as a recording holds them. */
   recordedTexts(): string[];
 }
@@ -162,11 +164,14 @@ export class Observer {
     return this.#withOwnWrites(this.roomConnection.roomState);
   }
 
-  /** The name of a node that may have left. The mesh only remembers recent ones, but the recording has all of them. */
+  /**
+   * The name of a node that may have left. The mesh only remembers recent ones, and the recording all that this page has
+   * met. For the others, there are only their edits.
+   */
   readonly formerNameOf = (id: NodeId): string | undefined => {
     const { mesh } = this.roomConnection;
-    const recordedName = this.recording?.nameOf(id);
-    return mesh.nameOf(id) ?? (recordedName && mesh.shownName(id, recordedName));
+    const olderName = this.recording?.nameOf(id) ?? this.#boardReading?.authorNameOf(id);
+    return mesh.nameOf(id) ?? (olderName && mesh.shownName(id, olderName));
   };
 
   observed(): ObservedMesh {

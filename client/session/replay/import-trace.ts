@@ -64,7 +64,7 @@ export async function importTrace(file: Blob, onProgress: (share: number) => voi
     if (activities.push(...portion.activities) > MAX_ACTIVITY_CHANGES)
       return `Its lesson changes more than ${MAX_ACTIVITY_CHANGES} times, so it was damaged or made by hand.`;
     if (!portion.boardTexts.every((text) => addRecordedText(boards, text)))
-      return 'Its board can’t be read, or is larger than any lesson’s, so it was damaged or made by hand.';
+      return 'Its boards can’t be read, so it was damaged or made by hand.';
     for (const event of events) traceIndex.add(boundedEvent(event));
     for (const { node, summary } of summaries) traceIndex.addSummary(node, summary);
     return null;

@@ -3,6 +3,7 @@ import { signedText } from '#src/node/runtime/environment.ts';
 import { isBoardReport } from '#src/protocols/board/annotations.ts';
 import { BoardReader } from '#src/protocols/board/reader.ts';
 import { recordedTextsOf } from '#src/protocols/board/recorded.ts';
+import { freeName } from '#src/room/identity/names.ts';
 import { speedUpSignatures } from '../../platform/wasm/speed-up-signatures.ts';
 import type { BoardReading, Observer } from '../observer/observer.ts';
 
@@ -11,8 +12,9 @@ export function startBoardReading(observer: Observer): BoardReading {
   const { roomConnection, collector, recording, room } = observer;
   const { mesh, timers, identityHolder } = roomConnection;
   const boards = boardsOf(collector.traceIndex);
+  const board = () => boards.edition(observer.roomState.choices.boardEdition);
   const reader = new BoardReader({
-    board: () => boards.edition(observer.roomState.choices.boardEdition),
+    board,
     now: () => timers.now(),
     after: (ms, callback) => timers.after(ms, callback),
     send: (to, frame) => mesh.link(to)?.send(frame, 'stream') === 'sent',
@@ -32,6 +34,16 @@ export function startBoardReading(observer: Observer): BoardReading {
       for (const node of observer.linkedNodes()) reader.consider(node);
     },
     forget: (node) => boards.forget(node),
+    authorNameOf(node) {
+      const claimed = board().log.signed.edits.names.get(node);
+      return (
+        claimed &&
+        freeName(
+          claimed,
+          mesh.members().map(({ name }) => name),
+        )
+      );
+    },
     recordedTexts: () => boards.editions.flatMap(({ edition, log }) => recordedTextsOf(edition, log.content)),
   };
 }

@@ -36,7 +36,7 @@ const BAG_SIZE = 5;
 const MAX_SMALL_CLASS_SIZE = 8;
 const THINGS_IN_SMALL_CLASS = 3;
 
-/** The most edits that a page lets one student make in one field. Further ones came from a console, and don't count. */
+/** The most edits that a page lets one student make in one field. Further ones came from a console, and aren't shown. */
 export const MAX_EDITS_PER_AUTHOR = THINGS_IN_SMALL_CLASS + 1;
 
 /** The answers that students can choose from, when they predict how an act ends. */
@@ -76,11 +76,12 @@ export function bagOf(edits: readonly Edit[]): AuthoredText[] {
 
 /** The edits of the disputed thing, from its first addition on, and those of the captain. */
 export function disputeEdits(edits: readonly Edit[], thing: string): Edit[] {
-  const isOfThing = ({ action }: Edit) =>
-    (action.do === 'add' || action.do === 'remove') && action.key === BAG_KEY && action.item === thing;
-  return withinQuotas(
-    edits.filter((edit) => isOfThing(edit) || (edit.action.do === 'set' && edit.action.key === CAPTAIN_KEY)),
-  );
+  return withinQuotas(edits.filter((edit) => isOfDispute(edit, thing)));
+}
+
+export function isOfDispute({ action }: Edit, thing: string): boolean {
+  if (action.do === 'set') return action.key === CAPTAIN_KEY;
+  return (action.do === 'add' || action.do === 'remove') && action.key === BAG_KEY && action.item === thing;
 }
 
 export function disputeOf(edits: readonly Edit[], thing: string): Dispute {

@@ -8,6 +8,7 @@ import {
   editIdOf,
   hasSeenEdit,
   mergeSeen,
+  replicaKeyOf,
   type ReplicaKey,
   type VersionVector,
 } from '../../protocols/merge/edit.ts';
@@ -17,7 +18,7 @@ import { compareTimestamps, LastWriteWins } from '../../protocols/merge/last-wri
 import type { BoardScene, DisputeOutcome, ListOutcome, SceneCrdt, Thing, ThingFate } from '../../room/board-scene.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { GUESS_ANSWERS, BAG_KEY, CAPTAIN_KEY, disputeEdits, disputeOf, guessesOf, listKey } from './edits.ts';
-import { type GuessAct, type ListAct, type ThingEdit, thingEdits, phraseOf } from './edits.ts';
+import { type GuessAct, type ListAct, type ThingEdit, isOfDispute, thingEdits, phraseOf } from './edits.ts';
 import { sideOf } from './steps.ts';
 
 /**
@@ -38,7 +39,7 @@ export interface Evidence {
 }
 
 export interface SignedEvidence extends Evidence {
-  /** The same edits, each with the operations that its author signed. */
+  /** The same edits, and any beyond their authors' limits, each with the operations that its author signed. */
   readonly records: readonly EditRecord[];
 }
 
@@ -78,10 +79,14 @@ export function* judgeList(
     return editsIn(yield* lastWriteWinsOf(ofSide), 'list', listKey(act));
   }
   const sideLists = { blue: yield* listOfSide('blue'), pink: yield* listOfSide('pink') };
+  const firstEdits = [...new Map(records.toReversed().map(({ edit }) => [replicaKeyOf(edit.author), edit])).values()];
   // A `lost` thing disappeared in the merge. An `overwritten` one was already missing from its own side's list.
   const fateOf = (edit: Edit, { place }: Thing): ThingFate => {
     if (mergedList.has(editIdOf(edit))) return 'kept';
-    return (place === 'blue' || place === 'pink') && !sideLists[place].has(editIdOf(edit)) ? 'overwritten' : 'lost';
+    if ((place !== 'blue' && place !== 'pink') || sideLists[place].has(editIdOf(edit))) return 'lost';
+    // A console can write to this list before the wall. A side's own edits then don't say what its list was.
+    const isAcross = (other: Edit) => sideOf(scene, other.author.node) !== place;
+    return firstEdits.some((other) => isAcross(other) && hasSeenEdit(edit.seen, other)) ? 'lost' : 'overwritten';
   };
   const things = editedThings
     .toSorted((a, b) => compareTimestamps({ edit: a.edit, hybridTime: null }, { edit: b.edit, hybridTime: null }))
@@ -115,7 +120,9 @@ export function* judgeDispute(
       captains: [...new Set(edits.flatMap((edit) => (visibleEdits.has(editIdOf(edit)) ? edit.author.node : [])))],
     };
   };
-  const lww = yield* lastWriteWinsOf(records.filter(({ edit }) => [BAG_KEY, CAPTAIN_KEY].includes(edit.action.key)));
+  // No write of a set or a register builds on another, so the other items' edits aren't needed.
+  const withoutQuota = new Set(allEdits.filter((edit) => isOfDispute(edit, thing)));
+  const lww = yield* lastWriteWinsOf(records.filter(({ edit }) => withoutQuota.has(edit)));
   const decisions = [{ engine: 'lww', ...decisionOf(lww) } as const, ...(yield* readEach(crdts, edits, decisionOf))];
   return { ...disputeOf(allEdits, thing), decisions, guesses: guessCountsOf(allEdits, 'dispute') };
 }

@@ -1,4 +1,4 @@
-import { editIdOf } from '../../protocols/merge/edit.ts';
+import { type Edit, editIdOf } from '../../protocols/merge/edit.ts';
 import type { BoardScene, Dispute, JudgedThing, ListOutcome, Side, Thing } from '../../room/board-scene.ts';
 import type { AuthoredText } from '../../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
@@ -82,8 +82,10 @@ export interface ScenePicture {
 export interface LiveClass extends Evidence {
   /** The nodes whose pages run. The class doesn't wait for phones that are asleep. */
   readonly awake: readonly NodeId[];
-  /** Whether any node that isn't unplugged has this edit. */
+  /** Whether this edit has reached the nodes that aren't unplugged. */
   hasArrived(edit: ThingEdit): boolean;
+  /** Whether this edit may bear on what is said about others. One that only its author has shown may not. */
+  isCounted(edit: Edit): boolean;
 }
 
 export interface Wording extends Naming {
@@ -160,12 +162,8 @@ function togetherPicture(scene: BoardScene, live: LiveClass, wording: Wording): 
   }));
   const arrived = written.filter(({ thing, hasArrived }) => hasArrived || thing.place !== 'unplugged');
   const hasMerged = arrived.some(({ thing }) => thing.place === 'unplugged');
-  const lwwKept = hasMerged
-    ? keptByLastWriteWins(
-        'together',
-        arrived.map(({ edit }) => edit),
-      )
-    : null;
+  const mergedEdits = written.flatMap(({ edit, hasArrived }) => (hasArrived ? edit : []));
+  const lwwKept = hasMerged ? keptByLastWriteWins('together', mergedEdits) : null;
   const away = written.flatMap((each): AwayThing[] => {
     if (each.thing.place !== 'unplugged') return [];
     return [{ ...each.thing, fate: !each.hasArrived ? null : lwwKept!.has(editIdOf(each.edit)) ? 'kept' : 'lost' }];
@@ -182,7 +180,9 @@ function togetherPicture(scene: BoardScene, live: LiveClass, wording: Wording): 
     lists: [{ side: null, title: 'Your list', status, detail: null, chips }],
     away: awayRows(away, wording, 'both'),
     footnotes: lwwKept
-      ? [`This is the CRDT’s list. Last write wins only has ${lwwKept.size} of its ${counted(things.length, 'thing')}.`]
+      ? [
+          `This is the CRDT’s list. Last write wins only has ${lwwKept.size} of its ${counted(mergedEdits.length, 'thing')}.`,
+        ]
       : [],
   };
 }
@@ -297,7 +297,12 @@ function crdtPicture(outcome: ListOutcome, wording: Wording): ScenePicture {
 function disputePicture(scene: BoardScene, live: LiveClass, wording: Wording): ScenePicture {
   const disputed = scene.disputed!;
   const thing = quoted(disputed, wording);
-  const { removers, adders, captains }: Dispute = scene.outcomes.dispute ?? disputeOf(live.edits, disputed.text);
+  const { removers, adders, captains }: Dispute =
+    scene.outcomes.dispute ??
+    disputeOf(
+      live.edits.filter((edit) => live.isCounted(edit)),
+      disputed.text,
+    );
   const lists = SIDES.map((side): ListPicture => {
     const [authors, verb] = side === 'blue' ? [removers, 'removed it'] : [adders, 'added it again'];
     const sideCaptains = captains.filter((id) => sideOf(scene, id) === side);

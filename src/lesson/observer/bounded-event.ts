@@ -19,7 +19,7 @@ const MAX_ENTRIES = 2 * MAX_ROOM_CAPACITY;
 export function boundedEvent(event: TraceEvent): TraceEvent {
   const isLong = event.type === 'annotation' && LONG_ANNOTATION_KINDS.includes(event.kind);
   const cut = (text: string) => text.slice(0, isLong ? MAX_EVENT_BYTES : MAX_DETAIL_LENGTH);
-  // An event's `detail` is data, such as an edit of the board, so it's only cut to length. Other texts are only there
+  // An event's `detail` is data, such as a lab's report, so it's only cut to length. Other texts are only there
   // to be shown, so `shortened` also adds an ellipsis and drops piles of accents. A vector clock stays whole.
   const fields = Object.entries(event).map(([field, value]: [string, unknown]) => [
     field,

@@ -1,13 +1,14 @@
 import { bagOf, offersFor } from '../board-scene/edits.ts';
 import { judgeDispute, judgeList, type SignedEvidence } from '../board-scene/judge.ts';
 import { type SceneAct, type SceneClass, sideOf } from '../board-scene/steps.ts';
-import { type BoardAction, hasSeenAll, hasSeenEdit, parseReplicaKey } from '../../protocols/merge/edit.ts';
+import { type BoardAction, hasSeenAll, hasSeenEdit } from '../../protocols/merge/edit.ts';
 import type { EngineFactory } from '../../protocols/merge/engines.ts';
 import { type BoardScene, SCENE_CRDTS, type SceneCrdt } from '../../room/board-scene.ts';
 import { type Hidden, isHidden } from '../../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { TraceIndex } from '../../node/trace/trace-index.ts';
-import { boardsOf, liveClassOf } from './class-boards.ts';
+import { boardsOf } from './class-boards.ts';
+import { liveClassOf } from './live-class.ts';
 import { isRunning, type ObservedNode } from './observed.ts';
 
 /** The sides count as merged although this share of the awake nodes, or at least one, still lacks edits. */
@@ -124,19 +125,12 @@ export class SceneWatch {
     return this.#page.nodes().flatMap((node) => (isRunning(node) ? node.id : []));
   }
 
-  /**
-   * The edits that count: those that a node other than their author has witnessed. Somebody who is alone on their side
-   * can't have a witness before the heal, so their own word has to do.
-   */
+  /** The edits that count, in lists of their own: the observer's go on growing while the engines work. */
   #evidenceOf(scene: BoardScene): SignedEvidence {
-    const live = liveClassOf(this.#page.traceIndex(), scene.edition, this.#page.nodes(), this.#page.trueTime());
-    const { signed, witnessed } = this.#boardOf(scene).log;
-    const isAlone = (author: NodeId) =>
-      sideOf(scene, author) !== null &&
-      live.awake.every((id) => id === author || sideOf(scene, id) !== sideOf(scene, author));
-    const ofLoneAuthors = [...signed.edits.seen].filter(([key]) => isAlone(parseReplicaKey(key).node));
-    const counted = signed.edits.causalPastOf([...witnessed, ...ofLoneAuthors]);
-    const records = signed.edits.records.filter(({ edit }) => hasSeenEdit(counted, edit));
-    return { ...live, records, edits: records.map(({ edit }) => edit) };
+    const { log } = this.#boardOf(scene);
+    log.dropForked();
+    const live = liveClassOf(this.#page.traceIndex(), scene, this.#page.nodes(), this.#page.trueTime());
+    const records = log.signed.edits.records.filter(({ edit }) => live.isCounted(edit));
+    return { ...live, records, edits: live.edits.filter((edit) => live.isCounted(edit)) };
   }
 }

@@ -24,11 +24,21 @@ export function recordedTextsOf(edition: number, { heads, batches }: LogPart): s
   return parts.map((part) => toBase64(encodeBody({ edition, ...part })));
 }
 
-/** Returns false if the text is damaged, or if the boards have become larger than any lesson's. */
+/**
+ * Returns false if no lesson can have left this text. Edits that would take too much memory are left out, and pages then
+ * count them as missing.
+ */
 export function addRecordedText(boards: WatchedBoards, text: string): boolean {
   const part = decodeLogPart(fromBase64(text) ?? new Uint8Array());
-  if (part === null || !boards.edition(part.edition).log.add(part, null, ALREADY_VERIFIED).isValid) return false;
+  if (part === null) return false;
+  const { log } = boards.edition(part.edition);
   const { editions } = boards;
-  const vectorEntryCount = editions.reduce((sum, { log }) => sum + log.vectorEntryCount, 0);
-  return editions.length <= MAX_RECORDED_EDITIONS && vectorEntryCount <= MAX_RECORDED_VECTOR_ENTRIES;
+  if (editions.length > MAX_RECORDED_EDITIONS) return false;
+  const hasRoom = () =>
+    editions.reduce((sum, each) => sum + each.log.vectorEntryCount, 0) < MAX_RECORDED_VECTOR_ENTRIES;
+  const add = (some: LogPart) => log.add(some, null, ALREADY_VERIFIED).isValid;
+  return (
+    add({ heads: part.heads, batches: [] }) &&
+    part.batches.every((batch) => !hasRoom() || add({ heads: [], batches: [batch] }))
+  );
 }

@@ -56,7 +56,7 @@ export class SignedLog {
 
   /**
    * Notes the forks that these heads prove, up to the first false signature. The forked authors' edits stay in this
-   * log, so after a new fork the caller builds another one.
+   * log, so it takes a new one to be rid of them.
    */
   noteForks(heads: readonly BatchHead[], isSigned: IsSigned): { newForks: Fork[]; forged: BatchHead | null } {
     const newForks: Fork[] = [];

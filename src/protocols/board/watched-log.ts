@@ -30,7 +30,7 @@ export class WatchedLog {
    * grows. When edits are dropped, a new one takes its place.
    */
   shownEdits: Edit[] = [];
-  /** How many entries of version vectors this log has ever built. Its time and its memory grow with that. */
+  /** How many entries its edits' version vectors have. They take most of the log's memory. */
   vectorEntryCount = 0;
   private readonly shownCounts = new Map<ReplicaKey, number>();
   private readonly witnessedCounts = new Map<ReplicaKey, number>();
@@ -66,7 +66,8 @@ export class WatchedLog {
    */
   add({ heads, batches }: LogPart, sender: NodeId | null, isSigned: IsSigned): { news: LogPart; isValid: boolean } {
     const { newForks, forged } = this.signed.noteForks(heads, isSigned);
-    if (newForks.length > 0) this.rebuildFrom(this.signed.batches.all);
+    // An honest node may have brought the proof, so the slow part is left to `dropForked`.
+    if (newForks.length > 0) this.shownEdits = this.shownEdits.filter(({ author }) => !this.signed.hasForked(author));
     const news: LogPart = { heads: newForks.flat(), batches: [] };
     if (forged !== null) return { news, isValid: false };
     for (const received of batches) {
@@ -87,6 +88,12 @@ export class WatchedLog {
       const ownCopy = this.signed.batches.find(chainEnd, chainEnd.count);
       if (ownCopy && isSameBytes(ownCopy.hash, chainEnd.hash)) this.witnessedCounts.set(key, ownCopy.last);
     }
+  }
+
+  /** Makes `signed` the very log of a node, which has none of the edits of authors that have forked. */
+  dropForked(): void {
+    const { forks, edits, batches } = this.signed;
+    if ([...forks.keys()].some((key) => edits.seen.has(key))) this.rebuildFrom(batches.all);
   }
 
   /** Drops the edits that only this author has shown. The others stay, because the class's edits build on them. */
@@ -135,6 +142,7 @@ export class WatchedLog {
     this.shownCounts.clear();
     this.usageByNode.clear();
     this.bytes = 0;
+    this.vectorEntryCount = 0;
     for (const batch of batches) this.append(batch, ALREADY_VERIFIED);
   }
 }

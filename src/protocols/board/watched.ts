@@ -14,7 +14,7 @@ import { WatchedLog } from './watched-log.ts';
  * it begins.
  */
 
-/** An observer has fetched an edit this long after a node has reported it. */
+/** An edit counts as missing if an observer still lacks it this long after two nodes have reported it. */
 export const FETCHED_WITHIN_MS: Milliseconds = 1_500;
 
 /** In a smaller group, one silent node could hide all that the other has. So there, each node's word counts. */

@@ -219,7 +219,3 @@ export function mergeSeen(seen: Map<ReplicaKey, number>, other: VersionVector | 
 export function hasSeenAll(seen: VersionVector, other: VersionVector): boolean {
   return [...other].every(([key, count]) => count <= (seen.get(key) ?? 0));
 }
-
-export function seenEditCount(seen: VersionVector): number {
-  return [...seen.values()].reduce((sum, count) => sum + count, 0);
-}

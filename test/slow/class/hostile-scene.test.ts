@@ -24,13 +24,15 @@ const USUAL_HEAL_MS = 3_000;
 const boardOf = ({ content }: Student): Board => content.node.board!;
 
 /** Mallory's side has written first, so last write wins is going to throw its list away. */
-async function splitClass() {
+async function splitClass(beforeWall: (liar: Board) => void = () => {}) {
   const room = await openClass();
   const { teacher } = room;
   const [mallory, ...honest] = (await room.join(tries(6, 28), { playsAlong: false })) as [Student, ...Student[]];
   await teacher.order(({ plan }) => plan({ title: 'A plan', steps: [{ watch: 'board' }] }));
   await teacher.next('step');
   await room.until('all boards', () => room.students.every(({ content }) => content.node.board));
+  await mallory.act(() => beforeWall(boardOf(mallory)));
+  await room.pass(1_000);
   await teacher.next('scene');
   await room.pass(3_000);
   const scene = () => sceneOf(room.server.roomState)!;
@@ -109,6 +111,12 @@ describe('SCENE-10 the class is told what became of the honest edits', () => {
     expect((await heal()).fates).toEqual(fates);
   });
 
+  test('if a student has begun the list before the wall, and then saves last', async () => {
+    const { mallory, liar, heal } = await splitClass((board) => board.edit({ ...TENT, item: 'early' }));
+    await mallory.act(() => void liar.edit(TENT));
+    expect((await heal()).fates).toEqual(USUAL_FATES.toReversed());
+  });
+
   test('if a student drops a thing from the console, and nobody else is said to have saved last', async () => {
     const { mallory, liar, heal } = await splitClass();
     await mallory.act(() => void liar.edit({ do: 'drop', key: LIST, position: 0 }));
@@ -122,10 +130,14 @@ describe('SCENE-10 the class is told what became of the honest edits', () => {
   });
 
   test('WATCHED-3 if the last writer has left, and the projector was reloaded', async () => {
-    const { teacher, far, heal } = await splitClass();
+    const { room, teacher, far, heal } = await splitClass();
+    const { id, name } = far[1]!;
     await far[1]!.close();
     await teacher.reload();
     expect((await heal()).fates).toEqual(USUAL_FATES);
+    const stranger = room.openWindow({ isOnOtherComputer: true });
+    await room.pass(5_000);
+    expect(stranger.classSnapshot.formerNameOf!(id)).toBe(name);
   });
 
   test('if the last writer was unplugged until the heal', async () => {

@@ -91,6 +91,7 @@ export class SceneClass extends RankedClass<Board> {
       awake: this.ranks.map((rank) => this.id(rank)),
       madeAt: (edit) => board.madeAt(edit),
       wasUnplugged: (edit) => away.has(editIdOf(edit)),
+      isCounted: () => true,
       hasArrived: (edit) => plugged.some((rank) => hasSeenEdit(this.machine(rank).protocols.seen, edit)),
     };
   }

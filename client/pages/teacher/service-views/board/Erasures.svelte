@@ -43,16 +43,20 @@
   onDestroy(() => replays.stop());
 
   const board = $derived(boards.edition(boardEdition));
-  /** The array of edits grows in place, so it's read again at each moment, and its length tells Svelte of a change. */
-  const { edits, editCount } = $derived.by(() => {
-    void classMoment;
-    return { edits: board.edits, editCount: board.edits.length };
-  });
+  /** Only the edits that the class has count. Otherwise an eraser could restore the text for this page alone. */
+  const seen = $derived(
+    board.seenBy(
+      classMoment.nodes.map(({ id }) => id),
+      classMoment.at,
+    ),
+  );
+  const seenJson = $derived(JSON.stringify([...seen]));
   const erasures = $derived.by(() => {
-    void [editCount, replayedSliceCount];
+    void [seenJson, replayedSliceCount];
+    const { edits } = board;
     if (!mayHaveErasure(edits)) return [];
     const crdt = replays.catchUp(new Map([['crdt', LIGHT_ENGINES.crdt]]), edits, (edit) => edit)?.get('crdt');
-    return crdt ? erasuresOf(crdt.read()) : [];
+    return crdt ? erasuresOf(crdt.read(untrack(() => seen))) : [];
   });
 
   /**
@@ -119,7 +123,7 @@
         erased {extentText}.
       {:else}
         <!-- Students name the other fields. To hide such a name, the page needs its author: the first editor. -->
-        {@const firstAuthor = edits.find((edit) => edit.action.key === action.key)?.author.node}
+        {@const firstAuthor = board.edits.find((edit) => edit.action.key === action.key)?.author.node}
         erased {extentText} in ‘<FieldName field={{ key: action.key, firstAuthor }} />’.
       {/if}
     </p>

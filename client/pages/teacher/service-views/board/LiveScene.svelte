@@ -3,7 +3,7 @@
   import { pictureOf } from '#src/lesson/board-scene/picture.ts';
   import { type BoardScene, MAX_TASK_LENGTH } from '#src/room/board-scene.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import { liveClassOf } from '#src/lesson/observer/class-boards.ts';
+  import { liveClassOf } from '#src/lesson/observer/live-class.ts';
   import type { ClassSnapshot } from '../../../../session/observer/class-view.svelte.ts';
   import type { MoveKind } from '#src/lesson/lead/press.ts';
   import { currentItemOf } from '#src/lesson/plan/plan.ts';
@@ -30,10 +30,10 @@
   const { snapshot, actions, pageState } = $derived(teacher);
   const offline = $derived(snapshot.server !== 'connected');
 
-  /** What the current step shows, as plain data. `edition` says which board the scene uses: each wipe begins one. */
+  /** What the current step shows, as plain data. */
   const picture = $derived.by(() => {
     const { traceIndex, formerNameOf } = classSnapshot;
-    const liveClass = liveClassOf(traceIndex, scene.edition, snapshot.nodes, classSnapshot.classMoment.at);
+    const liveClass = liveClassOf(traceIndex, scene, snapshot.nodes, classSnapshot.classMoment.at);
     const nameOf = (id: NodeId) => snapshot.nodes.find((node) => node.id === id)?.name ?? formerNameOf?.(id);
     return pictureOf(scene, liveClass, sceneWording(snapshot.roomState.choices.hidden, nameOf));
   });

@@ -154,7 +154,14 @@ describe('WATCHED-4 a node that lies', () => {
       expect(board.edits).toHaveLength(4 + length);
       showPeers(signedBatch(liar, [{ action: plus(2) }]));
       expect(board.log.witnessed.has(replicaKeyOf({ ...liar.self, incarnation: 2 }))).toBe(false);
-      for (const edits of [board.edits, fromRecording(mesh.page).edits, mesh.machine(0).protocols.records])
+      const { edits: shown } = board;
+      board.log.dropForked();
+      for (const edits of [
+        shown,
+        board.log.signed.edits.records,
+        fromRecording(mesh.page).edits,
+        mesh.machine(0).protocols.records,
+      ])
         expect(edits).toHaveLength(4);
     },
   );
