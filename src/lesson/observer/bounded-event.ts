@@ -21,11 +21,10 @@ export function boundedEvent(event: TraceEvent): TraceEvent {
   const cut = (text: string) => text.slice(0, isLong ? MAX_EVENT_BYTES : MAX_DETAIL_LENGTH);
   // An event's `detail` is data, such as a lab's report, so it's only cut to length. Other texts are only there
   // to be shown, so `shortened` also adds an ellipsis and drops piles of accents. A vector clock stays whole.
-  const fields = Object.entries(event).map(([field, value]: [string, unknown]) => [
-    field,
-    field === 'vector' ? value : trimmed(value, field === 'detail' ? cut : shortened),
-  ]);
-  return Object.fromEntries(fields) as TraceEvent;
+  const bounded: { [field: string]: unknown } = { ...event };
+  for (const field in bounded)
+    if (field !== 'vector') bounded[field] = trimmed(bounded[field], field === 'detail' ? cut : shortened);
+  return bounded as unknown as TraceEvent;
 }
 
 function trimmed(value: unknown, trim: (text: string) => string): unknown {

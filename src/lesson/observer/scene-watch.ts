@@ -83,7 +83,7 @@ export class SceneWatch {
     const { signed, witnessed } = board.log;
     const unwitnessed = [...signed.edits.seen].filter(([key, count]) => count > (witnessed.get(key) ?? 0));
     return this.#awakeIds().some((id) => {
-      if (!board.syncedNodes.has(id) && board.isWorthAsking(id)) return true;
+      if (!board.syncedNodes.has(id) && board.isAhead(id)) return true;
       const claim = board.claimOf(id);
       return unwitnessed.some(([key]) => (claim.get(key) ?? 0) > (witnessed.get(key) ?? 0));
     });

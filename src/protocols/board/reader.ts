@@ -1,4 +1,3 @@
-import type { Cancel } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { encodeBody } from '../../node/wire/frame.ts';
 import { signedTextOf } from './batches.ts';
@@ -15,8 +14,11 @@ import type { WatchedBoard } from './watched.ts';
  *       | <-- what that lacks, and its digest --- |  in causal order
  */
 
-/** The next node is asked after this long, whether or not the last has answered. So no node can hold up the others. */
-export const ASK_EVERY_MS: Milliseconds = 100;
+/**
+ * The next node is asked after this long, whether or not the last has answered, so no node can hold up the others. The
+ * page draws no more often, and one answer brings all that a typing class has written meanwhile.
+ */
+export const ASK_EVERY_MS: Milliseconds = 250;
 
 /** How long a node isn't asked again, by what came of the last time. */
 export const REST_MS = { news: 0, nothingNew: 400, noAnswer: 2_000, invalid: 30_000 };
@@ -25,7 +27,7 @@ export interface ReaderEnvironment {
   /** The edition that the teacher has set. */
   board(): WatchedBoard;
   now(): Milliseconds;
-  after(ms: Milliseconds, callback: () => void): Cancel;
+  after(ms: Milliseconds, callback: () => void): void;
   /** Returns false if there's no link to that node. */
   send(to: NodeId, frame: Uint8Array): boolean;
   /** As a board's `host.hasSigned`. */
@@ -45,7 +47,7 @@ export class BoardReader {
   private readonly page: ReaderEnvironment;
   /** The nodes that may be worth asking, in the order of their turns. A node leaves once it isn't, and has rested. */
   private readonly partners = new Map<NodeId, Partner>();
-  private cancelTimer: Cancel | null = null;
+  private isTakingTurns = false;
 
   constructor(page: ReaderEnvironment) {
     this.page = page;
@@ -55,7 +57,7 @@ export class BoardReader {
   consider(node: NodeId): void {
     if (this.partners.has(node) || !this.page.board().isWorthAsking(node)) return;
     this.partners.set(node, { restsUntil: -Infinity, isAsked: false, evidence: null });
-    if (this.cancelTimer === null) this.askNext();
+    if (!this.isTakingTurns) this.askInTurn();
   }
 
   receive(from: NodeId, frame: Uint8Array): void {
@@ -64,7 +66,8 @@ export class BoardReader {
     partner.isAsked = false;
     const outcome = this.read(from, partner, decodeObserverSync(frame));
     partner.restsUntil = this.page.now() + REST_MS[outcome];
-    if (outcome === 'news') this.askNext();
+    // After a reload, or with many teams, one answer doesn't bring everything.
+    this.askFirst((node) => this.page.board().isAhead(node));
   }
 
   private read(from: NodeId, partner: Partner, answer: ObserverSync | null): keyof typeof REST_MS {
@@ -81,17 +84,21 @@ export class BoardReader {
     return news.batches.length > 0 ? 'news' : 'nothingNew';
   }
 
-  private askNext(): void {
-    this.cancelTimer?.();
+  private askInTurn(): void {
+    this.askFirst(() => true);
+    this.isTakingTurns = this.partners.size > 0;
+    if (this.isTakingTurns) this.page.after(ASK_EVERY_MS, () => this.askInTurn());
+  }
+
+  private askFirst(isWanted: (node: NodeId) => boolean): void {
     const [board, now] = [this.page.board(), this.page.now()];
     for (const [node, partner] of this.partners) {
-      if (now < partner.restsUntil) continue;
+      if (now < partner.restsUntil || !isWanted(node)) continue;
       this.partners.delete(node);
       if (!board.isWorthAsking(node) || !this.page.send(node, questionFor(board, partner))) continue;
       this.partners.set(node, { ...partner, restsUntil: now + REST_MS.noAnswer, isAsked: true });
-      break;
+      return;
     }
-    this.cancelTimer = this.partners.size === 0 ? null : this.page.after(ASK_EVERY_MS, () => this.askNext());
   }
 }
 

@@ -137,18 +137,27 @@ export class WatchedBoard {
     return seen.reduce((sum, [key, count]) => sum + Math.max(0, count - this.log.shownCountOf(key)), 0);
   }
 
-  /** Whether this node claims edits that the log lacks or that it could witness, or knows of other forks. */
+  /** Whether this node claims edits that the log lacks, and would take from it. */
+  isAhead(node: NodeId): boolean {
+    return this.claimsBeyond(node, this.log.signed.edits.seen).some((author) => this.log.wants(author, node));
+  }
+
+  /** Whether this node is ahead, could witness another's edit, or knows of other forks than the log. */
   isWorthAsking(node: NodeId): boolean {
-    const report = this.reportOf(node, Infinity);
-    if (report === undefined) return false;
     const { signed, witnessed } = this.log;
-    const isNews = (key: ReplicaKey, index: number) => {
-      const count = report.counts[index]!;
-      if (count <= (witnessed.get(key) ?? 0)) return false;
-      const author = parseReplicaKey(key).node;
-      return count > (signed.edits.seen.get(key) ?? 0) ? this.log.wants(author, node) : author !== node;
-    };
-    return report.forkCount !== signed.forks.size || report.authors.some(isNews);
+    const forkCount = this.reportOf(node, Infinity)?.forkCount ?? signed.forks.size;
+    const couldWitness = (author: NodeId) => author !== node && this.log.wants(author, node);
+    return (
+      forkCount !== signed.forks.size || this.isAhead(node) || this.claimsBeyond(node, witnessed).some(couldWitness)
+    );
+  }
+
+  /** The authors of whom this node claims more edits than `seen` has. */
+  private claimsBeyond(node: NodeId, seen: VersionVector): NodeId[] {
+    const { authors = [], counts = [] } = this.reportOf(node, Infinity) ?? {};
+    return authors
+      .filter((key, index) => counts[index]! > (seen.get(key) ?? 0))
+      .map((key) => parseReplicaKey(key).node);
   }
 
   private reportOf(node: NodeId, time: Milliseconds): SeenReport | undefined {

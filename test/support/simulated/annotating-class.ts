@@ -9,6 +9,9 @@ import { RankedClass } from './ranked-class.ts';
 
 const REPORT_EVERY_MS = 400;
 
+/** An edit has reached the other nodes after this long. */
+const SPREAD_MS = 100;
+
 /** A teacher's page, which only hears what happens after it has opened. */
 export class WatchingPage {
   readonly boards = new WatchedBoards();
@@ -65,10 +68,10 @@ export class AnnotatingClass extends RankedClass<Board> {
 
   pass(ms: number): void {
     for (let left = ms; left > 0; left -= REPORT_EVERY_MS) {
-      this.runFor(REPORT_EVERY_MS / 2);
+      this.runFor(SPREAD_MS);
       for (const { node, protocols } of this.cluster.members) node.dispatch(() => protocols.recordSeenEdits());
       this.page.hear();
-      this.runFor(REPORT_EVERY_MS / 2);
+      this.runFor(REPORT_EVERY_MS - SPREAD_MS);
     }
   }
 

@@ -10,7 +10,7 @@ import {
   seenAnnotationDetail,
 } from '#src/protocols/board/annotations.ts';
 import type { EditBatch } from '#src/protocols/board/messages.ts';
-import { REST_MS } from '#src/protocols/board/reader.ts';
+import { ASK_EVERY_MS, REST_MS } from '#src/protocols/board/reader.ts';
 import { addRecordedText } from '#src/protocols/board/recorded.ts';
 import { SeenReports } from '#src/protocols/board/seen-reports.ts';
 import { FETCHED_WITHIN_MS, WatchedBoards } from '#src/protocols/board/watched.ts';
@@ -111,6 +111,8 @@ describe('WATCHED-4 a node that lies', () => {
     liar.answerObserver = () => {};
     for (let count = 5; count < 12; count++) {
       mesh.write(0, plus(1));
+      // The liar gets its turn, too.
+      mesh.runFor(ASK_EVERY_MS);
       expect(board.edits).toHaveLength(count);
     }
     expect(board.missingEditCount(idsOf(mesh), mesh.time.now())).toBe(0);
