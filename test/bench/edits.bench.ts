@@ -21,8 +21,11 @@ const LETTERS_BEFORE = 1_000;
 
 /** Each of the others types a letter this often, and each letter is an edit. */
 const LETTER_EVERY_MS = 1_000;
-const LETTERS_EACH = { warmUp: 4, measured: 12 };
-const IDLE_MS = 4_000;
+const LETTERS_EACH = { warmUp: 10, measured: 20 };
+const IDLE_MS = 10_000;
+
+/** The projector hears of the last edits, and records them, within this time. */
+const SETTLE_MS = 3_000;
 
 interface Spent {
   readonly processorMs: number;
@@ -74,10 +77,11 @@ async function measure(side: Side, crdt: BoardCrdt): Promise<Record<'phone' | 't
       );
     await allType(LETTERS_EACH.warmUp);
     await arrived(LETTERS_EACH.warmUp * typists.length);
-    const idle = await spentBy(measured, () => delay(IDLE_MS));
     const busy = await spentBy(measured, () => allType(LETTERS_EACH.measured));
     const edits = LETTERS_EACH.measured * typists.length;
     await arrived(edits);
+    await delay(SETTLE_MS);
+    const idle = await spentBy(measured, () => delay(IDLE_MS));
     const forEachEdit = (nth: number): Spent => {
       const net = (cost: keyof Spent) =>
         (busy.byPage[nth]![cost] - (idle.byPage[nth]![cost] * busy.lastedMs) / idle.lastedMs) / edits;
