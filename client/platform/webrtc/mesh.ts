@@ -184,6 +184,10 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
     this.changed();
   }
 
+  get banned(): ReadonlySet<NodeId> {
+    return this.#banned;
+  }
+
   /** Removes these members for good. Returns whether any of them was a member until now. */
   banMembers(ids: readonly NodeId[]): boolean {
     const members = ids.filter((id) => this.#members.has(id));

@@ -68,7 +68,7 @@ export class StudentNode {
   readonly roomConnection: RoomConnection;
   /** Keeps the node's latest trace events. */
   readonly recorder = new Recorder();
-  readonly deliveries: DeliveredNote[] = [];
+  deliveries: DeliveredNote[] = [];
   readonly lifecycle: NodeLifecycle<NodeProtocols>;
   /** The mesh, with the teacher's faults applied. */
   readonly transport: RuledTransport;
@@ -106,9 +106,11 @@ export class StudentNode {
       onAdmitted: () => this.#onAdmitted(),
       onRoomState: (roomState) => this.applyRoomState(roomState),
       onMemberDisconnected: (id) => this.#dispatch(({ membership }) => membership.serverSawDisconnect(id)),
-      // If the class has no leader after the teacher has removed a node, Raft starts a new configuration.
-      onRemoved: () =>
-        this.#dispatch(({ consensus }) => consensus?.elections.afterRemoval(this.#otherNodes().map(({ id }) => id))),
+      onRemoved: () => {
+        this.#forgetRemoved();
+        // If the class has no leader after the teacher has removed a node, Raft starts a new configuration.
+        this.#dispatch(({ consensus }) => consensus?.elections.afterRemoval(this.#otherNodes().map(({ id }) => id)));
+      },
       onLeaving: () => this.#dispatch(({ membership }) => membership.leave()),
       onSuperseded: () => this.lifecycle.stop(),
       carryOutOrder: (order) => this.teacherOrders.carryOut(order),
@@ -140,6 +142,7 @@ export class StudentNode {
       protocols: (node) => this.#addProtocols(node),
       onMissingProtocol: (protocol) => this.#optionalProtocols.loadMissing(protocol),
       onStarted: (node) => {
+        this.#forgetRemoved();
         this.teacherOrders.onNodeStarted(node);
         this.activity?.onNodeStart();
       },
@@ -368,7 +371,19 @@ export class StudentNode {
     return this.roomConnection.mesh.members().filter((member) => member.role === 'node');
   }
 
+  /** Frees the broadcasts of removed students. A new incarnation must know them too, or it would fetch them again. */
+  #forgetRemoved(): void {
+    const { banned } = this.roomConnection.mesh;
+    if (banned.size === 0) return;
+    this.#dispatch(({ gossip }) => {
+      for (const id of banned) gossip.forgetOrigin(id);
+      this.deliveries = this.deliveries.filter(({ from }) => !banned.has(from));
+      this.changed('deliveries');
+    });
+  }
+
   #onAdmitted(): void {
+    this.#forgetRemoved();
     this.#admittedAt = this.roomConnection.timers.now();
     const { identityHolder, self } = this.roomConnection;
     const name = renameIfTaken(identityHolder, self, this.#otherNodes());

@@ -1,5 +1,6 @@
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { Allowance, PROMPTS_PER_SYNC } from './allowance.ts';
 import {
   splitIntoMessages,
   MAX_RANGES,
@@ -9,8 +10,10 @@ import {
   type BroadcastSource,
   type SourceRange,
 } from './messages.ts';
+import { RepairBudget } from './repair-budget.ts';
+import type { Signatures } from './signatures.ts';
 import { SyncSchedule } from './sync-schedule.ts';
-import { rangesOf, signedTextOf, toWire, type Broadcast, type BroadcastStore } from './store.ts';
+import { rangesOf, toWire, type Broadcast, type BroadcastStore } from './store.ts';
 
 /**
  * Anti-entropy: from time to time a node compares its broadcasts with those of one neighbour, and each asks the other
@@ -43,10 +46,16 @@ const MAX_FUTILE_COMPARISONS = 8;
 /** If a neighbour hasn't answered after this long, others are asked for the same broadcasts. */
 const REPAIR_TIMEOUT_MS: Milliseconds = 3_000;
 
+type OnGivenUp = (lost: BroadcastSource & { readonly count: number }) => void;
+
 export class AntiEntropy {
   private readonly host: Host<GossipMessage>;
   private readonly store: BroadcastStore;
-  private readonly onGivenUp: (lost: BroadcastSource & { readonly count: number }) => void;
+  private readonly onGivenUp: OnGivenUp;
+  private readonly signatures: Signatures;
+  private readonly repairs: RepairBudget<Broadcast>;
+  /** Limits the digests, requests and empty repairs that a neighbour prompts, unless broadcasts come of them. */
+  private readonly prompts: Allowance;
   private periodMs: Milliseconds = PERIOD_MS;
   private hasNewActivity = false;
   private readonly schedule: SyncSchedule;
@@ -64,9 +73,12 @@ export class AntiEntropy {
   private readonly lastMismatches = new Map<NodeId, { readonly hashes: string; readonly repeatCount: number }>();
 
   /** @param onGivenUp gets the broadcasts that no neighbour could supply any more */
-  constructor(host: Host<GossipMessage>, store: BroadcastStore, onGivenUp: AntiEntropy['onGivenUp']) {
+  constructor(host: Host<GossipMessage>, store: BroadcastStore, signatures: Signatures, onGivenUp: OnGivenUp) {
     this.host = host;
     this.store = store;
+    this.signatures = signatures;
+    this.repairs = new RepairBudget(host, ({ bytes }) => bytes);
+    this.prompts = new Allowance(host);
     this.onGivenUp = onGivenUp;
     this.schedule = new SyncSchedule(host, () => this.compareWithRandomNeighbour());
   }
@@ -103,6 +115,8 @@ export class AntiEntropy {
     this.lastMismatches.delete(id);
     this.availableFrom.delete(id);
     this.openRequests.delete(id);
+    this.repairs.forget(id);
+    this.prompts.forget(id);
   }
 
   /** This node has missed what was broadcast while it was paused. */
@@ -124,26 +138,21 @@ export class AntiEntropy {
       this.noteAvailable(from, message);
       if (message.isReply || !store.isAheadOf(message.sources)) return;
     }
-    host.send(from, { type: 'digest', sources: store.digest(), isReply: message.type === 'digest' });
+    if (this.prompts.take(from))
+      host.send(from, { type: 'digest', sources: store.digest(), isReply: message.type === 'digest' });
   }
 
   /** Replies with as many of these broadcasts as fit into one message, and says which are no longer kept. */
   receiveWant(neighbour: NodeId, ranges: readonly SourceRange[]): void {
-    let batches = splitIntoMessages(this.store.keptIn(ranges), ({ bytes }) => bytes);
-    // Badly signed broadcasts are dropped first. The receiver would refuse one, ask for it again and again, and never
-    // get those after it.
-    while (batches[0]?.every((broadcast) => this.checkSignature(broadcast)) === false)
-      batches = splitIntoMessages(this.store.keptIn(ranges), ({ bytes }) => bytes);
-    const broadcasts = (batches[0] ?? []).map((broadcast) => toWire(broadcast));
+    const kept = this.store.keptIn(ranges);
+    const granted = this.repairs.grant(neighbour, splitIntoMessages(kept, ({ bytes }) => bytes)[0] ?? []);
+    if (granted.length === 0 && !this.prompts.take(neighbour)) return;
+    // A badly signed broadcast has now left the store, so the next attempt gets to those after it.
+    if (!granted.every((broadcast) => this.signatures.canVouchFor(broadcast)))
+      return this.receiveWant(neighbour, ranges);
+    const broadcasts = granted.map((broadcast) => toWire(broadcast));
     const lost = ranges.flatMap((range) => this.noLongerKept(range));
-    this.host.send(neighbour, { type: 'repair', broadcasts, hasMore: batches.length > 1, lost });
-  }
-
-  /** If the signature is wrong, this drops the broadcast, and all unverified ones of its source. */
-  private checkSignature(broadcast: Broadcast): boolean {
-    broadcast.isVerified ||= this.host.hasSigned(broadcast.origin, signedTextOf(broadcast), broadcast.proof);
-    if (!broadcast.isVerified) this.store.dropUnverified(broadcast);
-    return broadcast.isVerified;
+    this.host.send(neighbour, { type: 'repair', broadcasts, hasMore: granted.length < kept.length, lost });
   }
 
   /**
@@ -168,6 +177,7 @@ export class AntiEntropy {
     const ranges = this.openRequests.get(neighbour)?.ranges ?? [];
     this.openRequests.delete(neighbour);
     if (newCount === 0) return;
+    this.prompts.charge(neighbour, -PROMPTS_PER_SYNC);
     this.host.record('repair', { peer: neighbour, broadcasts: newCount });
     if (hasMore) this.pull(neighbour, ranges);
     else this.schedule.bringForward(RECHECK_MS);
@@ -202,7 +212,7 @@ export class AntiEntropy {
     if (unrequested.length < missing.length)
       this.holdsBackSince = hasWaitedEnough ? Infinity : Math.min(this.holdsBackSince, now);
     const ranges = (hasWaitedEnough ? missing : unrequested).slice(0, MAX_RANGES);
-    if (ranges.length === 0) return;
+    if (ranges.length === 0 || !this.prompts.take(from)) return;
     this.openRequests.set(from, { ranges, expiresAt: now + REPAIR_TIMEOUT_MS });
     this.host.send(from, { type: 'want', ranges });
   }
@@ -231,6 +241,7 @@ export class AntiEntropy {
     const partner = schedule.pickPartner();
     if (partner !== undefined) {
       schedule.lastPartner = partner;
+      this.prompts.charge(partner, -PROMPTS_PER_SYNC);
       this.compareWith(partner);
     }
     for (const lost of store.giveUpOnLost(host.monotonic())) this.onGivenUp(lost);

@@ -1,5 +1,5 @@
 import type { Cancel, Host } from '../../node/runtime/host.ts';
-import type { Milliseconds } from '../../node/vocabulary.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { MAX_SOURCES, type GossipMessage, type SourcePrefix } from './messages.ts';
 import { type Broadcast, type BroadcastStore, broadcastIdOf, missingRanges, NO_NUMBERS, sourceKey } from './store.ts';
 
@@ -75,8 +75,7 @@ export class HoldBackQueue {
     try {
       for (let next = this.firstReady(); next !== undefined; next = this.firstReady()) {
         const { broadcast, arrival, since } = next;
-        this.held.delete(next);
-        this.bytes -= broadcast.bytes;
+        this.remove(next);
         const outOfOrder = causesOf(broadcast).some((prefix) => this.isUndelivered(prefix));
         this.deliver(broadcast, arrival, { heldMs: this.host.monotonic() - since, outOfOrder });
       }
@@ -85,11 +84,22 @@ export class HoldBackQueue {
     }
   }
 
+  /** Drops the held broadcasts of an origin that the store has forgotten, and delivers those that waited for it. */
+  forgetOrigin(origin: NodeId): void {
+    for (const held of this.held) if (held.broadcast.origin === origin) this.remove(held);
+    this.deliverReady();
+  }
+
   stop(): void {
     this.cancelTimeout?.();
     this.cancelTimeout = null;
     for (const held of this.held) held.isForced = true;
     this.deliverReady();
+  }
+
+  private remove(held: HeldBroadcast): void {
+    this.held.delete(held);
+    this.bytes -= held.broadcast.bytes;
   }
 
   private firstReady(): HeldBroadcast | undefined {
@@ -102,7 +112,10 @@ export class HoldBackQueue {
     // This node's own broadcast never waits, because the node has delivered all of its causes.
     if (isForced || arrival === 'origin') return undefined;
     const cause = causesOf(broadcast).find((prefix) => {
-      const delivered = this.store.source(prefix)?.delivered ?? NO_NUMBERS;
+      const source = this.store.source(prefix);
+      // A forgotten source's broadcasts are refused, so they will never come.
+      if (source === undefined && this.store.isForgotten(prefix)) return false;
+      const delivered = source?.delivered ?? NO_NUMBERS;
       const first = (this.waivedUpTo.get(sourceKey(prefix)) ?? 0) + 1;
       return missingRanges(delivered, { first, last: prefix.upTo }).length > 0;
     });

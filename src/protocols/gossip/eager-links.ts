@@ -1,5 +1,6 @@
 import type { Host } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { Allowance } from './allowance.ts';
 import { MAX_NAMED_RECIPIENTS, MAX_SOURCES } from './messages.ts';
 
 /**
@@ -33,6 +34,11 @@ interface OriginTree {
   readonly prunedAt: Map<NodeId, Milliseconds>;
   /** Whether the neighbours know which other nodes this one pushes to. */
   areRecipientsAnnounced: boolean;
+  /**
+   * Whether this node has sent or received a GRAFT. A relay may have broken the tree by lying about its hops or its
+   * recipients, and could do so again. So from then on, only the origin is believed about those.
+   */
+  isMended: boolean;
 }
 
 /** The path over which a broadcast has come. */
@@ -57,16 +63,20 @@ export class EagerLinks {
   private readonly host: LinkHost;
   private readonly trees = new Map<NodeId, OriginTree>();
   private pendingPrunes = new Map<NodeId, NodeId[]>();
+  /** A neighbour could ignore PRUNEs, and draw another with each old broadcast that it pushes. */
+  private readonly repeatedPrunes: Allowance;
 
   constructor(host: LinkHost) {
     this.host = host;
+    this.repeatedPrunes = new Allowance(host);
   }
 
   /** Where to push a new broadcast. `from` pushed it here and to `recipients`, or is null for this node's own. */
   route(origin: NodeId, from: NodeId | null, recipients: readonly NodeId[]): PushTargets {
     const tree = this.treeOf(origin);
     if (from !== null) tree.parent = from;
-    for (const id of recipients) if (this.host.neighbours().includes(id)) makeLazy(tree, id);
+    if (from === origin || !tree.isMended)
+      for (const id of recipients) if (this.host.neighbours().includes(id)) makeLazy(tree, id);
     const to = this.eagerPeers(origin).filter((id) => id !== from);
     const shouldAnnounce = !tree.areRecipientsAnnounced && to.length > 1 && to.length <= MAX_NAMED_RECIPIENTS;
     tree.areRecipientsAnnounced = true;
@@ -88,7 +98,7 @@ export class EagerLinks {
     if (firstSender !== null) {
       const surplus = surplusLink(
         { id: firstSender, hops: firstPath.hops, isPruned: tree.prunedAt.has(firstSender) },
-        { id: from, hops, isPruned: tree.prunedAt.has(from) },
+        { id: from, hops: from === origin || !tree.isMended ? hops : Infinity, isPruned: tree.prunedAt.has(from) },
       );
       if (surplus !== null) this.prune(tree, origin, surplus);
       if (surplus === from) return;
@@ -112,6 +122,7 @@ export class EagerLinks {
       const tree = this.trees.get(origin);
       if (tree === undefined) continue;
       if (type === 'graft') {
+        tree.isMended = true;
         if (tree.lazy.delete(from)) tree.areRecipientsAnnounced = false;
       }
       // An origin keeps all of its links eager: no node has its broadcasts earlier.
@@ -121,7 +132,12 @@ export class EagerLinks {
 
   /** The caller is sending this neighbour a GRAFT. */
   noteGraft(id: NodeId, origins: readonly NodeId[]): void {
-    for (const origin of origins) this.trees.get(origin)?.prunedAt.delete(id);
+    for (const origin of origins) {
+      const tree = this.trees.get(origin);
+      if (tree === undefined) continue;
+      tree.prunedAt.delete(id);
+      tree.isMended = true;
+    }
   }
 
   /** Makes all links eager again for this origin. */
@@ -136,6 +152,7 @@ export class EagerLinks {
   /** Returns the GRAFTs that replace this neighbour in each tree where it was the parent. */
   neighbourDown(id: NodeId): OriginsByNeighbour {
     const { host } = this;
+    this.repeatedPrunes.forget(id);
     const grafts = new Map<NodeId, NodeId[]>();
     for (const [origin, tree] of this.trees) {
       const isOrphaned = tree.parent === id;
@@ -168,7 +185,7 @@ export class EagerLinks {
     let tree = this.trees.get(origin);
     if (tree !== undefined) return tree;
     if (this.trees.size === MAX_SOURCES) this.trees.delete(this.trees.keys().next().value!);
-    tree = { parent: null, lazy: new Set(), prunedAt: new Map(), areRecipientsAnnounced: false };
+    tree = { parent: null, lazy: new Set(), prunedAt: new Map(), areRecipientsAnnounced: false, isMended: false };
     this.trees.set(origin, tree);
     return tree;
   }
@@ -177,6 +194,7 @@ export class EagerLinks {
   private prune(tree: OriginTree, origin: NodeId, id: NodeId): void {
     const now = this.host.monotonic();
     if (now - (tree.prunedAt.get(id) ?? -Infinity) < PRUNE_AGAIN_AFTER_MS) return;
+    if (tree.prunedAt.has(id) && !this.repeatedPrunes.take(id)) return;
     tree.prunedAt.set(id, now);
     this.pendingPrunes.set(id, [...(this.pendingPrunes.get(id) ?? []), origin]);
   }

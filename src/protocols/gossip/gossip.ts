@@ -2,7 +2,7 @@ import { DEFAULT_OPTIONS, type ProtocolOptions } from '../../room/protocol-optio
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { assertPayloadFits, copyJson } from '../../node/wire/schema.ts';
+import { assertPayloadFits } from '../../node/wire/schema.ts';
 import { AntiEntropy } from './anti-entropy.ts';
 import { deliveredPrefixes, HoldBackQueue, type ArrivalPath, type HoldBackResult } from './causal.ts';
 import {
@@ -17,6 +17,8 @@ import {
 } from './messages.ts';
 import { type Broadcast, BroadcastStore, broadcastIdOf, signedTextOf, toWire } from './store.ts';
 import { Plumtree } from './plumtree.ts';
+import { RepairBudget } from './repair-budget.ts';
+import { Signatures, stableCopyOf } from './signatures.ts';
 
 /**
  * Reliable broadcast. Plumtree (`plumtree.ts`) pushes each broadcast along a spanning tree, anti-entropy repairs what
@@ -48,6 +50,8 @@ export class Gossip implements Protocol<GossipMessage> {
   private readonly store: BroadcastStore;
   private readonly tree: Plumtree;
   private readonly antiEntropy: AntiEntropy;
+  private readonly signatures: Signatures;
+  private readonly graftReplies: RepairBudget<Broadcast>;
   /** Null while causal delivery is off. */
   private holdBack: HoldBackQueue | null = null;
   private options: GossipOptions = DEFAULT_OPTIONS;
@@ -66,7 +70,9 @@ export class Gossip implements Protocol<GossipMessage> {
     const store = new BroadcastStore(host.self, host.incarnation, () => host.neighbours());
     this.host = host;
     this.store = store;
-    this.antiEntropy = new AntiEntropy(host, store, ({ origin, incarnation, count }) => {
+    this.signatures = new Signatures(host, store);
+    this.graftReplies = new RepairBudget(host, ({ bytes }) => bytes);
+    this.antiEntropy = new AntiEntropy(host, store, this.signatures, ({ origin, incarnation, count }) => {
       host.record('missed', { from: origin, incarnation, count });
       this.holdBack?.deliverReady();
     });
@@ -104,7 +110,7 @@ export class Gossip implements Protocol<GossipMessage> {
     const { self: origin, incarnation } = this.host;
     const sequence = ++this.broadcastCount;
     const causes = this.holdBack === null ? [] : deliveredPrefixes(this.store);
-    const content = { origin, incarnation, sequence, payload: copyJson(payload), causes, ...(stamp && { stamp }) };
+    const content = { origin, incarnation, sequence, payload: stableCopyOf(payload), causes, ...(stamp && { stamp }) };
     const signed = { ...content, proof: this.host.sign(signedTextOf(content)), hops: 0 };
     // The broadcast is this node's own, so it has no neighbour that pushed it (null), and no recipients yet ([]).
     const broadcast = this.store.add(signed, null)!;
@@ -117,16 +123,20 @@ export class Gossip implements Protocol<GossipMessage> {
   receive(from: NodeId, message: GossipMessage): void {
     switch (message.type) {
       case 'tell': // Plumtree's GOSSIP: broadcasts, and `how` they were sent
-        this.acceptAll(from, message.how, message.broadcasts);
+        this.acceptAll(from, message.how, message.broadcasts, message.isVouched);
         return;
-      case 'graft':
-        for (const part of splitIntoMessages(this.store.keptIn(message.ranges), ({ bytes }) => bytes))
-          this.sendBroadcasts(
-            from,
-            'graft',
-            part.map((each) => toWire(each)),
-          );
+      case 'doubt':
+        this.signatures.doubters.add(from);
+        return;
+      case 'graft': {
+        const granted = this.graftReplies.grant(from, this.store.keptIn(message.ranges));
+        this.sendBroadcasts(
+          from,
+          'graft',
+          granted.map((broadcast) => ({ broadcast })),
+        );
         return this.tree.receive(from, message);
+      }
       case 'have': // Plumtree's IHAVE
       case 'prune':
         return this.tree.receive(from, message);
@@ -136,7 +146,7 @@ export class Gossip implements Protocol<GossipMessage> {
       case 'want':
         return this.antiEntropy.receiveWant(from, message.ranges);
       case 'repair': {
-        const newCount = this.acceptAll(from, 'repair', message.broadcasts);
+        const newCount = this.acceptAll(from, 'repair', message.broadcasts, /* isVouched */ true);
         return this.antiEntropy.receiveRepair(from, message, newCount);
       }
     }
@@ -150,6 +160,15 @@ export class Gossip implements Protocol<GossipMessage> {
   neighbourDown(id: NodeId): void {
     this.tree.neighbourDown(id);
     this.antiEntropy.neighbourDown(id);
+    this.signatures.neighbourDown(id);
+    this.graftReplies.forget(id);
+  }
+
+  /** Frees what is kept of a node that the teacher has removed, and takes none of its broadcasts again. */
+  forgetOrigin(origin: NodeId): void {
+    this.store.forgetOrigin(origin);
+    this.tree.links.forget(origin);
+    this.holdBack?.forgetOrigin(origin);
   }
 
   resumed(): void {
@@ -182,34 +201,35 @@ export class Gossip implements Protocol<GossipMessage> {
     from: NodeId,
     arrival: GossipMessageOf<'tell'>['how'] | 'repair',
     broadcasts: readonly WireBroadcast[],
+    isVouched = false,
   ): number {
-    const newCount = broadcasts.filter((wire) => this.accept(from, arrival, wire)).length;
+    let newCount = 0;
+    for (const wire of broadcasts) {
+      if (this.store.hasSeen(wire)) {
+        this.duplicateCount += 1;
+        if (arrival === 'eager') this.tree.receiveDuplicate(this.store.get(wire), wire, from);
+        continue;
+      }
+      const isAuthentic =
+        !this.store.isOwn(wire) && (from === wire.origin || this.signatures.checkRelayed(from, wire, isVouched));
+      if (isAuthentic && this.accept(from, arrival, wire)) newCount += 1;
+      else this.refusedCount += 1;
+      // A liar's other signatures would each take time to check.
+      if (!isAuthentic && isVouched) break;
+    }
     this.tree.flushPrunes();
     if (newCount > 0) this.antiEntropy.noteActivity();
     return newCount;
   }
 
   private accept(from: NodeId, arrival: ArrivalPath, wire: WireBroadcast): boolean {
-    const { store } = this;
-    if (store.hasSeen(wire)) {
-      this.duplicateCount += 1;
-      if (arrival === 'eager') this.tree.receiveDuplicate(store.get(wire), wire, from);
-      return false;
-    }
     // `sentTo` names the other recipients of this push. Only the tree needs it, so it isn't stored.
     const { sentTo, ...content } = wire;
     const copy = { ...content, hops: Math.min(wire.hops + 1, MAX_HOPS) };
-    // If a broadcast comes straight from its origin, the link proves its sender, which saves a slow signature check.
-    const isDirect = from === wire.origin;
-    const isAuthentic =
-      !store.isOwn(wire) && (isDirect || this.host.hasSigned(wire.origin, signedTextOf(wire), wire.proof));
     const pushedBy = arrival === 'repair' ? null : from;
-    const isSignatureChecked = !isDirect;
-    const broadcast = isAuthentic ? store.add(copy, pushedBy, isSignatureChecked) : null;
-    if (broadcast === null) {
-      this.refusedCount += 1;
-      return false;
-    }
+    const isSignatureChecked = from !== wire.origin;
+    const broadcast = this.store.add(copy, pushedBy, isSignatureChecked);
+    if (broadcast === null) return false;
     this.tree.receiveNew(broadcast, arrival, from, sentTo);
     this.deliverOrHold(broadcast, arrival);
     return true;
@@ -219,8 +239,9 @@ export class Gossip implements Protocol<GossipMessage> {
   private push(broadcast: Broadcast, to: readonly NodeId[], announcedRecipients: readonly NodeId[]): void {
     if (to.length === 0) return;
     const { bytes } = broadcast;
-    if (this.pushQueue.reduce((sum, queued) => sum + queued.bytes, bytes) > MAX_BATCH_BYTES) this.flushPushes();
-    this.pushQueue.push({ wire: toWire(broadcast, announcedRecipients), bytes, to });
+    if (this.pushQueue.reduce((sum, queued) => sum + queued.broadcast.bytes, bytes) > MAX_BATCH_BYTES)
+      this.flushPushes();
+    this.pushQueue.push({ broadcast, announcedRecipients, to });
     const waitMs = this.lastPushAt + PUSH_GAP_MS - this.host.monotonic();
     if (waitMs <= 0) this.flushPushes();
     else this.cancelPushTimer ??= this.host.after(waitMs, () => this.flushPushes());
@@ -233,19 +254,20 @@ export class Gossip implements Protocol<GossipMessage> {
     this.cancelPushTimer?.();
     this.cancelPushTimer = null;
     for (const id of new Set(pushQueue.flatMap(({ to }) => to)))
-      for (const part of splitIntoMessages(
+      this.sendBroadcasts(
+        id,
+        'eager',
         pushQueue.filter(({ to }) => to.includes(id)),
-        ({ bytes }) => bytes,
-      ))
-        this.sendBroadcasts(
-          id,
-          'eager',
-          part.map(({ wire }) => wire),
-        );
+      );
   }
 
-  private sendBroadcasts(to: NodeId, arrival: GossipMessageOf<'tell'>['how'], broadcasts: WireBroadcast[]): void {
-    this.host.send(to, { type: 'tell', how: arrival, broadcasts });
+  private sendBroadcasts(to: NodeId, how: GossipMessageOf<'tell'>['how'], pushes: readonly Push[]): void {
+    const isVouched = this.signatures.doubters.has(to);
+    const sendable = pushes.filter(({ broadcast }) => !isVouched || this.signatures.canVouchFor(broadcast));
+    for (const part of splitIntoMessages(sendable, ({ broadcast }) => broadcast.bytes)) {
+      const broadcasts = part.map(({ broadcast, announcedRecipients }) => toWire(broadcast, announcedRecipients));
+      this.host.send(to, { type: 'tell', how, broadcasts, ...(isVouched && { isVouched }) });
+    }
   }
 
   private deliverOrHold(broadcast: Broadcast, arrival: ArrivalPath): void {
@@ -265,15 +287,18 @@ export class Gossip implements Protocol<GossipMessage> {
   }
 }
 
-interface QueuedPush {
-  readonly wire: WireBroadcast;
-  readonly bytes: number;
+interface Push {
+  readonly broadcast: Broadcast;
+  readonly announcedRecipients?: readonly NodeId[];
+}
+
+interface QueuedPush extends Push {
   readonly to: readonly NodeId[];
 }
 
 export const gossip: ProtocolDefinition<GossipMessage, Gossip> = {
   name: 'gossip',
-  version: 9,
+  version: 10,
   schema: gossipSchema,
   lane: 'stream',
   create: (host) => new Gossip(host),

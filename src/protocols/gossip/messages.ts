@@ -105,7 +105,15 @@ const broadcasts = atMost(broadcastSchema, MAX_BATCH_ITEMS);
 
 export const gossipSchema = v.variant('type', [
   /** Plumtree's GOSSIP: broadcasts that are pushed over an eager link, or sent in reply to a graft. */
-  v.object({ type: v.literal('tell'), how: v.picklist(['eager', 'graft']), broadcasts }),
+  v.object({
+    type: v.literal('tell'),
+    how: v.picklist(['eager', 'graft']),
+    broadcasts,
+    /** The sender has checked their signatures. It only says so after a `doubt`. */
+    isVouched: v.exactOptional(v.literal(true)),
+  }),
+  /** You have brought me a false signature, so vouch for what you push from now on. */
+  v.object({ type: v.literal('doubt') }),
   /** Plumtree's IHAVE: I have these broadcasts, and I didn't send them to you. */
   v.object({ type: v.literal('have'), ranges }),
   /** Plumtree's GRAFT: send me these broadcasts, and from now on every broadcast of these origins. */

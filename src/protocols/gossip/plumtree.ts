@@ -1,5 +1,6 @@
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { Allowance } from './allowance.ts';
 import type { ArrivalPath } from './causal.ts';
 import { EagerLinks } from './eager-links.ts';
 import {
@@ -34,9 +35,17 @@ export const NEXT_GRAFT_AFTER_MS: Milliseconds = 1_000;
 /** How many hinted broadcasts a node can wait for at once. */
 const MAX_WANTED = 1_024;
 
+/**
+ * How many broadcasts one neighbour's hints can make a node wait for in vain. Hints at invented ones would otherwise
+ * take all the room, and each would draw a GRAFT.
+ */
+const FUTILE_HINTS = { burst: MAX_WANTED / 2, perSecond: 1 };
+
 /** A broadcast that a hint has named, and that hasn't arrived. */
 interface WantedBroadcast extends BroadcastRef {
   dueAt: Milliseconds;
+  /** The neighbour that hinted at it first, and is charged for it until it arrives. */
+  readonly chargedTo: NodeId;
   /** The neighbours that have hinted at it, and haven't been asked for it yet. */
   readonly hintedBy: NodeId[];
 }
@@ -60,16 +69,21 @@ export class Plumtree {
   private cancelHintTimer: Cancel | null = null;
   /** By broadcast id. */
   private readonly wanted = new Map<string, WantedBroadcast>();
+  private readonly futileHints: Allowance;
   private cancelGraftTimer: Cancel | null = null;
 
   constructor(context: TreeContext) {
     this.context = context;
     this.links = new EagerLinks(context.host);
+    this.futileHints = new Allowance(context.host, FUTILE_HINTS);
   }
 
   /** Handles a new broadcast. `from` sent it (null if it's this node's own), and pushed it to `recipients` as well. */
   receiveNew(broadcast: Broadcast, arrival: ArrivalPath, from: NodeId | null, recipients: readonly NodeId[]): void {
-    this.wanted.delete(broadcastIdOf(broadcast));
+    const id = broadcastIdOf(broadcast);
+    const wanted = this.wanted.get(id);
+    if (wanted !== undefined) this.futileHints.charge(wanted.chargedTo, -1);
+    this.wanted.delete(id);
     // A broadcast that came by anti-entropy isn't pushed on. The neighbours get it that way too, so a push would mostly
     // be a duplicate.
     if (arrival === 'repair') return;
@@ -97,6 +111,7 @@ export class Plumtree {
   }
 
   neighbourDown(id: NodeId): void {
+    this.futileHints.forget(id);
     for (const [newParent, origins] of this.links.neighbourDown(id)) this.graft(newParent, origins, []);
   }
 
@@ -145,8 +160,8 @@ export class Plumtree {
         const wanted = this.wanted.get(id);
         if (wanted?.hintedBy.includes(sender) === true) continue;
         if (wanted !== undefined) wanted.hintedBy.push(sender);
-        else if (this.wanted.size === MAX_WANTED) break;
-        else this.wanted.set(id, { origin, incarnation, sequence, dueAt, hintedBy: [sender] });
+        else if (this.wanted.size === MAX_WANTED || !this.futileHints.take(sender)) break;
+        else this.wanted.set(id, { origin, incarnation, sequence, dueAt, chargedTo: sender, hintedBy: [sender] });
       }
     }
     this.graftSoon();

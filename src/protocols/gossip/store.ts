@@ -1,3 +1,4 @@
+import { MAX_INCARNATION } from '../../node/clocks/vector-clock.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 import {
@@ -63,7 +64,7 @@ export interface SourceState extends BroadcastSource {
   /** The store's `activityClock` at this source's latest broadcast. The lowest has been silent longest. */
   lastActivity: number;
   /** The sequence number up to which a neighbour no longer keeps the broadcasts, and when one first said so. */
-  reportedLoss: { upTo: number; readonly since: Milliseconds } | null;
+  reportedLoss: { readonly upTo: number; readonly since: Milliseconds } | null;
 }
 
 /** Remembers which broadcasts a node has received, and keeps the newest ones, to send to neighbours that lack them. */
@@ -106,12 +107,14 @@ export class BroadcastStore {
     return this.source(broadcast)?.kept.get(broadcast.sequence);
   }
 
+  /** Each broadcast comes once, even if the ranges overlap. */
   keptIn(ranges: readonly SourceRange[]): Broadcast[] {
-    return ranges.flatMap((range) =>
+    const kept = ranges.flatMap((range) =>
       [...(this.source(range)?.kept.values() ?? [])]
         .filter(({ sequence }) => range.first <= sequence && sequence <= range.last)
         .sort((a, b) => a.sequence - b.sequence),
     );
+    return [...new Set(kept)];
   }
 
   hasSeen(broadcast: BroadcastRef): boolean {
@@ -135,12 +138,19 @@ export class BroadcastStore {
 
   /** The dropped broadcasts still count as seen, so they aren't taken again. */
   dropUnverified(ref: BroadcastSource): void {
-    const source = this.source(ref)!;
+    const source = this.source(ref);
+    if (source === undefined) return;
     for (const { sequence, bytes, isVerified } of source.kept.values()) {
       if (isVerified) continue;
       source.kept.delete(sequence);
       this.adjustTotals(source, -bytes, -1);
     }
+  }
+
+  /** Forgets all incarnations of an origin, and refuses their broadcasts from now on. */
+  forgetOrigin(origin: NodeId): void {
+    for (const source of this.sources()) if (source.origin === origin) this.forget(source);
+    this.refuseUpTo({ origin, incarnation: MAX_INCARNATION });
   }
 
   /** The parts of `range` that this node lacks, and would accept from others. */
@@ -191,7 +201,8 @@ export class BroadcastStore {
 
   /**
    * Notes that a neighbour no longer keeps these broadcasts. The neighbour may lie, so this only counts for sequence
-   * numbers below the newest one that this node has seen: those broadcasts must have existed.
+   * numbers below the newest one that this node has seen: those broadcasts must have existed. A later report can't add to
+   * one that is waiting, because other neighbours would have no time to supply what it adds.
    */
   noteReportedLoss(prefix: SourcePrefix, now: Milliseconds): void {
     const source = this.source(prefix);
@@ -199,7 +210,6 @@ export class BroadcastStore {
     const upTo = Math.min(prefix.upTo, source.seen.newest);
     if (missingRanges(source.seen, { first: 1, last: upTo }).length === 0) return;
     source.reportedLoss ??= { upTo, since: now };
-    source.reportedLoss.upTo = Math.max(source.reportedLoss.upTo, upTo);
   }
 
   /**
@@ -219,7 +229,7 @@ export class BroadcastStore {
     });
   }
 
-  private isForgotten({ origin, incarnation }: BroadcastSource): boolean {
+  isForgotten({ origin, incarnation }: BroadcastSource): boolean {
     return incarnation <= (this.forgottenUpTo.get(origin) ?? 0);
   }
 
@@ -263,9 +273,12 @@ export class BroadcastStore {
   }
 
   private forget(source: SourceState): void {
-    const { origin, incarnation, kept, keptBytes } = source;
     this.sourcesByKey.delete(sourceKey(source));
-    this.adjustTotals(source, -keptBytes, -kept.size);
+    this.adjustTotals(source, -source.keptBytes, -source.kept.size);
+    this.refuseUpTo(source);
+  }
+
+  private refuseUpTo({ origin, incarnation }: BroadcastSource): void {
     const newest = Math.max(incarnation, this.forgottenUpTo.get(origin) ?? 0);
     this.forgottenUpTo.delete(origin);
     if (this.forgottenUpTo.size === MAX_SOURCES) this.forgottenUpTo.delete(this.forgottenUpTo.keys().next().value!);

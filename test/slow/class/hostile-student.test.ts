@@ -134,3 +134,17 @@ test('an overlong rumour throws nobody out and names its sender, after whose rem
   await ada.reaches('play');
   expect(await teacher.reaches('result')).toMatchObject({ dropoutNames: [] });
 });
+
+test('GOSSIP-13 phones free a removed student’s broadcasts, and keep the others', async () => {
+  const room = await openClass();
+  const [mallory, ada] = await room.join(2);
+  await room.isFullMesh();
+  for (const student of [mallory, ada]) await student.act(({ node }) => node.broadcast(student.name));
+  await room.pass(500);
+  const { node } = ada.content;
+  const keptCount = () => node.lifecycle.protocols!.gossip.inspect().kept;
+  expect(keptCount()).toBe(2);
+  await room.teacher.act(({ session }) => session.removeNodes([mallory.id]));
+  await room.pass(1_000);
+  expect([keptCount(), node.deliveries.map(({ from }) => from)]).toEqual([1, [ada.id]]);
+});

@@ -108,7 +108,7 @@ const protocols: readonly [Spoken, version: number, hash: string, limits?: reado
   [membership, 5, 'bf1b92b7b2b999a7'],
   [elections, 13, '0671e9d5c22c6758', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
   [epidemic, 2, 'a219c50b1a559d60'],
-  [gossip, 9, '1233324342f262dd', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
+  [gossip, 10, 'cef98443641792f1', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],
   [timeSync, 3, 'd4f7201c66a45dc2'],
   [channels, 2, '94346e37c3426bab', [PART_BYTES]],
