@@ -47,6 +47,7 @@ import { copyOf, headOf, isSameBytes, type BatchLog, signedTextOf } from './batc
 import { type IsSigned, SignedLog } from './signed-log.ts';
 import { EarlyBatches, type DecodedBatch } from './early-batches.ts';
 import { EditSender } from './spreading.ts';
+import { SyncLimits } from './sync-limits.ts';
 import type { ClockOffsetOf, Ledger } from '../merge/comparison/ledger.ts';
 import { type EditLog, EditStore, type LoggedEdit, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from './log.ts';
 import { editAnnotationDetail, seenAnnotationDetail, OFFER_KIND } from './annotations.ts';
@@ -81,9 +82,6 @@ export const MAX_CONTENT_BYTES = 128 * 1024;
  * even erased letters, and this many take about 40 MB.
  */
 const FULL_BOARD_LETTERS = 200_000;
-
-/** The most messages in one reply: half a second at 8 Mbit/s. A node that lacks more asks again. */
-const MAX_REPAIR_MESSAGES = 8;
 
 /** The visible content is only measured after this many changes, because measuring is slow. */
 const MEASURE_EVERY_CHANGES = 16;
@@ -120,6 +118,7 @@ export class Board implements Protocol<BoardMessage> {
   private readonly store: EditStore;
   private cancelStoreTimer: Cancel | null = null;
   private readonly syncSchedule: SyncSchedule;
+  private readonly syncLimits: SyncLimits;
   /** Includes new neighbours, which may connect this node to a whole other part of the room. */
   private readonly syncSoonWith = new Set<NodeId>();
   /** Since when all syncs have been with those. Null if the last one was with a random neighbour. */
@@ -148,6 +147,7 @@ export class Board implements Protocol<BoardMessage> {
     this.earlyBatches = new EarlyBatches(host, (from) => this.syncSoon(from));
     this.store = new EditStore(host.disk);
     this.syncSchedule = new SyncSchedule(host, () => this.syncWithNeighbour());
+    this.syncLimits = new SyncLimits(host);
     this.sender = this.newSender();
   }
 
@@ -252,6 +252,8 @@ export class Board implements Protocol<BoardMessage> {
   neighbourDown(id: NodeId): void {
     this.sender.neighbourDown(id);
     this.syncSoonWith.delete(id);
+    this.syncLimits.forget(id);
+    this.earlyBatches.neighbourDown(id);
   }
 
   resumed(): void {
@@ -508,13 +510,10 @@ export class Board implements Protocol<BoardMessage> {
     // Send waiting edits first. Otherwise the reply would repeat them.
     this.sender.flush();
     const heads = this.batches.evidenceFor(digest);
-    if (heads.length > 0) this.send(from, { type: 'evidence', heads });
-    const parts = splitIntoMessages(this.batches.missing(digest), encodedBytes);
-    for (const [i, batches] of parts.slice(0, MAX_REPAIR_MESSAGES).entries()) {
-      const hasMore = i === MAX_REPAIR_MESSAGES - 1 && parts.length > MAX_REPAIR_MESSAGES;
-      this.send(from, { type: 'repair', batches, hasMore });
-    }
-    if (!digest.isReply && this.isInTeam(from) && this.batches.isBehind(digest))
+    if (heads.length > 0 && this.syncLimits.takePrompt(from, encodedBytes(heads)))
+      this.send(from, { type: 'evidence', heads });
+    for (const repair of this.syncLimits.repairsFor(from, this.batches.missing(digest))) this.send(from, repair);
+    if (!digest.isReply && this.isInTeam(from) && this.batches.isBehind(digest) && this.syncLimits.takePrompt(from))
       this.sendDigest(from, { isReply: true });
   }
 
@@ -534,6 +533,8 @@ export class Board implements Protocol<BoardMessage> {
     });
     if (repaired.length === 0) return;
     this.host.record('repaired', { from, edits: repaired.reduce((sum, { edits }) => sum + edits.length, 0) });
+    this.syncLimits.noteRepaired(from, repaired);
+    if (!this.syncLimits.takePrompt(from)) return;
     this.syncSchedule.bringForward(QUICK_SYNC_MS);
     // These authors' spanning trees didn't bring the batches in time, and this neighbour did. So it joins those trees.
     const authors = new Set(repaired.flatMap(({ node }) => (node === from || node === this.self.node ? [] : node)));
@@ -552,8 +553,10 @@ export class Board implements Protocol<BoardMessage> {
     if (!hasNews || this.earlyBatches.isEmpty) return;
     this.cancelReleaseTimer ??= this.host.after(0, () => {
       this.cancelReleaseTimer = null;
-      this.acceptTogether((newBatches) =>
-        this.earlyBatches.release((early) => this.acceptPushed(early, newBatches) !== 'early'),
+      this.earlyBatches.chargeFor(() =>
+        this.acceptTogether((newBatches) =>
+          this.earlyBatches.release((early) => this.acceptPushed(early, newBatches) !== 'early'),
+        ),
       );
     });
   }
@@ -673,6 +676,7 @@ export class Board implements Protocol<BoardMessage> {
 
   private syncSoon(neighbour: NodeId): void {
     if (!this.isInTeam(neighbour)) return;
+    if (!this.syncSoonWith.has(neighbour) && !this.syncLimits.takePrompt(neighbour)) return;
     this.syncSoonWith.add(neighbour);
     this.syncSchedule.bringForward(QUICK_SYNC_MS);
   }
@@ -692,6 +696,7 @@ export class Board implements Protocol<BoardMessage> {
       this.syncSoonWith.delete(partner);
       this.syncSchedule.lastPartner = partner;
       this.syncCount += 1;
+      if (isRandom) this.syncLimits.noteOwnSync(partner);
       this.sendDigest(partner, { isReply: false });
     }
     return this.syncSoonWith.size > 0 ? QUICK_SYNC_MS : SYNC_PERIOD_MS;

@@ -1,5 +1,6 @@
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { Allowance } from '../gossip/allowance.ts';
 import { isSameHead } from './batches.ts';
 import type { BatchHead, PushedBatch, WireEdit } from './messages.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
@@ -21,6 +22,9 @@ const MAX_HELD_PER_NEIGHBOUR = { batches: 64, bytes: 64 * 1024 };
 /** How many batches are held for all neighbours together. Each batch takes one of the node's timers. */
 const MAX_HELD_BATCHES = 256;
 
+/** The milliseconds that one neighbour's held batches may take: a twentieth of the time, and too few at once to notice. */
+const RELEASE_TIME_MS = { burst: 50, perSecond: 50 };
+
 /** A batch that a neighbour has sent, and that isn't in the log yet. */
 export interface DecodedBatch {
   readonly from: NodeId;
@@ -33,16 +37,20 @@ export interface DecodedBatch {
  * may be dropped: its sender still has it, and `onDropped` lets the board sync with that node.
  *
  * A tab charges each neighbour for the time that its messages take. So a batch's signature is checked before it's held,
- * and it's released in a step of its own: the neighbour whose edit it has waited for mustn't pay for either.
+ * and it's released in a step of its own: the neighbour whose edit it has waited for mustn't pay for either. That
+ * step's time is charged here. If a neighbour has used up its share, its batches are dropped instead of held, and a
+ * sync brings them in a message that the tab charges it for.
  */
 export class EarlyBatches {
-  private readonly host: Pick<Host<never>, 'after'>;
+  private readonly host: Pick<Host<never>, 'after' | 'monotonic'>;
+  private readonly releaseTime: Allowance;
   private readonly onDropped: (from: NodeId) => void;
   /** In order of arrival, each with the function that cancels its timer. */
   private readonly held = new Map<DecodedBatch, Cancel>();
 
-  constructor(host: Pick<Host<never>, 'after'>, onDropped: (from: NodeId) => void) {
+  constructor(host: Pick<Host<never>, 'after' | 'monotonic'>, onDropped: (from: NodeId) => void) {
     this.host = host;
+    this.releaseTime = new Allowance(host, RELEASE_TIME_MS);
     this.onDropped = onDropped;
   }
 
@@ -63,7 +71,7 @@ export class EarlyBatches {
       this.held.size === MAX_HELD_BATCHES ||
       sameSenderBatches.length > MAX_HELD_PER_NEIGHBOUR.batches ||
       bytes > MAX_HELD_PER_NEIGHBOUR.bytes;
-    if (isFull) return this.onDropped(earlyBatch.from);
+    if (isFull || !this.releaseTime.hasTokens(earlyBatch.from)) return this.onDropped(earlyBatch.from);
     const drop = () => {
       this.held.delete(earlyBatch);
       this.onDropped(earlyBatch.from);
@@ -84,6 +92,24 @@ export class EarlyBatches {
         this.held.delete(earlyBatch);
       }
     }
+  }
+
+  /**
+   * Runs a step that releases batches, and charges their senders for its time. Engines apply the batches together, so
+   * the time is shared out by size.
+   */
+  chargeFor(step: () => void): void {
+    const heldBefore = [...this.held.keys()];
+    const startedAt = this.host.monotonic();
+    step();
+    const tookMs = this.host.monotonic() - startedAt;
+    const released = heldBefore.filter((earlyBatch) => !this.held.has(earlyBatch));
+    const bytes = released.reduce((sum, { batch }) => sum + encodedBytes(batch), 0);
+    for (const { from, batch } of released) this.releaseTime.charge(from, (tookMs * encodedBytes(batch)) / bytes);
+  }
+
+  neighbourDown(id: NodeId): void {
+    this.releaseTime.forget(id);
   }
 
   clear(): void {

@@ -24,6 +24,12 @@ export const SEND_WINDOW_MS: Milliseconds = 20;
  */
 export const TREE_IDLE_TIMEOUT_MS: Milliseconds = 4_000;
 
+/**
+ * A node only believes a relay that an author has paused if it has seen this much of the pause itself. The batch before
+ * the pause may have taken longer to arrive than the one after it.
+ */
+const MIN_SEEN_PAUSE_MS: Milliseconds = TREE_IDLE_TIMEOUT_MS - 500;
+
 type SenderHost = Pick<Host<BoardMessage>, 'self' | 'neighbours' | 'monotonic' | 'random' | 'after' | 'send'>;
 
 interface QueuedBatch {
@@ -45,8 +51,13 @@ export class EditSender {
   private readonly treeLinks: EagerLinks;
   /** How many edits of each author a neighbour has, known from the messages that it sends anyway. */
   private readonly countsByNeighbour = new Map<NodeId, Map<ReplicaKey, number>>();
-  /** By author: the number of the last edit that this node has passed on, and the path over which it came. */
-  private readonly lastForwarded = new Map<ReplicaKey, BroadcastPath & { readonly last: number }>();
+  /** By author: the number of the last edit that this node has passed on, when, and the path over which it came. */
+  private readonly lastForwarded = new Map<
+    ReplicaKey,
+    BroadcastPath & { readonly last: number; readonly at: Milliseconds }
+  >();
+  /** By neighbour: the recipients that it has last named for its own batches. */
+  private readonly recipientsByAuthor = new Map<NodeId, readonly NodeId[]>();
   private readonly signOwnEdits: () => readonly EditBatch[];
   private forwardQueue: QueuedBatch[] = [];
   private hasUnsent = false;
@@ -89,6 +100,7 @@ export class EditSender {
 
   neighbourDown(neighbour: NodeId): void {
     this.countsByNeighbour.delete(neighbour);
+    this.recipientsByAuthor.delete(neighbour);
     for (const [other, origins] of this.treeLinks.neighbourDown(neighbour)) this.graft(other, origins);
   }
 
@@ -111,10 +123,16 @@ export class EditSender {
   handlePush(from: NodeId, batch: EditBatch, { hops: hopsBefore = 0, sentTo = [], resetsTree }: PushedBatch): void {
     const hops = Math.min(hopsBefore + 1, MAX_HOPS);
     const lastForwarded = this.lastForwarded.get(replicaKeyOf(batch));
+    const isDirect = from === batch.node;
+    if (isDirect && sentTo.length > 0) this.recipientsByAuthor.set(from, sentTo);
     if (batch.node === this.host.self || batch.last <= (lastForwarded?.last ?? 0))
       return this.treeLinks.receiveDuplicate(batch.node, lastForwarded, from, hops);
-    this.lastForwarded.set(replicaKeyOf(batch), { last: batch.last, via: from, hops });
-    const queued = this.route({ ...batch, hops, ...(resetsTree && { resetsTree }) }, from, sentTo);
+    const now = this.host.monotonic();
+    this.lastForwarded.set(replicaKeyOf(batch), { last: batch.last, at: now, via: from, hops });
+    const isReset = resetsTree && (isDirect || now - (lastForwarded?.at ?? -Infinity) > MIN_SEEN_PAUSE_MS);
+    // A relay that overtakes the author could leave out whom the author tells, and this node would flood them all.
+    const toldByAuthor = isReset && !isDirect ? (this.recipientsByAuthor.get(batch.node) ?? []) : [];
+    const queued = this.route({ ...batch, hops, ...(isReset && { resetsTree }) }, from, [...sentTo, ...toldByAuthor]);
     if (queued.to.length === 0) return;
     this.forwardQueue.push(queued);
     this.hasUnsent = true;

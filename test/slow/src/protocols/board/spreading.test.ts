@@ -3,9 +3,11 @@ import { OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import { MAX_HOLD_MS } from '#src/protocols/board/early-batches.ts';
-import type { BoardMessage } from '#src/protocols/board/messages.ts';
+import type { BoardMessage, PushedBatch } from '#src/protocols/board/messages.ts';
 import { TREE_IDLE_TIMEOUT_MS } from '#src/protocols/board/spreading.ts';
+import { PROMPTED_MESSAGES, PROMPTS_PER_SYNC } from '#src/protocols/gossip/allowance.ts';
 import { MAX_SOURCES } from '#src/protocols/gossip/messages.ts';
+import { MAX_FUTILE_REPAIRS } from '#src/protocols/gossip/repair-budget.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { add } from '../../../../support/merge/actions.ts';
 import { DELAY_MS, RankedClass } from '../../../../support/simulated/ranked-class.ts';
@@ -174,6 +176,69 @@ test('TREE-10 prunes and grafts for invented authors cost no copies', () => {
   }
 });
 
+describe('TREE-11 a relay that overtakes the author can’t start a flood', () => {
+  /** The second node brings the first one's next edit to the third, with these claims. */
+  function copiesOfRelayedEdit(pauseMs: number, claims: Partial<PushedBatch>): number {
+    const writers = new Writers(8);
+    writers.write(0);
+    writers.runFor(pauseMs);
+    writers.write(0);
+    const author = writers.machine(0).protocols;
+    const batches = [{ ...author['batches'].find(author.self, 2)!, ...claims }];
+    writers.step(2, (board) => board.receive(writers.id(1), { type: 'tell', batches }));
+    writers.copies = 0;
+    writers.runFor(PUSH_MS);
+    return writers.copies;
+  }
+
+  test.each([
+    ['by inventing a pause', PUSH_MS],
+    ['by hiding the recipients after a real pause', TREE_IDLE_TIMEOUT_MS + PUSH_MS],
+  ])('%s', (_how, pauseMs) => {
+    // The author tells seven nodes, and the third may tell the author.
+    expect(copiesOfRelayedEdit(pauseMs, { resetsTree: true })).toBeLessThanOrEqual(8);
+  });
+});
+
+describe('BOARD-29 what a neighbour can make a board send is limited', () => {
+  const emptyDigest = { type: 'digest' as const, chains: [], forked: [], isReply: false };
+  const chainOf = (node = testNodeId(9)) => ({ node, incarnation: 1, count: 1, hash: new Uint8Array() });
+  const SECONDS = 10;
+  const MAX_PROMPTED = PROMPTED_MESSAGES.burst + SECONDS * (PROMPTED_MESSAGES.perSecond + PROMPTS_PER_SYNC);
+
+  test.each<[string, BoardMessage['type'], number, (writers: Writers) => BoardMessage]>([
+    ['has nothing', 'repair', MAX_FUTILE_REPAIRS, () => emptyDigest],
+    ['is ahead', 'digest', MAX_PROMPTED + SECONDS, () => ({ ...emptyDigest, chains: [chainOf()] })],
+    ['has more', 'digest', MAX_PROMPTED + SECONDS, () => ({ type: 'repair', batches: [], hasMore: true })],
+    ['has another hash', 'evidence', MAX_PROMPTED, (writers) => ({ ...emptyDigest, chains: [chainOf(writers.id(0))] })],
+  ])('if it keeps saying that it %s', (_claim, replyType, limit, lie) => {
+    const writers = new Writers(2);
+    writers.write(0);
+    let replyCount = 0;
+    writers.tamper = (message, from) => {
+      if (from === 0 && message.type === replyType) replyCount += 1;
+      return message;
+    };
+    for (let ms = 0; ms < SECONDS * 1_000; ms += 100) {
+      writers.step(0, (board) => board.receive(writers.id(1), lie(writers)));
+      writers.runFor(100);
+    }
+    expect(replyCount).toBeLessThanOrEqual(limit);
+  });
+
+  test('BOARD-23 but one that really heard nothing for a minute has everything five seconds later', () => {
+    const writers = new Writers(2);
+    writers.tamper = (message, from) => (from === 0 ? null : message);
+    for (let edit = 0; edit < 300; edit++) {
+      writers.write(0);
+      writers.runFor(200);
+    }
+    writers.tamper = (message) => message;
+    writers.runFor(5_000);
+    expect(writers.editCounts).toEqual([300, 300]);
+  });
+});
+
 describe('an answer that arrives before its question', () => {
   /** The third node gets the second's answer, but the first's question is held up. */
   function answeredEarly() {
@@ -198,6 +263,24 @@ describe('an answer that arrives before its question', () => {
     expect(writers.editCounts).toEqual([2, 2, 1]);
     writers.runFor(1);
     expect(writers.editCounts).toEqual([2, 2, 2]);
+  });
+
+  test('BOARD-28 isn’t held if its sender’s last one took long to apply, and comes by a sync instead', () => {
+    const { writers, question } = answeredEarly();
+    const board = writers.machine(2).protocols;
+    writers.step(2, () => board.receive(writers.id(0), question));
+    // Code takes no virtual time, so the clock jumps while the answer is applied.
+    const { monotonic } = board['host'];
+    board.onChange(() => (board['host'].monotonic = () => monotonic() + 100));
+    writers.runFor(1);
+    writers.blackhole(0, 2);
+    for (const rank of [0, 1]) {
+      writers.write(rank);
+      writers.runFor(4 * DELAY_MS);
+    }
+    expect(board['earlyBatches'].isEmpty).toBe(true);
+    writers.runFor(PUSH_MS);
+    expect(writers.editCounts).toEqual([4, 4, 4]);
   });
 
   test('is dropped if the question doesn’t come, and its sender repairs both', () => {
