@@ -67,35 +67,35 @@ export interface OffsetEstimate {
  * clocks may have drifted since.
  */
 export class ClockFilter {
-  private readonly assumedDriftPpm: number;
-  private samples: OffsetSample[] = [];
+  readonly #assumedDriftPpm: number;
+  #samples: OffsetSample[] = [];
 
   constructor(assumedDriftPpm: number) {
-    this.assumedDriftPpm = assumedDriftPpm;
+    this.#assumedDriftPpm = assumedDriftPpm;
   }
 
   get size(): number {
-    return this.samples.length;
+    return this.#samples.length;
   }
 
   get newest(): OffsetSample | undefined {
-    return this.samples.at(-1);
+    return this.#samples.at(-1);
   }
 
   add(sample: OffsetSample): void {
-    if (this.samples.length === WINDOW_SAMPLES) this.samples.shift();
-    this.samples.push(sample);
+    if (this.#samples.length === WINDOW_SAMPLES) this.#samples.shift();
+    this.#samples.push(sample);
   }
 
   clear(): void {
-    this.samples = [];
+    this.#samples = [];
   }
 
   /** Null before the first sample. `now` is by the client's clock. */
   best(now: Milliseconds): OffsetEstimate | null {
     let best: OffsetEstimate | null = null;
-    for (const { at, offset, delay, error } of this.samples) {
-      const errorNow = error + 2 * driftBound(now - at, this.assumedDriftPpm);
+    for (const { at, offset, delay, error } of this.#samples) {
+      const errorNow = error + 2 * driftBound(now - at, this.#assumedDriftPpm);
       if (best === null || errorNow < best.error) best = { offset, error: errorNow, delay };
     }
     return best;
@@ -150,32 +150,32 @@ export interface Drift {
  * between them. After a minute the error is tens of ppm, and after an hour less than one.
  */
 export class DriftMeter {
-  private readonly samples: OffsetSample[] = [];
-  private slotMs: Milliseconds = FIRST_SLOT_MS;
+  readonly #samples: OffsetSample[] = [];
+  #slotMs: Milliseconds = FIRST_SLOT_MS;
 
   get size(): number {
-    return this.samples.length;
+    return this.#samples.length;
   }
 
   add(sample: OffsetSample): void {
-    this.putInSlot(sample);
-    while (this.samples.length > MAX_DRIFT_SAMPLES) {
-      this.slotMs *= 2;
-      for (const each of this.samples.splice(0)) this.putInSlot(each);
+    this.#putInSlot(sample);
+    while (this.#samples.length > MAX_DRIFT_SAMPLES) {
+      this.#slotMs *= 2;
+      for (const each of this.#samples.splice(0)) this.#putInSlot(each);
     }
   }
 
   clear(): void {
-    this.samples.length = 0;
-    this.slotMs = FIRST_SLOT_MS;
+    this.#samples.length = 0;
+    this.#slotMs = FIRST_SLOT_MS;
   }
 
   /** Null until the samples cover enough time. */
   drift(): Drift | null {
-    const samplesPerThird = Math.ceil(this.samples.length / 3);
+    const samplesPerThird = Math.ceil(this.#samples.length / 3);
     if (samplesPerThird === 0) return null;
-    const early = this.samples.slice(0, samplesPerThird).reduce(moreAccurate);
-    const late = this.samples.slice(-samplesPerThird).reduce(moreAccurate);
+    const early = this.#samples.slice(0, samplesPerThird).reduce(moreAccurate);
+    const late = this.#samples.slice(-samplesPerThird).reduce(moreAccurate);
     const spanMs = late.at - early.at;
     if (spanMs < MIN_DRIFT_SPAN_MS) return null;
     return {
@@ -185,14 +185,14 @@ export class DriftMeter {
     };
   }
 
-  private putInSlot(sample: OffsetSample): void {
-    const last = this.samples.at(-1);
-    if (last === undefined || this.slotOf(last) !== this.slotOf(sample)) this.samples.push(sample);
-    else this.samples[this.samples.length - 1] = moreAccurate(last, sample);
+  #putInSlot(sample: OffsetSample): void {
+    const last = this.#samples.at(-1);
+    if (last === undefined || this.#slotOf(last) !== this.#slotOf(sample)) this.#samples.push(sample);
+    else this.#samples[this.#samples.length - 1] = moreAccurate(last, sample);
   }
 
-  private slotOf({ at }: OffsetSample): number {
-    return Math.floor(at / this.slotMs);
+  #slotOf({ at }: OffsetSample): number {
+    return Math.floor(at / this.#slotMs);
   }
 }
 

@@ -8,71 +8,71 @@ import { PARTS_PER_MILLION } from './clock-sync.ts';
 
 /** The time of day as a node believes it. Offset, drift and jumps add up, and it may go backwards. */
 export class WallClock {
-  private readonly trueTime: () => Milliseconds;
-  private readonly drift: AccumulatedDrift;
-  private offset: Milliseconds = 0;
-  private jumpSum: Milliseconds = 0;
+  readonly #trueTime: () => Milliseconds;
+  readonly #drift: AccumulatedDrift;
+  #offset: Milliseconds = 0;
+  #jumpSum: Milliseconds = 0;
 
   /** @param trueTime since 1970 */
   constructor(trueTime: () => Milliseconds) {
-    this.trueTime = trueTime;
-    this.drift = new AccumulatedDrift(trueTime());
+    this.#trueTime = trueTime;
+    this.#drift = new AccumulatedDrift(trueTime());
   }
 
   readonly now = (): Milliseconds => {
-    const trueTime = this.trueTime();
-    return trueTime + this.errorAt(trueTime);
+    const trueTime = this.#trueTime();
+    return trueTime + this.#errorAt(trueTime);
   };
 
   /** How far this clock is from the true time. Protocols can't read this value. */
   get error(): Milliseconds {
-    return this.errorAt(this.trueTime());
+    return this.#errorAt(this.#trueTime());
   }
 
   get driftPpm(): number {
-    return this.drift.ppm;
+    return this.#drift.ppm;
   }
 
   /** Replaces the offset. The error from drift and from jumps stays. */
   setOffset(offset: Milliseconds): void {
-    this.offset = offset;
+    this.#offset = offset;
   }
 
   /** Changes the rate from now on. The error from earlier drift stays. */
   setDriftPpm(ppm: number): void {
-    this.drift.setPpm(this.trueTime(), ppm);
+    this.#drift.setPpm(this.#trueTime(), ppm);
   }
 
   jump(byMs: Milliseconds): void {
-    this.jumpSum += byMs;
+    this.#jumpSum += byMs;
   }
 
-  private errorAt(trueTime: Milliseconds): Milliseconds {
-    return this.offset + this.jumpSum + this.drift.at(trueTime);
+  #errorAt(trueTime: Milliseconds): Milliseconds {
+    return this.#offset + this.#jumpSum + this.#drift.at(trueTime);
   }
 }
 
 /** A clock that starts at 0. It can run fast or slow, and change its rate, but never goes back and never leaps. */
 export class MonotonicClock {
-  private readonly trueTime: () => Milliseconds;
-  private readonly start: Milliseconds;
-  private readonly drift: AccumulatedDrift;
-  private lastReading: Milliseconds = 0;
+  readonly #trueTime: () => Milliseconds;
+  readonly #start: Milliseconds;
+  readonly #drift: AccumulatedDrift;
+  #lastReading: Milliseconds = 0;
 
   constructor(trueTime: () => Milliseconds) {
-    this.trueTime = trueTime;
-    this.start = trueTime();
-    this.drift = new AccumulatedDrift(this.start);
+    this.#trueTime = trueTime;
+    this.#start = trueTime();
+    this.#drift = new AccumulatedDrift(this.#start);
   }
 
   readonly now = (): Milliseconds => {
     // After sleep, some machines set even their monotonic clock back.
-    this.lastReading = Math.max(this.lastReading, this.readingAt(this.trueTime()));
-    return this.lastReading;
+    this.#lastReading = Math.max(this.#lastReading, this.#readingAt(this.#trueTime()));
+    return this.#lastReading;
   };
 
   setRatePpm(ppm: number): void {
-    this.drift.setPpm(this.trueTime(), ppm);
+    this.#drift.setPpm(this.#trueTime(), ppm);
   }
 
   /**
@@ -80,18 +80,18 @@ export class MonotonicClock {
    * a timer set for then is due when it fires.
    */
   trueTimeOf(reading: Milliseconds): Milliseconds {
-    const now = this.trueTime();
-    const rate = 1 + this.drift.ppm * PARTS_PER_MILLION;
-    let moment = now + Math.max(0, reading - this.readingAt(now)) / rate;
+    const now = this.#trueTime();
+    const rate = 1 + this.#drift.ppm * PARTS_PER_MILLION;
+    let moment = now + Math.max(0, reading - this.#readingAt(now)) / rate;
     // Rounding may have made the moment a little too early.
-    for (let step = Number.EPSILON * Math.max(1, moment); this.readingAt(moment) < reading; step *= 2) {
+    for (let step = Number.EPSILON * Math.max(1, moment); this.#readingAt(moment) < reading; step *= 2) {
       moment += step;
     }
     return moment;
   }
 
-  private readingAt(trueTime: Milliseconds): Milliseconds {
-    return trueTime - this.start + this.drift.at(trueTime);
+  #readingAt(trueTime: Milliseconds): Milliseconds {
+    return trueTime - this.#start + this.#drift.at(trueTime);
   }
 }
 
@@ -103,25 +103,25 @@ export const MAX_RATE_PPM = 500_000;
  * reading, so frequent readings don't add up rounding errors.
  */
 class AccumulatedDrift {
-  private gainBeforeRateChange: Milliseconds = 0;
+  #gainBeforeRateChange: Milliseconds = 0;
   /** In true time. */
-  private rateChangedAt: Milliseconds;
+  #rateChangedAt: Milliseconds;
   ppm = 0;
 
   constructor(trueTime: Milliseconds) {
-    this.rateChangedAt = trueTime;
+    this.#rateChangedAt = trueTime;
   }
 
   at(trueTime: Milliseconds): Milliseconds {
-    return this.gainBeforeRateChange + (trueTime - this.rateChangedAt) * this.ppm * PARTS_PER_MILLION;
+    return this.#gainBeforeRateChange + (trueTime - this.#rateChangedAt) * this.ppm * PARTS_PER_MILLION;
   }
 
   setPpm(trueTime: Milliseconds, ppm: number): void {
     if (!(Math.abs(ppm) <= MAX_RATE_PPM)) {
       throw new RangeError(`a clock cannot gain ${ppm} ppm: ${MAX_RATE_PPM} is the limit`);
     }
-    this.gainBeforeRateChange = this.at(trueTime);
-    this.rateChangedAt = trueTime;
+    this.#gainBeforeRateChange = this.at(trueTime);
+    this.#rateChangedAt = trueTime;
     this.ppm = ppm;
   }
 }

@@ -60,23 +60,23 @@ export type OriginsByNeighbour = ReadonlyMap<NodeId, NodeId[]>;
 type LinkHost = Pick<Host<never>, 'self' | 'neighbours' | 'monotonic' | 'random'>;
 
 export class EagerLinks {
-  private readonly host: LinkHost;
-  private readonly trees = new Map<NodeId, OriginTree>();
-  private pendingPrunes = new Map<NodeId, NodeId[]>();
+  readonly #host: LinkHost;
+  readonly #trees = new Map<NodeId, OriginTree>();
+  #pendingPrunes = new Map<NodeId, NodeId[]>();
   /** A neighbour could ignore PRUNEs, and draw another with each old broadcast that it pushes. */
-  private readonly repeatedPrunes: Allowance;
+  readonly #repeatedPrunes: Allowance;
 
   constructor(host: LinkHost) {
-    this.host = host;
-    this.repeatedPrunes = new Allowance(host);
+    this.#host = host;
+    this.#repeatedPrunes = new Allowance(host);
   }
 
   /** Where to push a new broadcast. `from` pushed it here and to `recipients`, or is null for this node's own. */
   route(origin: NodeId, from: NodeId | null, recipients: readonly NodeId[]): PushTargets {
-    const tree = this.treeOf(origin);
+    const tree = this.#treeOf(origin);
     if (from !== null) tree.parent = from;
     if (from === origin || !tree.isMended)
-      for (const id of recipients) if (this.host.neighbours().includes(id)) makeLazy(tree, id);
+      for (const id of recipients) if (this.#host.neighbours().includes(id)) makeLazy(tree, id);
     const to = this.eagerPeers(origin).filter((id) => id !== from);
     const shouldAnnounce = !tree.areRecipientsAnnounced && to.length > 1 && to.length <= MAX_NAMED_RECIPIENTS;
     tree.areRecipientsAnnounced = true;
@@ -89,18 +89,18 @@ export class EagerLinks {
    * @param firstPath the first copy's path, if it's still known. It's overwritten if the new link is the one that stays
    */
   receiveDuplicate(origin: NodeId, firstPath: BroadcastPath | undefined, from: NodeId, hops: number): void {
-    const { host } = this;
-    if (origin === host.self) return this.prune(this.treeOf(origin), origin, from);
+    if (origin === this.#host.self) return this.#prune(this.#treeOf(origin), origin, from);
     if (firstPath === undefined) return;
-    const tree = this.treeOf(origin);
-    const firstSender = firstPath.via !== null && host.neighbours().includes(firstPath.via) ? firstPath.via : null;
+    const tree = this.#treeOf(origin);
+    const firstSender =
+      firstPath.via !== null && this.#host.neighbours().includes(firstPath.via) ? firstPath.via : null;
     if (firstSender === from) return;
     if (firstSender !== null) {
       const surplus = surplusLink(
         { id: firstSender, hops: firstPath.hops, isPruned: tree.prunedAt.has(firstSender) },
         { id: from, hops: from === origin || !tree.isMended ? hops : Infinity, isPruned: tree.prunedAt.has(from) },
       );
-      if (surplus !== null) this.prune(tree, origin, surplus);
+      if (surplus !== null) this.#prune(tree, origin, surplus);
       if (surplus === from) return;
       // The first sender had the broadcast before this node did, so it needs no pushes from this node.
       makeLazy(tree, firstSender);
@@ -112,28 +112,28 @@ export class EagerLinks {
 
   /** The PRUNEs that are due. The caller sends them. */
   takePrunes(): OriginsByNeighbour {
-    const { pendingPrunes } = this;
-    this.pendingPrunes = new Map();
+    const pendingPrunes = this.#pendingPrunes;
+    this.#pendingPrunes = new Map();
     return pendingPrunes;
   }
 
   receive(from: NodeId, type: 'graft' | 'prune', origins: readonly NodeId[]): void {
     for (const origin of origins) {
-      const tree = this.trees.get(origin);
+      const tree = this.#trees.get(origin);
       if (tree === undefined) continue;
       if (type === 'graft') {
         tree.isMended = true;
         if (tree.lazy.delete(from)) tree.areRecipientsAnnounced = false;
       }
       // An origin keeps all of its links eager: no node has its broadcasts earlier.
-      else if (origin !== this.host.self) makeLazy(tree, from);
+      else if (origin !== this.#host.self) makeLazy(tree, from);
     }
   }
 
   /** The caller is sending this neighbour a GRAFT. */
   noteGraft(id: NodeId, origins: readonly NodeId[]): void {
     for (const origin of origins) {
-      const tree = this.trees.get(origin);
+      const tree = this.#trees.get(origin);
       if (tree === undefined) continue;
       tree.prunedAt.delete(id);
       tree.isMended = true;
@@ -142,29 +142,28 @@ export class EagerLinks {
 
   /** Makes all links eager again for this origin. */
   forget(origin: NodeId): void {
-    this.trees.delete(origin);
+    this.#trees.delete(origin);
   }
 
   neighbourUp(): void {
-    for (const tree of this.trees.values()) tree.areRecipientsAnnounced = false;
+    for (const tree of this.#trees.values()) tree.areRecipientsAnnounced = false;
   }
 
   /** Returns the GRAFTs that replace this neighbour in each tree where it was the parent. */
   neighbourDown(id: NodeId): OriginsByNeighbour {
-    const { host } = this;
-    this.repeatedPrunes.forget(id);
+    this.#repeatedPrunes.forget(id);
     const grafts = new Map<NodeId, NodeId[]>();
-    for (const [origin, tree] of this.trees) {
+    for (const [origin, tree] of this.#trees) {
       const isOrphaned = tree.parent === id;
       if (isOrphaned) tree.parent = null;
       tree.lazy.delete(id);
       tree.prunedAt.delete(id);
       tree.areRecipientsAnnounced = false;
       // An origin sends to all of its neighbours anyway.
-      if (!isOrphaned || host.neighbours().includes(origin)) continue;
+      if (!isOrphaned || this.#host.neighbours().includes(origin)) continue;
       const candidates = [...new Set([...tree.lazy, ...tree.prunedAt.keys()])];
       for (let graftCount = 0; graftCount < GRAFTS_PER_LOST_PARENT && candidates.length > 0; graftCount++) {
-        const [other] = candidates.splice(Math.floor(host.random() * candidates.length), 1);
+        const [other] = candidates.splice(Math.floor(this.#host.random() * candidates.length), 1);
         grafts.set(other!, [...(grafts.get(other!) ?? []), origin]);
       }
     }
@@ -173,30 +172,30 @@ export class EagerLinks {
 
   eagerPeers(origin: NodeId): readonly NodeId[] {
     const lazy = this.lazyPeers(origin);
-    return this.host.neighbours().filter((id) => !lazy.has(id));
+    return this.#host.neighbours().filter((id) => !lazy.has(id));
   }
 
   lazyPeers(origin: NodeId): ReadonlySet<NodeId> {
-    return this.treeOf(origin).lazy;
+    return this.#treeOf(origin).lazy;
   }
 
   /** Gets or creates an origin's tree. In a new one, all links are eager. */
-  private treeOf(origin: NodeId): OriginTree {
-    let tree = this.trees.get(origin);
+  #treeOf(origin: NodeId): OriginTree {
+    let tree = this.#trees.get(origin);
     if (tree !== undefined) return tree;
-    if (this.trees.size === MAX_SOURCES) this.trees.delete(this.trees.keys().next().value!);
+    if (this.#trees.size === MAX_SOURCES) this.#trees.delete(this.#trees.keys().next().value!);
     tree = { parent: null, lazy: new Set(), prunedAt: new Map(), areRecipientsAnnounced: false, isMended: false };
-    this.trees.set(origin, tree);
+    this.#trees.set(origin, tree);
     return tree;
   }
 
   /** Queues a PRUNE, which asks this neighbour to stop pushing the origin's broadcasts here. Pushes to it go on. */
-  private prune(tree: OriginTree, origin: NodeId, id: NodeId): void {
-    const now = this.host.monotonic();
+  #prune(tree: OriginTree, origin: NodeId, id: NodeId): void {
+    const now = this.#host.monotonic();
     if (now - (tree.prunedAt.get(id) ?? -Infinity) < PRUNE_AGAIN_AFTER_MS) return;
-    if (tree.prunedAt.has(id) && !this.repeatedPrunes.take(id)) return;
+    if (tree.prunedAt.has(id) && !this.#repeatedPrunes.take(id)) return;
     tree.prunedAt.set(id, now);
-    this.pendingPrunes.set(id, [...(this.pendingPrunes.get(id) ?? []), origin]);
+    this.#pendingPrunes.set(id, [...(this.#pendingPrunes.get(id) ?? []), origin]);
   }
 }
 

@@ -60,36 +60,36 @@ interface TreeContext {
 }
 
 export class Plumtree {
-  private readonly context: TreeContext;
+  readonly #context: TreeContext;
   readonly links: EagerLinks;
   /** The broadcasts that the next hints will name. */
-  private unhinted: Broadcast[] = [];
+  #unhinted: Broadcast[] = [];
   /** Picks the neighbour for the next hint, round robin. */
-  private hintTurn = 0;
-  private cancelHintTimer: Cancel | null = null;
+  #hintTurn = 0;
+  #cancelHintTimer: Cancel | null = null;
   /** By broadcast id. */
-  private readonly wanted = new Map<string, WantedBroadcast>();
-  private readonly futileHints: Allowance;
-  private cancelGraftTimer: Cancel | null = null;
+  readonly #wanted = new Map<string, WantedBroadcast>();
+  readonly #futileHints: Allowance;
+  #cancelGraftTimer: Cancel | null = null;
 
   constructor(context: TreeContext) {
-    this.context = context;
+    this.#context = context;
     this.links = new EagerLinks(context.host);
-    this.futileHints = new Allowance(context.host, FUTILE_HINTS);
+    this.#futileHints = new Allowance(context.host, FUTILE_HINTS);
   }
 
   /** Handles a new broadcast. `from` sent it (null if it's this node's own), and pushed it to `recipients` as well. */
   receiveNew(broadcast: Broadcast, arrival: ArrivalPath, from: NodeId | null, recipients: readonly NodeId[]): void {
     const id = broadcastIdOf(broadcast);
-    const wanted = this.wanted.get(id);
-    if (wanted !== undefined) this.futileHints.charge(wanted.chargedTo, -1);
-    this.wanted.delete(id);
+    const wanted = this.#wanted.get(id);
+    if (wanted !== undefined) this.#futileHints.charge(wanted.chargedTo, -1);
+    this.#wanted.delete(id);
     // A broadcast that came by anti-entropy isn't pushed on. The neighbours get it that way too, so a push would mostly
     // be a duplicate.
     if (arrival === 'repair') return;
     const { to, announcedRecipients } = this.links.route(broadcast.origin, from, recipients);
-    this.context.push(broadcast, to, announcedRecipients);
-    if (this.links.lazyPeers(broadcast.origin).size > 0) this.hintSoon(broadcast);
+    this.#context.push(broadcast, to, announcedRecipients);
+    if (this.links.lazyPeers(broadcast.origin).size > 0) this.#hintSoon(broadcast);
   }
 
   /** Handles a pushed copy of a known broadcast. `firstCopy` is undefined if the store has evicted it. */
@@ -98,7 +98,7 @@ export class Plumtree {
   }
 
   flushPrunes(): void {
-    const { host } = this.context;
+    const { host } = this.#context;
     for (const [id, origins] of this.links.takePrunes()) {
       host.send(id, { type: 'prune', origins });
       host.record('prune', { peer: id, origins: origins.length });
@@ -106,41 +106,41 @@ export class Plumtree {
   }
 
   receive(from: NodeId, message: GossipMessageOf<'have' | 'graft' | 'prune'>): void {
-    if (message.type === 'have') this.receiveHint(from, message.ranges);
+    if (message.type === 'have') this.#receiveHint(from, message.ranges);
     else this.links.receive(from, message.type, message.origins);
   }
 
   neighbourDown(id: NodeId): void {
-    this.futileHints.forget(id);
-    for (const [newParent, origins] of this.links.neighbourDown(id)) this.graft(newParent, origins, []);
+    this.#futileHints.forget(id);
+    for (const [newParent, origins] of this.links.neighbourDown(id)) this.#graft(newParent, origins, []);
   }
 
-  private graft(id: NodeId, origins: NodeId[], ranges: SourceRange[]): void {
-    const { host } = this.context;
+  #graft(id: NodeId, origins: NodeId[], ranges: SourceRange[]): void {
+    const { host } = this.#context;
     this.links.noteGraft(id, origins);
     host.send(id, { type: 'graft', origins, ranges });
     // `runs` counts the ranges of consecutive broadcasts that are asked for.
     host.record('graft', { peer: id, origins: origins.length, runs: ranges.length });
   }
 
-  private hintSoon(broadcast: Broadcast): void {
-    if (this.unhinted.length === MAX_UNHINTED) this.unhinted.shift();
-    this.unhinted.push(broadcast);
-    this.cancelHintTimer ??= this.context.host.after(HINT_AFTER_MS, () => this.sendHints());
+  #hintSoon(broadcast: Broadcast): void {
+    if (this.#unhinted.length === MAX_UNHINTED) this.#unhinted.shift();
+    this.#unhinted.push(broadcast);
+    this.#cancelHintTimer ??= this.#context.host.after(HINT_AFTER_MS, () => this.#sendHints());
   }
 
   /**
    * If anti-entropy is on, only one lazy neighbour gets a hint, a different one each time: in a full mesh, all the
    * other nodes send hints too. If anti-entropy is off, every lazy neighbour must get one.
    */
-  private sendHints(): void {
-    const { host, hasAntiEntropy } = this.context;
-    const { unhinted } = this;
-    this.unhinted = [];
-    this.cancelHintTimer = null;
+  #sendHints(): void {
+    const { host, hasAntiEntropy } = this.#context;
+    const unhinted = this.#unhinted;
+    this.#unhinted = [];
+    this.#cancelHintTimer = null;
     const neighbours = host.neighbours();
     for (let attempt = 0; attempt < neighbours.length; attempt++) {
-      const id = neighbours[this.hintTurn++ % neighbours.length]!;
+      const id = neighbours[this.#hintTurn++ % neighbours.length]!;
       // A broadcast isn't hinted to the neighbour that pushed it here (`via`).
       const ranges = toSourceRanges(
         unhinted.filter(({ origin, via }) => via !== id && this.links.lazyPeers(origin).has(id)),
@@ -151,47 +151,47 @@ export class Plumtree {
     }
   }
 
-  private receiveHint(sender: NodeId, ranges: readonly SourceRange[]): void {
-    const { store, host } = this.context;
+  #receiveHint(sender: NodeId, ranges: readonly SourceRange[]): void {
+    const { store, host } = this.#context;
     const dueAt = host.monotonic() + GRAFT_AFTER_MS;
     for (const { origin, incarnation, first, last } of ranges.flatMap((range) => store.missingPartsOf(range))) {
       for (let sequence = first; sequence <= last; sequence++) {
         const id = broadcastIdOf({ origin, incarnation, sequence });
-        const wanted = this.wanted.get(id);
+        const wanted = this.#wanted.get(id);
         if (wanted?.hintedBy.includes(sender) === true) continue;
         if (wanted !== undefined) wanted.hintedBy.push(sender);
-        else if (this.wanted.size === MAX_WANTED || !this.futileHints.take(sender)) break;
-        else this.wanted.set(id, { origin, incarnation, sequence, dueAt, chargedTo: sender, hintedBy: [sender] });
+        else if (this.#wanted.size === MAX_WANTED || !this.#futileHints.take(sender)) break;
+        else this.#wanted.set(id, { origin, incarnation, sequence, dueAt, chargedTo: sender, hintedBy: [sender] });
       }
     }
-    this.graftSoon();
+    this.#graftSoon();
   }
 
-  private graftSoon(): void {
-    if (this.wanted.size === 0) return;
-    this.cancelGraftTimer ??= this.context.host.after(GRAFT_AFTER_MS, () => {
-      this.cancelGraftTimer = null;
-      this.graftWanted();
-      this.graftSoon();
+  #graftSoon(): void {
+    if (this.#wanted.size === 0) return;
+    this.#cancelGraftTimer ??= this.#context.host.after(GRAFT_AFTER_MS, () => {
+      this.#cancelGraftTimer = null;
+      this.#graftWanted();
+      this.#graftSoon();
     });
   }
 
   /** For each wanted broadcast that is due, grafts the next neighbour that has hinted at it and is still linked. */
-  private graftWanted(): void {
-    const { host } = this.context;
+  #graftWanted(): void {
+    const { host } = this.#context;
     const now = host.monotonic();
     const wantedByNeighbour = new Map<NodeId, WantedBroadcast[]>();
-    for (const [id, wanted] of this.wanted) {
+    for (const [id, wanted] of this.#wanted) {
       if (wanted.dueAt > now) continue;
       wanted.dueAt = now + NEXT_GRAFT_AFTER_MS;
       let next = wanted.hintedBy.shift();
       while (next !== undefined && !host.neighbours().includes(next)) next = wanted.hintedBy.shift();
-      if (next === undefined) this.wanted.delete(id);
+      if (next === undefined) this.#wanted.delete(id);
       else wantedByNeighbour.set(next, [...(wantedByNeighbour.get(next) ?? []), wanted]);
     }
     for (const [id, wanted] of wantedByNeighbour) {
       const origins = [...new Set(wanted.map(({ origin }) => origin))];
-      this.graft(id, origins, toSourceRanges(wanted).slice(0, MAX_RANGES));
+      this.#graft(id, origins, toSourceRanges(wanted).slice(0, MAX_RANGES));
     }
   }
 }

@@ -70,37 +70,37 @@ export interface SourceState extends BroadcastSource {
 /** Remembers which broadcasts a node has received, and keeps the newest ones, to send to neighbours that lack them. */
 export class BroadcastStore {
   readonly self: NodeId;
-  private readonly incarnation: Incarnation;
-  private readonly neighbours: () => readonly NodeId[];
-  private readonly sourcesByKey = new Map<string, SourceState>();
+  readonly #incarnation: Incarnation;
+  readonly #neighbours: () => readonly NodeId[];
+  readonly #sourcesByKey = new Map<string, SourceState>();
   /** By origin, the newest incarnation that was forgotten. Its broadcasts, and those of older ones, are refused. */
-  private readonly forgottenUpTo = new Map<NodeId, Incarnation>();
-  private activityClock = 0;
-  private keptCount = 0;
-  private totalBytes = 0;
+  readonly #forgottenUpTo = new Map<NodeId, Incarnation>();
+  #activityClock = 0;
+  #keptCount = 0;
+  #totalBytes = 0;
 
   /** The current incarnations of `neighbours` are never forgotten, however many sources an attacker invents. */
   constructor(self: NodeId, incarnation: Incarnation, neighbours: () => readonly NodeId[] = () => []) {
     this.self = self;
-    this.incarnation = incarnation;
-    this.neighbours = neighbours;
+    this.#incarnation = incarnation;
+    this.#neighbours = neighbours;
   }
 
   get size(): { readonly sources: number; readonly kept: number; readonly keptBytes: number } {
-    return { sources: this.sourcesByKey.size, kept: this.keptCount, keptBytes: this.totalBytes };
+    return { sources: this.#sourcesByKey.size, kept: this.#keptCount, keptBytes: this.#totalBytes };
   }
 
   sources(): Iterable<SourceState> {
-    return this.sourcesByKey.values();
+    return this.#sourcesByKey.values();
   }
 
   source(source: BroadcastSource): SourceState | undefined {
-    return this.sourcesByKey.get(sourceKey(source));
+    return this.#sourcesByKey.get(sourceKey(source));
   }
 
   /** Whether the source is this incarnation, or claims to be a later one. No other node can supply its broadcasts. */
   isOwn({ origin, incarnation }: BroadcastSource): boolean {
-    return origin === this.self && incarnation >= this.incarnation;
+    return origin === this.self && incarnation >= this.#incarnation;
   }
 
   get(broadcast: BroadcastRef): Broadcast | undefined {
@@ -123,16 +123,16 @@ export class BroadcastStore {
 
   /** Returns null if the broadcast isn't new, is from a forgotten incarnation, or would open one gap too many. */
   add(wire: Omit<WireBroadcast, 'sentTo'>, via: NodeId | null, isVerified = true): Broadcast | null {
-    const source = this.source(wire) ?? this.addSource(wire);
+    const source = this.source(wire) ?? this.#addSource(wire);
     if (source?.seen.add(wire.sequence) !== true) return null;
     const { payload, stamp, causes } = wire;
     const contentBytes = encodedBytes(payload) + (stamp === undefined ? 0 : encodedBytes(stamp));
     const bytes = HEADER_BYTES + contentBytes + causes.length * BYTES_PER_CAUSE;
     const broadcast = { ...wire, via, isVerified, bytes };
-    source.lastActivity = ++this.activityClock;
+    source.lastActivity = ++this.#activityClock;
     source.kept.set(wire.sequence, broadcast);
-    this.adjustTotals(source, bytes, 1);
-    while (this.keptCount > MAX_KEPT_BROADCASTS || this.totalBytes > MAX_KEPT_BYTES) this.evictOne();
+    this.#adjustTotals(source, bytes, 1);
+    while (this.#keptCount > MAX_KEPT_BROADCASTS || this.#totalBytes > MAX_KEPT_BYTES) this.#evictOne();
     return broadcast;
   }
 
@@ -143,14 +143,14 @@ export class BroadcastStore {
     for (const { sequence, bytes, isVerified } of source.kept.values()) {
       if (isVerified) continue;
       source.kept.delete(sequence);
-      this.adjustTotals(source, -bytes, -1);
+      this.#adjustTotals(source, -bytes, -1);
     }
   }
 
   /** Forgets all incarnations of an origin, and refuses their broadcasts from now on. */
   forgetOrigin(origin: NodeId): void {
-    for (const source of this.sources()) if (source.origin === origin) this.forget(source);
-    this.refuseUpTo({ origin, incarnation: MAX_INCARNATION });
+    for (const source of this.sources()) if (source.origin === origin) this.#forget(source);
+    this.#refuseUpTo({ origin, incarnation: MAX_INCARNATION });
   }
 
   /** The parts of `range` that this node lacks, and would accept from others. */
@@ -160,12 +160,12 @@ export class BroadcastStore {
     const source = this.source(range);
     if (source !== undefined) return missingRanges(source.seen, range).map((gap) => ({ origin, incarnation, ...gap }));
     // An unknown source is only requested if there's room for it. A neighbour's mere word mustn't evict a known source.
-    return this.sourcesByKey.size < MAX_SOURCES && !this.isForgotten(range) ? [range] : [];
+    return this.#sourcesByKey.size < MAX_SOURCES && !this.isForgotten(range) ? [range] : [];
   }
 
   /** The sequence numbers that this node has seen, for anti-entropy. */
   digest(): SourceDigest[] {
-    return Array.from(this.sourcesByKey.values(), ({ origin, incarnation, seen }) => ({
+    return Array.from(this.#sourcesByKey.values(), ({ origin, incarnation, seen }) => ({
       origin,
       incarnation,
       upTo: seen.upTo,
@@ -177,7 +177,7 @@ export class BroadcastStore {
   summary(): { hash: number; count: number } {
     let hash = 0;
     let count = 0;
-    for (const [key, { seen }] of this.sourcesByKey) {
+    for (const [key, { seen }] of this.#sourcesByKey) {
       const ranges = rangesOf(seen);
       if (ranges.length === 0) continue;
       let mixed = hashOfText(key);
@@ -194,7 +194,7 @@ export class BroadcastStore {
   /** Whether this node has seen any broadcast that is missing from another node's digest. */
   isAheadOf(digest: readonly SourceDigest[]): boolean {
     const peerSources = new Map(digest.map((entry) => [sourceKey(entry), entry]));
-    return [...this.sourcesByKey].some(([key, { seen }]) =>
+    return [...this.#sourcesByKey].some(([key, { seen }]) =>
       rangesOf(seen).some((range) => missingRanges(peerSources.get(key) ?? NO_NUMBERS, range).length > 0),
     );
   }
@@ -218,7 +218,7 @@ export class BroadcastStore {
    * @returns how many were given up, for each source
    */
   giveUpOnLost(now: Milliseconds): (BroadcastSource & { readonly count: number })[] {
-    return [...this.sourcesByKey.values()].flatMap((source) => {
+    return [...this.#sourcesByKey.values()].flatMap((source) => {
       const { origin, incarnation, seen, delivered, reportedLoss } = source;
       if (reportedLoss === null || now - reportedLoss.since < GIVE_UP_AFTER_MS) return [];
       source.reportedLoss = null;
@@ -230,17 +230,17 @@ export class BroadcastStore {
   }
 
   isForgotten({ origin, incarnation }: BroadcastSource): boolean {
-    return incarnation <= (this.forgottenUpTo.get(origin) ?? 0);
+    return incarnation <= (this.#forgottenUpTo.get(origin) ?? 0);
   }
 
-  private addSource({ origin, incarnation }: BroadcastSource): SourceState | undefined {
+  #addSource({ origin, incarnation }: BroadcastSource): SourceState | undefined {
     if (this.isForgotten({ origin, incarnation })) return undefined;
-    const incarnations = [...this.sourcesByKey.values()].filter((source) => source.origin === origin);
+    const incarnations = [...this.#sourcesByKey.values()].filter((source) => source.origin === origin);
     if (incarnations.length === MAX_INCARNATIONS_PER_ORIGIN) {
       const oldest = incarnations.reduce((a, b) => (b.incarnation < a.incarnation ? b : a));
       if (incarnation < oldest.incarnation) return undefined;
-      this.forget(oldest);
-    } else if (this.sourcesByKey.size === MAX_SOURCES) this.forgetStalest();
+      this.#forget(oldest);
+    } else if (this.#sourcesByKey.size === MAX_SOURCES) this.#forgetStalest();
     const source: SourceState = {
       origin,
       incarnation,
@@ -250,10 +250,10 @@ export class BroadcastStore {
       // both of those are limited.
       seen: new SequenceSet(),
       delivered: new SequenceSet(Infinity),
-      lastActivity: ++this.activityClock,
+      lastActivity: ++this.#activityClock,
       reportedLoss: null,
     };
-    this.sourcesByKey.set(sourceKey(source), source);
+    this.#sourcesByKey.set(sourceKey(source), source);
     return source;
   }
 
@@ -261,43 +261,43 @@ export class BroadcastStore {
    * Forgets the source that has been silent longest, but never the current incarnation of this node or of a neighbour.
    * There are far fewer of those than `MAX_SOURCES`, so there's always another source to forget.
    */
-  private forgetStalest(): void {
-    const currentIncarnations = new Map([this.self, ...this.neighbours()].map((id) => [id, 0]));
-    for (const { origin, incarnation } of this.sourcesByKey.values())
+  #forgetStalest(): void {
+    const currentIncarnations = new Map([this.self, ...this.#neighbours()].map((id) => [id, 0]));
+    for (const { origin, incarnation } of this.#sourcesByKey.values())
       if (currentIncarnations.has(origin))
         currentIncarnations.set(origin, Math.max(incarnation, currentIncarnations.get(origin)!));
-    const others = [...this.sourcesByKey.values()].filter(
+    const others = [...this.#sourcesByKey.values()].filter(
       ({ origin, incarnation }) => currentIncarnations.get(origin) !== incarnation,
     );
-    this.forget(others.reduce((a, b) => (b.lastActivity < a.lastActivity ? b : a)));
+    this.#forget(others.reduce((a, b) => (b.lastActivity < a.lastActivity ? b : a)));
   }
 
-  private forget(source: SourceState): void {
-    this.sourcesByKey.delete(sourceKey(source));
-    this.adjustTotals(source, -source.keptBytes, -source.kept.size);
-    this.refuseUpTo(source);
+  #forget(source: SourceState): void {
+    this.#sourcesByKey.delete(sourceKey(source));
+    this.#adjustTotals(source, -source.keptBytes, -source.kept.size);
+    this.#refuseUpTo(source);
   }
 
-  private refuseUpTo({ origin, incarnation }: BroadcastSource): void {
-    const newest = Math.max(incarnation, this.forgottenUpTo.get(origin) ?? 0);
-    this.forgottenUpTo.delete(origin);
-    if (this.forgottenUpTo.size === MAX_SOURCES) this.forgottenUpTo.delete(this.forgottenUpTo.keys().next().value!);
-    this.forgottenUpTo.set(origin, newest);
+  #refuseUpTo({ origin, incarnation }: BroadcastSource): void {
+    const newest = Math.max(incarnation, this.#forgottenUpTo.get(origin) ?? 0);
+    this.#forgottenUpTo.delete(origin);
+    if (this.#forgottenUpTo.size === MAX_SOURCES) this.#forgottenUpTo.delete(this.#forgottenUpTo.keys().next().value!);
+    this.#forgottenUpTo.set(origin, newest);
   }
 
   /** Evicts the oldest broadcast of the largest source, so a node that floods the room evicts its own first. */
-  private evictOne(): void {
-    const usage = ({ kept, keptBytes }: SourceState) => (this.totalBytes > MAX_KEPT_BYTES ? keptBytes : kept.size);
-    const largest = [...this.sourcesByKey.values()].reduce((a, b) => (usage(b) > usage(a) ? b : a));
+  #evictOne(): void {
+    const usage = ({ kept, keptBytes }: SourceState) => (this.#totalBytes > MAX_KEPT_BYTES ? keptBytes : kept.size);
+    const largest = [...this.#sourcesByKey.values()].reduce((a, b) => (usage(b) > usage(a) ? b : a));
     const oldest = largest.kept.values().next().value!;
     largest.kept.delete(oldest.sequence);
-    this.adjustTotals(largest, -oldest.bytes, -1);
+    this.#adjustTotals(largest, -oldest.bytes, -1);
   }
 
-  private adjustTotals(source: SourceState, bytesChange: number, countChange: number): void {
+  #adjustTotals(source: SourceState, bytesChange: number, countChange: number): void {
     source.keptBytes += bytesChange;
-    this.totalBytes += bytesChange;
-    this.keptCount += countChange;
+    this.#totalBytes += bytesChange;
+    this.#keptCount += countChange;
   }
 }
 
@@ -336,10 +336,10 @@ export const NO_NUMBERS: NumberRanges = { upTo: 0, beyond: [] };
 export class SequenceSet implements NumberRanges {
   upTo = 0;
   readonly beyond: SequenceRange[] = [];
-  private readonly maxGaps: number;
+  readonly #maxGaps: number;
 
   constructor(maxGaps = MAX_GAPS) {
-    this.maxGaps = maxGaps;
+    this.#maxGaps = maxGaps;
   }
 
   get newest(): number {
@@ -367,7 +367,7 @@ export class SequenceSet implements NumberRanges {
       ranges.splice(0, end);
       return true;
     }
-    if (start === end && ranges.length === this.maxGaps) return false;
+    if (start === end && ranges.length === this.#maxGaps) return false;
     const first = Math.min(range.first, ranges[start]?.first ?? Infinity);
     const last = Math.max(range.last, start === end ? 0 : ranges[end - 1]!.last);
     ranges.splice(start, end - start, { first, last });

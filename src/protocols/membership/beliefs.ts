@@ -39,26 +39,26 @@ const REASONS: { readonly [State in MemberState]: string } = {
 export class Beliefs {
   readonly roster = new Roster();
   readonly updates = new UpdateQueue();
-  private readonly self: NodeId;
-  private readonly ownStatus: OwnStatus;
-  private readonly now: () => Milliseconds;
+  readonly #self: NodeId;
+  readonly #ownStatus: OwnStatus;
+  readonly #now: () => Milliseconds;
   /** Called when a peer's state may have changed. `source` is the node on whose evidence the state rests. */
-  private readonly onChange: (member: Peer, source: NodeId) => void;
+  readonly #onChange: (member: Peer, source: NodeId) => void;
   /** Probes a member that others accuse. If it doesn't answer this node either, `acceptAccusation` must be called. */
-  private readonly verifyAccusation: (member: Peer) => void;
+  readonly #verifyAccusation: (member: Peer) => void;
 
   constructor(
     self: NodeId,
     ownStatus: OwnStatus,
-    now: Beliefs['now'],
-    onChange: Beliefs['onChange'],
-    verifyAccusation: Beliefs['verifyAccusation'],
+    now: () => Milliseconds,
+    onChange: (member: Peer, source: NodeId) => void,
+    verifyAccusation: (member: Peer) => void,
   ) {
-    this.self = self;
-    this.ownStatus = ownStatus;
-    this.now = now;
-    this.onChange = onChange;
-    this.verifyAccusation = verifyAccusation;
+    this.#self = self;
+    this.#ownStatus = ownStatus;
+    this.#now = now;
+    this.#onChange = onChange;
+    this.#verifyAccusation = verifyAccusation;
   }
 
   /** Whether this node has a link to every living node that it knows. */
@@ -70,13 +70,13 @@ export class Beliefs {
   /** A new link doesn't revive a node that was declared dead: the node has to refute that itself. */
   linkOpened(id: NodeId): Peer {
     const existing = this.roster.get(id);
-    const member = existing ?? this.roster.addNeighbour(id, 'its link opened', this.now());
+    const member = existing ?? this.roster.addNeighbour(id, 'its link opened', this.#now());
     member.isLinked = true;
     member.serverSawDisconnectAt = null;
-    member.heardByAnyAt = this.now();
-    member.lastContactAt = this.now();
+    member.heardByAnyAt = this.#now();
+    member.lastContactAt = this.#now();
     member.isSilent = false;
-    if (existing === undefined) this.announce(member, this.self);
+    if (existing === undefined) this.#announce(member, this.#self);
     return member;
   }
 
@@ -91,9 +91,9 @@ export class Beliefs {
   }
 
   recordContact(member: Peer): void {
-    member.heardAt = this.now();
-    member.heardByAnyAt = this.now();
-    member.lastContactAt = this.now();
+    member.heardAt = this.#now();
+    member.heardByAnyAt = this.#now();
+    member.lastContactAt = this.#now();
     member.unverifiedClaim = null;
     member.isSilent = false;
   }
@@ -102,27 +102,27 @@ export class Beliefs {
     const member = this.roster.get(id);
     if (rttMs === null || member === undefined) return;
     member.rttMs = rttMs;
-    member.rttMeasuredAt = this.now();
+    member.rttMeasuredAt = this.#now();
   }
 
   /** Merges a claim about another node, which the neighbour `from` has sent. */
   learn(claim: MemberClaim, from: NodeId): void {
-    const now = this.now();
+    const now = this.#now();
     const heardAt = now - claim.heardMs;
     const existing = this.roster.get(claim.id);
-    const member = existing ?? this.addFromClaim(claim, heardAt);
+    const member = existing ?? this.#addFromClaim(claim, heardAt);
     if (member === undefined) return;
     if (claim.incarnation >= member.incarnation) member.heardByAnyAt = Math.max(member.heardByAnyAt, heardAt);
     if (outranks(claim, member)) {
       if (!member.isLinked || member.state !== 'alive' || isSelfReported(claim)) {
-        return this.adopt(member, claim, from);
+        return this.#adopt(member, claim, from);
       }
       // This node has a link to the accused, so it probes that node before it believes the accusation.
       if (member.unverifiedClaim !== null && !outranks(claim, member.unverifiedClaim.claim)) return;
       member.unverifiedClaim = { claim, from };
-      this.verifyAccusation(member);
-    } else if (existing === undefined) this.announce(member, from);
-    else if (!outranks(member, claim)) this.addAccusers(member, claim.by);
+      this.#verifyAccusation(member);
+    } else if (existing === undefined) this.#announce(member, from);
+    else if (!outranks(member, claim)) this.#addAccusers(member, claim.by);
   }
 
   /** Adopts another node's accusation, because the accused member doesn't answer this node either. */
@@ -130,8 +130,8 @@ export class Beliefs {
     const { unverifiedClaim } = member;
     member.unverifiedClaim = null;
     if (unverifiedClaim !== null && outranks(unverifiedClaim.claim, member)) {
-      this.adopt(member, unverifiedClaim.claim, unverifiedClaim.from);
-      this.addAccusers(member, [this.self]);
+      this.#adopt(member, unverifiedClaim.claim, unverifiedClaim.from);
+      this.#addAccusers(member, [this.#self]);
     }
   }
 
@@ -140,27 +140,27 @@ export class Beliefs {
     if (member.isDead) return;
     member.isSilent = true;
     if (member.serverSawDisconnectAt !== null) {
-      return this.conclude(member, 'dead', `${reason}; and the server saw it go`);
+      return this.#conclude(member, 'dead', `${reason}; and the server saw it go`);
     }
     const { heardAt, refutedAt } = member;
     const hasRefutedViaOthers = refutedAt !== null && (heardAt ?? -Infinity) < refutedAt;
-    if (hasRefutedViaOthers && this.now() - refutedAt < SUSPECT_AGAIN_MS) return;
-    if (member.state === 'suspect') this.addAccusers(member, [this.self]);
-    else this.conclude(member, 'suspect', reason);
+    if (hasRefutedViaOthers && this.#now() - refutedAt < SUSPECT_AGAIN_MS) return;
+    if (member.state === 'suspect') this.#addAccusers(member, [this.#self]);
+    else this.#conclude(member, 'suspect', reason);
   }
 
   /** Declares suspects dead that didn't refute in time, and suspects nodes of which there's no news. */
   checkTimeouts(): void {
-    const now = this.now();
+    const now = this.#now();
     const maxSilenceMs = staleAfterMs(this.roster.livingCount) * this.roster.slowdown;
     for (const member of this.roster) {
-      if (member.state === 'suspect' && member.suspectedMs(now) >= this.suspicionTimeoutMs(member)) {
+      if (member.state === 'suspect' && member.suspectedMs(now) >= this.#suspicionTimeoutMs(member)) {
         const duration = formatSeconds(member.suspectedMs(now));
-        this.conclude(member, 'dead', `it did not contradict its suspicion within ${duration}`);
+        this.#conclude(member, 'dead', `it did not contradict its suspicion within ${duration}`);
       } else if (
         member.state === 'alive' &&
         !member.isLinked &&
-        this.ownStatus.state !== 'left' &&
+        this.#ownStatus.state !== 'left' &&
         now - member.heardByAnyAt >= maxSilenceMs
       ) {
         this.noteSilence(member, `nobody has heard it for ${formatSeconds(now - member.heardByAnyAt)}`);
@@ -183,7 +183,7 @@ export class Beliefs {
 
   /** The claims for a message: any accusation of the receiver, so that it can refute that, and those on `updates`. */
   claimsFor(to: NodeId, updates: readonly NodeId[]): MemberClaim[] {
-    const now = this.now();
+    const now = this.#now();
     const receiver = this.roster.get(to);
     const accusation = receiver?.state === 'alive' ? receiver.unverifiedClaim?.claim : receiver?.toClaim(now);
     const others = updates.flatMap((id) => (id === to ? [] : (this.roster.get(id)?.toClaim(now) ?? [])));
@@ -191,29 +191,29 @@ export class Beliefs {
   }
 
   allClaims(): readonly MemberClaim[] {
-    const now = this.now();
+    const now = this.#now();
     return [...this.roster].map((member) => member.toClaim(now));
   }
 
-  private addFromClaim(claim: MemberClaim, heardAt: Milliseconds): Peer | undefined {
+  #addFromClaim(claim: MemberClaim, heardAt: Milliseconds): Peer | undefined {
     const isGone = claim.state === 'dead' || claim.state === 'left';
     if (!isGone && claim.heardMs >= MAX_STALE_MS) return undefined;
-    return this.roster.addFromGossip(claim.id, 'others told of it', this.now(), heardAt);
+    return this.roster.addFromGossip(claim.id, 'others told of it', this.#now(), heardAt);
   }
 
-  private adopt(member: Peer, claim: MemberClaim, from: NodeId): void {
+  #adopt(member: Peer, claim: MemberClaim, from: NodeId): void {
     const { state, incarnation, refutations, by } = claim;
     const hasRestarted = incarnation > member.incarnation && member.incarnation > 0;
     const isNewlySigned = isSigned(claim) && !isSigned(member);
     const hasAdvanced = incarnation > member.incarnation || refutations > member.refutations || isNewlySigned;
     if (hasAdvanced) member.serverSawDisconnectAt = null;
     if (state === 'alive' && member.state !== 'alive') {
-      member.refutedAt = this.now();
+      member.refutedAt = this.#now();
       member.isSilent = false;
     }
     // A suspicion after more refutations is a new one, so the suspect gets its full time again.
     if (state !== member.state || hasRestarted || (hasAdvanced && state === 'suspect')) {
-      this.enterState(member, state, hasRestarted ? 'it came back in a new life' : REASONS[state]);
+      this.#enterState(member, state, hasRestarted ? 'it came back in a new life' : REASONS[state]);
     }
     member.incarnation = incarnation;
     member.refutations = refutations;
@@ -221,11 +221,11 @@ export class Beliefs {
     member.proof = claim.proof.slice();
     member.accusers = by;
     const isFromPeerItself = state === 'alive' || state === 'left';
-    this.announce(member, isFromPeerItself ? member.id : (by[0] ?? from));
+    this.#announce(member, isFromPeerItself ? member.id : (by[0] ?? from));
   }
 
   /** Adds accusers to a suspicion, which shortens its timeout. */
-  private addAccusers(member: Peer, accusers: readonly NodeId[]): void {
+  #addAccusers(member: Peer, accusers: readonly NodeId[]): void {
     if (member.state !== 'suspect') return;
     const merged = [...new Set([...member.accusers, ...accusers])].slice(0, MAX_ACCUSERS);
     if (merged.length === member.accusers.length) return;
@@ -234,25 +234,25 @@ export class Beliefs {
   }
 
   /** Changes a peer's state on this node's own evidence. */
-  private conclude(member: Peer, state: 'suspect' | 'dead', reason: string): void {
-    this.enterState(member, state, reason);
-    member.accusers = [this.self];
-    this.announce(member, this.self);
+  #conclude(member: Peer, state: 'suspect' | 'dead', reason: string): void {
+    this.#enterState(member, state, reason);
+    member.accusers = [this.#self];
+    this.#announce(member, this.#self);
   }
 
-  private enterState(member: Peer, state: MemberState, reason: string): void {
+  #enterState(member: Peer, state: MemberState, reason: string): void {
     member.state = state;
     member.reason = reason;
-    member.since = this.now();
+    member.since = this.#now();
     member.pausedMs = 0;
   }
 
-  private announce(member: Peer, source: NodeId): void {
+  #announce(member: Peer, source: NodeId): void {
     this.updates.add(member.id);
-    this.onChange(member, source);
+    this.#onChange(member, source);
   }
 
-  private suspicionTimeoutMs(member: Peer): Milliseconds {
+  #suspicionTimeoutMs(member: Peer): Milliseconds {
     const otherCount = [...this.roster].filter((other) => other !== member && !other.isDead).length;
     return suspicionMs(member.accusers.length - 1, otherCount) * this.roster.slowdown;
   }
@@ -308,30 +308,29 @@ export function retransmitLimit(nodeCount: number): number {
  */
 export class UpdateQueue {
   /** How often each node's update was sent. The newest updates are at the end. */
-  private readonly sendCounts = new Map<NodeId, number>();
+  readonly #sendCounts = new Map<NodeId, number>();
 
   get size(): number {
-    return this.sendCounts.size;
+    return this.#sendCounts.size;
   }
 
   add(id: NodeId): void {
-    this.sendCounts.delete(id);
-    this.sendCounts.set(id, 0);
-    if (this.sendCounts.size > MAX_QUEUED_UPDATES) this.sendCounts.delete(this.sendCounts.keys().next().value!);
+    this.#sendCounts.delete(id);
+    this.#sendCounts.set(id, 0);
+    if (this.#sendCounts.size > MAX_QUEUED_UPDATES) this.#sendCounts.delete(this.#sendCounts.keys().next().value!);
   }
 
   /** The updates that were sent least go first, and among those the newest. */
   take(maxCount: number, nodeCount: number): readonly NodeId[] {
-    const { sendCounts } = this;
-    if (sendCounts.size === 0) return [];
+    if (this.#sendCounts.size === 0) return [];
     const limit = retransmitLimit(nodeCount);
-    const taken = [...sendCounts]
+    const taken = [...this.#sendCounts]
       .reverse()
       .sort(([, a], [, b]) => a - b)
       .slice(0, maxCount);
     for (const [id, sendCount] of taken) {
-      if (sendCount + 1 < limit) sendCounts.set(id, sendCount + 1);
-      else sendCounts.delete(id);
+      if (sendCount + 1 < limit) this.#sendCounts.set(id, sendCount + 1);
+      else this.#sendCounts.delete(id);
     }
     return taken.map(([id]) => id);
   }

@@ -62,17 +62,17 @@ interface Probe {
 }
 
 export class Probes {
-  private readonly host: Host<MembershipMessage>;
-  private readonly sender: Sender;
-  private readonly roster: Roster;
-  private readonly health: LocalHealth;
-  private readonly onSilent: (id: NodeId, reason: string) => void;
-  private readonly indirectProbes: IndirectProbes;
+  readonly #host: Host<MembershipMessage>;
+  readonly #sender: Sender;
+  readonly #roster: Roster;
+  readonly #health: LocalHealth;
+  readonly #onSilent: (id: NodeId, reason: string) => void;
+  readonly #indirectProbes: IndirectProbes;
   /** The probes under way, by target. */
-  private readonly openProbes = new Map<NodeId, Probe>();
-  private readonly lastPings = new Map<NodeId, { readonly number: number; readonly sentAt: Milliseconds }>();
-  private pingCount = 0;
-  private resumedAt: Milliseconds = -Infinity;
+  readonly #openProbes = new Map<NodeId, Probe>();
+  readonly #lastPings = new Map<NodeId, { readonly number: number; readonly sentAt: Milliseconds }>();
+  #pingCount = 0;
+  #resumedAt: Milliseconds = -Infinity;
 
   constructor(
     host: Host<MembershipMessage>,
@@ -81,22 +81,22 @@ export class Probes {
     health: LocalHealth,
     onSilent: (id: NodeId, reason: string) => void,
   ) {
-    this.host = host;
-    this.sender = sender;
-    this.roster = roster;
-    this.health = health;
-    this.onSilent = onSilent;
-    this.indirectProbes = new IndirectProbes(host, sender, (target) => this.ping(target));
+    this.#host = host;
+    this.#sender = sender;
+    this.#roster = roster;
+    this.#health = health;
+    this.#onSilent = onSilent;
+    this.#indirectProbes = new IndirectProbes(host, sender, (target) => this.ping(target));
   }
 
   get size(): number {
-    return this.openProbes.size + this.indirectProbes.size;
+    return this.#openProbes.size + this.#indirectProbes.size;
   }
 
   /** Probes the neighbour that is most overdue. Nodes that were declared dead aren't probed. */
   tick(): void {
-    const target = this.nextTarget(this.host.monotonic());
-    if (target !== null) this.probe(target, this.health.timeoutFactor * this.roster.slowdown);
+    const target = this.#nextTarget(this.#host.monotonic());
+    if (target !== null) this.probe(target, this.#health.timeoutFactor * this.#roster.slowdown);
   }
 
   /**
@@ -105,7 +105,7 @@ export class Probes {
    * @param timeoutFactor how many times longer than usual to wait
    */
   probe(target: NodeId, timeoutFactor: number): void {
-    this.begin(target, DIRECT_MS * timeoutFactor, INDIRECT_MS * timeoutFactor);
+    this.#begin(target, DIRECT_MS * timeoutFactor, INDIRECT_MS * timeoutFactor);
   }
 
   /**
@@ -114,77 +114,77 @@ export class Probes {
    */
   verifyAccusation(target: NodeId): void {
     const indirectMs = 0;
-    this.begin(target, DIRECT_MS * this.roster.slowdown, indirectMs);
+    this.#begin(target, DIRECT_MS * this.#roster.slowdown, indirectMs);
   }
 
   /** @returns the ping's number, which the ack repeats */
   ping(target: NodeId): number {
-    this.pingCount += 1;
-    this.lastPings.set(target, { number: this.pingCount, sentAt: this.host.monotonic() });
-    this.sender.send(target, {
+    this.#pingCount += 1;
+    this.#lastPings.set(target, { number: this.#pingCount, sentAt: this.#host.monotonic() });
+    this.#sender.send(target, {
       type: 'ping',
-      number: this.pingCount,
-      rttMs: this.roster.get(target)?.rttMs ?? null,
+      number: this.#pingCount,
+      rttMs: this.#roster.get(target)?.rttMs ?? null,
     });
-    return this.pingCount;
+    return this.#pingCount;
   }
 
   /** Any message from a node answers its probes. */
   receiveSignOfLife(from: NodeId): void {
-    const probe = this.openProbes.get(from);
-    if (probe !== undefined) this.succeed(probe);
-    this.indirectProbes.receiveSignOfLife(from);
+    const probe = this.#openProbes.get(from);
+    if (probe !== undefined) this.#succeed(probe);
+    this.#indirectProbes.receiveSignOfLife(from);
   }
 
   /** @returns the round-trip time, if this is the ack of the last ping to that neighbour */
   receiveAck(from: NodeId, number: number): Milliseconds | null {
-    const probe = this.probeWithNumber(number);
-    if (probe !== undefined) this.succeed(probe);
-    const ping = this.lastPings.get(from);
-    if (ping?.number !== number || ping.sentAt < this.resumedAt) return null;
-    return this.host.monotonic() - ping.sentAt;
+    const probe = this.#probeWithNumber(number);
+    if (probe !== undefined) this.#succeed(probe);
+    const ping = this.#lastPings.get(from);
+    if (ping?.number !== number || ping.sentAt < this.#resumedAt) return null;
+    return this.#host.monotonic() - ping.sentAt;
   }
 
   /** Extends all open probes by this node's own pause. Pings from before the pause no longer measure a round trip. */
   discountPause(gapMs: Milliseconds): void {
-    this.resumedAt = this.host.monotonic();
-    for (const probe of this.openProbes.values()) {
+    this.#resumedAt = this.#host.monotonic();
+    for (const probe of this.#openProbes.values()) {
       probe.cancelTimer();
       probe.endsAt += gapMs;
-      this.setTimer(probe, Math.max(0, probe.phaseEndsAt + gapMs - this.resumedAt), probe.onTimeout);
+      this.#setTimer(probe, Math.max(0, probe.phaseEndsAt + gapMs - this.#resumedAt), probe.onTimeout);
     }
   }
 
   receiveNack(from: NodeId, number: number): void {
-    const probe = this.probeWithNumber(number);
+    const probe = this.#probeWithNumber(number);
     if (probe?.pendingHelpers.delete(from) === true) probe.nackCount += 1;
   }
 
   /** Pings `target` on behalf of a node that got no answer from it (SWIM's ping-req). */
   probeFor(asker: NodeId, number: number, target: NodeId): void {
-    this.indirectProbes.start(asker, number, target);
+    this.#indirectProbes.start(asker, number, target);
   }
 
   forget(id: NodeId): void {
-    const probe = this.openProbes.get(id);
+    const probe = this.#openProbes.get(id);
     probe?.cancelTimer();
-    this.openProbes.delete(id);
-    this.lastPings.delete(id);
+    this.#openProbes.delete(id);
+    this.#lastPings.delete(id);
   }
 
-  private nextTarget(now: Milliseconds): NodeId | null {
-    const livingNeighbours = this.host.neighbours().filter((id) => this.roster.get(id)?.isDead === false);
-    const ring = [...livingNeighbours, this.host.self].toSorted();
-    const ownIndex = ring.indexOf(this.host.self);
-    const isNobodySuspected = livingNeighbours.every((id) => this.roster.get(id)!.state === 'alive');
-    const { slowdown } = this.roster;
+  #nextTarget(now: Milliseconds): NodeId | null {
+    const livingNeighbours = this.#host.neighbours().filter((id) => this.#roster.get(id)?.isDead === false);
+    const ring = [...livingNeighbours, this.#host.self].toSorted();
+    const ownIndex = ring.indexOf(this.#host.self);
+    const isNobodySuspected = livingNeighbours.every((id) => this.#roster.get(id)!.state === 'alive');
+    const { slowdown } = this.#roster;
     let target: NodeId | null = null;
     let highestUrgency = 0;
     // Each node starts after its own id, so nodes that joined together don't all ping in the same order.
     for (let distance = 1; distance < ring.length; distance++) {
       const id = ring[(ownIndex + distance) % ring.length]!;
       const isAdjacent = distance === 1 || distance === livingNeighbours.length;
-      const { lastContactAt, probedAt, rttMeasuredAt } = this.roster.get(id)!;
+      const { lastContactAt, probedAt, rttMeasuredAt } = this.#roster.get(id)!;
       // A probe resets the silence. Otherwise a node with a bad link, which only answers through helpers, would always
       // come first.
       const silentMs = (now - Math.max(lastContactAt, probedAt)) / slowdown;
@@ -195,20 +195,20 @@ export class Probes {
       );
       // The two nodes next to this one in the order of ids take precedence.
       const urgency = isAdjacent ? 2 * overdueRatio : overdueRatio;
-      if (overdueRatio >= 1 && urgency > highestUrgency && !this.openProbes.has(id))
+      if (overdueRatio >= 1 && urgency > highestUrgency && !this.#openProbes.has(id))
         [target, highestUrgency] = [id, urgency];
     }
     return target;
   }
 
-  private begin(target: NodeId, directMs: Milliseconds, indirectMs: Milliseconds): void {
-    if (!this.host.neighbours().includes(target)) return;
-    const now = this.host.monotonic();
+  #begin(target: NodeId, directMs: Milliseconds, indirectMs: Milliseconds): void {
+    if (!this.#host.neighbours().includes(target)) return;
+    const now = this.#host.monotonic();
     const endsAt = now + directMs + indirectMs;
-    const existing = this.openProbes.get(target);
+    const existing = this.#openProbes.get(target);
     if (existing !== undefined && existing.endsAt <= endsAt) return;
     existing?.cancelTimer();
-    this.roster.get(target)!.probedAt = now;
+    this.#roster.get(target)!.probedAt = now;
     const number = this.ping(target);
     const probe: Probe = {
       number,
@@ -222,46 +222,46 @@ export class Probes {
       phaseEndsAt: now,
       cancelTimer: () => {},
     };
-    this.openProbes.set(target, probe);
-    this.setTimer(probe, directMs, () => (indirectMs > 0 ? this.askHelpers(probe) : this.giveUp(probe)));
+    this.#openProbes.set(target, probe);
+    this.#setTimer(probe, directMs, () => (indirectMs > 0 ? this.#askHelpers(probe) : this.#giveUp(probe)));
   }
 
-  private askHelpers(probe: Probe): void {
+  #askHelpers(probe: Probe): void {
     const { number, target, indirectMs } = probe;
     // Helpers that are silent themselves know nothing about the target, and would distort this node's health.
     // The helpers are therefore the nodes that were heard last.
-    const lastContactAt = (id: NodeId) => this.roster.get(id)!.lastContactAt;
-    const helpers = this.host
+    const lastContactAt = (id: NodeId) => this.#roster.get(id)!.lastContactAt;
+    const helpers = this.#host
       .neighbours()
-      .filter((id) => id !== target && this.roster.get(id)?.state === 'alive')
+      .filter((id) => id !== target && this.#roster.get(id)?.state === 'alive')
       .toSorted((a, b) => lastContactAt(b) - lastContactAt(a))
       .slice(0, HELPER_COUNT);
     probe.pendingHelpers = new Set(helpers);
-    for (const helper of helpers) this.sender.send(helper, { type: 'ask', number, target });
-    this.setTimer(probe, indirectMs, () => this.giveUp(probe));
+    for (const helper of helpers) this.#sender.send(helper, { type: 'ask', number, target });
+    this.#setTimer(probe, indirectMs, () => this.#giveUp(probe));
   }
 
-  private setTimer(probe: Probe, delayMs: Milliseconds, onTimeout: () => void): void {
+  #setTimer(probe: Probe, delayMs: Milliseconds, onTimeout: () => void): void {
     probe.onTimeout = onTimeout;
-    probe.phaseEndsAt = this.host.monotonic() + delayMs;
-    probe.cancelTimer = this.host.after(delayMs, onTimeout);
+    probe.phaseEndsAt = this.#host.monotonic() + delayMs;
+    probe.cancelTimer = this.#host.after(delayMs, onTimeout);
   }
 
-  private giveUp({ target, startedAt, indirectMs, pendingHelpers, nackCount }: Probe): void {
-    this.openProbes.delete(target);
-    if (indirectMs > 0) this.health.probeFailed(pendingHelpers.size + nackCount, nackCount);
-    const elapsed = formatSeconds(this.host.monotonic() - startedAt);
-    this.onSilent(target, `asked ${elapsed} ago, and neither this node nor others that it asked had an answer`);
+  #giveUp({ target, startedAt, indirectMs, pendingHelpers, nackCount }: Probe): void {
+    this.#openProbes.delete(target);
+    if (indirectMs > 0) this.#health.probeFailed(pendingHelpers.size + nackCount, nackCount);
+    const elapsed = formatSeconds(this.#host.monotonic() - startedAt);
+    this.#onSilent(target, `asked ${elapsed} ago, and neither this node nor others that it asked had an answer`);
   }
 
-  private succeed(probe: Probe): void {
+  #succeed(probe: Probe): void {
     probe.cancelTimer();
-    this.openProbes.delete(probe.target);
-    this.health.probeSucceeded();
+    this.#openProbes.delete(probe.target);
+    this.#health.probeSucceeded();
   }
 
-  private probeWithNumber(number: number): Probe | undefined {
-    for (const probe of this.openProbes.values()) if (probe.number === number) return probe;
+  #probeWithNumber(number: number): Probe | undefined {
+    for (const probe of this.#openProbes.values()) if (probe.number === number) return probe;
     return undefined;
   }
 }
@@ -288,44 +288,44 @@ interface IndirectProbe {
 
 /** Pings on behalf of others that got no answer. */
 class IndirectProbes {
-  private readonly host: Host<MembershipMessage>;
-  private readonly sender: Sender;
-  private readonly ping: (target: NodeId) => void;
-  private readonly openProbes = new Set<IndirectProbe>();
+  readonly #host: Host<MembershipMessage>;
+  readonly #sender: Sender;
+  readonly #ping: (target: NodeId) => void;
+  readonly #openProbes = new Set<IndirectProbe>();
 
   constructor(host: Host<MembershipMessage>, sender: Sender, ping: (target: NodeId) => void) {
-    this.host = host;
-    this.sender = sender;
-    this.ping = ping;
+    this.#host = host;
+    this.#sender = sender;
+    this.#ping = ping;
   }
 
   get size(): number {
-    return this.openProbes.size;
+    return this.#openProbes.size;
   }
 
   start(asker: NodeId, number: number, target: NodeId): void {
-    if (!this.host.neighbours().includes(target)) return this.sender.send(asker, { type: 'nack', number });
-    if (this.openProbes.size === MAX_INDIRECT_PROBES) return;
+    if (!this.#host.neighbours().includes(target)) return this.#sender.send(asker, { type: 'nack', number });
+    if (this.#openProbes.size === MAX_INDIRECT_PROBES) return;
     const indirectProbe: IndirectProbe = { asker, number, target, cancel: () => {} };
-    this.openProbes.add(indirectProbe);
-    indirectProbe.cancel = this.host.after(NACK_MS, () => this.nack(indirectProbe));
-    this.ping(target);
+    this.#openProbes.add(indirectProbe);
+    indirectProbe.cancel = this.#host.after(NACK_MS, () => this.#nack(indirectProbe));
+    this.#ping(target);
   }
 
   receiveSignOfLife(target: NodeId): void {
-    for (const indirectProbe of this.openProbes) {
+    for (const indirectProbe of this.#openProbes) {
       if (indirectProbe.target !== target) continue;
       indirectProbe.cancel();
-      this.openProbes.delete(indirectProbe);
-      this.sender.send(indirectProbe.asker, { type: 'ack', number: indirectProbe.number });
+      this.#openProbes.delete(indirectProbe);
+      this.#sender.send(indirectProbe.asker, { type: 'ack', number: indirectProbe.number });
     }
   }
 
   /** Tells the asker that the target hasn't answered yet. An answer that comes later is still passed on. */
-  private nack(indirectProbe: IndirectProbe): void {
-    this.sender.send(indirectProbe.asker, { type: 'nack', number: indirectProbe.number });
-    indirectProbe.cancel = this.host.after(INDIRECT_PROBE_TTL_MS - NACK_MS, () =>
-      this.openProbes.delete(indirectProbe),
+  #nack(indirectProbe: IndirectProbe): void {
+    this.#sender.send(indirectProbe.asker, { type: 'nack', number: indirectProbe.number });
+    indirectProbe.cancel = this.#host.after(INDIRECT_PROBE_TTL_MS - NACK_MS, () =>
+      this.#openProbes.delete(indirectProbe),
     );
   }
 }
@@ -343,7 +343,7 @@ const RECOVERY_TICKS = 2;
 export class LocalHealth {
   /** 0 is healthy. */
   score = 0;
-  private ticksSinceChange = 0;
+  #ticksSinceChange = 0;
 
   /** How many times longer than usual this node waits for answers. */
   get timeoutFactor(): number {
@@ -351,12 +351,12 @@ export class LocalHealth {
   }
 
   probeSucceeded(): void {
-    this.change(-1);
+    this.#change(-1);
   }
 
   /** Nacks show that this node's links work, so each helper that sent none worsens this node's health. */
   probeFailed(helperCount: number, nackCount: number): void {
-    this.change(helperCount === 0 ? 1 : helperCount - nackCount);
+    this.#change(helperCount === 0 ? 1 : helperCount - nackCount);
   }
 
   /**
@@ -364,17 +364,17 @@ export class LocalHealth {
    * lower its score.
    */
   tick(): void {
-    this.ticksSinceChange += 1;
-    if (this.ticksSinceChange >= RECOVERY_TICKS) this.change(-1);
+    this.#ticksSinceChange += 1;
+    if (this.#ticksSinceChange >= RECOVERY_TICKS) this.#change(-1);
   }
 
   /** A timer came late, or others suspected this node. */
   worsen(): void {
-    this.change(1);
+    this.#change(1);
   }
 
-  private change(delta: number): void {
-    this.ticksSinceChange = 0;
+  #change(delta: number): void {
+    this.#ticksSinceChange = 0;
     this.score = Math.min(MAX_HEALTH_SCORE, Math.max(0, this.score + delta));
   }
 }

@@ -27,62 +27,62 @@ interface Opinion {
  * telling it that it's dead.
  */
 export class SelfFencing implements Protocol<never> {
-  private readonly host: Host<never>;
-  private readonly opinions = new Map<NodeId, Opinion>();
-  private readonly listeners = new Set<(isDead: boolean) => void>();
+  readonly #host: Host<never>;
+  readonly #opinions = new Map<NodeId, Opinion>();
+  readonly #listeners = new Set<(isDead: boolean) => void>();
   /** Since when a majority has called this node dead; null while none does. */
-  private accusedSince: Milliseconds | null = null;
+  #accusedSince: Milliseconds | null = null;
   isDeclaredDead = false;
 
   constructor(host: Host<never>) {
-    this.host = host;
+    this.#host = host;
   }
 
   start(): void {
-    this.checkRegularly();
+    this.#checkRegularly();
   }
 
   receive(): void {}
 
   /** Restarts the wait of `REFUTATION_MS`, because this node couldn't refute anything while it was paused. */
   resumed(): void {
-    this.accusedSince = null;
+    this.#accusedSince = null;
   }
 
   /** Takes the claims of a neighbour's latest message: which nodes it believes to be alive, suspect or dead. */
   receiveClaims(from: NodeId, claims: readonly MemberClaim[]): void {
-    const { self, incarnation } = this.host;
+    const { self, incarnation } = this.#host;
     const claim = claims.find(({ id }) => id === self);
     const saysDead = claim?.state === 'dead' && claim.incarnation === incarnation;
-    this.opinions.set(from, { saysDead, receivedAt: this.host.monotonic() });
+    this.#opinions.set(from, { saysDead, receivedAt: this.#host.monotonic() });
   }
 
   onChange(listener: (isDead: boolean) => void): void {
-    this.listeners.add(listener);
+    this.#listeners.add(listener);
   }
 
-  private checkRegularly(): void {
-    this.host.after(CHECK_EVERY_MS, () => {
-      this.check();
-      this.checkRegularly();
+  #checkRegularly(): void {
+    this.#host.after(CHECK_EVERY_MS, () => {
+      this.#check();
+      this.#checkRegularly();
     });
   }
 
-  private check(): void {
-    const now = this.host.monotonic();
-    for (const [id, { receivedAt }] of this.opinions) if (now - receivedAt > OPINION_TTL_MS) this.opinions.delete(id);
-    if (this.opinions.size === 0) return;
-    const accuserCount = [...this.opinions.values()].filter(({ saysDead }) => saysDead).length;
-    const isAccused = 2 * accuserCount > this.opinions.size;
-    this.accusedSince = isAccused ? (this.accusedSince ?? now) : null;
-    const isDead = isAccused && (this.isDeclaredDead || now - this.accusedSince! >= REFUTATION_MS);
+  #check(): void {
+    const now = this.#host.monotonic();
+    for (const [id, { receivedAt }] of this.#opinions) if (now - receivedAt > OPINION_TTL_MS) this.#opinions.delete(id);
+    if (this.#opinions.size === 0) return;
+    const accuserCount = [...this.#opinions.values()].filter(({ saysDead }) => saysDead).length;
+    const isAccused = 2 * accuserCount > this.#opinions.size;
+    this.#accusedSince = isAccused ? (this.#accusedSince ?? now) : null;
+    const isDead = isAccused && (this.isDeclaredDead || now - this.#accusedSince! >= REFUTATION_MS);
     if (isDead === this.isDeclaredDead) return;
     this.isDeclaredDead = isDead;
-    this.host.record(isDead ? 'declared-dead' : 'declared-alive', {
+    this.#host.record(isDead ? 'declared-dead' : 'declared-alive', {
       by: accuserCount,
-      of: this.opinions.size,
+      of: this.#opinions.size,
     });
-    for (const listener of this.listeners) listener(isDead);
+    for (const listener of this.#listeners) listener(isDead);
   }
 }
 

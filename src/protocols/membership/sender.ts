@@ -22,27 +22,27 @@ const MIN_FANOUT = 4;
  * with piggybacked claims: updates on which other nodes are alive, suspect or dead. After `leave`, it sends nothing.
  */
 export class Sender {
-  private readonly host: Host<MembershipMessage>;
-  private readonly ownStatus: OwnStatus;
-  private readonly beliefs: Beliefs;
-  private readonly remindedAt = new Map<NodeId, Milliseconds>();
-  private exchangedAt: Milliseconds = -Infinity;
-  private exchangeCount = 0;
+  readonly #host: Host<MembershipMessage>;
+  readonly #ownStatus: OwnStatus;
+  readonly #beliefs: Beliefs;
+  readonly #remindedAt = new Map<NodeId, Milliseconds>();
+  #exchangedAt: Milliseconds = -Infinity;
+  #exchangeCount = 0;
 
   constructor(host: Host<MembershipMessage>, ownStatus: OwnStatus, beliefs: Beliefs) {
-    this.host = host;
-    this.ownStatus = ownStatus;
-    this.beliefs = beliefs;
+    this.#host = host;
+    this.#ownStatus = ownStatus;
+    this.#beliefs = beliefs;
   }
 
-  send(to: NodeId, message: BareMessage, updates = this.beliefs.takeUpdates()): void {
-    if (this.ownStatus.state === 'left') return;
-    const { incarnation, refutations, proof } = this.ownStatus;
-    this.host.send(to, { ...message, incarnation, refutations, proof, claims: this.beliefs.claimsFor(to, updates) });
+  send(to: NodeId, message: BareMessage, updates = this.#beliefs.takeUpdates()): void {
+    if (this.#ownStatus.state === 'left') return;
+    const { incarnation, refutations, proof } = this.#ownStatus;
+    this.#host.send(to, { ...message, incarnation, refutations, proof, claims: this.#beliefs.claimsFor(to, updates) });
   }
 
-  sendToAll(message: BareMessage, ids = this.host.neighbours()): void {
-    const updates = this.beliefs.takeUpdates();
+  sendToAll(message: BareMessage, ids = this.#host.neighbours()): void {
+    const updates = this.#beliefs.takeUpdates();
     for (const id of ids) this.send(id, message, updates);
   }
 
@@ -51,46 +51,45 @@ export class Sender {
    * `roster.slowdown` is 1 in a small class, and grows to 3 with its size.
    */
   spreadUpdates(): void {
-    const { host, beliefs } = this;
-    const neighbours = host.neighbours();
-    const fanout = Math.max(MIN_FANOUT, Math.ceil(neighbours.length / beliefs.roster.slowdown ** 2));
-    const isForAll = fanout >= neighbours.length || beliefs.isFullyLinked;
+    const neighbours = this.#host.neighbours();
+    const fanout = Math.max(MIN_FANOUT, Math.ceil(neighbours.length / this.#beliefs.roster.slowdown ** 2));
+    const isForAll = fanout >= neighbours.length || this.#beliefs.isFullyLinked;
     this.sendToAll(
       { type: 'updates' },
-      isForAll ? neighbours : shuffled(neighbours, () => host.random()).slice(0, fanout),
+      isForAll ? neighbours : shuffled(neighbours, () => this.#host.random()).slice(0, fanout),
     );
   }
 
   /** Sends the roster in as many messages as that takes. */
   sendRoster(to: NodeId, { wantsReply }: { readonly wantsReply: boolean }): void {
-    if (this.ownStatus.state === 'left') return;
-    const { incarnation, refutations, proof } = this.ownStatus;
-    const allClaims = this.beliefs.allClaims();
+    if (this.#ownStatus.state === 'left') return;
+    const { incarnation, refutations, proof } = this.#ownStatus;
+    const allClaims = this.#beliefs.allClaims();
     for (let i = 0; i === 0 || i < allClaims.length; i += MAX_ROSTER_CLAIMS) {
       const claims = allClaims.slice(i, i + MAX_ROSTER_CLAIMS);
-      this.host.send(to, { type: 'roster', answer: wantsReply && i === 0, incarnation, refutations, proof, claims });
+      this.#host.send(to, { type: 'roster', answer: wantsReply && i === 0, incarnation, refutations, proof, claims });
     }
   }
 
   leave(): void {
     this.sendToAll({ type: 'leave' });
-    this.ownStatus.state = 'left';
+    this.#ownStatus.state = 'left';
   }
 
   /** Reminds suspects of their state, and exchanges rosters, so that views agree again after a split. */
   tick(): void {
-    const now = this.host.monotonic();
-    const neighbours = this.host.neighbours();
+    const now = this.#host.monotonic();
+    const neighbours = this.#host.neighbours();
     for (const id of neighbours) {
-      const isAlive = this.beliefs.roster.get(id)?.state === 'alive';
-      if (isAlive || now - (this.remindedAt.get(id) ?? -Infinity) < REMIND_EVERY_MS) continue;
-      this.remindedAt.set(id, now);
+      const isAlive = this.#beliefs.roster.get(id)?.state === 'alive';
+      if (isAlive || now - (this.#remindedAt.get(id) ?? -Infinity) < REMIND_EVERY_MS) continue;
+      this.#remindedAt.set(id, now);
       this.send(id, { type: 'updates' });
     }
-    if (now - this.exchangedAt < this.exchangeEveryMs(neighbours.length)) return;
-    this.exchangedAt = now;
-    this.exchangeCount += 1;
-    const partner = neighbours[this.exchangeCount % neighbours.length];
+    if (now - this.#exchangedAt < this.#exchangeEveryMs(neighbours.length)) return;
+    this.#exchangedAt = now;
+    this.#exchangeCount += 1;
+    const partner = neighbours[this.#exchangeCount % neighbours.length];
     if (partner !== undefined) this.sendRoster(partner, { wantsReply: true });
   }
 
@@ -99,13 +98,13 @@ export class Sender {
    * most may be part of a long chain instead. It only slows down as much as the timeouts do, or else the nodes at the
    * far end would be suspected for lack of news.
    */
-  private exchangeEveryMs(neighbourCount: number): Milliseconds {
-    const { isFullyLinked, roster } = this.beliefs;
+  #exchangeEveryMs(neighbourCount: number): Milliseconds {
+    const { isFullyLinked, roster } = this.#beliefs;
     if (isFullyLinked) return FULL_MESH_EXCHANGE_MS;
     return EXCHANGE_EVERY_MS * (neighbourCount <= 2 ? roster.slowdown : roster.slowdown ** 2);
   }
 
   forget(id: NodeId): void {
-    this.remindedAt.delete(id);
+    this.#remindedAt.delete(id);
   }
 }

@@ -58,26 +58,26 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
   /** How many times longer than usual this node waits between questions, because the class is large. */
   slowdown: () => number = () => 1;
   private readonly host: Host<TimeSyncMessage>;
-  private readonly peers = new Map<NodeId, PeerClocks>();
+  readonly #peers = new Map<NodeId, PeerClocks>();
   /** This node's own wall clock, compared with its monotonic clock. There's no delay, so there's no error. */
-  private readonly ownWallClock = new ComparedClock();
-  private questionCount = 0;
-  private cancelAskTimer: Cancel = () => {};
+  readonly #ownWallClock = new ComparedClock();
+  #questionCount = 0;
+  #cancelAskTimer: Cancel = () => {};
 
   constructor(host: Host<TimeSyncMessage>) {
     this.host = host;
   }
 
   start(): void {
-    this.askNextSoon();
+    this.#askNextSoon();
   }
 
   receive(from: NodeId, message: TimeSyncMessage): void {
     const { host } = this;
     const monotonic = host.monotonic();
     const wallClockMs = host.wallClock();
-    if (message.type === 'answer') return this.learn(from, message, monotonic);
-    if (message.type === 'set') return this.peers.get(from)?.resetAnswerCount();
+    if (message.type === 'answer') return this.#learn(from, message, monotonic);
+    if (message.type === 'set') return this.#peers.get(from)?.resetAnswerCount();
     host.send(from, {
       type: 'answer',
       number: message.number,
@@ -87,16 +87,16 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
   }
 
   neighbourUp(id: NodeId): void {
-    const wereAllKnown = [...this.peers.keys()].every((peerId) => this.hasEnoughSamples(peerId));
-    this.peers.set(id, new PeerClocks());
+    const wereAllKnown = [...this.#peers.keys()].every((peerId) => this.#hasEnoughSamples(peerId));
+    this.#peers.set(id, new PeerClocks());
     if (!wereAllKnown) return;
-    this.cancelAskTimer();
-    this.askNextSoon();
+    this.#cancelAskTimer();
+    this.#askNextSoon();
   }
 
   /** Forgets the peer's measurements, because it may restart with other clocks. */
   neighbourDown(id: NodeId): void {
-    this.peers.delete(id);
+    this.#peers.delete(id);
   }
 
   /**
@@ -104,13 +104,13 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
    * clock, and only here compared with its wall clock. So setting this node's wall clock spoils no sample.
    */
   view(id: NodeId) {
-    const peer = this.peers.get(id);
+    const peer = this.#peers.get(id);
     const now = this.host.monotonic();
     const wallClock = peer?.wallClock.filter.best(now);
     const monotonic = peer?.monotonic.filter.best(now);
     if (!peer || !wallClock || !monotonic) return undefined;
     const offset = wallClock.offset - (this.host.wallClock() - now);
-    const ownDrift = this.ownWallClock.driftMeter.drift();
+    const ownDrift = this.#ownWallClock.driftMeter.drift();
     return {
       id,
       /** The round trip of the best sample. */
@@ -127,47 +127,47 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
   }
 
   views() {
-    return [...this.peers.keys()].flatMap((id) => this.view(id) ?? []);
+    return [...this.#peers.keys()].flatMap((id) => this.view(id) ?? []);
   }
 
-  private askNextSoon(): void {
+  #askNextSoon(): void {
     const { host } = this;
-    const unknownCount = [...this.peers.keys()].filter((id) => !this.hasEnoughSamples(id)).length;
+    const unknownCount = [...this.#peers.keys()].filter((id) => !this.#hasEnoughSamples(id)).length;
     const gapMs = unknownCount === 0 ? STEADY_PERIOD_MS : PERIOD_MS / Math.min(unknownCount, MAX_ASKS_PER_SECOND);
-    this.cancelAskTimer = host.after(gapMs * this.slowdown() * (1 + JITTER * host.random()), () => {
-      this.checkOwnWallClock();
-      this.askNext();
-      this.askNextSoon();
+    this.#cancelAskTimer = host.after(gapMs * this.slowdown() * (1 + JITTER * host.random()), () => {
+      this.#checkOwnWallClock();
+      this.#askNext();
+      this.#askNextSoon();
     });
   }
 
   /** Samples this node's own wall clock. If it has jumped, the neighbours are told to measure it again. */
-  private checkOwnWallClock(): void {
+  #checkOwnWallClock(): void {
     const at = this.host.monotonic();
-    const jumpMs = this.ownWallClock.add({ at, offset: this.host.wallClock() - at, delay: 0, error: 0 });
+    const jumpMs = this.#ownWallClock.add({ at, offset: this.host.wallClock() - at, delay: 0, error: 0 });
     if (jumpMs === null) return;
     for (const id of this.host.neighbours()) this.host.send(id, { type: 'set' });
   }
 
-  private hasEnoughSamples(id: NodeId): boolean {
-    return this.peers.get(id)!.answerCount >= KNOWN_AFTER_ANSWERS;
+  #hasEnoughSamples(id: NodeId): boolean {
+    return this.#peers.get(id)!.answerCount >= KNOWN_AFTER_ANSWERS;
   }
 
   /** Neighbours with too few samples come first, and among them the one that has waited longest. */
-  private askNext(): void {
+  #askNext(): void {
     const now = this.host.monotonic();
-    const askable = [...this.peers].filter(([, peer]) => peer.mayAsk(now));
-    const unknown = askable.filter(([id]) => !this.hasEnoughSamples(id));
+    const askable = [...this.#peers].filter(([, peer]) => peer.mayAsk(now));
+    const unknown = askable.filter(([id]) => !this.#hasEnoughSamples(id));
     const [first, ...others] = unknown.length > 0 ? unknown : askable;
     if (first === undefined) return;
     const [id, peer] = others.reduce((a, b) => (b[1].askedAt < a[1].askedAt ? b : a), first);
-    this.questionCount += 1;
-    peer.ask(this.questionCount, now);
-    this.host.send(id, { type: 'ask', number: this.questionCount });
+    this.#questionCount += 1;
+    peer.ask(this.#questionCount, now);
+    this.host.send(id, { type: 'ask', number: this.#questionCount });
   }
 
-  private learn(from: NodeId, answer: TimeSyncAnswer, receivedAt: Milliseconds): void {
-    const peer = this.peers.get(from);
+  #learn(from: NodeId, answer: TimeSyncAnswer, receivedAt: Milliseconds): void {
+    const peer = this.#peers.get(from);
     const jumps = peer?.addAnswer(answer, receivedAt) ?? null;
     if (peer === undefined || jumps === null) return;
     for (const [clock, byMs] of Object.entries(jumps)) {
@@ -197,15 +197,15 @@ class PeerClocks {
   /** Answers since one of the peer's clocks was last set. */
   answerCount = 0;
   askedAt: Milliseconds = -Infinity;
-  private openQuestion: { readonly number: number; readonly asked: Milliseconds } | null = null;
+  #openQuestion: { readonly number: number; readonly asked: Milliseconds } | null = null;
 
   /** False while a question is open and hasn't timed out, because on a slow link its answer may still come. */
   mayAsk(now: Milliseconds): boolean {
-    return this.openQuestion === null || now - this.openQuestion.asked >= ANSWER_TIMEOUT_MS;
+    return this.#openQuestion === null || now - this.#openQuestion.asked >= ANSWER_TIMEOUT_MS;
   }
 
   ask(number: number, now: Milliseconds): void {
-    this.openQuestion = { number, asked: now };
+    this.#openQuestion = { number, asked: now };
     this.askedAt = now;
   }
 
@@ -218,9 +218,9 @@ class PeerClocks {
    * whole if the answer fits no open question, or contains impossible times.
    */
   addAnswer({ number, wallClock, monotonic }: TimeSyncAnswer, receivedAt: Milliseconds) {
-    if (this.openQuestion?.number !== number) return null;
-    const { asked } = this.openQuestion;
-    this.openQuestion = null;
+    if (this.#openQuestion?.number !== number) return null;
+    const { asked } = this.#openQuestion;
+    this.#openQuestion = null;
     const ofWallClock = measureOffset({ asked, ...wallClock, heard: receivedAt }, ASSUMED_DRIFT_PPM);
     const ofMonotonic = measureOffset({ asked, ...monotonic, heard: receivedAt }, ASSUMED_DRIFT_PPM);
     if (ofWallClock === null || ofMonotonic === null) return null;
@@ -246,7 +246,7 @@ class ComparedClock {
 
   /** Adds a sample. Returns by how much the clock has jumped since the one before, or null if it hasn't. */
   add(sample: OffsetSample): Milliseconds | null {
-    const jumpMs = this.detectJump(sample);
+    const jumpMs = this.#detectJump(sample);
     if (jumpMs !== null) {
       this.filter.clear();
       this.driftMeter.clear();
@@ -263,7 +263,7 @@ class ComparedClock {
     return drift === null || Math.abs(drift.ppm) - drift.errorPpm <= 2 * ASSUMED_DRIFT_PPM;
   }
 
-  private detectJump({ at, offset, error }: OffsetSample): Milliseconds | null {
+  #detectJump({ at, offset, error }: OffsetSample): Milliseconds | null {
     const previous = this.filter.newest;
     if (previous === undefined) return null;
     const change = offset - previous.offset;
