@@ -22,7 +22,7 @@ const MAX_HELD_PER_NEIGHBOUR = { batches: 64, bytes: 64 * 1024 };
 /** How many batches are held for all neighbours together. Each batch takes one of the node's timers. */
 const MAX_HELD_BATCHES = 256;
 
-/** The milliseconds that one neighbour's held batches may take: a twentieth of the time, and too few at once to notice. */
+/** The milliseconds that one neighbour's held batches may take: a twentieth of the tab's time. */
 const RELEASE_TIME_MS = { burst: 50, perSecond: 50 };
 
 /** A batch that a neighbour has sent, and that isn't in the log yet. */

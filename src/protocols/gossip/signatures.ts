@@ -11,7 +11,7 @@ import { signedTextOf, type Broadcast, type BroadcastStore } from './store.ts';
  * therefore bring a false signature, but it's only excused a few times:
  *
  *     relay                                  receiver
- *       | -- tell: a false signature ----------> |  after too many, it only reads what the relay vouches for
+ *       | -- tell: a false signature ----------> |  after too many, it only reads what is vouched for
  *       | <--------------------------- doubt --- |
  *       | -- tell, `isVouched` ----------------> |  the relay checks first, and blames an origin that signs falsely
  *

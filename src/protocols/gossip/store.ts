@@ -201,8 +201,8 @@ export class BroadcastStore {
 
   /**
    * Notes that a neighbour no longer keeps these broadcasts. The neighbour may lie, so this only counts for sequence
-   * numbers below the newest one that this node has seen: those broadcasts must have existed. A later report can't add to
-   * one that is waiting, because other neighbours would have no time to supply what it adds.
+   * numbers below the newest one that this node has seen: those broadcasts must have existed. A later report can't add
+   * to one that is waiting, because other neighbours would have no time to supply what it adds.
    */
   noteReportedLoss(prefix: SourcePrefix, now: Milliseconds): void {
     const source = this.source(prefix);

@@ -203,7 +203,7 @@ describe('TREE-11 a relay that overtakes the author can’t start a flood', () =
 describe('BOARD-29 what a neighbour can make a board send is limited', () => {
   const emptyDigest = { type: 'digest' as const, chains: [], forked: [], isReply: false };
   const chainOf = (node = testNodeId(9)) => ({ node, incarnation: 1, count: 1, hash: new Uint8Array() });
-  const SECONDS = 10;
+  const SECONDS = 40;
   const MAX_PROMPTED = PROMPTED_MESSAGES.burst + SECONDS * (PROMPTED_MESSAGES.perSecond + PROMPTS_PER_SYNC);
 
   test.each<[string, BoardMessage['type'], number, (writers: Writers) => BoardMessage]>([
