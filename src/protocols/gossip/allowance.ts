@@ -1,11 +1,6 @@
+import { type Rate, TokenBucket } from '../../node/network/token-bucket.ts';
 import type { Host } from '../../node/runtime/host.ts';
-import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-
-/** How much a neighbour may use in one go, and how much of that comes back each second. */
-interface Rate {
-  readonly burst: number;
-  readonly perSecond: number;
-}
+import type { NodeId } from '../../node/vocabulary.ts';
 
 /**
  * For messages that a neighbour can prompt at will, such as digests. The burst covers the rounds after a heal. In the
@@ -23,8 +18,7 @@ export const PROMPTS_PER_SYNC = 2;
 export class Allowance {
   readonly #host: Pick<Host<never>, 'monotonic'>;
   readonly #rate: Rate;
-  /** When each bucket will be full again. A neighbour without an entry has a full one. */
-  readonly #fullAt = new Map<NodeId, Milliseconds>();
+  readonly #buckets = new Map<NodeId, TokenBucket>();
 
   constructor(host: Pick<Host<never>, 'monotonic'>, rate = PROMPTED_MESSAGES) {
     this.#host = host;
@@ -32,7 +26,7 @@ export class Allowance {
   }
 
   hasTokens(neighbour: NodeId): boolean {
-    return this.#usedBy(neighbour) < this.#rate.burst;
+    return this.#bucketOf(neighbour).refill(this.#host.monotonic()) > 0;
   }
 
   /** Takes tokens, even more than are left. Returns false, and takes nothing, if none are left. */
@@ -44,16 +38,18 @@ export class Allowance {
 
   /** Takes tokens for what has been done already. A negative number gives some back. */
   charge(neighbour: NodeId, tokens: number): void {
-    const refillMs = (1_000 * (this.#usedBy(neighbour) + tokens)) / this.#rate.perSecond;
-    this.#fullAt.set(neighbour, this.#host.monotonic() + refillMs);
+    const bucket = this.#bucketOf(neighbour);
+    bucket.refill(this.#host.monotonic());
+    bucket.spend(tokens);
   }
 
   forget(neighbour: NodeId): void {
-    this.#fullAt.delete(neighbour);
+    this.#buckets.delete(neighbour);
   }
 
-  #usedBy(neighbour: NodeId): number {
-    const refillMs = (this.#fullAt.get(neighbour) ?? -Infinity) - this.#host.monotonic();
-    return (Math.max(0, refillMs) * this.#rate.perSecond) / 1_000;
+  #bucketOf(neighbour: NodeId): TokenBucket {
+    const bucket = this.#buckets.get(neighbour) ?? new TokenBucket(this.#rate, this.#host.monotonic());
+    this.#buckets.set(neighbour, bucket);
+    return bucket;
   }
 }
