@@ -26,6 +26,8 @@ export interface RecordingInfo {
   /** Its chunks are numbered from `firstChunk` up to, but not including, `nextChunk`. */
   readonly firstChunk: number;
   readonly nextChunk: number;
+  /** The chunks that have edits of the shared board. */
+  readonly boardChunks: readonly number[];
   /** For each node, the tick of its latest recorded event: that event's place in the node's own order of events. */
   readonly latestTicks: ReadonlyMap<NodeId, Tick>;
   readonly names: ReadonlyMap<NodeId, string>;

@@ -27,6 +27,8 @@ export interface BoardReading {
   receive(from: NodeId, frame: Uint8Array): void;
   /** Looks at every node's last report again, because it may have been about a board that this page didn't know yet. */
   considerAll(): void;
+  /** Takes back the edits that the page has recorded before a reload. No node has those of earlier boards. */
+  restore(): Promise<void>;
   /** Frees what only this node has made the page keep. */
   forget(node: NodeId): void;
   /** The name that a node's edits carry, unless that would pass for somebody else's. */
@@ -99,7 +101,7 @@ export class Observer {
       device: tabDevice(room, 'observer', pageNetwork()),
       name: () => name,
       onReady: () => {
-        void this.recording?.start(room, this.roomConnection.mesh.self);
+        void this.recording?.start(room, this.roomConnection.mesh.self).then(() => this.#boardReading?.restore());
         this.sleepers.start();
         options.onReady?.();
       },

@@ -11,6 +11,7 @@ import {
   type ActivityAt,
   activityLine,
   boardLine,
+  boardTextsIn,
   MAX_FILE_EVENTS,
   summaryLine,
   TRACE_FILE_VERSION,
@@ -158,6 +159,15 @@ export class Recording {
     this.#unsavedLines.addBoardText(text);
   }
 
+  /** What `addBoardText` was given before this page was reloaded. Call it after `start`. Damaged chunks are skipped. */
+  async *storedBoardTexts(): AsyncGenerator<string> {
+    const { id, boardChunks } = this.#info!;
+    for (const number of boardChunks) {
+      const chunk = await this.#store.chunk(id, number).catch(() => undefined);
+      yield* boardTextsIn(chunk?.text ?? '');
+    }
+  }
+
   /** Records how many events a node has reported in one batch, and how many it has sampled out or lost. */
   addSummary(node: NodeId, summary: BatchSummary): void {
     this.#unsavedLines.addSummary(node, summary);
@@ -251,7 +261,8 @@ export class Recording {
   async #append(chunk: RecordingChunk): Promise<void> {
     await this.#freeSpaceFor(chunk.text.length);
     let { eventCount, summaryCount, bytes, droppedCount, firstChunk } = this.#info!;
-    const { id, nextChunk } = this.#info!;
+    const { id, nextChunk, boardChunks } = this.#info!;
+    const hasBoardTexts = boardTextsIn(chunk.text).length > 0;
     eventCount += chunk.eventCount;
     summaryCount += chunk.summaryCount;
     bytes += chunk.text.length;
@@ -274,6 +285,7 @@ export class Recording {
       droppedCount,
       firstChunk,
       nextChunk: nextChunk + 1,
+      boardChunks: [...boardChunks.filter((number) => number >= firstChunk), ...(hasBoardTexts ? [nextChunk] : [])],
       latestTicks: new Map(this.#newestTicks),
       names: new Map(this.#nodeNames),
     };
@@ -319,6 +331,7 @@ function newRecording(room: RoomCode, recordedBy: NodeId, startedAt: Millisecond
     droppedCount: 0,
     firstChunk: 0,
     nextChunk: 0,
+    boardChunks: [],
     latestTicks: new Map(),
     names: new Map(),
   };

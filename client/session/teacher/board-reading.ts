@@ -2,7 +2,7 @@ import { boardsOf } from '#src/lesson/observer/class-boards.ts';
 import { signedText } from '#src/node/runtime/environment.ts';
 import { isBoardReport } from '#src/protocols/board/annotations.ts';
 import { BoardReader } from '#src/protocols/board/reader.ts';
-import { recordedTextsOf } from '#src/protocols/board/recorded.ts';
+import { addRecordedText, recordedTextsOf } from '#src/protocols/board/recorded.ts';
 import { freeName } from '#src/room/identity/names.ts';
 import { speedUpSignatures } from '../../platform/wasm/speed-up-signatures.ts';
 import type { BoardReading, Observer } from '../observer/observer.ts';
@@ -32,6 +32,10 @@ export function startBoardReading(observer: Observer): BoardReading {
     receive: (from, frame) => reader.receive(from, frame),
     considerAll() {
       for (const node of observer.linkedNodes()) reader.consider(node);
+    },
+    async restore() {
+      for await (const text of recording?.storedBoardTexts() ?? []) addRecordedText(boards, text);
+      for (const node of mesh.banned) boards.forget(node);
     },
     forget: (node) => boards.forget(node),
     authorNameOf(node) {

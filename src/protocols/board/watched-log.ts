@@ -1,5 +1,12 @@
 import type { NodeId } from '../../node/vocabulary.ts';
-import { type Edit, fieldIdOf, replicaKeyOf, type ReplicaKey, type VersionVector } from '../merge/edit.ts';
+import {
+  type Edit,
+  fieldIdOf,
+  parseReplicaKey,
+  replicaKeyOf,
+  type ReplicaKey,
+  type VersionVector,
+} from '../merge/edit.ts';
 import { OBSERVED_NODE_LIMITS } from './annotations.ts';
 import { copyOf, isSameBytes } from './batches.ts';
 import { MAX_BOARD_BYTES } from './log.ts';
@@ -96,12 +103,15 @@ export class WatchedLog {
     if ([...forks.keys()].some((key) => edits.seen.has(key))) this.rebuildFrom(batches.all);
   }
 
-  /** Drops the edits that only this author has shown. The others stay, because the class's edits build on them. */
+  /** Drops the edits that only this author has shown, and that nobody has built on. */
   dropUnwitnessed(author: NodeId): void {
-    const { all } = this.signed.batches;
-    const kept = all.filter(
-      (batch) => batch.node !== author || batch.last <= (this.witnessedCounts.get(replicaKeyOf(batch)) ?? 0),
-    );
+    const {
+      edits,
+      batches: { all },
+    } = this.signed;
+    const ofOthers = [...edits.seen].filter(([key]) => parseReplicaKey(key).node !== author);
+    const needed = edits.causalPastOf([...this.witnessed, ...ofOthers]);
+    const kept = all.filter((batch) => batch.first <= (needed.get(replicaKeyOf(batch)) ?? 0));
     if (kept.length < all.length) this.rebuildFrom(kept);
   }
 

@@ -186,3 +186,15 @@ test('WATCHED-8 large reports of edits add nothing to the board, and a removal f
   expect(keptBytes() / bytesBefore).toBeLessThan(0.2);
   expect([editCountBefore, board.edits.length]).toEqual([5, 4]);
 });
+
+test('WATCHED-3 a reloaded page has an earlier board, also after one of its authors is removed', async () => {
+  const { room, teacher, liar, near } = await splitClass();
+  const { edition } = liar;
+  await teacher.order(({ choose }) => choose({ boardEdition: edition + 1 }));
+  await room.pass(3_000);
+  await teacher.reload();
+  await room.pass(1_000);
+  await teacher.act(({ session }) => session.removeNodes([near[0]!.id]));
+  await room.pass(500);
+  expect([liar.records.length, teacher.content.boards.edition(edition).edits.length]).toEqual([0, 4]);
+});

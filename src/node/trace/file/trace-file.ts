@@ -135,6 +135,11 @@ export function boardLine(text: string): string {
   return toLine({ board: text });
 }
 
+/** The texts of the board's lines among these, which `boardLine` has written. */
+export function boardTextsIn(lines: string): string[] {
+  return Array.from(lines.matchAll(/^\{"board":(".*")\}$/gm), ([, text]) => JSON.parse(text!) as string);
+}
+
 export function endLine(events: number, summaries: number): string {
   return toLine({ end: true, events, summaries });
 }
