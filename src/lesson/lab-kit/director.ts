@@ -1,7 +1,7 @@
 import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import type { LabActivity } from '../../room/activity/activity.ts';
-import type { Json } from '../../node/vocabulary.ts';
+import type { Json, Milliseconds } from '../../node/vocabulary.ts';
 import { type AnyLab, type AnyLabTypes, type PlayerGroup, hasAllMembers, type Orders, type ScriptStep } from './lab.ts';
 import type { RoundReports } from './round.ts';
 
@@ -9,6 +9,9 @@ import type { RoundReports } from './round.ts';
  * Runs a lab's script, both in a real class and in the simulator. A script is a list of steps. Each may give orders to
  * nodes when it begins (`onStart`), such as to crash, and ends when `until` holds for every group of players.
  */
+
+/** A step that takes longer than this is assumed never to end. The tests hold every lab to it. */
+export const MAX_STEP_MS: Milliseconds = 180_000;
 
 /** How far a round has got: its step, the lab's link rules that apply now, and the nodes that have left (`gone`). */
 export type RoundProgress = Pick<LabActivity, 'step' | 'links' | 'gone'>;

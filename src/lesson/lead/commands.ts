@@ -11,6 +11,7 @@ import { answerCountsOf, shownSolution } from './question.ts';
 import { nextInScene } from './scene.ts';
 import { continueStarting, withStartingTask } from './starting.ts';
 import { andThen, failure, type LeadState, type OpenLab, type Transition, transition, write } from './state.ts';
+import { withHurried } from './step-clock.ts';
 
 /** Carries out a move's command. `next-and-back.ts` has chosen it, and has checked that it suits the moment. */
 export function runCommand(state: LeadState, command: Command): Transition {
@@ -77,7 +78,7 @@ function runLabCommand(state: LeadState, command: Command, activity: LabActivity
     case 'start round':
       return continueStarting(withStartingTask(state, /* isStartOver */ activity.phase === 'play'), lab);
     case 'choose for them':
-      return sendOrders(withDefaultChoices(state, reports.openChoices));
+      return sendOrders(withDefaultChoices(withHurried(state, reports.openChoices), reports.openChoices));
     case 'end round':
       return beginEnding(state, activity, /* isEarly */ true);
     case 'show slide':

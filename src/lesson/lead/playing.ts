@@ -2,6 +2,7 @@ import {
   canMakeItsPoint,
   finishedGroups,
   advanceScript,
+  MAX_STEP_MS,
   ordersOf,
   type RoundProgress,
   scriptOf,
@@ -23,6 +24,7 @@ import {
   type Transition,
   transition,
 } from './state.ts';
+import { advanceStepClock } from './step-clock.ts';
 import { classResultOf } from './example.ts';
 import { realRoundToExplain } from './unfolding.ts';
 
@@ -46,8 +48,9 @@ export function continuePlaying(before: LeadState, activity: LabActivity, openLa
   const playing =
     before.playing?.round === activity.number
       ? before.playing
-      : { round: activity.number, orderedStep: null, orders: [] };
-  const state = { ...before, playing };
+      : { round: activity.number, orderedStep: null, orders: [], stepClock: null };
+  const stepClock = advanceStepClock(playing.stepClock, before, activity, openLab);
+  const state = { ...before, playing: { ...playing, stepClock } };
 
   const absent = playersToGiveUp(state, activity, openLab);
   if (absent.length > 0) return moveOn(state, { ...activity, gone: [...reports.gone, ...absent].sort() });
@@ -59,6 +62,7 @@ export function continuePlaying(before: LeadState, activity: LabActivity, openLa
     return moveOn(restarting, { ...activity, ...NOT_PLAYED, phase: 'answers', gone: reports.gone });
   }
   if (groups.length === 0) return transition(state);
+  if (stepClock.waitedMs > MAX_STEP_MS) return beginEnding(state, activity, /* isEarly */ true);
 
   if (!activity.hasActed && playing.orderedStep !== activity.step) {
     // The orders depend on the nodes' reports, which a reloaded page must get first.

@@ -92,7 +92,7 @@ function beginRound(
   const linkRules = linksOf(lab, new RoundState(lab, round).groups(), activity.settings);
   const changes = { ...NOT_PLAYED, number: round.number, groups, secrets: round.secrets, links: linkRules };
   const others = lab.uses?.board ? { choices: { boardEdition: nextEdition(room.choices.boardEdition) } } : {};
-  const playing = { round: round.number, orderedStep: null, orders: [] };
+  const playing = { round: round.number, orderedStep: null, orders: [], stepClock: null };
   const numbered = { ...room, lesson: { ...room.lesson, lastNumber: round.number } };
   return moveOn({ ...state, room: numbered, task: null, playing }, { ...activity, ...changes, phase: 'play' }, others);
 }

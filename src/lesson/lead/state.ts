@@ -128,12 +128,23 @@ export interface PendingOrder {
   readonly isUnderWay: boolean;
 }
 
+/** How long a step of the lab's script has waited for its nodes: see `step-clock.ts`. */
+export interface StepClock {
+  readonly step: number;
+  readonly waitedMs: Milliseconds;
+  readonly readAt: Milliseconds;
+  /** The players for whose choices the teacher has stopped waiting in this step. */
+  readonly hurriedIds: readonly NodeId[];
+}
+
 /** What this page does for the round that is being played. */
 export interface PlayState {
   readonly round: number;
   /** The latest step of the lab's script whose orders this page has taken on. */
   readonly orderedStep: number | null;
   readonly orders: readonly PendingOrder[];
+  /** Null until this page has waited for a step. */
+  readonly stepClock: StepClock | null;
 }
 
 /**

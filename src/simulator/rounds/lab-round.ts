@@ -1,5 +1,5 @@
 import { CAUSE } from '../../lesson/lab-kit/cause.ts';
-import { advanceScript, scriptOf, type RoundProgress } from '../../lesson/lab-kit/director.ts';
+import { advanceScript, MAX_STEP_MS, scriptOf, type RoundProgress } from '../../lesson/lab-kit/director.ts';
 import { isAbsence, isChoice, RELOAD } from '../../lesson/lab-kit/action.ts';
 import { pickRandom, type AnyLab, type AnyLabTypes, type PlayerGroup } from '../../lesson/lab-kit/lab.ts';
 import {
@@ -64,9 +64,6 @@ const NAMES =
   'Ada Ben Cleo Dan Eva Finn Gus Hana Ivo Jana Kai Lea Mia Noa Olga Paul Quinn Rosa Sam Tara Uma Vera Wim Yara'.split(
     ' ',
   );
-
-/** A step of the script that takes longer than this is assumed never to end. */
-const STUCK_AFTER_MS: Milliseconds = 180_000;
 
 /**
  * How often the script is checked for progress, and how soon an order (to crash, pause or choose) is retried if its
@@ -418,7 +415,7 @@ class SimulatedActivity {
   /** Returns the label of the step that never ended. Null if all did, or if everybody has left. */
   private runScript(): string | null {
     const { time } = this.cluster;
-    let stuckDeadline = time.now() + STUCK_AFTER_MS;
+    let stuckDeadline = time.now() + MAX_STEP_MS;
     const recordedEnd = time.now() + (this.conditions.recorded?.durationMs ?? 0);
     let lastSituation = '';
     let isOver = false;
@@ -430,7 +427,7 @@ class SimulatedActivity {
       lastSituation = situation;
       if (isOver && time.now() >= recordedEnd) return null;
       if (this.progress.step > step) {
-        stuckDeadline = time.now() + STUCK_AFTER_MS;
+        stuckDeadline = time.now() + MAX_STEP_MS;
         continue;
       }
       if (time.now() >= stuckDeadline) return scriptOf(this.lab, this.settings)[step]!.label;
