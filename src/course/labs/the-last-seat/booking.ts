@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import type { Milliseconds } from '../../../node/vocabulary.ts';
+import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
+import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import {
   boardMessages as messages,
   boardReports,
@@ -23,7 +24,7 @@ const reports = {
   /** Whether this node's board gave it the seat. It's only reported once the node has tried to book. */
   gotSeatFromBoard: v.boolean(),
   /** The node that has the seat according to Raft, and how long that answer took. */
-  owner: v.string(),
+  owner: nodeIdSchema,
   raftWaitMs: v.number(),
 };
 
@@ -59,11 +60,14 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   };
 
   /** Raft numbers all requests in one order, and the lowest number has the seat. So asking again does no harm. */
-  const bookThroughRaft = (onOwner: (owner: string) => void): void => {
+  const bookThroughRaft = (onOwner: (owner: NodeId) => void): void => {
     // Raft appends a number to the name. A `lasting` name stays even if its node is cut off, and `look` lists them all.
     tree.create(`${self}-`, { numbered: true, lasting: true }, () =>
       tree.look('', (names) => {
-        const requests = names.map((name) => name.split('-') as [node: string, number: string]);
+        // Any node can put any name there, so only those of players count.
+        const requests = names
+          .map((name) => name.split('-') as [node: NodeId, number: string])
+          .filter(([node]) => host.group.includes(node));
         const [earliest] = requests.sort(([, a], [, b]) => Number(a) - Number(b));
         // If the list is empty, even this node's own request wasn't stored, so it tries again.
         if (earliest) onOwner(earliest[0]);
