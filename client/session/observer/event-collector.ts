@@ -49,7 +49,15 @@ interface ReportingNode {
   readonly rateLimit: TokenBucket;
   /** The node's own entry in the vector clock of its newest event so far. */
   newestTick: Tick;
+  /** When its newest event so far happened, by this machine's clock. */
+  newestAt: Milliseconds;
   unreadableBatchCount: number;
+}
+
+interface CausalFrontier {
+  readonly ticks: ReadonlyMap<NodeId, Tick>;
+  /** When it was taken. All of its true ticks had happened by then. */
+  readonly at: Milliseconds;
 }
 
 export interface EventCollectorOptions {
@@ -108,13 +116,15 @@ export class EventCollector {
       (knownIds ??= new Set<string>([...this.#reporters.keys(), ...this.#options.linkedNodes()])).has(id);
     const accepted = events.slice(0, Math.max(0, rateLimit.refill(now)));
     rateLimit.spend(accepted.length * Math.max(1, bytes.length / USUAL_EVENT_BYTES / Math.max(1, events.length)));
-    for (const event of accepted)
+    for (const event of accepted) {
+      reporter.newestAt = correctedTime(event.at);
       this.#addIfNew({
         // This cuts overlong texts and lists.
         ...boundedEvent(event),
         vector: withKnownIds(event, nodeCount, isKnown),
-        at: correctedTime(event.at),
+        at: reporter.newestAt,
       });
+    }
     for (const event of events) reporter.newestTick = Math.max(reporter.newestTick, tickOf(event));
     const droppedCount = events.length - accepted.length;
     const summary = {
@@ -142,18 +152,24 @@ export class EventCollector {
   }
 
   /** For each node, the highest tick that a recent event depends on. Once those have arrived, no cause is missing. */
-  causalFrontier(): ReadonlyMap<NodeId, Tick> {
+  causalFrontier(): CausalFrontier {
     const newestByNode = new Map(this.recentEvents.since(0, Infinity).events.map((event) => [event.node, event]));
-    const causalFrontier = new Map<NodeId, Tick>();
+    const ticks = new Map<NodeId, Tick>();
     for (const { vector } of newestByNode.values())
       for (const [node, tick] of Object.entries(vector) as [NodeId, Tick][])
-        if (tick > (causalFrontier.get(node) ?? 0)) causalFrontier.set(node, tick);
-    return causalFrontier;
+        if (tick > (ticks.get(node) ?? 0)) ticks.set(node, tick);
+    return { ticks, at: this.#options.trueTime() };
   }
 
-  /** Whether the events of each of `nodes` have arrived up to its tick in `frontier`. */
-  hasReceived(frontier: ReadonlyMap<NodeId, Tick>, nodes: readonly NodeId[]): boolean {
-    return nodes.every((node) => (this.#reporters.get(node)?.newestTick ?? 0) >= (frontier.get(node) ?? 0));
+  /**
+   * Whether the events of each of `nodes` have arrived up to the frontier. A liar can put a tick into everybody's clocks
+   * that its node never reaches. But a node reports in order, so an event from after the frontier's time is proof, too.
+   */
+  hasReceived({ ticks, at }: CausalFrontier, nodes: readonly NodeId[]): boolean {
+    return nodes.every((node) => {
+      const { newestTick = 0, newestAt = -Infinity } = this.#reporters.get(node) ?? {};
+      return newestTick >= (ticks.get(node) ?? 0) || newestAt > at;
+    });
   }
 
   unreadableBatchCount(node: NodeId): number {
@@ -183,7 +199,7 @@ export class EventCollector {
     if (!reporter) {
       if (this.#reporters.size >= MAX_REPORTING_NODES) this.#reporters.delete(this.#reporters.keys().next().value!);
       const rateLimit = new TokenBucket(this.#ratePerNode, this.#options.trueTime());
-      reporter = { clock: new ObservedClock(), rateLimit, newestTick: 0, unreadableBatchCount: 0 };
+      reporter = { clock: new ObservedClock(), rateLimit, newestTick: 0, newestAt: -Infinity, unreadableBatchCount: 0 };
       this.#reporters.set(node, reporter);
     }
     return reporter;

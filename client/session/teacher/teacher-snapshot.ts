@@ -71,6 +71,8 @@ export interface TeacherSnapshot extends Screen {
   readonly unlinked: readonly NodeId[];
   /** The nodes whose messages are refused again and again, each with the number of nodes that say so. */
   readonly offenders: ReadonlyMap<NodeId, number>;
+  /** The nodes that have lately reported something that their lab doesn't allow. */
+  readonly invalidReporters: readonly NodeId[];
   /** What each node's failure detector believes about the others. */
   readonly beliefs: ClassBeliefs;
   /** Whether this page has a change to undo. False once somebody else has changed the room's state. */

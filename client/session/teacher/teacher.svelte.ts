@@ -199,6 +199,7 @@ export class TeacherSession implements TeacherActions {
       roomState,
       unlinked: this.#room.unlinked.ids,
       offenders: this.#observer.offenders.witnessCounts(trueTime()),
+      invalidReporters: this.#observer.offenders.invalidReporters(trueTime()),
       beliefs: this.#observer.beliefs(observed.nodes),
       canUndo: this.#room.commands.canUndo,
       withoutStun: iceSettings !== undefined && iceSettings.stunPort === null && iceSettings.servers.length === 0,

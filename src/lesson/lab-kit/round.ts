@@ -139,13 +139,15 @@ export type RoundReports = Pick<RoundState, 'answers' | 'openChoices' | 'playerV
 export class RoundState {
   private readonly lab: AnyLab;
   private readonly round: Round;
+  private readonly onInvalidReport: (event: TraceEvent) => void;
   private readonly nodes = new Map<NodeId, NodeRecord>();
   private readonly goneNodes: Set<NodeId>;
   private changeCount = 0;
   /** Checking a report takes time, so an event that is added again is skipped. */
   private readonly addedEvents = new WeakSet<TraceEvent>();
 
-  constructor(lab: AnyLab, round: Round) {
+  constructor(lab: AnyLab, round: Round, onInvalidReport: (event: TraceEvent) => void = () => {}) {
+    this.onInvalidReport = onInvalidReport;
     this.lab = lab;
     this.round = round;
     this.goneNodes = new Set(round.gone);
@@ -189,8 +191,10 @@ export class RoundState {
     if (event.kind !== REPORT_KIND) return;
     const report = parseReport(detail, this.lab);
     // Nobody waits for a node that reports nonsense, as if it had left.
-    if (report === null) this.goneNodes.add(node);
-    else for (const [field, value] of Object.entries(report)) keepLatest(record.reported, field, value);
+    if (report === null) {
+      this.goneNodes.add(node);
+      this.onInvalidReport(event);
+    } else for (const [field, value] of Object.entries(report)) keepLatest(record.reported, field, value);
   }
 
   /** Each student's latest prediction for this round, if it's one of the question's answers. */

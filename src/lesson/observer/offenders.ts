@@ -33,6 +33,8 @@ interface Testimony {
 export class Offenders {
   /** By the refused node, and then by witness. */
   readonly #testimonies = new Map<NodeId, Map<NodeId, Testimony>>();
+  /** When each node last sent this page a report that its lab doesn't allow. */
+  readonly #invalidReportAt = new Map<NodeId, Milliseconds>();
   readonly #isMember: (id: NodeId) => boolean;
 
   /** @param isMember keeps invented ids from taking memory, and removed nodes from testifying */
@@ -59,7 +61,18 @@ export class Offenders {
     return witnessCounts;
   }
 
+  /** This page has seen the report itself, so it needs no witness. One is enough to take its node out of a round. */
+  addInvalidReport(id: NodeId, now: Milliseconds): void {
+    this.#invalidReportAt.set(id, now);
+  }
+
+  invalidReporters(now: Milliseconds): readonly NodeId[] {
+    this.#forgetBefore(now - REFUSALS_KEPT_MS);
+    return [...this.#invalidReportAt.keys()].filter(this.#isMember);
+  }
+
   #forgetBefore(time: Milliseconds): void {
+    for (const [id, at] of this.#invalidReportAt) if (at < time) this.#invalidReportAt.delete(id);
     for (const [id, byWitness] of this.#testimonies) {
       for (const [witness, { lastAt }] of byWitness) if (lastAt < time) byWitness.delete(witness);
       if (byWitness.size === 0) this.#testimonies.delete(id);

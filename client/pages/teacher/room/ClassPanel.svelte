@@ -28,10 +28,9 @@
   }
   const { snapshot, actions, pageState, offline, now, nameOf }: Props = $props();
   const openLinkCounts = $derived(countOpenLinks(snapshot.links));
+  const isOffender = (id: NodeId) => snapshot.offenders.has(id) || snapshot.invalidReporters.includes(id);
   /** Offenders come first, because a whole class doesn't fit on the screen. */
-  const listedNodes = $derived(
-    snapshot.nodes.toSorted((a, b) => Number(snapshot.offenders.has(b.id)) - Number(snapshot.offenders.has(a.id))),
-  );
+  const listedNodes = $derived(snapshot.nodes.toSorted((a, b) => Number(isOffender(b.id)) - Number(isOffender(a.id))));
   const peerCount = $derived(snapshot.nodes.length - 1);
   const unlinkedNames = $derived(
     snapshot.nodes.filter(({ id }) => snapshot.unlinked.includes(id)).map(({ name }) => name),
@@ -77,6 +76,11 @@
           <p class="alarm small offence" data-testid="offender">
             {snapshot.offenders.get(node.id)} other nodes say that {node.name} keeps sending invalid messages, which can spoil
             a round. Select its name to get the button that removes it.
+          </p>
+        {:else if snapshot.invalidReporters.includes(node.id)}
+          <p class="alarm small offence">
+            {node.name} has reported something that the lab doesn’t allow, which can spoil a round. Select its name to get
+            the button that removes it.
           </p>
         {/if}
       </li>

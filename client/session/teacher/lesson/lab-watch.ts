@@ -159,8 +159,9 @@ export class LabWatch {
   }
 
   #newReports(lab: AnyLab, activity: LabActivity): RoundState {
-    const reports = new RoundState(lab, activity);
-    for (const event of this.#room.observer.collector.recentEvents.since(0, Infinity).events) reports.add(event);
+    const { observer } = this.#room;
+    const reports = new RoundState(lab, activity, ({ node }) => observer.offenders.addInvalidReport(node, trueTime()));
+    for (const event of observer.collector.recentEvents.since(0, Infinity).events) reports.add(event);
     return reports;
   }
 
