@@ -32,8 +32,9 @@ npm run soak -- results [LAB …]
 Tests that take too long for npm test. Exit code 0 if all promises hold,
 1 if not, 2 for wrong options.
 
-  monkey    in virtual time, a teacher and a class do anything at any time. Each run
-            gets a line with its hash. --first N begins with run N
+  monkey    in virtual time, a teacher and a class do anything at any time, and another
+            class has a hostile student. Each gets a line with its hash.
+            --first N begins with run N
   fingerprints
             a line for each of some hundred seeded runs, in the simulator and in the
             virtual class. Compare them before and after a change that should alter nothing

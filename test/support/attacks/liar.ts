@@ -32,6 +32,10 @@ export class Liar {
   readonly definition: Definition;
   /** How many of its lies have fitted the schema, and were sent. */
   sent = 0;
+  /** Whether it keeps its real messages to itself. */
+  isSilent = false;
+  /** The latest real message of each type that it has sent or received. */
+  readonly realMessages = new Map<unknown, unknown>();
   readonly #host: Host<unknown>;
   readonly #send: Host<unknown>['send'];
   /** By neighbour, because each expects other numbers. */
@@ -44,15 +48,15 @@ export class Liar {
     this.#send = host.send;
     const receive = protocol.receive.bind(protocol);
     protocol.receive = (from, message) => {
-      this.#heardOf(from).add(message);
+      this.#overhear(from, message);
       receive(from, message);
     };
     host.send = (to, message) => {
-      this.#heardOf(to).add(message);
+      this.#overhear(to, message);
       // That way, its lies also answer open questions.
       const { extreme, victims = [] } = this.#current ?? {};
       if (victims.includes(to) && extreme?.replaces(message)) this.#sendExtreme(to, extreme);
-      else this.#send(to, message);
+      else if (!this.isSilent) this.#send(to, message);
     };
   }
 
@@ -72,8 +76,9 @@ export class Liar {
     return liars;
   }
 
-  extremes(ids: readonly NodeId[]): Extreme[] {
-    const extremes = extremesOf(this.definition.schema, ids);
+  /** @param longLength for texts and arrays whose schema sets no limit */
+  extremes(ids: readonly NodeId[], longLength?: number): Extreme[] {
+    const extremes = extremesOf(this.definition.schema, ids, longLength);
     return this.definition.name === 'board' ? [...extremes, ...this.#extremeEdits(ids)] : extremes;
   }
 
@@ -149,6 +154,11 @@ export class Liar {
         return { type: 'tell', batches: [batch] };
       },
     }));
+  }
+
+  #overhear(neighbour: NodeId, message: unknown): void {
+    this.#heardOf(neighbour).add(message);
+    this.realMessages.set((message as { type?: string }).type, message);
   }
 
   #heardOf(id: NodeId): Overheard {

@@ -6,11 +6,13 @@ import { membership } from '#src/protocols/membership/membership.ts';
 import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/protocols/store/tree.ts';
 import { timeSync } from '#src/protocols/timesync/time-sync.ts';
+import type { Detail } from '#src/node/runtime/host.ts';
 import type { Random } from '#src/node/runtime/random.ts';
-import type { RoomCode } from '#src/node/vocabulary.ts';
+import { NODE_ID_PATTERN, type RoomCode } from '#src/node/vocabulary.ts';
 import { decodeBody, decodeFrame, encodeBody, encodeFrame } from '#src/node/wire/frame.ts';
 import { LABEL_BYTES } from '#src/node/wire/lane.ts';
 import { linkMessageSchema } from '#src/node/wire/link-messages.ts';
+import { testNodeId } from '../node-ids.ts';
 
 /**
  * Almost valid messages, made from real ones. A link closes after a few that are unreadable, so most of these still
@@ -107,4 +109,41 @@ export function mutate(value: unknown, ids: readonly string[], random: Random): 
     return random.next() < 0.03 ? [] : [[key, mutate(item, ids, random)]];
   });
   return Object.fromEntries(entries);
+}
+
+/** Changes one field of an annotation's detail. A text that holds a list or an object as JSON is changed inside. */
+export function mutateDetail(detail: Detail, ids: readonly string[], random: Random): Detail {
+  const fields = Object.entries(detail);
+  if (fields.length === 0) return detail;
+  const [field, value] = fields[random.below(fields.length)]!;
+  const truth = structureIn(value) ?? value;
+  const changed = random.next() < 0.5 ? mutate(truth, ids, random) : exaggerated(truth);
+  return { ...detail, [field]: typeof changed === 'object' ? JSON.stringify(changed) : (changed as Detail[string]) };
+}
+
+/** Doubles every number. Unlike an extreme, the result is usually still believable. */
+function exaggerated(value: unknown): unknown {
+  if (typeof value === 'number') return 2 * value;
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(exaggerated);
+  return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, exaggerated(field)]));
+}
+
+function structureIn(value: unknown): object | null {
+  try {
+    const parsed: unknown = JSON.parse(String(value));
+    return typeof parsed === 'object' ? parsed : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Where a list repeats an item, the ids in each repetition become new ones that nobody has. */
+export function withInventedIds(value: unknown, random: Random, isRepetition = false): unknown {
+  if (isRepetition && typeof value === 'string' && NODE_ID_PATTERN.test(value)) return testNodeId(random.below(1e9));
+  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
+  if (Array.isArray(value))
+    return value.map((item, i) => withInventedIds(item, random, isRepetition || item === value[i - 1]));
+  const fields = Object.entries(value).map(([key, field]) => [key, withInventedIds(field, random, isRepetition)]);
+  return Object.fromEntries(fields);
 }

@@ -8,6 +8,7 @@ import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { StudentPage } from '../pages/student.ts';
 import type { Student, TeacherWindow, VirtualClass } from '../virtual-class.ts';
+import type { ReportedError } from '../world.ts';
 
 /** What must hold in a class, whatever anybody does. Each check returns what is wrong, or nothing. */
 
@@ -24,7 +25,18 @@ export type Always =
 /** News from the server or the leading page has reached every page that is awake and connected by then. */
 const NEWS_MS: Milliseconds = 2_000;
 
-export type Invariant = Always | keyof typeof EVENTUALLY | 'two windows agree without a server' | 'Next goes on';
+/** These hold although one student is hostile. `hostile/` checks them. */
+type UnderAttack =
+  | 'no honest node is thrown out'
+  | 'no honest node is blamed'
+  | 'after the removal, a round can be played again'
+  | 'honest boards agree within five seconds of a heal'
+  | 'an honest edit costs at most twice as much'
+  | 'a heal isn’t made to wait'
+  | 'the scene tells what honest phones have kept';
+
+export type Invariant =
+  Always | UnderAttack | keyof typeof EVENTUALLY | 'two windows agree without a server' | 'Next goes on';
 
 /** Watches a class for breaches of the invariants that always hold. */
 export class Checker {
@@ -56,6 +68,10 @@ export class Checker {
     this.#tell(`BROKEN: ${invariant}: ${problem}`);
   }
 
+  failFor({ where, error }: ReportedError): void {
+    this.fail('no page reports an error', `${where}: ${(error as Error)?.stack ?? error}`);
+  }
+
   /** A message that was on its way when the wall went up doesn't count. */
   followMessagesOf(student: Student, { node }: StudentPage): void {
     const { record } = node.recorder;
@@ -77,7 +93,7 @@ export class Checker {
   look(): void {
     const { world, server, teacher } = this.#room;
     const [first] = world.errors;
-    if (first) this.fail('no page reports an error', `${first.where}: ${(first.error as Error)?.stack ?? first.error}`);
+    if (first) this.failFor(first);
     const isConnected = ({ isLoaded }: Student | TeacherWindow, { server: link }: { server: string }) =>
       isLoaded && server.isUp && link === 'connected';
     const leaders = openWindows(this.#room).filter(
@@ -223,6 +239,9 @@ export const EVENTUALLY = {
     return [...shownResults].find((shown) => !isSaved(shown))?.join(': ');
   },
 } satisfies { readonly [name: string]: (room: VirtualClass, checker: Checker) => Problem };
+
+export const logLine = ({ world }: VirtualClass, line: string): string =>
+  `${(world.now / 1_000).toFixed(2).padStart(7)} s  ${line}`;
 
 export const openWindows = ({ windows }: VirtualClass): TeacherWindow[] => windows.filter(({ isLoaded }) => isLoaded);
 

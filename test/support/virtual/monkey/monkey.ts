@@ -6,6 +6,7 @@ import {
   disagreementOnLaptop,
   EVENTUALLY,
   type Invariant,
+  logLine,
   openPhones,
   openWindows,
   positionOf,
@@ -260,6 +261,6 @@ class Monkey {
   }
 
   #tell(line: string): void {
-    this.#log.push(`${(this.#room.world.now / 1_000).toFixed(2).padStart(7)} s  ${line}`);
+    this.#log.push(logLine(this.#room, line));
   }
 }

@@ -1,0 +1,46 @@
+import { labNamed } from '#src/course/contents.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import { VirtualClass } from '../../virtual-class.ts';
+import type { Run } from '../monkey.ts';
+import { type Attack, MOMENTS } from './attack.ts';
+import { AttackedRoom } from './attacked-room.ts';
+import { attackLab } from './in-lab.ts';
+import { attackFreeBoard, attackScene } from './on-board.ts';
+
+/** The teacher and all other students behave, so whatever goes wrong is the work of the hostile one. */
+
+/** The protocol behind each kind of free play. Notes are broadcasts. */
+const PROTOCOLS = { gossip: 'epidemic', clocks: 'gossip', leader: 'election' };
+
+/** Long enough for a rumour or an election. */
+const FREE_PLAY_STEP_MS: Milliseconds = 5_000;
+
+export async function playAttack(attack: Attack): Promise<Run> {
+  const lab = await labNamed(attack.activity);
+  const room = await VirtualClass.open(attack.seed);
+  try {
+    const attacked = new AttackedRoom(room, attack, /* playsAlong */ lab !== null);
+    await attacked.start();
+    attacked.tell(`${attack.students} students are at ‘${attack.activity}’`);
+    if (lab !== null) await attackLab(attacked, lab);
+    else if (attack.activity === 'scene') await attackScene(attacked);
+    else if (attack.activity === 'board') await attackFreeBoard(attacked);
+    else await attackFreePlay(attacked, attack.activity as keyof typeof PROTOCOLS);
+    const { hash, timingHash } = room.world;
+    return { hash, timingHash, broken: attacked.checker.broken, log: attacked.log };
+  } finally {
+    room.world.end();
+  }
+}
+
+async function attackFreePlay(attacked: AttackedRoom, service: keyof typeof PROTOCOLS): Promise<void> {
+  await attacked.room.teacher.choose({ do: 'open', item: { watch: service } });
+  await attacked.pass(FREE_PLAY_STEP_MS);
+  for (const [index, moment] of MOMENTS.entries()) {
+    attacked.strike(moment, PROTOCOLS[service]);
+    await attacked.honest[index]!.act(({ node }) =>
+      service === 'gossip' ? node.startRumour('Free cake') : node.sendNote('Lunch?', null),
+    );
+    await attacked.pass(FREE_PLAY_STEP_MS);
+  }
+}
