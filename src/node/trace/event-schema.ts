@@ -62,13 +62,7 @@ const eventOfType = <Type extends TraceEvent['type'], Fields extends v.ObjectEnt
 export const eventSchema = v.variant(
   'type',
   [
-    eventOfType('start', {}),
-    eventOfType('stop', {}),
-    eventOfType('restart', { entries: count }),
-    eventOfType('crash', {}),
-    eventOfType('pause', { lengthMs: v.nullable(milliseconds) }),
-    eventOfType('resume', { pausedMs: milliseconds, lost: count }),
-    eventOfType('store', { write: countFromOne, entries: count, bytes: count }),
+    // The options are tried in order, so the most frequent come first.
     v.strictObject({
       ...messageFields,
       type: v.literal('send'),
@@ -77,6 +71,14 @@ export const eventSchema = v.variant(
       detail: v.exactOptional(detail),
     }),
     v.strictObject({ ...messageFields, type: v.literal('receive'), from: nodeId }),
+    eventOfType('annotation', { protocol: text, kind: text, detail }),
+    eventOfType('store', { write: countFromOne, entries: count, bytes: count }),
+    eventOfType('start', {}),
+    eventOfType('stop', {}),
+    eventOfType('restart', { entries: count }),
+    eventOfType('crash', {}),
+    eventOfType('pause', { lengthMs: v.nullable(milliseconds) }),
+    eventOfType('resume', { pausedMs: milliseconds, lost: count }),
     eventOfType('drop', { peer: nodeId, protocol: text, reason: v.picklist(DROP_REASONS, 'must be a reason') }),
     eventOfType('up', { peer: nodeId }),
     eventOfType('down', { peer: nodeId, reason: text }),
@@ -92,7 +94,6 @@ export const eventSchema = v.variant(
       ),
     }),
     eventOfType('quarantine', { peer: nodeId, untilMonotonic: milliseconds }),
-    eventOfType('annotation', { protocol: text, kind: text, detail }),
   ],
   'must be the name of an event',
 );

@@ -77,6 +77,11 @@ export const PROBLEM_KINDS = [
 const wholeUpTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(max));
 
 export const linkMessageSchema = v.variant('type', [
+  /** Events for an observer. `decodeEventBatch` checks the content. It's the most frequent, so it's tried first. */
+  v.object({
+    type: v.literal('events'),
+    batch: bytesUpTo(MAX_BATCH_BYTES),
+  }),
   /** The first message in each direction: `member` describes the sender. Protocols' messages can only follow it. */
   v.object({
     type: v.literal('hello'),
@@ -149,11 +154,6 @@ export const linkMessageSchema = v.variant('type', [
     eventsPerSecond: v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_EVENTS_PER_SECOND)),
     /** Asks for the events after this tick of the node's vector clock, or 0 for all. Null continues the stream. */
     after: v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
-  }),
-  /** Events for an observer. `decodeEventBatch` checks the content. */
-  v.object({
-    type: v.literal('events'),
-    batch: bytesUpTo(MAX_BATCH_BYTES),
   }),
   /** From a teacher's page while the server is down: a command or new state that would have gone through it. */
   v.object({ type: v.literal('teach'), body: jsonSchema }),

@@ -80,7 +80,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['links', 20, LINK_VERSION, 'ee1919c0afbbe788'] as const),
+    ...(['links', 20, LINK_VERSION, '045780f57a80c235'] as const),
     [linkMessageSchema, observerSyncSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
@@ -91,7 +91,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['trace files', 10, TRACE_FILE_VERSION, '14523ddd7f8a7c77'] as const),
+    ...(['trace files', 10, TRACE_FILE_VERSION, '74039eb6ab0b1227'] as const),
     [headSchema, eventSchema, summarySchema, activityAtSchema, boardTextSchema, logPartSchema, endSchema],
   ],
 ];
