@@ -16,7 +16,7 @@ test.each([...SIMULATIONS, WITH_AUTOMERGE.from(automerge)])('scenario $name hold
   expect(failures).toEqual([]);
 });
 
-/** The first two seeds are classes in which somebody reloads or has played before. `quick/src/course/labs/choices.test.ts` has others. */
+/** The first two seeds are classes in which somebody reloads or has played before. `slow/src/course/labs/choices.test.ts` has others. */
 test.each(LABS)('LAB-1 the lab $name measures what theory says, and ends', async ({ load }) => {
   const lab: AnyLab = withSystemModels((await load()).default);
   // In `npm test`, `headlines.test.ts` plays the variants.
