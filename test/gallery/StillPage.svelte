@@ -5,6 +5,8 @@
   import TeacherPage from '#client/pages/teacher/TeacherPage.svelte';
   import type { ClassSnapshot } from '#client/session/observer/class-view.svelte.ts';
   import { TraceIndex } from '#src/node/trace/trace-index.ts';
+  import { boardsOf } from '#src/lesson/observer/class-boards.ts';
+  import { addRecordedText } from '#src/protocols/board/recorded.ts';
   import type { Still } from './still.ts';
   import { studentActions } from './student-fixtures.ts';
   import { teacherActions } from './teacher-fixtures.ts';
@@ -16,9 +18,10 @@
     document.documentElement.dataset['for'] = still.of === 'teacher' ? 'class' : 'one';
   });
 
-  function classSnapshotOf({ classMoment, events }: Extract<Still, { of: 'teacher' }>): ClassSnapshot {
+  function classSnapshotOf({ classMoment, events, boardTexts }: Extract<Still, { of: 'teacher' }>): ClassSnapshot {
     const traceIndex = new TraceIndex();
     for (const event of events) traceIndex.add(event);
+    for (const text of boardTexts) addRecordedText(boardsOf(traceIndex), text);
     const formerNameOf = (id: string) => classMoment.nodes.find((node) => node.id === id)?.name;
     return { classMoment, traceIndex, version: traceIndex.changeCount, queues: [], formerNameOf };
   }

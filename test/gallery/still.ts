@@ -10,6 +10,8 @@ export type Still =
       readonly snapshot: TeacherSnapshot;
       readonly classMoment: ClassMoment;
       readonly events: readonly TraceEvent[];
+      /** The shared board's signed edits, as a recording holds them. */
+      readonly boardTexts: readonly string[];
     }
   | { readonly of: 'student'; readonly snapshot: StudentSnapshot };
 

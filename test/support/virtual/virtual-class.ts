@@ -13,6 +13,7 @@ import type { ServerRoomRecord } from '#signaling/rooms/stored-room.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
+import { recordedTextsOf } from '#src/protocols/board/recorded.ts';
 import { packStill } from '../../gallery/still.ts';
 import { Device, Network, Page } from './browser.ts';
 import { WebStorage } from './globals.ts';
@@ -386,6 +387,7 @@ export class TeacherWindow extends Tab<TeacherPage> {
       snapshot: this.shows,
       classMoment,
       events: traceIndex.between(-Infinity, Infinity),
+      boardTexts: this.content.boards.editions.flatMap(({ edition, log }) => recordedTextsOf(edition, log.content)),
     });
   }
 
