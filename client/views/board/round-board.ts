@@ -29,15 +29,18 @@ export interface RoundToCompare {
   readonly focus: BoardFocus | null;
 }
 
+/** A round can end before its nodes have reported the edits of the last merge. They do so within this time. */
+const REPORTED_WITHIN_MS: Milliseconds = 1_000;
+
 /**
- * The edits that this team had at `time`. They come from the edition of the board that was in use then: each reset
- * of the board starts a new edition.
+ * The edits that this team had at `time`. They come from the edition of the board that was in use then: each reset of
+ * the board starts a new edition.
  */
 export function editsOfTeam(boards: WatchedBoards, team: readonly NodeId[], time: Milliseconds): Edit[] {
   const edition = boards.editionAt(time);
   if (edition === null) return [];
   const board = boards.edition(edition);
-  const teamVersion = board.seenBy(team, time);
+  const teamVersion = board.seenBy(team, time + REPORTED_WITHIN_MS);
   return board.edits.filter((edit) => hasSeenEdit(teamVersion, edit));
 }
 

@@ -29,7 +29,7 @@
   const { classSnapshot, round }: { classSnapshot: ClassSnapshot; round: PlayedRound } = $props();
 
   const comparison = $derived.by(() => {
-    const { traceIndex, classMoment } = classSnapshot;
+    const { traceIndex } = classSnapshot;
     // `players` has each team's ids, and `endings` the teams' results. Only the team of the first result is shown.
     const team = round.players[round.endings[0]?.team ?? 0] ?? [];
     const edits = editsOfTeam(boardsOf(traceIndex), team, round.at);
