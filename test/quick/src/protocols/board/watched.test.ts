@@ -145,7 +145,9 @@ describe('WATCHED-4 a node that lies', () => {
     expect(board.edits).toHaveLength(4);
     showPage(signedBatch(liar, having(1)));
     // Node 2 had seen node 0's edit.
-    expect([...board.edits[4]!.seen.keys()]).toEqual([`${mesh.id(0)}/1`, `${mesh.id(2)}/1`, `${mesh.id(3)}/2`]);
+    const seenKeys = [`${mesh.id(0)}/1`, `${mesh.id(2)}/1`, `${mesh.id(3)}/2`];
+    expect([...board.edits[4]!.seen]).toEqual(seenKeys.map((key) => [key, 1]));
+    expect(board.edits[4]!.author.node).toBe(mesh.id(3));
   });
 
   test.each([1, 2])(
