@@ -19,7 +19,7 @@ test.each([...SIMULATIONS, WITH_AUTOMERGE.from(automerge)])('scenario $name hold
 /** The first two seeds are classes in which somebody reloads or has played before. `slow/src/course/labs/choices.test.ts` has others. */
 test.each(LABS)('LAB-1 the lab $name measures what theory says, and ends', async ({ load }) => {
   const lab: AnyLab = withSystemModels((await load()).default);
-  // In `npm test`, `headlines.test.ts` plays the variants.
+  // In CI, `headlines.test.ts` plays the variants.
   const variants = Object.fromEntries(Object.entries(lab.variants).slice(0, tries(0, Infinity)));
   // A round of `pick-your-model` is 200 simulated classes.
   const seeds = tries(lab.uses?.simulator ? 1 : 2, 200);

@@ -12,7 +12,7 @@ import {
 } from '#src/lesson/lab-kit/lab.ts';
 import { type LabWithResult, type Measurement, BLANK_LAB } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
-import { tries } from '../../../../support/tries.ts';
+import { tries } from '../../support/tries.ts';
 
 /** A class's headline and its table count the same nodes, whoever decided, left or wrote the code. */
 
@@ -178,7 +178,7 @@ function played(lab: AnyLab, way: Way, step: number): AnyLab {
 /** Headlines are rounded. */
 const isSame = (said: number, { value, isShare }: Measurement) => Math.abs(said - value) <= (isShare ? 0.0051 : 0.51);
 
-/** `npm test` plays a sample that has every variant, and `npm run test:all` plays every combination. */
+/** CI plays a sample that has every variant, and `npm run test:all` plays every combination. */
 const EVERY = tries(17, 1);
 
 test.each(LABS)('the headline and the table of $name count the same', async ({ name, load }) => {
