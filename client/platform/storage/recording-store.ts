@@ -38,6 +38,7 @@ export interface RecordingChunk {
   readonly text: string;
   readonly eventCount: number;
   readonly summaryCount: number;
+  readonly hasBoardTexts: boolean;
 }
 
 /** Every promise rejects if the browser refuses access to its storage. */

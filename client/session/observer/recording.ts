@@ -262,7 +262,6 @@ export class Recording {
     await this.#freeSpaceFor(chunk.text.length);
     let { eventCount, summaryCount, bytes, droppedCount, firstChunk } = this.#info!;
     const { id, nextChunk, boardChunks } = this.#info!;
-    const hasBoardTexts = boardTextsIn(chunk.text).length > 0;
     eventCount += chunk.eventCount;
     summaryCount += chunk.summaryCount;
     bytes += chunk.text.length;
@@ -285,7 +284,10 @@ export class Recording {
       droppedCount,
       firstChunk,
       nextChunk: nextChunk + 1,
-      boardChunks: [...boardChunks.filter((number) => number >= firstChunk), ...(hasBoardTexts ? [nextChunk] : [])],
+      boardChunks: [
+        ...boardChunks.filter((number) => number >= firstChunk),
+        ...(chunk.hasBoardTexts ? [nextChunk] : []),
+      ],
       latestTicks: new Map(this.#newestTicks),
       names: new Map(this.#nodeNames),
     };
@@ -350,6 +352,7 @@ class RecordingLines {
   #eventCount = 0;
   #summaryCount = 0;
   #characters = 0;
+  #hasBoardTexts = false;
   #pendingSummaries = new Map<NodeId, BatchSummary>();
 
   get characters(): number {
@@ -367,6 +370,7 @@ class RecordingLines {
 
   addBoardText(text: string): void {
     this.#putLine(boardLine(text));
+    this.#hasBoardTexts = true;
   }
 
   addSummary(node: NodeId, summary: BatchSummary): void {
@@ -381,11 +385,17 @@ class RecordingLines {
     for (const [node, summary] of this.#pendingSummaries) this.#putSummary(node, summary);
     this.#pendingSummaries.clear();
     if (this.#lines.length === 0) return null;
-    const chunk = { text: this.#lines.join(''), eventCount: this.#eventCount, summaryCount: this.#summaryCount };
+    const chunk = {
+      text: this.#lines.join(''),
+      eventCount: this.#eventCount,
+      summaryCount: this.#summaryCount,
+      hasBoardTexts: this.#hasBoardTexts,
+    };
     this.#lines = [];
     this.#eventCount = 0;
     this.#summaryCount = 0;
     this.#characters = 0;
+    this.#hasBoardTexts = false;
     return chunk;
   }
 

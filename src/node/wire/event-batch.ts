@@ -56,6 +56,9 @@ const FIELDS_BY_TYPE = {
 };
 const EVENT_TYPES = Object.keys(FIELDS_BY_TYPE) as readonly EventBody['type'][];
 
+/** Looking an event's schema up is quicker than letting the variant try its options in turn. */
+const SCHEMA_BY_TYPE = new Map(eventSchema.options.map((option) => [option.entries.type.literal, option]));
+
 const countSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const leftOutSchema = v.object({
   sent: countSchema,
@@ -211,6 +214,6 @@ function decodeEvent(
     type,
   };
   FIELDS_BY_TYPE[type].slice(0, fields.length).forEach((field, i) => (event[field] = fields[i]));
-  const parsed = v.safeParse(eventSchema, event, { abortEarly: true });
+  const parsed = v.safeParse(SCHEMA_BY_TYPE.get(type)!, event, { abortEarly: true });
   return parsed.success ? parsed.output : undefined;
 }

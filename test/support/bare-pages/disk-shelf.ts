@@ -75,7 +75,11 @@ export const shelf = {
     for (const id of ['deleted', 'kept'])
       for (const next of [1, 2, 3]) {
         const info = { id, nextChunk: next, names: new Map([['id', 'Otter']]) } as unknown as RecordingInfo;
-        await store.append(info, { text: `${id} ${next}`, eventCount: 1, summaryCount: 0 }, next === 3 ? [0] : []);
+        await store.append(
+          info,
+          { text: `${id} ${next}`, eventCount: 1, summaryCount: 0, hasBoardTexts: false },
+          next === 3 ? [0] : [],
+        );
       }
     await store.delete('deleted');
     const chunks = ['deleted', 'kept'].flatMap((id) => [0, 1, 2].map((number) => store.chunk(id, number)));
