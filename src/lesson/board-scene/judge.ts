@@ -5,6 +5,7 @@ import {
   type EditId,
   fieldId,
   type FieldKind,
+  fieldKindOf,
   editIdOf,
   hasSeenEdit,
   mergeSeen,
@@ -32,20 +33,18 @@ import { sideOf } from './steps.ts';
 export interface Evidence {
   /** In causal order. */
   readonly edits: readonly Edit[];
+  /** The same edits, and any beyond their authors' limits, each with the operations that its author signed. */
+  readonly records: readonly EditRecord[];
   /** When the edit was really made, whatever its author's clock said. */
   madeAt(edit: Edit): Milliseconds;
   /** Whether its author was cut off from all other nodes when it was made. */
   wasUnplugged(edit: Edit): boolean;
 }
 
-export interface SignedEvidence extends Evidence {
-  /** The same edits, and any beyond their authors' limits, each with the operations that its author signed. */
-  readonly records: readonly EditRecord[];
-}
-
 export type Crdts = ReadonlyMap<SceneCrdt, EngineFactory>;
 
-const LWW: EngineFactory = (context) => new LastWriteWins('lww', context);
+/** How many edits from consoles the first act's list may have. Pages merge that list each time they draw. */
+export const MAX_CONSOLE_EDITS = 50;
 
 export function thingOf(scene: BoardScene, act: ListAct, edit: ThingEdit, evidence: Evidence): Thing {
   // In the first act, `together`, the class isn't split yet.
@@ -54,23 +53,32 @@ export function thingOf(scene: BoardScene, act: ListAct, edit: ThingEdit, eviden
   return { ...phraseOf(edit), place, wallClockMs: edit.wallClockMs, at: evidence.madeAt(edit) };
 }
 
-/** Which of these edits' things are still on the list, once last write wins has merged them all. */
-export function keptByLastWriteWins(act: ListAct, edits: readonly ThingEdit[]): ReadonlySet<EditId> {
-  const replay = new Replay(LWW);
-  for (const edit of edits) replay.add(edit);
-  return editsIn(replay.read().engine, 'list', listKey(act));
+/**
+ * Which things of the first act last write wins has kept, on a phone at which these edits of the log have arrived. Null
+ * if a console has flooded the list.
+ */
+export function keptBeforeSplit(
+  log: readonly EditRecord[],
+  hasArrived: (edit: Edit) => boolean,
+): ReadonlySet<EditId> | null {
+  const records = recordsOfList(log, 'together').filter(({ edit }) => hasArrived(edit));
+  const edits = records.map(({ edit }) => edit);
+  if (edits.length > thingEdits(edits, 'together').length + MAX_CONSOLE_EDITS) return null;
+  const phone = newPhoneEngine();
+  phone.receiveAll(records);
+  return editsIn(phone.engine, 'list', listKey('together'));
 }
 
 /** The result of an act in which both sides add things. In `clock`, one side's clocks are also set ahead. */
 export function* judgeList(
   scene: BoardScene,
   act: 'split' | 'clock',
-  evidence: SignedEvidence,
+  evidence: Evidence,
   crdts: Crdts,
 ): Generator<void, ListOutcome> {
   const edits = thingEdits(evidence.edits, act);
   const editedThings = edits.map((edit) => ({ edit, thing: thingOf(scene, act, edit, evidence) }));
-  const records = evidence.records.filter(({ edit }) => edit.action.key === listKey(act));
+  const records = recordsOfList(evidence.records, act);
   const mergedList = editsIn(yield* lastWriteWinsOf(records), 'list', listKey(act));
   function* listOfSide(side: 'blue' | 'pink') {
     const seen = seenByAny(editedThings.flatMap(({ edit, thing }) => (thing.place === side ? edit : [])));
@@ -108,7 +116,7 @@ export function* judgeList(
  */
 export function* judgeDispute(
   thing: string,
-  { edits: allEdits, records }: SignedEvidence,
+  { edits: allEdits, records }: Evidence,
   crdts: Crdts,
 ): Generator<void, DisputeOutcome> {
   const edits = disputeEdits(allEdits, thing);
@@ -127,9 +135,20 @@ export function* judgeDispute(
   return { ...disputeOf(allEdits, thing), decisions, guesses: guessCountsOf(allEdits, 'dispute') };
 }
 
+/** A console can also write to a set or a text with the list's key. */
+function recordsOfList(records: readonly EditRecord[], act: ListAct): EditRecord[] {
+  const key = listKey(act);
+  return records.filter(({ edit: { action } }) => action.key === key && fieldKindOf(action) === 'list');
+}
+
+/** Last write wins as a phone runs it: on the operations that the authors signed. */
+function newPhoneEngine(): BoardEngine {
+  return new BoardEngine(new LastWriteWins('lww', { self: READER_REPLICA, wallClock: () => 0 }), () => 0);
+}
+
 /** The engine of a phone that has received these edits. */
 function* lastWriteWinsOf(records: readonly EditRecord[]): Generator<void, MergeEngine> {
-  const phone = new BoardEngine(LWW({ self: READER_REPLICA, wallClock: () => 0 }), () => 0);
+  const phone = newPhoneEngine();
   for (const record of records) {
     phone.receiveAll([record]);
     yield;

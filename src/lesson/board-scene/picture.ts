@@ -2,8 +2,8 @@ import { type Edit, editIdOf } from '../../protocols/merge/edit.ts';
 import type { BoardScene, Dispute, JudgedThing, ListOutcome, Side, Thing } from '../../room/board-scene.ts';
 import type { AuthoredText } from '../../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { GUESS_ANSWERS, disputeOf, guessesOf, type ListAct, type ThingEdit, thingEdits } from './edits.ts';
-import { type Evidence, keptByLastWriteWins, thingOf } from './judge.ts';
+import { GUESS_ANSWERS, disputeOf, guessesOf, type ListAct, thingEdits } from './edits.ts';
+import { type Evidence, keptBeforeSplit, thingOf } from './judge.ts';
 import { CLOCK_AHEAD_MS, sideOf, stepOf } from './steps.ts';
 import { ENGINE_NAMES, type Naming, questionOf, quoted, CONFLICT_RULES } from './words.ts';
 import { explainCrdt, explainDispute, guessesText, explainLastWriteWins, explainOverwritten } from './words.ts';
@@ -83,7 +83,7 @@ export interface LiveClass extends Evidence {
   /** The nodes whose pages run. The class doesn't wait for phones that are asleep. */
   readonly awake: readonly NodeId[];
   /** Whether this edit has reached the nodes that aren't unplugged. */
-  hasArrived(edit: ThingEdit): boolean;
+  hasArrived(edit: Edit): boolean;
   /** Whether this edit may bear on what is said about others. One that only its author has shown may not. */
   isCounted(edit: Edit): boolean;
 }
@@ -162,11 +162,13 @@ function togetherPicture(scene: BoardScene, live: LiveClass, wording: Wording): 
   }));
   const arrived = written.filter(({ thing, hasArrived }) => hasArrived || thing.place !== 'unplugged');
   const hasMerged = arrived.some(({ thing }) => thing.place === 'unplugged');
-  const mergedEdits = written.flatMap(({ edit, hasArrived }) => (hasArrived ? edit : []));
-  const lwwKept = hasMerged ? keptByLastWriteWins('together', mergedEdits) : null;
+  const lwwKept = hasMerged ? keptBeforeSplit(live.records, (edit) => live.hasArrived(edit)) : null;
+  const mergedIds = written.flatMap(({ edit, hasArrived }) => (hasArrived ? editIdOf(edit) : []));
+  const keptCount = mergedIds.filter((id) => lwwKept?.has(id)).length;
+  const isLost = (edit: Edit) => lwwKept !== null && !lwwKept.has(editIdOf(edit));
   const away = written.flatMap((each): AwayThing[] => {
     if (each.thing.place !== 'unplugged') return [];
-    return [{ ...each.thing, fate: !each.hasArrived ? null : lwwKept!.has(editIdOf(each.edit)) ? 'kept' : 'lost' }];
+    return [{ ...each.thing, fate: !each.hasArrived ? null : isLost(each.edit) ? 'lost' : 'kept' }];
   });
   const things = arrived.map(({ thing }) => thing);
   const status = writtenStatus(
@@ -178,11 +180,9 @@ function togetherPicture(scene: BoardScene, live: LiveClass, wording: Wording): 
     ...BLANK_PICTURE,
     headline: scene.task,
     lists: [{ side: null, title: 'Your list', status, detail: null, chips }],
-    away: awayRows(away, wording, 'both'),
+    away: awayRows(away, wording, lwwKept ? 'both' : 'crdt'),
     footnotes: lwwKept
-      ? [
-          `This is the CRDT’s list. Last write wins only has ${lwwKept.size} of its ${counted(mergedEdits.length, 'thing')}.`,
-        ]
+      ? [`This is the CRDT’s list. Last write wins only has ${keptCount} of its ${counted(mergedIds.length, 'thing')}.`]
       : [],
   };
 }
@@ -373,7 +373,7 @@ const thingsWithoutSide = (things: readonly JudgedThing[]) =>
 function awayRows(
   things: readonly AwayThing[],
   naming: Naming,
-  shownEngines: 'none' | 'last write wins' | 'both',
+  shownEngines: 'none' | 'last write wins' | 'crdt' | 'both',
 ): AwayRow[] {
   return [...new Set(things.map(({ by }) => by))].map((by) => {
     const theirThings = things.filter((thing) => thing.by === by);
@@ -383,7 +383,8 @@ function awayRows(
       lostCount === 0
         ? `Last write wins kept ${them}`
         : `Last write wins lost ${lostCount === theirThings.length ? them : lostCount}`;
-    const fate = shownEngines === 'both' ? `${lwwText}. The CRDT kept ${them}.` : `${lwwText}.`;
+    const crdtText = `The CRDT kept ${them}.`;
+    const fates = { 'last write wins': `${lwwText}.`, crdt: crdtText, both: `${lwwText}. ${crdtText}` };
     const survival = survivalOf(lostCount, theirThings.length);
     const isUnmerged = theirThings.some((thing) => thing.fate === null);
     return {
@@ -394,7 +395,7 @@ function awayRows(
         isGone: shownEngines === 'last write wins' && thing.fate === 'lost',
       })),
       outcome: isUnmerged ? 'unmerged' : `lww-${survival}-crdt-kept`,
-      fate: shownEngines === 'none' ? '' : isUnmerged ? 'Still unplugged.' : fate,
+      fate: shownEngines === 'none' ? '' : isUnmerged ? 'Still unplugged.' : fates[shownEngines],
     };
   });
 }

@@ -22,10 +22,13 @@ export function liveClassOf(
   let editsSeenByPlugged, countedEdits;
   return {
     edits: board.edits,
+    records: board.log.signed.edits.records,
     awake,
     madeAt: (edit) => board.madeAt(edit),
     wasUnplugged: (edit) => traceIndex.faultsAt(edit.author.node, board.madeAt(edit)).node['unplugged'] === true,
-    hasArrived: (edit) => hasSeenEdit((editsSeenByPlugged ??= board.seenBy(pluggedIds, now)), edit),
+    hasArrived: (edit) =>
+      !board.log.signed.hasForked(edit.author) &&
+      hasSeenEdit((editsSeenByPlugged ??= board.seenBy(pluggedIds, now)), edit),
     isCounted: (edit) => hasSeenEdit((countedEdits ??= countedEditsOf(board.log, scene, awake)), edit),
   };
 }

@@ -1,5 +1,5 @@
 import { bagOf, offersFor } from '../board-scene/edits.ts';
-import { judgeDispute, judgeList, type SignedEvidence } from '../board-scene/judge.ts';
+import { judgeDispute, judgeList, type Evidence } from '../board-scene/judge.ts';
 import { type SceneAct, type SceneClass, sideOf } from '../board-scene/steps.ts';
 import { type BoardAction, hasSeenAll, hasSeenEdit } from '../../protocols/merge/edit.ts';
 import type { EngineFactory } from '../../protocols/merge/engines.ts';
@@ -126,11 +126,10 @@ export class SceneWatch {
   }
 
   /** The edits that count, in lists of their own: the observer's go on growing while the engines work. */
-  #evidenceOf(scene: BoardScene): SignedEvidence {
-    const { log } = this.#boardOf(scene);
-    log.dropForked();
+  #evidenceOf(scene: BoardScene): Evidence {
+    this.#boardOf(scene).log.dropForked();
     const live = liveClassOf(this.#page.traceIndex(), scene, this.#page.nodes(), this.#page.trueTime());
-    const records = log.signed.edits.records.filter(({ edit }) => live.isCounted(edit));
+    const records = live.records.filter(({ edit }) => live.isCounted(edit));
     return { ...live, records, edits: live.edits.filter((edit) => live.isCounted(edit)) };
   }
 }

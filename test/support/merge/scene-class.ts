@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { runToEnd } from '#client/platform/time/slices.ts';
 import { bagOf, type Offers, offersFor } from '#src/lesson/board-scene/edits.ts';
-import { judgeDispute, judgeList, type SignedEvidence } from '#src/lesson/board-scene/judge.ts';
+import { judgeDispute, judgeList } from '#src/lesson/board-scene/judge.ts';
 import { ownResultPartsOf } from '#src/lesson/board-scene/own-result.ts';
 import { type LiveClass, pictureOf, type Wording } from '#src/lesson/board-scene/picture.ts';
 import { actToJudge, DEFAULT_TASK, forward, newScene, sideOf } from '#src/lesson/board-scene/steps.ts';
@@ -79,7 +79,7 @@ export class SceneClass extends RankedClass<Board> {
     this.scene = v.parse(boardSceneSchema, { ...this.scene, outcomes: { ...this.scene.outcomes, [act]: outcome } });
   }
 
-  live(): LiveClass & SignedEvidence {
+  live(): LiveClass {
     // An edit that follows another at once is only signed a moment later.
     for (const { protocols } of this.cluster.members) copyEdits([protocols], this.#watched);
     const board = this.#watched.edition(0);

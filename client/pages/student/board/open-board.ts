@@ -85,6 +85,7 @@ export function snapshotBoard(board: Board, context: BoardContext): OpenBoard {
     comparer: board.seen.size > 1 ? comparer : null,
     authorOf,
     edits: () => board.records.map(({ edit }) => edit),
+    records: () => board.records,
     ledgerOf(filter) {
       const excerpt = comparisons.ledger(board.records, {
         ...filter,

@@ -105,6 +105,8 @@ export interface OpenBoard {
   readonly authorOf: AuthorOf;
   /** All edits that the node has, in causal order. */
   readonly edits: () => readonly Edit[];
+  /** The same edits, each with the operations that its author signed. */
+  readonly records: () => readonly EditRecord[];
   /** Returns null while a worker is still making the ledger. */
   readonly ledgerOf: (filter: LedgerFilter) => ShownLedger | null;
   /** For each engine that couldn't be loaded or has failed, a sentence that says why. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { thingEdits, phraseOf } from '#src/lesson/board-scene/edits.ts';
-  import { keptByLastWriteWins } from '#src/lesson/board-scene/judge.ts';
+  import { keptBeforeSplit } from '#src/lesson/board-scene/judge.ts';
   import { type Naming, quoted } from '#src/lesson/board-scene/words.ts';
   import { type EditId, editIdOf } from '#src/protocols/merge/edit.ts';
   import type { SelfView } from '../../../../session/student/snapshot/student-snapshot.ts';
@@ -36,14 +36,16 @@
   const unpluggedEdits = $derived(
     isShown && self.plugged ? ownEdits.filter((edit) => wasUnplugged.get(editIdOf(edit))) : [],
   );
-  const keptEditIds = $derived(unpluggedEdits.length > 0 ? keptByLastWriteWins('together', allThingEdits) : null);
+  const keptEditIds = $derived(unpluggedEdits.length > 0 ? keptBeforeSplit(view.records(), () => true) : null);
 </script>
 
 {#each unpluggedEdits as edit (editIdOf(edit))}
-  {@const isKept = keptEditIds!.has(editIdOf(edit))}
+  {@const isKept = keptEditIds?.has(editIdOf(edit))}
   <p data-testid="own-thing-{isKept ? 'kept' : 'lost'}" role="status">
     <b>You wrote {quoted(phraseOf(edit), wording)} while unplugged.</b>
-    {isKept ? 'Last write wins kept it.' : 'Last write wins lost it, because somebody saved a list without it later.'} The
-    CRDT kept it.
+    {#if keptEditIds !== null}
+      {isKept ? 'Last write wins kept it.' : 'Last write wins lost it, because somebody saved a list without it later.'}
+    {/if}
+    The CRDT kept it.
   </p>
 {/each}

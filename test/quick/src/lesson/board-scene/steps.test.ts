@@ -1,6 +1,8 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { listKey, MAX_EDITS_PER_AUTHOR } from '#src/lesson/board-scene/edits.ts';
+import { MAX_CONSOLE_EDITS } from '#src/lesson/board-scene/judge.ts';
+import { pictureOf } from '#src/lesson/board-scene/picture.ts';
 import { CLOCK_AHEAD_MS, forward, newScene, nextLabel, STEPS } from '#src/lesson/board-scene/steps.ts';
 import { withLatecomers } from '#src/lesson/board-scene/steps.ts';
 import { MAX_POSITION } from '#src/protocols/merge/edit.ts';
@@ -136,6 +138,31 @@ describe('before the split', () => {
       ]
     `);
   });
+});
+
+test('SCENE-10 before the split, too, last write wins is said to have what the phones have', () => {
+  const mesh = new SceneClass(3);
+  mesh.setPlug(1, false);
+  mesh.write(1, mesh.offers(1).add!('tent'));
+  mesh.setPlug(1, true);
+  mesh.runFor(3_000);
+  const fateIn = (live = mesh.live()) => pictureOf(mesh.scene, live, mesh.wording)!.away[0]!.fate;
+  expect(fateIn()).toMatch('Last write wins kept it.');
+  // This student has seen the tent, but writes over an empty list.
+  const { engine } = mesh.machine(0).protocols.engine('lww')!;
+  Object.assign(engine['inner'], { currentVersions: new Map() });
+  mesh.write(0, mesh.offers(0).add!('map'));
+  mesh.runFor(500);
+  expect(mesh.machine(2).protocols.engine('lww')!.engine.value().list.get(listKey('together'))).toEqual(['map']);
+  expect(fateIn()).toMatch('Last write wins lost it.');
+  // An edit that was signed for the projector alone changes nothing.
+  expect(fateIn({ ...mesh.live(), hasArrived: ({ author }) => author.node !== mesh.id(0) })).toMatch(
+    'Last write wins kept it.',
+  );
+  const flood = { do: 'insert', key: listKey('together'), position: 0, item: 'x' } as const;
+  mesh.write(0, Array(MAX_EDITS_PER_AUTHOR + MAX_CONSOLE_EDITS).fill(flood));
+  mesh.runFor(500);
+  expect(fateIn()).toBe('The CRDT kept it.');
 });
 
 test('a class that has written nothing gets to the end, without anything to disagree about', () => {
