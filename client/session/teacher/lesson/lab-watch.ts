@@ -160,7 +160,10 @@ export class LabWatch {
 
   #newReports(lab: AnyLab, activity: LabActivity): RoundState {
     const { observer } = this.#room;
-    const reports = new RoundState(lab, activity, ({ node }) => observer.offenders.addInvalidReport(node, trueTime()));
+    const reports = new RoundState(lab, activity, ({ node }) => {
+      // While the whole class runs one student's code, its bugs aren't the fault of the nodes that run it.
+      if (observer.roomState.code === null) observer.offenders.addInvalidReport(node, trueTime());
+    });
     for (const event of observer.collector.recentEvents.since(0, Infinity).events) reports.add(event);
     return reports;
   }
