@@ -147,7 +147,7 @@ export class Board implements Protocol<BoardMessage> {
     this.earlyBatches = new EarlyBatches(host, (from) => this.syncSoon(from));
     this.store = new EditStore(host.disk);
     this.syncSchedule = new SyncSchedule(host, () => this.syncWithNeighbour());
-    this.syncLimits = new SyncLimits(host);
+    this.syncLimits = new SyncLimits(host, () => this.store.bytes);
     this.sender = this.newSender();
   }
 
@@ -246,6 +246,7 @@ export class Board implements Protocol<BoardMessage> {
 
   neighbourUp(id: NodeId): void {
     this.sender.neighbourUp();
+    this.syncLimits.neighbourUp(id);
     this.syncSoon(id);
   }
 
@@ -370,6 +371,7 @@ export class Board implements Protocol<BoardMessage> {
 
   private send(to: NodeId, message: BoardMessage): void {
     if (this.edition > 0) message.edition = this.edition;
+    if (message.type === 'tell') this.syncLimits.notePushed(to, message.batches);
     this.host.send(to, message);
   }
 
@@ -434,7 +436,9 @@ export class Board implements Protocol<BoardMessage> {
         };
         const head = { ...unsignedHead, proof: this.host.sign(signedTextOf(unsignedHead, this.edition)) };
         this.store.append([encodeBody(head)]);
-        return this.closeBatch(head);
+        const batch = this.closeBatch(head);
+        this.syncLimits.noteNew(batch);
+        return batch;
       }),
     );
   }
@@ -487,11 +491,7 @@ export class Board implements Protocol<BoardMessage> {
     const { from, batch } = decoded;
     const accepted = this.acceptBatch(decoded);
     if (accepted === 'early' || accepted === 'invalid') return accepted;
-    if (accepted !== null) {
-      newBatches.push(accepted);
-      for (let number = batch.first; number <= batch.last; number++)
-        this.host.record('received', { edit: editIdOf({ author: batch, number }), from });
-    }
+    if (accepted !== null) newBatches.push(accepted);
     this.handleVerifiedPush(from, batch);
     return null;
   }
@@ -603,6 +603,7 @@ export class Board implements Protocol<BoardMessage> {
     // A sync finds out whether its author has forked.
     if (refusal === 'diverges') this.syncSoon(from);
     if (refusal !== null) return null;
+    this.syncLimits.noteNew(batch);
     for (const record of this.log.records.slice(-edits.length))
       for (const { engine, operation } of this.applyRecord(record))
         this.refuse(from, engine, 'operation', operation!.length);

@@ -19,7 +19,7 @@ const CREDIT_PER_CONFIRMED_BYTE = 2;
 const MAX_CREDIT_SHARE = 0.25;
 
 /** Each repair is also charged about the size of a frame's header, with the vector clock of a whole class. */
-const HEADER_BYTES = 400;
+export const HEADER_BYTES = 400;
 
 /** After this many repairs in a row of which nothing was confirmed, a neighbour only gets probes. */
 export const MAX_FUTILE_REPAIRS = 4;
@@ -46,14 +46,18 @@ export class RepairBudget<Item extends object> {
     this.#bytesOf = bytesOf;
   }
 
-  /** The first of the items that a neighbour says it lacks: as many as it may have now. The caller sends them. */
-  grant(neighbour: NodeId, lacking: readonly Item[]): Item[] {
+  /**
+   * The first of the items that a neighbour says it lacks: as many as it may have now. The caller sends them.
+   *
+   * @param limitBytes a further limit of the caller's. Like the credit, it doesn't stop probes
+   */
+  grant(neighbour: NodeId, lacking: readonly Item[], limitBytes = Infinity): Item[] {
     const account = this.#accountOf(neighbour);
     const now = this.#host.monotonic();
     this.#confirm(account, new Set(lacking));
-    const isStalled = account.futileCount >= MAX_FUTILE_REPAIRS || account.creditBytes === 0;
+    const isStalled = account.futileCount >= MAX_FUTILE_REPAIRS || account.creditBytes === 0 || limitBytes <= 0;
     if (lacking.length === 0 || (isStalled && now - account.lastRepairAt < PROBE_AFTER_MS)) return [];
-    const repair = isStalled ? lacking.slice(0, 1) : this.#spend(account, lacking);
+    const repair = isStalled ? lacking.slice(0, 1) : this.#spend(account, lacking, limitBytes);
     account.futileCount += 1;
     account.lastRepair = repair;
     account.lastRepairAt = now;
@@ -79,13 +83,13 @@ export class RepairBudget<Item extends object> {
   }
 
   /** The last item may exceed the credit, so that no item is too large to be repaired. */
-  #spend(account: Account<Item>, lacking: readonly Item[]): Item[] {
+  #spend(account: Account<Item>, lacking: readonly Item[], limitBytes: number): Item[] {
     const { creditBytes } = account;
     const maxBytes = Math.max(MAX_CREDIT_SHARE * creditBytes, Math.min(creditBytes, MAX_BATCH_BYTES));
     const repair: Item[] = [];
     let bytes = 0;
     for (const item of lacking) {
-      if (bytes >= maxBytes) break;
+      if (bytes >= Math.min(maxBytes, limitBytes)) break;
       bytes += this.#bytesOf(item);
       repair.push(item);
     }

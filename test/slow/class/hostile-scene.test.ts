@@ -10,6 +10,7 @@ import { sceneOf } from '#src/room/lesson.ts';
 import { signedBatch } from '../../support/merge/signed-batch.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { tries } from '../../support/tries.ts';
+import { boardOf } from '../../support/virtual/board-cost.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student } from '../../support/virtual/virtual-class.ts';
 
@@ -20,8 +21,6 @@ const TENT = { do: 'insert', key: LIST, position: 99, item: 'tent' } as const;
 
 /** Links open again, boards sync, and nodes report that. The lead would wait for six seconds. */
 const USUAL_HEAL_MS = 3_000;
-
-const boardOf = ({ content }: Student): Board => content.node.board!;
 
 /** Mallory's side has written first, so last write wins is going to throw its list away. */
 async function splitClass(beforeWall: (liar: Board) => void = () => {}) {

@@ -1,20 +1,18 @@
 import { expect, test, vi } from 'vitest';
 import type { LabNode } from '#src/lesson/lab-kit/lab-node.ts';
-import type { Board } from '#src/protocols/board/board.ts';
 import { type BoardMessage, encodeEdit } from '#src/protocols/board/messages.ts';
 import { MAX_BATCH_ITEMS, MAX_SOURCES } from '#src/protocols/gossip/messages.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { add } from '../../support/merge/actions.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { tries } from '../../support/tries.ts';
+import { boardOf, meterBoard, totalOf } from '../../support/virtual/board-cost.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student } from '../../support/virtual/virtual-class.ts';
 
 /** One student has opened the console, and sends what the schemas allow. */
 
 const LIE_EVERY_MS: Milliseconds = 140;
-
-const boardOf = ({ content }: Student): Board => content.node.board!;
 
 const write = (student: Student) => student.act(({ netsplit }) => netsplit.board.add('things', student.name));
 
@@ -41,27 +39,6 @@ async function classAtBoard(size: number) {
   return { room, teacher: room.teacher, mallory, honest, keepSending };
 }
 
-/** Adds up the board's bytes, in both directions, and its signature checks on these phones. */
-function meter(students: readonly Student[], isCounted: (peer: string) => boolean) {
-  const cost = { bytes: 0, checks: 0 };
-  for (const student of students) {
-    const { recorder } = student.content.node;
-    const [host, { record }] = [boardOf(student)['host'], recorder];
-    const { hasSigned } = host;
-    host.hasSigned = (...args) => {
-      cost.checks += 1;
-      return hasSigned(...args);
-    };
-    const count: typeof record = (event) => {
-      record(event);
-      const isPaid = event.type === 'send' || (event.type === 'receive' && isCounted(event.from));
-      if (isPaid && event.protocol === 'board') cost.bytes += event.bytes;
-    };
-    Object.assign(recorder, { record: count });
-  }
-  return cost;
-}
-
 test('BOARD-23 among 28, boards agree within five seconds of a heal while one always asks to be synced with', async () => {
   const { room, teacher, honest, keepSending } = await classAtBoard(28);
   keepSending(() => ({ type: 'repair', batches: [], hasMore: true }));
@@ -80,12 +57,11 @@ test('BOARD-23 among 28, boards agree within five seconds of a heal while one al
 test('BOARD-28 false signatures and invented trees don’t double what honest edits cost, and name their sender', async () => {
   const { room, teacher, mallory, honest, keepSending } = await classAtBoard(tries(8, 28));
   const [typist, ...readers] = honest as [Student, ...Student[]];
-  // No phone can keep the liar's own bytes from arriving.
-  const cost = meter(readers, (peer) => peer !== mallory.id);
+  const costs = readers.map((reader) => meterBoard(reader, mallory.id));
   async function costOfTyping() {
-    Object.assign(cost, { bytes: 0, checks: 0 });
+    for (const cost of costs) Object.assign(cost, { bytes: 0, checks: 0 });
     for (let key = 0; key < 20; key++) await write(typist).then(() => room.pass(200));
-    return { ...cost };
+    return totalOf(costs);
   }
   const usual = await costOfTyping();
 

@@ -95,7 +95,8 @@ describe('an edit', () => {
     for (const [rank, item] of ['b', 'a', 'c'].entries()) mesh.board(rank).edit(add(item));
     mesh.runFor(500);
     // The middle board sends its own edit to both others, and forwards each one's edit to the other.
-    expect([mesh.told('tell'), mesh.annotations('received').length]).toEqual([6, 6]);
+    expect([mesh.told('tell'), mesh.annotations('repaired').length]).toEqual([6, 0]);
+    expect(mesh.ranks.map((rank) => mesh.board(rank).records.length)).toEqual([3, 3, 3]);
   });
 
   test.each<[string, unknown]>([
@@ -231,7 +232,7 @@ describe('what was missed', () => {
     const digest = { type: 'digest' as const, chains: [], forked: [], isReply: true };
     mesh.step(0, (board) => board.receive(mesh.id(1), digest));
     mesh.runFor(SEND_WINDOW_MS - 1);
-    expect([mesh.annotations('received').length, mesh.annotations('repaired').length]).toEqual([2, 0]);
+    expect([mesh.board(1).records.length, mesh.annotations('repaired').length]).toEqual([2, 0]);
   });
 
   test('what has come meanwhile is not kept again, and nobody hears of a change', () => {
@@ -281,7 +282,7 @@ describe('what was missed', () => {
     mesh.link(1, 2);
     mesh.board(1).edit(add('answer'));
     mesh.runFor(50);
-    expect([mesh.annotations('received', 2).length, mesh.board(2).seen.size]).toEqual([0, 0]);
+    expect([mesh.board(2).records.length, mesh.board(2).seen.size]).toEqual([0, 0]);
     mesh.runFor(1_000);
     expect(mesh.board(2).seen).toEqual(mesh.board(1).seen);
   });

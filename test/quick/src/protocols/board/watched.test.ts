@@ -225,6 +225,17 @@ describe('WATCHED-4 a node that lies', () => {
     },
   );
 
+  test.each([{ number: 0 }, { number: 'one' }, { edition: -1 }])('is ignored if it reports an edit with %j', (lie) => {
+    const mesh = new AnnotatingClass(1);
+    mesh.write(0, plus(1));
+    const [annotation] = mesh.annotations('edit', 0) as [Annotation];
+    const boards = new WatchedBoards();
+    boards.add({ ...annotation, detail: { ...annotation.detail, ...lie } });
+    expect(boards.editionAt(Infinity)).toBeNull();
+    boards.add(annotation);
+    expect(boards.editionAt(Infinity)).toBe(0);
+  });
+
   test('can’t choose which board a recording shows', () => {
     const { mesh } = healed();
     mesh.step(3, (board) => board.advanceToEdition(7));

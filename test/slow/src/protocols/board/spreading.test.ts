@@ -5,7 +5,8 @@ import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import { MAX_HOLD_MS } from '#src/protocols/board/early-batches.ts';
 import type { BoardMessage, PushedBatch } from '#src/protocols/board/messages.ts';
 import { TREE_IDLE_TIMEOUT_MS } from '#src/protocols/board/spreading.ts';
-import { PROMPTED_MESSAGES, PROMPTS_PER_SYNC } from '#src/protocols/gossip/allowance.ts';
+import { PROMPTED_DIGESTS } from '#src/protocols/board/sync-limits.ts';
+import { PROMPTS_PER_SYNC } from '#src/protocols/gossip/allowance.ts';
 import { MAX_SOURCES } from '#src/protocols/gossip/messages.ts';
 import { MAX_FUTILE_REPAIRS } from '#src/protocols/gossip/repair-budget.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
@@ -204,7 +205,7 @@ describe('BOARD-29 what a neighbour can make a board send is limited', () => {
   const emptyDigest = { type: 'digest' as const, chains: [], forked: [], isReply: false };
   const chainOf = (node = testNodeId(9)) => ({ node, incarnation: 1, count: 1, hash: new Uint8Array() });
   const SECONDS = 40;
-  const MAX_PROMPTED = PROMPTED_MESSAGES.burst + SECONDS * (PROMPTED_MESSAGES.perSecond + PROMPTS_PER_SYNC);
+  const MAX_PROMPTED = PROMPTED_DIGESTS.burst + SECONDS * (PROMPTED_DIGESTS.perSecond + PROMPTS_PER_SYNC);
 
   test.each<[string, BoardMessage['type'], number, (writers: Writers) => BoardMessage]>([
     ['has nothing', 'repair', MAX_FUTILE_REPAIRS, () => emptyDigest],
@@ -224,6 +225,41 @@ describe('BOARD-29 what a neighbour can make a board send is limited', () => {
       writers.runFor(100);
     }
     expect(replyCount).toBeLessThanOrEqual(limit);
+  });
+
+  const EDITS = 150;
+
+  test('if it asks a mere reader for pushes, and then says that it’s a second behind', () => {
+    const writers = new Writers(12);
+    const [author, reader, liar] = [0, 1, 2];
+    let copies = 0;
+    writers.tamper = (message, from, to) => {
+      if (from === reader && to === liar && 'batches' in message) copies += message.batches.length;
+      return from === liar ? null : message;
+    };
+    const history = [];
+    for (let edit = 0; edit < EDITS; edit++) {
+      writers.write(author);
+      writers.runFor(200);
+      history.push(writers.machine(reader).protocols['batches'].digest());
+      const digest = { ...emptyDigest, ...history.at(-5) };
+      writers.step(reader, (board) => {
+        board['sender'].receive(writers.id(liar), { type: 'graft', origins: [writers.id(author)] });
+        board['receiveDigest'](writers.id(liar), digest);
+      });
+    }
+    expect(copies / EDITS).toBeLessThan(2.5);
+  });
+
+  test('BOARD-23 but the hub of a star keeps up with links that lose a third', () => {
+    const writers = new Writers(12, false);
+    for (const rank of writers.ranks.slice(1)) writers.link(0, rank);
+    const random = new Random(1);
+    writers.tamper = (message) => (random.below(3) === 0 ? null : message);
+    for (let turn = 0; turn < 25; turn++) writers.allWrite();
+    writers.tamper = (message) => message;
+    writers.runFor(5_000);
+    expect(new Set(writers.editCounts)).toEqual(new Set([25 * 12]));
   });
 
   test('BOARD-23 but one that really heard nothing for a minute has everything five seconds later', () => {

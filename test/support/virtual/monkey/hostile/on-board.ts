@@ -1,9 +1,9 @@
 import { listKey } from '#src/lesson/board-scene/edits.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { encodedBytes } from '#src/node/wire/frame.ts';
-import type { Board } from '#src/protocols/board/board.ts';
 import { editIdOf } from '#src/protocols/merge/edit.ts';
 import { sceneOf } from '#src/room/lesson.ts';
+import { boardOf } from '../../board-cost.ts';
 import type { Student } from '../../virtual-class.ts';
 import type { AttackedRoom } from './attacked-room.ts';
 
@@ -17,8 +17,6 @@ const FIRST_SYNCS_MS: Milliseconds = 6_000;
 const SPREAD_MS: Milliseconds = 500;
 
 const [KEYS, KEY_EVERY_MS] = [20, 200];
-
-const boardOf = ({ content }: Student): Board => content.node.board!;
 
 /** One student types, and then all write during a split that is too short for anybody to notice. */
 export async function attackFreeBoard(attacked: AttackedRoom): Promise<void> {
@@ -109,8 +107,9 @@ function expectAgreement(attacked: AttackedRoom): Promise<void> {
 }
 
 /**
- * Adds up what honest edits cost all honest phones: the bytes of every copy that they send, and their signature checks.
- * A check is left out if a hostile message has caused it on arrival, or if it's of a real edit of the hostile student.
+ * Adds up what honest edits cost all honest phones: the bytes of every copy that they send, or get from each other, and
+ * their signature checks. A check is left out if a hostile message has caused it on arrival, or if it's of a real edit
+ * of the hostile student. `meterBoard` would also count the answers to lies that have nothing to do with any edit.
  */
 function meterHonestEdits({ honest, isHonest }: AttackedRoom): { bytes: number; checks: number } {
   const cost = { bytes: 0, checks: 0 };
@@ -124,8 +123,9 @@ function meterHonestEdits({ honest, isHonest }: AttackedRoom): { bytes: number; 
       isReadingLie = false;
     };
     host.send = (to, message) => {
+      const honestEndCount = isHonest(to) ? 2 : 1;
       for (const batch of 'batches' in message ? message.batches : [])
-        if (isHonest(batch.node)) cost.bytes += encodedBytes(batch);
+        if (isHonest(batch.node)) cost.bytes += honestEndCount * encodedBytes(batch);
       send(to, message);
     };
     host.hasSigned = (author, text, proof) => {

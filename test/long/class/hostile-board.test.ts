@@ -1,0 +1,140 @@
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { type BoardMessage, type BoardMessageOf, HASH_BYTES, type PushedBatch } from '#src/protocols/board/messages.ts';
+import { testNodeId } from '../../support/node-ids.ts';
+import { type BoardCost, boardOf, meterBoard, totalOf } from '../../support/virtual/board-cost.ts';
+import { type Student, VirtualClass } from '../../support/virtual/virtual-class.ts';
+
+/**
+ * The same class of 28 types the same edits twice: once in peace, and once while a student lies to every neighbour and
+ * passes nothing on. Each honest phone is compared with itself. Then the class is split and healed under the same lie.
+ */
+
+const STUDENTS = 28;
+const LIE_EVERY_MS: Milliseconds = 140;
+
+/** A phone relays more for some authors than for others, so several take turns. */
+const [TYPISTS, KEYS_EACH, KEY_EVERY_MS] = [6, 25, 200];
+
+type Chains = BoardMessageOf<'digest'>['chains'];
+
+interface Knowledge {
+  readonly ids: NodeId[];
+  /** What the liar really had at each of its lies so far. */
+  readonly history: readonly Chains[];
+}
+
+interface Lie {
+  readonly keepsSending?: (knowledge: Knowledge) => BoardMessage[];
+  /** What it sends as soon as it's pushed these batches. */
+  readonly passesOn?: (batches: PushedBatch[], knowledge: Knowledge) => BoardMessage;
+}
+
+const INVENTED_CHAIN = { node: testNodeId(1), incarnation: 1, count: 1, hash: new Uint8Array(HASH_BYTES) };
+
+const digestOf = (chains: Chains): BoardMessage => ({ type: 'digest', chains, forked: [], isReply: false });
+
+const askForEverything = (chains: Chains, origins: NodeId[]): BoardMessage[] => [
+  digestOf([...chains, INVENTED_CHAIN]),
+  { type: 'graft', origins },
+  { type: 'repair', batches: [], hasMore: true },
+];
+
+const LIES: { readonly [story: string]: Lie } = {
+  'has nothing, and asks for everything': { keepsSending: ({ ids }) => askForEverything([], ids) },
+  'is always a second behind': { keepsSending: ({ history }) => [digestOf(history.at(-8) ?? [])] },
+  'is always a second behind, and asks for everything': {
+    keepsSending: ({ ids, history }) => askForEverything(history.at(-8) ?? [], ids),
+  },
+  'has other hashes, and passes edits on as repairs': {
+    keepsSending: ({ history }) => [
+      digestOf(history.at(-1)!.map((chain) => ({ ...chain, hash: INVENTED_CHAIN.hash }))),
+    ],
+    passesOn: (batches) => ({ type: 'repair', batches, hasMore: true }),
+  },
+  'resets the trees, and has told everybody': {
+    passesOn: (batches, { ids }) => ({
+      type: 'tell',
+      batches: batches.map((batch) => ({ ...batch, resetsTree: true, hops: 0, sentTo: ids })),
+    }),
+  },
+};
+
+function startLying(liar: Student, ids: NodeId[], { keepsSending, passesOn }: Lie): void {
+  const board = boardOf(liar);
+  const [send, receive] = [board['send'].bind(board), board.receive.bind(board)];
+  const history: Chains[] = [];
+  const sendToAll = (message: BoardMessage) => {
+    for (const id of board['host'].neighbours()) send(id, message);
+  };
+  board['send'] = () => {};
+  board.receive = (from, message) => {
+    const news = message.type === 'tell' ? message.batches.filter((batch) => board['isNew'](batch)) : [];
+    if (passesOn && news.length > 0) sendToAll(passesOn(news, { ids, history }));
+    receive(from, message);
+  };
+  const lieAgain = () => {
+    history.push(board['batches'].digest().chains);
+    keepsSending?.({ ids, history }).forEach(sendToAll);
+    liar.page.after(LIE_EVERY_MS, lieAgain);
+  };
+  liar.page.after(0, lieAgain);
+}
+
+const write = (student: Student) => student.act(({ netsplit }) => netsplit.board.add('things', student.name));
+
+async function play(isFullMesh: boolean, lie: Lie | null): Promise<{ costs: BoardCost[]; healMs: Milliseconds }> {
+  const room = await VirtualClass.open('a typing class');
+  try {
+    if (isFullMesh) await room.teacher.order(({ choose }) => choose({ fullMeshUpTo: STUDENTS }));
+    const [liar, ...honest] = (await room.join(STUDENTS, { playsAlong: false })) as [Student, ...Student[]];
+    await room.teacher.choose({ do: 'open free board' });
+    await room.until('all boards', () => room.students.every(({ content }) => content.node.board));
+    // Each board first syncs with all of its new neighbours.
+    await room.pass(8_000);
+    for (const student of honest) await write(student);
+    await room.pass(1_000);
+
+    const meters = honest.map((student) => meterBoard(student, liar.id));
+    const ids = honest.map(({ id }) => id);
+    if (lie !== null) startLying(liar, ids, lie);
+    for (const typist of honest.slice(0, TYPISTS))
+      for (let key = 0; key < KEYS_EACH; key++) await write(typist).then(() => room.pass(KEY_EVERY_MS));
+    return { costs: structuredClone(meters), healMs: await timeOfHeal(room, honest) };
+  } finally {
+    room.world.end();
+  }
+}
+
+async function timeOfHeal(room: VirtualClass, honest: readonly Student[]): Promise<Milliseconds> {
+  const ids = room.students.map(({ id }) => id);
+  const sides = [ids.slice(0, STUDENTS / 2), ids.slice(STUDENTS / 2)];
+  await room.teacher.order(({ partition }) => partition(sides, { style: 'blackhole' }));
+  await room.pass(500);
+  for (const student of honest) await write(student);
+  await room.pass(2_000);
+  const healedAt = room.world.now;
+  await room.teacher.order(({ heal }) => heal());
+  const editCount = 2 * honest.length + TYPISTS * KEYS_EACH;
+  await room.until('all edits', () => honest.every((student) => boardOf(student).records.length === editCount));
+  return room.world.now - healedAt;
+}
+
+describe.for(['partial', 'full'])('BOARD-29 in a %s mesh, no phone pays more than double for a liar who', (mesh) => {
+  let usual: BoardCost[];
+  beforeAll(async () => {
+    usual = (await play(mesh === 'full', null)).costs;
+  }, 300_000);
+
+  test.for(Object.keys(LIES))('%s', async (story, { annotate }) => {
+    const { costs, healMs } = await play(mesh === 'full', LIES[story]!);
+    for (const what of ['bytes', 'checks'] as const) {
+      const worst = Math.max(...costs.map((cost, nth) => cost[what] / usual[nth]![what]));
+      const ofAll = totalOf(costs)[what] / totalOf(usual)[what];
+      await annotate(`${what}: ${ofAll.toFixed(2)}× for all phones, and ${worst.toFixed(2)}× for the worst hit`);
+      expect(worst, what).toBeLessThanOrEqual(2);
+    }
+    await annotate(`the boards agree ${Math.round(healMs)} ms after a heal`);
+    expect(healMs).toBeLessThan(5_000);
+  });
+});

@@ -1,0 +1,36 @@
+import type { NodeId } from '#src/node/vocabulary.ts';
+import type { Board } from '#src/protocols/board/board.ts';
+import type { Student } from './virtual-class.ts';
+
+export const boardOf = ({ content }: Student): Board => content.node.board!;
+
+export interface BoardCost {
+  bytes: number;
+  checks: number;
+}
+
+/**
+ * Counts, from now on, the bytes of all of the board's frames that a phone sends or receives, and its signature checks.
+ * The bytes that the liar sends are left out, because no phone can keep them from arriving.
+ */
+export function meterBoard(student: Student, liar: NodeId): BoardCost {
+  const cost = { bytes: 0, checks: 0 };
+  const { recorder } = student.content.node;
+  const [host, { record }] = [boardOf(student)['host'], recorder];
+  const { hasSigned } = host;
+  host.hasSigned = (...args) => {
+    cost.checks += 1;
+    return hasSigned(...args);
+  };
+  const count: typeof record = (event) => {
+    record(event);
+    const isPaid = event.type === 'send' || (event.type === 'receive' && event.from !== liar);
+    if (isPaid && event.protocol === 'board') cost.bytes += event.bytes;
+  };
+  Object.assign(recorder, { record: count });
+  return cost;
+}
+
+export function totalOf(costs: readonly BoardCost[]): BoardCost {
+  return costs.reduce((a, b) => ({ bytes: a.bytes + b.bytes, checks: a.checks + b.checks }), { bytes: 0, checks: 0 });
+}
