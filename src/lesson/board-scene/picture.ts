@@ -5,7 +5,7 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { GUESS_ANSWERS, disputeOf, guessesOf, type ListAct, thingEdits } from './edits.ts';
 import { type Evidence, keptBeforeSplit, thingOf } from './judge.ts';
 import { CLOCK_AHEAD_MS, sideOf, stepOf } from './steps.ts';
-import { ENGINE_NAMES, type Naming, questionOf, quoted, CONFLICT_RULES } from './words.ts';
+import { ENGINE_NAMES, isTamperedWith, type Naming, questionOf, quoted, CONFLICT_RULES } from './words.ts';
 import { explainCrdt, explainDispute, guessesText, explainLastWriteWins, explainOverwritten } from './words.ts';
 import { counted, listed } from '../lab-kit/wording.ts';
 
@@ -252,9 +252,11 @@ function lastWritePicture(outcome: ListOutcome, wording: Wording): ScenePicture 
       side,
       title: `${SIDE_TITLES[side]}’s list`,
       status: last ? status : 'nothing new',
-      detail: last
-        ? `Last saved by ${wording.nameOf(last.by)}, whose clock said ${wording.timeOf(last.wallClockMs, isClose)}`
-        : null,
+      // After tampering, the last thing's author may not be the one who saved last, and would look like the culprit.
+      detail:
+        last && !isTamperedWith(things)
+          ? `Last saved by ${wording.nameOf(last.by)}, whose clock said ${wording.timeOf(last.wallClockMs, isClose)}`
+          : null,
       chips: theirThings.map((thing) => ({
         ...chipOf(thing, wording),
         isGone: thing.fate !== 'kept',

@@ -45,8 +45,7 @@ export const CONFLICT_RULES: {
 const CLEARLY_EARLIER_MS: Milliseconds = 1_000;
 
 /** With the scene's buttons, the thing with the latest timestamp is always kept. */
-const CHANGED_BY_HAND =
-  'Somebody changed this list from their console, so the split alone doesn’t explain what is left.';
+export const isTamperedWith = (things: readonly JudgedThing[]): boolean => (things.at(-1)?.fate ?? 'kept') !== 'kept';
 
 export const quoted = (phrase: AuthoredText, naming: Naming): string => `‘${naming.textOf(phrase)}’`;
 
@@ -71,10 +70,10 @@ export function explainLastWriteWins({ things }: ListOutcome, naming: Naming): C
       headline: 'Nobody wrote while you were split.',
       why: 'So there was nothing to merge, and nothing to lose.',
     };
-  if (winner.fate !== 'kept')
+  if (isTamperedWith(things))
     return {
       headline: `Last write wins kept ${things.filter(({ fate }) => fate === 'kept').length} of ${counted(things.length, 'thing')}.`,
-      why: CHANGED_BY_HAND,
+      why: 'Somebody tampered with a list from their browser’s console, so the split alone doesn’t explain this result.',
     };
   const lost = things.filter(({ fate }) => fate === 'lost');
   const name = naming.nameOf(winner.by);
@@ -167,8 +166,11 @@ export function explainOwnThing(thing: JudgedThing, { things }: ListOutcome, nam
   const yours = `Your ${quoted(thing, naming)}`;
   const name = winner.by === thing.by ? 'You' : naming.nameOf(winner.by);
   const list = winner.place === 'blue' || winner.place === 'pink' ? `the ${winner.place} list` : 'a list';
-  if (winner.fate !== 'kept')
-    return { headline: `${yours} is ${thing.fate === 'kept' ? 'still there' : 'gone'}.`, why: CHANGED_BY_HAND };
+  if (isTamperedWith(things))
+    return {
+      headline: `${yours} is ${thing.fate === 'kept' ? 'still there' : 'gone'}.`,
+      why: 'Somebody has tampered with this round.',
+    };
   switch (thing.fate) {
     case 'kept':
       return {

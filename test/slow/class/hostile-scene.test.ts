@@ -123,7 +123,7 @@ describe('SCENE-10 the class is told what became of the honest edits', () => {
     expect(explainLastWriteWins(outcome, { nameOf: String, textOf: ({ text }) => text })).toMatchInlineSnapshot(`
       {
         "headline": "Last write wins kept 1 of 4 things.",
-        "why": "Somebody changed this list from their console, so the split alone doesn’t explain what is left.",
+        "why": "Somebody tampered with a list from their browser’s console, so the split alone doesn’t explain this result.",
       }
     `);
   });

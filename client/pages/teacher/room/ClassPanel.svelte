@@ -75,12 +75,12 @@
         {#if snapshot.offenders.has(node.id)}
           <p class="alarm small offence" data-testid="offender">
             {snapshot.offenders.get(node.id)} other nodes say that {node.name} keeps sending invalid messages, which can spoil
-            a round. Select its name to get the button that removes it.
+            a round. To remove {node.name}, first click the name above.
           </p>
         {:else if snapshot.invalidReporters.includes(node.id)}
           <p class="alarm small offence">
-            {node.name} has reported something that the lab doesn’t allow, which can spoil a round. Select its name to get
-            the button that removes it.
+            {node.name} has sent this page invalid results, which can spoil a round. To remove {node.name}, first click
+            the name above.
           </p>
         {/if}
       </li>

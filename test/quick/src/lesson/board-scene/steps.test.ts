@@ -175,3 +175,11 @@ test('a class that has written nothing gets to the end, without anything to disa
   expect(headlines).toHaveLength(7);
   expect(headlines.at(-1)).toMatchInlineSnapshot(`"Nobody wrote while you were split."`);
 });
+
+test('SCENE-10 no classmate is said to have saved last if a console did', () => {
+  const mesh = splitClass();
+  mesh.write(0, [{ do: 'insert', key: listKey('split'), position: 0, item: 'tent' }]);
+  mesh.write(0, [{ do: 'drop', key: listKey('split'), position: 0 }]);
+  for (const _step of ['predict', 'heal']) mesh.next();
+  expect(mesh.picture().lists.map(({ detail }) => detail)).toEqual([null, null]);
+});
