@@ -25,13 +25,8 @@ export class Allowance {
     this.#rate = rate;
   }
 
-  /** A debt is negative. */
-  tokensOf(neighbour: NodeId): number {
-    return this.#bucketOf(neighbour).refill(this.#host.monotonic());
-  }
-
   hasTokens(neighbour: NodeId): boolean {
-    return this.tokensOf(neighbour) > 0;
+    return this.#bucketOf(neighbour).refill(this.#host.monotonic()) > 0;
   }
 
   /** Takes tokens, even more than are left. Returns false, and takes nothing, if none are left. */

@@ -2,7 +2,15 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { type BoardMessage, type BoardMessageOf, HASH_BYTES, type PushedBatch } from '#src/protocols/board/messages.ts';
 import { testNodeId } from '../../support/node-ids.ts';
-import { type BoardCost, boardOf, meterBoard, totalOf } from '../../support/virtual/board-cost.ts';
+import {
+  type BoardCost,
+  boardOf,
+  joinAtBoard,
+  LIE_EVERY_MS,
+  meterBoard,
+  totalOf,
+  write,
+} from '../../support/virtual/board-cost.ts';
 import { type Student, VirtualClass } from '../../support/virtual/virtual-class.ts';
 
 /**
@@ -11,7 +19,6 @@ import { type Student, VirtualClass } from '../../support/virtual/virtual-class.
  */
 
 const STUDENTS = 28;
-const LIE_EVERY_MS: Milliseconds = 140;
 
 /** A phone relays more for some authors than for others, so several take turns. */
 const [TYPISTS, KEYS_EACH, KEY_EVERY_MS] = [6, 25, 200];
@@ -81,17 +88,11 @@ function startLying(liar: Student, ids: NodeId[], { keepsSending, passesOn }: Li
   liar.page.after(0, lieAgain);
 }
 
-const write = (student: Student) => student.act(({ netsplit }) => netsplit.board.add('things', student.name));
-
 async function play(isFullMesh: boolean, lie: Lie | null): Promise<{ costs: BoardCost[]; healMs: Milliseconds }> {
   const room = await VirtualClass.open('a typing class');
   try {
     if (isFullMesh) await room.teacher.order(({ choose }) => choose({ fullMeshUpTo: STUDENTS }));
-    const [liar, ...honest] = (await room.join(STUDENTS, { playsAlong: false })) as [Student, ...Student[]];
-    await room.teacher.choose({ do: 'open free board' });
-    await room.until('all boards', () => room.students.every(({ content }) => content.node.board));
-    // Each board first syncs with all of its new neighbours.
-    await room.pass(8_000);
+    const [liar, ...honest] = await joinAtBoard(room, STUDENTS);
     for (const student of honest) await write(student);
     await room.pass(1_000);
 

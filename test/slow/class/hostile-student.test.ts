@@ -2,30 +2,21 @@ import { expect, test, vi } from 'vitest';
 import type { LabNode } from '#src/lesson/lab-kit/lab-node.ts';
 import { type BoardMessage, encodeEdit } from '#src/protocols/board/messages.ts';
 import { MAX_BATCH_ITEMS, MAX_SOURCES } from '#src/protocols/gossip/messages.ts';
-import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { add } from '../../support/merge/actions.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { tries } from '../../support/tries.ts';
-import { boardOf, meterBoard, totalOf } from '../../support/virtual/board-cost.ts';
+import { boardOf, joinAtBoard, LIE_EVERY_MS, meterBoard, totalOf, write } from '../../support/virtual/board-cost.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student } from '../../support/virtual/virtual-class.ts';
 
 /** One student has opened the console, and sends what the schemas allow. */
 
-const LIE_EVERY_MS: Milliseconds = 140;
-
-const write = (student: Student) => student.act(({ netsplit }) => netsplit.board.add('things', student.name));
-
 /** Everybody is linked to everybody, so that the liar reaches them all. */
 async function classAtBoard(size: number) {
   const room = await openClass();
   await room.teacher.order(({ choose }) => choose({ fullMeshUpTo: size }));
-  const [mallory, ...honest] = (await room.join(size, { playsAlong: false })) as [Student, ...Student[]];
-  await room.teacher.choose({ do: 'open free board' });
+  const [mallory, ...honest] = await joinAtBoard(room, size);
   await room.isFullMesh();
-  await room.until('all boards', () => room.students.every(({ content }) => content.node.board));
-  // Each board first syncs with all of its new neighbours.
-  await room.pass(6_000);
   const board = boardOf(mallory);
   board.receive = () => {};
   /** Goes on until the test ends. */

@@ -1,6 +1,6 @@
-import type { NodeId } from '#src/node/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Board } from '#src/protocols/board/board.ts';
-import type { Student } from './virtual-class.ts';
+import type { Student, VirtualClass } from './virtual-class.ts';
 
 export const boardOf = ({ content }: Student): Board => content.node.board!;
 
@@ -33,4 +33,19 @@ export function meterBoard(student: Student, liar: NodeId): BoardCost {
 
 export function totalOf(costs: readonly BoardCost[]): BoardCost {
   return costs.reduce((a, b) => ({ bytes: a.bytes + b.bytes, checks: a.checks + b.checks }), { bytes: 0, checks: 0 });
+}
+
+/** How often a hostile student repeats a lie: a little more often than a board syncs at its quickest. */
+export const LIE_EVERY_MS: Milliseconds = 140;
+
+export const write = (student: Student) => student.act(({ netsplit }) => netsplit.board.add('things', student.name));
+
+/** Students who do nothing by themselves, at a free board that has come to rest. */
+export async function joinAtBoard(room: VirtualClass, size: number): Promise<[Student, ...Student[]]> {
+  const students = await room.join(size, { playsAlong: false });
+  await room.teacher.choose({ do: 'open free board' });
+  await room.until('all boards', () => room.students.every(({ content }) => content.node.board));
+  // Each board first syncs with all of its new neighbours.
+  await room.pass(8_000);
+  return students as [Student, ...Student[]];
 }

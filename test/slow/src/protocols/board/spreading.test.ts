@@ -5,7 +5,7 @@ import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import { MAX_HOLD_MS } from '#src/protocols/board/early-batches.ts';
 import type { BoardMessage, PushedBatch } from '#src/protocols/board/messages.ts';
 import { TREE_IDLE_TIMEOUT_MS } from '#src/protocols/board/spreading.ts';
-import { PROMPTED_DIGESTS } from '#src/protocols/board/sync-limits.ts';
+import { IDLE_DIGESTS } from '#src/protocols/board/sync-limits.ts';
 import { PROMPTS_PER_SYNC } from '#src/protocols/gossip/allowance.ts';
 import { MAX_SOURCES } from '#src/protocols/gossip/messages.ts';
 import { MAX_FUTILE_REPAIRS } from '#src/protocols/gossip/repair-budget.ts';
@@ -205,7 +205,7 @@ describe('BOARD-29 what a neighbour can make a board send is limited', () => {
   const emptyDigest = { type: 'digest' as const, chains: [], forked: [], isReply: false };
   const chainOf = (node = testNodeId(9)) => ({ node, incarnation: 1, count: 1, hash: new Uint8Array() });
   const SECONDS = 40;
-  const MAX_PROMPTED = PROMPTED_DIGESTS.burst + SECONDS * (PROMPTED_DIGESTS.perSecond + PROMPTS_PER_SYNC);
+  const MAX_PROMPTED = IDLE_DIGESTS.burst + SECONDS * (IDLE_DIGESTS.perSecond + PROMPTS_PER_SYNC);
 
   test.each<[string, BoardMessage['type'], number, (writers: Writers) => BoardMessage]>([
     ['has nothing', 'repair', MAX_FUTILE_REPAIRS, () => emptyDigest],
