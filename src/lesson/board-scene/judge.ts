@@ -3,8 +3,6 @@ import { READER_REPLICA, Replay } from '../../protocols/merge/comparison/replay.
 import {
   type Edit,
   type EditId,
-  fieldId,
-  type FieldKind,
   fieldKindOf,
   editIdOf,
   hasSeenEdit,
@@ -13,7 +11,7 @@ import {
   type ReplicaKey,
   type VersionVector,
 } from '../../protocols/merge/edit.ts';
-import type { MergeEngine } from '../../protocols/merge/engine.ts';
+import { editsIn, type MergeEngine } from '../../protocols/merge/engine.ts';
 import { BoardEngine, type EngineFactory } from '../../protocols/merge/engines.ts';
 import { compareTimestamps, LastWriteWins } from '../../protocols/merge/last-write-wins.ts';
 import type { BoardScene, DisputeOutcome, ListOutcome, SceneCrdt, Thing, ThingFate } from '../../room/board-scene.ts';
@@ -55,7 +53,7 @@ export function thingOf(scene: BoardScene, act: ListAct, edit: ThingEdit, eviden
 
 /**
  * Which things of the first act last write wins has kept, on a phone at which these edits of the log have arrived. Null
- * if a console has flooded the list.
+ * if a console has flooded the list, or has done anything but add to it: a missing thing then says nothing of merging.
  */
 export function keptBeforeSplit(
   log: readonly EditRecord[],
@@ -64,6 +62,7 @@ export function keptBeforeSplit(
   const records = recordsOfList(log, 'together').filter(({ edit }) => hasArrived(edit));
   const edits = records.map(({ edit }) => edit);
   if (edits.length > thingEdits(edits, 'together').length + MAX_CONSOLE_EDITS) return null;
+  if (edits.some(({ action }) => action.do !== 'insert')) return null;
   const phone = newPhoneEngine();
   phone.receiveAll(records);
   return editsIn(phone.engine, 'list', listKey('together'));
@@ -180,11 +179,6 @@ function* replayed(createEngine: EngineFactory, edits: readonly Edit[]): Generat
     yield;
   }
   return replay;
-}
-
-/** The ids of the edits whose items or values are visible in a field. */
-function editsIn(engine: MergeEngine, kind: FieldKind, key: string): ReadonlySet<EditId> {
-  return new Set(engine.read(fieldId({ kind, key }), kind).atoms.map(({ edit }) => edit));
 }
 
 /** The merged version vector of these edits: everything that any of their authors had seen. */

@@ -46,7 +46,7 @@ export interface AwayRow {
   readonly by: NodeId;
   readonly name: string;
   readonly chips: readonly Chip[];
-  readonly outcome: 'unmerged' | `lww-${Survival}-crdt-${Survival}`;
+  readonly outcome: 'unmerged' | 'unjudged' | `lww-${Survival}-crdt-${Survival}`;
   /** The outcome in words, for the engines that this step has revealed. */
   readonly fate: string;
 }
@@ -180,7 +180,7 @@ function togetherPicture(scene: BoardScene, live: LiveClass, wording: Wording): 
     ...BLANK_PICTURE,
     headline: scene.task,
     lists: [{ side: null, title: 'Your list', status, detail: null, chips }],
-    away: awayRows(away, wording, lwwKept ? 'both' : 'crdt'),
+    away: awayRows(away, wording, lwwKept ? 'both' : 'unjudged'),
     footnotes: lwwKept
       ? [`This is the CRDT’s list. Last write wins only has ${keptCount} of its ${counted(mergedIds.length, 'thing')}.`]
       : [],
@@ -375,7 +375,7 @@ const thingsWithoutSide = (things: readonly JudgedThing[]) =>
 function awayRows(
   things: readonly AwayThing[],
   naming: Naming,
-  shownEngines: 'none' | 'last write wins' | 'crdt' | 'both',
+  shownEngines: 'none' | 'last write wins' | 'both' | 'unjudged',
 ): AwayRow[] {
   return [...new Set(things.map(({ by }) => by))].map((by) => {
     const theirThings = things.filter((thing) => thing.by === by);
@@ -385,9 +385,13 @@ function awayRows(
       lostCount === 0
         ? `Last write wins kept ${them}`
         : `Last write wins lost ${lostCount === theirThings.length ? them : lostCount}`;
-    const crdtText = `The CRDT kept ${them}.`;
-    const fates = { 'last write wins': `${lwwText}.`, crdt: crdtText, both: `${lwwText}. ${crdtText}` };
+    const fates = {
+      'last write wins': `${lwwText}.`,
+      both: `${lwwText}. The CRDT kept ${them}.`,
+      unjudged: 'Plugged in again.',
+    };
     const survival = survivalOf(lostCount, theirThings.length);
+    const mergedOutcome = shownEngines === 'unjudged' ? 'unjudged' : (`lww-${survival}-crdt-kept` as const);
     const isUnmerged = theirThings.some((thing) => thing.fate === null);
     return {
       by,
@@ -396,7 +400,7 @@ function awayRows(
         ...chipOf(thing, naming),
         isGone: shownEngines === 'last write wins' && thing.fate === 'lost',
       })),
-      outcome: isUnmerged ? 'unmerged' : `lww-${survival}-crdt-kept`,
+      outcome: isUnmerged ? 'unmerged' : mergedOutcome,
       fate: shownEngines === 'none' ? '' : isUnmerged ? 'Still unplugged.' : fates[shownEngines],
     };
   });

@@ -11,6 +11,7 @@ import {
   type BoardAction,
   type Edit,
   type EditId,
+  fieldId,
   type FieldKind,
   type Replica,
   type Scalar,
@@ -323,4 +324,9 @@ export function decoderOf<Decoded>(
     const parsed = v.safeParse(schema, body.value, { abortEarly: true });
     return parsed.success ? parsed.output : null;
   };
+}
+
+/** The ids of the edits whose items or values are visible in a field. */
+export function editsIn(engine: MergeEngine, kind: FieldKind, key: string): ReadonlySet<EditId> {
+  return new Set(engine.read(fieldId({ kind, key }), kind).atoms.map(({ edit }) => edit));
 }

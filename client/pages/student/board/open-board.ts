@@ -1,6 +1,6 @@
 import type { Comparer } from '#src/protocols/merge/comparison/comparison.ts';
 import { fieldId, fieldIdOf } from '#src/protocols/merge/edit.ts';
-import type { EngineName } from '#src/protocols/merge/engine.ts';
+import { editsIn, type EngineName } from '#src/protocols/merge/engine.ts';
 import { failureSentence } from '#src/protocols/merge/words.ts';
 import { type BoardCrdt, NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
 import { shownName, type Hidden } from '#src/room/hidden.ts';
@@ -85,7 +85,7 @@ export function snapshotBoard(board: Board, context: BoardContext): OpenBoard {
     comparer: board.seen.size > 1 ? comparer : null,
     authorOf,
     edits: () => board.records.map(({ edit }) => edit),
-    records: () => board.records,
+    editsOnList: (engine, key) => editsIn(board.engine(engine)!.engine, 'list', key),
     ledgerOf(filter) {
       const excerpt = comparisons.ledger(board.records, {
         ...filter,

@@ -105,8 +105,8 @@ export interface OpenBoard {
   readonly authorOf: AuthorOf;
   /** All edits that the node has, in causal order. */
   readonly edits: () => readonly Edit[];
-  /** The same edits, each with the operations that its author signed. */
-  readonly records: () => readonly EditRecord[];
+  /** The edits whose items are on a list, in one of the engines that this node runs. */
+  readonly editsOnList: (engine: 'lww' | BoardCrdt, key: string) => ReadonlySet<EditId>;
   /** Returns null while a worker is still making the ledger. */
   readonly ledgerOf: (filter: LedgerFilter) => ShownLedger | null;
   /** For each engine that couldn't be loaded or has failed, a sentence that says why. */

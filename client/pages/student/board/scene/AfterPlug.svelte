@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { thingEdits, phraseOf } from '#src/lesson/board-scene/edits.ts';
-  import { keptBeforeSplit } from '#src/lesson/board-scene/judge.ts';
+  import { listKey, thingEdits, phraseOf } from '#src/lesson/board-scene/edits.ts';
   import { type Naming, quoted } from '#src/lesson/board-scene/words.ts';
-  import { type EditId, editIdOf } from '#src/protocols/merge/edit.ts';
+  import { type Edit, type EditId, editIdOf } from '#src/protocols/merge/edit.ts';
+  import type { BoardCrdt } from '#src/room/protocol-options.ts';
   import type { SelfView } from '../../../../session/student/snapshot/student-snapshot.ts';
   import type { OpenBoard } from '../view-model.ts';
 
@@ -36,16 +36,25 @@
   const unpluggedEdits = $derived(
     isShown && self.plugged ? ownEdits.filter((edit) => wasUnplugged.get(editIdOf(edit))) : [],
   );
-  const keptEditIds = $derived(unpluggedEdits.length > 0 ? keptBeforeSplit(view.records(), () => true) : null);
+  const isKeptBy = (engine: 'lww' | BoardCrdt, edit: Edit) =>
+    view.editsOnList(engine, listKey('together')).has(editIdOf(edit));
+
+  const FATES = {
+    kept: 'Last write wins kept it. The CRDT kept it.',
+    lost: 'Last write wins lost it, because somebody saved a list without it later. The CRDT kept it.',
+    removed: 'Since then, somebody has removed it.',
+  };
+
+  function fateOf(edit: Edit): keyof typeof FATES {
+    if (!isKeptBy(view.crdt, edit)) return 'removed';
+    return isKeptBy('lww', edit) ? 'kept' : 'lost';
+  }
 </script>
 
 {#each unpluggedEdits as edit (editIdOf(edit))}
-  {@const isKept = keptEditIds?.has(editIdOf(edit))}
-  <p data-testid="own-thing-{isKept ? 'kept' : 'lost'}" role="status">
+  {@const fate = fateOf(edit)}
+  <p data-testid="own-thing-{fate}" role="status">
     <b>You wrote {quoted(phraseOf(edit), wording)} while unplugged.</b>
-    {#if keptEditIds !== null}
-      {isKept ? 'Last write wins kept it.' : 'Last write wins lost it, because somebody saved a list without it later.'}
-    {/if}
-    The CRDT kept it.
+    {FATES[fate]}
   </p>
 {/each}

@@ -162,7 +162,18 @@ test('SCENE-10 before the split, too, last write wins is said to have what the p
   const flood = { do: 'insert', key: listKey('together'), position: 0, item: 'x' } as const;
   mesh.write(0, Array(MAX_EDITS_PER_AUTHOR + MAX_CONSOLE_EDITS).fill(flood));
   mesh.runFor(500);
-  expect(fateIn()).toBe('The CRDT kept it.');
+  expect(fateIn()).toBe('Plugged in again.');
+});
+
+test('SCENE-10 a thing that a console has removed is neither said to be kept, nor lost in the merge', () => {
+  const mesh = new SceneClass(2);
+  mesh.setPlug(1, false);
+  mesh.write(1, mesh.offers(1).add!('tent'));
+  mesh.setPlug(1, true);
+  mesh.runFor(3_000);
+  mesh.write(0, [{ do: 'drop', key: listKey('together'), position: 0 }]);
+  mesh.runFor(500);
+  expect(mesh.picture()).toMatchObject({ away: [{ outcome: 'unjudged', fate: 'Plugged in again.' }], footnotes: [] });
 });
 
 test('a class that has written nothing gets to the end, without anything to disagree about', () => {
