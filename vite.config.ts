@@ -8,6 +8,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, normalizePath, type Plugin, type Rolldown } from 'vite';
 import { bundleTryProgram } from './cli/grader/download/bundle.ts';
 import { BROWSERS, sandboxed } from './client/sandbox/vite-plugin.ts';
+import { faces } from './client/views/marks/faces-plugin.ts';
 import { zipOf } from './cli/grader/download/zip.ts';
 import { PAGES, stampPlugin } from './cli/setup/build.js';
 
@@ -99,6 +100,7 @@ export default defineConfig({
     websocketOnly(),
     downloadsBeforeImports(),
     sandboxed(),
+    faces(),
     documentsAtTheTop(),
     sharedHead(),
     namesWhatFollows(),

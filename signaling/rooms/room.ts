@@ -17,6 +17,7 @@ import type {
 } from '#src/node/wire/signaling-messages.ts';
 import type { ServerLimits } from '../limits/limits.ts';
 import type { SeatKind, ServerRoomRecord, Seat, Session, StoredRoom } from './stored-room.ts';
+import { dealAnimal } from './animals.ts';
 import { memorySizeOf } from './memory-size.ts';
 
 /** A tab's request for a seat. Its signature has already been verified. */
@@ -174,12 +175,18 @@ export class Room {
     this.#makeSpaceFor(request);
     const { id, publicKey, ticket, role, incarnation, plugged } = request;
     const kind = seatKindOf(request);
-    const name = kind === 'node' ? freeName(request.name, this.#otherNames(id)) : request.name;
-    if (this.#seats.get(id)?.kind !== kind) this.#recordAdmission({ id, publicKey, seatedAs: kind }, now);
+    const otherNames = this.#otherNames(id);
+    let animal = this.#record.admitted.find((tab) => tab.id === id)?.animal;
+    let appearance: Pick<RoomMember, 'name' | 'face'> = { name: request.name ?? id };
+    if (kind === 'node') {
+      animal ??= dealAnimal(this.#record.admitted, otherNames);
+      appearance = { name: freeName(request.name ?? animal.name, otherNames), face: animal.face };
+    }
+    if (this.#seats.get(id)?.kind !== kind) this.#recordAdmission({ id, publicKey, animal, seatedAs: kind }, now);
     else if (now - this.#record.lastUsedAt > this.#limits.recordUseEveryMs) this.#updateRecord({ lastUsedAt: now });
     const teaches = kind === 'observer' ? { teaches: true } : {};
     // `plugged` is the simulated network cable, `present` is the real socket, and `teaches` marks a teacher's page.
-    const member = { id, name, role, incarnation, plugged, present: true, ticket, ...teaches };
+    const member = { id, ...appearance, role, incarnation, plugged, present: true, ticket, ...teaches };
     this.#departedIds = this.#departedIds.filter((other) => other !== id);
     this.#putSeat({ id, publicKey, kind, member, session, awaySince: now });
     return null;

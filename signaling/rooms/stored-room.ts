@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { roomStateSchema } from '#src/room/room-schemas.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { pullSchema } from '#src/room/plugs/pulled-plugs.ts';
+import { faceSchema } from '#src/node/faces.ts';
 import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
 import { MAX_ROOM_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { memberSchema, nameSchema, nodeIdSchema, roomCodeSchema } from '#src/node/wire/signaling-messages.ts';
@@ -21,9 +22,9 @@ export type SeatKind = v.InferOutput<typeof seatKindSchema>;
 export const DEFAULT_ROOM_NAME = 'Our class';
 
 /** Raise it with every change of what is stored of a room, including its state and its open lab. */
-export const ROOM_FORMAT = 4;
+export const ROOM_FORMAT = 5;
 
-/** The part of a room that survives a restart. It has no students' names: tabs send those again when they reconnect. */
+/** The part of a room that survives a restart. It has no typed names: tabs send those again when they reconnect. */
 export const roomRecordSchema = v.strictObject({
   format: v.literal(ROOM_FORMAT),
   code: roomCodeSchema,
@@ -50,6 +51,8 @@ export const roomRecordSchema = v.strictObject({
       id: nodeIdSchema,
       /** In base64. */
       publicKey: v.string(),
+      /** The tab's face, and its name until its student types one. Missing if it has never been a node. */
+      animal: v.optional(v.strictObject({ face: faceSchema, name: nameSchema })),
       /** Null if the tab has no seat now. */
       seatedAs: v.nullable(seatKindSchema),
       /** The tab lost its seat to a newcomer in a full room, as it had no links or was a disconnected observer. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../node/vocabulary.ts';
-import { isDefaultName } from './identity/animals.ts';
+import { isDefaultName } from '../node/faces.ts';
 
 /** A text, and the node whose student wrote it. */
 export interface AuthoredText {

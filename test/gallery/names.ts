@@ -1,3 +1,4 @@
+import { type Face, FACES } from '#src/node/faces.ts';
 import { makeNodeId, parseRoomCode, type NodeId } from '#src/node/vocabulary.ts';
 import type { RoomInfo } from '#src/node/wire/signaling-messages.ts';
 
@@ -8,6 +9,8 @@ Grebe Hoopoe Impala Jay Kite Lemur Moose Narwhal Oryx Pika Rook Seal Tapir Urial
 Dingo Ermine Falcon Gull Hyena Jerboa Koala`.split(/\s+/);
 
 export const LONG_NAME = 'Wilhelmina Mammoth-Wwwww';
+
+export const faceOf = (index: number): Face => FACES[index % FACES.length]!;
 
 export function idOf(index: number): NodeId {
   // Scattered, so that ids aren't in the order of names, as in a class. The alphabet of ids has 32 letters, so

@@ -9,7 +9,7 @@ import type { RaftRole } from '#src/protocols/raft/roles.ts';
 import { NAME_TAKEN_TEXT } from '#src/node/wire/refusal-texts.ts';
 import { REFUSALS, type RefusalCode } from '#src/node/wire/refusals.ts';
 import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
-import { ANIMALS, idOf, LONG_NAME, ROOM } from './names.ts';
+import { ANIMALS, faceOf, idOf, LONG_NAME, ROOM } from './names.ts';
 
 const NOON = Date.UTC(2026, 2, 2, 10, 42, 7, 310);
 
@@ -21,6 +21,7 @@ function peer(index: number, change: Partial<PeerView> = {}): PeerView {
   return {
     id: idOf(index),
     name: ANIMALS[index] ?? `Node ${index}`,
+    face: faceOf(index),
     cutBy: null,
     link: 'open',
     connectionStage: 'joined',

@@ -9,12 +9,13 @@ import { type LeadState, newLead } from '#src/lesson/lead/state.ts';
 import { someOptionsSchema } from '#src/room/protocol-options-schema.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { REFUSALS, type RefusalCode } from '#src/node/wire/refusals.ts';
-import { ANIMALS, CODE, idOf, LONG_NAME, ROOM } from './names.ts';
+import { ANIMALS, CODE, faceOf, idOf, LONG_NAME, ROOM } from './names.ts';
 
 export function node(index: number, change: Partial<ObservedNode> = {}): ObservedNode {
   return {
     id: idOf(index),
     name: ANIMALS[index] ?? `Node ${index}`,
+    face: faceOf(index),
     incarnation: 1,
     isSimulated: false,
     plugged: true,

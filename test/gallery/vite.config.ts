@@ -1,6 +1,7 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
 import { BROWSERS, sandboxed } from '#client/sandbox/vite-plugin.ts';
+import { faces } from '#client/views/marks/faces-plugin.ts';
 
 /** The server sends this with every page. A page that breaks it logs an error, and the gallery's test fails. */
 const CONTENT_SECURITY_POLICY =
@@ -9,7 +10,7 @@ const CONTENT_SECURITY_POLICY =
 export default defineConfig({
   root: import.meta.dirname,
   publicDir: '../../client/public',
-  plugins: [sandboxed(), svelte({ configFile: false, compilerOptions: { runes: true } })],
+  plugins: [sandboxed(), faces(), svelte({ configFile: false, compilerOptions: { runes: true } })],
   build: {
     target: BROWSERS,
     cssTarget: BROWSERS,

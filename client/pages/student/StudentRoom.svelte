@@ -179,14 +179,14 @@
         />
       {:else if hasCrashed}
         <div class="lone">
-          <NodeDisc look="crashed" size={96} />
+          <NodeDisc look="crashed" face={snapshot.self.face} size={96} />
           <p class="muted">
             My links are closed and nobody was told. The others find out by themselves, each in its own time.
           </p>
         </div>
       {:else if snapshot.peers.length === 0}
         <div class="lone">
-          <NodeDisc look={snapshot.self.state} size={96} />
+          <NodeDisc look={snapshot.self.state} face={snapshot.self.face} size={96} />
           <EmptyRoom {code} />
         </div>
       {:else}

@@ -24,8 +24,6 @@ export interface Identity {
   readonly incarnation: Incarnation;
   /** The name that the student has typed. Undefined until they do. */
   readonly chosenName: string | undefined;
-  /** A random name, such as ‘Otter’, that the node has until its student types one. */
-  readonly defaultName: string | undefined;
 }
 
 /** A page can hold several identities, such as those of simulated students. Each has a `storageName` of its own. */
@@ -42,7 +40,6 @@ const storedSchema = v.object({
   key: v.pipe(v.string(), v.length(KEY_BASE64_LENGTH)),
   incarnation: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
   chosenName: v.optional(nameSchema),
-  defaultName: v.optional(nameSchema),
 });
 
 /** A message between the tabs of this browser: `ask` whether an id is in use, or answer that it's `held`. */
@@ -146,10 +143,6 @@ export class IdentityHolder implements Signer {
     this.#save({ ...this.#identity, chosenName });
   }
 
-  setDefaultName(defaultName: string): void {
-    this.#save({ ...this.#identity, defaultName });
-  }
-
   /** Begins the next incarnation. */
   renew(): void {
     this.#save({ ...this.#identity, incarnation: this.#identity.incarnation + 1 });
@@ -239,7 +232,6 @@ function newIdentity(): Identity {
     key: toBase64(key),
     incarnation: 1,
     chosenName: undefined,
-    defaultName: undefined,
   };
 }
 
@@ -253,5 +245,5 @@ function loadIdentity(storage: NodeStorage, storageName: string): Identity | und
     return undefined;
   }
   const parsed = v.safeParse(storedSchema, value);
-  return parsed.success ? { chosenName: undefined, defaultName: undefined, ...parsed.output } : undefined;
+  return parsed.success ? { chosenName: undefined, ...parsed.output } : undefined;
 }

@@ -1,3 +1,4 @@
+import type { Face } from '#src/node/faces.ts';
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import type { Tick } from '#src/node/clocks/vector-clock.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
@@ -31,6 +32,7 @@ export interface RecordingInfo {
   /** For each node, the tick of its latest recorded event: that event's place in the node's own order of events. */
   readonly latestTicks: ReadonlyMap<NodeId, Tick>;
   readonly names: ReadonlyMap<NodeId, string>;
+  readonly faces: ReadonlyMap<NodeId, Face>;
 }
 
 /** Consecutive lines of a trace file, without the file's header and closing line. */

@@ -601,15 +601,26 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
   }
 
   /**
-   * Removes from a peer's description of a member whatever only the server may decide: who teaches, and which names are
-   * taken. While the server is down, this tab makes the names unique.
+   * Removes from a peer's description of a member whatever only the server may decide: who teaches, who has which face,
+   * and which names are taken. While the server is down, this tab makes the names unique.
    */
   #sanitiseMember(claimed: RoomMember): RoomMember {
     const stored = this.#members.get(claimed.id);
     const names = [this.#self, ...this.#members.values()].filter(({ id }) => id !== claimed.id).map(({ name }) => name);
     const name = stored && this.#options.signaling.connected ? stored.name : freeName(claimed.name, names);
-    const { role, present, teaches = false, ticket } = stored ?? { ...claimed, teaches: false };
-    return { ...claimed, role, present, teaches, name, ...(ticket !== undefined && { ticket }) };
+    const { role, present, teaches = false, ticket, face } = stored ?? { ...claimed, teaches: false };
+    const { id, incarnation, plugged } = claimed;
+    return {
+      id,
+      incarnation,
+      plugged,
+      role,
+      present,
+      teaches,
+      name,
+      ...(face && { face }),
+      ...(ticket !== undefined && { ticket }),
+    };
   }
 
   #sendToAll(message: LinkMessage, role: RoomMember['role']): void {

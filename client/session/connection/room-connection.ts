@@ -7,7 +7,6 @@ import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { SUPERSEDED_TEXT } from '#src/node/wire/refusal-texts.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
 import type { RoomMember, PresenceUpdate, Refusal, RoomInfo, Signal } from '#src/node/wire/signaling-messages.ts';
-import { animalName } from '../../platform/identity/animal-names.ts';
 import { iceSetupFor, relayMemory, serverAddress } from '../../platform/webrtc/ice.ts';
 import { IdentityHolder } from '../../platform/identity/identity.ts';
 import { BYE_FLUSH_MS } from '../../platform/webrtc/link.ts';
@@ -67,7 +66,7 @@ export interface RoomConnectionOptions extends Pick<
   readonly device: Device;
   /** The teacher's key. An observer without it can only watch. */
   readonly key?: string;
-  /** Returns the name to join with. It's called once the identity has been claimed. */
+  /** Returns the name to join with, or '' to be given one. It's called once the identity has been claimed. */
   readonly name: (identityHolder: IdentityHolder) => string;
   /** Called once the tab has claimed its identity, before it joins the room. */
   readonly onReady?: () => void;
@@ -219,7 +218,7 @@ export class RoomConnection implements SignalingListener {
     // This tab knows that it's no duplicate, so it may replace another connection that has its id.
     const takesOver = this.admission !== null || device.phoneStorage !== undefined;
     const { id, incarnation, name, role, plugged } = this.self;
-    const request = { room, id, incarnation, name, role, plugged, takesOver, key };
+    const request = { room, id, incarnation, name: name || undefined, role, plugged, takesOver, key };
     const answer = await this.signaling.enter(request, this.identityHolder.keys);
     if (this.#isStopped || (this.phase as JoinPhase).status === 'out') return;
     if (answer.ok) this.#onAdmission(answer, name);
@@ -335,6 +334,11 @@ export class RoomConnection implements SignalingListener {
     const relayBefore = this.admission?.ice.relay;
     this.admission = admission;
     this.identityHolder.setTicket(admission);
+    // The tab takes its face from the server, and its name too, unless its student has just chosen another.
+    const { self } = this;
+    const { name: assignedName, face } = admission.members.find(({ id }) => id === self.id) ?? self;
+    const name = self.name === requestedName ? assignedName : self.name;
+    if (name !== self.name || face !== self.face) this.mesh.setSelf({ ...self, name, ...(face && { face }) });
     this.#resolveWhenAdmitted();
     this.roomInfo = admission.room;
     this.mesh.ice = iceSetupFor(admission.ice, serverAddress(location, admission.joinUrls));
@@ -347,10 +351,6 @@ export class RoomConnection implements SignalingListener {
     this.#options.onAdmitted?.();
     if (this.wakeDetector) this.wakeDetector.onAdmitted();
     else void this.#startWakeDetector();
-    // The tab takes the name that the server assigned, unless its student has just chosen another.
-    const assignedName = admission.members.find(({ id }) => id === this.self.id)?.name;
-    if (assignedName && assignedName !== requestedName && this.self.name === requestedName)
-      this.mesh.setSelf({ ...this.self, name: assignedName });
   }
 
   async #startWakeDetector(): Promise<void> {
@@ -381,29 +381,6 @@ export class RoomConnection implements SignalingListener {
 
 /** An unknown node is named after this many characters of its id: enough to tell the few such nodes apart. */
 const ID_SUFFIX_LENGTH = 4;
-
-/** The name that the student has chosen or, without one, the animal's name that the tab was given. */
-export function ownName(identityHolder: IdentityHolder): string {
-  const { chosenName, defaultName } = identityHolder.identity;
-  if (chosenName !== undefined) return chosenName;
-  if (defaultName === undefined) identityHolder.setDefaultName(animalName(new Set()));
-  return identityHolder.identity.defaultName!;
-}
-
-/**
- * If another member has this tab's animal name, stores and returns a new one. Otherwise it returns null. Another animal
- * is easier to call across a room than a name with a number.
- */
-export function renameIfTaken(
-  identityHolder: IdentityHolder,
-  self: RoomMember,
-  others: readonly RoomMember[],
-): string | null {
-  if (identityHolder.identity.chosenName !== undefined || !others.some(({ name }) => name === self.name)) return null;
-  const newName = animalName(new Set(others.map(({ name }) => name)));
-  identityHolder.setDefaultName(newName);
-  return newName;
-}
 
 /** A name for a node that this page has never met, such as the author of an old edit. */
 export function nameOfUnknownNode(id: NodeId): string {

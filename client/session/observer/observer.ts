@@ -187,9 +187,9 @@ export class Observer {
     const members = mesh.members().filter((member) => member.role === 'node');
     const ids = new Set(members.map(({ id }) => id));
     for (const id of this.#reports.keys()) if (!ids.has(id)) this.#reports.delete(id);
-    for (const { id, name } of members) this.recording?.setName(id, name);
+    for (const { id, name, face } of members) this.recording?.describeNode(id, name, face);
     return members
-      .map(({ id, name, incarnation, plugged: pluggedPerServer, present }) => {
+      .map(({ id, name, face, incarnation, plugged: pluggedPerServer, present }) => {
         // `watched`: this page has a link to the node. `present`: the node is connected to the server. `plugged`: it
         // hasn't been unplugged, a simulated fault that closes its links to other nodes. A sleep has a depth (hidden or
         // suspended), which is null while the node is awake.
@@ -203,7 +203,7 @@ export class Observer {
         const plugged = usesReportedPlug ? reportedState !== 'unplugged' : pluggedPerServer;
         const simulated = this.#simulatedStudentOf(id);
         const [isSimulated, habit] = [simulated !== undefined, simulated?.habit];
-        return { id, name, incarnation, isSimulated, ...(habit && { habit }), plugged, present, watched, state };
+        return { id, name, face, incarnation, isSimulated, ...(habit && { habit }), plugged, present, watched, state };
       })
       .sort(byName);
   }

@@ -1,3 +1,4 @@
+import type { Face } from '#src/node/faces.ts';
 import type { Tick } from '#src/node/clocks/vector-clock.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -82,6 +83,7 @@ export class Recording {
   /** For each node, the tick (sequence number) of its newest recorded event. Events that arrive again are skipped. */
   #newestTicks = new Map<NodeId, Tick>();
   #nodeNames = new Map<NodeId, string>();
+  #faces = new Map<NodeId, Face>();
   #neverSavedCount = 0;
   #problem: string | null = null;
   /** The size of all other recordings on this device. */
@@ -121,6 +123,7 @@ export class Recording {
     this.#info = resumed ?? newRecording(room, recordedBy, now);
     this.#newestTicks = new Map(this.#info.latestTicks);
     this.#nodeNames = new Map([...this.#info.names, ...this.#nodeNames]);
+    this.#faces = new Map([...this.#info.faces, ...this.#faces]);
     this.#otherBytes = storedRecordings.filter((info) => info !== resumed).reduce((sum, i) => sum + i.bytes, 0);
     for (const event of this.#earlyEvents.splice(0)) this.addEvent(event);
     this.#cancelSave = this.#saveLater();
@@ -173,7 +176,8 @@ export class Recording {
     this.#unsavedLines.addSummary(node, summary);
   }
 
-  setName(node: NodeId, name: string): void {
+  describeNode(node: NodeId, name: string, face?: Face): void {
+    if (face) this.#faces.set(node, face);
     this.#nodeNames.set(node, name);
   }
 
@@ -213,7 +217,8 @@ export class Recording {
       summaryCount += chunk.summaryCount;
     }
     const names = Object.fromEntries(this.#nodeNames);
-    const head = headLine({ room: info.room, exportedAt: this.#options.trueTime(), names });
+    const faces = Object.fromEntries(this.#faces);
+    const head = headLine({ room: info.room, exportedAt: this.#options.trueTime(), names, faces });
     const boardLines = this.view().dropped > 0 ? allBoardTexts().map(boardLine) : [];
     const lines = [head, ...boardLines, ...pieces, endLine(eventCount, summaryCount)];
     return { room: info.room, file: new Blob(lines, { type: 'application/x-ndjson' }) };
@@ -290,6 +295,7 @@ export class Recording {
       ],
       latestTicks: new Map(this.#newestTicks),
       names: new Map(this.#nodeNames),
+      faces: new Map(this.#faces),
     };
     await this.#store.append(info, chunk, evictedChunks);
     this.#info = info;
@@ -336,6 +342,7 @@ function newRecording(room: RoomCode, recordedBy: NodeId, startedAt: Millisecond
     boardChunks: [],
     latestTicks: new Map(),
     names: new Map(),
+    faces: new Map(),
   };
 }
 

@@ -61,7 +61,7 @@ export class OpenRecording {
       position,
       isPlaying,
       speed,
-      classMoment: replayMoment(this.traceIndex, this.#nodeNames, position),
+      classMoment: replayMoment(this.traceIndex, this.#nodeNames, position, this.head.faces),
       activity: this.activity?.viewAt(position) ?? null,
     };
   }

@@ -1,7 +1,6 @@
 import type { Cancel } from '#src/node/runtime/host.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import { animalName } from '../../platform/identity/animal-names.ts';
 import { TabTimers } from '../../platform/time/timers.ts';
 import { startStudentRoutines, startTakingTurns, randomPauseMs } from './behaviour.ts';
 import { SimulatedStudent, type SharedResources } from './simulated-student.ts';
@@ -92,10 +91,7 @@ export class SimulatedClass {
   #addSeat(mayBeLate: boolean): void {
     const seat = this.#seats.length;
     const student = new SimulatedStudent(seat, this.#resourcesFor(this.#settings));
-    const { identityHolder } = student.node.roomConnection;
-    const { defaultName, incarnation } = identityHolder.identity;
-    // Names are handed out here. If each node drew its own at the same time, many would collide.
-    if (defaultName === undefined) identityHolder.setDefaultName(animalName(new Set(this.#givenNames())));
+    const { incarnation } = student.node.roomConnection.identityHolder.identity;
     // A later incarnation means that the teacher's page was reloaded. Then the student is back at once.
     const isLate = mayBeLate && incarnation === 1 && this.#habitOf(seat) === 'comes late';
     const latenessMs = randomPauseMs(LATENESS_MS, new Random(this.#settings.seed).fork(`late ${seat}`));
@@ -106,10 +102,6 @@ export class SimulatedClass {
       hasJoined: false,
       stopBehaviour: null,
     });
-  }
-
-  #givenNames(): string[] {
-    return this.students.flatMap(({ node }) => node.roomConnection.identityHolder.identity.defaultName ?? []);
   }
 
   #truncateTo(count: number): void {

@@ -26,7 +26,7 @@ import { OptionalProtocols } from './optional-protocols.ts';
 import { viewPeer, type PeerView } from './snapshot/peer-view.ts';
 import { Heartbeats } from './reporting/heartbeat.ts';
 import { Reporter, reportOf } from './reporting/reporter.ts';
-import { renameIfTaken, ownName, nameOfUnknownNode, RoomConnection } from '../connection/room-connection.ts';
+import { nameOfUnknownNode, RoomConnection } from '../connection/room-connection.ts';
 import { StudentFaults } from './student-faults.ts';
 import type { TabActivity } from './tab-activity.ts';
 import { TeacherOrders } from './teacher-orders.ts';
@@ -101,7 +101,7 @@ export class StudentNode {
       room,
       kind: 'node',
       device,
-      name: ownName,
+      name: ({ identity }) => identity.chosenName ?? '',
       onReady: () => void this.lifecycle.start(),
       onAdmitted: () => this.#onAdmitted(),
       onRoomState: (roomState) => this.applyRoomState(roomState),
@@ -385,9 +385,6 @@ export class StudentNode {
   #onAdmitted(): void {
     this.#forgetRemoved();
     this.#admittedAt = this.roomConnection.timers.now();
-    const { identityHolder, self } = this.roomConnection;
-    const name = renameIfTaken(identityHolder, self, this.#otherNodes());
-    if (name !== null) this.roomConnection.announce({ name });
   }
 
   #requireRunning(): { readonly node: Node; readonly protocols: NodeProtocols } {

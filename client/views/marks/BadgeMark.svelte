@@ -1,12 +1,13 @@
 <script lang="ts">
   /**
-   * A badge is a small sign that a lab puts into a node's disc, such as a padlock on the node that holds a lock. It's
+   * A badge is a small sign at the lower right of a node's face, such as its term, or a padlock if it holds a lock. It's
    * drawn as a shape or a colour if its name is known here, and otherwise as text.
    */
   interface Props {
     badge: string;
+    /** Of the node's disc. */
     radius: number;
-    /** Whether the badge lies on a disc that is filled with a colour. */
+    /** Whether the badge is filled with the node's colour. */
     onColor?: boolean;
   }
   const { badge, radius, onColor = false }: Props = $props();
@@ -16,18 +17,27 @@
     lock: 'M-6-1H6V8H-6zM-3.5-1v-3a3.5 3.5 0 0 1 7 0v3',
     cup: 'M-8-4H3v7a4 4 0 0 1-4 4H-4a4 4 0 0 1-4-4zM3-2h2a2 2 0 0 1 0 4H3',
   };
-  /** The badges are designed for a disc of this radius, and scaled to the real one. */
-  const DESIGN_RADIUS = 17;
+  /** Badges are designed with this radius, and scaled with their node's disc. */
+  const DESIGN_RADIUS = 12;
+  /** A small disc has no room beside it, so there the badge covers the face. */
+  const isBeside = $derived(radius >= 13);
+  const ownRadius = $derived(isBeside ? 6 + radius / 4 : radius);
+  const offsetPx = $derived(isBeside ? radius : 0);
   const COLOURS = ['red', 'blue', 'green'];
 </script>
 
-<g transform="scale({(radius / DESIGN_RADIUS).toFixed(2)})" aria-hidden="true">
+<g
+  class:onColor
+  transform="translate({0.95 * offsetPx} {0.55 * offsetPx}) scale({ownRadius / DESIGN_RADIUS})"
+  aria-hidden="true"
+>
+  <circle class="ground" r={DESIGN_RADIUS} />
   {#if COLOURS.includes(badge)}
     <circle class={badge} r="9" />
   {:else if BADGE_PATHS[badge]}
     <path d={BADGE_PATHS[badge]} />
   {:else}
-    <text class:onColor y={onColor ? 7.5 : 4.5} text-anchor="middle">{badge}</text>
+    <text dy="0.36em" font-size={Math.min(18, 34 / badge.length)} text-anchor="middle">{badge}</text>
   {/if}
 </g>
 
@@ -42,14 +52,21 @@
 
   text {
     fill: var(--text);
-    font-size: 13px;
-    font-weight: 600;
+    font-weight: 700;
   }
 
-  .onColor {
+  .ground {
+    fill: var(--surface-raised);
+    stroke: var(--node-color);
+    stroke-width: 1.5;
+  }
+
+  .onColor .ground {
+    fill: var(--node-color);
+  }
+
+  .onColor text {
     fill: var(--surface);
-    font-size: 22px;
-    font-weight: 700;
   }
 
   .red {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { Face } from '#src/node/faces.ts';
   import NodeMark from './NodeMark.svelte';
   import type { NodeLook } from './node-look.ts';
 
@@ -7,19 +8,20 @@
   interface Props {
     /** The node's state, such as joined or crashed. */
     look: NodeLook;
+    face?: Face | undefined;
     /** In pixels. */
     size?: number;
     /** Draws further SVG marks over the disc. */
     overlay?: Snippet<[radius: number]>;
   }
-  const { look, size = 20, overlay }: Props = $props();
+  const { look, face, size = 20, overlay }: Props = $props();
   const half = $derived(size / 2);
   /** Leaves a margin for the disc's outline. */
   const radius = $derived(half - Math.max(2, size * 0.06));
 </script>
 
 <svg width={size} height={size} viewBox="{-half} {-half} {size} {size}" aria-hidden="true">
-  <NodeMark {look} {radius} />
+  <NodeMark {look} {face} {radius} />
   {@render overlay?.(radius)}
 </svg>
 

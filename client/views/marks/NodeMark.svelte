@@ -1,31 +1,40 @@
 <script lang="ts">
+  import type { Face } from '#src/node/faces.ts';
   import { type NodeLook, wavyCircle } from './node-look.ts';
 
   /**
-   * Draws a node as a disc around the origin of its SVG group. The outline and a glyph show the node's state (`look`),
+   * Draws a node as its face in a disc, around the origin of its SVG group. The outline and a glyph show its state (`look`),
    * so nothing depends on colour alone. Sizes are in pixels, and the glyphs are designed for a radius of 24. An
    * `unplugged` node was cut off on purpose, an `isolated` one has lost its links, and `asleep` is a sleeping phone.
    */
   interface Props {
     look: NodeLook;
+    /** A legend's disc has none. */
+    face?: Face | undefined;
     radius: number;
     selected?: boolean;
   }
-  const { look, radius: r, selected = false }: Props = $props();
+  const { look, face, radius: r, selected = false }: Props = $props();
 
   const WAVE_CRESTS = 9;
   const isInactive = $derived(['unplugged', 'dead', 'unknown', 'crashed', 'asleep'].includes(look));
   const strokeWidth = $derived(r < 12 ? 1.8 : r > 28 ? 2.5 : 2);
   /** Most nodes have no glyph, and a page may draw hundreds, so the empty group is left out. */
   const lacksGlyph = $derived(look === 'joined' || look === 'suspected' || look === 'dead');
+  /** Without the server, a face can't be fetched. The disc then stays empty, and shows no broken image. */
+  let isFaceMissing = $state(false);
+  /** A small disc has no room for both, so there the glyph replaces the face. */
+  const hasFace = $derived(face !== undefined && !isFaceMissing && (lacksGlyph || r >= 12));
+  const faceSize = $derived(r * 1.44);
 </script>
 
 {#if selected}<circle class="halo" r={r + 5} />{/if}
 {#if look === 'suspected'}
-  <path class="ring" d={wavyCircle(r, WAVE_CRESTS)} stroke-width={strokeWidth} />
+  <path class="ring" class:hasFace d={wavyCircle(r, WAVE_CRESTS)} stroke-width={strokeWidth} />
 {:else}
   <circle
     class="ring"
+    class:hasFace
     class:quiet={isInactive}
     {r}
     stroke-width={strokeWidth}
@@ -36,8 +45,20 @@
         : null}
   />
 {/if}
+{#if hasFace}
+  <image
+    href="{FACES_URL}{face}.svg"
+    x={-faceSize / 2}
+    y={-faceSize / 2}
+    width={faceSize}
+    height={faceSize}
+    opacity={isInactive ? 0.35 : null}
+    onerror={() => (isFaceMissing = true)}
+  />
+{/if}
 {#if !lacksGlyph}
-  <g class="glyph" transform="scale({r / 24})">
+  <g class="glyph" class:corner={hasFace} transform="scale({r / 24}){hasFace ? ' translate(-17 -15) scale(0.7)' : ''}">
+    {#if hasFace}<circle class="ground" r="19" />{/if}
     {#if look === 'paused'}
       <path class="solid" d="M-7-9h5v18h-5zM2-9h5v18h-5z" />
     {:else if look === 'asleep'}
@@ -59,8 +80,12 @@
 
 <style>
   .ring {
-    fill: var(--surface);
+    fill: var(--disc-color, var(--surface));
     stroke: var(--node-color);
+  }
+
+  .hasFace {
+    fill: var(--disc-color, var(--face-ground));
   }
 
   .quiet {
@@ -73,16 +98,30 @@
     stroke-width: 2;
   }
 
+  image {
+    pointer-events: none;
+  }
+
   .glyph {
+    color: var(--text-muted);
     fill: none;
-    stroke: var(--text-muted);
+    stroke: currentColor;
     stroke-width: 2.2;
     stroke-linecap: round;
     stroke-linejoin: round;
   }
 
+  .corner {
+    color: var(--surface);
+    stroke-width: 3.2;
+  }
+
+  .ground {
+    fill: var(--text);
+  }
+
   .solid {
-    fill: var(--text-muted);
+    fill: currentColor;
     stroke: none;
   }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import BadgeMark from './BadgeMark.svelte';
   import type { RoleLook } from './node-look.ts';
 
   /**
@@ -8,7 +9,7 @@
   interface Props {
     look: RoleLook;
     radius: number;
-    /** Writes the Raft term into a disc that is large enough. Only set this if the disc has no glyph. */
+    /** Shows the Raft term as a badge, if the disc is large enough. */
     withTerm?: boolean;
   }
   const { look, radius: r, withTerm = false }: Props = $props();
@@ -17,7 +18,7 @@
   const SMALL_RADIUS = 14;
   const ringRadius = $derived(r + (r < SMALL_RADIUS ? 3.5 : 5));
   const strokeWidth = $derived(r < SMALL_RADIUS ? 1.8 : 2.5);
-  const crownScale = $derived(r < SMALL_RADIUS ? 0.75 : r > 28 ? 1.25 : 1);
+  const crownScale = $derived(Math.max(0.75, r / 18));
 </script>
 
 <g class="role">
@@ -25,7 +26,7 @@
     <circle class="ring" r={ringRadius} stroke-width={strokeWidth} />
     <path
       class="crown"
-      transform="translate(0 {-ringRadius - 4}) scale({crownScale})"
+      transform="translate(0 {-0.8 * r}) scale({crownScale})"
       d="M-9 0l-2-11 6.5 5L0-15l4.5 9 6.5-5-2 11z"
     />
   {:else if look.role === 'candidate'}
@@ -42,7 +43,7 @@
     />
   {/if}
   {#if withTerm && look.term > 0 && r >= SMALL_RADIUS}
-    <text text-anchor="middle" dy="0.36em" font-size={look.term < 100 ? 16 : 13}>{look.term}</text>
+    <BadgeMark badge={String(look.term)} radius={r} />
   {/if}
 </g>
 
@@ -57,8 +58,9 @@
   }
 
   .crown {
-    fill: var(--node-color);
-    stroke: var(--surface);
+    fill: var(--crown-color);
+    stroke: var(--text);
+    stroke-linejoin: round;
     stroke-width: 1;
   }
 
@@ -75,11 +77,5 @@
     .left {
       stroke-dashoffset: calc(-1 * round(down, var(--spent), 0.25));
     }
-  }
-
-  text {
-    fill: var(--text);
-    font-family: var(--font-mono);
-    font-weight: 600;
   }
 </style>

@@ -38,7 +38,7 @@
   links={mesh.links.filter(({ look, isAcrossWall }) => look !== 'clear' && !isAcrossWall)}
 >
   {#each roles as role (role)}
-    {@const topPx = role === 'leader' ? 24 : 11}
+    {@const topPx = role === 'leader' ? 17 : 11}
     <li>
       <svg width="22" height={topPx + 11} viewBox="-11 {-topPx} 22 {topPx + 11}" aria-hidden="true">
         <circle class="node" r="5.5" />

@@ -57,6 +57,7 @@
     {@const { x, y, radius } = disc}
     <g
       style:--node-color={node.color}
+      style:--disc-color={node.isFilled ? node.color : null}
       class="node {sides?.get(node.id) ?? ''}"
       transform="translate({x.toFixed(1)} {y.toFixed(1)})"
     >
@@ -78,8 +79,7 @@
         {#if !placedName}<title>{node.name}: {node.description}</title>{/if}
         <circle class="reach" r={Math.max(radius + 3, 13)} />
         {#if sides}<circle class="side" r={radius + 6} />{/if}
-        <NodeMark look={node.look} {radius} selected={selectedIds.has(node.id)} />
-        {#if node.isFilled}<circle class="filled" r={radius} />{/if}
+        <NodeMark look={node.look} face={node.face} {radius} selected={selectedIds.has(node.id)} />
         {#if node.role}
           <RoleMark look={node.role} {radius} withTerm={node.look === 'joined'} />
         {/if}
@@ -96,10 +96,6 @@
 <style>
   .reach {
     fill: transparent;
-  }
-
-  .filled {
-    fill: var(--node-color);
   }
 
   .button {

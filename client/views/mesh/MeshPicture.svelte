@@ -72,7 +72,7 @@
         {@const place = places.get(node.id)!}
         {@const { x, y, radius } = place}
         <g transform="translate({x.toFixed(1)} {y.toFixed(1)})">
-          <NodeMark look={node.look} {radius} />
+          <NodeMark look={node.look} face={node.face} {radius} />
           {@render overlay(node, radius)}
           {#if place.isNameless}
             <title>{node.name}: {node.description}</title>

@@ -41,7 +41,7 @@ export interface MeshNode extends DrawnNode {
   /** Its role in Raft. Null if it runs no election. */
   readonly role: RoleLook | null;
   readonly faultIcons: readonly FaultIcon[];
-  /** A small sign that a lab puts into the disc, such as a lock for its holder. */
+  /** A small sign that a lab puts beside the face, such as a lock for its holder. */
   readonly badge?: string | null;
   /** Whether its disc is filled with `color`. Otherwise only the outline has it. */
   readonly isFilled?: boolean;
@@ -185,6 +185,7 @@ function drawnMomentNode(node: MomentNode, color: string | null, namesById: Read
   return {
     id: node.id,
     name: node.name,
+    face: node.face,
     color,
     look,
     role: electionState,

@@ -1,3 +1,4 @@
+import type { Face } from '#src/node/faces.ts';
 import type { StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
 import { LOOK_WORDS, lookOfPeer, type NodeLook } from '../marks/node-look.ts';
 import { faultlessLink, type LinkShape } from './link-paths.ts';
@@ -6,6 +7,7 @@ import { faultlessLink, type LinkShape } from './link-paths.ts';
 export interface DrawnNode {
   readonly id: string;
   readonly name: string;
+  readonly face?: Face | undefined;
   readonly look: NodeLook;
   /** Its state in words, for its tooltip and for screen readers. */
   readonly description: string;
@@ -26,13 +28,19 @@ export function studentMesh(snapshot: Pick<StudentSnapshot, 'self' | 'peers' | '
   const { self, peers, isPartial } = snapshot;
   // In a partial mesh, nodes only link to a few neighbours, so a closed link is normal and isn't drawn.
   const linkedPeers = peers.filter(({ link }) => !isPartial || link !== 'closed');
-  const ownNode = { id: self.id, name: self.name, look: self.state, description: LOOK_WORDS[self.state] };
+  const ownNode = {
+    id: self.id,
+    name: self.name,
+    face: self.face,
+    look: self.state,
+    description: LOOK_WORDS[self.state],
+  };
   return {
     nodes: [
       ownNode,
       ...peers.map((peer) => {
         const look = lookOfPeer(peer, isPartial);
-        return { id: peer.id, name: peer.name, look, description: LOOK_WORDS[look] };
+        return { id: peer.id, name: peer.name, face: peer.face, look, description: LOOK_WORDS[look] };
       }),
     ],
     links: linkedPeers.map(({ id, link, path }) => ({

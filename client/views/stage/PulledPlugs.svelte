@@ -4,15 +4,15 @@
   import type { MeshNode } from '../mesh/drawn-mesh.ts';
 
   /** Students can cut a classmate's node off from the network (‘pull its plug’). This says who has unplugged whom. */
-  const { nodes }: { nodes: readonly Pick<MeshNode, 'id' | 'name' | 'unpluggedBy'>[] } = $props();
+  const { nodes }: { nodes: readonly Pick<MeshNode, 'id' | 'name' | 'face' | 'unpluggedBy'>[] } = $props();
   // The server limits how many nodes are unplugged at once, but a recording is untrusted and may claim more.
   const unpluggedNodes = $derived(nodes.filter(({ unpluggedBy }) => unpluggedBy).slice(0, MAX_PULLED_AT_ONCE));
 </script>
 
 <div role="status">
-  {#each unpluggedNodes as { id, name, unpluggedBy } (id)}
+  {#each unpluggedNodes as { id, name, face, unpluggedBy } (id)}
     <p data-testid="pulled-plug">
-      <NodeDisc look="unplugged" size={30} /><span><b>{unpluggedBy}</b> unplugged <b>{name}</b></span>
+      <NodeDisc look="unplugged" {face} size={30} /><span><b>{unpluggedBy}</b> unplugged <b>{name}</b></span>
     </p>
   {/each}
 </div>

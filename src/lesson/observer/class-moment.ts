@@ -1,3 +1,4 @@
+import type { Face } from '../../node/faces.ts';
 import * as v from 'valibot';
 import { type LinkRule, LinkRules, partition, type LinkFaults } from '../../node/network/link-rule.ts';
 import { sceneWallOf, teacherRulesOf } from '../../room/faults.ts';
@@ -113,6 +114,7 @@ export function replayMoment(
   traceIndex: TraceIndex,
   names: ReadonlyMap<NodeId, string>,
   at: Milliseconds,
+  faces: { readonly [id: string]: Face } = {},
 ): ClassMoment {
   const activeFaults = new Map(traceIndex.nodes().map((id) => [id, traceIndex.faultsAt(id, at)]));
   const ids = [...activeFaults.keys()].sort();
@@ -131,6 +133,7 @@ export function replayMoment(
     return {
       id,
       name: names.get(id) ?? id,
+      face: faces[id],
       incarnation: traceIndex.incarnationAt(id, at),
       isSimulated: false,
       state: replayedNodeState(runState, condition, linkedIds.has(id)),

@@ -1,3 +1,4 @@
+import type { Face } from '../../node/faces.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { LinkState, NodeState, LinkPath } from '../../node/wire/link-messages.ts';
 
@@ -15,6 +16,8 @@ export type ObservedState = NodeState | 'asleep';
 export interface ObservedNode {
   readonly id: NodeId;
   readonly name: string;
+  /** A simulator's trace has no faces. */
+  readonly face?: Face | undefined;
   readonly incarnation: Incarnation;
   /** Whether it's a simulated student that runs in this page. */
   readonly isSimulated: boolean;

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { faceSchema } from '../faces.ts';
 import { MAX_INCARNATION } from '../clocks/vector-clock.ts';
 import { isNodeId, type NodeId, ROOM_CODE_PATTERN, type RoomCode } from '../vocabulary.ts';
 import {
@@ -20,7 +21,7 @@ import type { RefusalCode } from './refusals.ts';
  */
 
 /** Raise this when a message below or the room state changes. The server admits no page of another version. */
-export const SIGNALING_VERSION = 41;
+export const SIGNALING_VERSION = 42;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
 export const roomCodeSchema = v.custom<RoomCode>(
@@ -97,7 +98,8 @@ export const enterSchema = v.object({
   publicKey: base64Schema(32),
   signature: base64Schema(64),
   incarnation: incarnationSchema,
-  name: nameSchema,
+  /** A node that has none is named after its face. */
+  name: v.optional(nameSchema),
   role: roleSchema,
   /** The teacher's key. Observers need it, unless everybody may watch the whole class. */
   key: v.optional(keySchema),
@@ -161,6 +163,8 @@ export const unplugSchema = v.object({ id: nodeIdSchema });
 export const memberSchema = v.object({
   id: nodeIdSchema,
   name: nameSchema,
+  /** The server deals one to each node. An observer has none. */
+  face: v.optional(faceSchema),
   role: roleSchema,
   incarnation: incarnationSchema,
   plugged: v.boolean(),

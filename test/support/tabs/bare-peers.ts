@@ -1,5 +1,5 @@
 import { tabDevice } from '#client/session/connection/device.ts';
-import { ownName, RoomConnection } from '#client/session/connection/room-connection.ts';
+import { RoomConnection } from '#client/session/connection/room-connection.ts';
 import { Reporter } from '#client/session/student/reporting/reporter.ts';
 import { type Telemetry, telemetryOf } from '#client/session/student/reporting/telemetry.ts';
 import { MAX_CLOCK_ENTRIES } from '#src/node/clocks/vector-clock.ts';
@@ -33,7 +33,7 @@ class BarePeer {
     this.connection = new RoomConnection({
       room,
       kind: 'node',
-      name: ownName,
+      name: () => '',
       changed: () => this.reporter.changed(),
       device: { ...tabDevice(room, `bare.${seat}`), startAnew() {} },
       onRoomState: () => this.reporter.changed(),

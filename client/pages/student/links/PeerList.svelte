@@ -20,7 +20,7 @@
     {@const explanation = explainVerdict(peer)}
     <li>
       <div class="line">
-        <NodeDisc look={lookOfPeer(peer, partial)} />
+        <NodeDisc look={lookOfPeer(peer, partial)} face={peer.face} size={32} />
         <b class="truncate" title={peer.name}>{peer.name}</b>
         <span class="small muted belief" title={peer.path && PATH_WORDS[peer.path].explanation}>
           {describePeer(peer, partial)}

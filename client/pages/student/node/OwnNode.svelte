@@ -32,7 +32,7 @@
 
 <section aria-label="My node">
   <div class="me">
-    <NodeDisc look={snapshot.self.state} size={76} overlay={badge} />
+    <NodeDisc look={snapshot.self.state} face={snapshot.self.face} size={76} overlay={badge} />
     <div class="who">
       <h2>
         <EditableText

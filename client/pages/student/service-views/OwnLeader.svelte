@@ -34,7 +34,7 @@
     {/if}
   </div>
   <div class="me flex-row">
-    <NodeDisc look={snapshot.self.state} size={68} overlay={roleBadge} />
+    <NodeDisc look={snapshot.self.state} face={snapshot.self.face} size={68} overlay={roleBadge} />
     <div>
       <p class="belief" role="status">{belief}</p>
       <p data-testid="own-vote">{vote}</p>

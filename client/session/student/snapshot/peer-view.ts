@@ -1,3 +1,4 @@
+import type { Face } from '#src/node/faces.ts';
 import type { MemberView, Verdict } from '#src/protocols/membership/peer.ts';
 import type { LinkState, LinkPath, ConnectionStage } from '#src/node/wire/link-messages.ts';
 import type { RoomMember } from '#src/node/wire/signaling-messages.ts';
@@ -11,6 +12,7 @@ import type { MemberState } from '#src/protocols/membership/messages.ts';
 export interface PeerView {
   readonly id: NodeId;
   readonly name: string;
+  readonly face?: Face | undefined;
   readonly link: LinkState;
   /** Who has cut the link on purpose. Null if nobody has. */
   readonly cutBy: CutBy | null;
@@ -37,7 +39,7 @@ export interface PeerView {
 
 /** @param membership what the membership protocol knows about the peer */
 export function viewPeer(
-  { id, name, plugged, present }: RoomMember,
+  { id, name, face, plugged, present }: RoomMember,
   link: Link | undefined,
   cutBy: CutBy | null,
   membership: MemberView | undefined,
@@ -49,6 +51,7 @@ export function viewPeer(
   return {
     id,
     name,
+    face,
     link: cutBy === null ? linkState(link) : 'cut',
     cutBy,
     connectionStage: link?.connectionStage ?? 'waiting',

@@ -1,3 +1,4 @@
+import type { Face } from '#src/node/faces.ts';
 import type { BoardScene } from '#src/room/board-scene.ts';
 import type { Exercise } from '#src/room/activity/activity.ts';
 import type { Service } from '#src/room/protocol-options.ts';
@@ -20,6 +21,7 @@ import type { PeerView } from './peer-view.ts';
 export interface SelfView {
   readonly id: NodeId;
   readonly name: string;
+  readonly face?: Face | undefined;
   readonly state: NodeState;
   /** An unplugged node has no links to other nodes. A pause or a crash doesn't pull the plug. */
   readonly plugged: boolean;

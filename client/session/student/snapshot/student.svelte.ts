@@ -205,6 +205,7 @@ export class StudentSession implements StudentActions {
       self: {
         id: self.id,
         name: studentNode.nameOf(self.id),
+        face: self.face,
         plugged: self.plugged,
         state: studentNode.state(),
         pausedForMs: studentNode.pausedForMs(),

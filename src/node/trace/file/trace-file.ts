@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { faceSchema } from '../../faces.ts';
 import { NODE_ID_PATTERN, ROOM_CODE_PATTERN, type Milliseconds, type NodeId, type RoomCode } from '../../vocabulary.ts';
 import type { TraceEvent } from '../event.ts';
 import { MAX_SAMPLING_LEVEL, type BatchSummary } from '../batch-summary.ts';
@@ -20,7 +21,7 @@ import { MAX_COUNTED_PROTOCOLS } from '../metrics.ts';
 export const TRACE_FORMAT = 'netsplit-trace';
 
 /** Raise the version whenever the format changes, or what events and activities hold. No other version is read. */
-export const TRACE_FILE_VERSION = 10;
+export const TRACE_FILE_VERSION = 11;
 
 /** A vector clock of 256 entries takes 7 kB. The rest is room for what protocols record in annotations. */
 export const MAX_LINE_CHARACTERS = 1024 * 1024;
@@ -41,6 +42,8 @@ export const headSchema = v.strictObject({
   exportedAt: v.number('must be a number'),
   /** The students' names, by node id. */
   names: v.record(nodeId, v.pipe(v.string('must be a text'), v.maxLength(MAX_NAME_LENGTH, 'must be shorter'))),
+  /** Their faces. A simulator's trace has none. */
+  faces: v.exactOptional(v.record(nodeId, faceSchema)),
 });
 type Head = v.InferOutput<typeof headSchema>;
 

@@ -52,7 +52,7 @@ async function read(from: Recording) {
 describe('a recording', () => {
   test('REC-1 what is exported is a trace file of all that happened, and opens as the same traceIndex', async () => {
     const sut = await recorded(EVENTS);
-    sut.setName(A, 'Fox');
+    sut.describeNode(A, 'Fox', 'Owl');
     const opened = await importTrace((await sut.export()).file);
     if (!opened.ok) throw new Error(opened.problem);
     const all = (of: typeof opened.traceIndex) => of.between(-1, Infinity);

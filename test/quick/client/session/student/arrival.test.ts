@@ -1,10 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { whenReadyToDraw } from '#client/session/student/arrival.ts';
-import { renameIfTaken, type JoinPhase, type ServerStatus } from '#client/session/connection/room-connection.ts';
+import type { JoinPhase, ServerStatus } from '#client/session/connection/room-connection.ts';
 import type { NodeChange } from '#client/session/student/student-node.ts';
-import type { IdentityHolder } from '#client/platform/identity/identity.ts';
 import type { PeerView } from '#client/session/student/snapshot/peer-view.ts';
-import type { RoomMember } from '#src/node/wire/signaling-messages.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -85,14 +83,4 @@ test('why a tab is not in its room is said at once', async () => {
   expect(await after(2_000)).toBe(false);
   roomConnection.server = 'gone';
   expect(await after(100)).toBe(true);
-});
-
-test('a tab that finds its animal taken picks another, unless its student chose it', () => {
-  const rename = (taken: string, chosenName?: string) => {
-    const holder = { identity: { chosenName }, setDefaultName: vi.fn() } as unknown as IdentityHolder;
-    return renameIfTaken(holder, { name: 'Otter' } as RoomMember, [{ name: taken } as RoomMember]);
-  };
-  expect(rename('Otter')).toMatch(/^(?!Otter$)/);
-  expect(rename('Heron')).toBe(null);
-  expect(rename('Otter', 'Otter')).toBe(null);
 });
