@@ -106,6 +106,7 @@ const severalRules = ruled(
     ...both(ids24[0]!, ids24[3]!, slow),
     ...both(ids24[2]!, ids24[9]!, { loss: 0.3 }),
     ...both(ids24[13]!, ids24[16]!, { cut: true }),
+    ...ids24.slice(20).flatMap((id) => both(ids24[19]!, id, slow)),
   ],
   [{ id: ids24[4]!, wallOffsetMs: -30_000 }],
 );

@@ -102,7 +102,13 @@ export async function draw(page: Page, points: readonly { x: number; y: number }
   for (const { x, y } of rest) await page.mouse.move(x, y, { steps: 8 });
 }
 
+async function drawLinks(page: Page): Promise<void> {
+  await page.keyboard.press('d');
+  await page.locator('.link-open').first().waitFor();
+}
+
 async function clickLink(page: Page, from: string, to: string): Promise<void> {
+  await drawLinks(page);
   const [a, b] = [await middleOf(page, from), await middleOf(page, to)];
   // A third of the way along, where a full mesh has the fewest crossings.
   await page.mouse.click(a.x + (b.x - a.x) * 0.35, a.y + (b.y - a.y) * 0.35);
@@ -121,6 +127,10 @@ const NETWORK: readonly Scene[] = [
       { x: middle.x + 12, y: middle.y },
       { x: middle.x + aside.x, y: middle.y + aside.y },
     ]);
+  }),
+  ...acted('teacher', ['several-rules'], 'drawn-links', async (page) => {
+    await part(page, 'fault-summary').waitFor();
+    await drawLinks(page);
   }),
   ...acted('teacher', ['six'], 'sides', async (page) => {
     await page.keyboard.press('w');

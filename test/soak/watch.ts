@@ -65,7 +65,7 @@ export const watch: Soak = async ({ tell }) => {
 /** How many names in the picture cover another one. Around a large class, they're turned. */
 function overlapping(page: Page): Promise<number> {
   return page.evaluate(() => {
-    const names = [...document.querySelectorAll<SVGTextElement>('.node text:not(.more)')].map((name) => {
+    const names = [...document.querySelectorAll<SVGTextElement>('text[data-by]')].map((name) => {
       const { x, y, width, height } = name.getBBox();
       const matrix = name.getScreenCTM()!;
       // The letters themselves: a line has room above and below them.

@@ -128,6 +128,7 @@
       action: `look at ${title}, or at the picture`,
     })),
     { key: 'A', action: 'who wrote these words, and hide them; ← and → go to other words' },
+    { key: 'D', action: 'in free play: draw all links, or only the faulty ones' },
     { key: 'V', action: 'select: nodes, links; drag a node and it stays there' },
     { key: 'W', action: 'wall: draw a line, or choose a side with Space and split with Enter' },
     { key: 'L', action: 'lasso: draw around some nodes' },

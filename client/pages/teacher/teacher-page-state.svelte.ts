@@ -226,6 +226,7 @@ export class TeacherPageState extends StageState {
     if (tool !== undefined) this.pickTool(isConnected ? tool : 'select');
     else if (view) this.toggleView(view.name);
     else if (key === 'c') this.panel = this.panel === 'class' ? 'lab' : 'class';
+    else if (key === 'd' && !this.#snapshot().activity?.groups.length) this.showsLinks = !this.showsLinks;
     else if (key === 'h') void this.networkTools.heal();
     else if (key === 'r') {
       this.presenter.revealTools(null);

@@ -602,7 +602,8 @@ export class Mesh implements Transport, LinkControl, LinkOwner {
 
   /**
    * Removes from a peer's description of a member whatever only the server may decide: who teaches, who has which face,
-   * and which names are taken. While the server is down, this tab makes the names unique.
+   * and which names are taken. While the server is down, this tab makes the names unique, and takes a peer's word
+   * for the face of a member that it didn't know.
    */
   #sanitiseMember(claimed: RoomMember): RoomMember {
     const stored = this.#members.get(claimed.id);

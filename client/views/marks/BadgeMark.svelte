@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { SMALL_RADIUS } from './node-look.ts';
+
   /**
    * A badge is a small sign at the lower right of a node's face, such as its term, or a padlock if it holds a lock. It's
    * drawn as a shape or a colour if its name is known here, and otherwise as text.
@@ -20,24 +22,29 @@
   /** Badges are designed with this radius, and scaled with their node's disc. */
   const DESIGN_RADIUS = 12;
   /** A small disc has no room beside it, so there the badge covers the face. */
-  const isBeside = $derived(radius >= 13);
+  const isBeside = $derived(radius >= SMALL_RADIUS);
   const ownRadius = $derived(isBeside ? 6 + radius / 4 : radius);
   const offsetPx = $derived(isBeside ? radius : 0);
   const COLOURS = ['red', 'blue', 'green'];
+  const LETTER_PX = 9.5;
+  const letterCount = $derived(COLOURS.includes(badge) || BADGE_PATHS[badge] ? 1 : badge.length);
+  const width = $derived(Math.max(2 * DESIGN_RADIUS, (letterCount + 0.5) * LETTER_PX));
+  /** A wide badge grows away from the face. */
+  const shiftPx = $derived(isBeside ? width / 2 - DESIGN_RADIUS : 0);
 </script>
 
 <g
   class:onColor
-  transform="translate({0.95 * offsetPx} {0.55 * offsetPx}) scale({ownRadius / DESIGN_RADIUS})"
+  transform="translate({0.95 * offsetPx} {0.55 * offsetPx}) scale({ownRadius / DESIGN_RADIUS}) translate({shiftPx})"
   aria-hidden="true"
 >
-  <circle class="ground" r={DESIGN_RADIUS} />
+  <rect class="ground" x={-width / 2} y={-DESIGN_RADIUS} {width} height={2 * DESIGN_RADIUS} rx={DESIGN_RADIUS} />
   {#if COLOURS.includes(badge)}
     <circle class={badge} r="9" />
   {:else if BADGE_PATHS[badge]}
     <path d={BADGE_PATHS[badge]} />
   {:else}
-    <text dy="0.36em" font-size={Math.min(18, 34 / badge.length)} text-anchor="middle">{badge}</text>
+    <text dy="0.36em" text-anchor="middle">{badge}</text>
   {/if}
 </g>
 
@@ -52,6 +59,7 @@
 
   text {
     fill: var(--text);
+    font-size: 17px;
     font-weight: 700;
   }
 

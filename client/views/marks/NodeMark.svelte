@@ -17,15 +17,24 @@
   const { look, face, radius: r, selected = false }: Props = $props();
 
   const WAVE_CRESTS = 9;
+  /** In a smaller disc, a glyph replaces the face. */
+  const MIN_RADIUS_FOR_BOTH = 12;
+  const RETRY_FACE_MS = 15_000;
   const isInactive = $derived(['unplugged', 'dead', 'unknown', 'crashed', 'asleep'].includes(look));
   const strokeWidth = $derived(r < 12 ? 1.8 : r > 28 ? 2.5 : 2);
   /** Most nodes have no glyph, and a page may draw hundreds, so the empty group is left out. */
   const lacksGlyph = $derived(look === 'joined' || look === 'suspected' || look === 'dead');
-  /** Without the server, a face can't be fetched. The disc then stays empty, and shows no broken image. */
+  /** Without the server, a face can't be fetched. The disc is then empty for a while, and shows no broken image. */
   let isFaceMissing = $state(false);
-  /** A small disc has no room for both, so there the glyph replaces the face. */
-  const hasFace = $derived(face !== undefined && !isFaceMissing && (lacksGlyph || r >= 12));
+  const hasFace = $derived(face !== undefined && !isFaceMissing && (lacksGlyph || r >= MIN_RADIUS_FOR_BOTH));
   const faceSize = $derived(r * 1.44);
+  /** A legend's small disc looks like the glyph at the corner of a face. */
+  const isGlyphInverted = $derived(hasFace || r < MIN_RADIUS_FOR_BOTH);
+
+  function onerror(): void {
+    isFaceMissing = true;
+    setTimeout(() => (isFaceMissing = false), RETRY_FACE_MS);
+  }
 </script>
 
 {#if selected}<circle class="halo" r={r + 5} />{/if}
@@ -53,12 +62,16 @@
     width={faceSize}
     height={faceSize}
     opacity={isInactive ? 0.35 : null}
-    onerror={() => (isFaceMissing = true)}
+    {onerror}
   />
 {/if}
 {#if !lacksGlyph}
-  <g class="glyph" class:corner={hasFace} transform="scale({r / 24}){hasFace ? ' translate(-17 -15) scale(0.7)' : ''}">
-    {#if hasFace}<circle class="ground" r="19" />{/if}
+  <g
+    class="glyph"
+    class:inverted={isGlyphInverted}
+    transform="scale({r / 24}){hasFace ? ' translate(-17 -15) scale(0.7)' : ''}"
+  >
+    {#if isGlyphInverted}<circle class="ground" r="20" />{/if}
     {#if look === 'paused'}
       <path class="solid" d="M-7-9h5v18h-5zM2-9h5v18h-5z" />
     {:else if look === 'asleep'}
@@ -66,10 +79,10 @@
     {:else if look === 'crashed'}
       <path d="M-8-8l16 16M8-8l-16 16" />
     {:else if look === 'unplugged'}
-      <path d="M-15 0h8m0-6.5v13h4.5a6.5 6.5 0 0 0 0-13zM4-3h5M4 3h5" />
+      <path class="solid" d="M-9-6h18v4a9 9 0 0 1-18 0z" /><path d="M-4-13v7m8-7v7M0 6v8" />
     {:else if look === 'isolated'}
       <path d="M-15 0h8M7 0h8M-5 6l4-12M1 6l4-12" />
-    {:else if look === 'joining' && r >= 12}
+    {:else if look === 'joining'}
       <circle class="solid" cx="-7" r="2.2" /><circle class="solid" r="2.2" /><circle class="solid" cx="7" r="2.2" />
     {:else if look === 'unknown'}
       <path d="M-5-5.5a5 5 0 1 1 7 4.6c-1.6.7-2 1.6-2 3.4" />
@@ -111,12 +124,13 @@
     stroke-linejoin: round;
   }
 
-  .corner {
+  .inverted {
     color: var(--surface);
     stroke-width: 3.2;
   }
 
   .ground {
+    stroke: none;
     fill: var(--text);
   }
 

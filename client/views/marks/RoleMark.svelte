@@ -1,10 +1,10 @@
 <script lang="ts">
   import BadgeMark from './BadgeMark.svelte';
-  import type { RoleLook } from './node-look.ts';
+  import { canShowTerm, type RoleLook, SMALL_RADIUS } from './node-look.ts';
 
   /**
    * Draws a node's role in Raft around its disc: a ring and a crown for a leader, and a dashed ring for a candidate. An
-   * arc inside the disc shows how much of the election timeout is left. Sizes are in pixels.
+   * arc on the disc's edge shows how much of the election timeout is left. Sizes are in pixels.
    */
   interface Props {
     look: RoleLook;
@@ -14,8 +14,6 @@
   }
   const { look, radius: r, withTerm = false }: Props = $props();
 
-  /** Discs below this radius get finer marks, and have no room for the term. */
-  const SMALL_RADIUS = 14;
   const ringRadius = $derived(r + (r < SMALL_RADIUS ? 3.5 : 5));
   const strokeWidth = $derived(r < SMALL_RADIUS ? 1.8 : 2.5);
   const crownScale = $derived(Math.max(0.75, r / 18));
@@ -35,14 +33,14 @@
   {#if look.timeoutShareLeft !== null}
     <circle
       class="left"
-      r={r - (r < SMALL_RADIUS ? 3.2 : 4.5)}
-      stroke-width={strokeWidth}
+      {r}
+      stroke-width={1.8 * strokeWidth}
       pathLength="1"
       transform="rotate(-90)"
       style:--spent={1 - look.timeoutShareLeft}
     />
   {/if}
-  {#if withTerm && look.term > 0 && r >= SMALL_RADIUS}
+  {#if withTerm && canShowTerm(look, r)}
     <BadgeMark badge={String(look.term)} radius={r} />
   {/if}
 </g>
@@ -66,7 +64,7 @@
 
   .left {
     fill: none;
-    stroke: var(--text-muted);
+    stroke: var(--node-color);
     stroke-dasharray: 1 1;
     stroke-dashoffset: calc(-1 * var(--spent));
     /* The transition lasts from one update of the page to the next. */

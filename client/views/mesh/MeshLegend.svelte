@@ -3,6 +3,7 @@
   import { FAULT_ICON_WORDS, FAULT_ICONS } from '../marks/fault-icons.ts';
   import RoleMark from '../marks/RoleMark.svelte';
   import { lookOfProtocol } from '../marks/protocol-looks.ts';
+  import Bricks from './Bricks.svelte';
   import type { DrawnMesh } from './drawn-mesh.ts';
   import { MIN_FLIGHT_MS } from './flights/flight-animation.ts';
   import type { FlightCounts } from './flights/flight-source.ts';
@@ -23,11 +24,7 @@
   const roles = $derived(
     (['leader', 'candidate'] as const).filter((role) => mesh.nodes.some((node) => node.role?.role === role)),
   );
-  /** In a larger class, the discs are too small to show terms. */
-  const MAX_NODES_WITH_TERMS = 24;
-  const showsTerms = $derived(
-    mesh.nodes.length <= MAX_NODES_WITH_TERMS && mesh.nodes.some(({ role }) => role !== null && role.term > 0),
-  );
+  const showsTerms = $derived(mesh.nodes.some(({ role }) => role !== null && role.term > 0));
   const showsTimeouts = $derived(mesh.nodes.some(({ role }) => (role?.timeoutShareLeft ?? null) !== null));
   const faultIcons = $derived(FAULT_ICONS.filter((icon) => mesh.nodes.some((node) => node.faultIcons.includes(icon))));
 </script>
@@ -47,7 +44,7 @@
       {role}
     </li>
   {/each}
-  {#if showsTerms}<li>the number is the term</li>{/if}
+  {#if showsTerms}<li>a number is a term</li>{/if}
   {#if showsTimeouts}
     <li>
       <svg width="22" height="22" viewBox="-11 -11 22 22" aria-hidden="true">
@@ -68,7 +65,7 @@
   {#if mesh.isPartitioned}
     <li>
       <svg width="30" height="16" viewBox="0 -8 30 16" aria-hidden="true">
-        <path class="wall" d="M0 0h30" />
+        <Bricks from={{ x: 0, y: 0 }} to={{ x: 30, y: 0 }} />
       </svg>
       nothing passes
     </li>
@@ -106,12 +103,6 @@
 </Legend>
 
 <style>
-  .wall {
-    stroke: var(--text);
-    stroke-width: 2;
-    stroke-dasharray: 6 5;
-  }
-
   .node {
     fill: var(--surface);
     stroke: var(--node-color);

@@ -1,6 +1,8 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import BadgeMark from '../marks/BadgeMark.svelte';
   import FaultMark from '../marks/FaultMark.svelte';
+  import { canShowTerm } from '../marks/node-look.ts';
   import NodeMark from '../marks/NodeMark.svelte';
   import RoleMark from '../marks/RoleMark.svelte';
   import { type MeshNode, NEW_NODES_PER_FRAME } from './drawn-mesh.ts';
@@ -14,6 +16,8 @@
   interface Props {
     nodes: readonly MeshNode[];
     layout: MeshLayout;
+    /** Otherwise only leaders and candidates show their terms. */
+    showsAllTerms: boolean;
     selectedIds: ReadonlySet<string>;
     /** The side that each node would be on, while the teacher prepares a partition. Otherwise null. */
     sides: ReadonlyMap<string, 'one' | 'other'> | null;
@@ -21,8 +25,10 @@
     onkey: (event: KeyboardEvent, id: string) => boolean;
     /** Handles a click without a pointer, as from a screen reader. */
     onpress: (id: string) => void;
+    /** Is drawn over the faces, and under their names and badges. */
+    children: Snippet;
   }
-  const { nodes, layout, selectedIds, sides, onkey, onpress }: Props = $props();
+  const { nodes, layout, showsAllTerms, selectedIds, sides, onkey, onpress, children }: Props = $props();
 
   /** A large class appears over a few animation frames. Drawing all nodes at once would freeze the page. */
   let drawnCount = $state(NEW_NODES_PER_FRAME);
@@ -32,14 +38,22 @@
     return () => cancelAnimationFrame(frame);
   });
 
+  const drawnNodes = $derived(nodes.slice(0, drawnCount));
+
+  function termOf({ role, look }: MeshNode, radius: number): string | null {
+    if (role === null || look !== 'joined' || !canShowTerm(role, radius)) return null;
+    return showsAllTerms || role.role === 'leader' || role.role === 'candidate' ? String(role.term) : null;
+  }
+
   const SIDE_WORDS = { one: 'on the first side', other: 'on the second side' } as const;
   const FIRST_ICON_RADIANS = -0.9;
   const ICON_SPACING_PX = 17;
   /** The SVG transform of a node's `i`th fault icon. The icons go round clockwise, from the upper right. */
   function iconTransform(i: number, radius: number): string {
     const distancePx = radius + 5;
-    const angle = FIRST_ICON_RADIANS + (i * ICON_SPACING_PX) / distancePx;
-    return `translate(${(distancePx * Math.cos(angle)).toFixed(1)} ${(distancePx * Math.sin(angle)).toFixed(1)})`;
+    const scale = Math.max(1, Math.min(2, radius / 14));
+    const angle = FIRST_ICON_RADIANS + (i * scale * ICON_SPACING_PX) / distancePx;
+    return `translate(${(distancePx * Math.cos(angle)).toFixed(1)} ${(distancePx * Math.sin(angle)).toFixed(1)}) scale(${scale})`;
   }
 
   function ariaLabelOf(node: MeshNode): string {
@@ -50,7 +64,7 @@
   }
 </script>
 
-{#each nodes.slice(0, drawnCount) as node (node.id)}
+{#each drawnNodes as node (node.id)}
   {@const disc = layout.places.get(node.id)}
   {@const placedName = layout.names.get(node.id)}
   {#if disc}
@@ -79,21 +93,37 @@
         {#if !placedName}<title>{node.name}: {node.description}</title>{/if}
         <circle class="reach" r={Math.max(radius + 3, 13)} />
         {#if sides}<circle class="side" r={radius + 6} />{/if}
+        <!-- Of a node that isn't simply in the mesh, the state matters more than the role, and lies on top. -->
+        {#if node.role && node.look !== 'joined'}<RoleMark look={node.role} {radius} />{/if}
         <NodeMark look={node.look} face={node.face} {radius} selected={selectedIds.has(node.id)} />
-        {#if node.role}
-          <RoleMark look={node.role} {radius} withTerm={node.look === 'joined'} />
-        {/if}
-        {#if node.badge}<BadgeMark badge={node.badge} {radius} onColor={node.isFilled === true} />{/if}
+        {#if node.role && node.look === 'joined'}<RoleMark look={node.role} {radius} />{/if}
         {#each node.faultIcons as icon, i (icon)}
           <g transform={iconTransform(i, radius)}><FaultMark {icon} /></g>
         {/each}
       </g>
-      {#if placedName}<NodeName {node} name={placedName} />{/if}
     </g>
   {/if}
 {/each}
+<g class="overlay">
+  {@render children()}
+  {#each drawnNodes as node (node.id)}
+    {@const disc = layout.places.get(node.id)}
+    {@const placedName = layout.names.get(node.id)}
+    {#if disc}
+      {@const badge = node.badge ?? termOf(node, disc.radius)}
+      <g style:--node-color={node.color} transform="translate({disc.x.toFixed(1)} {disc.y.toFixed(1)})">
+        {#if badge}<BadgeMark {badge} radius={disc.radius} onColor={node.isFilled === true} />{/if}
+        {#if placedName}<NodeName {node} name={placedName} />{/if}
+      </g>
+    {/if}
+  {/each}
+</g>
 
 <style>
+  .overlay {
+    pointer-events: none;
+  }
+
   .reach {
     fill: transparent;
   }
@@ -113,7 +143,7 @@
   }
 
   .other .side {
-    stroke: var(--hue-amber);
+    stroke: var(--hue-pink);
     stroke-dasharray: 3 4;
   }
 </style>

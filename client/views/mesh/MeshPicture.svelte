@@ -6,7 +6,8 @@
   import MeshLinks from './MeshLinks.svelte';
   import { nameOnOuterSide } from './layout/name-position.ts';
   import NodeName from './NodeName.svelte';
-  import { type NodePlace, placeAround } from './layout/ring.ts';
+  import type { NodePlace } from './layout/places.ts';
+  import { placeAround } from './layout/ring.ts';
 
   /** The mesh on a student's phone: their own node in the middle, and its peers on a ring around it. */
   interface Props {

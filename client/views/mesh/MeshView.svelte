@@ -65,6 +65,9 @@
     ),
   );
 
+  /** More terms than this clutter the picture. Those of leaders and candidates are always shown. */
+  const MAX_NODES_WITH_TERMS = 24;
+
   const OUTLINE_MARGIN_PX = 4;
   const outline = $derived.by(() => {
     const circles = outlinedNodes.flatMap(({ id }) => layout.places.get(id) ?? []);
@@ -83,6 +86,22 @@
   });
 </script>
 
+{#snippet links()}
+  <MeshLinks
+    links={unhighlightedLinks}
+    places={layout.places}
+    isInCrowd={mesh.isCrowd}
+    emphasis={highlighted.size > 0 || mesh.arrows?.length ? 'faint' : undefined}
+  />
+  <MeshLinks
+    links={mesh.links.filter(isHighlighted)}
+    places={layout.places}
+    isInCrowd={mesh.isCrowd}
+    emphasis="strong"
+  />
+  {#if mesh.arrows}<Arrows arrows={mesh.arrows} places={layout.places} />{/if}
+{/snippet}
+
 <div class="picture" class:drawing={isDrawing} bind:clientWidth={width} bind:clientHeight={height}>
   {#if width > 0 && height > 0}
     <svg
@@ -100,24 +119,23 @@
       onpointercancel={() => input.onPointerCancel()}
       onpointerleave={() => (hoveredLinkKey = null)}
       ondblclick={(event) => input.onDoubleClick(event)}
+      class:crowd={mesh.isCrowd}
       class:over={hoveredLinkKey !== null}
     >
       {#if mesh.isPartitioned}<Wall {layout} />{:else if outline}<rect class="team-outline" {...outline} />{/if}
-      <MeshLinks
-        links={unhighlightedLinks}
-        places={layout.places}
-        emphasis={highlighted.size > 0 || mesh.arrows?.length ? 'faint' : undefined}
-      />
-      <MeshLinks links={mesh.links.filter(isHighlighted)} places={layout.places} emphasis="strong" />
-      {#if mesh.arrows}<Arrows arrows={mesh.arrows} places={layout.places} />{/if}
+      {#if !mesh.isCrowd}{@render links()}{/if}
       <MeshNodes
         nodes={mesh.nodes}
+        showsAllTerms={mesh.isAboutTerms || mesh.nodes.length <= MAX_NODES_WITH_TERMS}
         {layout}
         selectedIds={selectedNodes}
         {sides}
         onkey={(event, id) => input.onKeyDown(event, id)}
         onpress={(id) => input.activate(id)}
-      />
+      >
+        <!-- In a crowd, a link that passed under a face would seem to end there. -->
+        {#if mesh.isCrowd}{@render links()}{/if}</MeshNodes
+      >
       {#if stroke.length > 1}<path class="stroke" d={smoothPath(stroke)} />{/if}
     </svg>
     {#if flightSource}<FlightMarks {layout} {flightSource} {oncount} />{/if}
@@ -129,6 +147,7 @@
     position: absolute;
     inset: 0;
     overflow: hidden;
+    isolation: isolate;
   }
 
   .drawing {
@@ -139,6 +158,12 @@
   svg {
     position: absolute;
     inset: 0;
+    user-select: none;
+  }
+
+  /* Messages pass over a ring's links, but under a crowd's faces and names. */
+  .crowd {
+    z-index: 1;
   }
 
   .over {

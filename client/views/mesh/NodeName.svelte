@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { DrawnNode } from './drawn-parts.ts';
-  import { LINE_PX, type PlacedName } from './layout/name-position.ts';
+  import { LARGE_FONT_PX, LINE_PX, type PlacedName } from './layout/name-position.ts';
 
   /** A node's name, and a caption below it. The origin of the enclosing SVG group is the centre of the node's disc. */
   interface Props {
@@ -26,7 +26,13 @@
     {name.text}
   </text>
   {#if name.caption}
-    <text class="more" y={LINE_PX} dy="0.35em" text-anchor="middle" font-size={name.fontPx}>{name.caption}</text>
+    <text
+      class="more"
+      y={Math.max(LINE_PX, 0.9 * name.fontPx)}
+      dy="0.35em"
+      text-anchor="middle"
+      font-size={Math.min(LARGE_FONT_PX, name.fontPx)}>{name.caption}</text
+    >
   {/if}
 </g>
 

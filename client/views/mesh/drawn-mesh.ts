@@ -23,8 +23,23 @@ export interface DrawnMesh {
   /** Nodes that can reach each other or, in a lab, play together. A node in two groups is a bridge. */
   readonly groups: readonly (readonly string[])[];
   readonly isPartitioned: boolean;
+  /** Whether a lab has chosen the links to draw. Otherwise the class is in free play: see `free-play.ts`. */
+  readonly hasTeams?: boolean;
+  /** Whether each group stands close together, and not on a ring that leaves room for its links. */
+  readonly isCrowd?: boolean;
+  /** Whether every node shows its term in Raft, however many there are. */
+  readonly isAboutTerms?: boolean;
+  readonly faultSummaries?: readonly FaultSummary[];
   /** Drawn over the links, such as the way that a rumour has spread. At most one leads to each node. */
   readonly arrows?: readonly MeshArrow[];
+}
+
+/** Links with the same fault, which a sentence stands for. */
+export interface FaultSummary {
+  /** Set if they're all the links of this node. */
+  readonly node: string | null;
+  readonly look: CombinedLook;
+  readonly count: number;
 }
 
 export interface MeshArrow {
@@ -32,6 +47,7 @@ export interface MeshArrow {
   readonly to: string;
   readonly color: string;
   readonly isDashed: boolean;
+  readonly isFaint: boolean;
 }
 
 export interface MeshNode extends DrawnNode {
@@ -66,7 +82,7 @@ function describeRole(
 }
 
 /** From the fifth group on, the colours repeat. The wall separates the groups anyway. */
-const GROUP_COLORS = ['var(--hue-blue)', 'var(--hue-amber)', 'var(--hue-green)', 'var(--hue-pink)'];
+const GROUP_COLORS = ['var(--hue-blue)', 'var(--hue-pink)', 'var(--hue-amber)', 'var(--hue-green)'];
 
 /** A node's colour, from the indices of the groups that it's in. A bridge has the plain text colour. */
 function colorOf([groupIndex, otherGroupIndex]: readonly number[], groupCount: number): string | null {
@@ -133,7 +149,7 @@ function withLabGroups(
         .join(', ');
       return {
         ...node,
-        // A badge would cover the moon icon of a sleeping node.
+        // In a small disc, a badge would cover the moon icon of a sleeping node.
         badge: node.look === 'asleep' ? null : badge,
         caption: revealedSecret ?? node.caption ?? roleTitle,
         color: null,
@@ -146,6 +162,7 @@ function withLabGroups(
     links: mesh.isPartitioned && phase === 'result' ? mesh.links : mesh.links.filter(isRelevant),
     groups: mesh.isPartitioned ? mesh.groups : labGroups.filter(({ length }) => length > 0),
     isPartitioned: mesh.isPartitioned,
+    hasTeams: true,
   };
 }
 

@@ -9,6 +9,8 @@ import {
   DIRECTION_WORDS,
 } from '../marks/link-look.ts';
 import { type Disc, distance, lineBetween, type Point } from './layout/geometry.ts';
+import type { NodePlaces } from './layout/places.ts';
+import { freeShareOf } from './layout/route.ts';
 
 /**
  * Turns the state and the faults of a link into SVG path data. A stub is a short piece of a link at one of its ends,
@@ -65,6 +67,8 @@ const STUB_PX = 18;
 /** If a link's directions differ, each is drawn this far from the middle. */
 const DIRECTION_OFFSET_PX = 3.2;
 const ARROW_PX = 11;
+/** In a crowd few links are drawn, so their marks can be larger. */
+const CROWD_MARK_SCALE = 1.7;
 /** The two arrowheads of an `uneven` link are smaller, so that they fit side by side. */
 const UNEVEN_ARROW_SCALE = 0.8;
 
@@ -89,9 +93,13 @@ function hasOpenEnd({ a, b }: LinkShape['ends']): boolean {
   return a === 'open' || b === 'open';
 }
 
-/** Appends the marks of the link between the discs `a` and `b` to `paths`. */
-export function addLink(paths: LinkPaths, shape: LinkShape, a: Disc, b: Disc): void {
-  const line = new LinkLine(lineBetween(a, b, DISC_GAP_PX));
+/**
+ * Appends the marks of the link between the discs `a` and `b` to `paths`.
+ *
+ * @param crowd the nodes, if they may stand between its ends. It's then drawn whole, with a dot at each end
+ */
+export function addLink(paths: LinkPaths, shape: LinkShape, a: Disc, b: Disc, crowd: NodePlaces | null = null): void {
+  const line = new LinkLine(lineBetween(a, b, DISC_GAP_PX), crowd);
   const add = (kind: PathKind, data: string): void => {
     paths[kind] = (paths[kind] ?? '') + data;
   };
@@ -100,6 +108,8 @@ export function addLink(paths: LinkPaths, shape: LinkShape, a: Disc, b: Disc): v
     add('stub', line.stubs());
     return;
   }
+  // A dot would blunt an arrowhead.
+  if (crowd && look !== 'one-way' && look !== 'uneven') add('arrow', line.endDots());
   switch (look) {
     case 'clear':
       return add('open', line.whole());
@@ -130,7 +140,7 @@ export function addLink(paths: LinkPaths, shape: LinkShape, a: Disc, b: Disc): v
       const toB = !dropsEverything(lookOfDirection(shape.aToB));
       const workingFaults = toB ? shape.aToB : shape.bToA;
       add(pathKindOf(lookOfDirection(workingFaults)), line.whole(0, ARROW_PX - 2, toB));
-      return add('arrow', line.arrow(toB));
+      return add('arrow', line.arrow(toB, 0, crowd ? CROWD_MARK_SCALE : 1));
     }
     case 'uneven':
       for (const { faults, toB, offset } of [
@@ -162,13 +172,17 @@ function pathKindOf(look: DirectionLook): PathKind {
 /** Makes SVG path data for the marks along a link, from end A to end B. */
 class LinkLine {
   readonly #a: Point;
+  readonly #b: Point;
   readonly #unitX: number;
   readonly #unitY: number;
   readonly #length: number;
+  readonly #crowd: NodePlaces | null;
 
-  constructor([a, b]: readonly [Point, Point]) {
+  constructor([a, b]: readonly [Point, Point], crowd: NodePlaces | null) {
+    this.#crowd = crowd;
     this.#length = distance(a, b);
     this.#a = a;
+    this.#b = b;
     this.#unitX = (b.x - a.x) / (this.#length || 1);
     this.#unitY = (b.y - a.y) / (this.#length || 1);
   }
@@ -184,7 +198,7 @@ class LinkLine {
   }
 
   stub(atA: boolean): string {
-    const stubLength = Math.min(STUB_PX, this.#length / 3);
+    const stubLength = this.#crowd ? this.#length / 2 : Math.min(STUB_PX, this.#length / 3);
     return atA ? this.#segment(0, stubLength) : this.#segment(this.#length, this.#length - stubLength);
   }
 
@@ -206,8 +220,11 @@ class LinkLine {
   }
 
   dot(): string {
-    const [start, end] = [this.#pointAt(this.#length / 2 - 5), this.#pointAt(this.#length / 2 + 5)];
-    return `M${start}A5 5 0 1 0 ${end}A5 5 0 1 0 ${start}Z`;
+    return this.#circleAt(this.#markPosition(), 5 * (this.#crowd ? CROWD_MARK_SCALE : 1));
+  }
+
+  endDots(): string {
+    return this.#circleAt(-DISC_GAP_PX, 5) + this.#circleAt(this.#length + DISC_GAP_PX, 5);
   }
 
   diamond(): string {
@@ -221,14 +238,21 @@ class LinkLine {
     return `M${this.#pointAt(tip, offset)}L${this.#pointAt(base, offset + halfWidth)}L${this.#pointAt(base, offset - halfWidth)}Z`;
   }
 
+  #markPosition(): number {
+    return this.#length * (this.#crowd ? freeShareOf([this.#a, this.#b], this.#crowd) : 0.5);
+  }
+
+  #circleAt(along: number, radius: number, offset = 0): string {
+    const [start, end] = [this.#pointAt(along - radius, offset), this.#pointAt(along + radius, offset)];
+    return `M${start}A${radius} ${radius} 0 1 0 ${end}A${radius} ${radius} 0 1 0 ${start}Z`;
+  }
+
   scissors(): string {
-    const middle = this.#length / 2;
-    const blade = (side: number): string =>
-      `M${this.#pointAt(middle - 3.5, side * 2.2)}L${this.#pointAt(middle + 8, -side * 4)}`;
-    const handle = (side: number): string => {
-      const [start, end] = [this.#pointAt(middle - 8.6, side * 4), this.#pointAt(middle - 3.4, side * 4)];
-      return `M${start}A2.6 2.6 0 1 0 ${end}A2.6 2.6 0 1 0 ${start}Z`;
-    };
+    const position = this.#markPosition();
+    const scale = this.#crowd ? CROWD_MARK_SCALE : 1;
+    const at = (along: number, offset: number) => this.#pointAt(position + scale * along, scale * offset);
+    const blade = (side: number): string => `M${at(-3.5, side * 2.2)}L${at(8, -side * 4)}`;
+    const handle = (side: number): string => this.#circleAt(position - 6 * scale, 2.6 * scale, side * 4 * scale);
     return blade(1) + blade(-1) + handle(1) + handle(-1);
   }
 

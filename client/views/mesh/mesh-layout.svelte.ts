@@ -7,7 +7,8 @@ import type { DrawnMesh } from './drawn-mesh.ts';
 import { type Box, distance, heightOf, type Point, widthOf } from './layout/geometry.ts';
 import { placeNames } from './layout/name-layout.ts';
 import { placeNodes, withDragged } from './layout/placement.ts';
-import type { NodePlaces } from './layout/ring.ts';
+import type { NodePlaces } from './layout/places.ts';
+import { endsOfLink } from './layout/route.ts';
 
 const MOVE_MS = 500;
 /** How close to a link the pointer must be. */
@@ -23,6 +24,8 @@ export class MeshLayout {
   #layoutKey = '';
   /** Where the layout puts each node, before any dragging. */
   #layoutPlaces: NodePlaces = new Map();
+  /** Where the nodes last stood in a crowd. They go back there after a look at the links, or a lab. */
+  #crowdPlaces: NodePlaces = new Map();
   /** Where nodes were dragged to, as shares of the box's width and height, so that they follow a resize. */
   #draggedShares = new Map<string, Point>();
 
@@ -38,14 +41,16 @@ export class MeshLayout {
 
   /** Lays the nodes out in `box`, and moves them there. After a resize they jump, unless they're already moving. */
   arrange(mesh: DrawnMesh, box: Box): void {
+    const wasCrowd = this.#mesh.isCrowd;
     this.#mesh = mesh;
-    const layoutKey = JSON.stringify([mesh.groups, mesh.isPartitioned, box]);
+    const layoutKey = JSON.stringify([mesh.groups, mesh.isPartitioned, mesh.isCrowd, box]);
     if (layoutKey === this.#layoutKey) return;
     this.#layoutKey = layoutKey;
     const isResized = widthOf(box) !== widthOf(this.box) || heightOf(box) !== heightOf(this.box);
     const isAtRest = this.places === this.targetPlaces;
     this.box = box;
-    this.#layoutPlaces = placeNodes(mesh, box, this.targetPlaces);
+    if (wasCrowd) this.#crowdPlaces = this.targetPlaces;
+    this.#layoutPlaces = placeNodes(mesh, box, mesh.isCrowd ? this.#crowdPlaces : this.targetPlaces);
     for (const id of this.#draggedShares.keys()) if (!this.#layoutPlaces.has(id)) this.#draggedShares.delete(id);
     this.#move(isResized && isAtRest ? 0 : MOVE_MS);
   }
@@ -73,7 +78,8 @@ export class MeshLayout {
   linkAt(point: Point): string | null {
     const links = this.#mesh.links.flatMap(({ key, a, b, isAcrossWall }): [string, number][] => {
       const [from, to] = [this.places.get(a), this.places.get(b)];
-      return isAcrossWall || from === undefined || to === undefined ? [] : [[key, distanceToSegment(point, from, to)]];
+      if (isAcrossWall || from === undefined || to === undefined) return [];
+      return [[key, distanceToSegment(point, ...endsOfLink(from, to, this.places))]];
     });
     return nearest(links, LINK_REACH_PX);
   }

@@ -1,28 +1,21 @@
 import { type Box, centreOf, distance, type Point } from './layout/geometry.ts';
-import type { NodePlaces } from './layout/ring.ts';
+import type { NodePlaces } from './layout/places.ts';
 
 /**
  * The geometry of walls. A wall is a network partition, which the teacher makes by drawing a stroke between nodes. This
  * file finds the nodes on each side of a stroke, and makes the SVG paths for strokes and walls.
  */
 
-/** Far outside of any picture. */
-const FAR_PX = 5_000;
-
-/**
- * An SVG path along the borders between the rectangles (`area`) in which the partition's sides are drawn. It has each
- * area's left and top edges, and those that lie on the edge of the whole picture (`box`) are moved out of sight.
- */
-export function wallPath(places: NodePlaces, box: Box): string {
+/** The borders between the rectangles (`area`) in which a partition's sides are drawn, each from its start to its end. */
+export function wallsBetween(places: NodePlaces, box: Box): [Point, Point][] {
   const areas = new Set([...places.values()].flatMap(({ area }) => area ?? []));
-  const lines = [...areas].map((area) => {
-    const left = area.left === box.left ? -FAR_PX : area.left;
-    const top = area.top === box.top ? -FAR_PX : area.top;
-    const right = area.right === box.right ? FAR_PX : area.right;
-    const bottom = area.bottom === box.bottom ? FAR_PX : area.bottom;
-    return `M${left} ${bottom}V${top}H${right}`;
-  });
-  return lines.join('');
+  const walls: [Point, Point][] = [];
+  for (const { left, top, right, bottom } of areas) {
+    const corner = { x: left, y: top };
+    if (left !== box.left) walls.push([corner, { x: left, y: bottom }]);
+    if (top !== box.top) walls.push([corner, { x: right, y: top }]);
+  }
+  return walls;
 }
 
 /** An SVG path for a stroke, with curves between the middles of its segments. */

@@ -2,8 +2,12 @@
   import type { Snippet } from 'svelte';
   import { innerWidth } from 'svelte/reactivity/window';
   import { parseNodeId } from '#src/node/vocabulary.ts';
-  import type { DrawnMesh } from '../mesh/drawn-mesh.ts';
+  import Button from '../../ui/Button.svelte';
+  import type { DrawnMesh, MeshLink } from '../mesh/drawn-mesh.ts';
   import type { FlightSource, FlightCounts } from '../mesh/flights/flight-source.ts';
+  import { withFaultsOnly } from '../mesh/free-play.ts';
+  import { MAX_ON_OVAL } from '../mesh/layout/crowd.ts';
+  import { COMBINED_WORDS } from '../mesh/link-paths.ts';
   import MeshView from '../mesh/MeshView.svelte';
   import type { StageTools } from './stage-tools.ts';
   import PulledPlugs from './PulledPlugs.svelte';
@@ -27,8 +31,8 @@
     topInsetPx?: number;
     /** The nodes to draw a box around: the team that the space-time diagram shows. */
     outlinedNodes?: readonly { readonly id: string }[];
-    /** Draws the legend. It gets the counts of the messages in flight, or null if none are animated. */
-    legend?: Snippet<[count: FlightCounts | null]> | undefined;
+    /** Draws the legend. It gets what is drawn, and the counts of the messages in flight, or null if none are animated. */
+    legend?: Snippet<[shownMesh: DrawnMesh, count: FlightCounts | null]> | undefined;
   }
   const { label, mesh, flightSource, pageState, tools, topInsetPx = 0, outlinedNodes = [], legend }: Props = $props();
 
@@ -37,6 +41,11 @@
   const selectedLinks = $derived(
     pageState.hoveredLinkKey === null ? selection.linkKeys : new Set([...selection.linkKeys, pageState.hoveredLinkKey]),
   );
+  /** In a small class, a tool that changes links brings them up by itself. */
+  const areLinksOffered = $derived(tools?.changesLinks === true && mesh.nodes.length <= MAX_ON_OVAL);
+  const isWanted = ({ key, a, b }: MeshLink) =>
+    areLinksOffered || selectedLinks.has(key) || selectedNodes.has(a) || selectedNodes.has(b);
+  const shownMesh = $derived(mesh.hasTeams || pageState.showsLinks ? mesh : withFaultsOnly(mesh, isWanted));
   let flightCounts = $state.raw<FlightCounts | null>(null);
   let legendHeightPx = $state(0);
   /**
@@ -46,6 +55,16 @@
   let unplugNoticesPx = $state(0);
   /** On a phone, there's no room for the legend next to the picture. */
   const isNarrow = $derived((innerWidth.current ?? Infinity) < 600);
+
+  /** Entries such as ‘candidate’ come and go, so a crowd only takes back the legend's room after this long. */
+  const LEGEND_SETTLES_MS = 10_000;
+  let recentLegendPx = $state(0);
+  $effect(() => {
+    if (legendHeightPx > recentLegendPx) recentLegendPx = legendHeightPx;
+    const timer = setTimeout(() => (recentLegendPx = legendHeightPx), LEGEND_SETTLES_MS);
+    return () => clearTimeout(timer);
+  });
+  const legendRoomPx = $derived(shownMesh.isCrowd && !isNarrow ? recentLegendPx : legendHeightPx);
 
   function onnode(id: string, extendsSelection: boolean): void {
     const node = parseNodeId(id);
@@ -68,9 +87,9 @@
 
 <MeshView
   {label}
-  {mesh}
+  mesh={shownMesh}
   {flightSource}
-  insets={{ top: topInsetPx + unplugNoticesPx, bottom: legendHeightPx }}
+  insets={{ top: topInsetPx + unplugNoticesPx, bottom: legendRoomPx }}
   {selectedNodes}
   {selectedLinks}
   {outlinedNodes}
@@ -91,18 +110,33 @@
 >
   <PulledPlugs nodes={mesh.nodes} />
 </div>
-{#if legend}
-  <div class="legend" bind:offsetHeight={legendHeightPx}>
-    {#if isNarrow}
+<div class="legend" bind:offsetHeight={legendHeightPx}>
+  <div>
+    <div class="summaries flex-row wrap">
+      {#each shownMesh.faultSummaries ?? [] as { node, look, count } (node ?? look)}
+        {@const name = mesh.nodes.find(({ id }) => id === node)?.name}
+        <p data-testid="fault-summary" class="alarm">{name ? `${name}’s` : count} links: {COMBINED_WORDS[look]}</p>
+      {/each}
+    </div>
+    {#if legend && isNarrow}
       <details>
         <summary class="tiny">What the marks mean</summary>
-        {@render legend(flightSource && flightCounts)}
+        {@render legend(shownMesh, flightSource && flightCounts)}
       </details>
     {:else}
-      {@render legend(flightSource && flightCounts)}
+      {@render legend?.(shownMesh, flightSource && flightCounts)}
     {/if}
   </div>
-{/if}
+  {#if !mesh.hasTeams}
+    <div class="toggle tool">
+      <Button
+        aria-pressed={pageState.showsLinks}
+        title={tools && 'Draw all links (D)'}
+        onclick={() => (pageState.showsLinks = !pageState.showsLinks)}>Draw links</Button
+      >
+    </div>
+  {/if}
+</div>
 
 <style>
   .pulled {
@@ -115,14 +149,23 @@
   .legend {
     position: absolute;
     inset: auto 0 0;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: end;
+    gap: var(--gap-2);
     z-index: 1;
     padding: var(--gap-3) var(--side, 0) var(--gap-2);
     pointer-events: none;
   }
 
-  /* The walls of a partition run from edge to edge, so text needs a background. */
-  .legend :global(li) {
-    background: var(--surface);
+  .toggle {
+    pointer-events: auto;
+  }
+
+  .summaries {
+    gap: 0 var(--gap-5);
+    font-size: 1.2em;
+    font-weight: 700;
   }
 
   summary {

@@ -6,7 +6,7 @@
   import Boundary from '../../ui/Boundary.svelte';
   import AfterFrames from '../../ui/AfterFrames.svelte';
   import { linkKey } from '../mesh/drawn-parts.ts';
-  import { drawnMesh, NEW_NODES_PER_FRAME, nodesForDiagram } from '../mesh/drawn-mesh.ts';
+  import { type DrawnMesh, drawnMesh, NEW_NODES_PER_FRAME, nodesForDiagram } from '../mesh/drawn-mesh.ts';
   import MeshLegend from '../mesh/MeshLegend.svelte';
   import { flightsIn, type FlightCounts } from '../mesh/flights/flight-source.ts';
   import SpaceTime from '../spacetime/SpaceTime.svelte';
@@ -85,8 +85,8 @@
   let topInsetPx = $state(0);
 </script>
 
-{#snippet legend(flightCounts: FlightCounts | null)}
-  <MeshLegend {mesh} {flightCounts} />
+{#snippet legend(shownMesh: DrawnMesh, flightCounts: FlightCounts | null)}
+  <MeshLegend mesh={shownMesh} {flightCounts} />
 {/snippet}
 
 <section class="stage" class:covered={cover !== null || !hasDiagram} aria-label="The class">
@@ -205,11 +205,6 @@
 
   .over :global(:is(button, p)) {
     pointer-events: auto;
-  }
-
-  /* Walls run from edge to edge, so text needs a background. `.plain` is a `Button` without a border. */
-  .over :global(:is(.plain, .problems)) {
-    background: var(--surface);
   }
 
   @media (max-width: 899px) {

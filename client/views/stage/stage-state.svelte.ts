@@ -14,6 +14,8 @@ export interface LinkDirection {
  */
 export class StageState {
   readonly selection = new Selection();
+  /** Whether free play also draws the healthy links. */
+  showsLinks = $state(false);
   /** The key of the link that is hovered or focused in a list. */
   hoveredLinkKey = $state<string | null>(null);
   selectedEvent = $state.raw<TraceEvent | null>(null);

@@ -8,6 +8,8 @@ import type { Box, Point } from '../mesh/layout/geometry.ts';
 export interface StageTools {
   /** Whether the pointer draws a line, instead of dragging nodes. */
   readonly isDrawing: boolean;
+  /** Whether a click on a link changes it. */
+  readonly changesLinks: boolean;
   /** The line that is being drawn between nodes, to split the class. */
   readonly stroke: readonly Point[];
   /** Which of the two sides each node would be on, while the teacher prepares a split. Otherwise null. */

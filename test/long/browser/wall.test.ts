@@ -69,8 +69,8 @@ describe('a class is split by hand', () => {
   it('MESH-5 a line drawn with the pointer asks for exactly the two sets on its sides', async () => {
     await openSix();
     const places = await fromLeft();
-    const left = places.slice(0, 2);
-    const x = (left[1]!.x + places[2]!.x) / 2;
+    const left = places.slice(0, 3);
+    const x = (left[2]!.x + places[3]!.x) / 2;
     await page.keyboard.press('w');
     // The tool shows a line of text, which moves the picture a little. The nodes soon stand still again.
     await draw(page, [
@@ -81,7 +81,7 @@ describe('a class is split by hand', () => {
     const preview = await part(page, 'side-counts').textContent();
     await page.mouse.up();
     const names = left.map(({ name }) => name);
-    expect(preview?.match(/\d+/g)?.toSorted()).toEqual(['2', '4']);
+    expect(preview?.match(/\d+/g)?.toSorted()).toEqual(['3', '3']);
     expect(await asked(names)).toEqual(split('cut', names));
   });
 

@@ -20,7 +20,7 @@ test('a tab that enters gets the roster, and the others get it as one delta', as
   const [first, second] = [tab(server), tab(server)];
   await first.enter(code, { name: ' Otter ' });
   const claim = { name: 'Lynx', role: 'node', incarnation: 3, plugged: false };
-  const lynx = { id: second.id, ...claim, present: true, ticket: expect.any(String) };
+  const lynx = { id: second.id, ...claim, face: 'Panda', present: true, ticket: expect.any(String) };
   expect(await second.enter(code, claim)).toEqual({
     ok: true,
     room: {

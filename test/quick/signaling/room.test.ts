@@ -225,7 +225,8 @@ describe('who comes in', () => {
     }
     const { admitted } = room.toStored().record;
     expect(admitted).toHaveLength(limits.rememberedTabs);
-    expect(admitted[0]).toEqual({ id: testNodeId(0), publicKey: 'key-0', seatedAs: 'node', joinedAt: 0 });
+    const animal = { face: 'Fox', name: 'Fox' };
+    expect(admitted[0]).toEqual({ id: testNodeId(0), publicKey: 'key-0', animal, seatedAs: 'node', joinedAt: 0 });
   });
 
   test('coming back changes no record, but for the first use in an hour', () => {

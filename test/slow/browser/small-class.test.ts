@@ -6,7 +6,7 @@ import { labTitle, playToTheEnd, startLab } from '../../support/tabs/played-lab.
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
 import { BOARD, LAB, ROOM, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
-import { sees, words } from '../../support/tabs/parts.ts';
+import { part, sees, words } from '../../support/tabs/parts.ts';
 import { press } from '../../support/tabs/press.ts';
 
 const AHEAD_MS = 5_000;
@@ -60,6 +60,29 @@ describe('two tabs, some classmates and a teacher', () => {
       ),
     );
 
+  step('SIG-84 a phone and the projector draw the same face, and only fetch those of the class', async () => {
+    const { id } = await students[0]!.call('self');
+    const ownFace = await left.locator('image').first().getAttribute('href');
+    expect(await teacher.page.locator(`[data-node="${id}"] image`).getAttribute('href')).toBe(ownFace);
+    const fetchedCount = () =>
+      left.evaluate(() => {
+        const files = performance.getEntriesByType('resource') as PerformanceResourceTiming[];
+        return new Set(
+          files.flatMap(({ name, responseStatus }) => (name.includes('/faces-') && responseStatus === 200 ? name : [])),
+        ).size;
+      });
+    await expect.poll(fetchedCount, { timeout: 60_000 }).toBe(nodes.length);
+  });
+
+  step('MESH-10 healthy links are one key away', async () => {
+    const links = teacher.page.locator('.link-open');
+    expect(await links.count()).toBe(0);
+    await teacher.page.keyboard.press('d');
+    await links.waitFor();
+    await teacher.page.keyboard.press('d');
+    await links.waitFor({ state: 'detached' });
+  });
+
   step('a student may not look from above until the teacher allows it', async () => {
     expect(await toggle().count()).toBe(0);
     await teacher.page.getByRole('button', { name: TEACHER.classPanel }).click();
@@ -74,7 +97,7 @@ describe('two tabs, some classmates and a teacher', () => {
     const picture = left.getByRole('group', { name: STUDENT.fromAbove });
     for (const node of nodes) await picture.getByLabel(TEACHER.node((await node.call('self')).name)).waitFor();
     // The wall comes from cuts between other nodes. This node wasn't told of those rules.
-    await picture.locator('.wall').waitFor();
+    await part(picture, 'wall').waitFor({ state: 'attached' });
     const links = (await students[0]!.call('peers')).map(({ link }) => link).sort();
     expect(links).toEqual(['cut', 'cut', 'open']);
     // The view from above isn't a node, so the class hasn't grown.

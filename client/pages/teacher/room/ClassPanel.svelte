@@ -62,7 +62,7 @@
           title="{node.name}: {statusText(node)}"
           onclick={(event) => pageState.selection.selectNode(node.id, event.shiftKey)}
         >
-          <NodeDisc look={lookOfObserved(node)} face={node.face} size={32} />
+          <NodeDisc look={lookOfObserved(node)} face={node.face} size={26} />
           <b class="truncate">{node.name}</b>
           <span class="truncate small muted">{statusText(node)}</span>
           <span class="small mono muted links">

@@ -26,8 +26,8 @@
     meshShare: number;
     /** The teacher's settings for this protocol. They're left out when a recording is replayed. */
     controls?: Snippet | undefined;
-    /** Draws the mesh's legend, and is given the count of the animated messages. */
-    legend?: Snippet<[FlightCounts | null]>;
+    /** Draws the mesh's legend, and is given what is drawn, and the count of the animated messages. */
+    legend?: Snippet<[DrawnMesh, FlightCounts | null]>;
     children: Snippet;
   }
   const { service, viewProps, headline, mesh, protocol, meshShare, controls, legend, children }: Props = $props();

@@ -6,7 +6,7 @@
   import type { MeshLayout } from '../mesh-layout.svelte.ts';
   import type { FlightSource, FlightCounts } from './flight-source.ts';
 
-  /** A canvas over the picture of the class, on which messages in flight move along their links. */
+  /** A canvas in the picture of the class, on which messages in flight move along their links. */
   interface Props {
     layout: MeshLayout;
     /** Gives the time to draw, and the flights: one for each message's journey over a link. */

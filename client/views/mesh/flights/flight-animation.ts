@@ -2,7 +2,7 @@ import type { Flight } from '#src/node/trace/messages.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { type CanvasColors, clearCanvas } from '../../../ui/dom/canvas.ts';
 import { isBackground, isReply, lookOfProtocol } from '../../marks/protocol-looks.ts';
-import { type Disc, lineBetween, type Point } from '../layout/geometry.ts';
+import { type Disc, distance, lineBetween, type Point } from '../layout/geometry.ts';
 
 /** Animates messages in the picture of the class. A flight is one message's journey, drawn as a mark on its link. */
 
@@ -79,6 +79,8 @@ export class VisibleFlights {
 
 const MARK_RADIUS = 4.5;
 const CROSS_RADIUS = 4;
+/** A mark's tail says where it comes from, also if its link isn't drawn. */
+const TAIL_PX = 24;
 
 /** The messages of protocols that always run, such as heartbeats, are smaller, so that the others stand out. */
 const BACKGROUND_SCALE = 0.45;
@@ -110,23 +112,29 @@ export class FlightPainter {
       const scale = scaleOf(flight.protocol, from);
       if (position.isLost) this.#drawCross(pointOnLine(line, position), scale);
       else if (this.#reducedMotion) this.#highlightLink(line, flight, scale);
-      else this.#drawDisc(pointOnLine(line, position), flight, scale);
+      else this.#drawDisc(pointOnLine(line, position), line[0], flight, scale);
     }
   }
 
-  #drawDisc({ x, y }: Point, { protocol, kind }: Flight, scale: number): void {
+  #drawDisc({ x, y }: Point, start: Point, { protocol, kind }: Flight, scale: number): void {
     const context = this.#context;
     const color = this.#colors.get(lookOfProtocol(protocol).color);
+    context.strokeStyle = color;
+    context.lineWidth = 1.8 * scale;
+    if (!isBackground(protocol)) {
+      const tailShare = Math.min(1, (TAIL_PX * scale) / distance({ x, y }, start));
+      context.beginPath();
+      context.moveTo(x, y);
+      context.lineTo(x + (start.x - x) * tailShare, y + (start.y - y) * tailShare);
+      context.stroke();
+    }
     context.beginPath();
     context.arc(x, y, MARK_RADIUS * scale, 0, 2 * Math.PI);
     // Replies are hollow, except in background protocols, whose marks are too small for that.
     const isHollow = isReply(kind) && !isBackground(protocol);
     context.fillStyle = isHollow ? this.#colors.get('var(--surface)') : color;
     context.fill();
-    if (!isHollow) return;
-    context.strokeStyle = color;
-    context.lineWidth = 1.8 * scale;
-    context.stroke();
+    if (isHollow) context.stroke();
   }
 
   #drawCross({ x, y }: Point, scale: number): void {

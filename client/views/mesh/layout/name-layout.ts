@@ -1,3 +1,4 @@
+import { NAME_LINE_EMS } from './crowd.ts';
 import type { Box, Point } from './geometry.ts';
 import {
   ABOVE,
@@ -11,14 +12,17 @@ import {
   nameAt,
   type PlacedName,
   RIGHT,
+  SMALL_FONT_PX,
   textWidthPx,
 } from './name-position.ts';
-import { MAX_WITH_RAYS, type NodePlace, type NodePlaces } from './ring.ts';
+import type { Cell, NodePlace, NodePlaces } from './places.ts';
+import { MAX_WITH_RAYS } from './ring.ts';
 
 type PlacedNames = ReadonlyMap<string, PlacedName>;
 
 /**
- * Places the nodes' names in the picture of the class, by node id. Each name goes on a side of its node's disc where
+ * Places the nodes' names in the picture of the class, by node id. In a crowd, each is below its disc.
+ * On a ring, it goes on a side of its node's disc where
  * it's inside the picture and covers nothing. On a crowded ring of nodes, names are rotated to point outwards, at
  * their `rayAngle`. If all are rotated, they get the large font, unless they'd touch or more would be cut.
  */
@@ -42,6 +46,10 @@ function placeWithFont(
   for (const node of nodes) {
     const place = places.get(node.id);
     if (place === undefined || place.isNameless) continue;
+    if (place.cell) {
+      names.set(node.id, nameInCell(node, place.cell));
+      continue;
+    }
     if (place.rayAngle !== null) {
       // In a large class, a name that points outwards has to end within its group's area.
       names.set(
@@ -68,6 +76,23 @@ function placeWithFont(
     names.set(node.id, best!.name);
   }
   return names;
+}
+
+/** A long name shrinks to this share of the others' size, and is then cut. */
+const MIN_FONT_SHARE = 0.75;
+
+function nameInCell({ name, caption }: LabelledNode, cell: Cell): PlacedName {
+  const fittingPx = Math.floor(cell.width / textWidthPx(name, 1));
+  const fontPx = Math.min(cell.fontPx, Math.max(fittingPx, MIN_FONT_SHARE * cell.fontPx, SMALL_FONT_PX));
+  return {
+    x: 0,
+    y: cell.radius + (NAME_LINE_EMS - 0.6) * cell.fontPx,
+    anchor: 'middle',
+    rotation: 0,
+    fontPx,
+    text: fitText(name, cell.width, fontPx),
+    caption: cell.hasCaption && caption ? fitText(caption, cell.width, LARGE_FONT_PX) : null,
+  };
 }
 
 /** A caption, the line below a name, may reach halfway to the next disc in its row, which has a caption too. */

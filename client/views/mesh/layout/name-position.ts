@@ -1,5 +1,5 @@
 import { type Box, centreOf, type Point } from './geometry.ts';
-import type { NodePlace } from './ring.ts';
+import type { NodePlace } from './places.ts';
 
 /** Positions and truncates one node's name next to its disc, in a picture of the mesh. */
 
@@ -38,8 +38,9 @@ export const LINE_PX = 18;
 
 /** On a projector, names of this size can be read from the back of the room. */
 export const LARGE_FONT_PX = 16;
+export const SMALL_FONT_PX = 13;
 /** Small discs get small names. */
-export const fontPxFor = ({ radius }: NodePlace): number => (radius < 14 ? 13 : LARGE_FONT_PX);
+export const fontPxFor = ({ radius }: NodePlace): number => (radius < 14 ? SMALL_FONT_PX : LARGE_FONT_PX);
 
 /** For a ring of nodes around a student's own: puts a name on the outer side of its disc, where no link runs. */
 export function nameOnOuterSide(node: LabelledNode, place: NodePlace, box: Box): PlacedName {
@@ -93,7 +94,7 @@ export function fitText(text: string, widthPx: number, fontPx: number): string {
   const roomEms = widthPx / fontPx;
   if (textWidthPx(text, 1) <= roomEms) return text;
   let prefix = '';
-  let usedEms = 0.9; // The ellipsis is this wide.
+  let usedEms = letterEms('…');
   for (const letter of text) {
     usedEms += letterEms(letter);
     if (usedEms > roomEms) break;
@@ -111,7 +112,8 @@ export function textWidthPx(text: string, fontPx: number): number {
 
 function letterEms(letter: string): number {
   if (/[ijl.,:;|'!\s]/.test(letter)) return 0.33;
-  if (/[mwMW@%]/.test(letter)) return 0.95;
+  if (/[frt]/.test(letter)) return 0.43;
+  if (/[mwMW@%…]/.test(letter)) return 0.95;
   if (/[A-Z]/.test(letter)) return 0.7;
   // Beyond Latin, Greek and Cyrillic, letters are as wide as they are high, some wider.
   return letter.codePointAt(0)! > 0x1100 ? 1.15 : 0.6;

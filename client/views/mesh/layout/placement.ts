@@ -1,6 +1,8 @@
 import { type DrawnMesh, groupIndicesByNode } from '../drawn-mesh.ts';
+import { placeCrowds } from './crowd.ts';
 import { type Box, centreOf, distance, heightOf, centroidOf, type Point, widthOf } from './geometry.ts';
-import { MAX_WITH_RAYS, type GroupArea, placeGroups, type NodePlaces } from './ring.ts';
+import type { GroupArea, NodePlaces } from './places.ts';
+import { MAX_WITH_RAYS, placeGroups } from './ring.ts';
 
 /**
  * Gives each group of nodes its area in the picture of the class, and places the nodes. Groups are either the sides of
@@ -18,7 +20,7 @@ const BRIDGE_OFFSET_PX = 46;
 
 /** Places all nodes, with bridges on the groups' borders. Nodes in `previousPoints` move as little as possible. */
 export function placeNodes(
-  { groups, isPartitioned }: Pick<DrawnMesh, 'groups' | 'isPartitioned'>,
+  { groups, isPartitioned, isCrowd }: Pick<DrawnMesh, 'groups' | 'isPartitioned' | 'isCrowd'>,
   box: Box,
   previousPoints: ReadonlyMap<string, Point> = new Map(),
 ): NodePlaces {
@@ -31,20 +33,21 @@ export function placeNodes(
   const groupAreas = isPartitioned
     ? divide(withoutBridges, box, previousPoints)
     : tile(withoutBridges, box, MIN_TILE_WIDTH_PX);
-  const places = new Map(placeGroups(groupAreas, wallMarginPx, previousPoints));
+  const places = new Map((isCrowd ? placeCrowds : placeGroups)(groupAreas, wallMarginPx, previousPoints));
   // If there's no room for names anyway, tiles need no minimum width.
-  if (!isPartitioned && [...places.values()][0]?.isNameless)
+  if (!isCrowd && !isPartitioned && [...places.values()][0]?.isNameless)
     return placeGroups(tile(withoutBridges, box, MIN_NAMELESS_TILE_WIDTH_PX), wallMarginPx, previousPoints);
-  const radius = [...places.values()][0]?.radius ?? 0;
+  const { radius = 0, cell } = [...places.values()][0] ?? {};
   for (const [i, id] of bridges.entries()) {
     // The areas of the two groups that this bridge connects.
     const [a = box, b = box] = groupIndices
       .get(id)!
       .flatMap((groupIndex) => groupAreas.find(({ members }) => groups[groupIndex]!.includes(members[0]!))?.area ?? []);
-    const offsetPx = (i - (bridges.length - 1) / 2) * BRIDGE_SPACING_PX - BRIDGE_OFFSET_PX;
+    const offsetPx = (i - (bridges.length - 1) / 2) * Math.max(BRIDGE_SPACING_PX, cell?.height ?? 0) - BRIDGE_OFFSET_PX;
     places.set(id, {
       ...nearestIn(box, onBorder(a, b, offsetPx), radius),
       radius,
+      ...(cell?.fontPx && { cell }),
       area: null,
       // A bridge's name is upright, and doesn't point outwards as on a crowded ring.
       rayAngle: null,

@@ -1,31 +1,12 @@
-import { type Box, centreOf, type Disc, heightOf, centroidOf, type Point, widthOf } from './geometry.ts';
+import { type Box, centreOf, heightOf, centroidOf, type Point, widthOf } from './geometry.ts';
+import type { GroupArea, NodePlace, NodePlaces } from './places.ts';
 
 /**
- * Lays out the picture of the mesh, in pixels. A node is a disc. Each group (a team, or a side of a partition) stands
+ * Lays out a picture with links, in pixels. A node is a disc. Each group (a team, or a side of a partition) stands
  * on an oval, so that no link passes under a node. Names are upright if there's room. In a crowded group they're rays,
  * which point outwards from the oval, or the nodes stand in two columns with their names beside them (`sideways`). If
  * that doesn't fit either, there are no names.
  */
-
-/** Where one node is drawn, and how large. */
-export interface NodePlace extends Disc {
-  /** Its group's side of a partition, or its team's tile. Null if its name may go anywhere, or it's on the wall. */
-  readonly area: Box | null;
-  /** The direction in which its name points, in radians clockwise from the right. Null for an upright name. */
-  readonly rayAngle: number | null;
-  /** The distance to the next disc of its group. */
-  readonly spacing: number;
-  /** In a large class, there may be no room for names. */
-  readonly isNameless?: boolean;
-}
-
-/** By node id. */
-export type NodePlaces = ReadonlyMap<string, NodePlace>;
-
-export interface GroupArea {
-  readonly members: readonly string[];
-  readonly area: Box;
-}
 
 /** The largest disc is visible from the back row on a projector. The smallest can still show a node's state. */
 const MAX_RADIUS = 24;

@@ -14,7 +14,7 @@ test('HIDE-1 words are hidden wherever their author has them, and a hidden autho
   expect(shownWords(insult, rude, 'You stink. Really')).toBe('(hidden)');
   expect(shownWords(insult, rude, 'Rome')).toBe('Rome');
   expect(isHidden(insult, kind, 'You stink.')).toBe(false);
-  expect(isHidden(hideAuthor(rude, 'Mole')(NOTHING_HIDDEN), rude, 'Rome')).toBe(true);
+  expect(isHidden(hideAuthor(rude, 'Otter')(NOTHING_HIDDEN), rude, 'Rome')).toBe(true);
 });
 
 test.each([
@@ -33,9 +33,9 @@ test('HIDE-4 showing words again leaves the others hidden, and showing their aut
 });
 
 test('HIDE-5 a hidden author keeps an animal’s name, and no name of their own', () => {
-  const hidden = hideAuthor(rude, 'Mole')(NOTHING_HIDDEN);
-  expect(shownName(hidden, rude, 'Mole')).toBe('Mole');
-  expect(shownName(hidden, rude, 'Mole stinks')).toMatch(/^Student \d{3}$/);
+  const hidden = hideAuthor(rude, 'Otter')(NOTHING_HIDDEN);
+  expect(shownName(hidden, rude, 'Otter')).toBe('Otter');
+  expect(shownName(hidden, rude, 'Otter stinks')).toMatch(/^Student \d{3}$/);
   expect(shownName(hidden, kind, 'Ada')).toBe('Ada');
 });
 

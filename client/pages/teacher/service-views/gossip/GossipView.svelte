@@ -10,7 +10,7 @@
   import NumberField from '../../../../ui/NumberField.svelte';
   import Switch from '../../../../ui/Switch.svelte';
   import { getHidden } from '../../../../views/hidden-words.ts';
-  import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
+  import { type DrawnMesh, drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
   import Legend from '../../../../views/mesh/Legend.svelte';
   import Words from '../../../../views/Words.svelte';
   import { RUMOURS } from '../../../../session/student/things-to-say.ts';
@@ -174,9 +174,12 @@
   {#if optionEdits.problem}<p class="alarm" role="alert">{optionEdits.problem}</p>{/if}
 {/snippet}
 
-{#snippet legend()}
+{#snippet legend(shownMesh: DrawnMesh)}
   <div class="legend" style:--color={color}>
-    <Legend nodes={[]} links={mesh.links.filter(({ look, isAcrossWall }) => look === 'cut' && !isAcrossWall)}>
+    <Legend
+      nodes={shownMesh.nodes.filter(({ look }) => look !== 'joined')}
+      links={shownMesh.links.filter(({ look, isAcrossWall }) => look !== 'clear' && !isAcrossWall)}
+    >
       {#if spread}
         <li><span class="disc">2</span> {lab ? 'heard it in round 2' : 'knows it, after 2 hops'}</li>
         <li><span class="arrow"></span> heard it this way</li>

@@ -50,12 +50,19 @@ function unawareClause(unaware: readonly MomentNode[]): string {
   return `${names} ${unaware.length === 1 ? 'hasn’t' : 'haven’t'} heard it`;
 }
 
+/** More arrows would hide the faces, so only the latest stay bold. */
+const MAX_BOLD_ARROWS = 8;
+
 /** Nodes that know the rumour take its colour and show their hop count, and an arrow says from whom they have it. */
 export function withRumour(mesh: DrawnMesh, spread: RumourSpread | null, color: string): DrawnMesh {
   const informedById = new Map<string, InformedNode>(
     spread?.informed.map((informedNode) => [informedNode.id, informedNode]),
   );
   const nameOf = (id: NodeId) => mesh.nodes.find((node) => node.id === id)?.name ?? 'somebody';
+  const latestIds = [...informedById.values()]
+    .sort((a, b) => b.at - a.at)
+    .slice(0, MAX_BOLD_ARROWS)
+    .map(({ id }) => id);
   return {
     ...mesh,
     nodes: mesh.nodes.map((node) => {
@@ -71,12 +78,22 @@ export function withRumour(mesh: DrawnMesh, spread: RumourSpread | null, color: 
       const sourceText =
         from === null ? 'started the rumour' : `${wasPulled ? 'asked' : 'was told by'} ${nameOf(from)}`;
       const description = `${node.description}, ${sourceText}${hops > 1 ? `, after ${hops} hops` : ''}`;
-      // A node that is unplugged or has crashed has an icon in its disc, which leaves no room for a number.
-      const hasEmptyDisc = node.look === 'joined';
-      return { ...undecorated, color, isFilled: hasEmptyDisc, badge: hasEmptyDisc ? `${hops}` : null, description };
+      // In a small disc, the number would cover the icon of a node that is unplugged or has crashed.
+      const isJoined = node.look === 'joined';
+      return { ...undecorated, color, isFilled: isJoined, badge: isJoined ? `${hops}` : null, description };
     }),
     arrows: [...informedById.values()].flatMap(({ id, from, wasPulled }) =>
-      from === null ? [] : [{ from, to: id, color, isDashed: wasPulled }],
+      from === null
+        ? []
+        : [
+            {
+              from,
+              to: id,
+              color,
+              isDashed: wasPulled,
+              isFaint: !latestIds.includes(id),
+            },
+          ],
     ),
   };
 }

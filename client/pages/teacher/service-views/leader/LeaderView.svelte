@@ -2,6 +2,7 @@
   import { LABS } from '#src/course/contents.ts';
   import type { TraceEvent } from '#src/node/trace/event.ts';
   import Choice from '../../../../ui/Choice.svelte';
+  import type { DrawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
   import type { FlightCounts } from '../../../../views/mesh/flights/flight-source.ts';
   import MeshLegend from '../../../../views/mesh/MeshLegend.svelte';
   import { getElectionWatch } from '../../../../views/stage/raft-checks/election-context.ts';
@@ -51,9 +52,7 @@
     electorates.length > 1 ? `Team ${teamIndex + 1}: ${commentary.sentence}` : commentary.sentence,
   );
 
-  const tool = $derived(teacher?.pageState.networkTools.tool);
-  /** These tools need a click on a link, so all links are drawn for them. */
-  const isLinkToolActive = $derived(tool === 'cut' || tool === 'slow');
+  const isLinkToolActive = $derived(teacher?.pageState.networkTools.changesLinks ?? false);
   const mesh = $derived(electionMesh(electorates, traceIndex, classMoment, lab, isLinkToolActive));
 
   const PANELS = [
@@ -74,9 +73,12 @@
   {#if teacher}<ElectionControls {classSnapshot} {teacher} />{/if}
 {/snippet}
 
-{#snippet legend(flightCounts: FlightCounts | null)}
+{#snippet legend(shownMesh: DrawnMesh, flightCounts: FlightCounts | null)}
   <!-- A large class needs the space, so its legend leaves the messages out. -->
-  <MeshLegend {mesh} flightCounts={mesh.nodes.length > MAX_SMALL_CLASS_SIZE ? null : flightCounts} />{/snippet}
+  <MeshLegend
+    mesh={shownMesh}
+    flightCounts={mesh.nodes.length > MAX_SMALL_CLASS_SIZE ? null : flightCounts}
+  />{/snippet}
 
 <ServiceViewLayout
   {legend}

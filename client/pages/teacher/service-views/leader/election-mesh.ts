@@ -14,7 +14,7 @@ export const MAX_SMALL_CLASS_SIZE = 12;
  * electorate is a set of nodes that elect one leader: the whole class, or one team of a lab. A `look` is the state in
  * which a node or a link is drawn, and a link `isAcrossWall` if a partition separates its ends.
  *
- * @param withAllLinks if false, healthy links are only drawn if they end at a leader or a candidate
+ * @param withAllLinks if false, a lab's healthy links are only drawn if they end at a leader or a candidate
  */
 export function electionMesh(
   electorates: readonly Electorate[],
@@ -52,7 +52,7 @@ export function electionMesh(
     ];
     return {
       ...node,
-      // A badge, the sign that a lab puts in a node's circle, would cover the term. Only followers in term 0 keep it.
+      // A badge, the sign that a lab puts beside a face, would cover the term. Only followers in term 0 keep it.
       badge: term === 0 && role === 'follower' ? (node.badge ?? null) : null,
       // A candidate and its voters are amber, unless they already have the colour of their side of a partition.
       color:
@@ -62,6 +62,8 @@ export function electionMesh(
       caption: node.look !== 'joined' ? node.caption : isSmall || role === 'leader' ? roleCaption : null,
     };
   });
+  const meshWithRoles = { ...mesh, nodes, isAboutTerms: true };
+  if (!mesh.hasTeams) return meshWithRoles;
   const asleepIds = new Set<string>(nodes.flatMap(({ id, look }) => (look === 'asleep' ? id : [])));
   const isLeaderOrCandidate = (id: string) =>
     !asleepIds.has(id) && ['leader', 'candidate'].includes(beliefs.get(id as NodeId)?.role ?? '');
@@ -72,5 +74,5 @@ export function electionMesh(
   // Without any links, a class that waits for an election would look as if it had fallen apart.
   const isAwaitingElection = !nodes.some(({ id, look }) => look === 'joined' && isLeaderOrCandidate(id)) && isSmall;
   const links = wholeClassMesh.links.filter(({ a, b }) => namesById.has(a) && namesById.has(b));
-  return { ...mesh, nodes, links: withAllLinks || isAwaitingElection ? links : links.filter(isRelevant) };
+  return { ...meshWithRoles, links: withAllLinks || isAwaitingElection ? links : links.filter(isRelevant) };
 }

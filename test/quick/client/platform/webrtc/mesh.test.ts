@@ -438,13 +438,13 @@ describe('what a tab believes of the others', () => {
     },
   );
 
-  test('LINKS-17 of itself, a tab may say anything but its role and, without a server, somebody else’s name', () => {
+  test('LINKS-17 of itself, a tab may say anything but its role, its face and, without a server, somebody else’s name', () => {
     const room = new Room(2);
     const [mesh] = room.meshes;
     const [self, other] = [testNodeId(0), testNodeId(1)];
     const link = mesh!.link(other)!;
     const says = (...members: RoomMember[]) => mesh!.onManagement(link, { type: 'roster', members });
-    says(member(1, { role: 'observer', name: 'Otter', plugged: false }), member(7));
+    says(member(1, { role: 'observer', name: 'Otter', face: 'Otter', plugged: false }), member(7));
     expect(mesh!.members()).toEqual([member(1, { plugged: false, teaches: false })]);
     room.server.connected = false;
     const ticket = ticketOf(testNodeId(7));

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { replayMoment } from '#src/lesson/observer/class-moment.ts';
 import { boardsOf } from '#src/lesson/observer/class-boards.ts';
 import { recordedTextsOf } from '#src/protocols/board/recorded.ts';
 import { plus } from '../../../../support/merge/actions.ts';
@@ -52,12 +53,15 @@ async function read(from: Recording) {
 describe('a recording', () => {
   test('REC-1 what is exported is a trace file of all that happened, and opens as the same traceIndex', async () => {
     const sut = await recorded(EVENTS);
-    sut.describeNode(A, 'Fox', 'Owl');
+    const { node } = EVENTS[0]!;
+    sut.describeNode(node, 'Fox', 'Owl');
     const opened = await importTrace((await sut.export()).file);
     if (!opened.ok) throw new Error(opened.problem);
     const all = (of: typeof opened.traceIndex) => of.between(-1, Infinity);
     expect(all(opened.traceIndex)).toEqual(all(traceIndexOf(EVENTS)));
-    expect([opened.names.get(A), opened.head.room]).toEqual(['Fox', TEST_ROOM]);
+    expect([opened.names.get(node), opened.head.room]).toEqual(['Fox', TEST_ROOM]);
+    const { nodes } = replayMoment(opened.traceIndex, opened.names, 0, opened.head.faces);
+    expect(nodes.find(({ id }) => id === node)).toMatchObject({ name: 'Fox', face: 'Owl' });
   });
 
   test('REC-1 it saves by itself, with what nodes say of their telling', async () => {

@@ -3,7 +3,8 @@ import { type Box, distance } from '#client/views/mesh/layout/geometry.ts';
 import { fitText, nameOnOuterSide } from '#client/views/mesh/layout/name-position.ts';
 import { placeNames } from '#client/views/mesh/layout/name-layout.ts';
 import { placeNodes, withDragged } from '#client/views/mesh/layout/placement.ts';
-import { placeAround, type NodePlaces } from '#client/views/mesh/layout/ring.ts';
+import type { NodePlaces } from '#client/views/mesh/layout/places.ts';
+import { placeAround } from '#client/views/mesh/layout/ring.ts';
 
 const box = (right: number, bottom: number): Box => ({ left: 0, top: 0, right, bottom });
 const DESK = box(1_076, 560);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { drawnMesh, groupsOf } from '#client/views/mesh/drawn-mesh.ts';
 import type { Point } from '#client/views/mesh/layout/geometry.ts';
-import type { NodePlace } from '#client/views/mesh/layout/ring.ts';
-import { splitByStroke, splitGroups, wallPath } from '#client/views/mesh/wall.ts';
+import type { NodePlace } from '#client/views/mesh/layout/places.ts';
+import { splitByStroke, splitGroups, wallsBetween } from '#client/views/mesh/wall.ts';
 import { partition } from '#src/node/network/link-rule.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
@@ -79,13 +79,10 @@ test('MESH-3 the wall runs along the borders between groups, out to the edges of
     `${i}`,
     { x: 0, y: 0, radius: 9, area, rayAngle: null, spacing: 0 },
   ]);
-  const lines = wallPath(new Map(places), BOX).match(/M[^M]+/g)!;
-  const seen = lines.map((line) => line.match(/-?\d+/g)!.map((value) => Math.max(-1, Math.min(801, +value))));
-  // Each is the left and the upper edge of an area; those at the edge of the picture are out of sight.
-  expect(seen).toEqual([
-    [-1, 801, -1, 300],
-    [300, 200, -1, 801],
-    [300, 801, 200, 801],
+  expect(wallsBetween(new Map(places), BOX)).toEqual([
+    [at(300, 0), at(300, 200)],
+    [at(300, 200), at(300, 400)],
+    [at(300, 200), at(800, 200)],
   ]);
 });
 

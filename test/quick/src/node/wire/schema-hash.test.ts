@@ -80,18 +80,18 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['links', 20, LINK_VERSION, '045780f57a80c235'] as const),
+    ...(['links', 21, LINK_VERSION, 'c241cd7aa8c74484'] as const),
     [linkMessageSchema, observerSyncSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 41, signaling.SIGNALING_VERSION, 'ce4bdf13c6d3c670'] as const),
+    ...(['signaling', 42, signaling.SIGNALING_VERSION, '19749c9046559e7c'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
     ],
   ],
   [
-    ...(['trace files', 10, TRACE_FILE_VERSION, '74039eb6ab0b1227'] as const),
+    ...(['trace files', 11, TRACE_FILE_VERSION, '247e6f291177906c'] as const),
     [headSchema, eventSchema, summarySchema, activityAtSchema, boardTextSchema, logPartSchema, endSchema],
   ],
 ];
