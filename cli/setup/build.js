@@ -22,13 +22,14 @@ export const PAGES = {
   config: 'vite.config.ts',
   folder: 'client',
   // The pages include `try.mjs`, a part of the grader that students download, and the signaling server's rooms for the
-  // demo. They also show docs/console.md as help.
+  // demo. They also show docs/console.md as help, and the faces' licence is made from ours.
   inputs: [
     'client',
     'src',
     'cli/grader',
     'signaling',
     'docs/console.md',
+    'LICENSE',
     'vite.config.ts',
     'package.json',
     'package-lock.json',

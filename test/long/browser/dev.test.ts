@@ -20,6 +20,7 @@ const INGREDIENTS = [
   'package-lock.json',
   'tsconfig.json',
   'vite.config.ts',
+  'LICENSE',
 ];
 
 /** From a saved file to a visible change. On an idle machine that's at most a second. */

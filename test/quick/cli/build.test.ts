@@ -14,6 +14,7 @@ const SOURCE = {
   'signaling/rooms/room.ts': 'room',
   'docs/console.md': 'help',
   'vite.config.ts': 'settings',
+  LICENSE: 'licence',
   'package.json': '{}',
   'package-lock.json': '{}',
 };
