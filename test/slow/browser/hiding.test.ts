@@ -40,7 +40,7 @@ describe('the teacher stays in charge of the projector', () => {
     await fullMesh([kind, rude]);
     await teacher.watches(2);
     rudeId = (await idsOf([rude]))[0]!;
-    await rename('Falcon 7');
+    await rename('Eagle 7');
   });
   afterAll(() => classroom?.close());
 
@@ -56,7 +56,7 @@ describe('the teacher stays in charge of the projector', () => {
 
   async function choose(chosen: Locator, action: string): Promise<void> {
     await chosen.click();
-    await words(menu().getByRole('status'), 'Falcon 7').first().waitFor();
+    await words(menu().getByRole('status'), 'Eagle 7').first().waitFor();
     await press(projector, action);
     await menu().waitFor({ state: 'detached' });
   }
@@ -110,11 +110,11 @@ describe('the teacher stays in charge of the projector', () => {
   step('WATCHED-7 the projector says who erased everything, and Restore brings it back for all', async () => {
     await note(rude).fill('');
     await shows(kind, '');
-    await sees(projector, 'erasure-all', 'Falcon 7');
+    await sees(projector, 'erasure-all', 'Eagle 7');
     await press(projector, BOARD.restore);
     for (const student of [kind, rude]) await shows(student, 'Our trip: Rome. ••• •••••• Or Oslo!.');
     await words(board(), 'Or Oslo').click();
-    await words(menu().getByRole('status'), new RegExp(`Falcon 7.*${(await kind.call('self')).name}`)).waitFor();
+    await words(menu().getByRole('status'), new RegExp(`Eagle 7.*${(await kind.call('self')).name}`)).waitFor();
     await projector.keyboard.press('Escape');
     expect(await part(projector, 'erasure-all').count()).toBe(0);
   });
@@ -131,13 +131,13 @@ describe('the teacher stays in charge of the projector', () => {
     await rude.page.getByRole('textbox', { name: WATCH.note }).fill('Go away, loser');
     await press(rude.page, WATCH.sendNote);
     await words(kind.page, 'Go away, loser').first().waitFor();
-    await choose(words(projector, 'Go away, loser'), HIDING.hideAllOf('Falcon 7'));
+    await choose(words(projector, 'Go away, loser'), HIDING.hideAllOf('Eagle 7'));
     for (const page of [projector, kind.page]) await lacks(page, 'loser');
   });
 
   step('HIDE-4 the class’s panel lists what is hidden, and shows it again', async () => {
     await projector.keyboard.press('c');
-    await press(projector, HIDING.showAllOf('Falcon 7'));
+    await press(projector, HIDING.showAllOf('Eagle 7'));
     await words(kind.page, 'Go away, loser').first().waitFor();
   });
 
