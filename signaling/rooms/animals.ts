@@ -6,7 +6,7 @@ type AdmittedTab = Pick<ServerRoomRecord['admitted'][number], 'animal' | 'seated
 
 /**
  * A face and a default name for a new node. It gets the face that the fewest seated nodes have. Among those, it gets the
- * one that has been out of use for longest, because a tab that has just left may only be reloading.
+ * one with which no tab has taken a seat for longest, because a tab that has just left may only be reloading.
  *
  * @param admitted the tabs that the room remembers, the one that last took a seat last
  */
