@@ -12,12 +12,12 @@ const MAX_UNFILTERED_RULES = 500;
 /**
  * The state as a student's tab gets it. It lacks the plan with its notes, a question's solution, what the lab tells
  * other nodes alone, and other students' results. Where the projector is looking is left out, too, so a press that only
- * shows another slide changes nothing here, except that the last one releases the slides.
+ * shows another slide changes nothing here, except that the last one sets `slide`.
  *
  * @param role an `observer` watches the whole class, so it gets the rules of all links
  */
 export function roomStateFor(id: NodeId, roomState: RoomState, role: 'node' | 'observer' = 'node'): RoomState {
-  const { lesson, rules, result, explained, recorded, code, sceneResult, upcoming } = roomState;
+  const { lesson, rules, result, recorded, code, sceneResult, upcoming } = roomState;
   const ownOf = (all: readonly LinkRule[]) => all.filter(({ from, to }) => from === id || to === id);
   const isOfClass = role === 'observer' || belongsToClass(id, roomState);
   const activity = isOfClass || !showsResult(lesson.activity) ? lesson.activity : null;
@@ -26,8 +26,8 @@ export function roomStateFor(id: NodeId, roomState: RoomState, role: 'node' | 'o
   return {
     ...roomState,
     ...NO_ATTACHMENTS,
-    lesson: { ...NO_LESSON, activity: lab ? { ...labFor(id, lab), links } : activity },
-    ...(lab && { result: result && resultFor(id, lab, result, explained?.slideCount), recorded, code }),
+    lesson: { ...NO_LESSON, activity: lab ? { ...labFor(id, lab), links, slide: slideFor(lab, roomState) } : activity },
+    ...(lab && { result: result && resultFor(id, lab, result), recorded, code }),
     ...(isOfClass && activity?.kind === 'scene' && { sceneResult }),
     upcoming,
     rules: rules.length > MAX_UNFILTERED_RULES && role === 'node' ? ownOf(rules) : rules,
@@ -49,18 +49,23 @@ export function showsResult(activity: Activity | null): boolean {
 
 function labFor(id: NodeId, lab: LabActivity): LabActivity {
   const teams = lab.teams.filter((team) => team.includes(id));
-  return { ...lab, teams, secrets: entryOf(id, lab.secrets), solution: null, slide: 0, hasActed: true };
+  return { ...lab, teams, secrets: entryOf(id, lab.secrets), solution: null, hasActed: true };
 }
 
-function resultFor(id: NodeId, { groups, slide }: LabActivity, result: LabResult, slideCount = 0): LabResult {
-  // Without a projector there's no `slideCount`, and nothing to wait for.
-  const isTold = slide >= slideCount - 1;
-  const endings = result.endings
-    .filter(({ team }) => groups[team]?.includes(id))
-    .map((ending) => (isTold ? ending : { ...ending, slides: null }));
-  const slides = isTold ? result.slides : [];
+/**
+ * The index of a result's last slide once the projector has shown it, and 0 before. The slides travel with their result,
+ * and a phone holds them back until then (SLIDE-5).
+ */
+function slideFor({ slide }: LabActivity, { result, explained }: RoomState): number {
+  const lastSlide = Math.max(0, (result?.slides?.length ?? 0) - 1);
+  // Without a projector nothing is `explained`, and there's nothing to wait for.
+  return explained === null || slide >= lastSlide ? lastSlide : 0;
+}
+
+function resultFor(id: NodeId, { groups }: LabActivity, result: LabResult): LabResult {
+  const endings = result.endings.filter(({ team }) => groups[team]?.includes(id));
   // A student reads their own team's story, or else the class's.
-  return { ...result, endings, slides, own: entryOf(id, result.own), story: endings.length > 0 ? null : result.story };
+  return { ...result, endings, own: entryOf(id, result.own), story: endings.length > 0 ? null : result.story };
 }
 
 function entryOf<Value>(id: NodeId, byNode: { readonly [id: NodeId]: Value }): { readonly [id: NodeId]: Value } {

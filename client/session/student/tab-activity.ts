@@ -186,6 +186,7 @@ export class TabActivity {
     });
     const pictures = this.#tab.device.isSimulated ? undefined : lab?.pictures;
     const ownWords = activity.own[self];
+    const isTold = activity.slide >= (activity.slides?.length ?? 0) - 1;
     return withShownNames(this.#tab.roomConnection.roomState.choices.hidden, {
       title: activity.question.title,
       setup: activity.question.setup,
@@ -219,8 +220,8 @@ export class TabActivity {
       outcome: ending.outcome,
       broken: ending.broken,
       story: ending.story,
-      slides: activity.slides,
-      teamSlides: activity.endings[0]?.slides ?? null,
+      slides: isTold ? activity.slides : [],
+      teamSlides: isTold ? (activity.endings[0]?.slides ?? null) : null,
       cast: phase === 'play' && pictures && playerView ? playerView.group.map(castMemberOf) : activity.cast,
       setupPicture: pictures?.setUp(settings) ?? null,
       ownPicture:

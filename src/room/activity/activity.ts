@@ -145,7 +145,7 @@ export interface LabResult {
   readonly measures: readonly Measurement[] | null;
   /** A time diagram that explains the result, or a sentence that says why there is none. */
   readonly story: Timeline | string | null;
-  /** Null for a lab with a `story`. A student's tab gets an empty list until the projector has shown the last. */
+  /** Null for a lab that tells a `story`. A student's tab holds them back until the projector has shown the last. */
   readonly slides: readonly Slide[] | null;
   /** All who began the round. No other field holds a name: see `../slides/shown-names.ts`. */
   readonly cast: Cast;

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import { openClass } from '../../support/virtual/open-class.ts';
 
-test('SLIDE-5 a phone gets the slides when the projector has shown the last', async () => {
+test('SLIDE-5 SIG-76 a phone shows the slides when the projector has shown the last, and no slide sends it much', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [student] = await room.join(1);
   await teacher.startLab('traitors');
   const { slides } = await teacher.reaches('result');
+  await room.pass(1_000);
+  const bytesBefore = student.line.roomStateBytes;
   for (let shown = 1; shown < slides!.length; shown++) {
     await room.pass(1_000);
     expect(student.shows.activity).toMatchObject({ phase: 'result', slides: [] });
@@ -15,6 +17,7 @@ test('SLIDE-5 a phone gets the slides when the projector has shown the last', as
   await room.pass(1_000);
   expect(student.shows.activity!.slides).toEqual(slides);
   expect(slides!.some(({ seenBy }) => seenBy)).toBe(true);
+  expect(student.line.roomStateBytes - bytesBefore).toBeLessThan(1_000);
 });
 
 test.each(['two-generals', 'rumours'])(

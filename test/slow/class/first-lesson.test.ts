@@ -4,7 +4,6 @@ import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
 import type { MoveKind } from '#src/lesson/lead/press.ts';
 import { OWN_QUESTION } from '#src/room/activity/activity.ts';
-import { labOf } from '#src/room/lesson.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
@@ -24,10 +23,7 @@ test('28 students get through the first lesson with one key, while another third
     const [{ result, sceneResult }, before] = [room.server.roomState, students.map(({ line }) => line.roomStateBytes)];
     await teacher.next(kind);
     const { roomState } = room.server;
-    // A result's slides only reach the phones with the last of them (SLIDE-5).
-    const slides = roomState.result?.slides;
     const bringsResult =
-      (slides && labOf(roomState.lesson)?.slide === slides.length - 1) ||
       (roomState.result !== null && result === null) ||
       !isDeepStrictEqual(roomState.sceneResult?.outcomes ?? {}, sceneResult?.outcomes ?? {});
     const mostBytes = Math.max(...students.map(({ line }, seat) => line.roomStateBytes - before[seat]!));
