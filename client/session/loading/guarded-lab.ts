@@ -20,7 +20,7 @@ export async function fetchLab(name: string): Promise<AnyLab | null> {
 /**
  * Makes a lab's functions return a fallback instead of throwing, because a hostile tab may send a well-typed report
  * that the lab can't handle. Then the page shows less, and the lesson goes on. Each fallback is the value that claims
- * least: no text, no number, no broken property, and no progress in the lab's script of steps.
+ * least: no text, no number, no arrow, no broken property, and no progress in the lab's script of steps.
  */
 function withFallbacks(lab: AnyLab): AnyLab {
   const orFallback =
@@ -33,7 +33,7 @@ function withFallbacks(lab: AnyLab): AnyLab {
         return fallback;
       }
     };
-  const { badge, live, links, personalResult, telling, chart, choices = {}, measures } = lab;
+  const { badge, live, links, personalResult, telling, pictures, chart, choices = {}, measures } = lab;
   return {
     ...lab,
     role: orFallback(lab.role, { title: 'A node', text: '' }),
@@ -48,6 +48,16 @@ function withFallbacks(lab: AnyLab): AnyLab {
         ...telling,
         analyse: orFallback(telling.analyse, { outcome: '', summary: UNREADABLE_RESULT }),
         tellOne: orFallback(telling.tellOne, null),
+      },
+    }),
+    ...(pictures && {
+      pictures: {
+        ...pictures,
+        actorOf: (player, settings) => orFallback(pictures.actorOf, { id: player.id })(player, settings),
+        carriedBy: orFallback(pictures.carriedBy, null),
+        ...(pictures.inPublic && { inPublic: orFallback(pictures.inPublic, null) }),
+        ...(pictures.secretsOf && { secretsOf: orFallback(pictures.secretsOf, {}) }),
+        ...(pictures.wallBefore && { wallBefore: orFallback(pictures.wallBefore, undefined) }),
       },
     }),
     ...(chart?.kind === 'dots' && { chart: { ...chart, dotOf: orFallback(chart.dotOf, null) } }),

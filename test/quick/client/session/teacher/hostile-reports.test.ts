@@ -12,12 +12,14 @@ import {
   defaultSettings,
   answerTextOf,
 } from '#src/lesson/lab-kit/lab.ts';
+import { ownPicture, teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import { labWithResultSchema } from '#src/room/activity/activity-schema.ts';
 import { type LabWithResult, BLANK_LAB, withResult } from '#src/room/activity/activity.ts';
 import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
+import { labsWithSlides } from '../../../../support/simulated/told-rounds.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { tries } from '../../../../support/tries.ts';
 import type { ReportedFields } from '#src/lesson/lab-kit/report.ts';
@@ -85,6 +87,25 @@ test.each(LABS)('$name has a result, whatever a node reports', async ({ name }) 
   const { activity } = await play(name, { forgeReport: (reported) => changed(reported, unlikely) });
   expect(problemsOf(activity)).toEqual([]);
 });
+
+test.each(await labsWithSlides())(
+  'the live pictures of $name keep a node that the lab can’t read',
+  async ({ name }) => {
+    const pictures = (await fetchLab(name))!.pictures!;
+    const { groups, activity } = await play(name, { nodes: 4 });
+    const unreadable = new Proxy({}, { get: () => expect.unreachable('the lab can’t read this') });
+    const [first, ...others] = groups[0]!;
+    const liar = { ...first, reported: unreadable };
+    const message = Object.setPrototypeOf({ from: liar.id, to: others[0]!.id, fate: undefined }, unreadable);
+
+    const drawn = [
+      teamPicture(pictures, [liar, ...others], activity.settings, [message]),
+      ownPicture(pictures, liar, activity.settings, [message]),
+    ];
+
+    for (const { rows } of drawn) expect(rows.flat().map(({ id }) => id)).toContain(liar.id);
+  },
+);
 
 test('a node that says that it heard the rumour from itself doesn’t freeze the page', async () => {
   const forgeReport = (reported: ReportedFields, self: string) => ({ ...reported, heardInRound: 99, heardFrom: self });
