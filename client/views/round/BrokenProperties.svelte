@@ -4,7 +4,7 @@
 </script>
 
 {#if names.length > 0}
-  <p class="alarm">
+  <p data-testid="broken-properties" class="alarm">
     {names.length === 1 ? 'This rule was broken' : 'These rules were broken'}:
     <b>{names.map((name) => `‘${name}’`).join(' and ')}</b>
   </p>

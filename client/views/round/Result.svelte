@@ -58,8 +58,8 @@
   /** Increasing this restarts the timeline's animation. */
   let replayCount = $state(0);
   const timeline = $derived(typeof story === 'string' ? null : story);
-  /** Whether the lab has a picture of its own, or a `diagram` such as a hash ring. Then the timeline is optional. */
-  const hasOtherPicture = $derived(picture !== undefined || timeline?.diagram !== undefined);
+  /** Whether the lab has slides, a picture of its own, or a `diagram` such as a ring. Then the timeline is optional. */
+  const hasOtherPicture = $derived(Boolean(slides) || picture !== undefined || timeline?.diagram !== undefined);
   let wantsTimeline = $state(false);
   const noWhatIfReason = $derived(whyNoWhatIf(activity.name));
   const canAskWhatIf = $derived(roundOf !== undefined && noWhatIfReason === undefined);
@@ -147,10 +147,10 @@
       {#key `${activity.round} ${shownEnding?.team}`}
         <RoundAgain lab={activity.name} classRound={roundOf(shownEnding?.team)} headline={result} />
       {/key}
-    {:else if slides}
-      <SlideList {slides} cast={activity.cast} place="page" />
     {:else if timeline && (wantsTimeline || !hasOtherPicture)}
       {#if mayDrawTimeline}{#key `${replayCount} ${chosenTeam}`}<TimelinePicture {timeline} />{/key}{/if}
+    {:else if slides}
+      <SlideList {slides} cast={activity.cast} place="page" />
     {:else if picture}
       <div class="own-picture">
         {#if timeline?.diagram}

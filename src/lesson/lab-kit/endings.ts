@@ -33,6 +33,6 @@ function typicalFirst<Each extends Pick<TeamEnding, 'outcome' | 'story' | 'slide
   const sameOutcomeCount = (ending: Each) => endings.filter(({ outcome }) => outcome === ending.outcome).length;
   // A story that is a string only says why there's no diagram.
   const storyLength = ({ story, slides }: Each) =>
-    story === null ? (slides?.length ?? 0) : typeof story === 'string' ? 1 : 1 + story.moments.length;
+    slides?.length ?? (story === null ? 0 : typeof story === 'string' ? 1 : 1 + story.moments.length);
   return endings.toSorted((a, b) => sameOutcomeCount(b) - sameOutcomeCount(a) || storyLength(b) - storyLength(a));
 }

@@ -651,7 +651,7 @@ export interface Lab<T extends LabTypes> {
   /** A lab has either these two, or a `story` with its `pictureFootnote` and `personalResult`. */
   readonly telling?: Telling<T>;
   readonly pictures?: Pictures<T>;
-  /** For a lab without a `story`: what ‘What if …?’ and puzzles write on a node's line. */
+  /** For a lab without a `story`: what its timeline, ‘What if …?’ and puzzles write on a node's line. */
   readonly stateLabel?: Story<T>['stateLabel'];
   /** Why the round ended as it did, or a sentence that says why this one can't show it. */
   readonly story?: StoryBuilder<T>;

@@ -14,6 +14,7 @@ import { type Slide, slidesSchema } from '../../room/slides/slide.ts';
 import type { Cast } from '../../room/slides/words.ts';
 import { NOTHING_IMAGINED, slidesOf } from '../lab-kit/telling.ts';
 import { learnerStoryOf } from './learner-story.ts';
+import { plainStoryOf } from './plain-story.ts';
 import { resultOf } from './lead-view.ts';
 
 /**
@@ -79,8 +80,8 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
   const teamEndings: TeamEnding[] = [];
   for (const team of teams) {
     const { outcome, result, broken } = resultOf(lab, activity, team, isEarly);
-    const story = await storyOrNothing(round, team);
-    const slides = teams.length > 1 ? slidesOrNothing(round, team, NOTHING_IMAGINED) : null;
+    const slides = slidesOrNothing(round, team, NOTHING_IMAGINED);
+    const story = await storyOrNothing(round, team, slides);
     teamEndings.push({ team: teamIndexOf(team[0]), outcome, result, broken, story, slides });
   }
   // Groups of fixed sizes (`lab.groups`), such as pairs, share one ending, so unfinished ones get none of their own.
@@ -105,10 +106,15 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
 }
 
 /** A hostile tab can report what no story expects. Then the round still gets its result. */
-async function storyOrNothing(round: EndedRound, groups: PlayerGroups<AnyLabTypes>): Promise<LabWithResult['story']> {
-  if (!round.lab.story) return null;
+async function storyOrNothing(
+  round: EndedRound,
+  groups: PlayerGroups<AnyLabTypes>,
+  slides: readonly Slide[] | null,
+): Promise<LabWithResult['story']> {
+  if (!round.lab.story && !slides) return null;
   const { settings } = round.activity;
   try {
+    if (slides) return v.parse(activityStorySchema, plainStoryOf(tracedRoundOf(round), groups, slides, round.learner));
     const simulator = round.lab.uses?.simulator;
     const simulatedRun = simulator?.runToShow(groups[0]);
     const story = simulatedRun

@@ -15,7 +15,7 @@ import type { Timeline } from '../../room/activity/timeline.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { type AimedRun, type AimedRuns, aimedRuns, type CalmRun, fairChoices, fairFaults } from './aimed-runs.ts';
-import { describeFault } from '../what-if/change-story.ts';
+import { describeFault } from '../../lesson/lab-kit/change-story.ts';
 import { DEFAULT_VARIANT, differsFromTheory } from '../rounds/lab-statistics.ts';
 import { type RoundConditions, type SimulatedRoundResult, playRound, DISRUPTIONS } from '../rounds/lab-round.ts';
 import { plainStory } from './plain-story.ts';

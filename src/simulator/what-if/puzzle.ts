@@ -11,7 +11,7 @@ import { brokenProperties } from '../../lesson/lab-kit/property.ts';
 import type { AnyPuzzle } from '../../lesson/lab-kit/puzzle.ts';
 import { MAX_ARROWS, type Timeline } from '../../room/activity/timeline.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
-import { changeMoment, timeRangeAround } from './change-story.ts';
+import { changeMoment, timeRangeAround } from '../../lesson/lab-kit/change-story.ts';
 import { type SimulatedRoundResult, playRound } from '../rounds/lab-round.ts';
 import type { NumberedMessage } from '../rounds/steering.ts';
 

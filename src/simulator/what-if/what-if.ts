@@ -1,7 +1,7 @@
 import type { AnyLab, AnyLabTypes, PlayerGroups, Message, GroupHistory } from '../../lesson/lab-kit/lab.ts';
 import { drawnIn } from '../../lesson/lab-kit/story.ts';
 import type { Timeline } from '../../room/activity/timeline.ts';
-import { changeStory, type PageText, pageTextsOf } from './change-story.ts';
+import { changeStory, type PageText, pageTextsOf } from '../../lesson/lab-kit/change-story.ts';
 import { type RoundConditions, type SimulatedRoundResult, playRound } from '../rounds/lab-round.ts';
 import type { RecordedRound } from '../rounds/recorded-round.ts';
 import type { MessageAction } from '../../lesson/lab-kit/action.ts';

@@ -5,6 +5,7 @@ import { labElectorates } from '#client/pages/teacher/service-views/leader/elect
 import { beliefAt } from '#client/pages/teacher/service-views/leader/leaderships.ts';
 import { whyNoWhatIf } from '#src/course/contents.ts';
 import { serveGallery } from '../../gallery/serve.ts';
+import { packStill, unpackStill } from '../../gallery/still.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import type { ServedPage } from '../../support/browsers/served-page.ts';
 import { castOf, labsWithSlides } from '../../support/simulated/told-rounds.ts';
@@ -40,7 +41,7 @@ afterAll(async () => {
 });
 
 /** Shows in the gallery's page what this tab shows now. */
-const draw = (tab: TeacherWindow | Student) =>
+const draw = (tab: Pick<TeacherWindow | Student, 'still'>) =>
   page.evaluate((packed) => globalThis.showStillInGallery(packed), tab.still());
 
 async function savedLesson(): Promise<string> {
@@ -154,6 +155,37 @@ test('SLIDE-5 a phone only says whether its answer was right once the projector 
   await room.pass(1_000);
   await draw(student);
   await sees(page, 'own-answer');
+});
+
+test('a result with slides names what was broken, and has a timeline', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [student] = await room.join(1);
+  await teacher.startLab('traitors');
+  const { broken } = await teacher.reaches('result');
+  await student.reaches('result');
+  for (const tab of [teacher, student]) {
+    await draw(tab);
+    await part(page, tab === teacher ? 'result-step' : 'untold').waitFor({ state: 'attached' });
+    expect(await part(page, 'broken-properties').count()).toBe(0);
+    // What a student's own code has broken gives no answer away.
+    const still = unpackStill(tab.still());
+    Object.assign(still.snapshot.activity!, { sharedBy: student.name, ownCode: { problem: null } });
+    await draw({ still: () => packStill(still) });
+    await sees(page, 'broken-properties', ...broken);
+  }
+
+  await teacher.skipResult();
+
+  await draw(teacher);
+  await sees(page, 'broken-properties', ...broken);
+  await press(page, LAB.details);
+  await press(page, LAB.timeline);
+  await page.locator('figure .name').first().waitFor();
+  await room.pass(1_000);
+  await draw(student);
+  await words(page, LAB.timeline).click();
+  await page.locator('figure .name').first().waitFor();
 });
 
 describe('labs use the pictures of free play', () => {

@@ -119,6 +119,7 @@ export const LAB = {
   skipResult: 'Skip to the end',
   result: 'The result',
   details: 'Details',
+  timeline: 'Timeline',
   allSettings: 'All algorithms, under all assumptions',
   showClass: 'Show the class',
   close: 'Close the lab',

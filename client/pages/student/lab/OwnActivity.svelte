@@ -102,6 +102,8 @@
     {@render ownView()}
     {#if nodeChoices !== null}<p role="status">{nodeChoices}</p>{/if}
     {@render aboutOwnCode()}
+    <!-- The question is about the lab's protocol, so what other code has broken gives no answer away. -->
+    {#if activity.ownCode}<BrokenProperties names={brokenProperties} />{/if}
     <p data-testid="untold" class="muted" role="status">
       Look at the projector. The answer comes here once it has been told.
     </p>
@@ -145,12 +147,14 @@
           <p>{activity.story}</p>
         {:else if activity.story?.diagram}
           <Diagram diagram={activity.story.diagram} timeline={activity.story} />
+        {:else if activity.story}
+          <TimelinePicture timeline={withOwnRowMarked(activity.story, activity.self)} />
+        {/if}
+        {#if activity.story && typeof activity.story !== 'string' && (activity.slides || activity.story.diagram)}
           <details>
             <summary>Timeline</summary>
             <TimelinePicture timeline={withOwnRowMarked(activity.story, activity.self)} />
           </details>
-        {:else if activity.story}
-          <TimelinePicture timeline={withOwnRowMarked(activity.story, activity.self)} />
         {/if}
       </Boundary>
       {#if activity.concept && !activity.slides}

@@ -2,6 +2,7 @@
   import { OWN_QUESTION } from '#src/room/activity/activity.ts';
   import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import { rightAnswerCount } from '../../../views/round/format-measurement.ts';
+  import BrokenProperties from '../../../views/round/BrokenProperties.svelte';
   import { missedAnswerOf } from '#src/lesson/lead/unfolding.ts';
   import { shortNameList } from '../../../views/words/sentences.ts';
 
@@ -24,6 +25,13 @@
   const progress = $derived(activity.cards.length === 1 ? activity.cards[0]!.live : null);
   /** A result is explained in steps. Students who dropped out are only mentioned in the first. */
   const isPastFirstResultStep = $derived((activity.unfolding?.index ?? 0) > 0);
+  /**
+   * The slide below which broken properties are named. It's the last, because they may give the answer away. But if a
+   * student's code ran, only the first is about the class's round.
+   */
+  const brokenSlideIndex = $derived(
+    activity.sharedBy || activity.authors.length > 0 ? 0 : (activity.slides?.length ?? 0) - 1,
+  );
 
   function answerStatusText(): string {
     if (activity.expectedCount === 0)
@@ -70,6 +78,8 @@
         Wake your phone, or the round goes on without you in ten seconds.
       </p>
     {/if}
+  {:else if activity.slides && activity.broken.length > 0 && activity.unfolding?.index === brokenSlideIndex}
+    <BrokenProperties names={activity.broken} />
   {:else if activity.slides && activity.unfolding && missedAnswerOf(activity) !== null}
     <p>This round was an exception: it points to ‘{activity.outcome}’.</p>
   {:else if activity.slides && activity.unfolding && activity.endings[0]}

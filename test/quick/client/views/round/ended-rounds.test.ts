@@ -18,6 +18,8 @@ test.each(LABS)('LAB-14 no page throws or shows a hole, whenever a round of $nam
   expect(problems).toEqual([]);
   expect(results[0]!.result).toBe(NO_RESULT);
   expect(results.at(-1)!.isDisturbed).toBe(false);
+  const { slides, story } = results.at(-1)!;
+  if (slides) expect(story, 'the timeline beside the slides').toHaveProperty('arrows.0');
 });
 
 test('LAB-15 generals who haven’t decided yet aren’t said to have stayed at home', async () => {

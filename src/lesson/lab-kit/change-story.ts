@@ -1,14 +1,14 @@
-import type { AnyLab, AnyLabTypes, PlayerGroup, Message, GroupHistory, Story } from '../../lesson/lab-kit/lab.ts';
+import type { AnyLab, AnyLabTypes, PlayerGroup, Message, GroupHistory, Story } from './lab.ts';
 import { MAX_ARROWS, MAX_ROWS } from '../../room/activity/timeline.ts';
-import { ownResultsOf } from '../../lesson/lab-kit/telling.ts';
+import { ownResultsOf } from './telling.ts';
 import { textOf } from '../../room/slides/words.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { MessageAction } from '../../lesson/lab-kit/action.ts';
+import type { MessageAction } from './action.ts';
 
 /**
  * ‘What if?’ replays a round of a lab with a fault at one message, and explains the result with a story: a time diagram
  * with a row for each node, and a few moments, each of which is `[node, time, caption]`. This file builds a generic
- * story for a change that the lab's own story doesn't show.
+ * story for a change that the lab's own story doesn't show, and for a lab that has none.
  */
 
 /** The text that a student's page shows about their node `id`, from the time `at` on. */
