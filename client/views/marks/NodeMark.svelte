@@ -24,16 +24,18 @@
   const strokeWidth = $derived(r < 12 ? 1.8 : r > 28 ? 2.5 : 2);
   /** Most nodes have no glyph, and a page may draw hundreds, so the empty group is left out. */
   const lacksGlyph = $derived(look === 'joined' || look === 'suspected' || look === 'dead');
-  /** Without the server, a face can't be fetched. The disc is then empty for a while, and shows no broken image. */
+  /** Without the server, a face can't be fetched. A plain one stands in for it until a retry succeeds. */
   let isFaceMissing = $state(false);
-  const hasFace = $derived(face !== undefined && !isFaceMissing && (lacksGlyph || r >= MIN_RADIUS_FOR_BOTH));
+  let isWaitingToRetry = $state(false);
+  const hasFace = $derived(face !== undefined && (lacksGlyph || r >= MIN_RADIUS_FOR_BOTH));
   const faceSize = $derived(r * 1.44);
   /** A legend's small disc looks like the glyph at the corner of a face. */
   const isGlyphInverted = $derived(hasFace || r < MIN_RADIUS_FOR_BOTH);
 
   function onerror(): void {
     isFaceMissing = true;
-    setTimeout(() => (isFaceMissing = false), RETRY_FACE_MS);
+    isWaitingToRetry = true;
+    setTimeout(() => (isWaitingToRetry = false), RETRY_FACE_MS);
   }
 </script>
 
@@ -54,7 +56,16 @@
         : null}
   />
 {/if}
-{#if hasFace}
+{#if hasFace && isFaceMissing}
+  <path
+    data-testid="plain-face"
+    class="glyph plain"
+    d="M-5-5v3M5-5v3M-7 5q7 6 14 0"
+    transform="scale({r / 18})"
+    opacity={isInactive ? 0.35 : null}
+  />
+{/if}
+{#if hasFace && !isWaitingToRetry}
   <image
     href="{FACES_URL}{face}.svg"
     x={-faceSize / 2}
@@ -63,6 +74,7 @@
     height={faceSize}
     opacity={isInactive ? 0.35 : null}
     {onerror}
+    onload={() => (isFaceMissing = false)}
   />
 {/if}
 {#if !lacksGlyph}
@@ -122,6 +134,10 @@
     stroke-width: 2.2;
     stroke-linecap: round;
     stroke-linejoin: round;
+  }
+
+  .plain {
+    color: var(--text);
   }
 
   .inverted {

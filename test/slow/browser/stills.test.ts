@@ -188,6 +188,26 @@ test('a result with slides names what was broken, and has a timeline', async () 
   await page.locator('figure .name').first().waitFor();
 });
 
+test('a plain face stands in for one that can’t be fetched, until the server is back', async () => {
+  const room = await openClass();
+  await room.join(2);
+  await room.pass(1_000);
+  const fresh = await browser.newPage({ viewport: SMALL });
+  await fresh.clock.install();
+  await fresh.route('**/faces-*/*', (route) => route.abort());
+  await fresh.goto(gallery.url);
+  await fresh.evaluate((packed) => globalThis.showStillInGallery(packed), room.teacher.still());
+  await sees(fresh, 'plain-face');
+  await fresh.locator('image').first().waitFor({ state: 'detached' });
+
+  await fresh.unrouteAll();
+  await fresh.clock.fastForward('01:00');
+
+  await part(fresh, 'plain-face').first().waitFor({ state: 'detached' });
+  expect(await fresh.locator('image').count()).toBeGreaterThan(0);
+  await fresh.close();
+});
+
 describe('labs use the pictures of free play', () => {
   test('‘Rumours’ shows who has heard it', async () => {
     const room = await openClass();
