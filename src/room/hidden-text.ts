@@ -58,3 +58,13 @@ export function shownLetters(hidden: Hidden, author: NodeId, text: string): stri
   for (const { from, to } of spans) for (let index = from; index < to; index++) units[index] = masked(text[index]!);
   return units.join('');
 }
+
+/** Whether a file's name, such as ‘ada_lovelace-2’, has a hidden name in it. A file has no node to look up. */
+export function hasHiddenName({ names }: Hidden, fileName: string): boolean {
+  const spacedWords = (text: string) =>
+    ` ${text
+      .toLowerCase()
+      .replace(/[\s\p{P}]+/gu, ' ')
+      .trim()} `;
+  return names.some(({ text }) => spacedWords(fileName).includes(spacedWords(text)));
+}

@@ -10,6 +10,7 @@ const LOOKS: ReadonlyMap<string, ProtocolLook> = new Map([
   ['gossip', { name: 'broadcasts', color: 'var(--hue-blue)' }],
   ['epidemic', { name: 'rumours', color: 'var(--text)' }],
   ['election', { name: 'elections', color: 'var(--hue-amber)' }],
+  ['board', { name: 'board', color: 'var(--text)' }],
   // Carries the bytes of other programs, such as Yjs.
   ['channels', { name: 'apps', color: 'var(--text-muted)' }],
   ['membership', { name: 'heartbeats', color: 'var(--hue-green)' }],
@@ -23,11 +24,14 @@ const LOOKS: ReadonlyMap<string, ProtocolLook> = new Map([
 /** These protocols run during every lesson and send most of the messages, so they're drawn less prominently. */
 const BACKGROUND_PROTOCOLS: ReadonlySet<string> = new Set(['membership', 'overlay', 'timesync']);
 
-/** Unlisted protocols belong to labs. They can share a colour, because a lab's picture shows no other messages. */
-const DEFAULT_COLOR = 'var(--text)';
+/**
+ * Most unlisted protocols belong to labs. They can share a look, because a lab's picture shows no other messages. Their
+ * ids aren't shown, because a modified tab can report any words as one.
+ */
+const UNLISTED_LOOK: ProtocolLook = { name: 'messages', color: 'var(--text)' };
 
 export function lookOfProtocol(protocol: string): ProtocolLook {
-  return LOOKS.get(protocol) ?? { name: protocol.replaceAll('-', ' '), color: DEFAULT_COLOR };
+  return LOOKS.get(protocol) ?? UNLISTED_LOOK;
 }
 
 const REPLY_KINDS: ReadonlySet<string> = new Set(['pong', 'answer', 'ack', 'nack', 'reply']);
@@ -38,9 +42,9 @@ export function isReply(kind: string): boolean {
 
 export const isBackground = (protocol: string): boolean => BACKGROUND_PROTOCOLS.has(protocol);
 
-/** Sorts protocols as in the legend. Unlisted ones come last. */
+/** Sorts protocols as in the legend. One of the unlisted ones comes last, and stands for them all. */
 export function inLegendOrder(protocols: Iterable<string>): readonly string[] {
   const unlisted = new Set(protocols);
   const listed = [...LOOKS.keys()].filter((protocol) => unlisted.delete(protocol));
-  return [...listed, ...[...unlisted].sort()];
+  return [...listed, ...[...unlisted].slice(0, 1)];
 }

@@ -19,6 +19,7 @@ export function eventText(hidden: Hidden, event: TraceEvent, nameOf: (node: Node
     // A modified tab can put words into any part of these.
     if (event.type === 'annotation') return `notes ${PLACEHOLDER}`;
     if (event.type === 'down') return describeEvent({ ...event, reason: PLACEHOLDER }, nameOf);
+    if ('protocol' in event) return describeEvent({ ...event, protocol: PLACEHOLDER }, nameOf);
   }
   const hasHiddenWords = hidden.words.some(({ by }) => by === event.node);
   if (event.type !== 'annotation' || !hasHiddenWords) return describeEvent(event, nameOf);

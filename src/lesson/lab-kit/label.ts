@@ -28,13 +28,18 @@ export function bodyToRecord({ labels = {} }: AnyLab, type: string, body: object
   return json.length <= MAX_RECORDED_LENGTH ? json : null;
 }
 
-/** Undefined unless the recorded body is one that the protocol would have accepted. */
-export function recordedBody({ protocol }: AnyLab, type: string, recorded: unknown): object | undefined {
-  if (typeof recorded !== 'string' || recorded.length > MAX_RECORDED_LENGTH) return undefined;
+/** The schemas of a message's fields. Undefined if the lab has no message of this type. */
+export function messageFieldsOf({ protocol }: AnyLab, type: string): v.ObjectEntries | undefined {
   const isAnswer = type.endsWith(ANSWER_SUFFIX);
   const requestType = isAnswer ? type.slice(0, -ANSWER_SUFFIX.length) : type;
-  const fields =
-    Object.hasOwn(protocol.messages, requestType) && protocol.messages[requestType]![isAnswer ? 'answer' : 'body'];
+  if (!Object.hasOwn(protocol.messages, requestType)) return undefined;
+  return protocol.messages[requestType]![isAnswer ? 'answer' : 'body'];
+}
+
+/** Undefined unless the recorded body is one that the protocol would have accepted. */
+export function recordedBody(lab: AnyLab, type: string, recorded: unknown): object | undefined {
+  if (typeof recorded !== 'string' || recorded.length > MAX_RECORDED_LENGTH) return undefined;
+  const fields = messageFieldsOf(lab, type);
   if (!fields) return undefined;
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), v.object(fields)), recorded);
   return parsed.success ? parsed.output : undefined;

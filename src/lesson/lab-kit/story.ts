@@ -17,7 +17,7 @@ import type {
 } from './lab.ts';
 import { CAUSE, causeOf } from './cause.ts';
 import { REPORT_KIND, parseReport } from './report.ts';
-import { BODY, labelOf, recordedBody } from './label.ts';
+import { BODY, labelOf, messageFieldsOf, recordedBody } from './label.ts';
 
 /**
  * Turns a lab's `Story` into a `Timeline`: a space-time diagram that explains why a round ended as it did. It has a row
@@ -113,7 +113,9 @@ function historyOf(
   const flights = trace
     // In a real class, the trace may go on with the next round, whose messages mustn't be included.
     .flightsDuring(first.at, simulated ? Infinity : events.at(-1)!.at + CLOCK_ERROR_MS)
-    .filter(({ protocol, from, to }) => protocol === lab.name && group.includes(from) && group.includes(to));
+    .filter(({ protocol, from, to }) => protocol === lab.name && group.includes(from) && group.includes(to))
+    // A message's type can label its arrow, and a modified tab can report any words as one.
+    .filter(({ kind }) => messageFieldsOf(lab, kind) !== undefined);
   const correctionMsOf = clockCorrectionsOf(flights);
   const timedFlights = flights
     .map((flight) => {

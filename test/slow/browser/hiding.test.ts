@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
+import { MODEL } from '../../support/student-code/raft-bugs.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { startLab } from '../../support/tabs/played-lab.ts';
 import { openFreeBoard, press, putOnPhones } from '../../support/tabs/press.ts';
@@ -52,6 +53,12 @@ describe('the teacher stays in charge of the projector', () => {
     await rude.page.keyboard.type(name);
     await rude.page.keyboard.press('Enter');
     await words(kind.page, name).first().waitFor({ state: 'attached' });
+  }
+
+  async function saved(): Promise<string> {
+    const download = projector.waitForEvent('download');
+    await press(projector, TEACHER.saveLesson);
+    return readFile(await (await download).path(), 'utf8');
   }
 
   async function choose(chosen: Locator, action: string): Promise<void> {
@@ -151,6 +158,15 @@ describe('the teacher stays in charge of the projector', () => {
     await words(kind.page, 'Poohead').first().waitFor({ state: 'attached' });
   });
 
+  step('HIDE-5 a Raft whose file is named after a hidden student is only ‘a student’s’', async () => {
+    await teacher.callConsole('choose', [{ raft: { by: 'Poohead-2', code: MODEL } }]);
+    await sees(projector, 'student-raft', 'Poohead');
+    await teacher.callConsole('hide', [rudeId]);
+    await lacks(projector, 'Poohead');
+    await teacher.callConsole('unhide', [rudeId]);
+    await teacher.callConsole('choose', [{ raft: null }]);
+  });
+
   step('HIDE-6 hiding a student after a round clears its result and the saved lesson', async () => {
     await startLab(teacher, [kind, rude], 'the-shared-board');
     await rude.until('the round’s board', async ({ board }) => !('note' in (await board.state('crdt'))));
@@ -158,11 +174,6 @@ describe('the teacher stays in charge of the projector', () => {
     // If the lab has put them on different sides by now, the words only come after its split.
     await words(kind.page, 'Boring lab').first().waitFor({ timeout: 60_000 });
     await teacher.callConsole('endRound', []);
-    const saved = async () => {
-      const download = projector.waitForEvent('download');
-      await press(projector, TEACHER.saveLesson);
-      return readFile(await (await download).path(), 'utf8');
-    };
     await press(projector, TEACHER.labPanel);
     await press(projector, LAB.details);
     await words(projector, 'Boring lab').first().waitFor();

@@ -2,6 +2,7 @@
   import type { TraceEvent } from '#src/node/trace/event.ts';
   import type { ClassMoment } from '#src/lesson/observer/class-moment.ts';
   import Button from '../../../ui/Button.svelte';
+  import { getHidden } from '../../hidden-words.ts';
   import { timeToTheSecond } from '../../words/time-words.ts';
   import { MAX_LINES, problemLines } from './election-problems.ts';
   import type { ElectionWatch } from './election-watch.ts';
@@ -21,12 +22,15 @@
   }
   const props: Props = $props();
   const { watch, version, classMoment, onlyViolations = false } = $derived(props);
+  const hidden = getHidden();
 
   const namesById = $derived(new Map<string, string>(classMoment.nodes.map(({ id, name }) => [id, name])));
   const nameOf = (id: string): string => namesById.get(id) ?? 'someone who left';
   /** A line `isAlarm` unless it's about competing leaders, which Raft allows in different terms. */
   const lines = $derived(
-    version >= 0 ? problemLines(classMoment, watch, nameOf).filter(({ isAlarm }) => isAlarm || !onlyViolations) : [],
+    version >= 0
+      ? problemLines(classMoment, watch, nameOf, hidden()).filter(({ isAlarm }) => isAlarm || !onlyViolations)
+      : [],
   );
   const omittedCount = $derived(Math.max(0, lines.length - MAX_LINES));
   const showsAllClear = $derived(

@@ -2,6 +2,7 @@ import type { RaftInvariant } from '#src/protocols/raft/invariants.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { ClassMoment } from '#src/lesson/observer/class-moment.ts';
+import { type Hidden, shownWords } from '#src/room/hidden.ts';
 import { asSentence, shortNameList } from '../../words/sentences.ts';
 import type { ElectionWatch } from './election-watch.ts';
 
@@ -39,6 +40,7 @@ export function problemLines(
   { nodes, at }: Pick<ClassMoment, 'nodes' | 'at'>,
   watch: ElectionWatch,
   nameOf: (id: string) => string,
+  hidden: Hidden,
 ): ProblemLine[] {
   const evidentViolations = watch.findingsAt(at);
   const leaders = nodes.filter(({ electionState }) => electionState?.role === 'leader').map(({ id }) => id);
@@ -57,7 +59,7 @@ export function problemLines(
   }));
   const failureLines = watch.failuresAt(at).map(({ node, at: since, detail }, i) => ({
     key: `stopped ${since} ${i}`,
-    text: `The student’s Raft stopped in ${nameOf(node)}’s tab, which runs our own now. ${String(detail['problem'])}`,
+    text: `The student’s Raft stopped in ${nameOf(node)}’s tab, which runs our own now. ${shownWords(hidden, node, String(detail['problem']))}`,
     isAlarm: true,
     rule: null,
     since,

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { someOptionsSchema } from '#src/room/protocol-options-schema.ts';
 import { MAX_HIDDEN, NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
-import { shownLetters } from '#src/room/hidden-text.ts';
+import { hasHiddenName, shownLetters } from '#src/room/hidden-text.ts';
 import { isHidden, shownName, shownWords } from '#src/room/hidden.ts';
 import { hideAuthor, hideWords, showAuthor, showWords } from '#src/room/hiding.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
@@ -47,3 +47,11 @@ test('a long text is hidden in pieces that a room takes, but not without end', (
   const words = Array.from({ length: MAX_HIDDEN + 1 }, (_, nth) => ({ by: rude, text: `${nth}` }));
   expect(v.is(someOptionsSchema, { hidden: { ...hidden, words } })).toBe(false);
 });
+
+test.each([
+  ['Poo Head', 'raft-poo_head', true],
+  ['💩', '💩', true],
+  ['the', 'matthew', false],
+])('HIDE-5 the hidden name ‘%s’ is in the file’s name ‘%s’: %s', (name, fileName, isIn) =>
+  expect(hasHiddenName(hideAuthor(rude, name)(NOTHING_HIDDEN), fileName)).toBe(isIn),
+);

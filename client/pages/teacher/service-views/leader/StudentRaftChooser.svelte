@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { hasHiddenName } from '#src/room/hidden-text.ts';
   import type { ProtocolOptions } from '#src/room/protocol-options.ts';
   import type { TeacherActions } from '../../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../../ui/Button.svelte';
+  import { getHidden } from '../../../../views/hidden-words.ts';
 
   /** Uploads a student's implementation of Raft, on which all nodes then run their replicated key-value store. */
   interface Props {
@@ -11,6 +13,7 @@
     offline: boolean;
   }
   const { raft, actions, offline }: Props = $props();
+  const hidden = getHidden();
   let fileInput = $state<HTMLInputElement>();
   let problem = $state<string | null>(null);
 
@@ -26,8 +29,9 @@
 </script>
 
 {#if raft}
+  {@const author = hasHiddenName(hidden(), raft.by) ? 'a student' : raft.by}
   <p class="small flex-row">
-    <span data-testid="student-raft">The class’s store runs on <b>{raft.by}</b>’s Raft.</span>
+    <span data-testid="student-raft">The class’s store runs on <b>{author}</b>’s Raft.</span>
     <Button disabled={offline} onclick={() => useRaft(null)}>Back to our own</Button>
   </p>
 {:else}

@@ -5,6 +5,7 @@ import { latestBallot, logTable, mostUpToDate } from '#client/pages/teacher/serv
 import { storeTable } from '#client/pages/teacher/service-views/leader/store-table.ts';
 import { problemLines } from '#client/views/stage/raft-checks/election-problems.ts';
 import { MAX_EPOCH } from '#src/room/founding.ts';
+import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
 import { ElectionWatch } from '#client/views/stage/raft-checks/election-watch.ts';
 import { partition } from '#src/node/network/link-rule.ts';
 import { addRaftStore } from '#src/protocols/store/client.ts';
@@ -174,8 +175,21 @@ test.each([
   const watch = new ElectionWatch(told.traceIndex());
   watch.start();
   const nameOf = (id: string) => NODES.find((node) => node.id === id)!.name;
-  const linesAt = (now: number) => problemLines(replayMoment(told.traceIndex(), new Map(), now), watch, nameOf);
+  const linesAt = (now: number) =>
+    problemLines(replayMoment(told.traceIndex(), new Map(), now), watch, nameOf, NOTHING_HIDDEN);
   expect(linesAt(500)).toEqual([]);
   expect(linesAt(5_000)).toMatchObject([{ isAlarm, since: 1_000, events: [{ node: A }, { node: B }] }]);
   expect(linesAt(5_000).map(({ text, rule }) => ({ text, rule }))).toMatchSnapshot();
+});
+
+test('HIDE-1 the error that stopped a student’s Raft counts as the words of the node that has reported it', () => {
+  const told = new TraceBuilder();
+  told.annotate(A, 0, 'election', 'gave up', { problem: 'You stink' });
+  const watch = new ElectionWatch(told.traceIndex());
+  watch.start();
+  const [withOtherHidden, withReporterHidden] = [B, A].map(
+    (author) => problemLines({ nodes: [], at: 1 }, watch, String, { ...NOTHING_HIDDEN, authors: [author] })[0]!.text,
+  );
+  expect(withOtherHidden).toContain('You stink');
+  expect(withReporterHidden).not.toContain('stink');
 });

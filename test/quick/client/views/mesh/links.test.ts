@@ -7,7 +7,7 @@ import {
   MIN_FLIGHT_MS,
 } from '#client/views/mesh/flights/flight-animation.ts';
 import { addLink, type LinkPaths, type LinkShape, combinedLookOf } from '#client/views/mesh/link-paths.ts';
-import { lookOfProtocol } from '#client/views/marks/protocol-looks.ts';
+import { inLegendOrder, lookOfProtocol } from '#client/views/marks/protocol-looks.ts';
 import type { Flight, SendEvent } from '#src/node/trace/messages.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
@@ -107,4 +107,9 @@ test('each protocol of a lesson has a colour of its own, and strangers share one
   const ours = ['gossip', 'membership', 'overlay', 'timesync'];
   const colors = [...ours, 'some-lab', 'other-lab'].map((name) => lookOfProtocol(name).color);
   expect(new Set(colors).size).toBe(ours.length + 1);
+});
+
+test('HIDE-9 made-up protocols share one entry of the legend, which doesn’t quote them', () => {
+  const names = inLegendOrder(['stinks', 'gossip', 'smells']).map((protocol) => lookOfProtocol(protocol).name);
+  expect(names).toEqual(['broadcasts', 'messages']);
 });

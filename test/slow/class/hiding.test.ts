@@ -1,0 +1,94 @@
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { labNamed } from '#src/course/contents.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+
+/** Hiding in whole rounds. `slow/browser/hiding.test.ts` has what pages draw of them. */
+
+const LABS = ['traitors', 'slow-server', 'the-duel', 'all-or-nothing', 'two-generals', 'sleeping-holder', 'rumours'];
+
+/** A result only names a few players, so every student gets a name that will be hidden. */
+async function playedBy(lab: string, names: readonly string[]) {
+  const room = await openClass();
+  const { teacher } = room;
+  const students = await room.join(names.length);
+  for (const [i, student] of students.entries()) await student.act(({ session }) => session.rename(names[i]!));
+  await teacher.startLab(lab);
+  await teacher.reaches('result');
+  await teacher.skipResult();
+  for (const [i, student] of students.entries()) await student.act(({ session }) => session.rename(`Angel ${i}`));
+  await room.pass(5_000);
+  return {
+    /** What each place is drawn from, as JSON. */
+    shown: async () => {
+      const whatIf = await teacher.order((orders) => orders.whatIf());
+      const { activity: projector, rounds: savedLesson } = teacher.shows;
+      const places = { projector, savedLesson, whatIf, phones: students.map(({ shows }) => shows.activity) };
+      return Object.entries(places).map(([place, data]) => ({ place, json: JSON.stringify(data) }));
+    },
+    hide: async (index: number) => {
+      const { id } = students[index]!;
+      await teacher.order(({ hide }) => hide(id));
+      await room.pass(2_000);
+    },
+  };
+}
+
+/** The paths of the schemas in `value`, at any depth, that accept an insult. */
+function freeTextsIn(value: unknown, path = ''): string[] {
+  if (typeof value !== 'object' || value === null) return [];
+  if ('~run' in value && v.is(value as v.GenericSchema, 'You stink')) return [path];
+  // A pipe begins with its schema as it is without the checks.
+  return Object.entries(value).flatMap(([key, inner]) => (key === 'pipe' ? [] : freeTextsIn(inner, `${path}.${key}`)));
+}
+
+describe.each(LABS)('in %s', (lab) => {
+  test('HIDE-6 hidden students’ names are nowhere, neither those they played under nor their new ones', async () => {
+    const names = ['Stinker A', 'Stinker B', 'Stinker C', 'Stinker D'];
+    const { shown, hide } = await playedBy(lab, names);
+    for (const { place, json } of await shown()) expect(json, place).toContain('Stinker');
+
+    for (const index of names.keys()) await hide(index);
+
+    for (const { place, json } of await shown()) {
+      expect.soft(json.match(/.{0,80}(Stinker|Angel)/)?.[0], place).toBeUndefined();
+      expect(json, place).toMatch(/Student \d{3}/);
+    }
+  });
+
+  test('HIDE-6 hiding a student called ‘the’ changes no other word', async () => {
+    // Both classes have the same seed, so they only differ in the name.
+    const shownWithout = async (name: string) => {
+      const { shown, hide } = await playedBy(lab, [name, 'Ada']);
+      await hide(0);
+      return shown();
+    };
+    expect(await shownWithout('the')).toEqual(await shownWithout('xyz'));
+  });
+
+  test('no message or report has room for a student’s words', async () => {
+    const neverDrawn = lab === 'traitors' ? ['.messages.order.body.signature'] : [];
+    expect(freeTextsIn((await labNamed(lab))!.protocol)).toEqual(neverDrawn);
+  });
+});
+
+test('HIDE-9 a made-up type of message labels no arrow', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const students = await room.join(7);
+  await teacher.order((orders) => orders.open('did-it-arrive'));
+  await teacher.next('answers');
+  for (const student of students) {
+    // The activity is handed each event before it's reported. Only the shop's replies are changed.
+    const activity = student.content.node.activity!;
+    const onEvent = activity.onEvent.bind(activity);
+    activity.onEvent = (event) =>
+      onEvent(event.type === 'send' && event.kind !== 'buy' ? Object.assign(event, { kind: 'stinks' }) : event);
+  }
+
+  await teacher.next('play');
+
+  const { story } = await teacher.reaches('result');
+  expect(story).toHaveProperty('arrows');
+  expect(JSON.stringify(story)).not.toContain('stinks');
+});
