@@ -6,10 +6,10 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { MODEL } from '../../support/student-code/raft-bugs.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
-import { startLab } from '../../support/tabs/played-lab.ts';
-import { openFreeBoard, press, putOnPhones } from '../../support/tabs/press.ts';
+import { playLab, startLab } from '../../support/tabs/played-lab.ts';
+import { button, openFreeBoard, press, putOnPhones } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
-import { BOARD, HIDING, LAB, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { BOARD, HIDING, LAB, STUDENT, TEACHER, WATCH, WHAT_IF } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 20_000 };
@@ -186,5 +186,37 @@ describe('the teacher stays in charge of the projector', () => {
     await teacher.callConsole('unhide', [rudeId]);
     await words(projector, 'Boring lab').first().waitFor();
     expect([...kind.errors, ...rude.errors]).toEqual([]);
+  });
+
+  step('HIDE-6 hidden names leave the saved lesson’s slides, and a ‘What if …?’ that is already open', async () => {
+    await playLab(teacher, [kind, rude], 'two-generals');
+    const reachesLastSlide = async () => {
+      await projector.keyboard.press('End');
+      return words(projector, 'Gray, Notes').count();
+    };
+    await expect.poll(reachesLastSlide, { ...PATIENT, interval: 1_000 }).toBeGreaterThan(0);
+    // Chance picks the pair that is drawn, and it may be of simulated students, so all names are hidden.
+    const names = (await teacher.observe()).nodes.map(({ id, name }) => ({ by: id, text: name }));
+    const anyName = `(?<![\\w+/])(${names.map(({ text }) => text).join('|')})\\b`;
+    const pages = [kind.page, projector];
+    const whatIfShows = (page: Page, name: RegExp) =>
+      words(page.getByRole('region', { name: WHAT_IF.section }), name)
+        .first()
+        .waitFor({ state: 'attached' });
+    for (const page of pages) {
+      await press(page, WHAT_IF.open);
+      await whatIfShows(page, new RegExp(anyName));
+    }
+
+    await teacher.callConsole('choose', [{ hidden: { authors: [], words: [], names } }]);
+
+    for (const page of pages) {
+      await whatIfShows(page, /Student \d{3}/);
+      await lacks(page, anyName);
+    }
+    if (!(await button(projector, TEACHER.saveLesson).isVisible())) await press(projector, TEACHER.labPanel);
+    const lesson = await saved();
+    expect(lesson).toMatch(/Two generals[^]*Student \d{3}/);
+    expect(lesson.match(anyName)?.[0]).toBeUndefined();
   });
 });

@@ -1,11 +1,12 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { labNamed } from '#src/course/contents.ts';
+import { tries } from '../../support/tries.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
 /** Hiding in whole rounds. `slow/browser/hiding.test.ts` has what pages draw of them. */
 
-const LABS = ['traitors', 'slow-server', 'the-duel', 'all-or-nothing', 'two-generals', 'sleeping-holder', 'rumours'];
+const LABS = ['traitors', 'rumours', 'slow-server', 'the-duel', 'all-or-nothing', 'two-generals', 'sleeping-holder'];
 
 /** A result only names a few players, so every student gets a name that will be hidden. */
 async function playedBy(lab: string, names: readonly string[]) {
@@ -42,7 +43,8 @@ function freeTextsIn(value: unknown, path = ''): string[] {
   return Object.entries(value).flatMap(([key, inner]) => (key === 'pipe' ? [] : freeTextsIn(inner, `${path}.${key}`)));
 }
 
-describe.each(LABS)('in %s', (lab) => {
+// Six of them share their way of telling a round, so one of those is enough for CI.
+describe.each(LABS.slice(0, tries(2, Infinity)))('in %s', (lab) => {
   test('HIDE-6 hidden students’ names are nowhere, neither those they played under nor their new ones', async () => {
     const names = ['Stinker A', 'Stinker B', 'Stinker C', 'Stinker D'];
     const { shown, hide } = await playedBy(lab, names);
@@ -65,11 +67,11 @@ describe.each(LABS)('in %s', (lab) => {
     };
     expect(await shownWithout('the')).toEqual(await shownWithout('xyz'));
   });
+});
 
-  test('no message or report has room for a student’s words', async () => {
-    const neverDrawn = lab === 'traitors' ? ['.messages.order.body.signature'] : [];
-    expect(freeTextsIn((await labNamed(lab))!.protocol)).toEqual(neverDrawn);
-  });
+test.for(LABS)('no message or report of %s has room for a student’s words', async (lab) => {
+  const neverDrawn = lab === 'traitors' ? ['.messages.order.body.signature'] : [];
+  expect(freeTextsIn((await labNamed(lab))!.protocol)).toEqual(neverDrawn);
 });
 
 test('HIDE-9 a made-up type of message labels no arrow', async () => {
