@@ -13,8 +13,10 @@
     face?: Face | undefined;
     radius: number;
     selected?: boolean;
+    /** The outline's colour matters. */
+    isBold?: boolean;
   }
-  const { look, face, radius: r, selected = false }: Props = $props();
+  const { look, face, radius: r, selected = false, isBold = false }: Props = $props();
 
   const WAVE_CRESTS = 9;
   /** In a smaller disc, a glyph replaces the face. */
@@ -28,7 +30,6 @@
   let isFaceMissing = $state(false);
   let isWaitingToRetry = $state(false);
   const hasFace = $derived(face !== undefined && (lacksGlyph || r >= MIN_RADIUS_FOR_BOTH));
-  const faceSize = $derived(r * 1.44);
   /** A legend's small disc looks like the glyph at the corner of a face. */
   const isGlyphInverted = $derived(hasFace || r < MIN_RADIUS_FOR_BOTH);
 
@@ -48,7 +49,7 @@
     class:hasFace
     class:quiet={isInactive}
     {r}
-    stroke-width={strokeWidth}
+    stroke-width={isBold ? r / 6 : strokeWidth}
     stroke-dasharray={look === 'unplugged' || look === 'dead'
       ? `${r * 0.3} ${r * 0.22}`
       : look === 'joining'
@@ -66,12 +67,14 @@
   />
 {/if}
 {#if hasFace && !isWaitingToRetry}
+  <!-- Its size is fixed, because a browser lays an SVG file out again whenever it's drawn at another one. -->
   <image
     href="{FACES_URL}{face}.svg"
-    x={-faceSize / 2}
-    y={-faceSize / 2}
-    width={faceSize}
-    height={faceSize}
+    x="-18"
+    y="-18"
+    width="36"
+    height="36"
+    transform="scale({r / 25})"
     opacity={isInactive ? 0.35 : null}
     {onerror}
     onload={() => (isFaceMissing = false)}

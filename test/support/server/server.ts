@@ -25,6 +25,8 @@ export interface ServerOptions {
   readonly host?: string;
   /** A command prefix that runs the server elsewhere, for example in a network namespace. */
   readonly within?: readonly string[];
+  /** Another clone of the project, already built, whose server and pages run instead. */
+  readonly clone?: string;
 }
 
 /** The real server in its own process, with its own data folder, on loopback. */
@@ -63,7 +65,7 @@ export class TestServer {
   async start(): Promise<void> {
     const [program, ...words] = this.#command();
     const child = spawn(program!, words, {
-      cwd: REPOSITORY,
+      cwd: this.#options.clone ?? REPOSITORY,
       // Without a supervisor, so that killing this process is killing the server.
       env: { ...process.env, NO_RESTART: '1', ...this.#options.env },
       stdio: ['ignore', 'pipe', 'pipe'],

@@ -2,6 +2,7 @@
   import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import Fitted from '../../../ui/Fitted.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
+  import TeamsSlide from './TeamsSlide.svelte';
 
   /**
    * The slide while a large class plays a round. Each team has a card with a number that shows its progress (`live`,
@@ -10,7 +11,6 @@
   const { activity }: { activity: TeacherActivityView } = $props();
   const { cards } = $derived(activity);
 
-  const currentStep = $derived(activity.steps.find(({ isDone }) => !isDone));
   /** With more cards, there's no room for the members' names, and the number's label is only said once. */
   const MAX_LARGE_CARDS = 6;
   const isLarge = $derived(cards.length <= MAX_LARGE_CARDS);
@@ -30,16 +30,11 @@
   });
 </script>
 
-<section class="slide" aria-label="The teams">
-  <header>
-    <h2>{currentStep?.label}</h2>
-    {#if !isLarge}
-      <p class="muted">
-        {cards[0]?.live ? `Each number says how many ${cards[0].live[1]}.` : ''}
-        {visibleCards.length < cards.length ? `${cards.length - visibleCards.length} more aren’t shown.` : ''}
-      </p>
-    {/if}
-  </header>
+<TeamsSlide
+  {activity}
+  shownCount={visibleCards.length}
+  legend={!isLarge && cards[0]?.live ? `Each number says how many ${cards[0].live[1]}.` : ''}
+>
   <Fitted maxFontPx={isLarge ? 34 : 26}>
     <ul style:--columns={Math.min(columnCount, MAX_COLUMNS)}>
       {#each visibleCards as { name, live, awaitedNames, isDone, members } (name)}
@@ -58,27 +53,9 @@
       {/each}
     </ul>
   </Fitted>
-</section>
+</TeamsSlide>
 
 <style>
-  section {
-    display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-    gap: var(--gap-3);
-  }
-
-  h2 {
-    color: var(--text);
-    font-size: 2.35rem;
-    font-weight: 700;
-    line-height: 1.12;
-    letter-spacing: -0.02em;
-  }
-
-  header p {
-    font-size: 1.35rem;
-  }
-
   ul {
     display: grid;
     grid-template-columns: repeat(var(--columns), minmax(0, 1fr));

@@ -110,7 +110,12 @@ export function textWidthPx(text: string, fontPx: number): number {
   return ems * fontPx;
 }
 
-function letterEms(letter: string): number {
+/** Layouts measure thousands of letters a second, and nearly all are ASCII. */
+const ASCII_EMS = Array.from({ length: 128 }, (_, code) => estimateEms(String.fromCharCode(code)));
+
+const letterEms = (letter: string): number => ASCII_EMS[letter.charCodeAt(0)] ?? estimateEms(letter);
+
+function estimateEms(letter: string): number {
   if (/[ijl.,:;|'!\s]/.test(letter)) return 0.33;
   if (/[frt]/.test(letter)) return 0.43;
   if (/[mwMW@%…]/.test(letter)) return 0.95;

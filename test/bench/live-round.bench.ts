@@ -1,0 +1,74 @@
+import { execFileSync } from 'node:child_process';
+import { resolve } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import prepareTabs from '../support/browsers/prepare-tabs.ts';
+import { busyTimeOf, type PhoneInClass, withPhoneInClass } from '../support/phones/phone-in-class.ts';
+import { REPOSITORY } from '../support/repository.ts';
+import { playToTheEnd } from '../support/tabs/played-lab.ts';
+import { until } from '../support/until.ts';
+import { compare, type Row } from './section.ts';
+
+/**
+ * What a round takes of the main threads of the projector and of a phone, from its start to its result. The baseline is
+ * the clone that `NETSPLIT_BASELINE` names. Without one, this version runs beside itself, which shows the noise.
+ */
+
+const RUNS = 3;
+const SIZES = [28, 100];
+
+/** One has the most pictures side by side, and the other the most messages. */
+const LABS = ['two-generals', 'slow-server'];
+
+/** In this time, pages fetch the lab and teams link up. */
+const VOTING_MS = 4_000;
+
+export async function run(tell: (line: string) => void): Promise<Row[]> {
+  const baseline = resolve(process.env['NETSPLIT_BASELINE'] ?? REPOSITORY);
+  const bar = baseline === resolve(REPOSITORY) ? null : { atMost: 1 };
+  prepareTabs();
+  execFileSync('npm', ['run', 'build'], { cwd: baseline });
+  const rows: Row[] = [];
+  for (const size of SIZES) {
+    const [ours, theirs]: [Shares[], Shares[]] = [[], []];
+    for (let nth = 0; nth < RUNS; nth++) {
+      theirs.push(await withPhoneInClass(playRounds, { size, clone: baseline }));
+      ours.push(await withPhoneInClass(playRounds, { size }));
+    }
+    for (const figure of ours[0]!.keys()) {
+      const valuesIn = (runs: readonly Shares[]) => runs.map((shares) => Number(shares.get(figure)!.toFixed(2)));
+      tell(`${figure}, with ${size}: ${valuesIn(ours).join(', ')} beside ${valuesIn(theirs).join(', ')}`);
+      rows.push(compare(`${figure}, with ${size}`, '%', { ours: valuesIn(ours), baseline: valuesIn(theirs) }, bar));
+    }
+  }
+  return rows;
+}
+
+/** Processor time, in percent of the round's. A slower device multiplies both sides of a ratio alike. */
+type Shares = Map<string, number>;
+
+async function playRounds(gathered: PhoneInClass): Promise<Shares> {
+  const { teacher, phone } = gathered;
+  const shares: Shares = new Map();
+  const pages = Object.entries({ projector: teacher.page, phone: phone.page });
+  for (const lab of LABS)
+    for (let isMeasured = false; !isMeasured;) {
+      await teacher.callConsole('close', []);
+      await teacher.callConsole('open', [lab]);
+      await delay(VOTING_MS);
+      await teacher.callConsole('next', []);
+      const played = delay(1_000).then(() => playInUsualRole(gathered));
+      const times = await Promise.all(pages.map(([, page]) => busyTimeOf(page, () => played)));
+      pages.forEach(([name], i) => shares.set(`${lab}: ${name}`, (100 * times[i]!.busyMs) / times[i]!.lastedMs));
+      isMeasured = await played;
+    }
+  return shares;
+}
+
+/** False if the phone is dealt the role of the server, which has twice the work of a caller. */
+async function playInUsualRole({ teacher, phone: { student } }: PhoneInClass): Promise<boolean> {
+  await teacher.callConsole('next', []);
+  const role = await until(() => student.run((net) => net.lab.state()?.role), { what: 'a role', everyMs: 500 });
+  if (role.startsWith('The server')) return false;
+  await playToTheEnd(teacher, [student], { everyMs: 1_000 });
+  return true;
+}
