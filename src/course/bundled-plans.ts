@@ -250,8 +250,17 @@ export const TOPICS = namedPlans({
     steps: [
       { lab: 'two-generals', notes: 'The sender of the last message can’t know whether it arrived.' },
       { puzzle: 'two-generals' },
-      { lab: 'the-duel', notes: 'Paxos is always safe, but it need not end.' },
-      { lab: 'the-duel', settings: { retry: 'after a while' }, notes: 'Randomness gets around FLP in practice.' },
+      { lab: 'the-duel', notes: 'Ask who was in both majorities.' },
+      {
+        lab: 'the-duel',
+        settings: { asks: 'all', crashes: true },
+        notes: 'Paxos is always safe, but it need not end.',
+      },
+      {
+        lab: 'the-duel',
+        settings: { asks: 'all', crashes: true, retry: 'after a while' },
+        notes: 'Randomness gets around FLP in practice.',
+      },
       { lab: 'pick-your-model' },
     ],
   },

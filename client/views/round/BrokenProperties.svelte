@@ -5,7 +5,7 @@
 
 {#if names.length > 0}
   <p data-testid="broken-properties" class="alarm">
-    {names.length === 1 ? 'This rule was broken' : 'These rules were broken'}:
-    <b>{names.map((name) => `‘${name}’`).join(' and ')}</b>
+    <b>{names.length === 1 ? 'This rule was broken' : 'These rules were broken'}:</b>
+    {names.map((name) => `‘${name}’`).join(' and ')}
   </p>
 {/if}

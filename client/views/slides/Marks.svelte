@@ -35,7 +35,8 @@
   const keyed = $derived.by(() => {
     const counts: { [name: string]: number } = {};
     return marks.map((mark) => {
-      const name = mark.kind === 'travelling' ? mark.key : mark.kind === 'face' ? `${mark.face}` : mark.kind;
+      const name =
+        mark.kind === 'travelling' ? mark.key : mark.kind === 'face' ? `${mark.face} ${mark.radius}` : mark.kind;
       counts[name] = (counts[name] ?? 0) + 1;
       return { mark, key: `${name} ${counts[name]}` };
     });
@@ -68,10 +69,11 @@
   {:else if mark.kind === 'face'}
     <g
       transform="translate({mark.x} {mark.y})"
-      style:--node-color={COLOURS[mark.ring]}
-      style:--disc-color={mark.isFilled ? COLOURS[mark.ring] : null}
+      class:toned={mark.tone}
+      style:--node-color={COLOURS[mark.tone ?? 'text']}
+      style:--disc-color={mark.isDark ? COLOURS.text : null}
     >
-      <NodeMark look={mark.state ?? 'joined'} face={mark.face} radius={mark.radius} />
+      <NodeMark look={mark.state ?? 'joined'} face={mark.face} radius={mark.radius} isBold={mark.tone !== undefined} />
     </g>
   {:else if mark.kind === 'wall'}
     <Bricks from={mark.from} to={mark.to} />
@@ -87,6 +89,13 @@
 <style>
   text {
     font-weight: 600;
+  }
+
+  /* On the full colour, a dark face couldn't be seen. */
+  @supports (color: color-mix(in srgb, red, red)) {
+    .toned {
+      --disc-color: color-mix(in srgb, var(--node-color) 22%, var(--face-ground));
+    }
   }
 
   .travelling {

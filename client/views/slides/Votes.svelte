@@ -9,13 +9,11 @@
 <div>
   <p>{question}</p>
   <ul>
-    {#each answers as { text, count, isRight }, i (text)}
-      {#if isRight || answeredCount > 0}
-        <li class:isRight title={text}>
-          {#if isRight}<b>✓ {text}</b>{:else}{'ABCDEFGH'[i]}{/if}{#if answeredCount > 0}: {count}{isRight
-              ? ` of ${answeredCount} of you`
-              : ''}{/if}
-        </li>
+    {#each answers as { text, count, isRight } (text)}
+      {#if isRight}
+        <li class="isRight"><b>✓ {text}</b>{answeredCount > 0 ? ` (${count} of ${answeredCount} said so)` : ''}</li>
+      {:else if count > 0}
+        <li>{count} said ‘{text}’</li>
       {/if}
     {/each}
   </ul>
@@ -37,6 +35,7 @@
   }
 
   .isRight {
+    order: -1;
     padding: 6px var(--gap-3);
     border-radius: var(--radius);
     background: var(--good);

@@ -78,7 +78,7 @@ export const paxosTrial = () =>
     maxStopped: 1,
     deadlineMs: 20_000,
     // A proposer whose ballot has failed waits for a random time before it retries.
-    settings: { retry: 'after a while' },
+    settings: { asks: 'all', retry: 'after a while' },
     // The lab has a statistic named `two`. Its function `share` returns whether a group has chosen two colours.
     isUnsafe: theDuel.measures.two.share,
     isDone: (survivors) =>

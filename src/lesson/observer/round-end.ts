@@ -14,7 +14,7 @@ import { type Slide, slidesSchema } from '../../room/slides/slide.ts';
 import type { Cast } from '../../room/slides/words.ts';
 import { NOTHING_IMAGINED, slidesOf } from '../lab-kit/telling.ts';
 import { learnerStoryOf } from './learner-story.ts';
-import { plainStoryOf } from './plain-story.ts';
+import { storyBesideSlides } from './story-beside-slides.ts';
 import { resultOf } from './lead-view.ts';
 
 /**
@@ -114,7 +114,8 @@ async function storyOrNothing(
   if (!round.lab.story && !slides) return null;
   const { settings } = round.activity;
   try {
-    if (slides) return v.parse(activityStorySchema, plainStoryOf(tracedRoundOf(round), groups, slides, round.learner));
+    if (slides)
+      return v.parse(activityStorySchema, storyBesideSlides(tracedRoundOf(round), groups, slides, round.learner));
     const simulator = round.lab.uses?.simulator;
     const simulatedRun = simulator?.runToShow(groups[0]);
     const story = simulatedRun

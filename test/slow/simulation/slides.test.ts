@@ -2,12 +2,14 @@ import { expect, test } from 'vitest';
 import { textWidthPx } from '#client/views/mesh/layout/name-position.ts';
 import type { Mark } from '#client/views/slides/layout/marks.ts';
 import { type Drawing, FRAMES, layOut, layOutForPhone, teamGrid } from '#client/views/slides/layout/panels.ts';
-import { type AnyLab, type AnyLabTypes, type Seen, sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { labNamed } from '#src/course/contents.ts';
+import { type AnyLab, type AnyLabTypes, defaultSettings, type ScriptStep } from '#src/lesson/lab-kit/lab.ts';
 import { ownPicture, teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
-import type { Panel } from '#src/room/slides/slide.ts';
+import type { Panel, StagePicture } from '#src/room/slides/slide.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { textOf } from '#src/room/slides/words.ts';
 import { castOf, labsWithSlides, tellRound, type ToldClass } from '../../support/simulated/told-rounds.ts';
+import { untracedParts } from '../../support/simulated/untraced.ts';
 import { tries } from '../../support/tries.ts';
 
 /** Lays out every picture of many simulated rounds. `slow/browser/stills.test.ts` measures some with the real font. */
@@ -19,7 +21,7 @@ function classesOf(lab: AnyLab): ToldClass[] {
   return [
     ...[4, 7].flatMap((nodes) => seeds(tries(4, 30)).map((seed) => ({ nodes, seed }))),
     ...[24, 28].flatMap((nodes) => seeds(tries(1, 6)).map((seed) => ({ nodes, seed }))),
-    ...seeds(tries(lab.groups ? 1 : 0, 1)).map((seed) => ({ nodes: 150, seed })),
+    ...seeds(tries(lab.groups ? 1 : 0, 2)).map((seed) => ({ nodes: 150, seed })),
     ...Object.values(lab.variants).flatMap((changes) =>
       seeds(tries(2, 10)).map((seed) => ({ nodes: 8, seed, changes })),
     ),
@@ -64,73 +66,6 @@ function faultsOf({ marks, width, height, clashCount }: Drawing): string[] {
   return clashCount > 0 ? [...faults, 'a piece has found no room'] : faults;
 }
 
-/** Every arrow between two students must be a message of the trace, with what it carried and what became of it. */
-function untracedArrows(lab: AnyLab, panel: Panel, { groups, historyOf, settings }: Seen<AnyLabTypes>): string[] {
-  const messages = groups.flatMap((group) => historyOf(group).messages);
-  return arrowsIn(panel).flatMap((arrow) => {
-    const { from, to, carries, fate } = arrow;
-    const isTraced = messages.some(
-      (message) =>
-        (message.from === from || from === 'callers') &&
-        message.to === to &&
-        (from === 'callers' || JSON.stringify(lab.pictures!.carriedBy(message)) === JSON.stringify(carries)) &&
-        (fate === 'flying' || (fate === 'lost') === (message.arrivesAt === null)),
-    );
-    // A late messenger is held back by its general, so the round ends before the trace has it.
-    return isTraced || (fate === 'flying' && settings.isLate) ? [] : `${JSON.stringify(arrow)} isn’t in the trace`;
-  });
-}
-
-/** The numbers that each lab's solid panels may say, worked out here without its `analyse`. */
-const NUMBERS: { readonly [lab: string]: (seen: Seen<AnyLabTypes>) => readonly number[] } = {
-  'two-generals': ({ groups }) =>
-    Array.from({ length: Math.max(...groups.flat().map(({ reported }) => reported.lastSent ?? 0)) }, (_, i) => i + 1),
-  traitors: ({ groups }) => groups.map(({ length }) => length),
-  'sleeping-holder': ({ groups }) => groups[0].map(({ reported }) => reported.token),
-  'all-or-nothing': ({ groups: [group] }) => [
-    group.length - 1,
-    group.filter(({ reported }) => reported.didCommit).length,
-  ],
-  'the-duel': ({ groups: [group], historyOf }) => {
-    const ballots = historyOf(group).messages.map(({ body }) => Reflect.get(body ?? {}, 'ballot'));
-    return [sumOf(group.map(({ reported }) => reported.failedBallots ?? 0)), ...ballots];
-  },
-  'slow-server': ({ groups: [group], historyOf }) => {
-    const { replySeconds, refusedCount, servedCount, lateReplyCount, finalReplyCount } = group[0].reported;
-    const queues = historyOf(group).reports.flatMap(({ reported }) => reported.queue ?? []);
-    const [workers, perSecond, theory] = [10, 5, [50, 0.4, 80, 20, 1, 2, 95, 4]];
-    const seconds = [sumOf(replySeconds) / workers, ...queues.map(({ workMs }) => workMs / 1_000)];
-    const shares = [refusedCount / (refusedCount + servedCount), lateReplyCount / finalReplyCount];
-    return [
-      workers,
-      perSecond,
-      ...theory,
-      ...queues.map(({ length }) => length),
-      ...seconds.map((each) => Number(each.toFixed(1))),
-      ...shares.map((each) => Math.round(100 * each)),
-    ];
-  },
-};
-
-function wordsIn(value: unknown, key = ''): string[] {
-  if (typeof value !== 'object' || value === null) return [];
-  if (['text', 'says', 'label', 'note', 'title'].includes(key)) return [textOf(value as never, () => '')];
-  return Object.entries(value).flatMap(([name, each]) => wordsIn(each, name));
-}
-
-function untracedNumbers(lab: AnyLab, panel: Panel, seen: Seen<AnyLabTypes>): string[] {
-  const known = NUMBERS[lab.name]!(seen);
-  const said = wordsIn(panel).flatMap((text) => text.match(/\d+(\.\d+)?/g) ?? []);
-  const faults = said
-    .filter((number) => !known.includes(Number(number)))
-    .map((number) => `${number} isn’t in the trace`);
-  // If some are only counted, as in ‘3 more’, everybody must be there once.
-  const counts = actorsIn(panel).map(({ role = [] }) => Number(/^(\d+) more/.exec(textOf(role, String))?.[1] ?? 1));
-  const isMiscounted =
-    sumOf(counts) > counts.length && sumOf(counts) !== seen.groups[0].length - (seen.settings.saboteurs ?? 0);
-  return isMiscounted ? [...faults, `it counts ${sumOf(counts)} players`] : faults;
-}
-
 test.for(await labsWithSlides())(
   'SLIDE-1 SLIDE-2 the pictures of $name have room, and the solid ones are true',
   (lab) => {
@@ -149,8 +84,7 @@ test.for(await labsWithSlides())(
             const what = textOf(says, () => 'X').replace(/\d+/g, '#');
             check(what, faultsOf(layOut(panels, idea ? FRAMES.idea : FRAMES.slide, { cast, seenBy })));
             check(`on a phone: ${what}`, faultsOf(layOutForPhone(panels, { cast, seenBy })));
-            for (const panel of panels.filter(({ isImagined }) => !isImagined))
-              check(`untrue: ${what}`, [...untracedArrows(lab, panel, seen), ...untracedNumbers(lab, panel, seen)]);
+            check(`not in the trace: ${what}`, untracedParts(lab, { says, panels, idea }, seen));
           }
           const group = seen.groups.at(-1)!;
           const { messages } = seen.historyOf(group);
@@ -173,3 +107,52 @@ test.for(await labsWithSlides())(
     expect([...problems].map((problem) => problem.join(': ')).join('\n')).toBe('');
   },
 );
+
+/** With an odd seed, every student presses a button. */
+const WILLING_SEEDS = Array.from({ length: tries(6, 30) }, (_, i) => 2 * i + 1);
+
+async function solidPanelsOf(name: string, seed: number): Promise<Panel[]> {
+  const { slides } = tellRound((await labNamed(name))!, { nodes: 7, seed }).teams[0]!;
+  return slides.flatMap(({ panels }) => panels.filter(({ isImagined }) => !isImagined));
+}
+
+test.for(WILLING_SEEDS)(
+  '‘Traitors’ shows a group of each size, whose traitor passes on the opposite (seed %i)',
+  async (seed) => {
+    const stages = (await solidPanelsOf('traitors', seed)).filter(({ picture }) => picture.kind === 'stage');
+    expect(new Set(stages.map((panel) => actorsIn(panel).length))).toEqual(new Set([3, 4]));
+    for (const panel of stages) {
+      const traitor = actorsIn(panel).find(({ lies }) => lies)!.id;
+      const stays = arrowsIn(panel).filter(({ carries }) => carries.sign === 'home');
+      expect(stays.map(({ from }) => from)).toEqual([traitor]);
+    }
+  },
+);
+
+test.for(WILLING_SEEDS)(
+  'in the duel, two majorities share one acceptor, which refuses a proposer, and that one gives up its colour (seed %i)',
+  async (seed) => {
+    const panels = await solidPanelsOf('the-duel', seed);
+    expect(panels.flatMap(arrowsIn).filter(({ fate }) => fate === 'refused')).toHaveLength(1);
+    const { hulls } = panels.at(-1)!.picture as StagePicture;
+    expect(hulls![0]!.around.filter((id) => hulls![1]!.around.includes(id))).toHaveLength(1);
+    expect(panels.flatMap(actorsIn).filter(({ holds }) => holds?.[0]?.isGone)).toHaveLength(1);
+  },
+);
+
+test.for([5, 7, 8])(
+  'with %i, the duel shows that the other colour would have been copied just the same',
+  async (nodes) => {
+    const { slides } = tellRound((await labNamed('the-duel'))!, { nodes, seed: 1 }).teams[0]!;
+    const imagined = slides.flatMap(({ panels }) => panels).find(({ isImagined }) => isImagined)!;
+    expect(actorsIn(imagined)[1]!.holds).toEqual([{ text: ['pink #2'], tone: 'pink' }]);
+  },
+);
+
+test('a proposer whose bare majority has lost an acceptor asks the others', async () => {
+  const lab = (await labNamed('the-duel'))!;
+  const [step] = lab.script(defaultSettings(lab));
+  const onStart: ScriptStep<AnyLabTypes>['onStart'] = (orders, group) => orders.pause(group[4]!.id, 60_000);
+  const { groups } = tellRound({ ...lab, script: () => [{ ...step!, onStart }] }, { nodes: 7, seed: 1 });
+  expect(groups[0]!.filter(({ reported }) => reported.chosenColour)).toHaveLength(2);
+});

@@ -56,7 +56,7 @@ export const SUBTLE_MISTAKES: { readonly [lab: string]: Exercise['mistakes'] } =
       ],
     ],
     'half of the acceptors are enough': [
-      ['paxos.ts', 'states.size > acceptors.length / 2', 'states.size >= Math.floor(acceptors.length / 2)'],
+      ['paxos.ts', 'states.size >= majorityOf(acceptors.length)', 'states.size >= Math.floor(acceptors.length / 2)'],
     ],
     'a ballot after a restart has the same number': [
       ['paxos.ts', 'propose(persisted.colour, persisted.ballot!);', 'propose(persisted.colour, 0);'],

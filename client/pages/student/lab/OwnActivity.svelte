@@ -70,7 +70,7 @@
     {#if activity.team !== null}<b>{activity.team}</b>{/if}
   </p>
   {#if isQuestionShown}
-    <p>{scenario}</p>
+    <p class="setup">{scenario}</p>
     <h2 id="lesson">{questionText}</h2>
     <div class="answers">
       {#each activity.answers as text, i (text)}
@@ -233,7 +233,8 @@
     color: var(--text);
   }
 
-  /** Some roles have several lines, such as a chat or two clocks. */
+  /** Some have several lines, such as a list of rules, a chat or two clocks. */
+  .setup,
   .role {
     white-space: pre-line;
   }

@@ -53,6 +53,7 @@
 <style>
   p {
     line-height: 1.3;
+    white-space: pre-line;
   }
 
   h2 {

@@ -34,8 +34,8 @@ export type Mark =
       readonly face: Face | undefined;
       readonly radius: number;
       readonly state: Actor['state'];
-      readonly ring: Ink;
-      readonly isFilled: boolean;
+      readonly tone: Tone;
+      readonly isDark: boolean;
     } & Point)
   | { readonly kind: 'wall'; readonly from: Point; readonly to: Point }
   /** Marks that come to their places from this offset, once for each `key`. */

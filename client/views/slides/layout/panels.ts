@@ -22,7 +22,7 @@ export interface Drawing extends Size {
 /** The room for pictures on a projector of 1280×720, and for a node's own on a phone. Pages scale them. */
 export const FRAMES = {
   slide: { width: 1_200, height: 496 },
-  idea: { width: 720, height: 496 },
+  idea: { width: 720, height: 476 },
   question: { width: 720, height: 350 },
   own: { width: 560, height: 400 },
 } satisfies { [name: string]: Size };
@@ -48,6 +48,16 @@ const LIVE_DETAILS: readonly Detail[] = [
   { radius: 22, hasShortArrows: true, isCompact: true },
 ];
 
+/** A lower row never has room for whole captions, so that isn't tried at each change. */
+const MIN_FULL_ROW_PX = 150;
+
+const liveDetailsFor = ({ height }: Size, panels: readonly Panel[]) => {
+  const isTight = panels.some(
+    ({ picture }) => picture.kind === 'stage' && height < picture.rows.length * MIN_FULL_ROW_PX,
+  );
+  return LIVE_DETAILS.filter(({ isCompact }) => isCompact || !isTight);
+};
+
 export const titleOf = ({ title, isImagined }: Panel): Words | undefined =>
   isImagined ? say`What if: ${title ?? []}` : title;
 
@@ -66,7 +76,10 @@ function drawPanel(panel: Panel, box: Box, detail: Detail, setting: Setting): Om
   if (verdict) {
     const { says, tone } = verdict;
     const sign = (tone === 'good' || tone === 'bad') && signPiece(tone === 'good' ? 'yes' : 'no', 'paper');
-    const content = row([sign, textPiece(shownText(says, setting.cast), { ink: 'paper' })]);
+    const content = row([
+      sign,
+      textPiece(shownText(says, setting.cast), { ink: 'paper', anchor: sign ? 'start' : 'middle' }),
+    ]);
     const size = { width: Math.max(widthOf(box), content.width), height: VERDICT_PX };
     frame.put(framed(content, size, 12, { fill: tone ?? 'text' }), {
       x: centreOf(box).x,
@@ -112,7 +125,7 @@ export function layOut(
       ? { left: 0, right: size.width, top: i * step, bottom: (i + 1) * step - gap }
       : { top: 0, bottom: size.height, left: i * step, right: (i + 1) * step - gap };
   const equalSign = roundSign('equal', 'text', { fill: 'light', stroke: 'text' }, EQUAL_SIGN_PX);
-  return bestOf(setting.isLive ? LIVE_DETAILS : DETAILS, (detail) => {
+  return bestOf(setting.isLive ? liveDetailsFor(size, panels) : DETAILS, (detail) => {
     const drawn = panels.map((panel, i) => drawPanel(panel, boxOf(i), detail, setting));
     return {
       ...size,

@@ -113,7 +113,7 @@ export function thingPiece({ sign, text, tone, isGone }: Thing, cast: Cast, isSh
 
 export function facePiece({ id, tone, state, lies }: Actor, cast: Cast, radius: number): Piece {
   const face = cast.find((member) => member.id === id)?.face;
-  const look = { face, radius, state, ring: tone ?? 'text', isFilled: tone !== undefined || lies === true } as const;
+  const look = { face, radius, state, tone, isDark: lies === true } as const;
   return { width: 2 * radius, height: 2 * radius, at: (centre) => [{ kind: 'face', ...look, ...centre }] };
 }
 
@@ -123,7 +123,7 @@ export function actorPiece(actor: Actor, cast: Cast, radius: number): Piece {
   const member = cast.find((each) => each.id === id);
   const isMachine = sign === 'server' || sign === 'storage';
   const disc = facePiece(actor, cast, radius);
-  const signInk = tone || lies ? 'paper' : state ? 'faint' : 'text';
+  const signInk = lies ? 'paper' : (tone ?? 'text');
   const inner = !member?.face && signPiece(sign ?? 'person', signInk, 1.15 * radius);
   const body = isMachine
     ? framed(signPiece(sign, 'text', 1.4 * radius), disc, radius / 4, { fill: 'paper', stroke: 'text' })

@@ -41,7 +41,9 @@ const MAX_SPACING_PX = 620;
 const MIN_NAME_PX = 85;
 /** The least that leaves room for a thing on an arrow. */
 const MIN_ROW_GAP_PX = 62;
-const MAX_QUEUE_PLACE_PX = 52;
+const MAX_QUEUE_PLACE_PX = 64;
+/** Room in front of a queue, for a caller and its message. */
+const CALLER_PX = 280;
 
 export function drawStage(sheet: Sheet, picture: StagePicture, detail: Detail, setting: Setting): void {
   const placed = placeActors(sheet, picture, detail, setting);
@@ -92,10 +94,9 @@ function placeActors(sheet: Sheet, { rows, hulls = [] }: StagePicture, detail: D
     const isLast = rowIndex === rows.length - 1;
     const hasQueueInRow = actors.length > 1 && actors.at(-1)?.queue !== undefined;
     const spacing = Math.min(MAX_SPACING_PX, widthOf(box) / actors.length);
-    const isBeside = !isLast && actors.length <= 2;
-    const maxWidth = isBeside
-      ? spacing / 2 - radius - 2 * GAP_PX
-      : spacing - GAP_PX - (hulls.length > 0 ? HULL_MARGIN_PX : 0);
+    const besidePx = spacing / 2 - radius - 2 * GAP_PX;
+    const isBeside = !isLast && actors.length <= 2 && (besidePx >= MIN_NAME_PX || detail.isCompact);
+    const maxWidth = isBeside ? besidePx : spacing - GAP_PX - (hulls.length > 0 ? HULL_MARGIN_PX : 0);
     const captions = actors.map((actor) => captionOf(actor, maxWidth, detail, setting));
     const crownPx = actors.some(({ leads }) => leads) ? 0.45 * radius : 0.2 * radius;
     // While a round runs, room for a name and a thing is kept, so that an actor stays in place when it gets something.
@@ -116,7 +117,7 @@ function placeActors(sheet: Sheet, { rows, hulls = [] }: StagePicture, detail: D
       const beside = placesAround(body, caption, 2 * GAP_PX)[centre.x < middle.x - 1 ? 'left' : 'right'];
       const above = { x: centre.x, y: around.above[0]!.y - crownPx };
       const captionBox = sheet.put(caption, ...(isLast ? [around.below[0]!] : isBeside ? beside : [above]));
-      const queue = drawQueue(sheet, actor, body, hasQueueInRow ? 0.3 * widthOf(box) : 0, setting.cast);
+      const queue = drawQueue(sheet, actor, body, hasQueueInRow ? CALLER_PX : 0, setting.cast);
       return {
         actor,
         centre,
@@ -182,7 +183,7 @@ function drawHulls(sheet: Sheet, { hulls = [] }: StagePicture, placed: readonly 
     if (members.length === 0) return [];
     // Two hulls differ in size, so that both outlines can be followed where they overlap.
     const box = { ...grown(boundsOf(members.map(({ bounds }) => bounds)), HULL_MARGIN_PX - 7 * nth), bottom };
-    sheet.ground.push({ kind: 'box', box, radius: 18, fill: tone, opacity: 0.12, stroke: tone, strokeWidth: 3 });
+    sheet.ground.push({ kind: 'box', box, radius: 18, fill: tone, opacity: 0.07, stroke: tone, strokeWidth: 3 });
     const text = textPiece(shownText(label, cast), { ink: 'paper' });
     return { box, tab: framed(text, { width: text.width + 12, height: THING_PX }, 6, { fill: tone }) };
   });

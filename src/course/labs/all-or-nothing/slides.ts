@@ -237,7 +237,7 @@ export const concept = (): Concept => ({
   name: 'blocking in two-phase commit',
   definition:
     'first all vote, then all hear the outcome. After a yes, you must wait while the coordinator is down and nobody within reach knows the outcome',
-  usedIn: 'A PostgreSQL database that has voted yes keeps its locks all that time.',
+  usedIn: 'A PostgreSQL database that has voted yes keeps the data locked all that time.',
   linkTitle: 'Two-phase commit protocol',
   href: 'https://en.wikipedia.org/wiki/Two-phase_commit_protocol',
   citation: 'Bernstein, Hadzilacos and Goodman, 1987, chapter 7',

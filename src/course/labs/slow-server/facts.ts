@@ -1,6 +1,6 @@
 import { type Facts, sumOf, type Seen } from '../../../lesson/lab-kit/lab.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import { type LabTypes, MEAN_WORK_MS, QUEUE_CAPACITY, ROUND_SECONDS, SPIKE, WORKERS } from './calls.ts';
+import { type LabTypes, MEAN_WORK_MS, QUEUE_CAPACITY, RETRY_POLICIES, ROUND_SECONDS, SPIKE, WORKERS } from './calls.ts';
 import { FINAL_SECONDS } from './queues.ts';
 
 type Settings = LabTypes['settings'];
@@ -30,6 +30,10 @@ const expectedRefusedShare = (load: number) => load ** QUEUE_CAPACITY / sumOf(qu
 /** The answers if there's no spike: how many calls are refused, the right one first, or how long a reply takes. */
 export const numericAnswers = ({ load, refuses }: Settings) =>
   refuses ? [percent(expectedRefusedShare(load)), '25%', '50%', '75%'] : ['0.4 s', '0.5 s', '1 s', '4 s'];
+
+/** Whether retries alone are enough to keep the server too busy, so that every reply comes too late. */
+export const staysOverloaded = ({ load, callers, refuses }: Settings) =>
+  !refuses && (1 + RETRY_POLICIES[callers].retriesPerCall) * load > 1;
 
 export type ShownQueue = LabTypes['reported']['queue'];
 

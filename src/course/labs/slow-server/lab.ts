@@ -17,6 +17,7 @@ import {
   numericAnswers,
   percent,
   RECOVERS_SOON,
+  staysOverloaded,
   toTenths,
 } from './facts.ts';
 import { labels, pictures } from './pictures.ts';
@@ -31,10 +32,6 @@ import { concept, tell, tellOne } from './slides.ts';
 type Settings = LabTypes['settings'];
 
 const secondsText = (seconds: number) => `${toTenths(seconds)} s`;
-
-/** Whether retries alone are enough to keep the server too busy, so that every reply comes too late. */
-const staysOverloaded = ({ load, callers, refuses }: Settings) =>
-  !refuses && (1 + RETRY_POLICIES[callers].retriesPerCall) * load > 1;
 
 const retriesText = (callers: Settings['callers']) => `up to ${RETRY_POLICIES[callers].maxAttempts - 1} times`;
 
@@ -111,7 +108,7 @@ export default {
           { label: `Everyone calls ${SPIKE.factor} times as often`, until: hasReachedSecond(SPIKE.endS) },
         ]),
     {
-      label: callers === 'wait' ? 'Everyone calls the server' : 'Everyone calls as often as before',
+      label: callers === 'wait' ? 'Everyone calls, and times the reply' : 'Everyone calls as often as before',
       // The server only reports `servedCount` when the round is over.
       until: ([server]) => server.reported.servedCount !== undefined,
       progress: ([server]) => (server.reported.elapsedS ?? 0) / ROUND_SECONDS,

@@ -1,14 +1,12 @@
 import type { ArrowLabels, Pictures } from '../../../lesson/lab-kit/lab.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import type { Actor, StagePicture } from '../../../room/slides/slide.ts';
-import { say, type Words } from '../../../room/slides/words.ts';
+import type { Actor, StagePicture, Thing } from '../../../room/slides/slide.ts';
+import { say } from '../../../room/slides/words.ts';
 import { type LabTypes, QUEUE_CAPACITY, SHOWN } from './calls.ts';
 import { MEAN_WORK_S, type ShownQueue, toTenths } from './facts.ts';
 
 /** How many calls one worker can do in a second. */
 export const CAPACITY = 1 / MEAN_WORK_S;
-
-export const perSecond = (load: number) => Number((load * CAPACITY).toFixed(2));
 
 export const callersIn = ({ callers }: ShownQueue, group: readonly NodeId[]) =>
   callers.map((place) => (place > 0 ? (group[place] ?? null) : null));
@@ -17,10 +15,13 @@ export const roomOf = ({ refuses }: LabTypes['settings']) => (refuses ? QUEUE_CA
 
 const server = (id: string, queue: Actor['queue']): Actor => ({ id, sign: 'server', role: say`Server`, queue });
 
-export const queueStage = (id: string, queue: Actor['queue'], calls: Words): StagePicture => ({
+const CALLERS: Actor = { id: 'callers', sign: 'people', role: say`Callers` };
+const CALL: Thing = { sign: 'letter', text: say`call` };
+
+export const queueStage = (id: string, queue: Actor['queue'], caller: Actor = CALLERS): StagePicture => ({
   kind: 'stage',
-  rows: [[{ id: 'callers', sign: 'people', role: say`Callers` }, server(id, queue)]],
-  arrows: [{ from: 'callers', to: id, carries: { sign: 'letter', text: calls } }],
+  rows: [[caller, server(id, queue)]],
+  arrows: [{ from: caller.id, to: id, carries: CALL }],
 });
 
 /** A team's small picture has room for this many calls. */
@@ -28,11 +29,11 @@ const LIVE_ROOM = 8;
 
 export const pictures: Pictures<LabTypes> = {
   setUp: () =>
-    queueStage(
-      'server',
-      { of: [null, null, null], room: LIVE_ROOM, note: say`Each call: about ${MEAN_WORK_S} s of work` },
-      say`calls`,
-    ),
+    queueStage('server', {
+      of: [null, null, null],
+      room: LIVE_ROOM,
+      note: say`Each call: about ${MEAN_WORK_S} s of work`,
+    }),
   topRowCount: 1,
   actorOf: ({ id, group, indexInGroup, reported: { queue, lastReplyMs = 0 } }) => {
     if (indexInGroup === 0)
@@ -44,7 +45,7 @@ export const pictures: Pictures<LabTypes> = {
     return { id, holds: lastReplyMs === 0 ? [] : [{ text: say`${toTenths(lastReplyMs / 1_000)} s` }] };
   },
   carriedBy: ({ type }) => {
-    if (type === 'call') return { sign: 'letter', text: say`call` };
+    if (type === 'call') return CALL;
     if (type === 'answer') return { sign: 'yes', text: say`reply` };
     return type === 'refusal' ? { sign: 'no', text: say`refused`, tone: 'bad' } : null;
   },

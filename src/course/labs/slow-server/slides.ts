@@ -1,10 +1,11 @@
 import type { Concept, PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
-import type { ChartPicture, Panel, Slide, Thing } from '../../../room/slides/slide.ts';
-import { say, type Words } from '../../../room/slides/words.ts';
+import type { NodeId } from '../../../node/vocabulary.ts';
+import type { Actor, ChartPicture, Panel, Slide, Thing } from '../../../room/slides/slide.ts';
+import { say, who, type Words } from '../../../room/slides/words.ts';
 import { type LabTypes, QUEUE_CAPACITY, ROUND_SECONDS, SPIKE, TIMEOUT_MS, WORKERS } from './calls.ts';
-import { MEAN_WORK_S, type ServerFacts, toTenths, unlimitedQueueSeconds } from './facts.ts';
-import { callersIn, CAPACITY, perSecond, queueStage, roomOf } from './pictures.ts';
+import { MEAN_WORK_S, type ServerFacts, staysOverloaded, toTenths, unlimitedQueueSeconds } from './facts.ts';
+import { callersIn, CAPACITY, queueStage, roomOf } from './pictures.ts';
 
 type Second = ServerFacts['seconds'][number];
 
@@ -15,14 +16,14 @@ const inPercent = (share: number) => Math.round(100 * share);
 const highestOf = (seconds: readonly Second[], valueOf: (second: Second) => number) =>
   seconds.reduce((best, each) => (valueOf(each) > valueOf(best) ? each : best));
 
-function queuePanel({ group, settings }: ServerFacts, moment: Second): Panel {
+function queuePanel({ group, settings }: ServerFacts, moment: Second, caller?: Actor): Panel {
   const { length, workMs } = moment;
   const seconds = toTenths(workMs / 1_000);
   const note = length === 1 ? say`1 call: ${seconds} s of work` : say`${length} calls: ${seconds} s of work`;
-  const room = Math.min(roomOf(settings), Math.max(QUEUE_CAPACITY, length + 1));
+  const room = Math.min(roomOf(settings), Math.max(QUEUE_CAPACITY, length));
   return {
-    title: say`For a fair average, you ran ${WORKERS} such queues`,
-    picture: queueStage(group[0]!, { of: callersIn(moment, group), room, note }, say`calls`),
+    title: say`One of ${WORKERS} runs of this experiment`,
+    picture: queueStage(group[0]!, { of: callersIn(moment, group), room, note }, caller),
   };
 }
 
@@ -49,7 +50,10 @@ function arrivalsPanel({ seconds }: ServerFacts): Panel {
     ],
     notes: [],
   };
-  return { picture, verdict: { says: say`The server only manages ${CAPACITY} a second` } };
+  return {
+    picture,
+    verdict: { says: say`The server does about ${CAPACITY} a second. The rest must queue` },
+  };
 }
 
 function lengthPanel({ seconds }: ServerFacts, verdict: Panel['verdict']): Panel {
@@ -61,20 +65,48 @@ function lengthPanel({ seconds }: ServerFacts, verdict: Panel['verdict']): Panel
   };
 }
 
-/** These are averages that follow from the rates, so they need no simulator. */
+const strangers = (count: number) => Array.from({ length: count }, () => null);
+
+/** The queue after a bunch, and how many calls the server then does. */
+const BACKLOG = { calls: 15, doneCount: 20 };
+
+/** Enough for the average queue at the highest load. */
+const IMAGINED_ROOM = 20;
+
+/** This follows from the rates, if all further calls come evenly, so it needs no simulator. */
 function backlogPanel({ group }: ServerFacts, load: number): Panel {
-  const [backlog, spare] = [2 * CAPACITY, perSecond(1 - load)];
-  const queue = {
-    of: Array.from({ length: backlog }, () => null),
-    room: backlog + 4,
-    note: say`shrinks by ${CAPACITY} − ${perSecond(load)} = ${spare} a second`,
-  };
+  const { calls, doneCount } = BACKLOG;
+  const newCount = Math.round(load * doneCount);
+  const spareCount = doneCount - newCount;
+  const note = say`a queue of ${calls} shrinks to ${calls - spareCount}`;
   return {
     isImagined: true,
-    title: say`${backlog} calls wait at ${inPercent(load)}% busy`,
-    picture: queueStage(group[0]!, queue, say`${perSecond(load)} per s`),
+    title: say`${inPercent(load)}% busy. While it does ${doneCount} calls, ${newCount} new ones come`,
+    picture: queueStage(group[0]!, { of: strangers(calls - spareCount), room: IMAGINED_ROOM, note }),
+    verdict: { says: say`Spare turns: ${spareCount} in ${doneCount}`, tone: load > 0.5 ? 'bad' : 'good' },
+  };
+}
+
+/** How many calls a new one finds on average, itself included. */
+const meanPlaceAt = (load: number) => Math.round(unlimitedQueueSeconds(load) / MEAN_WORK_S);
+
+/**
+ * A round is too short for the long run, so this is theory. In an M/M/1 queue, the mean wait doesn't depend on the order
+ * of the calls. So it's the same as if each call gave way to all later ones, and only got the time that they leave.
+ */
+function averagePanel({ group }: ServerFacts, load: number, caller: NodeId): Panel {
+  const place = meanPlaceAt(load);
+  const note = say`on average, ${who(caller)} waits behind ${place - 1}`;
+  return {
+    isImagined: true,
+    title: say`${inPercent(load)}% busy, so 1 turn in ${place} is spare`,
+    picture: queueStage(
+      group[0]!,
+      { of: [...strangers(place - 1), caller], room: IMAGINED_ROOM, note },
+      { id: caller },
+    ),
     verdict: {
-      says: load === 0.5 ? say`The queue is soon gone` : say`The queue lasts ${perSecond(0.5) / spare} times as long`,
+      says: say`A reply takes ${place} turns × ${MEAN_WORK_S} s = ${toTenths(unlimitedQueueSeconds(load))} s`,
     },
   };
 }
@@ -88,10 +120,10 @@ function curvePanel({ settings: { load }, meanReplyS }: ServerFacts): Panel {
     .filter((each) => each !== load)
     .map((each) => {
       const [x, y] = [inPercent(each), toTenths(unlimitedQueueSeconds(each))];
-      return { x, y, thing: { text: say`${100 - x}% spare: ${y} s` } };
+      return { x, y, thing: { text: say`${x}%: ${y} s` } };
     });
   const measured: Thing = {
-    text: say`${inPercent(1 - load)}% spare: you measured ${toTenths(meanReplyS)} s`,
+    text: say`${inPercent(load)}%: ${toTenths(unlimitedQueueSeconds(load))} s in theory, ${toTenths(meanReplyS)} s for you`,
     tone: 'blue',
   };
   return {
@@ -109,7 +141,7 @@ function tellQueueing(facts: ServerFacts): Slide[] {
   const { settings, seconds, meanReplyS, refusedShare } = facts;
   const { load, refuses } = settings;
   const bunches: Slide = {
-    says: say`Why a queue, if the server has time to spare? By chance, calls come in bunches, and some take longer.`,
+    says: say`Why a queue, if the server isn’t 100% busy? By chance, calls come in bunches, and some take longer.`,
     panels: [arrivalsPanel(facts)],
   };
   if (refuses) {
@@ -135,28 +167,37 @@ function tellQueueing(facts: ServerFacts): Slide[] {
   const withFaces = seconds.filter(
     ({ callers, length }) => length > 0 && length === callers.length && !callers.includes(0),
   );
+  // A typical moment has a usual wait and, above all, calls of the usual length.
   const typical = highestOf(
     withFaces.length > 0 ? withFaces : seconds,
-    ({ workMs }) => -Math.abs(workMs - 1_000 * meanReplyS),
+    ({ workMs, length }) =>
+      -Math.abs(workMs / 1_000 - meanReplyS) - 5 * Math.abs(workMs / 1_000 - length * MEAN_WORK_S),
   );
+  const last = withFaces.length > 0 ? callersIn(typical, facts.group).at(-1) : null;
+  const highLoad = load === 0.5 ? 0.95 : load;
   return [
     {
-      says: say`A call is only about ${MEAN_WORK_S} s of work. But first it had to wait for all the calls ahead of it.`,
-      panels: [queuePanel(facts, typical)],
+      says:
+        last && typical.length > 1
+          ? say`A call is only about ${MEAN_WORK_S} s of work. But ${who(last)}’s call had to wait behind ${typical.length - 1} more.`
+          : say`A call is only about ${MEAN_WORK_S} s of work. But first it has to wait for all the calls ahead of it.`,
+      panels: [
+        {
+          ...queuePanel(facts, typical, last ? { id: last } : undefined),
+          verdict: { says: say`At ${inPercent(load)}% busy, your replies took ${toTenths(meanReplyS)} s on average` },
+        },
+      ],
     },
     bunches,
     {
-      says: say`The server does ${CAPACITY} calls a second, but new ones keep coming. Only its spare time can clear a queue.`,
-      panels: [backlogPanel(facts, 0.5), backlogPanel(facts, load === 0.5 ? 0.95 : load)],
+      says: say`New calls keep coming after a bunch. So the server can only catch up in the turns that they leave spare.`,
+      panels: [0.5, highLoad].map((each) => backlogPanel(facts, each)),
     },
     {
-      says: say`So each time that you halve the server’s spare time, a reply takes twice as long.`,
-      panels: [curvePanel(facts)],
+      says: say`One more call needs one spare turn. With random calls, the average reply takes as long as it takes to get one.`,
+      panels: [0.5, highLoad].map((each) => averagePanel(facts, each, last ?? facts.group[1]!)),
     },
-    ideaSlide(concept(settings), {
-      ...queuePanel(facts, typical),
-      title: say`${inPercent(load)}% busy, ${inPercent(1 - load)}% spare`,
-    }),
+    ideaSlide(concept(settings), curvePanel(facts)),
   ];
 }
 
@@ -187,9 +228,7 @@ function tellSpike(facts: ServerFacts): Slide[] {
       panels: [lengths],
     },
     // By chance, a round may not have shown what its concept names.
-    ...(isStuck === (!settings.refuses && settings.callers !== 'seldom ask again')
-      ? [ideaSlide(concept(settings), lengths)]
-      : []),
+    ...(isStuck === staysOverloaded(settings) ? [ideaSlide(concept(settings), lengths)] : []),
   ];
 }
 
@@ -211,7 +250,8 @@ const HANDLING_OVERLOAD = {
   href: 'https://sre.google/sre-book/handling-overload/',
 };
 
-export function concept({ callers, refuses }: LabTypes['settings']): Concept {
+export function concept(settings: LabTypes['settings']): Concept {
+  const { callers, refuses } = settings;
   if (refuses)
     return {
       name: 'load shedding',
@@ -219,7 +259,7 @@ export function concept({ callers, refuses }: LabTypes['settings']): Concept {
       usedIn: 'An overloaded web server answers ‘503 Service Unavailable’.',
       ...HANDLING_OVERLOAD,
     };
-  if (callers === 'seldom ask again')
+  if (callers === 'seldom ask again' && !staysOverloaded(settings))
     return {
       name: 'a retry budget',
       definition: 'if only a small share of calls may be retried, retries can only add that share to the load',
@@ -230,7 +270,7 @@ export function concept({ callers, refuses }: LabTypes['settings']): Concept {
     return {
       name: 'queueing delay',
       definition:
-        'if calls come and end purely at random, the average reply takes its work divided by the spare time: 0.2\u00a0s\u00a0÷\u00a05% = 4\u00a0s',
+        'if calls come and end purely at random, half the spare time means that replies take twice as long. Close to 100% busy, the wait grows without limit',
       usedIn: 'That’s why a web service adds servers long before they are 100% busy.',
       linkTitle: 'M/M/1 queue',
       href: 'https://en.wikipedia.org/wiki/M/M/1_queue',

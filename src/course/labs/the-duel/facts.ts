@@ -7,7 +7,7 @@ import {
   type Seen,
 } from '../../../lesson/lab-kit/lab.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import { type LabTypes, PROPOSERS } from './paxos.ts';
+import { type Colour, type LabTypes, majorityOf, PROPOSERS } from './paxos.ts';
 
 export const chosenColours = (players: PlayerGroup<LabTypes>) =>
   new Set(players.flatMap(({ reported }) => reported.chosenColour ?? []));
@@ -19,7 +19,9 @@ export const totalFailedBallots = (players: PlayerGroup<LabTypes>) =>
 export interface Ballot {
   readonly number: number;
   readonly proposer: NodeId;
-  readonly colour: string;
+  readonly colour: Colour;
+  /** How many acceptors were sent its ‘prepare’. */
+  readonly askedCount: number;
   /** The replies that the proposer went by. */
   readonly promises: readonly Message<LabTypes>[];
   /** The requests that acceptors accepted, one for each. */
@@ -32,6 +34,8 @@ export interface DuelFacts extends Facts {
   readonly acceptors: readonly NodeId[];
   /** The lowest ballot that a majority accepted. Its proposer may never have noticed. */
   readonly chosen: Ballot | undefined;
+  /** The last ballot of the other proposer before that. */
+  readonly earlier: Ballot | undefined;
   /** The next ballot of the other proposer. */
   readonly later: Ballot | undefined;
   /** The first proposal that an acceptor refused, and the rival's request to which it had given its promise. */
@@ -72,8 +76,10 @@ function ballotsIn(messages: readonly Message<LabTypes>[], majority: number): Ba
           ? reply.cause
           : [],
       );
+      const prepares = messages.filter((message) => bodyIfType(message, 'prepare')?.ballot === number);
       return {
         ...ballot,
+        askedCount: new Set(prepares.map(({ to }) => to)).size,
         promises: firstOfEach(promises, ({ from }) => from).slice(0, majority),
         accepted: firstOfEach(accepted, ({ to }) => to),
       };
@@ -106,20 +112,22 @@ function summaryOf(players: PlayerGroup<LabTypes>): string {
 export function analyse({ groups: [players], settings, historyOf }: Seen<LabTypes>): DuelFacts {
   const { group } = players[0];
   const acceptors = group.slice(PROPOSERS + settings.saboteurs);
-  const majority = Math.floor(acceptors.length / 2) + 1;
+  const majority = majorityOf(acceptors.length);
   const messages = historyOf(players).messages.filter(({ type, from, to }) => {
     const [proposer, acceptor] = type === 'prepare' || type === 'accept' ? [from, to] : [to, from];
     return group.indexOf(proposer) < PROPOSERS && acceptors.includes(acceptor);
   });
   const ballots = ballotsIn(messages, majority);
   const chosen = ballots.find(({ accepted }) => accepted.length >= majority);
+  const rivalBallots = ballots.filter(({ proposer }) => proposer !== chosen?.proposer);
   const colourCount = chosenColours(players).size;
   return {
     settings,
     players,
     acceptors,
     chosen,
-    later: chosen && ballots.find(({ number, proposer }) => number > chosen.number && proposer !== chosen.proposer),
+    earlier: chosen && rivalBallots.findLast(({ number }) => number < chosen.number),
+    later: chosen && rivalBallots.find(({ number }) => number > chosen.number),
     outbid: outbidIn(messages),
     outcome: settings.retry === 'at once' ? (colourCount > 1 ? 'Yes' : 'No') : `${colourCount}`,
     summary: summaryOf(players),

@@ -8,11 +8,11 @@ import {
 } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always, sometimes } from '../../../lesson/lab-kit/property.ts';
-import { paxos, PROPOSERS, type LabTypes } from './paxos.ts';
+import { HEAD_START_MS, paxos, PROPOSERS, type LabTypes } from './paxos.ts';
 import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, chosenColours, totalFailedBallots } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
-import { concept, tell, tellOne } from './slides.ts';
+import { ARRANGED, concept, tell, tellOne } from './slides.ts';
 
 /**
  * The lab ‘The duel’: single-decree Paxos with two proposers that want different colours. In a group, the proposers
@@ -20,7 +20,13 @@ import { concept, tell, tellOne } from './slides.ts';
  */
 
 /** Slow enough for a class to follow, and for two ballots to get in each other's way. */
-const SLOW_LINK = { latencyMs: 400, jitterMs: 400 };
+const UNEVEN_LINK = { latencyMs: 400, jitterMs: 400 };
+
+/** Without jitter, a refused proposer's next ballot comes just too late to spoil its rival's. So the duel is short. */
+const EVEN_LINK = { latencyMs: HEAD_START_MS };
+
+/** The first round is arranged so that a class can follow it. In the variants, anything can happen. */
+const OPEN_DUEL = { asks: 'all', crashes: true } as const;
 
 /** The latency on the links of a node that a saboteur delays. */
 const SABOTAGED_LATENCY_MS = 3_000;
@@ -34,20 +40,26 @@ export default {
   title: 'The duel',
   protocol: paxos,
   settings: {
+    asks: settingWithDefault('A proposer asks', ['a majority', 'all'], 'a majority'),
     retry: settingWithDefault('A refused proposer tries again', ['at once', 'after a while'], 'at once'),
+    crashes: settingWithDefault('Acceptors crash, and restart', [false, true], false),
     loss: settingWithDefault('Lost messages', [0, 0.1, 0.3], 0),
     saboteurs: settingWithDefault('Saboteurs', [0, 1, 3], 0),
   },
   variants: {
-    'A refused proposer waits for a random time': { retry: 'after a while' },
-    'Three saboteurs delay any node they like': { retry: 'after a while', saboteurs: 3 },
-    '30% of messages get lost': { retry: 'after a while', loss: 0.3 },
+    'Both ask all acceptors, which crash': OPEN_DUEL,
+    'A refused proposer waits for a random time': { ...OPEN_DUEL, retry: 'after a while' },
+    'Three saboteurs delay any node they like': { ...OPEN_DUEL, retry: 'after a while', saboteurs: 3 },
+    '30% of messages get lost': { ...OPEN_DUEL, retry: 'after a while', loss: 0.3 },
   },
   question: ({ retry, loss, saboteurs }, size) => {
-    const setup =
-      'A colour is chosen once a majority of acceptors accepts the same proposal. Proposals are numbered ballots. Before proposing, you must ask a majority what they have accepted, and copy the colour with the highest number, if any. Those whom you asked then refuse lower numbers.';
+    const setup = [
+      'Proposals have numbers. Once a majority accepts one, its colour counts as chosen.',
+      '1. First ask a majority what they have accepted. They promise to refuse lower numbers.',
+      '2. Then propose the highest-numbered colour in their replies. If there is none, your own.',
+    ].join('\n');
     if (retry === 'at once')
-      return { setup, question: 'Can two colours be chosen?', answers: ['Yes', markedRight('No')] };
+      return { setup, question: 'Can both colours be chosen?', answers: ['Yes', markedRight('No')] };
     const conditions = [
       'Proposers retry after a random wait.',
       ...(loss > 0 ? [`${100 * loss}% of messages get lost.`] : []),
@@ -55,18 +67,19 @@ export default {
     ];
     const rightAnswer = size > PROPOSERS + saboteurs ? '1' : '0';
     return {
-      setup: [setup, ...conditions].join(' '),
+      setup: `${setup}\n${conditions.join(' ')}`,
       question: 'How many colours will probably be chosen?',
       answers: ['0', '1', '2'].map((answer) => (answer === rightAnswer ? markedRight(answer) : answer)),
     };
   },
   // If one of the proposers leaves, the round has no result.
   specialRoleCount: PROPOSERS,
-  links: (players, { loss, saboteurs }) => {
+  links: (players, { asks, loss, saboteurs }) => {
+    const link = asks === 'all' ? UNEVEN_LINK : EVEN_LINK;
     const delayedIds = players.flatMap(({ reported }) => reported.delayedNode ?? []);
     const linksBetween = (a: NodeId, b: NodeId) => {
       const isDelayed = delayedIds.includes(a) || delayedIds.includes(b);
-      return linkRulesBetween(a, b, { ...SLOW_LINK, loss, ...(isDelayed && { latencyMs: SABOTAGED_LATENCY_MS }) });
+      return linkRulesBetween(a, b, { ...link, loss, ...(isDelayed && { latencyMs: SABOTAGED_LATENCY_MS }) });
     };
     const proposers = players.filter(({ indexInGroup }) => indexInGroup < PROPOSERS);
     const acceptors = players.filter(({ indexInGroup }) => indexInGroup >= PROPOSERS + saboteurs);
@@ -77,13 +90,13 @@ export default {
     colour: { hasFixedLimit: true, label: (colour) => `Propose ${colour}`, simulatedChoice: pickRandom },
     delay: { label: (id, nameOf) => `Delay ${nameOf(id)}`, simulatedChoice: pickRandom },
   },
-  script: ({ saboteurs }) => [
+  script: ({ crashes, saboteurs }) => [
     {
-      label: 'Two propose. Acceptors crash, and restart',
+      label: crashes ? 'Two propose. Acceptors crash, and restart' : 'Two proposers try to win a majority',
       onStart: (actions, players) => {
         // Each acceptor crashes a second after it has answered an 'accept'.
         for (const { id, indexInGroup } of players)
-          if (indexInGroup >= PROPOSERS + saboteurs)
+          if (crashes && indexInGroup >= PROPOSERS + saboteurs)
             actions.crash(id, ACCEPTOR_DOWNTIME_MS, { keepDisk: true, onceAnswered: 'accept' });
       },
       until: (players) =>
@@ -97,7 +110,7 @@ export default {
     if (indexInGroup >= PROPOSERS + saboteurs)
       return {
         title: 'An acceptor',
-        text: 'You accept a colour, unless you have promised somebody a higher ballot.',
+        text: 'You accept a colour, unless you have promised somebody a higher number (a ‘ballot’).',
       };
     if (indexInGroup >= PROPOSERS)
       return {
@@ -115,7 +128,12 @@ export default {
   badge: ({ chosenColour }) => chosenColour ?? null,
   // Whether the round has a result if the teacher ends it now.
   hasEarlyResult: (players) => chosenColours(players).size > 0,
-  ...toldBy({ analyse, tell, tellOne, exampleSettings: { retry: 'after a while', loss: 0, saboteurs: 0 } }),
+  ...toldBy({
+    analyse,
+    tell,
+    tellOne,
+    exampleSettings: ARRANGED,
+  }),
   pictures,
   labels,
   stateLabel,

@@ -11,12 +11,10 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-/** Each proposer chooses from colours of its own, so the two always disagree. */
-export const COLOURS = [
-  ['purple', 'pink'],
-  ['blue', 'navy'],
-];
-const colour = v.picklist(COLOURS.flat());
+/** What the first and the second proposer want. */
+export const COLOURS = ['pink', 'blue'] as const;
+export type Colour = (typeof COLOURS)[number];
+const colour = v.picklist(COLOURS);
 
 const accepted = v.nullable(v.object({ ballot: v.number(), colour }));
 
@@ -29,12 +27,14 @@ const acceptorState = { promised: v.number(), accepted };
 const messages = defineMessages({
   prepare: { body: { ballot: v.number() }, answer: acceptorState },
   accept: { body: { ballot: v.number(), colour }, answer: acceptorState },
+  /** This is no part of Paxos. It lets the proposers start together, so that they do compete. */
+  ready: { body: {}, answer: {} },
 });
 
 const reports = {
   /** The colour that an acceptor has accepted last. */
   acceptedColour: colour,
-  /** The colour that a proposer's student wanted. */
+  /** The colour that a proposer wants, once it has begun. */
   wantedColour: colour,
   /** The colour that a proposer knows to be chosen. */
   chosenColour: colour,
@@ -46,11 +46,19 @@ const reports = {
 };
 
 export type LabTypes = {
-  /** When a refused proposer retries, the share of messages that are lost, and how many saboteurs there are. */
-  settings: { retry: 'at once' | 'after a while'; loss: number; saboteurs: number };
-  choices: { colour: string; delay: NodeId };
+  settings: {
+    /** With 'a majority', the proposers start together, and their majorities only meet in the middle of the acceptors. */
+    asks: 'a majority' | 'all';
+    /** When a refused proposer tries again. */
+    retry: 'at once' | 'after a while';
+    crashes: boolean;
+    /** The share of messages that are lost. */
+    loss: number;
+    saboteurs: number;
+  };
+  choices: { colour: Colour; delay: NodeId };
   /** A proposer saves its own colour and its latest ballot, and an acceptor saves its state. */
-  persisted: { colour: string; ballot: number } & v.InferOutput<v.ObjectSchema<typeof acceptorState, undefined>>;
+  persisted: { colour: Colour; ballot: number } & v.InferOutput<v.ObjectSchema<typeof acceptorState, undefined>>;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
@@ -60,11 +68,19 @@ type AcceptorStates = Answers<LabTypes, 'prepare'>;
 /** The first two nodes are proposers. Then come the saboteurs, who delay messages, and all others are acceptors. */
 export const PROPOSERS = 2;
 
+export const majorityOf = (count: number) => Math.floor(count / 2) + 1;
+
 /** Proposers give up after this: Paxos may go on for ever, but a lesson can't. */
 const GIVE_UP_AFTER_MS: Milliseconds = 20_000;
 
-/** After this, a proposer picks a colour for its student, so that there's time left for the two to compete. */
+/** After this, a proposer begins without its student, so that there's time left for the two to compete. */
 const CHOOSE_WITHIN_MS: Milliseconds = 8_000;
+
+/** A proposer that asks a bare majority needs each of them. If it hasn't finished by then, it asks all acceptors. */
+const ASK_ALL_AFTER_MS: Milliseconds = 14_000;
+
+/** Half a round trip. So the second proposer's ‘prepare’ arrives between the first one's ‘prepare’ and its ‘accept’. */
+export const HEAD_START_MS: Milliseconds = 600;
 
 /** The longest random wait before a refused proposer tries again. */
 const MAX_BACKOFF_MS: Milliseconds = 5_000;
@@ -87,43 +103,67 @@ export const paxos: LabProtocol<LabTypes> = {
 function proposer(host: Host): Player<LabTypes> {
   const { self, group, persisted, settings } = host;
   const acceptors = group.slice(PROPOSERS + settings.saboteurs);
+  let asked = acceptors;
+  let isDone = false;
   let failedBallots = 0;
   /** Cancels what this proposer is waiting for. */
   let cancelWait = () => {};
 
-  const propose = (colour: string, ballotToBeat: number) => {
+  const propose = (colour: Colour, ballotToBeat: number) => {
     // No ballot is used twice, not even after a restart: each is higher than the last, and one proposer has
     // the even numbers, the other the odd ones.
-    const ballot = PROPOSERS * Math.floor(ballotToBeat / PROPOSERS + 1) + group.indexOf(self);
+    const ballot = PROPOSERS * Math.ceil(ballotToBeat / PROPOSERS) + group.indexOf(self) + 1;
     const isRefused = (states: AcceptorStates) => [...states.values()].some(({ promised }) => promised > ballot);
-    const hasEnoughReplies = (states: AcceptorStates) => states.size > acceptors.length / 2 || isRefused(states);
+    const hasEnoughReplies = (states: AcceptorStates) =>
+      states.size >= majorityOf(acceptors.length) || isRefused(states);
 
     host.persist({ colour, ballot });
-    // `callUntil` repeats a request to all acceptors until the replies so far are enough.
-    cancelWait = host.callUntil(hasEnoughReplies, acceptors, 'prepare', { ballot }, (promises) => {
+    // `callUntil` repeats a request until the replies so far are enough.
+    cancelWait = host.callUntil(hasEnoughReplies, asked, 'prepare', { ballot }, (promises) => {
       if (isRefused(promises)) return retry(colour, promises);
       const acceptedBefore = [...promises.values()].flatMap(({ accepted }) => accepted ?? []);
       const [newest] = acceptedBefore.sort((a, b) => b.ballot - a.ballot);
       // The newest colour that was accepted may already be chosen, so the proposer has to adopt it.
       const value = newest?.colour ?? colour;
-      cancelWait = host.callUntil(hasEnoughReplies, acceptors, 'accept', { ballot, colour: value }, (states) => {
-        if (isRefused(states)) retry(colour, states);
-        else host.report({ chosenColour: value });
+      cancelWait = host.callUntil(hasEnoughReplies, asked, 'accept', { ballot, colour: value }, (states) => {
+        if (isRefused(states)) return retry(colour, states);
+        isDone = true;
+        host.report({ chosenColour: value });
       });
     });
   };
 
-  const retry = (colour: string, states: AcceptorStates) => {
+  const retry = (colour: Colour, states: AcceptorStates) => {
     host.report({ failedBallots: ++failedBallots });
     const highest = Math.max(...[...states.values()].map(({ promised }) => promised));
     const waitMs = settings.retry === 'at once' ? 0 : MAX_BACKOFF_MS * host.random();
     cancelWait = host.after(waitMs, () => propose(colour, highest));
   };
 
-  const colours = COLOURS[group.indexOf(self)]!;
-  const begin = (colour: string) => {
-    host.report({ wantedColour: colour });
-    propose(colour, 0);
+  // The rest arranges the duel.
+  const isFirst = self === group[0];
+  const [ownColour, rival] = isFirst ? [COLOURS[0], group[1]!] : [COLOURS[1], group[0]!];
+  const notReady = new Set([self, rival]);
+
+  const begin = () => {
+    host.report({ wantedColour: ownColour });
+    if (settings.asks === 'all') propose(ownColour, 0);
+    else cancelWait = host.callWithRetry([rival], 'ready', {}, () => markReady(self));
+  };
+
+  const markReady = (id: NodeId) => {
+    if (!notReady.delete(id) || notReady.size > 0) return;
+    const count = majorityOf(acceptors.length);
+    asked = isFirst ? acceptors.slice(0, count) : acceptors.slice(-count);
+    cancelWait = host.after(isFirst ? 0 : HEAD_START_MS, () => propose(ownColour, 0));
+  };
+
+  const askAll = () => {
+    if (isDone) return;
+    cancelWait();
+    notReady.clear();
+    asked = acceptors;
+    propose(ownColour, persisted.ballot ?? 0);
   };
 
   return {
@@ -132,8 +172,13 @@ function proposer(host: Host): Player<LabTypes> {
         cancelWait();
         host.report({ gaveUp: true });
       });
+      if (settings.asks === 'a majority') host.after(ASK_ALL_AFTER_MS, askAll);
       if (persisted.colour !== undefined) propose(persisted.colour, persisted.ballot!);
-      else host.choose('colour', colours, begin, { withinMs: CHOOSE_WITHIN_MS, otherwise: () => colours[0]! });
+      else host.choose('colour', [ownColour], begin, { withinMs: CHOOSE_WITHIN_MS, otherwise: () => ownColour });
+    },
+    ready(from, _body, answer) {
+      answer({});
+      if (from === rival) markReady(rival);
     },
   };
 }

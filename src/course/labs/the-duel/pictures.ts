@@ -1,56 +1,60 @@
 import { type ArrowLabels, bodyIfType, type SeenMessage, type Pictures } from '../../../lesson/lab-kit/lab.ts';
-import type { Thing, Tone } from '../../../room/slides/slide.ts';
+import type { Thing } from '../../../room/slides/slide.ts';
 import { say, type Words } from '../../../room/slides/words.ts';
-import { COLOURS, type LabTypes, PROPOSERS } from './paxos.ts';
+import { type Colour, COLOURS, type LabTypes, PROPOSERS } from './paxos.ts';
 
-/** Schemas only let the lab's own colours through, so this is no student's text. */
-export const named = (colour: string): Words => [colour];
+export interface Proposal {
+  readonly ballot: number;
+  readonly colour: Colour;
+}
 
-export const toneOf = (colour: string): Tone => (COLOURS[0]!.includes(colour) ? 'pink' : 'blue');
+export const named = (colour: Colour): Words => [colour];
 
-export const paint = (colour: string): Thing => ({ text: named(colour), tone: toneOf(colour) });
+export const wish = (colour: Colour): Thing => ({ text: say`wants ${named(colour)}`, tone: colour });
 
-export const proposal = ({ ballot, colour }: { ballot: number; colour: string }): Thing => ({
+export const proposal = ({ ballot, colour }: Proposal): Thing => ({
   text: say`${named(colour)} #${ballot}`,
-  tone: toneOf(colour),
+  tone: colour,
 });
 
+const asking = (ballot: number): Thing => ({ text: say`asks #${ballot}` });
+
+export const promise = (ballot: number): Thing => ({ text: say`#${ballot} or up` });
+
+/** A reply is drawn as the state of its acceptor. That's true whether its proposer takes it as a yes or as a no. */
 export function carriedBy(message: SeenMessage<LabTypes>): Thing | null {
-  const [prepare, accept, promise] = [
-    bodyIfType(message, 'prepare'),
-    bodyIfType(message, 'accept'),
-    bodyIfType(message, 'prepare-answer'),
-  ];
-  if (prepare) return { text: say`asks #${prepare.ballot}` };
+  const [prepare, accept] = [bodyIfType(message, 'prepare'), bodyIfType(message, 'accept')];
+  if (prepare) return asking(prepare.ballot);
   if (accept) return proposal(accept);
-  const reply = bodyIfType(message, 'accept-answer');
-  if (reply) return { text: say`promised #${reply.promised}` };
-  if (!promise) return null;
-  return promise.accepted ? proposal(promise.accepted) : { text: say`none` };
+  const state = bodyIfType(message, 'prepare-answer') ?? bodyIfType(message, 'accept-answer');
+  if (!state) return null;
+  const { promised, accepted } = state;
+  if (message.type === 'accept-answer' && accepted?.ballot !== promised) return promise(promised);
+  return accepted ? proposal(accepted) : { text: say`no colour` };
 }
 
 export const pictures: Pictures<LabTypes> = {
   setUp: () => ({
     kind: 'stage',
     rows: [
-      ['pink', 'blue'].map((colour) => ({ id: colour, sign: 'person', role: say`Proposer` })),
+      COLOURS.map((colour) => ({ id: colour, sign: 'person', role: say`Proposer`, tone: colour })),
       ['left', 'middle', 'right'].map((id) => ({ id, sign: 'person', role: say`Acceptor` })),
     ],
     arrows: [
-      ...['left', 'middle'].map((to) => ({ from: 'pink', to, carries: proposal({ ballot: 1, colour: 'pink' }) })),
-      ...['middle', 'right'].map((to) => ({ from: 'blue', to, carries: proposal({ ballot: 2, colour: 'blue' }) })),
+      ...['left', 'middle'].map((to) => ({ from: 'pink', to, carries: asking(1) })),
+      ...['right', 'middle'].map((to) => ({ from: 'blue', to, carries: asking(2) })),
     ],
   }),
   topRowCount: PROPOSERS,
-  actorOf: ({ id, indexInGroup, isUp, reported: { wantedColour, chosenColour, acceptedColour } }, { saboteurs }) => {
+  actorOf: ({ id, indexInGroup, isUp, reported: { chosenColour, acceptedColour } }, { saboteurs }) => {
     const decided = chosenColour ?? acceptedColour;
-    const colour = decided ?? wantedColour;
+    const colour = decided ?? COLOURS[indexInGroup];
     const isSaboteur = indexInGroup >= PROPOSERS && indexInGroup < PROPOSERS + saboteurs;
     return {
       id,
-      tone: decided === undefined ? undefined : toneOf(decided),
+      tone: decided,
       state: isUp ? undefined : 'crashed',
-      holds: isSaboteur ? [{ sign: 'wait', text: say`delays` }] : colour ? [paint(colour)] : [],
+      holds: isSaboteur ? [{ sign: 'wait', text: say`delays` }] : colour ? [{ text: named(colour), tone: colour }] : [],
     };
   },
   carriedBy,
@@ -62,6 +66,7 @@ export function stateLabel(_id: string, { wantedColour, chosenColour, acceptedCo
 }
 
 export const labels: ArrowLabels<LabTypes> = {
+  'ready-answer': 'OK',
   prepare: ({ ballot }) => `prepare ${ballot}`,
   accept: ({ ballot, colour }) => `accept ${ballot}: ${colour}`,
   'prepare-answer': ({ promised, accepted }, { cause }) => {

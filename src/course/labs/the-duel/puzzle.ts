@@ -13,11 +13,11 @@ export default {
   hint: 'Pink’s ‘accept’ is refused because a higher ballot got there first. Keep that one away for a moment.',
   explanation:
     'Paxos guarantees that only one colour is chosen, but not which one. That depends on whose messages arrive first.',
-  settings: { retry: 'after a while' },
+  settings: { asks: 'all', crashes: true, retry: 'after a while' },
   nodeCount: 3,
-  seed: 10,
+  seed: 65,
   isSolved: ([[proposer]]) => proposer.reported.chosenColour === 'pink',
   result: chosenColourText,
   // The blue proposer's first ‘prepare’ is lost.
-  solution: [{ message: 2, do: 'lose' }],
+  solution: [{ message: 1, do: 'lose' }],
 } satisfies Puzzle<LabTypes>;

@@ -1,189 +1,270 @@
-import { bodyIfType, type Concept, type Message, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
-import { atMost, ideaSlide } from '../../../lesson/lab-kit/telling.ts';
+import {
+  bodyIfType,
+  type Concept,
+  type Imagine,
+  type Message,
+  type PlayerView,
+  type ScriptStep,
+} from '../../../lesson/lab-kit/lab.ts';
+import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import type { Actor, Arrow, Slide, StagePicture, Tone } from '../../../room/slides/slide.ts';
+import type { Arrow, Slide } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
-import { type Ballot, type DuelFacts, totalFailedBallots } from './facts.ts';
-import { type LabTypes, PROPOSERS } from './paxos.ts';
-import { carriedBy, named, paint, proposal, toneOf } from './pictures.ts';
+import { analyse, type Ballot, type DuelFacts, totalFailedBallots } from './facts.ts';
+import { COLOURS, HEAD_START_MS, type LabTypes, PROPOSERS } from './paxos.ts';
+import { named, proposal, wish } from './pictures.ts';
+import { arrowOf, askedIn, choosersOf, type Holdings, type Hull, type Moment, stageAt } from './stage.ts';
 
-/** With more acceptors, some stand for the others. */
-const MAX_ACCEPTORS = 7;
-const MAX_ARROWS = 4;
-
-const arrowOf = (message: Message<LabTypes>): Arrow => ({
-  from: message.from,
-  to: message.to,
-  carries: carriedBy(message)!,
-});
+/** With these settings, one proposer gets its colour, and the other has to adopt it. */
+export const ARRANGED = { asks: 'a majority', crashes: false, loss: 0, saboteurs: 0 } as const;
 
 const acceptedIn = (promise: Message<LabTypes>) => bodyIfType(promise, 'prepare-answer')?.accepted ?? null;
 
-function tellOutbidding({ outbid, players }: DuelFacts, proposers: readonly NodeId[]): Slide[] {
-  const [low, high] = [bodyIfType(outbid?.refused, 'accept')?.ballot, bodyIfType(outbid?.higher, 'prepare')?.ballot];
-  if (!outbid || low === undefined || high === undefined) return [];
-  const { refused, higher } = outbid;
-  const acceptor = {
-    id: refused.to,
-    role: say`acceptor`,
-    thinks: say`I was asked #${high}, so #${low} is too low.`,
-  };
-  const arrows: Arrow[] = [arrowOf(higher), { ...arrowOf(refused), fate: 'refused' }];
-  const failedCount = totalFailedBallots(players);
+const heardIn = ({ promises }: Ballot): Holdings =>
+  promises.flatMap((promise) => {
+    const accepted = acceptedIn(promise);
+    return accepted ? [[promise.from, accepted] as const] : [];
+  });
+
+const acceptedOf = ({ accepted, number, colour }: Ballot): Holdings =>
+  accepted.map(({ to }) => [to, { ballot: number, colour }]);
+
+/** The highest comes first, so it's drawn even if not all are. */
+const repliesTo = ({ promises }: Ballot): Arrow[] =>
+  promises.toSorted((a, b) => (acceptedIn(b)?.ballot ?? 0) - (acceptedIn(a)?.ballot ?? 0)).map(arrowOf);
+
+const areSame = (some: readonly NodeId[], others: readonly NodeId[]) =>
+  some.length === others.length && some.every((id) => others.includes(id));
+
+const askedHull = ({ acceptors }: DuelFacts, ballot: Ballot): Hull => ({
+  around: askedIn(ballot),
+  label:
+    ballot.askedCount > ballot.promises.length
+      ? say`${who(ballot.proposer)} heard ${ballot.promises.length} of ${acceptors.length}`
+      : say`${who(ballot.proposer)} asked ${ballot.promises.length} of ${acceptors.length}`,
+});
+
+const chosenHull = ({ acceptors }: DuelFacts, chosen: Ballot): Hull => ({
+  around: choosersOf(chosen),
+  label: say`${chosen.promises.length} of ${acceptors.length}: ${named(chosen.colour)} is chosen`,
+  tone: chosen.colour,
+});
+
+/** If both found no colour and proposed their own, these two slides say how only one got through. */
+function tellRace(facts: DuelFacts): Slide[] | null {
+  const { earlier, chosen, later, outbid, acceptors } = facts;
+  if (!earlier || !chosen || !later || !outbid) return null;
+  const choosers = choosersOf(chosen);
+  const minority = earlier.accepted.map(({ to }) => to);
+  const isPlain =
+    [earlier, chosen].every((ballot) => heardIn(ballot).length === 0) &&
+    bodyIfType(outbid.refused, 'accept')?.ballot === earlier.number &&
+    bodyIfType(outbid.higher, 'prepare')?.ballot === chosen.number &&
+    areSame(askedIn(earlier), askedIn(later)) &&
+    areSame(askedIn(chosen), choosers) &&
+    areSame(
+      minority,
+      askedIn(earlier).filter((id) => !choosers.includes(id)),
+    ) &&
+    askedIn(earlier).includes(outbid.refused.to);
+  if (!isPlain) return null;
+  const asking = stageAt(facts, chosen, later, {
+    holdings: [],
+    promised: [earlier, chosen],
+    arrows: [...earlier.promises, ...chosen.promises].flatMap(({ cause }) => (cause ? arrowOf(cause) : [])),
+    winnerHull: askedHull(facts, chosen),
+    rivalHull: askedHull(facts, earlier),
+  });
+  const proposing = stageAt(facts, chosen, later, {
+    holdings: [...acceptedOf(earlier), ...acceptedOf(chosen)],
+    arrows: [
+      { ...arrowOf(outbid.refused), fate: 'refused' },
+      ...[...earlier.accepted, ...chosen.accepted].map(arrowOf),
+    ],
+    winnerHull: chosenHull(facts, chosen),
+    rivalHull: { around: minority, label: say`only ${minority.length} of ${acceptors.length}` },
+  });
+  const middle = who(outbid.refused.to);
   return [
     {
-      says: say`Could an old, slow ballot get in between? No. Once asked for a higher number, acceptors refuse lower ones.`,
-      panels: [
-        {
-          picture: { kind: 'stage', rows: [proposers.map((id) => ({ id, role: say`proposer` })), [acceptor]], arrows },
-          verdict: failedCount > 1 ? { says: say`In all, ${failedCount} ballots failed` } : undefined,
-        },
-      ],
+      says: say`Both asked a majority, and nobody had a colour yet. Each acceptor promised to refuse lower numbers.`,
+      panels: [{ picture: asking }],
+    },
+    {
+      says: say`So both proposed their own colour. But ${middle} had promised ‘#${chosen.number} or up’, so it refused #${earlier.number}.`,
+      panels: [{ picture: proposing }],
     },
   ];
 }
 
-/** The acceptors in an order in which each of the two majorities stands together. */
-function placesOf(acceptors: readonly NodeId[], choosers: readonly NodeId[], asked: readonly NodeId[]) {
-  const part = (hasChosen: boolean, isAsked: boolean) => {
-    const actors = acceptors
-      .filter((id) => choosers.includes(id) === hasChosen && asked.includes(id) === isAsked)
-      .map((id): Actor => ({ id }));
-    return acceptors.length > MAX_ACCEPTORS ? atMost(hasChosen || isAsked ? 2 : 1, actors) : actors;
-  };
-  const [onlyChoosers, both, onlyAsked] = [part(true, false), part(true, true), part(false, true)];
-  const idsOf = (...actors: Actor[]) => actors.map(({ id }) => id);
+function tellFirstChoice(facts: DuelFacts, chosen: Ballot, later: Ballot): Slide[] {
+  const [winner, colour] = [who(chosen.proposer), named(chosen.colour)];
+  const heard = heardIn(chosen);
+  const choosers = choosersOf(chosen);
+  const asking = stageAt(facts, chosen, later, {
+    holdings: heard,
+    arrows: repliesTo(chosen),
+    // Only the choosers stand together.
+    winnerHull: areSame(askedIn(chosen), choosers)
+      ? askedHull(facts, chosen)
+      : { around: facts.acceptors, label: say`Acceptors` },
+  });
+  const proposing = stageAt(facts, chosen, later, {
+    holdings: [...heard, ...acceptedOf(chosen).slice(0, choosers.length)],
+    arrows: chosen.accepted.slice(0, choosers.length).map(arrowOf),
+    winnerHull: chosenHull(facts, chosen),
+  });
+  return [
+    {
+      says:
+        heard.length > 0
+          ? say`${winner} asked a majority which colour they had accepted. The highest number had ${colour}.`
+          : say`${winner} first asked a majority of the acceptors. None of them had a colour yet.`,
+      panels: [{ picture: asking }],
+    },
+    {
+      says: say`So ${winner} proposed ${colour}, with its number, #${chosen.number}. A majority accepted it, so ${colour} is chosen.`,
+      panels: [{ picture: proposing }],
+    },
+  ];
+}
+
+/** The rival hears of the chosen colour. */
+const overlapOf = (facts: DuelFacts, chosen: Ballot, later: Ballot): Moment => ({
+  holdings: [...heardIn(chosen), ...acceptedOf(chosen), ...heardIn(later)],
+  arrows: repliesTo(later),
+  winnerHull: chosenHull(facts, chosen),
+  rivalHull: askedHull(facts, later),
+});
+
+/** The second proposer is held up before it asks, for long enough that the first gets its colour. */
+const SECOND_IS_LATE: readonly ScriptStep<LabTypes>[] = [
+  {
+    label: 'Both begin',
+    until: (players) => players.slice(0, PROPOSERS).every(({ reported }) => reported.wantedColour),
+  },
+  {
+    label: 'The second is late',
+    onStart: (orders, [, { id }]) => orders.pause(id, 4 * HEAD_START_MS),
+    until: ([, { reported }]) => reported.chosenColour !== undefined,
+  },
+];
+
+/** Why the highest number counts, and not the colour that was heard most. The simulator lets the other colour win. */
+function tellHighest({ players, acceptors }: DuelFacts, imagine: Imagine<LabTypes>): Slide | null {
+  const group = [...players[0].group.slice(0, PROPOSERS), ...acceptors];
+  const seen = imagine({ group, settings: { ...ARRANGED, retry: 'at once' }, script: SECOND_IS_LATE });
+  const facts = seen && analyse(seen);
+  if (!facts?.later || facts.chosen?.colour !== COLOURS[0]) return null;
+  const { chosen, later } = facts;
+  const colour = named(chosen.colour);
+  const rival = { role: say`must propose`, holds: [proposal({ ballot: later.number, colour: later.colour })] };
   return {
-    all: [...onlyChoosers, ...both, ...onlyAsked, ...part(false, false)],
-    choosers: idsOf(...onlyChoosers, ...both),
-    asked: idsOf(...both, ...onlyAsked),
+    says: say`And if ${colour} had won? Then #${later.number} would have had to copy ${colour}. Either way, the highest number has the winner.`,
+    panels: [
+      {
+        picture: stageAt(facts, chosen, later, { ...overlapOf(facts, chosen, later), rival }),
+        isImagined: true,
+        title: say`${colour} had got its majority first`,
+        verdict: { says: say`Once a colour is chosen, every higher number copies it` },
+      },
+    ],
   };
 }
 
-function tellChoice(facts: DuelFacts, chosen: Ballot, later: Ballot): Slide[] {
-  const { players, acceptors, settings } = facts;
-  const [winner, rival, colour, tone] = [chosen.proposer, later.proposer, named(chosen.colour), toneOf(chosen.colour)];
-  // The colour is chosen as soon as a majority has accepted it.
-  const choosers = chosen.accepted.slice(0, chosen.promises.length).map(({ to }) => to);
-  const places = placesOf(
-    acceptors,
-    choosers,
-    later.promises.map(({ from }) => from),
-  );
-  const wishOf = (id: NodeId) => players.find((player) => player.id === id)?.reported.wantedColour ?? chosen.colour;
-  const proposer = (id: NodeId): Actor => ({
-    id,
-    holds: [{ text: say`wants ${named(wishOf(id))}`, tone: toneOf(wishOf(id)) }],
-  });
-  const coloured = (ids: readonly string[], as: Tone, actors = places.all) =>
-    actors.map((actor) => (ids.includes(actor.id) ? { ...actor, tone: as } : actor));
-  const arrowsOf = (messages: readonly Message<LabTypes>[], ids = places.all.map(({ id }) => id)) =>
-    messages
-      .filter(({ from, to }) => ids.includes(from) || ids.includes(to))
-      .slice(0, MAX_ARROWS)
-      .map(arrowOf);
-  const stage = (
-    row: Actor[],
-    arrows: Arrow[],
-    hulls: StagePicture['hulls'],
-    top = [proposer(winner), proposer(rival)],
-  ): StagePicture => ({ kind: 'stage', rows: [top, row], arrows, hulls });
-  const highestFirst = ({ promises }: Ballot) =>
-    promises.toSorted((a, b) => (acceptedIn(b)?.ballot ?? 0) - (acceptedIn(a)?.ballot ?? 0));
-
-  const asReplied = ({ promises }: Ballot, actors: Actor[]) =>
-    promises.reduce((row, promise) => {
-      const accepted = acceptedIn(promise);
-      return accepted ? coloured([promise.from], toneOf(accepted.colour), row) : row;
-    }, actors);
-  const atFirst = asReplied(chosen, places.all);
-  const afterChoice = coloured([...places.choosers, ...chosen.accepted.map(({ to }) => to)], tone, atFirst);
-  const chosenHull = {
-    around: places.choosers,
-    label: say`${who(winner)}’s majority`,
-    tone,
+function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: Imagine<LabTypes>): Slide[] {
+  const overlap = overlapOf(facts, chosen, later);
+  const ownColour = COLOURS[facts.players[0].group.indexOf(later.proposer)]!;
+  const [rival, colour, own] = [who(later.proposer), named(chosen.colour), named(ownColour)];
+  const pictureOf = (changes: Partial<Moment>) => stageAt(facts, chosen, later, { ...overlap, ...changes });
+  const hearing: Slide = {
+    says: heardIn(later).every(([, heard]) => heard.colour === chosen.colour)
+      ? say`Then ${rival} had to ask a majority, too. Two majorities always overlap, so it heard of ${colour}.`
+      : say`${rival} didn’t know that, and asked around. Two majorities always overlap, so it heard of ${colour}.`,
+    panels: [{ picture: pictureOf({}) }],
   };
-  const askedHull = { around: places.asked, label: say`${who(rival)}’s majority` };
-  const whenAsked = asReplied(later, afterChoice);
-  const otherColour = wishOf(rival);
-  const heardBy = highestFirst(later);
-  const adopts = [proposer(winner), { id: rival, tone, role: say`must propose`, holds: [paint(later.colour)] }];
-  const overlap = stage(whenAsked, arrowsOf(heardBy), [chosenHull, askedHull], adopts);
+  // The rival may have had nothing to give up, or may have been outbid again.
+  if (ownColour === chosen.colour || later.accepted.length < later.promises.length) return [hearing];
+
+  const adopting = pictureOf({
+    holdings: [...overlap.holdings, ...acceptedOf(later)],
+    arrows: later.accepted.map(arrowOf),
+    rival: { holds: [{ ...wish(ownColour), isGone: true }] },
+    winnerHull: { ...chosenHull(facts, chosen), label: say`first, these chose ${colour}` },
+    rivalHull: { around: askedIn(later), label: say`a later majority` },
+  });
   // The protocol never ignores what it has heard, so the simulator can't play this.
-  const insisting = stage(
-    coloured(places.asked, toneOf(otherColour), afterChoice),
-    places.asked
-      .slice(0, MAX_ARROWS)
-      .map((to) => ({ from: rival, to, carries: proposal({ ballot: later.number, colour: otherColour }) })),
-    [
-      { ...chosenHull, label: say`first chose ${colour}` },
-      { ...askedHull, label: say`then chose ${named(otherColour)}`, tone: toneOf(otherColour) },
-    ],
-  );
-  const objections: Slide[] = [
+  const insisted = { ballot: later.number, colour: ownColour };
+  const insisting = pictureOf({
+    holdings: [...overlap.holdings, ...askedIn(later).map((id) => [id, insisted] as const)],
+    arrows: askedIn(later).map((to) => ({ from: later.proposer, to, carries: proposal(insisted) })),
+    winnerHull: { ...chosenHull(facts, chosen), label: say`first, these chose ${colour}` },
+    rivalHull: { around: askedIn(later), label: say`then these choose ${own}`, tone: ownColour },
+  });
+  // The simulated duel only has the first two ballots.
+  const hasHeardBoth = chosen.number === 2 && heardIn(later).some(([, heard]) => heard.colour === ownColour);
+  return [
+    hearing,
     {
-      says: say`Why must ${who(rival)} give up ${named(otherColour)}? Its ballot is higher, so the acceptors would take it.`,
+      says: say`The highest number that ${rival} heard came with ${colour}. So it had to give up ${own}, and propose ${colour}.`,
+      panels: [{ picture: adopting, verdict: { says: say`Only ${colour} is chosen`, tone: 'good' } }],
+    },
+    (hasHeardBoth && tellHighest(facts, imagine)) || {
+      says: say`Why must it give up? Its number is the highest, so ${own} would get a majority after ${colour} had been chosen.`,
       panels: [
         {
           picture: insisting,
           isImagined: true,
-          title: say`${who(rival)} insisted on ${named(otherColour)}`,
-          verdict: { says: say`Two colours would be chosen`, tone: 'bad' },
+          title: say`${rival} broke the rule, and kept ${own}`,
+          verdict: { says: say`Both colours would be chosen`, tone: 'bad' },
         },
       ],
     },
-
-    ...tellOutbidding(facts, [winner, rival]),
-  ];
-  return [
-    {
-      says: chosen.promises.some(acceptedIn)
-        ? say`${who(winner)} first asked a majority what they had accepted. The newest was ${colour}, which might be chosen already.`
-        : say`${who(winner)} first asked a majority which colour they had accepted. They had none.`,
-      panels: [
-        {
-          picture: stage(atFirst, arrowsOf(highestFirst(chosen)), [
-            { around: places.all.map(({ id }) => id), label: say`Acceptors` },
-          ]),
-        },
-      ],
-    },
-    {
-      says: say`So ${who(winner)} proposed ${colour}, as ballot #${chosen.number}. A majority accepted it, so ${colour} is chosen.`,
-      panels: [{ picture: stage(afterChoice, arrowsOf(chosen.accepted, places.choosers), [chosenHull]) }],
-    },
-    {
-      says: say`Then ${who(rival)} had to ask a majority, too. Two majorities always overlap, so it heard of ${colour}.`,
-      panels: [{ picture: overlap }],
-    },
-    // If the rival's own colour has won, it has nothing to give up.
-    ...(otherColour === chosen.colour ? [] : objections),
-    ideaSlide(concept(settings), {
-      picture: stage(
-        whenAsked,
-        arrowsOf(heardBy, places.choosers).slice(0, 1),
-        [chosenHull, askedHull],
-        [
-          { id: winner, tone },
-          { id: rival, tone },
-        ],
-      ),
-    }),
   ];
 }
 
-export function tell(facts: DuelFacts): Slide[] {
-  const { chosen, later, players, summary } = facts;
-  // A hostile proposer may have broken the rule. Then these slides wouldn't be true.
-  if (chosen && later?.colour === chosen.colour) return tellChoice(facts, chosen, later);
-  return tellOutbidding(facts, [players[0].id, players[1].id]).map((slide) => ({ ...slide, says: [summary] }));
+/** If the proposers kept getting in each other's way, this shows the first time. */
+function tellOutbidding({ outbid, players }: DuelFacts, says: Words): Slide[] {
+  const [low, high] = [bodyIfType(outbid?.refused, 'accept')?.ballot, bodyIfType(outbid?.higher, 'prepare')?.ballot];
+  if (!outbid || low === undefined || high === undefined) return [];
+  const { refused, higher } = outbid;
+  const proposers = players[0].group.slice(0, PROPOSERS).map((id) => ({ id, role: say`proposer` }));
+  const acceptor = { id: refused.to, role: say`acceptor`, thinks: say`I was asked #${high}, so #${low} is too low.` };
+  const arrows: Arrow[] = [arrowOf(higher), { ...arrowOf(refused), fate: 'refused' }];
+  const failedCount = totalFailedBallots(players);
+  const verdict = failedCount > 1 ? { says: say`In all, ${failedCount} attempts failed` } : undefined;
+  return [{ says, panels: [{ picture: { kind: 'stage', rows: [proposers, [acceptor]], arrows }, verdict }] }];
+}
+
+export function tell(facts: DuelFacts, imagine: Imagine<LabTypes>): Slide[] {
+  const { chosen, later, settings, summary } = facts;
+  // A hostile proposer may have broken the rule. Then the slides below wouldn't be true.
+  if (!chosen || later?.colour !== chosen.colour) return tellOutbidding(facts, [summary]);
+  const overlap = overlapOf(facts, chosen, later);
+  const outbidding = say`The two also got in each other’s way. Once asked with a higher number, acceptors refuse lower ones.`;
+  const summing = stageAt(facts, chosen, later, {
+    ...overlap,
+    holdings: [...overlap.holdings, ...acceptedOf(later)],
+    arrows: overlap.arrows.filter(({ from }) => choosersOf(chosen).some((id) => id === from)).slice(0, 1),
+    rivalHull: { around: askedIn(later), label: say`a later majority` },
+  });
+  // The last slide's picture is too narrow for what everybody holds.
+  const rows = summing.rows.map((row) => row.map((actor) => ({ ...actor, holds: [] })));
+  return [
+    ...(tellRace(facts) ?? tellFirstChoice(facts, chosen, later)),
+    ...tellAdoption(facts, chosen, later, imagine),
+    ...(settings.asks === 'all' ? tellOutbidding(facts, outbidding) : []),
+    ideaSlide(concept(settings), { picture: { ...summing, rows } }),
+  ];
 }
 
 export function tellOne(_facts: DuelFacts, { indexInGroup, reported, downAt }: PlayerView<LabTypes>): Words | null {
-  const { failedBallots = 0, chosenColour, gaveUp, delayedNode } = reported;
+  const { failedBallots = 0, chosenColour, acceptedColour, gaveUp, delayedNode } = reported;
   if (delayedNode) return say`You delayed messages, to keep the others from agreeing.`;
-  if (indexInGroup >= PROPOSERS)
-    return downAt === null ? null : say`You crashed, but your disk kept what you had promised and accepted.`;
+  if (indexInGroup >= PROPOSERS) {
+    if (downAt !== null) return say`You crashed, but your disk kept what you had promised and accepted.`;
+    return acceptedColour ? say`The last colour that you accepted was ${named(acceptedColour)}.` : null;
+  }
   const failures =
     failedBallots === 0 ? say`None of your ballots failed.` : say`${failedBallots} of your ballots failed.`;
   if (chosenColour) return say`${failures} Then you agreed on ${named(chosenColour)}.`;
@@ -194,7 +275,7 @@ export const concept = ({ retry }: LabTypes['settings']): Concept => ({
   name: 'Paxos',
   definition:
     retry === 'at once'
-      ? 'any two majorities share an acceptor, and a proposer takes the colour of the highest ballot that it hears of. So once a colour is chosen, every higher ballot carries it'
+      ? 'any two majorities overlap. So once a colour is chosen, every proposer with a higher number (its ‘ballot’) hears of it, and must propose it, too'
       : 'two colours are never chosen. If messages get through in time, random waits make it very likely that one is, but never certain',
   usedIn: 'The servers of Chubby, Google’s lock service, agree like this.',
   linkTitle: 'Lamport, Paxos Made Simple, 2001',

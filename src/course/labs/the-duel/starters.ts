@@ -21,7 +21,7 @@ export default {
     accept(_from, { ballot, colour }, answer) {
       // The proposer asks you to accept a colour. Once a majority has accepted it, it's chosen.
       // 3. You may have promised a higher ballot since then. For now, you forget about that.
-      // 4. You'll crash. persist({ promised: …, accepted: … }) saves both. They come back in 'persisted'.
+      // 4. You may crash. persist({ promised: …, accepted: … }) saves both. They come back in 'persisted'.
       answer({ promised: ballot, accepted: { ballot, colour } });
     },
   };

@@ -12,7 +12,7 @@ import { shuffled } from '../../../node/runtime/shuffled.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, doLoyalDisagree } from './facts.ts';
-import { labels, ordersText, pictures } from './pictures.ts';
+import { labels, ordersText, orderWord, pictures } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
 
 /**
@@ -27,8 +27,6 @@ const maxTraitorsIn = (size: number) => Math.floor((size - 1) / 3);
 
 /** How often a simulated traitor lies, if it may say what it likes. */
 const LIE_CHANCE = 0.8;
-
-const orderWord = (attack: boolean | undefined) => (attack ? 'attack' : 'stay');
 
 /**
  * The probability that the loyal members of a group of three disagree, if the traitor is a simulated student. If
@@ -73,10 +71,14 @@ export default {
     }
     const rightAnswer = signed ? 'Both' : 'Groups of four';
     const ruleText = signed
-      ? 'only believe what the commander has signed, and stay if it has signed both or neither'
-      : `go with the majority. In a tie, they ${ties === 'obey' ? 'obey the commander' : 'stay'}`;
+      ? 'only believe what the commander has signed. They stay if it has signed both or neither'
+      : `do what they have heard most. In a tie, they ${ties === 'obey' ? 'obey the commander' : 'stay'}`;
     return {
-      setup: `A commander orders ‘attack’ or ‘stay’, and everybody passes the order on. One in each group is a traitor, maybe the commander. The others ${ruleText}. Messages arrive in time, and a loyal commander does as it has ordered.`,
+      setup: [
+        '1. A commander orders ‘attack’ or ‘stay’. If it’s loyal, it does so itself.',
+        `2. The others pass the order on, and ${ruleText}.`,
+        '3. One in each group is a traitor, maybe the commander. All messages arrive in time.',
+      ].join('\n'),
       question: 'In which groups are the loyal members sure to agree?',
       answers: ['Groups of three', 'Groups of four', 'Both', 'Neither'].map((answer) =>
         answer === rightAnswer ? markedRight(answer) : answer,
@@ -123,7 +125,7 @@ export default {
       indexInGroup === 0 ? 'You give the order.' : `${nameOf(group[0]!)} gives the order.`,
       reported.receivedOrders === undefined
         ? ''
-        : `You heard: ${ordersText(reported.receivedOrders)}. So you ${orderWord(reported.attacks)}.`,
+        : `You heard: ${ordersText(reported.receivedOrders)}. So you ${orderWord(reported.attacks === true)}.`,
     ]
       .filter((sentence) => sentence !== '')
       .join(' '),

@@ -42,7 +42,7 @@ export const pictures: Pictures<LabTypes> = {
 };
 
 /** Null stands for silence, or a false signature. */
-const orderWord = (attack: boolean | null) => (attack === null ? '–' : attack ? 'attack' : 'stay');
+export const orderWord = (attack: boolean | null) => (attack === null ? '–' : attack ? 'attack' : 'stay');
 
 /** If a node has received more orders than this, a sentence counts them instead of listing them. */
 const MAX_LISTED = 3;

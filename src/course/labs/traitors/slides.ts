@@ -15,6 +15,21 @@ const actorOf = (member: PlayerView<LabTypes>): Actor => ({
   ...unmasked(member),
 });
 
+/** A loyal lieutenant holds the orders that it has counted, beside what it made of them. */
+function countingActorOf(member: PlayerView<LabTypes>, { orders }: GroupFacts, { signed }: Settings): Actor {
+  const actor = actorOf(member);
+  const [decision] = actor.holds ?? [];
+  if (!decision?.text) return actor;
+  const counted = orders
+    .filter(({ to, isChanged }) => to === member.id && !(signed && isChanged))
+    .sort((a, b) => Number(b.attack) - Number(a.attack))
+    .map(({ attack }) => ({ ...order(attack), text: undefined }));
+  // Without signatures, silence counts as ‘stay’.
+  const silentCount = signed ? 0 : member.group.length - 1 - counted.length;
+  const silences = Array.from({ length: silentCount }, (): Thing => ({ sign: 'question', tone: order(false).tone }));
+  return { ...actor, holds: [...counted, ...silences, { text: say`so ${decision.text}`, tone: decision.tone }] };
+}
+
 const verdictOn = ({ members }: GroupFacts): Panel['verdict'] =>
   doLoyalDisagree(members)
     ? { says: say`The loyal ones disagree`, tone: 'bad' }
@@ -28,22 +43,27 @@ function witnessOf({ members: [, ...lieutenants], orders }: GroupFacts): NodeId 
 
 const othersThan = (witness: NodeId, { members }: GroupFacts) => members.slice(1).filter(({ id }) => id !== witness);
 
-/** The commander's orders, and what the others passed on to the witness. */
-function panelOf(group: GroupFacts, witness: NodeId, { signed }: Settings): Panel {
+/** A group of four has too many messages, so of those that were passed on, it only shows the witness's. */
+function panelOf(group: GroupFacts, witness: NodeId, settings: Settings): Panel {
+  const { signed } = settings;
   const [commander] = group.members;
   const others = othersThan(witness, group);
   const lieutenants = [...others.slice(1), group.members.find(({ id }) => id === witness)!, others[0]!];
   const arrows = [commander, ...lieutenants].flatMap((sender) =>
     lieutenants.flatMap(({ id: to }): Arrow[] => {
       const sent = group.orders.find((each) => each.from === sender.id && each.to === to);
-      if (!sent || (sender !== commander && to !== witness)) return [];
+      if (!sent || (sender !== commander && to !== witness && others.length > 1)) return [];
       return [
         { from: sender.id, to, carries: order(sent.attack), fate: signed && sent.isChanged ? 'refused' : undefined },
       ];
     }),
   );
   return {
-    picture: { kind: 'stage', rows: [[actorOf(commander)], lieutenants.map(actorOf)], arrows },
+    picture: {
+      kind: 'stage',
+      rows: [[actorOf(commander)], lieutenants.map((member) => countingActorOf(member, group, settings))],
+      arrows,
+    },
     verdict: verdictOn(group),
   };
 }
@@ -64,10 +84,10 @@ function sentenceAbout({ members, orders }: GroupFacts, witness: NodeId, { signe
   if (signed)
     return say`Among ${size}, ${liar} changed the order. The signature no longer matched, so ${who(witness)} ignored it.`;
   if (members.length > 3)
-    return say`Among four, ${liar} lied. But ${who(witness)} heard the true order twice, and the lie only once.`;
+    return say`In a group of four, ${liar} lied. But ${who(witness)} heard the true order twice, and the lie only once.`;
   return ties === 'stay'
-    ? say`Among three, ${liar} passed on a lie. ${who(witness)} heard each order once, and a tie means ‘stay’.`
-    : say`Among three, ${liar} passed on a lie. ${who(witness)} heard each order once, and obeyed the commander.`;
+    ? say`In a group of three, ${liar} lied. So ${who(witness)} heard one ‘attack’ and one ‘stay’, and a tie means ‘stay’.`
+    : say`In a group of three, ${liar} lied. ${who(witness)} heard each order once, and obeyed the commander.`;
 }
 
 /** The same group, if its commander or else a lieutenant lies. If that is just what happened, the panel is solid. */
@@ -75,13 +95,13 @@ function worldsOf(group: GroupFacts, settings: Settings, imagine: Imagine<LabTyp
   const witness = witnessOf(group);
   const ids = [group.members[0].id, witness, ...othersThan(witness, group).map(({ id }) => id)];
   const real = JSON.stringify(panelOf(group, witness, settings));
-  return (liar: 'commander' | 'lieutenant', ties: Settings['ties'], title?: Words): Panel | null => {
+  return (liar: 'commander' | 'lieutenant', ties: Settings['ties']): Panel | null => {
     const traitor = ids[liar === 'commander' ? 0 : 2]!;
     const secrets = ids.map((id) => ({ isTraitor: id === traitor }));
     const seen = imagine({ group: ids, secrets, settings: { ...settings, ties, lies: 'contrary' } });
     if (!seen) return null;
     const panel = panelOf(analyse(seen).examples[0]!, witness, settings);
-    const change = title ?? say`${who(traitor)} lies`;
+    const change = ties === settings.ties ? say`${who(traitor)} lies` : say`new rule, and ${who(traitor)} lies`;
     const isReal = ties === settings.ties && JSON.stringify(panel) === real;
     return isReal ? { ...panel, title: say`Your round: ${change}` } : { ...panel, title: change, isImagined: true };
   };
@@ -91,27 +111,45 @@ function tellGroup(group: GroupFacts, settings: Settings, imagine: Imagine<LabTy
   const { ties, signed } = settings;
   const witness = witnessOf(group);
   const world = worldsOf(group, settings, imagine);
-  const slides: Slide[] = [
-    { says: sentenceAbout(group, witness, settings), panels: [panelOf(group, witness, settings)] },
-  ];
   const isOfFour = group.members.length > 3;
+  const title = isOfFour
+    ? say`The arrows show how ${who(witness)} counts. The others count in the same way`
+    : undefined;
+  const slides: Slide[] = [
+    { says: sentenceAbout(group, witness, settings), panels: [{ ...panelOf(group, witness, settings), title }] },
+  ];
   if (signed && isOfFour) return slides;
   const twoFaced = world('commander', ties);
   if (signed || isOfFour) {
     const says = signed
       ? say`And if the commander signs both orders? Then both others see both, know who lies, and stay.`
-      : say`And if the commander lies? All pass on their orders, so each counts the same two ‘stay’ as ${who(witness)}.`;
-    return twoFaced?.isImagined ? [...slides, { says, panels: [twoFaced] }] : slides;
+      : say`And if the commander lies? The other three tell each other the truth, so they all count the same three orders.`;
+    return twoFaced?.isImagined
+      ? [
+          ...slides,
+          {
+            says,
+            panels: [
+              isOfFour
+                ? {
+                    ...twoFaced,
+                    title: say`${who(group.members[0].id)} lies. The arrows show how ${who(witness)} counts`,
+                  }
+                : twoFaced,
+            ],
+          },
+        ]
+      : slides;
   }
   const unjudged = (panel: Panel | null) => panel && { ...panel, verdict: undefined };
   slides.push(...twoWorlds(say`Who is the liar?`, witness, unjudged(world('lieutenant', ties)), unjudged(twoFaced)));
-  const [mended, broken] = [
-    world('lieutenant', 'obey', say`ties go to the commander`),
-    world('commander', 'obey', say`ties go to the commander`),
-  ];
+  const [mended, broken] = [world('lieutenant', 'obey'), world('commander', 'obey')];
   if (mended && broken)
     slides.push({
-      says: say`Why not obey the commander in a tie? That mends the left world, but breaks the right one.`,
+      says:
+        ties === 'obey'
+          ? say`Obeying the commander in a tie only works until the commander is the liar.`
+          : say`Try a new rule: in a tie, obey the commander. That only works until the commander is the liar.`,
       panels: [mended, broken],
     });
   return slides;
@@ -196,7 +234,7 @@ export const concept = ({ signed, traitors }: Settings): Concept => ({
   definition:
     signed && traitors === 1
       ? 'with signatures, three can stand one traitor, but only if every message arrives within a known time. Otherwise it still takes four'
-      : 'without signatures, one traitor takes a group of four: fewer than a third may lie. Only then are the loyal sure to agree, and to obey a loyal commander',
+      : 'if traitors can change orders unnoticed, more than two thirds must be loyal: 3 of 4 will do, 2 of 3 won’t. With fewer, no rule makes sure that they agree, and follow a loyal commander',
   usedIn: 'The Cosmos blockchain is only safe while traitors have less than a third of its votes.',
   linkTitle: 'Lamport, Shostak and Pease, The Byzantine Generals Problem, 1982',
   href: 'https://lamport.azurewebsites.net/pubs/byz.pdf',

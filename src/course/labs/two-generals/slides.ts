@@ -114,7 +114,7 @@ export const concept = ({ loss, isLate }: LabTypes['settings']): Concept => ({
   definition:
     loss === 0 && !isLate
       ? 'if every message is sure to arrive within a known time, one message is enough to arrange an attack'
-      : 'if any message may be lost or late, no plan can arrange an attack and guarantee that neither general attacks alone',
+      : 'some message is always the last. So if any may be lost or late, no plan can arrange an attack and guarantee that neither general attacks alone',
   usedIn: 'When an internet connection (TCP) closes, nobody confirms the last ‘got it’. Its sender just waits a while.',
   linkTitle: 'Two Generals’ Problem',
   href: 'https://en.wikipedia.org/wiki/Two_Generals%27_Problem',

@@ -13,7 +13,7 @@ const MAX_QUOTED_LENGTH = 250;
  * The timeline of a lab that has slides instead of a story: the real round, drawn as ‘What if …?’ draws a simulated one.
  * Rows go first to the nodes that the slides name, and to that of somebody who learns alone. Null if nothing was sent.
  */
-export function plainStoryOf(
+export function storyBesideSlides(
   round: TracedRound,
   groups: PlayerGroups<AnyLabTypes>,
   slides: readonly Slide[],
