@@ -194,7 +194,7 @@ function tellQueueing(facts: ServerFacts): Slide[] {
       panels: [0.5, highLoad].map((each) => backlogPanel(facts, each)),
     },
     {
-      says: say`One more call needs one spare turn. With random calls, the average reply takes as long as it takes to get one.`,
+      says: say`One more call needs one spare turn. With random calls, the average reply takes as long as waiting for that turn.`,
       panels: [0.5, highLoad].map((each) => averagePanel(facts, each, last ?? facts.group[1]!)),
     },
     ideaSlide(concept(settings), curvePanel(facts)),

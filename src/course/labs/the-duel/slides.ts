@@ -160,7 +160,7 @@ function tellHighest({ players, acceptors }: DuelFacts, imagine: Imagine<LabType
   const colour = named(chosen.colour);
   const rival = { role: say`must propose`, holds: [proposal({ ballot: later.number, colour: later.colour })] };
   return {
-    says: say`And if ${colour} had won? Then #${later.number} would have had to copy ${colour}. Either way, the highest number has the winner.`,
+    says: say`And if ${colour} had won? Then #${later.number} would have had to copy ${colour}. So the highest number is safe to copy.`,
     panels: [
       {
         picture: stageAt(facts, chosen, later, { ...overlapOf(facts, chosen, later), rival }),
@@ -180,7 +180,7 @@ function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: 
   const hearing: Slide = {
     says: heardIn(later).every(([, heard]) => heard.colour === chosen.colour)
       ? say`Then ${rival} had to ask a majority, too. Two majorities always overlap, so it heard of ${colour}.`
-      : say`${rival} didn’t know that, and asked around. Two majorities always overlap, so it heard of ${colour}.`,
+      : say`${rival} then asked with a higher number. Two majorities always overlap, so it heard of ${colour}.`,
     panels: [{ picture: pictureOf({}) }],
   };
   // The rival may have had nothing to give up, or may have been outbid again.
