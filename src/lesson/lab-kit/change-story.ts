@@ -85,7 +85,8 @@ export function changeStory(
   const drawnMessages =
     messagesInRows.length > MAX_ARROWS ? messagesInRows.slice(firstIndex, firstIndex + MAX_ARROWS) : messagesInRows;
   return {
-    shownNodes: group.flatMap(({ id }) => (rowIds.includes(id) ? id : [])),
+    // A moment may be about a node that has left the group since. It still needs its row.
+    shownNodes: [...new Set([...group.flatMap(({ id }) => (rowIds.includes(id) ? id : [])), ...rowIds])],
     messages: drawnMessages,
     moments,
     stateLabel,
