@@ -22,7 +22,9 @@ export class Announcer {
     this.#timer ??= setTimeout(() => this.#speak(), this.sentence === '' ? 0 : MIN_GAP_MS);
   }
 
-  stop(): void {
+  /** Drops what has been said, and what is waiting. */
+  clear(): void {
+    this.sentence = '';
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#namesByEvent.clear();

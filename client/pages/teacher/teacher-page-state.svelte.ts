@@ -141,8 +141,13 @@ export class TeacherPageState extends StageState {
       void hasPlan;
       this.presenter.showsSpeakerNotes = this.presenter.isSecondWindow;
     });
+    // An announcement stays in the page, and mustn't keep a name that has been hidden since.
+    const hiddenNames = $derived(JSON.stringify(this.#snapshot().roomState.choices.hidden.names));
+    $effect(() => {
+      void hiddenNames;
+      return () => this.announcer.clear();
+    });
     $effect(() => this.#announceRosterChanges());
-    $effect(() => () => this.announcer.stop());
   }
 
   get joinUrl(): string {

@@ -189,7 +189,9 @@ describe('the teacher stays in charge of the projector', () => {
   });
 
   step('HIDE-6 hidden names leave the saved lesson’s slides, and a ‘What if …?’ that is already open', async () => {
-    await playLab(teacher, [kind, rude], 'two-generals');
+    // The projector announces a newcomer to screen readers.
+    const newcomers = await classroom.join(1);
+    await playLab(teacher, [kind, rude, ...newcomers], 'two-generals');
     const reachesLastSlide = async () => {
       await projector.keyboard.press('End');
       return words(projector, 'Gray, Notes').count();
@@ -208,8 +210,12 @@ describe('the teacher stays in charge of the projector', () => {
       await whatIfShows(page, new RegExp(anyName));
     }
 
+    const announcement = projector.locator('p.visually-hidden[aria-live]');
+    expect(await announcement.textContent()).not.toBe('');
+
     await teacher.callConsole('choose', [{ hidden: { authors: [], words: [], names } }]);
 
+    await expect.poll(() => announcement.textContent(), PATIENT).toBe('');
     for (const page of pages) {
       await whatIfShows(page, /Student \d{3}/);
       await lacks(page, anyName);
