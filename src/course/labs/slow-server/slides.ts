@@ -27,7 +27,7 @@ function queuePanel({ group, settings }: ServerFacts, moment: Second, caller?: A
   };
 }
 
-function arrivalsPanel({ seconds }: ServerFacts): Panel {
+function arrivalsPanel({ seconds, settings }: ServerFacts): Panel {
   const barsOf = (isTooMuch: boolean) =>
     seconds.flatMap(({ second, arrivals }): [number, number][] =>
       arrivals > CAPACITY === isTooMuch ? [[second, arrivals]] : [],
@@ -52,7 +52,11 @@ function arrivalsPanel({ seconds }: ServerFacts): Panel {
   };
   return {
     picture,
-    verdict: { says: say`The server does about ${CAPACITY} a second. The rest must queue` },
+    verdict: {
+      says: settings.refuses
+        ? say`The server does about ${CAPACITY} a second. The rest queue, or are refused`
+        : say`The server does about ${CAPACITY} a second. The rest must queue`,
+    },
   };
 }
 
