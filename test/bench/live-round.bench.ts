@@ -22,6 +22,9 @@ const LABS = ['two-generals', 'slow-server'];
 /** In this time, pages fetch the lab and teams link up. */
 const VOTING_MS = 4_000;
 
+/** How often a round's roles are dealt, until the phone has a usual one. */
+const MAX_DEALS = 8;
+
 export async function run(tell: (line: string) => void): Promise<Row[]> {
   const baseline = resolve(process.env['NETSPLIT_BASELINE'] ?? REPOSITORY);
   const bar = baseline === resolve(REPOSITORY) ? null : { atMost: 1 };
@@ -51,7 +54,7 @@ async function playRounds(gathered: PhoneInClass): Promise<Shares> {
   const shares: Shares = new Map();
   const pages = Object.entries({ projector: teacher.page, phone: phone.page });
   for (const lab of LABS)
-    for (let isMeasured = false; !isMeasured;) {
+    for (let deals = 1; ; deals++) {
       await teacher.callConsole('close', []);
       await teacher.callConsole('open', [lab]);
       await delay(VOTING_MS);
@@ -59,7 +62,8 @@ async function playRounds(gathered: PhoneInClass): Promise<Shares> {
       const played = delay(1_000).then(() => playInUsualRole(gathered));
       const times = await Promise.all(pages.map(([, page]) => busyTimeOf(page, () => played)));
       pages.forEach(([name], i) => shares.set(`${lab}: ${name}`, (100 * times[i]!.busyMs) / times[i]!.lastedMs));
-      isMeasured = await played;
+      if (await played) break;
+      if (deals === MAX_DEALS) throw new Error(`The phone was the server in all ${MAX_DEALS} rounds.`);
     }
   return shares;
 }
