@@ -186,11 +186,12 @@ function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: 
   // The rival may have had nothing to give up, or may have been outbid again.
   if (ownColour === chosen.colour || later.accepted.length < later.promises.length) return [hearing];
 
+  const winnerHull = { ...chosenHull(facts, chosen), label: say`first, these chose ${colour}` };
   const adopting = pictureOf({
     holdings: [...overlap.holdings, ...acceptedOf(later)],
     arrows: later.accepted.map(arrowOf),
     rival: { holds: [{ ...wish(ownColour), isGone: true }] },
-    winnerHull: { ...chosenHull(facts, chosen), label: say`first, these chose ${colour}` },
+    winnerHull,
     rivalHull: { around: askedIn(later), label: say`a later majority` },
   });
   // The protocol never ignores what it has heard, so the simulator can't play this.
@@ -198,7 +199,7 @@ function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: 
   const insisting = pictureOf({
     holdings: [...overlap.holdings, ...askedIn(later).map((id) => [id, insisted] as const)],
     arrows: askedIn(later).map((to) => ({ from: later.proposer, to, carries: proposal(insisted) })),
-    winnerHull: { ...chosenHull(facts, chosen), label: say`first, these chose ${colour}` },
+    winnerHull,
     rivalHull: { around: askedIn(later), label: say`then these choose ${own}`, tone: ownColour },
   });
   // The simulated duel only has the first two ballots.

@@ -39,8 +39,8 @@ export interface Moment {
   /** The ballots that were asked with, the lowest first. Acceptors without a colour show their promises. */
   readonly promised?: readonly Ballot[];
   readonly arrows: readonly Arrow[];
-  readonly winnerHull?: Hull | undefined;
-  readonly rivalHull?: Hull | undefined;
+  readonly winnerHull: Hull;
+  readonly rivalHull?: Hull;
   /** What has changed about the proposer whose ballot wasn't the chosen one. */
   readonly rival?: Partial<Actor>;
 }

@@ -15,13 +15,16 @@ const actorOf = (member: PlayerView<LabTypes>): Actor => ({
   ...unmasked(member),
 });
 
+/** The orders that reached a member, except those with a false signature. */
+const countedBy = (id: NodeId, orders: GroupFacts['orders'], signed: boolean) =>
+  orders.filter(({ to, isChanged }) => to === id && !(signed && isChanged));
+
 /** A loyal lieutenant holds the orders that it has counted, beside what it made of them. */
 function countingActorOf(member: PlayerView<LabTypes>, { orders }: GroupFacts, { signed }: Settings): Actor {
   const actor = actorOf(member);
   const [decision] = actor.holds ?? [];
   if (!decision?.text) return actor;
-  const counted = orders
-    .filter(({ to, isChanged }) => to === member.id && !(signed && isChanged))
+  const counted = countedBy(member.id, orders, signed)
     .sort((a, b) => Number(b.attack) - Number(a.attack))
     .map(({ attack }) => ({ ...order(attack), text: undefined }));
   // Without signatures, silence counts as ‘stay’.
@@ -124,22 +127,9 @@ function tellGroup(group: GroupFacts, settings: Settings, imagine: Imagine<LabTy
     const says = signed
       ? say`And if the commander signs both orders? Then both others see both, know who lies, and stay.`
       : say`And if the commander lies? The other three tell each other the truth, so they all count the same three orders.`;
-    return twoFaced?.isImagined
-      ? [
-          ...slides,
-          {
-            says,
-            panels: [
-              isOfFour
-                ? {
-                    ...twoFaced,
-                    title: say`${who(group.members[0].id)} lies. The arrows show how ${who(witness)} counts`,
-                  }
-                : twoFaced,
-            ],
-          },
-        ]
-      : slides;
+    if (!twoFaced?.isImagined) return slides;
+    const titleOfFour = say`${who(group.members[0].id)} lies. The arrows show how ${who(witness)} counts`;
+    return [...slides, { says, panels: [isOfFour ? { ...twoFaced, title: titleOfFour } : twoFaced] }];
   }
   const unjudged = (panel: Panel | null) => panel && { ...panel, verdict: undefined };
   slides.push(...twoWorlds(say`Who is the liar?`, witness, unjudged(world('lieutenant', ties)), unjudged(twoFaced)));
@@ -201,10 +191,7 @@ export function tell(facts: TraitorFacts, imagine: Imagine<LabTypes>): Slide[] {
   const isTraced = ({ members, orders }: GroupFacts) =>
     members.every(({ id, reported }) => {
       const heardCount = reported.receivedOrders?.filter((attack) => attack !== null).length ?? 0;
-      return (
-        settings.traitors > 1 ||
-        orders.filter(({ to, isChanged }) => to === id && !(settings.signed && isChanged)).length === heardCount
-      );
+      return settings.traitors > 1 || countedBy(id, orders, settings.signed).length === heardCount;
     });
   const slides = examples
     .filter(isTraced)
