@@ -50,32 +50,37 @@ export interface TracedRound {
   readonly nameOf: (id: NodeId) => string;
   /** Only in a simulated round: a message's number in the order of sending, and its true time of arrival. */
   readonly simulated?: (flight: Flight) => { readonly number: number; readonly arrivesAt: Milliseconds | null };
+  /** From `historiesIn`, for those who tell the same round several times. */
+  readonly histories?: Histories;
 }
 
-const annotationsIn = ({ lab, number, trace }: TracedRound) =>
-  trace.annotationsOf(lab.name).filter(({ detail }) => detail['round'] === number);
+type Histories = (group: PlayerGroup<AnyLabTypes>) => GroupHistory<AnyLabTypes> | null;
 
-/** A group's history is only read from the trace if the lab asks for it, and then once. */
-export function seenIn(round: TracedRound, groups: PlayerGroups<AnyLabTypes>): Seen<AnyLabTypes> {
-  const histories = new Map<NodeId, GroupHistory<AnyLabTypes> | null>();
-  return {
-    groups,
-    settings: round.settings,
-    historyOf: ([{ id, group }]) => {
-      if (!histories.has(id)) histories.set(id, historyOf(round, annotationsIn(round), group));
-      return histories.get(id) ?? { messages: [], reports: [] };
-    },
+/** A group's history is only read from the trace if somebody asks for it, and then once. */
+export function historiesIn(round: TracedRound): Histories {
+  const { lab, number, trace, histories } = round;
+  if (histories) return histories;
+  const byFirstPlayer = new Map<NodeId, GroupHistory<AnyLabTypes> | null>();
+  let annotations: readonly Annotation[] | undefined;
+  return ([{ id, group }]) => {
+    annotations ??= trace.annotationsOf(lab.name).filter(({ detail }) => detail['round'] === number);
+    if (!byFirstPlayer.has(id)) byFirstPlayer.set(id, historyOf(round, annotations, group));
+    return byFirstPlayer.get(id)!;
   };
+}
+
+export function seenIn(round: TracedRound, groups: PlayerGroups<AnyLabTypes>): Seen<AnyLabTypes> {
+  const histories = historiesIn(round);
+  return { groups, settings: round.settings, historyOf: (group) => histories(group) ?? { messages: [], reports: [] } };
 }
 
 /** The story of the group with the most moments, or a sentence that says why this round has none. */
 export function storyOf(round: TracedRound, groups: readonly PlayerGroup<AnyLabTypes>[]): Timeline | string | null {
   const { lab, settings } = round;
   if (!lab.story) return null;
-  const annotations = annotationsIn(round);
+  const histories = historiesIn(round);
   const stories = groups.flatMap((group) => {
-    const memberIds = group[0].group;
-    const history = historyOf(round, annotations, memberIds);
+    const history = histories(group);
     const story = history && lab.story?.(group, history, settings);
     return history && story ? [{ group, history, story }] : [];
   });

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { hasFinished, scriptOf } from '../lab-kit/director.ts';
 import type { AnyLabTypes, Imagine, PlayerGroup, PlayerGroups } from '../lab-kit/lab.ts';
-import { type TracedRound, seenIn, storyOf } from '../lab-kit/story.ts';
+import { historiesIn, type TracedRound, seenIn, storyOf } from '../lab-kit/story.ts';
 import type { RoundOutcome } from '../lead/state.ts';
 import { activityStorySchema } from '../../room/activity/activity-schema.ts';
 import type { TeamEnding, LabWithResult } from '../../room/activity/activity.ts';
@@ -52,7 +52,8 @@ export const hasGroups = (groups: readonly PlayerGroup<AnyLabTypes>[]): groups i
  * The teacher can end a round at any moment, but a lab's sentences assume that it got far enough. So a group only
  * counts if it has finished all steps of the lab's script, or the lab says that it has a result.
  */
-export async function endRound(round: EndedRound): Promise<RoundEnd> {
+export async function endRound(ended: EndedRound): Promise<RoundEnd> {
+  const round = withTrace(ended);
   const { lab, activity, groups, cast } = round;
   const currentStep = scriptOf(lab, activity.settings)[activity.step];
   const isFinished = (group: PlayerGroup<AnyLabTypes>) => hasFinished(lab, activity.settings, activity.step, group);
@@ -107,22 +108,21 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
 
 /** A hostile tab can report what no story expects. Then the round still gets its result. */
 async function storyOrNothing(
-  round: EndedRound,
+  round: EndedRound & TracedRound,
   groups: PlayerGroups<AnyLabTypes>,
   slides: readonly Slide[] | null,
 ): Promise<LabWithResult['story']> {
   if (!round.lab.story && !slides) return null;
   const { settings } = round.activity;
   try {
-    if (slides)
-      return v.parse(activityStorySchema, storyBesideSlides(tracedRoundOf(round), groups, slides, round.learner));
+    if (slides) return v.parse(activityStorySchema, storyBesideSlides(round, groups, slides, round.learner));
     const simulator = round.lab.uses?.simulator;
     const simulatedRun = simulator?.runToShow(groups[0]);
     const story = simulatedRun
       ? withSummary(await round.timelineOfRun(simulatedRun.number), simulator!.summary(groups[0], settings))
       : round.learner
-        ? learnerStoryOf(tracedRoundOf(round), groups, round.learner)
-        : storyOf(tracedRoundOf(round), groups);
+        ? learnerStoryOf(round, groups, round.learner)
+        : storyOf(round, groups);
     return v.parse(activityStorySchema, story);
   } catch (error) {
     round.onError(error);
@@ -131,11 +131,11 @@ async function storyOrNothing(
 }
 
 function slidesOrNothing(
-  round: EndedRound,
+  round: EndedRound & TracedRound,
   groups: PlayerGroups<AnyLabTypes>,
   imagine: Imagine<AnyLabTypes>,
 ): Slide[] | null {
-  const seen = { ...seenIn(tracedRoundOf(round), groups), learner: round.learner };
+  const seen = { ...seenIn(round, groups), learner: round.learner };
   try {
     const slides = slidesOf(round.lab, seen, imagine);
     // The room's state is JSON, which has no undefined fields.
@@ -146,7 +146,8 @@ function slidesOrNothing(
   }
 }
 
-function tracedRoundOf(round: EndedRound): TracedRound {
-  const { number, settings } = round.activity;
-  return { ...round, number, settings, nameOf: (id) => standInFor(round.cast, id) };
+function withTrace(ended: EndedRound): EndedRound & TracedRound {
+  const { number, settings } = ended.activity;
+  const round = { ...ended, number, settings, nameOf: (id: NodeId) => standInFor(ended.cast, id) };
+  return { ...round, histories: historiesIn(round) };
 }
