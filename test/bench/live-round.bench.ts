@@ -10,7 +10,8 @@ import { compare, type Row } from './section.ts';
 
 /**
  * What a round takes of the main threads of the projector and of a phone, from its start to its result. The baseline is
- * the clone that `NETSPLIT_BASELINE` names. Without one, this version runs beside itself, which shows the noise.
+ * the clone that `NETSPLIT_BASELINE` names. Without one, this version runs beside itself, which shows the noise. It
+ * needs an idle machine, because the projector's browser gives way to every other process.
  */
 
 const RUNS = 3;
@@ -32,26 +33,32 @@ export async function run(tell: (line: string) => void): Promise<Row[]> {
   execFileSync('npm', ['run', 'build'], { cwd: baseline });
   const rows: Row[] = [];
   for (const size of SIZES) {
-    const [ours, theirs]: [Shares[], Shares[]] = [[], []];
+    const [ours, theirs]: [Times[], Times[]] = [[], []];
     for (let nth = 0; nth < RUNS; nth++) {
       theirs.push(await withPhoneInClass(playRounds, { size, clone: baseline }));
       ours.push(await withPhoneInClass(playRounds, { size }));
     }
     for (const figure of ours[0]!.keys()) {
-      const valuesIn = (runs: readonly Shares[]) => runs.map((shares) => Number(shares.get(figure)!.toFixed(2)));
-      tell(`${figure}, with ${size}: ${valuesIn(ours).join(', ')} beside ${valuesIn(theirs).join(', ')}`);
-      rows.push(compare(`${figure}, with ${size}`, '%', { ours: valuesIn(ours), baseline: valuesIn(theirs) }, bar));
+      const timesIn = (runs: readonly Times[]) => runs.map((times) => times.get(figure)!);
+      const sharesIn = (runs: readonly Times[]) =>
+        timesIn(runs).map(({ busyMs, lastedMs }) => (100 * busyMs) / lastedMs);
+      const listOf = (runs: readonly Times[]) =>
+        timesIn(runs)
+          .map(({ busyMs, lastedMs }) => `${Math.round(busyMs)} of ${Math.round(lastedMs)} ms`)
+          .join(', ');
+      tell(`${figure}, with ${size}: ${listOf(ours)} beside ${listOf(theirs)}`);
+      rows.push(compare(`${figure}, with ${size}`, '%', { ours: sharesIn(ours), baseline: sharesIn(theirs) }, bar));
     }
   }
   return rows;
 }
 
-/** Processor time, in percent of the round's. A slower device multiplies both sides of a ratio alike. */
-type Shares = Map<string, number>;
+/** Rounds differ in length, so shares are compared. A slower device multiplies both sides of a ratio alike. */
+type Times = Map<string, Awaited<ReturnType<typeof busyTimeOf>>>;
 
-async function playRounds(gathered: PhoneInClass): Promise<Shares> {
+async function playRounds(gathered: PhoneInClass): Promise<Times> {
   const { teacher, phone } = gathered;
-  const shares: Shares = new Map();
+  const byFigure: Times = new Map();
   const pages = Object.entries({ projector: teacher.page, phone: phone.page });
   for (const lab of LABS)
     for (let deals = 1; ; deals++) {
@@ -61,11 +68,11 @@ async function playRounds(gathered: PhoneInClass): Promise<Shares> {
       await teacher.callConsole('next', []);
       const played = delay(1_000).then(() => playInUsualRole(gathered));
       const times = await Promise.all(pages.map(([, page]) => busyTimeOf(page, () => played)));
-      pages.forEach(([name], i) => shares.set(`${lab}: ${name}`, (100 * times[i]!.busyMs) / times[i]!.lastedMs));
+      pages.forEach(([name], i) => byFigure.set(`${lab}: ${name}`, times[i]!));
       if (await played) break;
       if (deals === MAX_DEALS) throw new Error(`The phone was the server in all ${MAX_DEALS} rounds.`);
     }
-  return shares;
+  return byFigure;
 }
 
 /** False if the phone is dealt the role of the server, which has twice the work of a caller. */

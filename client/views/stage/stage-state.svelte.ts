@@ -1,6 +1,7 @@
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+import { isShownAsTeams } from '#src/room/activity/shown-as-teams.ts';
 import { linkKey } from '../mesh/drawn-parts.ts';
 
 export interface LinkDirection {
@@ -38,9 +39,6 @@ export class StageState {
   }
 }
 
-/** Up to this many players, the class can follow their messages in the mesh. With more, each team gets a card. */
-const MAX_PLAYERS_IN_MESH = 12;
-
 /**
  * Decides what covers the picture of the class on the projector: a lab's question, teams or result, or the first or
  * last slide of the teacher's lesson plan. The teacher can hide the cover. A lab's round has phases (the question, its
@@ -65,7 +63,7 @@ export class Cover {
     // A lab with pictures of its own shows even a small class in them.
     if (activity.setupPicture) return 'teams';
     // `players` has a list of nodes for each team.
-    return activity.players.length > 1 && activity.players.flat().length > MAX_PLAYERS_IN_MESH ? 'teams' : null;
+    return isShownAsTeams(activity.players) ? 'teams' : null;
   });
   /** Whether the teacher has hidden the cover in this phase, to see the class and its space-time diagram. */
   readonly isHidden = $derived(this.#phaseKey !== null && this.#hiddenInPhase === this.#phaseKey);

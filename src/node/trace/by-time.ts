@@ -95,6 +95,9 @@ export class ByTime<T> {
 
   /** The index of the chunk in which a new item of this time belongs. */
   private chunkForInsert(time: Milliseconds): number {
+    // Most items are recent.
+    const lastIndex = this.chunks.length - 1;
+    if (lastIndex >= 0 && this.chunkStart(lastIndex) <= time) return lastIndex;
     return Math.max(0, firstIndexWhere(this.chunks.length, (i) => this.chunkStart(i) > time) - 1);
   }
 

@@ -14,13 +14,14 @@ const countFromOne = v.pipe(count, v.minValue(1, 'must be 1 or more'));
 const text = v.string('must be a text');
 const milliseconds = v.number('must be a number');
 
+export const isVectorEntry = (id: string, tick: unknown): boolean =>
+  NODE_ID_PATTERN.test(id) && Number.isSafeInteger(tick) && Number(tick) >= 0;
+
 const vector = v.custom<TraceEvent['vector']>(
   (x) =>
     isPlainObject(x) &&
     Object.keys(x).length <= MAX_VECTOR_ENTRIES &&
-    Object.entries(x).every(
-      ([id, tick]) => NODE_ID_PATTERN.test(id) && Number.isSafeInteger(tick) && Number(tick) >= 0,
-    ),
+    Object.entries(x).every(([id, tick]) => isVectorEntry(id, tick)),
   `must be up to ${MAX_VECTOR_ENTRIES} whole numbers by node id`,
 );
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { baseTickOf } from '../clocks/vector-clock.ts';
-import { eventSchema } from '../trace/event-schema.ts';
+import { baseTickOf, MAX_VECTOR_ENTRIES } from '../clocks/vector-clock.ts';
+import { eventSchema, isVectorEntry } from '../trace/event-schema.ts';
 import type { EventBody, TraceEvent } from '../trace/event.ts';
 import { MAX_COUNTED_PROTOCOLS, type LeftOutCounts } from '../trace/metrics.ts';
 import { tickOf } from '../trace/node-history.ts';
@@ -198,16 +198,19 @@ function decodeEvent(
     const id = ids[vectorDeltas[i]];
     if (id === undefined || id === node) return undefined;
     const tick = (vector[id] ?? 0) + vectorDeltas[i + 1];
+    if (!isVectorEntry(id, tick)) return undefined;
     if (tick === 0 && id in vector) delete vector[id];
     else vector[id] = tick;
   }
   vector[node] = baseTickOf(incarnation) + sequence;
+  if (Object.keys(vector).length > MAX_VECTOR_ENTRIES) return undefined;
   const event: { [field: string]: unknown } = {
     node,
     incarnation,
     sequence,
     lamport,
-    vector,
+    // Its changes are checked above, which is much quicker than checking all of its entries again.
+    vector: {},
     at,
     wallClockMs,
     monotonic,
@@ -215,5 +218,5 @@ function decodeEvent(
   };
   FIELDS_BY_TYPE[type].slice(0, fields.length).forEach((field, i) => (event[field] = fields[i]));
   const parsed = v.safeParse(SCHEMA_BY_TYPE.get(type)!, event, { abortEarly: true });
-  return parsed.success ? parsed.output : undefined;
+  return parsed.success ? Object.assign(parsed.output, { vector }) : undefined;
 }

@@ -17,6 +17,8 @@ import {
 import type { LeftOutCounts } from '#src/node/trace/metrics.ts';
 import { LABS } from '#src/course/contents.ts';
 import { OWN_QUESTION } from '#src/room/activity/activity.ts';
+import { isShownAsTeams, TEAM_MESSAGES_WAIT_MS } from '#src/room/activity/shown-as-teams.ts';
+import { labOf } from '#src/room/lesson.ts';
 import { DEFAULT_OPTIONS, slowdownOf } from '#src/room/protocol-options.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -29,6 +31,9 @@ import type { RoomConnection } from '../../connection/room-connection.ts';
 
 /** Often enough for a live view, and rarely enough to batch events. */
 export const SEND_EVERY_MS: Milliseconds = 200;
+
+/** So nothing waits for more than a second. */
+const MAX_SKIPPED_INTERVALS = 4;
 
 /** A burst may use this many seconds of the budget at once. Beyond that, messages are sampled. */
 const BURST_SECONDS = 1;
@@ -46,6 +51,7 @@ export interface TelemetryOptions {
   readonly recorder: Recorder;
   readonly trueTime: () => Milliseconds;
   readonly classSize: () => number;
+  readonly areTeamsPlaying: () => boolean;
   readonly load: (to: NodeId) => LinkLoad;
   readonly send: (to: NodeId, batch: Uint8Array) => void;
   /** Whether the server has confirmed that this observer is the teacher's page. */
@@ -61,6 +67,10 @@ export function telemetryOf(roomConnection: RoomConnection, recorder: Recorder):
     recorder,
     trueTime,
     classSize: () => roomConnection.mesh.classSize(),
+    areTeamsPlaying: () => {
+      const lab = labOf(roomConnection.roomState.lesson);
+      return lab?.phase === 'play' && isShownAsTeams(lab.groups);
+    },
     load: (to) => {
       const link = roomConnection.mesh.link(to);
       if (!link?.open) return 'gone';
@@ -184,15 +194,18 @@ class Subscription {
     this.#watchedFrom = after === 0 ? recorder.end : this.#position;
   }
 
-  /** Whether to send a batch now. In a large class, routine events such as heartbeats wait for up to a second. */
+  /** Whether to send a batch now: not if all of its events can wait. */
   isDue(): boolean {
-    const { recorder, classSize } = this.#options;
+    const { recorder, classSize, areTeamsPlaying } = this.#options;
+    const inTeams = areTeamsPlaying();
     // `slowdownOf` goes from 1 in a small class to 3 in a large one, so up to four intervals are skipped.
-    const isDue =
-      this.#skippedIntervals >= Math.floor(2 * (slowdownOf(classSize()) - 1)) ||
-      !recorder
-        .since(this.#position, Infinity)
-        .events.every((event) => 'protocol' in event && isRoutine(event.protocol));
+    const routineIntervals = inTeams ? MAX_SKIPPED_INTERVALS : Math.floor(2 * (slowdownOf(classSize()) - 1));
+    const mayRoutineWait = this.#skippedIntervals < routineIntervals;
+    const mayMessagesWait = inTeams && this.#skippedIntervals * SEND_EVERY_MS < TEAM_MESSAGES_WAIT_MS;
+    const mayWait = (event: TraceEvent) =>
+      (mayMessagesWait && isMessageEvent(event)) ||
+      (mayRoutineWait && 'protocol' in event && isRoutine(event.protocol));
+    const isDue = !mayRoutineWait || !recorder.since(this.#position, Infinity).events.every(mayWait);
     this.#skippedIntervals = isDue ? 0 : this.#skippedIntervals + 1;
     return isDue;
   }

@@ -7,6 +7,7 @@ import { type ExplainedRound, type LabActivity, withResult } from '#src/room/act
 import { NOTHING_IMAGINED } from '#src/lesson/lab-kit/telling.ts';
 import { standInFor } from '#src/room/slides/shown-names.ts';
 import type { Cast } from '#src/room/slides/words.ts';
+import { isShownAsTeams, TEAM_MESSAGES_WAIT_MS } from '#src/room/activity/shown-as-teams.ts';
 import { labOf } from '#src/room/lesson.ts';
 import { extractRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -37,10 +38,12 @@ export interface Conclusion {
 export async function waitForLastReports({ observer }: TaughtRoom, senders: () => NodeId[]): Promise<void> {
   const { collector, roomConnection } = observer;
   const { timers } = roomConnection;
+  const wait = (ms: Milliseconds) => new Promise<void>((resolve) => timers.after(ms, resolve));
   const frontier = collector.causalFrontier();
+  // Perhaps nothing depends on the arrival of a round's last messages, which would then seem lost.
+  if (isShownAsTeams(labOf(observer.roomState.lesson)?.groups ?? [])) await wait(TEAM_MESSAGES_WAIT_MS);
   const deadline = timers.now() + LAST_REPORTS_TIMEOUT_MS;
-  while (!collector.hasReceived(frontier, senders()) && timers.now() < deadline)
-    await new Promise<void>((resolve) => timers.after(CHECK_REPORTS_EVERY_MS, resolve));
+  while (!collector.hasReceived(frontier, senders()) && timers.now() < deadline) await wait(CHECK_REPORTS_EVERY_MS);
 }
 
 /** Works out the result of the open lab's round. Null if that has been replaced, or has no groups. */

@@ -176,7 +176,8 @@ function replaceNumber(_key: string, value: unknown): unknown {
 function hasSpecialNumber(value: unknown): boolean {
   if (typeof value === 'number') return !Number.isFinite(value) || Object.is(value, -0);
   if (typeof value !== 'object' || value === null) return false;
-  return Object.values(value).some(hasSpecialNumber);
+  for (const key in value) if (hasSpecialNumber(value[key as keyof object])) return true;
+  return false;
 }
 
 /** Throws a `SyntaxError` if the line isn't JSON. */

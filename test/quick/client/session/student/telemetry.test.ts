@@ -58,6 +58,7 @@ class Tab {
   way: LinkLoad = 'clear';
   isWatchedByTeacher = true;
   classSize = 2;
+  areTeamsPlaying = false;
   latencyMs = 2;
   aheadMs = 0;
   batches = 0;
@@ -71,6 +72,7 @@ class Tab {
       recorder: this.recorder,
       trueTime: () => time.now() + this.aheadMs,
       classSize: () => this.classSize,
+      areTeamsPlaying: () => this.areTeamsPlaying,
       load: () => this.way,
       isTeacher: () => this.isWatchedByTeacher,
       send: (_to, batch) => {
@@ -132,6 +134,22 @@ test('TELL-11 in a lecture, heartbeats wait and are sampled, but a lab’s messa
   const protocols = watching.traceIndex.flightsDuring(0, time.now()).map(({ protocol }) => protocol);
   expect(protocols.filter((one) => one === 'did-it-arrive')).toHaveLength(20);
   expect(accountOf(a)!.leftOut).toBeGreaterThan(90);
+});
+
+test('TELL-11 while teams play, all messages come, in a third of the batches, and a report doesn’t wait', () => {
+  const a = new Tab(0);
+  a.areTeamsPlaying = true;
+  link(a);
+  for (let i = 0; i < 9; i++) {
+    a.sends(testNodeId(1), 1, 'slow-server');
+    time.runFor(SEND_EVERY_MS);
+  }
+  expect(a.batches).toBe(3);
+  a.did({ type: 'annotation', protocol: 'slow-server', kind: 'told', detail: {} });
+  time.runFor(SEND_EVERY_MS);
+  expect(a.batches).toBe(4);
+  settle();
+  expect(accountOf(a)!.told).toBe(10);
 });
 
 test('TELL-3 after a link was lost it goes on where it was', () => {

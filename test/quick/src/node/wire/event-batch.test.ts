@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
+import { MAX_VECTOR_ENTRIES } from '#src/node/clocks/vector-clock.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { eventSchema } from '#src/node/trace/event-schema.ts';
 import type { EventBody, TraceEvent } from '#src/node/trace/event.ts';
@@ -119,6 +120,20 @@ describe('bytes that nobody vouches for', () => {
     const event = encodeBody([place, 1, { toString: 1, valueOf: 1 }, 1, 0, 0, 0, []]);
     const batch = { sentAt: 1, level: 0, lost: 0, leftOut: [], ids: [], events: [event] };
     expect(decodeEventBatch(encodeBody(batch), A)).toBeUndefined();
+  });
+
+  test.for([
+    ['a name that is no id', { nobody: 1 }],
+    ['a negative tick', { [B]: -1 }],
+    ['half a tick', { [B]: 0.5 }],
+    [
+      'too many entries',
+      Object.fromEntries(Array.from({ length: MAX_VECTOR_ENTRIES }, (_, i) => [testNodeId(i + 1), 1])),
+    ],
+  ] as const)('BATCH-4 nor is one whose vector gets %s', ([, entries]) => {
+    const second = annotation({}, 2);
+    const events = [annotation({}, 1), { ...second, vector: { ...second.vector, ...entries } }];
+    expect(decodeEventBatch(written(events), A)).toBeUndefined();
   });
 
   test('BATCH-4 a batch that was cut off is none', () => {
