@@ -44,6 +44,8 @@
   const title = $derived(`${snapshot.self.name} · ${code} · Netsplit`);
   // `godView` is the teacher's permission to see the state of all nodes, as the projector does.
   const showsWholeClass = $derived(pageState.showsWholeClass && snapshot.room?.godView === true);
+  /** What changes all the time isn't drawn behind the lab, which needs a slow phone's time for itself. */
+  const showsLab = $derived(pageState.part === 'lab');
   const hasCrashed = $derived(snapshot.self.state === 'crashed');
   const hasElection = $derived(snapshot.election !== null);
   /** Loaded with the first election, because most lessons have none. */
@@ -100,7 +102,7 @@
       <div class="wide">
         {#if labPartTitle !== null}
           <Button onclick={() => pageState.toggleLab()}>
-            {pageState.part === 'lab' ? 'Back to my node' : labPartTitle}
+            {showsLab ? 'Back to my node' : labPartTitle}
           </Button>
         {/if}
       </div>
@@ -114,7 +116,7 @@
     </div>
   {/if}
   <main data-part={pageState.part}>
-    {#if pageState.part === 'lab'}<div class="lab part">
+    {#if showsLab}<div class="lab part">
         <Boundary what="what the class does">{@render lab()}</Boundary>
       </div>{/if}
     <div class="me part">
@@ -137,10 +139,10 @@
       {/if}
       <section aria-labelledby="clocks">
         <h2 id="clocks">My clocks</h2>
-        <Boundary what="the clocks">
-          <Clocks clocks={snapshot.clocks} />
-          {#if snapshot.otherClocks.length > 0}<OtherClocks clocks={snapshot.otherClocks} />{/if}
-        </Boundary>
+        {#if !showsLab}<Boundary what="the clocks">
+            <Clocks clocks={snapshot.clocks} />
+            {#if snapshot.otherClocks.length > 0}<OtherClocks clocks={snapshot.otherClocks} />{/if}
+          </Boundary>{/if}
       </section>
       <section aria-labelledby="peers" class="peers">
         <h2 id="peers">Who I believe is there</h2>
@@ -149,7 +151,7 @@
         {:else if snapshot.peers.length === 0}
           <p class="muted wide">Nobody yet.</p>
           <div class="narrow"><EmptyRoom {code} /></div>
-        {:else}
+        {:else if !showsLab}
           <Boundary what="your classmates">
             <PeerList peers={snapshot.peers} partial={snapshot.isPartial} />
           </Boundary>
@@ -189,7 +191,7 @@
           <NodeDisc look={snapshot.self.state} face={snapshot.self.face} size={96} />
           <EmptyRoom {code} />
         </div>
-      {:else}
+      {:else if !showsLab}
         <LazyComponent what="my links" from={() => import('./links/OwnLinks.svelte')} props={{ snapshot, actions }} />
       {/if}
     </section>
