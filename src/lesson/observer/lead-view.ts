@@ -199,7 +199,7 @@ export function leadView({
     result: activity.result,
     story: activity.story,
     slides: activity.slides,
-    cast: isPlaying && pictures ? nodes.map(({ id, name, face }) => ({ id, name, face })) : activity.cast,
+    cast: !isOver && pictures ? nodes.map(({ id, name, face }) => ({ id, name, face })) : activity.cast,
     unfolding: null,
     recorded: activity.recorded,
     endings: activity.endings.map((ending) => ({

@@ -29,7 +29,13 @@
   const { activity, cover, classSnapshot, openVariant }: Props = $props();
   const loadBoard = () => import('../../../views/board/ClassBoard.svelte');
   const loadTeamBoard = () => import('../../../views/board/TeamBoard.svelte');
+  const faces = $derived(new Set(activity.setupPicture ? activity.cast.flatMap(({ face }) => face ?? []) : []));
 </script>
+
+<!-- The faces are fetched while the class votes, and stay loaded. So no round or slide begins with empty discs. -->
+<div hidden>
+  {#each faces as face (face)}<img alt="" src="{FACES_URL}{face}.svg" />{/each}
+</div>
 
 <!-- For a lab on the shared text board. `players` has each team's ids, and `focus` the merge algorithms to compare. -->
 {#snippet sharedBoards(teamIndex: number)}
