@@ -253,6 +253,11 @@ export const TOPICS = namedPlans({
       { lab: 'the-duel', notes: 'Ask who was in both majorities.' },
       {
         lab: 'the-duel',
+        settings: { asks: 'a majority' },
+        notes: 'Without turns, both can hear of no colour. Ballots settle that.',
+      },
+      {
+        lab: 'the-duel',
         settings: { asks: 'all', crashes: true },
         notes: 'Paxos is always safe, but it need not end.',
       },

@@ -41,4 +41,9 @@
     background: var(--good);
     color: var(--surface-raised);
   }
+
+  b {
+    font-size: 32px;
+    line-height: 1;
+  }
 </style>

@@ -385,13 +385,15 @@ class RunningRound {
 
   private remember(message: SeenMessage<LabTypes>): void {
     const carriedBy = this.environment.isSimulated ? undefined : this.lab.pictures?.carriedBy;
-    const carried = carriedBy?.(message);
+    const { settings } = this.assignment;
+    const carried = carriedBy?.(message, settings);
     if (!carried) return;
     const key = `${message.from} ${message.to}`;
     const before = this.lastMessages.get(key);
     this.lastMessages.set(key, message);
     // Most messages look like the one before, and the page needn't draw those.
-    if (JSON.stringify(before && carriedBy?.(before)) !== JSON.stringify(carried)) this.environment.onChange?.();
+    if (JSON.stringify(before && carriedBy?.(before, settings)) !== JSON.stringify(carried))
+      this.environment.onChange?.();
   }
 
   /** Once for each type, or retries would fill the trace. */

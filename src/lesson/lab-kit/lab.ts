@@ -453,7 +453,7 @@ export interface Telling<T extends LabTypes, F extends Facts = Facts> {
   /** A student's own part, from the facts of their group. They read it before the projector has told the answer. */
   tellOne(this: void, facts: F, self: PlayerView<T>): Words | null;
   /** What has to change so that a simulated round has the lab's case. */
-  readonly exampleSettings?: Partial<T['settings']>;
+  readonly exampleSettings?: (settings: T['settings']) => Partial<T['settings']>;
 }
 
 /** How a lab looks before and during a round. Its slides use the same places, actors and things. */
@@ -469,7 +469,7 @@ export interface Pictures<T extends LabTypes> {
   /** What only its own phone adds to that. */
   readonly secretsOf?: (self: PlayerView<T>) => Partial<Actor>;
   /** Null for a message that isn't drawn. The projector only has its body if its entry in `labels` is a function. */
-  readonly carriedBy: (message: SeenMessage<T>) => Thing | null;
+  readonly carriedBy: (message: SeenMessage<T>, settings: T['settings']) => Thing | null;
   /**
    * Players can see the projector. If a message would tell them what their nodes can't know, this says what is drawn
    * there instead, and the projector doesn't show whether it arrives.

@@ -27,7 +27,7 @@ export function teamPicture(
     const pair = [from, to].sort().join();
     if (newestByPair.size === MAX_TEAM_ARROWS) break;
     if (newestByPair.has(pair) || from === to || !isDrawn(from) || !isDrawn(to)) continue;
-    const carries = inPublic ? inPublic(message, group) : pictures.carriedBy(message);
+    const carries = inPublic ? inPublic(message, group) : pictures.carriedBy(message, settings);
     if (carries) newestByPair.set(pair, { from, to, carries, fate: inPublic ? 'flying' : fate });
   }
   const arrows = [...newestByPair.keys()].sort().map((pair) => newestByPair.get(pair)!);
@@ -51,7 +51,7 @@ export function ownPicture(
 ): StagePicture {
   const known = messages.flatMap((message): Arrow[] => {
     const { from, to } = message;
-    const carries = pictures.carriedBy(message);
+    const carries = pictures.carriedBy(message, settings);
     return carries ? [{ from, to, carries, fate: from === self.id ? 'flying' : undefined }] : [];
   });
   const arrowsWith = (id: string) => known.filter(({ from, to }) => from === id || to === id);

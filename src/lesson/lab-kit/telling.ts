@@ -50,7 +50,7 @@ export function ideaSlide({ name, definition = '', usedIn = '', citation, linkTi
 /** Two worlds that a node can't tell apart. There's no slide if one is missing, or if the node could. */
 export function twoWorlds(question: Words, seenBy: NodeId, one: Panel | null, other: Panel | null): Slide[] {
   if (!one || !other || !looksTheSame([one, other], seenBy)) return [];
-  const says = say`${question} ${who(seenBy)} sees the same (yellow) in both worlds, so it must act the same.`;
+  const says = say`${question} ${who(seenBy)} can’t tell these two worlds apart: it only sees the yellow part.`;
   return [{ says, seenBy, panels: [one, other] }];
 }
 
@@ -87,7 +87,7 @@ export function slidesOf(lab: AnyLab, seen: Seen<AnyLabTypes>, imagine: Imagine<
 
   const real = told.length > 0 ? told : [{ says: [facts.summary], panels: [] }];
   const { group } = seen.groups[0][0];
-  const settings = { ...seen.settings, ...telling.exampleSettings };
+  const settings = { ...seen.settings, ...telling.exampleSettings?.(seen.settings) };
   for (let seed = 0; seed < EXAMPLE.seeds; seed++) {
     const example = imagine({ group: lab.groups ? group : group.slice(0, EXAMPLE.maxNodes), settings, seed });
     const slides = example ? telling.tell(telling.analyse(example), imagine) : [];

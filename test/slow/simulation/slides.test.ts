@@ -111,8 +111,8 @@ test.for(await labsWithSlides())(
 /** With an odd seed, every student presses a button. */
 const WILLING_SEEDS = Array.from({ length: tries(6, 30) }, (_, i) => 2 * i + 1);
 
-async function solidPanelsOf(name: string, seed: number): Promise<Panel[]> {
-  const { slides } = tellRound((await labNamed(name))!, { nodes: 7, seed }).teams[0]!;
+async function solidPanelsOf(name: string, seed: number, changes = {}): Promise<Panel[]> {
+  const { slides } = tellRound((await labNamed(name))!, { nodes: 7, seed, changes }).teams[0]!;
   return slides.flatMap(({ panels }) => panels.filter(({ isImagined }) => !isImagined));
 }
 
@@ -129,10 +129,21 @@ test.for(WILLING_SEEDS)(
   },
 );
 
+test.for([1, 2, 3, 4])(
+  'if proposers take turns, the second copies the colour, and no ballot is drawn (seed %i)',
+  async (seed) => {
+    const panels = await solidPanelsOf('the-duel', seed);
+    expect(panels.flatMap(actorsIn).filter(({ holds }) => holds?.[0]?.isGone)).toHaveLength(1);
+    expect(JSON.stringify(panels)).not.toContain('#');
+  },
+);
+
+const RACE = { asks: 'a majority' };
+
 test.for(WILLING_SEEDS)(
   'in the duel, two majorities share one acceptor, which refuses a proposer, and that one gives up its colour (seed %i)',
   async (seed) => {
-    const panels = await solidPanelsOf('the-duel', seed);
+    const panels = await solidPanelsOf('the-duel', seed, RACE);
     expect(panels.flatMap(arrowsIn).filter(({ fate }) => fate === 'refused')).toHaveLength(1);
     const { hulls } = panels.at(-1)!.picture as StagePicture;
     expect(hulls![0]!.around.filter((id) => hulls![1]!.around.includes(id))).toHaveLength(1);
@@ -143,7 +154,7 @@ test.for(WILLING_SEEDS)(
 test.for([5, 7, 8])(
   'with %i, the duel shows that the other colour would have been copied just the same',
   async (nodes) => {
-    const { slides } = tellRound((await labNamed('the-duel'))!, { nodes, seed: 1 }).teams[0]!;
+    const { slides } = tellRound((await labNamed('the-duel'))!, { nodes, seed: 1, changes: RACE }).teams[0]!;
     const imagined = slides.flatMap(({ panels }) => panels).find(({ isImagined }) => isImagined)!;
     expect(actorsIn(imagined)[1]!.holds).toEqual([{ text: ['pink #2'], tone: 'pink' }]);
   },
@@ -155,4 +166,26 @@ test('a proposer whose bare majority has lost an acceptor asks the others', asyn
   const onStart: ScriptStep<AnyLabTypes>['onStart'] = (orders, group) => orders.pause(group[4]!.id, 60_000);
   const { groups } = tellRound({ ...lab, script: () => [{ ...step!, onStart }] }, { nodes: 7, seed: 1 });
   expect(groups[0]!.filter(({ reported }) => reported.chosenColour)).toHaveLength(2);
+});
+
+test('a proposer that restarts after its rival is ready still asks its bare majority', async () => {
+  const lab = (await labNamed('the-duel'))!;
+  const restart: ScriptStep<AnyLabTypes>[] = [
+    {
+      label: 'The second taps',
+      onStart: (orders, group) => orders.choose(group[1]!.id, 'colour', 'blue'),
+      until: (group) => group[1]!.reported.wantedColour,
+    },
+    {
+      label: 'The first crashes',
+      onStart: (orders, [{ id }]) => orders.crash(id, 500, { keepDisk: true }),
+      until: ([{ upAt }]) => upAt !== null,
+    },
+  ];
+  const choices = { ...lab.choices, colour: { ...lab.choices!['colour']!, simulatedChoice: () => undefined } };
+  const script: AnyLab['script'] = (settings) => [...restart, ...lab.script(settings)];
+  const { seen } = tellRound({ ...lab, choices, script }, { nodes: 7, seed: 1 }).teams[0]!;
+  const [group] = seen.groups;
+  const asked = seen.historyOf(group).messages.filter(({ from, type }) => from === group[0].id && type === 'prepare');
+  expect(new Set(asked.map(({ to }) => to)).size).toBe(3);
 });

@@ -120,11 +120,6 @@ const RULES: { readonly [lab: string]: (round: Round, panel: Panel) => readonly 
           ballots.some((ballot) => about.filter(playerOf).every((id) => hasAccepted(id, ballot, colourIn(text)))),
       ],
       [/^only N of N$/, (numbers, about) => are(enclosed(about), acceptorCount)(numbers) && numbers[0] < majority],
-      [
-        /#N. A majority accepted it/,
-        ([ballot], _about, text) =>
-          players.filter(({ id }) => hasAccepted(id, ballot, colourIn(text))).length >= majority,
-      ],
       [/asked #N, so #N|promised ‘#N or up’, so it refused #N/, hasRefused],
       [/^#N or up$/, ([ballot], [id]) => hasSent(id, 'promised', ballot)],
       [/N attempts failed/, are(sumOf(players.map(({ reported }) => reported.failedBallots ?? 0)))],
@@ -152,7 +147,7 @@ const RULES: { readonly [lab: string]: (round: Round, panel: Panel) => readonly 
       [/^N%: N s$/, ([busy, seconds]) => seconds === tenths(20 / (100 - busy))],
       [/N% of all calls were refused/, are(Math.round((100 * refusedCount) / (refusedCount + servedCount)))],
       [/N% of replies were late/, are(Math.round((100 * lateReplyCount) / finalReplyCount))],
-      [/One of N runs/, are(replySeconds.length)],
+      [/ran N such queues/, are(replySeconds.length)],
       [/room for N calls/, ([room]) => room === QUEUE_CAPACITY && queues.every(({ length }) => length <= room)],
       // These are the lab's set-up.
       [/about N s of work/, are(0.2)],
@@ -182,7 +177,9 @@ function claimsIn(value: unknown, field = '', about: readonly string[] = []): Cl
 /** A number that no rule explains is a fault, too. */
 function untracedNumbers(rules: readonly Rule[], claims: readonly Claim[]): string[] {
   return claims.flatMap(({ words, about }) => {
-    const text = textOf(words, () => 'X');
+    const text = textOf(words, () => 'X').replace(/(?<=^groups? of )(three|four)/, (size) =>
+      size === 'three' ? '3' : '4',
+    );
     const number = /\d+(?:\.\d+)?/g;
     const [first, ...others] = text.match(number)?.map(Number) ?? [];
     const isRight = rules.find(([pattern]) => pattern.test(text.replace(number, 'N')))?.[1];
@@ -198,7 +195,7 @@ function untracedArrows(lab: AnyLab, panel: Panel, { messages, settings }: Round
       (message) =>
         (message.from === from || from === 'callers') &&
         message.to === to &&
-        JSON.stringify(lab.pictures!.carriedBy(message)) === JSON.stringify(carries) &&
+        JSON.stringify(lab.pictures!.carriedBy(message, settings)) === JSON.stringify(carries) &&
         (fate === 'flying' || (fate === 'lost') === (message.arrivesAt === null)),
     );
     // A late messenger is held back by its general, so the round ends before the trace has it.
@@ -209,11 +206,15 @@ function untracedArrows(lab: AnyLab, panel: Panel, { messages, settings }: Round
 function untracedBars({ picture }: Panel, { queues }: Round): string[] {
   if (picture.kind !== 'chart') return [];
   const field = textOf(picture.y.label, String).startsWith('new calls') ? 'arrivals' : 'length';
-  return picture.series
-    .flatMap(({ as, points }) => (as === 'bars' ? points : []))
-    .flatMap(([second, height]) =>
-      queues.some((queue) => queue.second === second && queue[field] === height) ? [] : `the bar at ${second}`,
+  return picture.series.flatMap(({ as, points, tone }) => {
+    // Plain bars are the part that the server can do.
+    const limit = tone ? Infinity : 5;
+    return (as === 'bars' ? points : []).flatMap(([second, height]) =>
+      queues.some((queue) => queue.second === second && Math.min(limit, queue[field]) === height)
+        ? []
+        : `the bar at ${second}`,
     );
+  });
 }
 
 /** A tally has each group once, and in a bad row just if its loyal members didn't all do the same. */

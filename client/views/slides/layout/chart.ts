@@ -46,7 +46,9 @@ export function drawChart(sheet: Sheet, { x, y, series, notes }: ChartPicture, {
     });
   }
 
-  const barWidth = (0.8 * (right - left)) / xMax;
+  // A bar stands for one unit of the axis, unless there are more bars than units.
+  const barCount = Math.max(...series.map(({ as, points }) => (as === 'bars' ? points.length : 0)));
+  const barWidth = (0.8 * (right - left)) / Math.max(xMax, barCount);
   for (const { as, points, tone } of series) {
     const places = points.map(pointOf);
     const bars = places.map((place) => `M${place.x} ${bottom}V${place.y}h${-barWidth}V${bottom}z`).join('');

@@ -91,7 +91,7 @@ export default {
     return { title, text };
   },
   badge: ({ votedYes, didCommit }) => (votedYes && didCommit === undefined ? 'lock' : null),
-  ...toldBy({ analyse, tell, tellOne, exampleSettings: { mayVoteNo: false } }),
+  ...toldBy({ analyse, tell, tellOne, exampleSettings: () => ({ mayVoteNo: false }) }),
   pictures,
   labels,
   stateLabel,

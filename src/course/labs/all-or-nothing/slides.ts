@@ -91,12 +91,12 @@ function tellDoubt(facts: CommitFacts, { witness, informed }: Parts, imagine: Im
     actions: [{ do: 'decide', place: 1, question: 'vote', choice: false, pace: 'at once' }],
   });
   const pictureOf = (world: CommitFacts, self: Actor) =>
-    stageOf(
-      world,
-      [self],
-      informed,
-      [witness.id, informed].flatMap((id) => arrowIn(world, 'prepare-answer', id, leader)),
-    );
+    stageOf(world, [self], informed, [
+      ...arrowIn(world, 'prepare-answer', witness.id, leader),
+      ...(world === facts
+        ? arrowIn(world, 'outcome-answer', leader, informed)
+        : arrowIn(world, 'prepare-answer', informed, leader)),
+    ]);
   return twoWorlds(
     say`Pay, or back out?`,
     witness.id,

@@ -42,6 +42,10 @@ export function analyse({ groups: [players], settings, historyOf }: Seen<LabType
   const inTime = saves.find(({ cause }) => sleeper && cause?.from === sleeper.id);
   const late = writeIn((saves[staleIndex] ?? inTime)?.cause);
   const before = writeIn(saves[staleIndex - 1]?.cause);
+  const staleWrite =
+    checkedStaleCount === 0
+      ? 'One file accepted the late write. One that checks lock numbers rejected it.'
+      : 'One file accepted the late write. One that checks lock numbers accepted it, too.';
   const withoutStaleWrite = hasSleeperWritten(players)
     ? 'Nobody else had written yet, so the sleeper’s write was saved.'
     : 'The round ended before anybody woke up and wrote.';
@@ -52,9 +56,6 @@ export function analyse({ groups: [players], settings, historyOf }: Seen<LabType
     newer: late && before && before.token > late.token && before.by !== late.by ? before : undefined,
     isFenced: checkedStaleCount === 0,
     outcome: uncheckedStaleCount > checkedStaleCount ? ANSWERS.depends : ANSWERS.saved,
-    summary:
-      uncheckedStaleCount === 0
-        ? withoutStaleWrite
-        : `One file accepted the late write. One that checks lock numbers ${checkedStaleCount === 0 ? 'rejected it' : 'accepted it, too'}.`,
+    summary: uncheckedStaleCount === 0 ? withoutStaleWrite : staleWrite,
   };
 }

@@ -98,7 +98,7 @@ export const ROUND_SECONDS = 30;
 export const SPIKE = { factor: 4, startS: 3, endS: 7 };
 
 /** An exponentially distributed duration, as the M/M/1 model assumes for work and for the gaps between calls. */
-export const exponentialMs = ({ random }: LabHost<LabTypes>, meanMs: Milliseconds): Milliseconds =>
+export const exponentialMs = ({ random }: Pick<LabHost<LabTypes>, 'random'>, meanMs: Milliseconds): Milliseconds =>
   -meanMs * naturalLog(1 - random());
 
 /** The average time between two calls, counting all callers together, at which the server's utilisation is `load`. */

@@ -63,7 +63,7 @@ const question = (settings: Settings): Question => {
       answers: numericAnswers(settings).map((text, i) => (i === 0 ? markedRight(text) : text)),
     };
   return {
-    setup: `You all call one server, at random times. ${load === 0.5 ? `Each call is ${MEAN_WORK_S} seconds of work.` : `When it is 50% busy, a reply takes ${2 * MEAN_WORK_S} seconds on average.`}`,
+    setup: `You all call a server, at random times. It has been getting such calls for hours.\n${load === 0.5 ? `Each call is ${MEAN_WORK_S} seconds of work.` : `When it is 50% busy, a reply takes ${2 * MEAN_WORK_S} seconds on average.`}`,
     question: `How long does a reply take when it is ${percent(load)} busy?`,
     answers: markRight(secondsText(expectedReplySeconds(settings)), ...numericAnswers(settings)),
   };
@@ -100,7 +100,7 @@ export default {
   // The round starts over if a caller leaves, because the server would be less busy than the question says.
   needsEverybody: true,
 
-  script: ({ callers }) => [
+  script: ({ callers, load }) => [
     ...(callers === 'wait'
       ? []
       : [
@@ -108,7 +108,10 @@ export default {
           { label: `Everyone calls ${SPIKE.factor} times as often`, until: hasReachedSecond(SPIKE.endS) },
         ]),
     {
-      label: callers === 'wait' ? 'Everyone calls, and times the reply' : 'Everyone calls as often as before',
+      label:
+        callers === 'wait'
+          ? `Everyone times a server that is ${percent(load)} busy`
+          : 'Everyone calls as often as before',
       // The server only reports `servedCount` when the round is over.
       until: ([server]) => server.reported.servedCount !== undefined,
       progress: ([server]) => (server.reported.elapsedS ?? 0) / ROUND_SECONDS,

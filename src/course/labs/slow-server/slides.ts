@@ -1,10 +1,10 @@
-import type { Concept, PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import { type Concept, type PlayerView, sumOf } from '../../../lesson/lab-kit/lab.ts';
 import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
-import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, ChartPicture, Panel, Slide, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { type LabTypes, QUEUE_CAPACITY, ROUND_SECONDS, SPIKE, TIMEOUT_MS, WORKERS } from './calls.ts';
 import { MEAN_WORK_S, type ServerFacts, staysOverloaded, toTenths, unlimitedQueueSeconds } from './facts.ts';
+import { LONG_RUN, longRunAt } from './long-run.ts';
 import { callersIn, CAPACITY, queueStage, roomOf } from './pictures.ts';
 
 type Second = ServerFacts['seconds'][number];
@@ -22,24 +22,22 @@ function queuePanel({ group, settings }: ServerFacts, moment: Second, caller?: A
   const note = length === 1 ? say`1 call: ${seconds} s of work` : say`${length} calls: ${seconds} s of work`;
   const room = Math.min(roomOf(settings), Math.max(QUEUE_CAPACITY, length));
   return {
-    title: say`One of ${WORKERS} runs of this experiment`,
+    title: say`${who(group[0]!)} ran ${WORKERS} such queues, for a fair average`,
     picture: queueStage(group[0]!, { of: callersIn(moment, group), room, note }, caller),
   };
 }
 
 function arrivalsPanel({ seconds, settings }: ServerFacts): Panel {
-  const barsOf = (isTooMuch: boolean) =>
-    seconds.flatMap(({ second, arrivals }): [number, number][] =>
-      arrivals > CAPACITY === isTooMuch ? [[second, arrivals]] : [],
-    );
+  const barsUpTo = (limit: number) =>
+    seconds.map(({ second, arrivals }): [number, number] => [second, Math.min(limit, arrivals)]);
   const peak = highestOf(seconds, ({ arrivals }) => arrivals);
   const picture: ChartPicture = {
     kind: 'chart',
     x: TIME_AXIS,
     y: { label: say`new calls in each second`, max: Math.max(2 * CAPACITY, peak.arrivals), unit: '' },
     series: [
-      { as: 'bars', points: barsOf(false) },
-      { as: 'bars', points: barsOf(true), tone: 'bad' },
+      { as: 'bars', points: barsUpTo(Infinity).filter(([, calls]) => calls > CAPACITY), tone: 'bad' },
+      { as: 'bars', points: barsUpTo(CAPACITY) },
       {
         as: 'theory',
         points: [
@@ -54,8 +52,8 @@ function arrivalsPanel({ seconds, settings }: ServerFacts): Panel {
     picture,
     verdict: {
       says: settings.refuses
-        ? say`The server does about ${CAPACITY} a second. The rest queue, or are refused`
-        : say`The server does about ${CAPACITY} a second. The rest must queue`,
+        ? say`The server does about ${CAPACITY} a second (dashed). The rest queue, or are refused`
+        : say`The server does about ${CAPACITY} a second (dashed). The rest must queue`,
     },
   };
 }
@@ -69,50 +67,53 @@ function lengthPanel({ seconds }: ServerFacts, verdict: Panel['verdict']): Panel
   };
 }
 
-const strangers = (count: number) => Array.from({ length: count }, () => null);
-
-/** The queue after a bunch, and how many calls the server then does. */
-const BACKLOG = { calls: 15, doneCount: 20 };
-
-/** Enough for the average queue at the highest load. */
-const IMAGINED_ROOM = 20;
-
-/** This follows from the rates, if all further calls come evenly, so it needs no simulator. */
-function backlogPanel({ group }: ServerFacts, load: number): Panel {
-  const { calls, doneCount } = BACKLOG;
-  const newCount = Math.round(load * doneCount);
-  const spareCount = doneCount - newCount;
-  const note = say`a queue of ${calls} shrinks to ${calls - spareCount}`;
-  return {
+/** Two loads beside each other, with the same axes. */
+function comparedPanels(
+  x: ChartPicture['x'],
+  runs: readonly { load: number; points: [number, number][]; says: Words }[],
+): Panel[] {
+  const longest = Math.max(...runs.flatMap(({ points }) => points.map(([, length]) => length)));
+  const y = { label: say`Calls in the queue`, max: longest, unit: '' };
+  return runs.map(({ load, points, says }) => ({
     isImagined: true,
-    title: say`${inPercent(load)}% busy. While it does ${doneCount} calls, ${newCount} new ones come`,
-    picture: queueStage(group[0]!, { of: strangers(calls - spareCount), room: IMAGINED_ROOM, note }),
-    verdict: { says: say`Spare turns: ${spareCount} in ${doneCount}`, tone: load > 0.5 ? 'bad' : 'good' },
-  };
+    title: say`${inPercent(load)}% busy, so ${inPercent(1 - load)}% spare`,
+    picture: { kind: 'chart', x, y, series: [{ as: 'bars', points, tone: 'blue' }], notes: [] },
+    verdict: { says },
+  }));
 }
 
-/** How many calls a new one finds on average, itself included. */
-const meanPlaceAt = (load: number) => Math.round(unlimitedQueueSeconds(load) / MEAN_WORK_S);
+/** How many calls a bunch has left in the queue. */
+const BACKLOG = 5;
 
-/**
- * A round is too short for the long run, so this is theory. In an M/M/1 queue, the mean wait doesn't depend on the order
- * of the calls. So it's the same as if each call gave way to all later ones, and only got the time that they leave.
- */
-function averagePanel({ group }: ServerFacts, load: number, caller: NodeId): Panel {
-  const place = meanPlaceAt(load);
-  const note = say`on average, ${who(caller)} waits behind ${place - 1}`;
-  return {
-    isImagined: true,
-    title: say`${inPercent(load)}% busy, so 1 turn in ${place} is spare`,
-    picture: queueStage(
-      group[0]!,
-      { of: [...strangers(place - 1), caller], room: IMAGINED_ROOM, note },
-      { id: caller },
-    ),
-    verdict: {
-      says: say`A reply takes ${place} turns × ${MEAN_WORK_S} s = ${toTenths(unlimitedQueueSeconds(load))} s`,
-    },
-  };
+const secondsToClear = (load: number) => Math.round(BACKLOG / ((1 - load) * CAPACITY));
+
+/** This follows from the rates, if all further calls come evenly, so it needs no simulator. */
+function backlogPanels(loads: readonly number[]): Panel[] {
+  const runs = loads.map((load) => {
+    const seconds = secondsToClear(load);
+    const points = Array.from({ length: seconds }, (_, i): [number, number] => [
+      i + 1,
+      toTenths(BACKLOG * (1 - i / seconds)),
+    ]);
+    return { load, points, says: say`The bunch is cleared in ${seconds} s` };
+  });
+  return comparedPanels(
+    { label: say`time after one bunch`, max: Math.max(...loads.map(secondsToClear)), unit: TIME_AXIS.unit },
+    runs,
+  );
+}
+
+function longRunPanels(loads: readonly number[]): Panel[] {
+  const runs = loads.map((load) => {
+    const points = longRunAt(load);
+    const ahead = Math.round(sumOf(points.map(([, length]) => length)) / points.length);
+    return {
+      load,
+      points,
+      says: say`About ${ahead} ahead of you: a reply takes ${toTenths((ahead + 1) * MEAN_WORK_S)} s`,
+    };
+  });
+  return comparedPanels({ label: say`minutes of random calls`, max: LONG_RUN.minutes, unit: '' }, runs);
 }
 
 function curvePanel({ settings: { load }, meanReplyS }: ServerFacts): Panel {
@@ -179,6 +180,7 @@ function tellQueueing(facts: ServerFacts): Slide[] {
   );
   const last = withFaces.length > 0 ? callersIn(typical, facts.group).at(-1) : null;
   const highLoad = load === 0.5 ? 0.95 : load;
+  const factor = secondsToClear(highLoad) / secondsToClear(0.5);
   return [
     {
       says:
@@ -194,12 +196,12 @@ function tellQueueing(facts: ServerFacts): Slide[] {
     },
     bunches,
     {
-      says: say`New calls keep coming after a bunch. So the server can only catch up in the turns that they leave spare.`,
-      panels: [0.5, highLoad].map((each) => backlogPanel(facts, each)),
+      says: say`New calls keep coming, so only spare time clears a bunch. With ${inPercent(1 - highLoad)}% spare, not 50%, that takes ${factor} times as long.`,
+      panels: backlogPanels([0.5, highLoad]),
     },
     {
-      says: say`One more call needs one spare turn. With random calls, the average reply takes as long as waiting for that turn.`,
-      panels: [0.5, highLoad].map((each) => averagePanel(facts, each, last ?? facts.group[1]!)),
+      says: say`Meanwhile, more bunches come, and they pile up. So the average reply takes ${factor} times as long, too.`,
+      panels: longRunPanels([0.5, highLoad]),
     },
     ideaSlide(concept(settings), curvePanel(facts)),
   ];
@@ -274,7 +276,7 @@ export function concept(settings: LabTypes['settings']): Concept {
     return {
       name: 'queueing delay',
       definition:
-        'if calls come and end purely at random, half the spare time means that replies take twice as long. Close to 100% busy, the wait grows without limit',
+        'if calls come and end purely at random, the average reply takes a call’s work divided by the spare share: 0.2 s ÷ 5% = 4 s',
       usedIn: 'That’s why a web service adds servers long before they are 100% busy.',
       linkTitle: 'M/M/1 queue',
       href: 'https://en.wikipedia.org/wiki/M/M/1_queue',

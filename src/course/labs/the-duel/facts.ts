@@ -9,6 +9,9 @@ import {
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { type Colour, type LabTypes, majorityOf, PROPOSERS } from './paxos.ts';
 
+/** If one proposer has finished before the other begins, a class needn't know about ballots yet. */
+export const takesTurns = ({ asks }: LabTypes['settings']) => asks === 'a majority, in turn';
+
 export const chosenColours = (players: PlayerGroup<LabTypes>) =>
   new Set(players.flatMap(({ reported }) => reported.chosenColour ?? []));
 
@@ -102,8 +105,8 @@ function outbidIn(messages: readonly Message<LabTypes>[]): DuelFacts['outbid'] {
 
 function summaryOf(players: PlayerGroup<LabTypes>): string {
   const [colours, failedCount] = [[...chosenColours(players)], totalFailedBallots(players)];
-  if (colours.length > 0)
-    return `Two of you proposed a colour, and ${colours.length === 1 ? 'only one was' : 'both were'} chosen: ${colours.join(' and ')}.`;
+  if (colours.length > 1) return 'Two of you proposed a colour, and both were chosen.';
+  if (colours.length === 1) return `Two of you proposed a colour, and only one was chosen: ${colours[0]}.`;
   return failedCount > 1
     ? `Two of you proposed a colour, and outbid each other ${failedCount} times. Neither saw one chosen.`
     : 'Neither proposer saw a colour chosen in time.';
@@ -129,7 +132,7 @@ export function analyse({ groups: [players], settings, historyOf }: Seen<LabType
     earlier: chosen && rivalBallots.findLast(({ number }) => number < chosen.number),
     later: chosen && rivalBallots.find(({ number }) => number > chosen.number),
     outbid: outbidIn(messages),
-    outcome: settings.retry === 'at once' ? (colourCount > 1 ? 'Yes' : 'No') : `${colourCount}`,
+    outcome: takesTurns(settings) || settings.retry === 'at once' ? (colourCount > 1 ? 'Yes' : 'No') : `${colourCount}`,
     summary: summaryOf(players),
   };
 }

@@ -10,9 +10,9 @@ import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always, sometimes } from '../../../lesson/lab-kit/property.ts';
 import { HEAD_START_MS, paxos, PROPOSERS, type LabTypes } from './paxos.ts';
 import { toldBy } from '../../../lesson/lab-kit/telling.ts';
-import { analyse, chosenColours, totalFailedBallots } from './facts.ts';
+import { analyse, chosenColours, takesTurns, totalFailedBallots } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
-import { ARRANGED, concept, tell, tellOne } from './slides.ts';
+import { arranged, concept, tell, tellOne } from './slides.ts';
 
 /**
  * The lab ‘The duel’: single-decree Paxos with two proposers that want different colours. In a group, the proposers
@@ -25,7 +25,7 @@ const UNEVEN_LINK = { latencyMs: 400, jitterMs: 400 };
 /** Without jitter, a refused proposer's next ballot comes just too late to spoil its rival's. So the duel is short. */
 const EVEN_LINK = { latencyMs: HEAD_START_MS };
 
-/** The first round is arranged so that a class can follow it. In the variants, anything can happen. */
+/** The first two rounds are arranged so that a class can follow them. In the others, anything can happen. */
 const OPEN_DUEL = { asks: 'all', crashes: true } as const;
 
 /** The latency on the links of a node that a saboteur delays. */
@@ -33,26 +33,37 @@ const SABOTAGED_LATENCY_MS = 3_000;
 
 const ACCEPTOR_DOWNTIME_MS = 2_000;
 
-const ballotsText = (count: number) => `${count || 'No'} ${count === 1 ? 'ballot' : 'ballots'}`;
+const ballotsText = (count: number) => `${count} ${count === 1 ? 'ballot' : 'ballots'}`;
 
 export default {
   name: 'the-duel',
   title: 'The duel',
   protocol: paxos,
   settings: {
-    asks: settingWithDefault('A proposer asks', ['a majority', 'all'], 'a majority'),
+    asks: settingWithDefault('A proposer asks', ['a majority, in turn', 'a majority', 'all'], 'a majority, in turn'),
     retry: settingWithDefault('A refused proposer tries again', ['at once', 'after a while'], 'at once'),
     crashes: settingWithDefault('Acceptors crash, and restart', [false, true], false),
     loss: settingWithDefault('Lost messages', [0, 0.1, 0.3], 0),
     saboteurs: settingWithDefault('Saboteurs', [0, 1, 3], 0),
   },
   variants: {
+    'Both start at the same time': { asks: 'a majority' },
     'Both ask all acceptors, which crash': OPEN_DUEL,
     'A refused proposer waits for a random time': { ...OPEN_DUEL, retry: 'after a while' },
     'Three saboteurs delay any node they like': { ...OPEN_DUEL, retry: 'after a while', saboteurs: 3 },
     '30% of messages get lost': { ...OPEN_DUEL, retry: 'after a while', loss: 0.3 },
   },
-  question: ({ retry, loss, saboteurs }, size) => {
+  question: (settings, size) => {
+    const { retry, loss, saboteurs } = settings;
+    if (takesTurns(settings))
+      return {
+        setup: [
+          'You must agree on one colour. It is chosen once a majority accepts it. Proposers take turns.',
+          'The rule: before you propose, ask any majority. If one of them has a colour, you must copy it.',
+        ].join('\n'),
+        question: 'Pink went first, and is chosen. Can blue be chosen, too?',
+        answers: ['Yes', markedRight('No')],
+      };
     const setup = [
       'Proposals have numbers. Once a majority accepts one, its colour counts as chosen.',
       '1. First ask a majority what they have accepted. They promise to refuse lower numbers.',
@@ -106,11 +117,14 @@ export default {
     },
   ],
   live: (players) => [totalReported(players, 'failedBallots'), 'failed ballots'],
-  role: ({ indexInGroup, reported }, { saboteurs }, nameOf) => {
+  role: ({ indexInGroup, reported }, settings, nameOf) => {
+    const { saboteurs } = settings;
     if (indexInGroup >= PROPOSERS + saboteurs)
       return {
         title: 'An acceptor',
-        text: 'You accept a colour, unless you have promised somebody a higher number (a ‘ballot’).',
+        text: takesTurns(settings)
+          ? 'You accept the newest proposal, and tell its colour to whoever asks.'
+          : 'You accept a colour, unless you have promised somebody a higher number (a ‘ballot’).',
       };
     if (indexInGroup >= PROPOSERS)
       return {
@@ -121,7 +135,7 @@ export default {
       title: 'A proposer',
       text:
         reported.chosenColour === undefined
-          ? `You want your colour to be chosen. ${ballotsText(reported.failedBallots ?? 0)} failed.`
+          ? `You want your colour to be chosen.${reported.failedBallots ? ` ${ballotsText(reported.failedBallots)} failed.` : ''}`
           : `You agreed on ${reported.chosenColour}.`,
     };
   },
@@ -132,7 +146,7 @@ export default {
     analyse,
     tell,
     tellOne,
-    exampleSettings: ARRANGED,
+    exampleSettings: arranged,
   }),
   pictures,
   labels,

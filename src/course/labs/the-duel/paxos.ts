@@ -27,7 +27,7 @@ const acceptorState = { promised: v.number(), accepted };
 const messages = defineMessages({
   prepare: { body: { ballot: v.number() }, answer: acceptorState },
   accept: { body: { ballot: v.number(), colour }, answer: acceptorState },
-  /** This is no part of Paxos. It lets the proposers start together, so that they do compete. */
+  /** This is no part of Paxos. It tells the proposers when to start, whenever their students tap. */
   ready: { body: {}, answer: {} },
 });
 
@@ -47,8 +47,8 @@ const reports = {
 
 export type LabTypes = {
   settings: {
-    /** With 'a majority', the proposers start together, and their majorities only meet in the middle of the acceptors. */
-    asks: 'a majority' | 'all';
+    /** Two bare majorities only meet in the middle of the acceptors. The proposers ask them in turn, or else together. */
+    asks: 'a majority, in turn' | 'a majority' | 'all';
     /** When a refused proposer tries again. */
     retry: 'at once' | 'after a while';
     crashes: boolean;
@@ -57,8 +57,10 @@ export type LabTypes = {
     saboteurs: number;
   };
   choices: { colour: Colour; delay: NodeId };
-  /** A proposer saves its own colour and its latest ballot, and an acceptor saves its state. */
-  persisted: { colour: Colour; ballot: number } & v.InferOutput<v.ObjectSchema<typeof acceptorState, undefined>>;
+  /** A proposer saves its colour, its latest ballot and its rival's ‘ready’. An acceptor saves its state. */
+  persisted: { colour: Colour; ballot: number; isRivalReady: boolean } & v.InferOutput<
+    v.ObjectSchema<typeof acceptorState, undefined>
+  >;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
@@ -81,6 +83,9 @@ const ASK_ALL_AFTER_MS: Milliseconds = 14_000;
 
 /** Half a round trip. So the second proposer's ‘prepare’ arrives between the first one's ‘prepare’ and its ‘accept’. */
 export const HEAD_START_MS: Milliseconds = 600;
+
+/** A ballot takes two round trips. */
+const TURN_MS: Milliseconds = 4 * HEAD_START_MS;
 
 /** The longest random wait before a refused proposer tries again. */
 const MAX_BACKOFF_MS: Milliseconds = 5_000;
@@ -143,7 +148,7 @@ function proposer(host: Host): Player<LabTypes> {
   // The rest arranges the duel.
   const isFirst = self === group[0];
   const [ownColour, rival] = isFirst ? [COLOURS[0], group[1]!] : [COLOURS[1], group[0]!];
-  const notReady = new Set([self, rival]);
+  const notReady = new Set(persisted.isRivalReady ? [self] : [self, rival]);
 
   const begin = () => {
     host.report({ wantedColour: ownColour });
@@ -155,7 +160,8 @@ function proposer(host: Host): Player<LabTypes> {
     if (!notReady.delete(id) || notReady.size > 0) return;
     const count = majorityOf(acceptors.length);
     asked = isFirst ? acceptors.slice(0, count) : acceptors.slice(-count);
-    cancelWait = host.after(isFirst ? 0 : HEAD_START_MS, () => propose(ownColour, 0));
+    const secondWaitsMs = settings.asks === 'a majority, in turn' ? TURN_MS : HEAD_START_MS;
+    cancelWait = host.after(isFirst ? 0 : secondWaitsMs, () => propose(ownColour, 0));
   };
 
   const askAll = () => {
@@ -172,13 +178,15 @@ function proposer(host: Host): Player<LabTypes> {
         cancelWait();
         host.report({ gaveUp: true });
       });
-      if (settings.asks === 'a majority') host.after(ASK_ALL_AFTER_MS, askAll);
+      if (settings.asks !== 'all') host.after(ASK_ALL_AFTER_MS, askAll);
       if (persisted.colour !== undefined) propose(persisted.colour, persisted.ballot!);
       else host.choose('colour', [ownColour], begin, { withinMs: CHOOSE_WITHIN_MS, otherwise: () => ownColour });
     },
     ready(from, _body, answer) {
+      if (from !== rival) return;
+      host.persist({ isRivalReady: true });
       answer({});
-      if (from === rival) markReady(rival);
+      markReady(rival);
     },
   };
 }

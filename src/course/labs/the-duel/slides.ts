@@ -1,22 +1,21 @@
-import {
-  bodyIfType,
-  type Concept,
-  type Imagine,
-  type Message,
-  type PlayerView,
-  type ScriptStep,
-} from '../../../lesson/lab-kit/lab.ts';
+import { bodyIfType, type Concept, type Imagine, type Message, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Arrow, Slide } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
-import { analyse, type Ballot, type DuelFacts, totalFailedBallots } from './facts.ts';
-import { COLOURS, HEAD_START_MS, type LabTypes, PROPOSERS } from './paxos.ts';
+import { analyse, type Ballot, type DuelFacts, takesTurns, totalFailedBallots } from './facts.ts';
+import { COLOURS, type LabTypes, PROPOSERS } from './paxos.ts';
 import { named, proposal, wish } from './pictures.ts';
-import { arrowOf, askedIn, choosersOf, type Holdings, type Hull, type Moment, stageAt } from './stage.ts';
+import { arrowOf, arrowsOf, askedIn, choosersOf, type Holdings, type Hull, type Moment, stageAt } from './stage.ts';
 
 /** With these settings, one proposer gets its colour, and the other has to adopt it. */
-export const ARRANGED = { asks: 'a majority', crashes: false, loss: 0, saboteurs: 0 } as const;
+export const arranged = (settings: LabTypes['settings']): LabTypes['settings'] => ({
+  asks: takesTurns(settings) ? settings.asks : 'a majority',
+  retry: settings.retry,
+  crashes: false,
+  loss: 0,
+  saboteurs: 0,
+});
 
 const acceptedIn = (promise: Message<LabTypes>) => bodyIfType(promise, 'prepare-answer')?.accepted ?? null;
 
@@ -30,8 +29,11 @@ const acceptedOf = ({ accepted, number, colour }: Ballot): Holdings =>
   accepted.map(({ to }) => [to, { ballot: number, colour }]);
 
 /** The highest comes first, so it's drawn even if not all are. */
-const repliesTo = ({ promises }: Ballot): Arrow[] =>
-  promises.toSorted((a, b) => (acceptedIn(b)?.ballot ?? 0) - (acceptedIn(a)?.ballot ?? 0)).map(arrowOf);
+const repliesTo = (facts: DuelFacts, { promises }: Ballot): Arrow[] =>
+  arrowsOf(
+    facts,
+    promises.toSorted((a, b) => (acceptedIn(b)?.ballot ?? 0) - (acceptedIn(a)?.ballot ?? 0)),
+  );
 
 const areSame = (some: readonly NodeId[], others: readonly NodeId[]) =>
   some.length === others.length && some.every((id) => others.includes(id));
@@ -71,15 +73,15 @@ function tellRace(facts: DuelFacts): Slide[] | null {
   const asking = stageAt(facts, chosen, later, {
     holdings: [],
     promised: [earlier, chosen],
-    arrows: [...earlier.promises, ...chosen.promises].flatMap(({ cause }) => (cause ? arrowOf(cause) : [])),
+    arrows: [...earlier.promises, ...chosen.promises].flatMap(({ cause }) => (cause ? arrowOf(facts, cause) : [])),
     winnerHull: askedHull(facts, chosen),
     rivalHull: askedHull(facts, earlier),
   });
   const proposing = stageAt(facts, chosen, later, {
     holdings: [...acceptedOf(earlier), ...acceptedOf(chosen)],
     arrows: [
-      { ...arrowOf(outbid.refused), fate: 'refused' },
-      ...[...earlier.accepted, ...chosen.accepted].map(arrowOf),
+      { ...arrowOf(facts, outbid.refused), fate: 'refused' },
+      ...arrowsOf(facts, [...earlier.accepted, ...chosen.accepted]),
     ],
     winnerHull: chosenHull(facts, chosen),
     rivalHull: { around: minority, label: say`only ${minority.length} of ${acceptors.length}` },
@@ -103,7 +105,7 @@ function tellFirstChoice(facts: DuelFacts, chosen: Ballot, later: Ballot): Slide
   const choosers = choosersOf(chosen);
   const asking = stageAt(facts, chosen, later, {
     holdings: heard,
-    arrows: repliesTo(chosen),
+    arrows: repliesTo(facts, chosen),
     // Only the choosers stand together.
     winnerHull: areSame(askedIn(chosen), choosers)
       ? askedHull(facts, chosen)
@@ -111,7 +113,7 @@ function tellFirstChoice(facts: DuelFacts, chosen: Ballot, later: Ballot): Slide
   });
   const proposing = stageAt(facts, chosen, later, {
     holdings: [...heard, ...acceptedOf(chosen).slice(0, choosers.length)],
-    arrows: chosen.accepted.slice(0, choosers.length).map(arrowOf),
+    arrows: arrowsOf(facts, chosen.accepted.slice(0, choosers.length)),
     winnerHull: chosenHull(facts, chosen),
   });
   return [
@@ -119,11 +121,11 @@ function tellFirstChoice(facts: DuelFacts, chosen: Ballot, later: Ballot): Slide
       says:
         heard.length > 0
           ? say`${winner} asked a majority which colour they had accepted. The highest number had ${colour}.`
-          : say`${winner} first asked a majority of the acceptors. None of them had a colour yet.`,
+          : say`${winner} first asked a majority: ‘Have you accepted a colour?’ None of them had.`,
       panels: [{ picture: asking }],
     },
     {
-      says: say`So ${winner} proposed ${colour}, with its number, #${chosen.number}. A majority accepted it, so ${colour} is chosen.`,
+      says: say`So ${winner} proposed ${colour}. A majority accepted it, so ${colour} is chosen.`,
       panels: [{ picture: proposing }],
     },
   ];
@@ -132,33 +134,24 @@ function tellFirstChoice(facts: DuelFacts, chosen: Ballot, later: Ballot): Slide
 /** The rival hears of the chosen colour. */
 const overlapOf = (facts: DuelFacts, chosen: Ballot, later: Ballot): Moment => ({
   holdings: [...heardIn(chosen), ...acceptedOf(chosen), ...heardIn(later)],
-  arrows: repliesTo(later),
+  arrows: repliesTo(facts, later),
   winnerHull: chosenHull(facts, chosen),
   rivalHull: askedHull(facts, later),
 });
 
-/** The second proposer is held up before it asks, for long enough that the first gets its colour. */
-const SECOND_IS_LATE: readonly ScriptStep<LabTypes>[] = [
-  {
-    label: 'Both begin',
-    until: (players) => players.slice(0, PROPOSERS).every(({ reported }) => reported.wantedColour),
-  },
-  {
-    label: 'The second is late',
-    onStart: (orders, [, { id }]) => orders.pause(id, 4 * HEAD_START_MS),
-    until: ([, { reported }]) => reported.chosenColour !== undefined,
-  },
-];
-
 /** Why the highest number counts, and not the colour that was heard most. The simulator lets the other colour win. */
-function tellHighest({ players, acceptors }: DuelFacts, imagine: Imagine<LabTypes>): Slide | null {
+function tellHighest({ players, acceptors, settings }: DuelFacts, imagine: Imagine<LabTypes>): Slide | null {
   const group = [...players[0].group.slice(0, PROPOSERS), ...acceptors];
-  const seen = imagine({ group, settings: { ...ARRANGED, retry: 'at once' }, script: SECOND_IS_LATE });
-  const facts = seen && analyse(seen);
+  const seen = imagine({ group, settings: arranged({ ...settings, asks: 'a majority, in turn' }) });
+  // It's drawn like the class's round, with its ballots.
+  const facts = seen && { ...analyse(seen), settings };
   if (!facts?.later || facts.chosen?.colour !== COLOURS[0]) return null;
   const { chosen, later } = facts;
   const colour = named(chosen.colour);
-  const rival = { role: say`must propose`, holds: [proposal({ ballot: later.number, colour: later.colour })] };
+  const rival = {
+    role: say`must propose`,
+    holds: [proposal({ ballot: later.number, colour: later.colour }, settings)],
+  };
   return {
     says: say`And if ${colour} had won? Then #${later.number} would have had to copy ${colour}. So the highest number is safe to copy.`,
     panels: [
@@ -179,8 +172,8 @@ function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: 
   const pictureOf = (changes: Partial<Moment>) => stageAt(facts, chosen, later, { ...overlap, ...changes });
   const hearing: Slide = {
     says: heardIn(later).every(([, heard]) => heard.colour === chosen.colour)
-      ? say`Then ${rival} had to ask a majority, too. Two majorities always overlap, so it heard of ${colour}.`
-      : say`${rival} then asked with a higher number. Two majorities always overlap, so it heard of ${colour}.`,
+      ? say`Then ${rival} had to ask a majority, too. Two majorities always overlap, so it couldn’t miss ${colour}.`
+      : say`${rival} tried again, with a higher number. Two majorities always overlap, so it heard of ${colour}.`,
     panels: [{ picture: pictureOf({}) }],
   };
   // The rival may have had nothing to give up, or may have been outbid again.
@@ -189,7 +182,7 @@ function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: 
   const winnerHull = { ...chosenHull(facts, chosen), label: say`first, these chose ${colour}` };
   const adopting = pictureOf({
     holdings: [...overlap.holdings, ...acceptedOf(later)],
-    arrows: later.accepted.map(arrowOf),
+    arrows: arrowsOf(facts, later.accepted),
     rival: { holds: [{ ...wish(ownColour), isGone: true }] },
     winnerHull,
     rivalHull: { around: askedIn(later), label: say`a later majority` },
@@ -198,7 +191,7 @@ function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: 
   const insisted = { ballot: later.number, colour: ownColour };
   const insisting = pictureOf({
     holdings: [...overlap.holdings, ...askedIn(later).map((id) => [id, insisted] as const)],
-    arrows: askedIn(later).map((to) => ({ from: later.proposer, to, carries: proposal(insisted) })),
+    arrows: askedIn(later).map((to) => ({ from: later.proposer, to, carries: proposal(insisted, facts.settings) })),
     winnerHull,
     rivalHull: { around: askedIn(later), label: say`then these choose ${own}`, tone: ownColour },
   });
@@ -207,17 +200,19 @@ function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: 
   return [
     hearing,
     {
-      says: say`The highest number that ${rival} heard came with ${colour}. So it had to give up ${own}, and propose ${colour}.`,
+      says: takesTurns(facts.settings)
+        ? say`A proposer that hears of a colour must copy it. So ${rival} gave up ${own}, and proposed ${colour}.`
+        : say`The highest number that ${rival} heard came with ${colour}. So it had to give up ${own}, and propose ${colour}.`,
       panels: [{ picture: adopting, verdict: { says: say`Only ${colour} is chosen`, tone: 'good' } }],
     },
     (hasHeardBoth && tellHighest(facts, imagine)) || {
-      says: say`Why must it give up? Its number is the highest, so ${own} would get a majority after ${colour} had been chosen.`,
+      says: say`Why must it copy? Acceptors take any newer proposal, so nothing else would have stopped ${own}.`,
       panels: [
         {
           picture: insisting,
           isImagined: true,
           title: say`${rival} broke the rule, and kept ${own}`,
-          verdict: { says: say`Both colours would be chosen`, tone: 'bad' },
+          verdict: { says: say`Each would act on a different chosen colour`, tone: 'bad' },
         },
       ],
     },
@@ -225,13 +220,14 @@ function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: 
 }
 
 /** If the proposers kept getting in each other's way, this shows the first time. */
-function tellOutbidding({ outbid, players }: DuelFacts, says: Words): Slide[] {
+function tellOutbidding(facts: DuelFacts, says: Words): Slide[] {
+  const { outbid, players } = facts;
   const [low, high] = [bodyIfType(outbid?.refused, 'accept')?.ballot, bodyIfType(outbid?.higher, 'prepare')?.ballot];
   if (!outbid || low === undefined || high === undefined) return [];
   const { refused, higher } = outbid;
   const proposers = players[0].group.slice(0, PROPOSERS).map((id) => ({ id, role: say`proposer` }));
   const acceptor = { id: refused.to, role: say`acceptor`, thinks: say`I was asked #${high}, so #${low} is too low.` };
-  const arrows: Arrow[] = [arrowOf(higher), { ...arrowOf(refused), fate: 'refused' }];
+  const arrows: Arrow[] = [arrowOf(facts, higher), { ...arrowOf(facts, refused), fate: 'refused' }];
   const failedCount = totalFailedBallots(players);
   const verdict = failedCount > 1 ? { says: say`In all, ${failedCount} attempts failed` } : undefined;
   return [{ says, panels: [{ picture: { kind: 'stage', rows: [proposers, [acceptor]], arrows }, verdict }] }];
@@ -239,13 +235,17 @@ function tellOutbidding({ outbid, players }: DuelFacts, says: Words): Slide[] {
 
 export function tell(facts: DuelFacts, imagine: Imagine<LabTypes>): Slide[] {
   const { chosen, later, settings, summary } = facts;
+  // If a phone was slow, the turns may have overlapped. That can't be told without ballots.
+  const haveTurnsOverlapped =
+    facts.earlier !== undefined || facts.outbid !== undefined || chosen?.colour !== COLOURS[0];
+  if (takesTurns(settings) && haveTurnsOverlapped) return [];
   // A hostile proposer may have broken the rule. Then the slides below wouldn't be true.
   if (!chosen || later?.colour !== chosen.colour) return tellOutbidding(facts, [summary]);
   const overlap = overlapOf(facts, chosen, later);
   const outbidding = say`The two also got in each other’s way. Once asked with a higher number, acceptors refuse lower ones.`;
   const summing = stageAt(facts, chosen, later, {
     ...overlap,
-    holdings: [...overlap.holdings, ...acceptedOf(later)],
+    holdings: takesTurns(settings) ? overlap.holdings : [...overlap.holdings, ...acceptedOf(later)],
     arrows: overlap.arrows.filter(({ from }) => choosersOf(chosen).some((id) => id === from)).slice(0, 1),
     rivalHull: { around: askedIn(later), label: say`a later majority` },
   });
@@ -259,26 +259,45 @@ export function tell(facts: DuelFacts, imagine: Imagine<LabTypes>): Slide[] {
   ];
 }
 
-export function tellOne(_facts: DuelFacts, { indexInGroup, reported, downAt }: PlayerView<LabTypes>): Words | null {
+export function tellOne(
+  { settings }: DuelFacts,
+  { indexInGroup, reported, downAt }: PlayerView<LabTypes>,
+): Words | null {
   const { failedBallots = 0, chosenColour, acceptedColour, gaveUp, delayedNode } = reported;
   if (delayedNode) return say`You delayed messages, to keep the others from agreeing.`;
   if (indexInGroup >= PROPOSERS) {
     if (downAt !== null) return say`You crashed, but your disk kept what you had promised and accepted.`;
     return acceptedColour ? say`The last colour that you accepted was ${named(acceptedColour)}.` : null;
   }
+  if (chosenColour && takesTurns(settings))
+    return say`You proposed ${named(chosenColour)}, and a majority accepted it.`;
   const failures =
     failedBallots === 0 ? say`None of your ballots failed.` : say`${failedBallots} of your ballots failed.`;
   if (chosenColour) return say`${failures} Then you agreed on ${named(chosenColour)}.`;
   return gaveUp ? say`${failures} You ran out of time.` : say`${failures} You were still trying when the round ended.`;
 }
 
-export const concept = ({ retry }: LabTypes['settings']): Concept => ({
-  name: 'Paxos',
-  definition:
-    retry === 'at once'
-      ? 'any two majorities overlap. So once a colour is chosen, every proposer with a higher number (its ‘ballot’) hears of it, and must propose it, too'
-      : 'two colours are never chosen. If messages get through in time, random waits make it very likely that one is, but never certain',
-  usedIn: 'The servers of Chubby, Google’s lock service, agree like this.',
+const PAXOS_MADE_SIMPLE = {
   linkTitle: 'Lamport, Paxos Made Simple, 2001',
   href: 'https://lamport.azurewebsites.net/pubs/paxos-simple.pdf',
-});
+};
+
+export function concept(settings: LabTypes['settings']): Concept {
+  if (takesTurns(settings))
+    return {
+      name: 'quorum intersection',
+      definition:
+        'any two majorities (‘quorums’) share a member. So whoever asks a majority meets somebody who took part in the last choice',
+      usedIn: 'Paxos, which Google’s Spanner runs, builds on this. It adds rules for proposers that don’t take turns.',
+      ...PAXOS_MADE_SIMPLE,
+    };
+  return {
+    name: 'Paxos',
+    definition:
+      settings.retry === 'at once'
+        ? 'any two majorities overlap. So once a colour is chosen, every proposer with a higher number (its ‘ballot’) hears of it, and must propose it, too'
+        : 'two colours are never chosen. If messages get through in time, random waits make it very likely that one is, but never certain',
+    usedIn: 'The servers of Chubby, Google’s lock service, agree like this.',
+    ...PAXOS_MADE_SIMPLE,
+  };
+}

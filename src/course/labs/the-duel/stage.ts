@@ -13,11 +13,14 @@ import { carriedBy, promise, proposal, type Proposal, wish } from './pictures.ts
 const MAX_ACCEPTORS = 7;
 const MAX_ARROWS_EACH = 4;
 
-export const arrowOf = (message: Message<LabTypes>): Arrow => ({
+export const arrowOf = ({ settings }: DuelFacts, message: Message<LabTypes>): Arrow => ({
   from: message.from,
   to: message.to,
-  carries: carriedBy(message)!,
+  carries: carriedBy(message, settings)!,
 });
+
+export const arrowsOf = (facts: DuelFacts, messages: readonly Message<LabTypes>[]): Arrow[] =>
+  messages.map((message) => arrowOf(facts, message));
 
 export const askedIn = ({ promises }: Ballot): NodeId[] => promises.map(({ from }) => from);
 
@@ -46,7 +49,7 @@ export interface Moment {
 }
 
 export function stageAt(
-  { players, acceptors }: DuelFacts,
+  { players, acceptors, settings }: DuelFacts,
   chosen: Ballot,
   later: Ballot,
   moment: Moment,
@@ -59,7 +62,7 @@ export function stageAt(
     const ids = acceptors.filter((id) => choosers.includes(id) === hasChosen && asked.includes(id) === isAsked);
     const actors = ids.map((id): Actor => {
       const held = holdings.get(id);
-      if (held) return { id, tone: held.colour, holds: [proposal(held)] };
+      if (held) return { id, tone: held.colour, holds: [proposal(held, settings)] };
       const ballot = moment.promised?.findLast((each) => askedIn(each).includes(id));
       return { id, holds: ballot && [promise(ballot.number)] };
     });

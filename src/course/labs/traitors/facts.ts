@@ -42,18 +42,22 @@ function ordersIn([commander]: PlayerGroup<LabTypes>, messages: readonly Message
 }
 
 function summaryOf(groups: TraitorFacts['groups'], traitors: number): string {
+  const isSplit = groups.some(doLoyalDisagree);
   if (traitors > 1)
-    return `${traitors} of ten were traitors. The loyal members ${groups.some(doLoyalDisagree) ? 'disagreed' : 'all did the same'}.`;
-  if (!groups.some(doLoyalDisagree)) return 'Loyal members agreed in every group.';
-  const sizeWord = (size: number) => (size === 3 ? 'three' : 'four');
-  const groupTexts = groups.map(
-    (group) => `${doLoyalDisagree(group) ? 'disagreed' : 'agreed'} in the group of ${sizeWord(group.length)}`,
-  );
-  const countText = (size: number) => {
+    return isSplit
+      ? `${traitors} of ten were traitors. The loyal members disagreed.`
+      : `${traitors} of ten were traitors. The loyal members all did the same.`;
+  if (!isSplit) return 'Loyal members agreed in every group.';
+  const sentences = Object.entries({ three: 3, four: 4 }).flatMap(([word, size]) => {
     const ofSize = groups.filter(({ length }) => length === size);
-    return `${ofSize.filter(doLoyalDisagree).length} of ${ofSize.length} ${ofSize.length === 1 ? 'group' : 'groups'} of ${sizeWord(size)}`;
-  };
-  return `Loyal members ${groups.length > 2 ? `disagreed in ${countText(3)}, and in ${countText(4)}` : groupTexts.join(', and ')}.`;
+    const splitCount = ofSize.filter(doLoyalDisagree).length;
+    if (ofSize.length === 0) return [];
+    if (ofSize.length > 1) return `The loyal disagreed in ${splitCount} of ${ofSize.length} groups of ${word}.`;
+    return splitCount > 0
+      ? `The loyal disagreed in the group of ${word}.`
+      : `The loyal agreed in the group of ${word}.`;
+  });
+  return sentences.join(' ');
 }
 
 function outcomeOf(groups: TraitorFacts['groups'], traitors: number): string {

@@ -75,7 +75,7 @@ export default {
       : `do what they have heard most. In a tie, they ${ties === 'obey' ? 'obey the commander' : 'stay'}`;
     return {
       setup: [
-        '1. A commander orders ‘attack’ or ‘stay’. If it’s loyal, it does so itself.',
+        '1. A commander orders ‘attack’ or ‘stay’. A loyal one follows its own order.',
         `2. The others pass the order on, and ${ruleText}.`,
         '3. One in each group is a traitor, maybe the commander. All messages arrive in time.',
       ].join('\n'),

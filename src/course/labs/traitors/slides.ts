@@ -9,9 +9,13 @@ import type { LabTypes } from './terms.ts';
 
 type Settings = LabTypes['settings'];
 
+const spelled = (size: number): Words => (size === 3 ? say`three` : size === 4 ? say`four` : say`${size}`);
+
 const actorOf = (member: PlayerView<LabTypes>): Actor => ({
   id: member.id,
   leads: member.indexInGroup === 0,
+  // Among more, this line would lie on the commander's arrows.
+  role: member.indexInGroup === 0 && member.group.length === 3 ? say`loyal` : undefined,
   ...unmasked(member),
 });
 
@@ -46,16 +50,17 @@ function witnessOf({ members: [, ...lieutenants], orders }: GroupFacts): NodeId 
 
 const othersThan = (witness: NodeId, { members }: GroupFacts) => members.slice(1).filter(({ id }) => id !== witness);
 
-/** A group of four has too many messages, so of those that were passed on, it only shows the witness's. */
+/** Of the orders that were passed on, a group of three shows those that the loyal count, and one of four the witness's. */
 function panelOf(group: GroupFacts, witness: NodeId, settings: Settings): Panel {
   const { signed } = settings;
   const [commander] = group.members;
   const others = othersThan(witness, group);
   const lieutenants = [...others.slice(1), group.members.find(({ id }) => id === witness)!, others[0]!];
   const arrows = [commander, ...lieutenants].flatMap((sender) =>
-    lieutenants.flatMap(({ id: to }): Arrow[] => {
+    lieutenants.flatMap(({ id: to, secret }): Arrow[] => {
       const sent = group.orders.find((each) => each.from === sender.id && each.to === to);
-      if (!sent || (sender !== commander && to !== witness && others.length > 1)) return [];
+      const isShown = sender === commander || to === witness || (others.length === 1 && !secret.isTraitor);
+      if (!sent || !isShown) return [];
       return [
         { from: sender.id, to, carries: order(sent.attack), fate: signed && sent.isChanged ? 'refused' : undefined },
       ];
@@ -74,7 +79,7 @@ function panelOf(group: GroupFacts, witness: NodeId, settings: Settings): Panel 
 function sentenceAbout({ members, orders }: GroupFacts, witness: NodeId, { signed, ties }: Settings): Words {
   const traitor = members.find(({ secret }) => secret.isTraitor)!;
   const said = orders.filter(({ from }) => from === traitor.id);
-  const [size, liar] = [members.length === 3 ? say`three` : say`four`, who(traitor.id)];
+  const [size, liar] = [spelled(members.length), who(traitor.id)];
   if (said.length === 0)
     return signed
       ? say`Among ${size}, the traitor ${liar} said nothing. Only signed orders count.`
@@ -87,7 +92,7 @@ function sentenceAbout({ members, orders }: GroupFacts, witness: NodeId, { signe
   if (signed)
     return say`Among ${size}, ${liar} changed the order. The signature no longer matched, so ${who(witness)} ignored it.`;
   if (members.length > 3)
-    return say`In a group of four, ${liar} lied. But ${who(witness)} heard the true order twice, and the lie only once.`;
+    return say`In a group of four, there’s no tie. ${liar} lied, but ${who(witness)} heard the true order twice, and the lie only once.`;
   return ties === 'stay'
     ? say`In a group of three, ${liar} lied. So ${who(witness)} heard one ‘attack’ and one ‘stay’, and a tie means ‘stay’.`
     : say`In a group of three, ${liar} lied. ${who(witness)} heard each order once, and obeyed the commander.`;
@@ -104,9 +109,24 @@ function worldsOf(group: GroupFacts, settings: Settings, imagine: Imagine<LabTyp
     const seen = imagine({ group: ids, secrets, settings: { ...settings, ties, lies: 'contrary' } });
     if (!seen) return null;
     const panel = panelOf(analyse(seen).examples[0]!, witness, settings);
-    const change = ties === settings.ties ? say`${who(traitor)} lies` : say`new rule, and ${who(traitor)} lies`;
+    const change =
+      ties === settings.ties ? say`${who(traitor)} lies` : say`they obey in a tie, and ${who(traitor)} lies`;
     const isReal = ties === settings.ties && JSON.stringify(panel) === real;
     return isReal ? { ...panel, title: say`Your round: ${change}` } : { ...panel, title: change, isImagined: true };
+  };
+}
+
+/** The moment before the witness decides: who has told it what. */
+function inDoubt(panel: Panel | null, witness: NodeId, liar: NodeId): Panel | null {
+  if (panel?.picture.kind !== 'stage') return null;
+  const rows = panel.picture.rows.map((row) =>
+    row.map((actor) => ({ ...actor, role: actor.role ?? say`loyal`, tone: undefined, holds: [] })),
+  );
+  const arrows = panel.picture.arrows.filter(({ from }) => from !== witness);
+  return {
+    ...panel,
+    picture: { ...panel.picture, rows, arrows },
+    verdict: { says: say`Here, it should ignore ${who(liar)}` },
   };
 }
 
@@ -131,16 +151,19 @@ function tellGroup(group: GroupFacts, settings: Settings, imagine: Imagine<LabTy
     const titleOfFour = say`${who(group.members[0].id)} lies. The arrows show how ${who(witness)} counts`;
     return [...slides, { says, panels: [isOfFour ? { ...twoFaced, title: titleOfFour } : twoFaced] }];
   }
-  const unjudged = (panel: Panel | null) => panel && { ...panel, verdict: undefined };
-  slides.push(...twoWorlds(say`Who is the liar?`, witness, unjudged(world('lieutenant', ties)), unjudged(twoFaced)));
-  const [mended, broken] = [world('lieutenant', 'obey'), world('commander', 'obey')];
-  if (mended && broken)
+  slides.push(
+    ...twoWorlds(
+      say`Why not ignore the liar?`,
+      witness,
+      inDoubt(world('lieutenant', ties), witness, othersThan(witness, group)[0]!.id),
+      inDoubt(twoFaced, witness, group.members[0].id),
+    ),
+  );
+  const obeying = world('commander', 'obey');
+  if (obeying?.isImagined)
     slides.push({
-      says:
-        ties === 'obey'
-          ? say`Obeying the commander in a tie only works until the commander is the liar.`
-          : say`Try a new rule: in a tie, obey the commander. That only works until the commander is the liar.`,
-      panels: [mended, broken],
+      says: say`Why not obey the commander in a tie? Then a lying commander can split the loyal ones.`,
+      panels: [obeying],
     });
   return slides;
 }
@@ -176,8 +199,8 @@ function classPanel({ groups, examples }: TraitorFacts): Panel {
     [true, false].map((isSplit) => {
       const alike = groups.filter((group) => group.length === size && doLoyalDisagree(group) === isSplit);
       const [one, several] = isSplit
-        ? [say`group of ${size} disagreed`, say`groups of ${size} disagreed`]
-        : [say`group of ${size} agreed`, say`groups of ${size} agreed`];
+        ? [say`group of ${spelled(size)} disagreed`, say`groups of ${spelled(size)} disagreed`]
+        : [say`group of ${spelled(size)} agreed`, say`groups of ${spelled(size)} agreed`];
       const of: Thing = { text: alike.length === 1 ? one : several, tone: isSplit ? 'bad' : 'good' };
       return { of, groups: alike.map((group) => group.map(({ id }) => id)) };
     }),
@@ -221,7 +244,7 @@ export const concept = ({ signed, traitors }: Settings): Concept => ({
   definition:
     signed && traitors === 1
       ? 'with signatures, three can stand one traitor, but only if every message arrives within a known time. Otherwise it still takes four'
-      : 'if traitors can change orders unnoticed, more than two thirds must be loyal: 3 of 4 will do, 2 of 3 won’t. With fewer, no rule makes sure that they agree, and follow a loyal commander',
+      : 'if traitors can change orders unnoticed, the loyal are only sure to agree, and to follow a loyal commander, if they are more than two thirds: 3 of 4, but not 2 of 3',
   usedIn: 'The Cosmos blockchain is only safe while traitors have less than a third of its votes.',
   linkTitle: 'Lamport, Shostak and Pease, The Byzantine Generals Problem, 1982',
   href: 'https://lamport.azurewebsites.net/pubs/byz.pdf',

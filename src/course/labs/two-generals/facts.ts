@@ -46,22 +46,27 @@ function pairFactsOf(generals: PlayerGroup<LabTypes>, { messages, isLate, loss }
   };
 }
 
+const pairsWith = (attackers: number, pairs: Seen<LabTypes>['groups']) =>
+  pairs.filter((pair) => attackerCount(pair) === attackers).length;
+
+function summaryOf(pairs: Seen<LabTypes>['groups'], loss: number): string {
+  const [alone, together, all] = [pairsWith(1, pairs), pairsWith(2, pairs), pairs.length];
+  if (alone === 1) return `${together} of ${all} pairs attacked together, and 1 general attacked alone.`;
+  if (alone > 1) return `${together} of ${all} pairs attacked together, and ${alone} generals attacked alone.`;
+  return loss > 0
+    ? `${together} of ${all} pairs attacked together. One lost message could have left a general to attack alone.`
+    : `${together} of ${all} pairs attacked together, and nobody attacked alone.`;
+}
+
 export function analyse({ groups: pairs, settings, learner }: Seen<LabTypes>): GeneralsFacts {
   const { messages, loss } = settings;
-  const [aloneCount, togetherCount] = [1, 2].map(
-    (count) => pairs.filter((pair) => attackerCount(pair) === count).length,
-  );
-  const together = `${togetherCount} of ${pairs.length} pairs attacked together`;
-  const alone = aloneCount === 0 ? 'nobody' : aloneCount === 1 ? '1 general' : `${aloneCount} generals`;
+  const togetherCount = pairsWith(2, pairs);
   return {
     settings,
     learner,
     pairs: pairs.map((pair) => pairFactsOf(pair, settings)),
     // If every pair attacked together, the plan's messages were enough this time.
     outcome: togetherCount !== pairs.length ? NO_NUMBER_IS_ENOUGH : loss === 0 ? '1' : `${messages}`,
-    summary:
-      loss > 0 && aloneCount === 0
-        ? `${together}. One lost message could have left a general to attack alone.`
-        : `${together}, and ${alone} attacked alone.`,
+    summary: summaryOf(pairs, loss),
   };
 }
