@@ -17,6 +17,7 @@ const SHARED_MODULES = import.meta.glob<object>(
     '../../src/node/wire/bounds.ts',
     '../../src/node/clocks/{clock-sync,lamport-clock,vector-clock}.ts',
     '../../src/node/network/distribution.ts',
+    '../../src/node/runtime/random.ts',
     '../../src/node/runtime/shuffled.ts',
     '../../src/node/wire/{frame,signaling-messages}.ts',
     '../../src/protocols/merge/{edit,effect,engine,engines,last-write-wins,paragraphs,siblings,whole-values,words,crdt/crdt-engine}.ts',
