@@ -111,8 +111,9 @@ export class LeadRunner {
 
   async #conclude(round: number, isEarly: boolean): Promise<void> {
     const players = labOf(this.state.room.lesson)?.groups.flat() ?? [];
-    if (!isEarly)
-      await waitForLastReports(this.#room, () => players.filter((id) => !this.state.attendance.absentSince.has(id)));
+    // A teacher who ends a round early doesn't want to wait for any one player.
+    const awaited = () => (isEarly ? [] : players.filter((id) => !this.state.attendance.absentSince.has(id)));
+    await waitForLastReports(this.#room, awaited);
     const conclusion = await conclude(this.#room, this.#labWatch, round).catch(
       (error: unknown) => void reportError(error),
     );
