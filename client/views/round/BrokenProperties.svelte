@@ -5,7 +5,7 @@
 
 {#if names.length > 0}
   <p data-testid="broken-properties" class="alarm">
-    <b>Not true in this round:</b>
+    <b>{names.length === 1 ? 'This goal was missed' : 'These goals were missed'}:</b>
     {names.map((name) => `‘${name}’`).join(' and ')}
   </p>
 {/if}

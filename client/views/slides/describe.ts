@@ -3,6 +3,8 @@ import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { type Cast, nameIn, textOf, type Words } from '#src/room/slides/words.ts';
 import { titleOf } from './layout/panels.ts';
 
+const MAX_BARS_READ = 30;
+
 const FATES = { flying: 'is on its way', lost: 'was lost', refused: 'was refused' };
 
 /** A panel in sentences, for a screen reader. */
@@ -29,10 +31,14 @@ export function describePanel(panel: Panel, cast: Cast): string {
   const aboutArrow = ({ from, to, carries, fate }: Arrow) =>
     `${thing(carries)} from ${name(from)} to ${name(to)} ${fate ? FATES[fate] : 'arrived'}`;
   const aboutChart = ({ x, y, series, notes }: ChartPicture) => {
-    const bars = series.flatMap(({ as, points }) => (as === 'bars' ? points : [])).sort(([a], [b]) => a - b);
+    const bars = series
+      .flatMap(({ as, points }) => (as === 'bars' ? points : []))
+      .sort(([x1, y1], [x2, y2]) => x1 - x2 || y1 - y2);
+    // Of bars in the same place, the highest counts.
+    const heights = [...new Map(bars).values()];
     return [
       `A chart of ${text(y.label)}, by ${text(x.label)}`,
-      bars.map(([, value]) => value).join(', '),
+      heights.length > MAX_BARS_READ ? `${heights.length} bars, up to ${Math.max(...heights)}` : heights.join(', '),
       ...notes.map((note) => thing(note.thing)),
     ];
   };

@@ -123,6 +123,7 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
     [/in (\d+) of (\d+) groups? of three/, ([split, groups]) => ({ threes: split! / groups! })],
     [/in (\d+) of (\d+) groups? of four/, ([split, groups]) => ({ fours: split! / groups! })],
     [/ disagreed in the group of three/, () => ({ threes: 1 })],
+    [/ agreed in the group of four/, () => ({ fours: 0 })],
     [/were traitors.* disagreed/, () => ({ tens: 1 })],
   ],
   'two-cash-machines': [

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { QUEUE_CAPACITY, SPIKE, TIMEOUT_MS } from '#src/course/labs/slow-server/calls.ts';
+import { QUEUE_CAPACITY, SPIKE, TIMEOUT_MS, WORKERS } from '#src/course/labs/slow-server/calls.ts';
 import { type AnyLab, type AnyLabTypes, type Message, type Seen, sumOf } from '#src/lesson/lab-kit/lab.ts';
 import type { Actor, Panel, Slide } from '#src/room/slides/slide.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
@@ -29,7 +29,7 @@ function roundOf({ groups, settings, historyOf }: Seen<AnyLabTypes>) {
     players,
     messages: groups.flatMap((group) => historyOf(group).messages),
     queues: historyOf(groups[0]).reports.flatMap(({ reported }) =>
-      reported.queue ? { ...reported.queue, second: reported.elapsedS } : [],
+      reported.queue ? { ...reported.queue, second: reported.elapsedS, arrivals: reported.arrivals } : [],
     ),
     playerOf: (id: string | undefined) => players.find((player) => player.id === id),
   };
@@ -141,13 +141,14 @@ const RULES: { readonly [lab: string]: (round: Round, panel: Panel) => readonly 
         /about N s of work.*behind N more/,
         (numbers, [id]) => are(0.2, drawn.length - 1)(numbers) && drawn.at(-1) === id,
       ],
-      [/^At N% busy, your replies took N s/, are(100 * settings.load, meanS)],
       [/took N s/, are(meanS)],
-      [/^N%: N s in theory, N s for you$/, are(100 * settings.load, tenths(0.2 / (1 - settings.load)), meanS)],
+      [
+        /^N%: N s in theory, N s in N trials$/,
+        are(100 * settings.load, tenths(0.2 / (1 - settings.load)), meanS, replySeconds.length),
+      ],
       [/^N%: N s$/, ([busy, seconds]) => seconds === tenths(20 / (100 - busy))],
       [/N% of all calls were refused/, are(Math.round((100 * refusedCount) / (refusedCount + servedCount)))],
       [/N% of replies were late/, are(Math.round((100 * lateReplyCount) / finalReplyCount))],
-      [/ran N such queues/, are(replySeconds.length)],
       [/room for N calls/, ([room]) => room === QUEUE_CAPACITY && queues.every(({ length }) => length <= room)],
       // These are the lab's set-up.
       [/about N s of work/, are(0.2)],
@@ -205,16 +206,20 @@ function untracedArrows(lab: AnyLab, panel: Panel, { messages, settings }: Round
 
 function untracedBars({ picture }: Panel, { queues }: Round): string[] {
   if (picture.kind !== 'chart') return [];
-  const field = textOf(picture.y.label, String).startsWith('new calls') ? 'arrivals' : 'length';
-  return picture.series.flatMap(({ as, points, tone }) => {
-    // Plain bars are the part that the server can do.
-    const limit = tone ? Infinity : 5;
-    return (as === 'bars' ? points : []).flatMap(([second, height]) =>
-      queues.some((queue) => queue.second === second && Math.min(limit, queue[field]) === height)
-        ? []
-        : `the bar at ${second}`,
-    );
-  });
+  const showsArrivals = textOf(picture.y.label, String).startsWith('new calls');
+  const areAllOf = (worker: number) =>
+    picture.series.every(({ as, points, tone }) => {
+      // Plain bars are the part that the server can do.
+      const limit = tone ? Infinity : 5;
+      const isReported = ([second, height]: [number, number]) =>
+        queues.some(
+          (queue) =>
+            queue.second === second &&
+            Math.min(limit, showsArrivals ? queue.arrivals[worker] : queue.length) === height,
+        );
+      return as !== 'bars' || points.every(isReported);
+    });
+  return Array.from({ length: WORKERS }).some((_, worker) => areAllOf(worker)) ? [] : ['the bars'];
 }
 
 /** A tally has each group once, and in a bad row just if its loyal members didn't all do the same. */

@@ -31,9 +31,12 @@ export function drawChart(sheet: Sheet, { x, y, series, notes }: ChartPicture, {
     y: bottom - (bottom - top) * shareOf(up, yMax),
   });
 
-  const yLabel = textPiece(shownText(y.label, cast), { anchor: 'start' });
+  const yLabel = textPiece(shownText(y.label, cast), { anchor: 'start', ink: 'muted' });
   sheet.put(yLabel, { x: box.left + yLabel.width / 2, y: box.top + LINE_PX / 2 });
-  sheet.put(textPiece(shownText(x.label, cast)), { x: (left + right) / 2, y: box.bottom - LINE_PX / 2 });
+  sheet.put(textPiece(shownText(x.label, cast), { ink: 'muted' }), {
+    x: (left + right) / 2,
+    y: box.bottom - LINE_PX / 2,
+  });
   for (const tick of xTicks) sheet.put(tickPiece(tick, x.unit), { x: pointOf([tick, 0]).x, y: bottom + LINE_PX });
   for (const tick of yTicks) {
     const [piece, at] = [tickPiece(tick, y.unit), pointOf([0, tick])];

@@ -7,12 +7,25 @@ import type { Detail, Setting, Sheet } from './sheet.ts';
 
 const COUNT_PX = 44;
 const GROUP_GAP_PX = 26;
+/** Faces shrink to this before any are left out. */
+const MIN_RADIUS_PX = 18;
 /** Room for ‘+ 75’. */
 const REST_PX = 70;
 
 export function drawTally(sheet: Sheet, { rows }: TallyPicture, detail: Detail, { cast }: Setting): void {
   const { box } = sheet;
-  const radius = Math.min(0.75 * detail.radius, heightOf(box) / rows.length / 2 - COUNT_PX * 0.7);
+  const radiusForAll = Math.min(
+    ...rows.map(({ groups }) =>
+      Math.floor(
+        (widthOf(box) / groups.length - GROUP_GAP_PX) / Math.max(1, ...groups.map(({ length }) => length)) / 2,
+      ),
+    ),
+  );
+  const radius = Math.min(
+    0.75 * detail.radius,
+    Math.max(MIN_RADIUS_PX, radiusForAll),
+    heightOf(box) / rows.length / 2 - COUNT_PX * 0.7,
+  );
   const putLeft = (piece: Piece, y: number) => sheet.put(piece, { x: box.left + 2 * GAP_PX + piece.width / 2, y });
   rows.forEach(({ of, groups }, i) => {
     const heading = row([textPiece(`${groups.length}`, { fontPx: COUNT_PX }), thingPiece(of, cast)], 2 * GAP_PX);

@@ -23,6 +23,12 @@ export const messages = defineMessages({
   refusal: { body: call },
 });
 
+/**
+ * How many workers the server has, each with its own queue. One queue can stay short or long for minutes by chance, so
+ * it takes ten to measure a fair average.
+ */
+export const WORKERS = 10;
+
 /** The pictures show the queue of this worker, which begins about as long as the average, and this many of its calls. */
 export const SHOWN = { worker: 6, calls: 24 };
 
@@ -30,14 +36,15 @@ export const reports = {
   /** Reported by the server every second: the time since the round began, and how many calls are in its queues. */
   elapsedS: v.number(),
   pendingCount: v.number(),
+  /** For each worker, the calls that came in the last second. */
+  arrivals: arrayUpTo(count, WORKERS),
   /**
-   * The same for the queue that is shown. `callers` has their places in the group, the next one first, and 0 for a call
-   * from before the round. `arrivals` counts the last second's calls, and `workMs` is how long all that wait will take.
+   * The queue that is shown. `callers` has their places in the group, the next one first, and 0 for a call
+   * from before the round. `workMs` is how long all that wait will take.
    */
   queue: v.object({
     callers: arrayUpTo(integerBetween(0, MAX_GROUP_SIZE), SHOWN.calls),
     length: count,
-    arrivals: count,
     workMs: count,
   }),
   /** Reported by the server at the end. `replySeconds` estimates, for each worker, how long a reply took on average. */
@@ -68,12 +75,6 @@ export type LabTypes = {
 
 /** How long a worker needs for a call, on average. Some calls take no time at all, and others ten times as long. */
 export const MEAN_WORK_MS = 200;
-
-/**
- * How many workers the server has, each with its own queue. One queue can stay short or long for minutes by chance, so
- * it takes ten to measure a fair average.
- */
-export const WORKERS = 10;
 
 /** How many calls fit into each queue, if the server refuses calls. */
 export const QUEUE_CAPACITY = 10;

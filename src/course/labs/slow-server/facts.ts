@@ -31,6 +31,14 @@ const expectedRefusedShare = (load: number) => load ** QUEUE_CAPACITY / sumOf(qu
 export const numericAnswers = ({ load, refuses }: Settings) =>
   refuses ? [percent(expectedRefusedShare(load)), '25%', '50%', '75%'] : ['0.4 s', '0.5 s', '1 s', '4 s'];
 
+/** The first question is whether waiting grows in step with the load. Each answer holds below its number of seconds. */
+export const ROUGH_ANSWERS = { 'About the same': 0.6, 'About double': 1.5, 'Several seconds': Infinity };
+
+export const roughAnswerFor = (seconds: number) =>
+  Object.entries(ROUGH_ANSWERS).find(([, limit]) => seconds < limit)?.[0] ?? '';
+
+export const asksRoughly = ({ load, refuses }: Settings) => load === 0.95 && !refuses;
+
 /** Whether retries alone are enough to keep the server too busy, so that every reply comes too late. */
 export const staysOverloaded = ({ load, callers, refuses }: Settings) =>
   !refuses && (1 + RETRY_POLICIES[callers].retriesPerCall) * load > 1;
@@ -46,8 +54,11 @@ export interface ServerFacts extends Facts {
   readonly refusedShare: number;
   /** Of the replies in the round's last seconds, those that came after their callers' timeout. */
   readonly lateShare: number;
-  /** The queue that is shown, at the end of each second. */
-  readonly seconds: readonly (ShownQueue & { readonly second: number })[];
+  /**
+   * The queue that is shown, at the end of each second. By chance, it may have got far fewer calls than the load says, so
+   * `arrivals` are those of the worker with the median number.
+   */
+  readonly seconds: readonly (ShownQueue & { readonly second: number; readonly arrivals: number })[];
 }
 
 export function analyse({ groups: [players], settings, historyOf }: Seen<LabTypes>): ServerFacts {
@@ -63,10 +74,17 @@ export function analyse({ groups: [players], settings, historyOf }: Seen<LabType
   const refusedShare = refusedCount ? refusedCount / (refusedCount + servedCount) : 0;
   const lateShare = finalReplyCount ? lateReplyCount / finalReplyCount : 0;
   const { reports } = historyOf(players);
-  const seconds = Array.from({ length: ROUND_SECONDS }, (_, i) => i + 1).flatMap((second) => {
-    const queue = reports.find(({ id, reported }) => id === server.id && reported.elapsedS === second)?.reported.queue;
-    return queue ? { ...queue, second } : [];
-  });
+  const reportsBySecond = Array.from(
+    { length: ROUND_SECONDS },
+    (_, i) => reports.find(({ id, reported }) => id === server.id && reported.elapsedS === i + 1)?.reported ?? {},
+  );
+  const arrivalsByWorker = Array.from({ length: WORKERS }, (_, worker) =>
+    reportsBySecond.map(({ arrivals }) => arrivals?.[worker] ?? 0),
+  );
+  const medianArrivals = arrivalsByWorker.sort((a, b) => sumOf(a) - sumOf(b))[WORKERS / 2]!;
+  const seconds = reportsBySecond.flatMap(({ queue }, i) =>
+    queue ? { ...queue, second: i + 1, arrivals: medianArrivals[i]! } : [],
+  );
 
   const summaryOf = () => {
     const since = `${ROUND_SECONDS - FINAL_SECONDS - SPIKE.endS} seconds after the load spike`;
@@ -81,7 +99,9 @@ export function analyse({ groups: [players], settings, historyOf }: Seen<LabType
   };
   const distance = (answer: string) =>
     Math.abs(parseFloat(answer) - (settings.refuses ? 100 * refusedShare : meanReplyS));
-  const nearestAnswer = numericAnswers(settings).sort((a, b) => distance(a) - distance(b))[0]!;
+  const nearestAnswer = asksRoughly(settings)
+    ? roughAnswerFor(meanReplyS)
+    : numericAnswers(settings).sort((a, b) => distance(a) - distance(b))[0]!;
   const outcome = settings.callers === 'wait' ? nearestAnswer : lateShare > 0.5 ? 'Never' : RECOVERS_SOON;
   return { settings, group: server.group, meanReplyS, refusedShare, lateShare, seconds, outcome, summary: summaryOf() };
 }

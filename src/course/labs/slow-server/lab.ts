@@ -12,11 +12,14 @@ import { queues } from './queues.ts';
 import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import {
   analyse,
+  asksRoughly,
   expectedReplySeconds,
   MEAN_WORK_S,
   numericAnswers,
   percent,
   RECOVERS_SOON,
+  ROUGH_ANSWERS,
+  roughAnswerFor,
   staysOverloaded,
   toTenths,
 } from './facts.ts';
@@ -63,9 +66,11 @@ const question = (settings: Settings): Question => {
       answers: numericAnswers(settings).map((text, i) => (i === 0 ? markedRight(text) : text)),
     };
   return {
-    setup: `You all call a server, at random times. It has been getting such calls for hours.\n${load === 0.5 ? `Each call is ${MEAN_WORK_S} seconds of work.` : `When it is 50% busy, a reply takes ${2 * MEAN_WORK_S} seconds on average.`}`,
+    setup: `You all call a server, at random times. It has been getting such calls for hours.\n${load === 0.5 ? `Each call is ${MEAN_WORK_S} seconds of work.` : `When it is 50% busy, a reply takes ${2 * MEAN_WORK_S} seconds on average, waiting included.`}`,
     question: `How long does a reply take when it is ${percent(load)} busy?`,
-    answers: markRight(secondsText(expectedReplySeconds(settings)), ...numericAnswers(settings)),
+    answers: asksRoughly(settings)
+      ? markRight(roughAnswerFor(expectedReplySeconds(settings)), ...Object.keys(ROUGH_ANSWERS))
+      : markRight(secondsText(expectedReplySeconds(settings)), ...numericAnswers(settings)),
   };
 };
 
@@ -110,7 +115,7 @@ export default {
     {
       label:
         callers === 'wait'
-          ? `Everyone times a server that is ${percent(load)} busy`
+          ? `Everyone calls, so that the server is ${percent(load)} busy`
           : 'Everyone calls as often as before',
       // The server only reports `servedCount` when the round is over.
       until: ([server]) => server.reported.servedCount !== undefined,

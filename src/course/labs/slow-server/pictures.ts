@@ -3,7 +3,7 @@ import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, StagePicture, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import { type LabTypes, QUEUE_CAPACITY, SHOWN } from './calls.ts';
-import { MEAN_WORK_S, type ShownQueue, toTenths } from './facts.ts';
+import { MEAN_WORK_S, type ShownQueue } from './facts.ts';
 
 /** How many calls one worker can do in a second. */
 export const CAPACITY = 1 / MEAN_WORK_S;
@@ -35,14 +35,14 @@ export const pictures: Pictures<LabTypes> = {
       note: say`Each call: about ${MEAN_WORK_S} s of work`,
     }),
   topRowCount: 1,
-  actorOf: ({ id, group, indexInGroup, reported: { queue, lastReplyMs = 0 } }) => {
-    if (indexInGroup === 0)
-      return {
-        ...server(id, queue && { of: callersIn(queue, group), room: LIVE_ROOM }),
-        holds: queue && [{ text: say`${queue.length} in this queue` }],
-      };
-    if (lastReplyMs === null) return { id, holds: [{ sign: 'no', text: say`no reply`, tone: 'bad' }] };
-    return { id, holds: lastReplyMs === 0 ? [] : [{ text: say`${toTenths(lastReplyMs / 1_000)} s` }] };
+  actorOf: ({ id, group, indexInGroup, reported: { queue, lastReplyMs } }) => {
+    // A reply's time would mislead here, because most replies come from queues that aren't drawn.
+    if (indexInGroup > 0)
+      return { id, holds: lastReplyMs === null ? [{ sign: 'no', text: say`no reply`, tone: 'bad' }] : [] };
+    return {
+      ...server(id, queue && { of: callersIn(queue, group), room: LIVE_ROOM }),
+      holds: queue && [{ text: say`${queue.length} in this queue` }],
+    };
   },
   carriedBy: ({ type }) => {
     if (type === 'call') return CALL;

@@ -41,7 +41,7 @@ function server(host: LabHost<LabTypes>): Player<LabTypes> {
   let [elapsedS, servedCount, refusedCount, finalReplyCount, lateReplyCount] = [0, 0, 0, 0, 0];
   /** For the pictures: who made each call in one queue, by the time at which it's done. */
   const callerByDoneAt = new Map<Milliseconds, number>();
-  let arrivals = 0;
+  const arrivals = queues.map(() => 0);
 
   /** Adds a call to a worker's queue, and returns when it will be done. */
   const enqueue = (queue: Milliseconds[], arrivedAt: Milliseconds): Milliseconds => {
@@ -67,14 +67,14 @@ function server(host: LabHost<LabTypes>): Player<LabTypes> {
     for (const doneAt of callerByDoneAt.keys()) if (doneAt <= now) callerByDoneAt.delete(doneAt);
     const pending = queues[SHOWN.worker]!.filter((doneAt) => doneAt > now);
     const callers = pending.slice(0, SHOWN.calls).map((doneAt) => callerByDoneAt.get(doneAt) ?? 0);
-    return { callers, length: pending.length, arrivals, workMs: Math.round((pending.at(-1) ?? now) - now) };
+    return { callers, length: pending.length, workMs: Math.round((pending.at(-1) ?? now) - now) };
   };
 
   const reportEachSecond = (): void => {
     const now = host.monotonic();
     const pendingCount = queues.flat().filter((doneAt) => doneAt > now).length;
-    host.report({ elapsedS, pendingCount, queue: shownQueueAt(now) });
-    arrivals = 0;
+    host.report({ elapsedS, pendingCount, arrivals: [...arrivals], queue: shownQueueAt(now) });
+    arrivals.fill(0);
     if (elapsedS < ROUND_SECONDS) return void host.after(1_000, () => (elapsedS++, reportEachSecond()));
     // Each worker's mean reply time, as if all workers had served equally many calls.
     const replySeconds = servedCount === 0 ? [] : totalMs.map((ms) => Math.round((ms * WORKERS) / servedCount) / 1_000);
@@ -95,7 +95,7 @@ function server(host: LabHost<LabTypes>): Player<LabTypes> {
       const arrivedAt = host.monotonic();
       const worker = Math.floor(WORKERS * host.random());
       const queue = queues[worker]!;
-      if (worker === SHOWN.worker) arrivals += 1;
+      arrivals[worker]! += 1;
       // Drop the calls that are done by now.
       while (queue[0]! <= arrivedAt) queue.shift();
       if (refuses && queue.length === QUEUE_CAPACITY) {

@@ -22,7 +22,7 @@ function queuePanel({ group, settings }: ServerFacts, moment: Second, caller?: A
   const note = length === 1 ? say`1 call: ${seconds} s of work` : say`${length} calls: ${seconds} s of work`;
   const room = Math.min(roomOf(settings), Math.max(QUEUE_CAPACITY, length));
   return {
-    title: say`${who(group[0]!)} ran ${WORKERS} such queues, for a fair average`,
+    title: say`One moment, in one of your team’s trials`,
     picture: queueStage(group[0]!, { of: callersIn(moment, group), room, note }, caller),
   };
 }
@@ -69,14 +69,15 @@ function lengthPanel({ seconds }: ServerFacts, verdict: Panel['verdict']): Panel
 
 /** Two loads beside each other, with the same axes. */
 function comparedPanels(
+  condition: Words,
   x: ChartPicture['x'],
   runs: readonly { load: number; points: [number, number][]; says: Words }[],
 ): Panel[] {
   const longest = Math.max(...runs.flatMap(({ points }) => points.map(([, length]) => length)));
-  const y = { label: say`Calls in the queue`, max: longest, unit: '' };
+  const y = { label: say`calls in the queue`, max: longest, unit: '' };
   return runs.map(({ load, points, says }) => ({
     isImagined: true,
-    title: say`${inPercent(load)}% busy, so ${inPercent(1 - load)}% spare`,
+    title: say`${inPercent(load)}% busy, ${condition}`,
     picture: { kind: 'chart', x, y, series: [{ as: 'bars', points, tone: 'blue' }], notes: [] },
     verdict: { says },
   }));
@@ -95,10 +96,18 @@ function backlogPanels(loads: readonly number[]): Panel[] {
       i + 1,
       toTenths(BACKLOG * (1 - i / seconds)),
     ]);
-    return { load, points, says: say`The bunch is cleared in ${seconds} s` };
+    return {
+      load,
+      points,
+      says:
+        load > 0.5
+          ? say`${inPercent(1 - load)}% spare time: it catches up slowly`
+          : say`50% spare time: it catches up quickly`,
+    };
   });
   return comparedPanels(
-    { label: say`time after one bunch`, max: Math.max(...loads.map(secondsToClear)), unit: TIME_AXIS.unit },
+    say`and just one bunch`,
+    { label: say`time after the bunch`, max: Math.max(...loads.map(secondsToClear)), unit: TIME_AXIS.unit },
     runs,
   );
 }
@@ -113,7 +122,11 @@ function longRunPanels(loads: readonly number[]): Panel[] {
       says: say`About ${ahead} ahead of you: a reply takes ${toTenths((ahead + 1) * MEAN_WORK_S)} s`,
     };
   });
-  return comparedPanels({ label: say`minutes of random calls`, max: LONG_RUN.minutes, unit: '' }, runs);
+  return comparedPanels(
+    say`for ${LONG_RUN.minutes} minutes`,
+    { label: say`minutes`, max: LONG_RUN.minutes, unit: '' },
+    runs,
+  );
 }
 
 function curvePanel({ settings: { load }, meanReplyS }: ServerFacts): Panel {
@@ -128,7 +141,7 @@ function curvePanel({ settings: { load }, meanReplyS }: ServerFacts): Panel {
       return { x, y, thing: { text: say`${x}%: ${y} s` } };
     });
   const measured: Thing = {
-    text: say`${inPercent(load)}%: ${toTenths(unlimitedQueueSeconds(load))} s in theory, ${toTenths(meanReplyS)} s for you`,
+    text: say`${inPercent(load)}%: ${toTenths(unlimitedQueueSeconds(load))} s in theory, ${toTenths(meanReplyS)} s in ${WORKERS} trials`,
     tone: 'blue',
   };
   return {
@@ -146,7 +159,7 @@ function tellQueueing(facts: ServerFacts): Slide[] {
   const { settings, seconds, meanReplyS, refusedShare } = facts;
   const { load, refuses } = settings;
   const bunches: Slide = {
-    says: say`Why a queue, if the server isn’t 100% busy? By chance, calls come in bunches, and some take longer.`,
+    says: say`Why a queue, if the server isn’t 100% busy? One reason: by chance, calls come in bunches.`,
     panels: [arrivalsPanel(facts)],
   };
   if (refuses) {
@@ -180,27 +193,21 @@ function tellQueueing(facts: ServerFacts): Slide[] {
   );
   const last = withFaces.length > 0 ? callersIn(typical, facts.group).at(-1) : null;
   const highLoad = load === 0.5 ? 0.95 : load;
-  const factor = secondsToClear(highLoad) / secondsToClear(0.5);
   return [
     {
       says:
         last && typical.length > 1
           ? say`A call is only about ${MEAN_WORK_S} s of work. But ${who(last)}’s call had to wait behind ${typical.length - 1} more.`
           : say`A call is only about ${MEAN_WORK_S} s of work. But first it has to wait for all the calls ahead of it.`,
-      panels: [
-        {
-          ...queuePanel(facts, typical, last ? { id: last } : undefined),
-          verdict: { says: say`At ${inPercent(load)}% busy, your replies took ${toTenths(meanReplyS)} s on average` },
-        },
-      ],
+      panels: [queuePanel(facts, typical, last ? { id: last } : undefined)],
     },
     bunches,
     {
-      says: say`New calls keep coming, so only spare time clears a bunch. With ${inPercent(1 - highLoad)}% spare, not 50%, that takes ${factor} times as long.`,
+      says: say`After a bunch, the server has to catch up. But at ${inPercent(highLoad)}%, new calls come almost as fast as it works.`,
       panels: backlogPanels([0.5, highLoad]),
     },
     {
-      says: say`Meanwhile, more bunches come, and they pile up. So the average reply takes ${factor} times as long, too.`,
+      says: say`So the next bunch often comes before it has caught up, and the calls pile up.`,
       panels: longRunPanels([0.5, highLoad]),
     },
     ideaSlide(concept(settings), curvePanel(facts)),
@@ -276,7 +283,7 @@ export function concept(settings: LabTypes['settings']): Concept {
     return {
       name: 'queueing delay',
       definition:
-        'if calls come and end purely at random, the average reply takes a call’s work divided by the spare share: 0.2 s ÷ 5% = 4 s',
+        'if calls come and end purely at random, the average reply time doubles whenever the server’s spare time is halved',
       usedIn: 'That’s why a web service adds servers long before they are 100% busy.',
       linkTitle: 'M/M/1 queue',
       href: 'https://en.wikipedia.org/wiki/M/M/1_queue',

@@ -9,8 +9,12 @@ import {
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { type Colour, type LabTypes, majorityOf, PROPOSERS } from './paxos.ts';
 
-/** If one proposer has finished before the other begins, a class needn't know about ballots yet. */
-export const takesTurns = ({ asks }: LabTypes['settings']) => asks === 'a majority, in turn';
+/**
+ * Whether one proposer can be expected to finish before the other begins, so that a class needn't know about ballots
+ * yet. The second only waits for a fixed time.
+ */
+export const takesTurns = ({ asks, retry, loss, saboteurs }: LabTypes['settings']) =>
+  asks === 'a majority, in turn' && retry === 'at once' && loss === 0 && saboteurs === 0;
 
 export const chosenColours = (players: PlayerGroup<LabTypes>) =>
   new Set(players.flatMap(({ reported }) => reported.chosenColour ?? []));
@@ -132,7 +136,7 @@ export function analyse({ groups: [players], settings, historyOf }: Seen<LabType
     earlier: chosen && rivalBallots.findLast(({ number }) => number < chosen.number),
     later: chosen && rivalBallots.find(({ number }) => number > chosen.number),
     outbid: outbidIn(messages),
-    outcome: takesTurns(settings) || settings.retry === 'at once' ? (colourCount > 1 ? 'Yes' : 'No') : `${colourCount}`,
+    outcome: settings.retry === 'at once' ? (colourCount > 1 ? 'Yes' : 'No') : `${colourCount}`,
     summary: summaryOf(players),
   };
 }

@@ -6,7 +6,7 @@ import {
   markedRight,
   type Lab,
 } from '../../../lesson/lab-kit/lab.ts';
-import { totalReported } from '../../../lesson/lab-kit/live.ts';
+import { reportedCountText, totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always, sometimes } from '../../../lesson/lab-kit/property.ts';
 import { HEAD_START_MS, paxos, PROPOSERS, type LabTypes } from './paxos.ts';
 import { toldBy } from '../../../lesson/lab-kit/telling.ts';
@@ -59,7 +59,7 @@ export default {
       return {
         setup: [
           'You must agree on one colour. It is chosen once a majority accepts it. Proposers take turns.',
-          'The rule: before you propose, ask any majority. If one of them has a colour, you must copy it.',
+          'The rule: before you propose, ask any majority if they have a colour. If one has, you must copy it.',
         ].join('\n'),
         question: 'Pink went first, and is chosen. Can blue be chosen, too?',
         answers: ['Yes', markedRight('No')],
@@ -116,7 +116,10 @@ export default {
         ),
     },
   ],
-  live: (players) => [totalReported(players, 'failedBallots'), 'failed ballots'],
+  live: (players, settings) =>
+    takesTurns(settings)
+      ? [reportedCountText(players.slice(PROPOSERS), 'acceptedColour'), 'have accepted a colour']
+      : [totalReported(players, 'failedBallots'), 'failed ballots'],
   role: ({ indexInGroup, reported }, settings, nameOf) => {
     const { saboteurs } = settings;
     if (indexInGroup >= PROPOSERS + saboteurs)
@@ -170,5 +173,5 @@ export default {
     burned: { label: 'Failed ballots', mean: totalFailedBallots },
   },
   explanation:
-    'A later proposer must adopt the colour of the highest ballot that it hears of, which may already be chosen, so there are never two. But they can outbid each other for ever, and choose none.',
+    'Majorities overlap, and a proposer must copy the highest-numbered proposal that it hears of, so two colours are never chosen. But without turns, they can outbid each other for ever.',
 } satisfies Lab<LabTypes>;

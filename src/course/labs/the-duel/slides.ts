@@ -142,7 +142,7 @@ const overlapOf = (facts: DuelFacts, chosen: Ballot, later: Ballot): Moment => (
 /** Why the highest number counts, and not the colour that was heard most. The simulator lets the other colour win. */
 function tellHighest({ players, acceptors, settings }: DuelFacts, imagine: Imagine<LabTypes>): Slide | null {
   const group = [...players[0].group.slice(0, PROPOSERS), ...acceptors];
-  const seen = imagine({ group, settings: arranged({ ...settings, asks: 'a majority, in turn' }) });
+  const seen = imagine({ group, settings: { ...arranged(settings), asks: 'a majority, in turn' } });
   // It's drawn like the class's round, with its ballots.
   const facts = seen && { ...analyse(seen), settings };
   if (!facts?.later || facts.chosen?.colour !== COLOURS[0]) return null;
@@ -171,9 +171,10 @@ function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: 
   const [rival, colour, own] = [who(later.proposer), named(chosen.colour), named(ownColour)];
   const pictureOf = (changes: Partial<Moment>) => stageAt(facts, chosen, later, { ...overlap, ...changes });
   const hearing: Slide = {
-    says: heardIn(later).every(([, heard]) => heard.colour === chosen.colour)
-      ? say`Then ${rival} had to ask a majority, too. Two majorities always overlap, so it couldn’t miss ${colour}.`
-      : say`${rival} tried again, with a higher number. Two majorities always overlap, so it heard of ${colour}.`,
+    says:
+      later.number <= PROPOSERS
+        ? say`Then ${rival} had to ask a majority, too. Two majorities always overlap, so it couldn’t miss ${colour}.`
+        : say`${rival} tried again, with a higher number. Two majorities always overlap, so it heard of ${colour}.`,
     panels: [{ picture: pictureOf({}) }],
   };
   // The rival may have had nothing to give up, or may have been outbid again.
@@ -212,7 +213,7 @@ function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: 
           picture: insisting,
           isImagined: true,
           title: say`${rival} broke the rule, and kept ${own}`,
-          verdict: { says: say`Each would act on a different chosen colour`, tone: 'bad' },
+          verdict: { says: say`Both proposers would believe that they have won`, tone: 'bad' },
         },
       ],
     },

@@ -72,13 +72,12 @@ export default {
     const rightAnswer = signed ? 'Both' : 'Groups of four';
     const ruleText = signed
       ? 'only believe what the commander has signed. They stay if it has signed both or neither'
-      : `do what they have heard most. In a tie, they ${ties === 'obey' ? 'obey the commander' : 'stay'}`;
+      : `do what they hear most.\nIn a tie, they ${ties === 'obey' ? 'obey the commander' : 'stay'}`;
     return {
       setup: [
-        '1. A commander orders ‘attack’ or ‘stay’. A loyal one follows its own order.',
-        `2. The others pass the order on, and ${ruleText}.`,
-        '3. One in each group is a traitor, maybe the commander. All messages arrive in time.',
-      ].join('\n'),
+        `A commander says ‘attack’ or ‘stay’. The others pass it on, and ${ruleText}.`,
+        'One member is a traitor, maybe the commander. No message is late.',
+      ].join(' '),
       question: 'In which groups are the loyal members sure to agree?',
       answers: ['Groups of three', 'Groups of four', 'Both', 'Neither'].map((answer) =>
         answer === rightAnswer ? markedRight(answer) : answer,

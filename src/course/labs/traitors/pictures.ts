@@ -6,18 +6,28 @@ import type { LabTypes } from './terms.ts';
 export const order = (attack: boolean): Thing =>
   attack ? { sign: 'attack', text: say`attack`, tone: 'blue' } : { sign: 'home', text: say`stay`, tone: 'pink' };
 
+export const deed = (attacks: boolean): Thing => ({ ...order(attacks), text: attacks ? say`attacks` : say`stays` });
+
 /** A traitor's decision doesn't count, so it isn't drawn. */
 export function unmasked({ secret, reported: { attacks } }: PlayerView<LabTypes>): Partial<Actor> {
   if (secret.isTraitor) return { lies: true, role: say`traitor`, holds: [] };
   if (attacks === undefined) return {};
-  return { tone: order(attacks).tone, holds: [{ ...order(attacks), text: attacks ? say`attacks` : say`stays` }] };
+  return { tone: order(attacks).tone, holds: [deed(attacks)] };
 }
 
 export const pictures: Pictures<LabTypes> = {
   setUp: () => ({
     kind: 'stage',
     rows: [
-      [{ id: 'commander', sign: 'person', role: say`Loyal commander`, leads: true }],
+      [
+        {
+          id: 'commander',
+          sign: 'person',
+          role: say`Loyal commander`,
+          leads: true,
+          holds: [deed(true)],
+        },
+      ],
       [
         { id: 'loyal', sign: 'person', role: say`Loyal` },
         { id: 'traitor', sign: 'person', role: say`Traitor`, lies: true },

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, Arrow, Panel, Slide, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { analyse, doLoyalDisagree, type GroupFacts, type TraitorFacts } from './facts.ts';
-import { order, unmasked } from './pictures.ts';
+import { deed, order, unmasked } from './pictures.ts';
 import type { LabTypes } from './terms.ts';
 
 type Settings = LabTypes['settings'];
@@ -14,8 +14,6 @@ const spelled = (size: number): Words => (size === 3 ? say`three` : size === 4 ?
 const actorOf = (member: PlayerView<LabTypes>): Actor => ({
   id: member.id,
   leads: member.indexInGroup === 0,
-  // Among more, this line would lie on the commander's arrows.
-  role: member.indexInGroup === 0 && member.group.length === 3 ? say`loyal` : undefined,
   ...unmasked(member),
 });
 
@@ -50,17 +48,22 @@ function witnessOf({ members: [, ...lieutenants], orders }: GroupFacts): NodeId 
 
 const othersThan = (witness: NodeId, { members }: GroupFacts) => members.slice(1).filter(({ id }) => id !== witness);
 
-/** Of the orders that were passed on, a group of three shows those that the loyal count, and one of four the witness's. */
+/** A group of four has too many messages. It shows what the witness gets, or else what a lying commander sends. */
 function panelOf(group: GroupFacts, witness: NodeId, settings: Settings): Panel {
   const { signed } = settings;
   const [commander] = group.members;
   const others = othersThan(witness, group);
   const lieutenants = [...others.slice(1), group.members.find(({ id }) => id === witness)!, others[0]!];
-  const arrows = [commander, ...lieutenants].flatMap((sender) =>
-    lieutenants.flatMap(({ id: to, secret }): Arrow[] => {
+  // Above three lieutenants, a role would lie on the commander's arrows.
+  const role = others.length > 1 ? undefined : (unmasked(commander).role ?? say`loyal`);
+  const doAllCountTheSame = others.length > 1 && commander.secret.isTraitor;
+  const isCounting = ({ id, secret }: PlayerView<LabTypes>) =>
+    others.length === 1 ? !secret.isTraitor : id === witness || doAllCountTheSame;
+  const arrows = (doAllCountTheSame ? [commander] : [commander, ...lieutenants]).flatMap((sender) =>
+    lieutenants.flatMap((receiver): Arrow[] => {
+      const to = receiver.id;
       const sent = group.orders.find((each) => each.from === sender.id && each.to === to);
-      const isShown = sender === commander || to === witness || (others.length === 1 && !secret.isTraitor);
-      if (!sent || !isShown) return [];
+      if (!sent || (sender !== commander && !isCounting(receiver))) return [];
       return [
         { from: sender.id, to, carries: order(sent.attack), fate: signed && sent.isChanged ? 'refused' : undefined },
       ];
@@ -69,8 +72,14 @@ function panelOf(group: GroupFacts, witness: NodeId, settings: Settings): Panel 
   return {
     picture: {
       kind: 'stage',
-      rows: [[actorOf(commander)], lieutenants.map((member) => countingActorOf(member, group, settings))],
+      rows: [
+        [{ ...actorOf(commander), role }],
+        lieutenants.map((member) => (isCounting(member) ? countingActorOf(member, group, settings) : actorOf(member))),
+      ],
       arrows,
+      hulls: doAllCountTheSame
+        ? [{ around: lieutenants.map(({ id }) => id), label: say`they tell each other what they got` }]
+        : undefined,
     },
     verdict: verdictOn(group),
   };
@@ -103,31 +112,28 @@ function worldsOf(group: GroupFacts, settings: Settings, imagine: Imagine<LabTyp
   const witness = witnessOf(group);
   const ids = [group.members[0].id, witness, ...othersThan(witness, group).map(({ id }) => id)];
   const real = JSON.stringify(panelOf(group, witness, settings));
-  return (liar: 'commander' | 'lieutenant', ties: Settings['ties']): Panel | null => {
+  return (liar: 'commander' | 'lieutenant', ties = settings.ties): Panel | null => {
     const traitor = ids[liar === 'commander' ? 0 : 2]!;
     const secrets = ids.map((id) => ({ isTraitor: id === traitor }));
     const seen = imagine({ group: ids, secrets, settings: { ...settings, ties, lies: 'contrary' } });
     if (!seen) return null;
     const panel = panelOf(analyse(seen).examples[0]!, witness, settings);
-    const change =
-      ties === settings.ties ? say`${who(traitor)} lies` : say`they obey in a tie, and ${who(traitor)} lies`;
+    const change = ties === settings.ties ? say`${who(traitor)} lies` : say`they obey, and ${who(traitor)} lies`;
     const isReal = ties === settings.ties && JSON.stringify(panel) === real;
     return isReal ? { ...panel, title: say`Your round: ${change}` } : { ...panel, title: change, isImagined: true };
   };
 }
 
-/** The moment before the witness decides: who has told it what. */
-function inDoubt(panel: Panel | null, witness: NodeId, liar: NodeId): Panel | null {
+/** For half a slide: what the witness is told, and what each member does, without the counting. */
+function inBrief(panel: Panel | null, witness: NodeId): Panel | null {
   if (panel?.picture.kind !== 'stage') return null;
   const rows = panel.picture.rows.map((row) =>
-    row.map((actor) => ({ ...actor, role: actor.role ?? say`loyal`, tone: undefined, holds: [] })),
+    row.map((actor) =>
+      actor.tone ? { ...actor, role: undefined, holds: [deed(actor.tone === order(true).tone)] } : actor,
+    ),
   );
   const arrows = panel.picture.arrows.filter(({ from }) => from !== witness);
-  return {
-    ...panel,
-    picture: { ...panel.picture, rows, arrows },
-    verdict: { says: say`Here, it should ignore ${who(liar)}` },
-  };
+  return { ...panel, picture: { ...panel.picture, rows, arrows } };
 }
 
 function tellGroup(group: GroupFacts, settings: Settings, imagine: Imagine<LabTypes>): Slide[] {
@@ -135,37 +141,25 @@ function tellGroup(group: GroupFacts, settings: Settings, imagine: Imagine<LabTy
   const witness = witnessOf(group);
   const world = worldsOf(group, settings, imagine);
   const isOfFour = group.members.length > 3;
-  const title = isOfFour
-    ? say`The arrows show how ${who(witness)} counts. The others count in the same way`
-    : undefined;
-  const slides: Slide[] = [
-    { says: sentenceAbout(group, witness, settings), panels: [{ ...panelOf(group, witness, settings), title }] },
-  ];
-  if (signed && isOfFour) return slides;
-  const twoFaced = world('commander', ties);
+  const real: Slide = { says: sentenceAbout(group, witness, settings), panels: [panelOf(group, witness, settings)] };
+  if (signed && isOfFour) return [real];
   if (signed || isOfFour) {
+    const twoFaced = world('commander');
     const says = signed
       ? say`And if the commander signs both orders? Then both others see both, know who lies, and stay.`
-      : say`And if the commander lies? The other three tell each other the truth, so they all count the same three orders.`;
-    if (!twoFaced?.isImagined) return slides;
-    const titleOfFour = say`${who(group.members[0].id)} lies. The arrows show how ${who(witness)} counts`;
-    return [...slides, { says, panels: [isOfFour ? { ...twoFaced, title: titleOfFour } : twoFaced] }];
+      : say`And if the commander is the traitor instead? The other three share their orders, so they all count the same.`;
+    return twoFaced?.isImagined ? [real, { says, panels: [twoFaced] }] : [real];
   }
-  slides.push(
+  const objection = ties === 'obey' ? say`Why not only obey a loyal one?` : say`Why not obey the commander?`;
+  return [
+    real,
     ...twoWorlds(
-      say`Why not ignore the liar?`,
+      objection,
       witness,
-      inDoubt(world('lieutenant', ties), witness, othersThan(witness, group)[0]!.id),
-      inDoubt(twoFaced, witness, group.members[0].id),
+      inBrief(world('lieutenant', 'obey'), witness),
+      inBrief(world('commander', 'obey'), witness),
     ),
-  );
-  const obeying = world('commander', 'obey');
-  if (obeying?.isImagined)
-    slides.push({
-      says: say`Why not obey the commander in a tie? Then a lying commander can split the loyal ones.`,
-      panels: [obeying],
-    });
-  return slides;
+  ];
 }
 
 function tellMany(group: GroupFacts, { traitors }: Settings): Slide[] {
@@ -244,7 +238,9 @@ export const concept = ({ signed, traitors }: Settings): Concept => ({
   definition:
     signed && traitors === 1
       ? 'with signatures, three can stand one traitor, but only if every message arrives within a known time. Otherwise it still takes four'
-      : 'if traitors can change orders unnoticed, the loyal are only sure to agree, and to follow a loyal commander, if they are more than two thirds: 3 of 4, but not 2 of 3',
+      : traitors > 1
+        ? 'if traitors can change orders unnoticed, more than two thirds must be loyal. With fewer, no rule makes sure that they agree, and follow a loyal commander'
+        : 'the loyal must agree, and follow a loyal commander. If one traitor can change orders unnoticed, that takes a group of four',
   usedIn: 'The Cosmos blockchain is only safe while traitors have less than a third of its votes.',
   linkTitle: 'Lamport, Shostak and Pease, The Byzantine Generals Problem, 1982',
   href: 'https://lamport.azurewebsites.net/pubs/byz.pdf',
