@@ -184,7 +184,7 @@ test('a proposer that restarts after its rival is ready still asks its bare majo
   ];
   const choices = { ...lab.choices, colour: { ...lab.choices!['colour']!, simulatedChoice: () => undefined } };
   const script: AnyLab['script'] = (settings) => [...restart, ...lab.script(settings)];
-  const { seen } = tellRound({ ...lab, choices, script }, { nodes: 7, seed: 1 }).teams[0]!;
+  const { seen } = tellRound({ ...lab, choices, script }, { nodes: 7, seed: 1, changes: RACE }).teams[0]!;
   const [group] = seen.groups;
   const asked = seen.historyOf(group).messages.filter(({ from, type }) => from === group[0].id && type === 'prepare');
   expect(new Set(asked.map(({ to }) => to)).size).toBe(3);

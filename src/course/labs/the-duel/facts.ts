@@ -11,7 +11,7 @@ import { type Colour, type LabTypes, majorityOf, PROPOSERS } from './paxos.ts';
 
 /**
  * Whether one proposer can be expected to finish before the other begins, so that a class needn't know about ballots
- * yet. The second only waits for a fixed time.
+ * yet. The second doesn't wait for ever.
  */
 export const takesTurns = ({ asks, retry, loss, saboteurs }: LabTypes['settings']) =>
   asks === 'a majority, in turn' && retry === 'at once' && loss === 0 && saboteurs === 0;

@@ -84,8 +84,8 @@ const ASK_ALL_AFTER_MS: Milliseconds = 14_000;
 /** Half a round trip. So the second proposer's ‘prepare’ arrives between the first one's ‘prepare’ and its ‘accept’. */
 export const HEAD_START_MS: Milliseconds = 600;
 
-/** A ballot takes two round trips. */
-const TURN_MS: Milliseconds = 4 * HEAD_START_MS;
+/** A ballot takes 2.4 seconds. If its turn has lasted this long, a proposer asks all acceptors. */
+const TURN_MS: Milliseconds = 3_500;
 
 /** The longest random wait before a refused proposer tries again. */
 const MAX_BACKOFF_MS: Milliseconds = 5_000;
@@ -134,6 +134,7 @@ function proposer(host: Host): Player<LabTypes> {
         if (isRefused(states)) return retry(colour, states);
         isDone = true;
         host.report({ chosenColour: value });
+        endTurn();
       });
     });
   };
@@ -148,20 +149,29 @@ function proposer(host: Host): Player<LabTypes> {
   // The rest arranges the duel.
   const isFirst = self === group[0];
   const [ownColour, rival] = isFirst ? [COLOURS[0], group[1]!] : [COLOURS[1], group[0]!];
-  const notReady = new Set(persisted.isRivalReady ? [self] : [self, rival]);
+  const isInTurn = settings.asks === 'a majority, in turn';
+  const notReady = new Set(persisted.isRivalReady || (isInTurn && isFirst) ? [self] : [self, rival]);
+  let cancelAskAll = () => {};
 
   const begin = () => {
     host.report({ wantedColour: ownColour });
     if (settings.asks === 'all') propose(ownColour, 0);
+    else if (isInTurn) markReady(self);
     else cancelWait = host.callWithRetry([rival], 'ready', {}, () => markReady(self));
+  };
+
+  const endTurn = () => {
+    if (isInTurn && isFirst) cancelWait = host.callWithRetry([rival], 'ready', {}, () => {});
   };
 
   const markReady = (id: NodeId) => {
     if (!notReady.delete(id) || notReady.size > 0) return;
     const count = majorityOf(acceptors.length);
     asked = isFirst ? acceptors.slice(0, count) : acceptors.slice(-count);
-    const secondWaitsMs = settings.asks === 'a majority, in turn' ? TURN_MS : HEAD_START_MS;
-    cancelWait = host.after(isFirst ? 0 : secondWaitsMs, () => propose(ownColour, 0));
+    cancelWait = host.after(isFirst || isInTurn ? 0 : HEAD_START_MS, () => propose(ownColour, 0));
+    if (!isInTurn) return;
+    cancelAskAll();
+    cancelAskAll = host.after(TURN_MS, askAll);
   };
 
   const askAll = () => {
@@ -178,7 +188,7 @@ function proposer(host: Host): Player<LabTypes> {
         cancelWait();
         host.report({ gaveUp: true });
       });
-      if (settings.asks !== 'all') host.after(ASK_ALL_AFTER_MS, askAll);
+      if (settings.asks !== 'all') cancelAskAll = host.after(ASK_ALL_AFTER_MS, askAll);
       if (persisted.colour !== undefined) propose(persisted.colour, persisted.ballot!);
       else host.choose('colour', [ownColour], begin, { withinMs: CHOOSE_WITHIN_MS, otherwise: () => ownColour });
     },

@@ -120,7 +120,7 @@ function tellFirstChoice(facts: DuelFacts, chosen: Ballot, later: Ballot): Slide
     {
       says:
         heard.length > 0
-          ? say`${winner} asked a majority which colour they had accepted. The highest number had ${colour}.`
+          ? say`${winner} asked a majority which colour they had accepted. The newest was ${colour}.`
           : say`${winner} first asked a majority: ‘Have you accepted a colour?’ None of them had.`,
       panels: [{ picture: asking }],
     },
@@ -172,7 +172,7 @@ function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: 
   const pictureOf = (changes: Partial<Moment>) => stageAt(facts, chosen, later, { ...overlap, ...changes });
   const hearing: Slide = {
     says:
-      later.number <= PROPOSERS
+      takesTurns(facts.settings) || later.number <= PROPOSERS
         ? say`Then ${rival} had to ask a majority, too. Two majorities always overlap, so it couldn’t miss ${colour}.`
         : say`${rival} tried again, with a higher number. Two majorities always overlap, so it heard of ${colour}.`,
     panels: [{ picture: pictureOf({}) }],
