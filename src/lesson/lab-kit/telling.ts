@@ -50,7 +50,7 @@ export function ideaSlide({ name, definition = '', usedIn = '', citation, linkTi
 /** Two worlds that a node can't tell apart. There's no slide if one is missing, or if the node could. */
 export function twoWorlds(question: Words, seenBy: NodeId, one: Panel | null, other: Panel | null): Slide[] {
   if (!one || !other || !looksTheSame([one, other], seenBy)) return [];
-  const says = say`${question} ${who(seenBy)} only sees the yellow part, so it must do the same in both worlds.`;
+  const says = say`${question} ${who(seenBy)} can’t tell these apart: it only sees the yellow part.`;
   return [{ says, seenBy, panels: [one, other] }];
 }
 

@@ -178,8 +178,8 @@ test('a result with slides names what was broken, and has a timeline', async () 
   await teacher.skipResult();
 
   await draw(teacher);
-  await sees(page, 'broken-properties', ...broken);
   await press(page, LAB.details);
+  await sees(page, 'broken-properties', ...broken);
   await press(page, LAB.timeline);
   await page.locator('figure .name').first().waitFor();
   await room.pass(1_000);

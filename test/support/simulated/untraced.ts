@@ -142,10 +142,7 @@ const RULES: { readonly [lab: string]: (round: Round, panel: Panel) => readonly 
         (numbers, [id]) => are(0.2, drawn.length - 1)(numbers) && drawn.at(-1) === id,
       ],
       [/took N s/, are(meanS)],
-      [
-        /^N%: N s in theory, N s in N trials$/,
-        are(100 * settings.load, tenths(0.2 / (1 - settings.load)), meanS, replySeconds.length),
-      ],
+      [/^your team, at N%: N s$/, are(100 * settings.load, meanS)],
       [/^N%: N s$/, ([busy, seconds]) => seconds === tenths(20 / (100 - busy))],
       [/N% of all calls were refused/, are(Math.round((100 * refusedCount) / (refusedCount + servedCount)))],
       [/N% of replies were late/, are(Math.round((100 * lateReplyCount) / finalReplyCount))],

@@ -26,12 +26,13 @@
   /** A result is explained in steps. Students who dropped out are only mentioned in the first. */
   const isPastFirstResultStep = $derived((activity.unfolding?.index ?? 0) > 0);
   /**
-   * The slide below which broken properties are named. It's the last, because they may give the answer away. But if a
-   * student's code ran, only the first is about the class's round.
+   * The slide below which broken properties are named. If a student's code ran, only the first is about the class's round.
+   * Otherwise the slides show what broke, unless the teacher has interfered. That comes last, as it may give the answer away.
    */
-  const brokenSlideIndex = $derived(
-    activity.sharedBy || activity.authors.length > 0 ? 0 : (activity.slides?.length ?? 0) - 1,
-  );
+  const brokenSlideIndex = $derived.by(() => {
+    if (activity.sharedBy || activity.authors.length > 0) return 0;
+    return activity.isDisturbed ? (activity.slides?.length ?? 0) - 1 : null;
+  });
 
   function answerStatusText(): string {
     if (activity.expectedCount === 0)

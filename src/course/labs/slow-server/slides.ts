@@ -3,7 +3,14 @@ import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { Actor, ChartPicture, Panel, Slide, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { type LabTypes, QUEUE_CAPACITY, ROUND_SECONDS, SPIKE, TIMEOUT_MS, WORKERS } from './calls.ts';
-import { MEAN_WORK_S, type ServerFacts, staysOverloaded, toTenths, unlimitedQueueSeconds } from './facts.ts';
+import {
+  asksRoughly,
+  MEAN_WORK_S,
+  type ServerFacts,
+  staysOverloaded,
+  toTenths,
+  unlimitedQueueSeconds,
+} from './facts.ts';
 import { LONG_RUN, longRunAt } from './long-run.ts';
 import { callersIn, CAPACITY, queueStage, roomOf } from './pictures.ts';
 
@@ -22,7 +29,7 @@ function queuePanel({ group, settings }: ServerFacts, moment: Second, caller?: A
   const note = length === 1 ? say`1 call: ${seconds} s of work` : say`${length} calls: ${seconds} s of work`;
   const room = Math.min(roomOf(settings), Math.max(QUEUE_CAPACITY, length));
   return {
-    title: say`One moment, in one of your team’s trials`,
+    title: say`One of your queues, during the round`,
     picture: queueStage(group[0]!, { of: callersIn(moment, group), room, note }, caller),
   };
 }
@@ -94,7 +101,7 @@ function backlogPanels(loads: readonly number[]): Panel[] {
     const seconds = secondsToClear(load);
     const points = Array.from({ length: seconds }, (_, i): [number, number] => [
       i + 1,
-      toTenths(BACKLOG * (1 - i / seconds)),
+      Math.ceil((BACKLOG * (seconds - i)) / seconds),
     ]);
     return {
       load,
@@ -141,7 +148,7 @@ function curvePanel({ settings: { load }, meanReplyS }: ServerFacts): Panel {
       return { x, y, thing: { text: say`${x}%: ${y} s` } };
     });
   const measured: Thing = {
-    text: say`${inPercent(load)}%: ${toTenths(unlimitedQueueSeconds(load))} s in theory, ${toTenths(meanReplyS)} s in ${WORKERS} trials`,
+    text: say`your team, at ${inPercent(load)}%: ${toTenths(meanReplyS)} s`,
     tone: 'blue',
   };
   return {
@@ -159,7 +166,7 @@ function tellQueueing(facts: ServerFacts): Slide[] {
   const { settings, seconds, meanReplyS, refusedShare } = facts;
   const { load, refuses } = settings;
   const bunches: Slide = {
-    says: say`Why a queue, if the server isn’t 100% busy? One reason: by chance, calls come in bunches.`,
+    says: say`Why a queue, if the server isn’t 100% busy? By chance, the work comes in bunches.`,
     panels: [arrivalsPanel(facts)],
   };
   if (refuses) {
@@ -282,8 +289,9 @@ export function concept(settings: LabTypes['settings']): Concept {
   if (callers === 'wait')
     return {
       name: 'queueing delay',
-      definition:
-        'if calls come and end purely at random, the average reply time doubles whenever the server’s spare time is halved',
+      definition: asksRoughly(settings)
+        ? 'if calls come at random, waiting doesn’t grow in step with the load. It shoots up as a server nears 100% busy'
+        : 'if calls come and end purely at random, the average reply time doubles whenever the server’s spare time is halved',
       usedIn: 'That’s why a web service adds servers long before they are 100% busy.',
       linkTitle: 'M/M/1 queue',
       href: 'https://en.wikipedia.org/wiki/M/M/1_queue',

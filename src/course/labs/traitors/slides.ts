@@ -132,8 +132,13 @@ function inBrief(panel: Panel | null, witness: NodeId): Panel | null {
       actor.tone ? { ...actor, role: undefined, holds: [deed(actor.tone === order(true).tone)] } : actor,
     ),
   );
-  const arrows = panel.picture.arrows.filter(({ from }) => from !== witness);
-  return { ...panel, picture: { ...panel.picture, rows, arrows } };
+  const traitor = rows.flat().find(({ lies }) => lies)?.id;
+  const arrows = panel.picture.arrows.filter(({ from, to }) => from !== witness && to !== traitor);
+  const verdict: Panel['verdict'] =
+    panel.verdict?.tone === 'bad'
+      ? { says: say`Here, obeying splits the loyal ones`, tone: 'bad' }
+      : { says: say`Here, obeying works` };
+  return { ...panel, picture: { ...panel.picture, rows, arrows }, verdict };
 }
 
 function tellGroup(group: GroupFacts, settings: Settings, imagine: Imagine<LabTypes>): Slide[] {
@@ -150,7 +155,8 @@ function tellGroup(group: GroupFacts, settings: Settings, imagine: Imagine<LabTy
       : say`And if the commander is the traitor instead? The other three share their orders, so they all count the same.`;
     return twoFaced?.isImagined ? [real, { says, panels: [twoFaced] }] : [real];
   }
-  const objection = ties === 'obey' ? say`Why not only obey a loyal one?` : say`Why not obey the commander?`;
+  const objection =
+    ties === 'obey' ? say`Why not only obey a loyal one?` : say`Just obey the commander? It may be the liar.`;
   return [
     real,
     ...twoWorlds(
@@ -240,8 +246,8 @@ export const concept = ({ signed, traitors }: Settings): Concept => ({
       ? 'with signatures, three can stand one traitor, but only if every message arrives within a known time. Otherwise it still takes four'
       : traitors > 1
         ? 'if traitors can change orders unnoticed, more than two thirds must be loyal. With fewer, no rule makes sure that they agree, and follow a loyal commander'
-        : 'the loyal must agree, and follow a loyal commander. If one traitor can change orders unnoticed, that takes a group of four',
-  usedIn: 'The Cosmos blockchain is only safe while traitors have less than a third of its votes.',
+        : 'if a traitor can lie about orders, a group needs four members. Only then are the loyal sure to agree, and to follow a loyal commander',
+  usedIn: 'The servers of the Cosmos blockchain must also agree, although some may lie.',
   linkTitle: 'Lamport, Shostak and Pease, The Byzantine Generals Problem, 1982',
   href: 'https://lamport.azurewebsites.net/pubs/byz.pdf',
 });
