@@ -4,6 +4,9 @@ import SavedLesson from './SavedLesson.svelte';
 /** About as wide as a sheet of paper. The charts are laid out for this width. */
 const PAGE_WIDTH = '60rem';
 
+/** Pictures are laid out for the page's font. These are about as narrow, but a system's own may be far wider. */
+const PICTURE_CSS = "svg text { font-family: Arial, Helvetica, 'Liberation Sans', Roboto, sans-serif }";
+
 const FACE_TIMEOUT_MS = 3_000;
 
 /**
@@ -26,7 +29,7 @@ export async function renderSavedLesson(
   const body = await withPicturesInside(target);
   const titleElement = document.createElement('title');
   titleElement.textContent = props.title;
-  const styles = `${usedCss(target)} body { max-width: ${PAGE_WIDTH}; margin: 0 auto; padding: 2rem 1.25rem } `;
+  const styles = `${usedCss(target)} ${PICTURE_CSS} body { max-width: ${PAGE_WIDTH}; margin: 0 auto; padding: 2rem 1.25rem } `;
   const html = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">${titleElement.outerHTML}<style>${styles}</style><body><main>${body}</main></body></html>`;
   await unmount(component);
   target.remove();

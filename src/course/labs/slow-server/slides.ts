@@ -2,7 +2,7 @@ import { type Concept, type PlayerView, sumOf } from '../../../lesson/lab-kit/la
 import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { Actor, ChartPicture, Panel, Slide, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
-import { type LabTypes, QUEUE_CAPACITY, ROUND_SECONDS, SPIKE, TIMEOUT_MS, WORKERS } from './calls.ts';
+import { type LabTypes, QUEUE_CAPACITY, ROUND_SECONDS, SPIKE, TIMEOUT_MS } from './calls.ts';
 import {
   asksRoughly,
   MEAN_WORK_S,

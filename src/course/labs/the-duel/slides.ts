@@ -236,7 +236,7 @@ function tellOutbidding(facts: DuelFacts, says: Words): Slide[] {
 
 export function tell(facts: DuelFacts, imagine: Imagine<LabTypes>): Slide[] {
   const { chosen, later, settings, summary } = facts;
-  // If a phone was slow, the turns may have overlapped. That can't be told without ballots.
+  // If a phone was asleep, the turns may have overlapped. That can't be told without ballots.
   const haveTurnsOverlapped =
     facts.earlier !== undefined || facts.outbid !== undefined || chosen?.colour !== COLOURS[0];
   if (takesTurns(settings) && haveTurnsOverlapped) return [];
