@@ -22,7 +22,7 @@ const CLASS = 6;
 /** The loop shows a whole class, and leaves out the page's header and buttons. */
 const LOOP_CLASS = 28;
 const LOOP_PAGE = { width: 1_200, height: 709 };
-const LOOP = { x: 0, y: 58, width: 1_200, height: 550 };
+const LOOP = { x: 0, y: 58, width: 1_200, height: 566 };
 /** While the class writes, the loop shows one frame for each new thing. */
 const FRAME_MS = 160;
 const STEP_MS = 1_600;
