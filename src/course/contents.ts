@@ -155,7 +155,7 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         name: 'the-duel',
         title: 'The duel',
-        teaser: 'Can two proposers both win a majority?',
+        teaser: 'Can two colours both win a majority?',
         load: () => import('./labs/the-duel/lab.ts'),
       },
       {

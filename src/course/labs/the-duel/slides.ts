@@ -207,7 +207,9 @@ function tellAdoption(facts: DuelFacts, chosen: Ballot, later: Ballot, imagine: 
       panels: [{ picture: adopting, verdict: { says: say`Only ${colour} is chosen`, tone: 'good' } }],
     },
     (hasHeardBoth && tellHighest(facts, imagine)) || {
-      says: say`Why must it copy? Acceptors take any newer proposal, so nothing else would have stopped ${own}.`,
+      says: takesTurns(facts.settings)
+        ? say`Why must it copy? Acceptors take any newer proposal, so nothing else would have stopped ${own}.`
+        : say`Why must it copy? They had promised no higher number, so nothing else would have stopped ${own}.`,
       panels: [
         {
           picture: insisting,

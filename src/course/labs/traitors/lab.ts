@@ -76,7 +76,7 @@ export default {
     return {
       setup: [
         `A commander says ‘attack’ or ‘stay’. The others pass it on, and ${ruleText}.`,
-        'One member is a traitor, maybe the commander. No message is late.',
+        'One member is a traitor, maybe the commander. All messages arrive in time.',
       ].join(' '),
       question: 'In which groups are the loyal members sure to agree?',
       answers: ['Groups of three', 'Groups of four', 'Both', 'Neither'].map((answer) =>

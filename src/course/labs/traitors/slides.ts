@@ -152,7 +152,7 @@ function tellGroup(group: GroupFacts, settings: Settings, imagine: Imagine<LabTy
     const twoFaced = world('commander');
     const says = signed
       ? say`And if the commander signs both orders? Then both others see both, know who lies, and stay.`
-      : say`And if the commander is the traitor instead? The other three share their orders, so they all count the same.`;
+      : say`And if the commander gives different orders? The other three share them, so they all count the same.`;
     return twoFaced?.isImagined ? [real, { says, panels: [twoFaced] }] : [real];
   }
   const objection =
@@ -246,7 +246,7 @@ export const concept = ({ signed, traitors }: Settings): Concept => ({
       ? 'with signatures, three can stand one traitor, but only if every message arrives within a known time. Otherwise it still takes four'
       : traitors > 1
         ? 'if traitors can change orders unnoticed, more than two thirds must be loyal. With fewer, no rule makes sure that they agree, and follow a loyal commander'
-        : 'if a traitor can lie about orders, a group needs four members. Only then are the loyal sure to agree, and to follow a loyal commander',
+        : 'if a traitor can change orders unnoticed, a group needs four members. Only then are the loyal sure to agree, and to follow a loyal commander',
   usedIn: 'The servers of the Cosmos blockchain must also agree, although some may lie.',
   linkTitle: 'Lamport, Shostak and Pease, The Byzantine Generals Problem, 1982',
   href: 'https://lamport.azurewebsites.net/pubs/byz.pdf',
