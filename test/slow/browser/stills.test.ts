@@ -177,6 +177,10 @@ test('a result with slides names what was broken, and has a timeline', async () 
 
   await teacher.skipResult();
 
+  const disturbed = unpackStill(teacher.still());
+  Object.assign(disturbed.snapshot.activity!, { isDisturbed: true });
+  await draw({ still: () => packStill(disturbed) });
+  await sees(page, 'broken-properties', ...broken);
   await draw(teacher);
   await press(page, LAB.details);
   await sees(page, 'broken-properties', ...broken);

@@ -160,11 +160,11 @@ test.for([5, 7, 8])(
   },
 );
 
-test('a proposer whose bare majority has lost an acceptor asks the others', async () => {
+test.for([{}, RACE])('a proposer whose bare majority has lost an acceptor asks the others (%j)', async (changes) => {
   const lab = (await labNamed('the-duel'))!;
   const [step] = lab.script(defaultSettings(lab));
   const onStart: ScriptStep<AnyLabTypes>['onStart'] = (orders, group) => orders.pause(group[4]!.id, 60_000);
-  const { groups } = tellRound({ ...lab, script: () => [{ ...step!, onStart }] }, { nodes: 7, seed: 1 });
+  const { groups } = tellRound({ ...lab, script: () => [{ ...step!, onStart }] }, { nodes: 7, seed: 1, changes });
   expect(groups[0]!.filter(({ reported }) => reported.chosenColour)).toHaveLength(2);
 });
 
