@@ -40,7 +40,7 @@ export async function waitForLastReports({ observer }: TaughtRoom, senders: () =
   const { timers } = roomConnection;
   const wait = (ms: Milliseconds) => new Promise<void>((resolve) => timers.after(ms, resolve));
   const frontier = collector.causalFrontier();
-  // Perhaps nothing depends on the arrival of a round's last messages, which would then seem lost.
+  // Teams report their messages late. An arrival that no known event depends on would otherwise look like a loss.
   if (isShownAsTeams(labOf(observer.roomState.lesson)?.groups ?? [])) await wait(TEAM_MESSAGES_WAIT_MS);
   const deadline = timers.now() + LAST_REPORTS_TIMEOUT_MS;
   while (!collector.hasReceived(frontier, senders()) && timers.now() < deadline) await wait(CHECK_REPORTS_EVERY_MS);

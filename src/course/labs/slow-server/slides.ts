@@ -1,4 +1,4 @@
-import { type Concept, type PlayerView, sumOf } from '../../../lesson/lab-kit/lab.ts';
+import { type Concept, meanOf, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { Actor, ChartPicture, Panel, Slide, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
@@ -122,7 +122,7 @@ function backlogPanels(loads: readonly number[]): Panel[] {
 function longRunPanels(loads: readonly number[]): Panel[] {
   const runs = loads.map((load) => {
     const points = longRunAt(load);
-    const ahead = Math.round(sumOf(points.map(([, length]) => length)) / points.length);
+    const ahead = Math.round(meanOf(points.map(([, length]) => length)));
     return {
       load,
       points,
