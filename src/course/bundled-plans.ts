@@ -372,9 +372,18 @@ const FREE_PLAY_BEFORE = new Map<string, Service>([
   ['the-shared-board', 'board'],
 ]);
 
+/** By a lab’s name, the variant that follows it in that plan, because its puzzle builds on that. */
+const VARIANT_BEFORE_PUZZLE = new Map([['the-duel', { asks: 'a majority' }]]);
+
 function courseItemsFor(lab: string): readonly Item[] {
   const service = FREE_PLAY_BEFORE.get(lab);
-  return [...(service ? [{ watch: service }] : []), { lab }, ...(PUZZLES.has(lab) ? [{ puzzle: lab }] : [])];
+  const settings = VARIANT_BEFORE_PUZZLE.get(lab);
+  return [
+    ...(service ? [{ watch: service }] : []),
+    { lab },
+    ...(settings ? [{ lab, settings }] : []),
+    ...(PUZZLES.has(lab) ? [{ puzzle: lab }] : []),
+  ];
 }
 
 /** Every lab, in the order of the table of contents, each followed by its first puzzle. */

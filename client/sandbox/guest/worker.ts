@@ -1,8 +1,7 @@
-import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { CounterexampleSearch } from '#src/simulator/search/search.ts';
 import { triedFaultsSentence } from '#src/simulator/search/aimed-runs.ts';
-import { type SimulatedRound, type WhatIfResult, whatIf } from '#src/simulator/what-if/what-if.ts';
+import { smallestRound, type WhatIfResult, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
 import { trySteps } from '#src/workshop/projects/build-raft/search.ts';
 import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
@@ -98,21 +97,6 @@ function whatIfRaft({ code, step, seed, changes }: WhatIfRaftRequest): WhatIfRes
   } catch {
     return null;
   }
-}
-
-/** A class that's small enough to follow each message. */
-const SMALL_CLASS_SIZE = 3;
-
-/**
- * `groups` gives the sizes of the groups into which a lab divides the class, and one group is enough. A lab without
- * groups needs a node for each special role (such as a server), and two more.
- */
-const minNodeCount = ({ groups, specialRoleCount = 0 }: AnyLab, settings: object) =>
-  groups?.(settings as never)[0] ?? specialRoleCount + 2;
-
-function smallestRound(lab: AnyLab): SimulatedRound {
-  const settings = defaultSettings(lab);
-  return { settings, nodes: Math.max(SMALL_CLASS_SIZE, minNodeCount(lab, settings)), seed: 1, changes: [] };
 }
 
 /** Null if the protocol throws. The student sees the error by pressing ‘Try it’. */

@@ -607,6 +607,8 @@ export interface Lab<T extends LabTypes> {
   readonly variants: { readonly [says: string]: Partial<T['settings']> };
   /** If a round is long: settings that shorten it, for playing hundreds of simulated classes while somebody waits. */
   readonly shortRoundSettings?: Partial<T['settings']>;
+  /** If the defaults leave a part of the protocol unused: settings that use it, for the editor's first ‘What if?’. */
+  readonly editorSettings?: Partial<T['settings']>;
   readonly question: (settings: T['settings'], size: number) => Question;
   /** Group sizes, used in rotation. Leftover nodes watch. Without this, the whole class is one group. */
   readonly groups?: (settings: T['settings']) => readonly number[];

@@ -1,4 +1,11 @@
-import type { AnyLab, AnyLabTypes, PlayerGroups, Message, GroupHistory } from '../../lesson/lab-kit/lab.ts';
+import {
+  type AnyLab,
+  type AnyLabTypes,
+  defaultSettings,
+  type PlayerGroups,
+  type Message,
+  type GroupHistory,
+} from '../../lesson/lab-kit/lab.ts';
 import { drawnIn } from '../../lesson/lab-kit/story.ts';
 import type { Timeline } from '../../room/activity/timeline.ts';
 import { changeStory, type PageText, pageTextsOf } from '../../lesson/lab-kit/change-story.ts';
@@ -169,4 +176,20 @@ function play(
     })),
   };
   return { replay, pageTexts };
+}
+
+/** A class that's small enough to follow each message. */
+const SMALL_CLASS_SIZE = 3;
+
+/**
+ * `groups` gives the sizes of the groups into which a lab divides the class, and one group is enough. A lab without
+ * groups needs a node for each special role (such as a server), and two more.
+ */
+const minNodeCount = ({ groups, specialRoleCount = 0 }: AnyLab, settings: object) =>
+  groups?.(settings as never)[0] ?? specialRoleCount + 2;
+
+/** The round with which the editor's ‘What if?’ begins. */
+export function smallestRound(lab: AnyLab): SimulatedRound {
+  const settings = { ...defaultSettings(lab), ...lab.editorSettings };
+  return { settings, nodes: Math.max(SMALL_CLASS_SIZE, minNodeCount(lab, settings)), seed: 1, changes: [] };
 }

@@ -46,6 +46,7 @@ export default {
     loss: settingWithDefault('Lost messages', [0, 0.1, 0.3], 0),
     saboteurs: settingWithDefault('Saboteurs', [0, 1, 3], 0),
   },
+  editorSettings: { asks: 'a majority' },
   variants: {
     'Both start at the same time': { asks: 'a majority' },
     'Both ask all acceptors, which crash': OPEN_DUEL,

@@ -14,7 +14,12 @@ import { testNodeId } from '../../../support/node-ids.ts';
 test('PLAN-3 every lab belongs to a topic, and is in the course', () => {
   const names = LABS.map(({ name }) => name);
   expect([...TOPIC_OF.keys()].sort()).toEqual(names.toSorted());
-  expect(COURSE.steps.flatMap((item) => ('lab' in item ? item.lab : []))).toEqual(names);
+  expect(COURSE.steps.flatMap((item) => ('lab' in item && !item.settings ? item.lab : []))).toEqual(names);
+});
+
+test('the course plays a round with ballots before the puzzle on Paxos', () => {
+  const puzzleIndex = COURSE.steps.findIndex((item) => 'puzzle' in item && item.puzzle === 'the-duel');
+  expect(COURSE.steps[puzzleIndex - 1]).toEqual({ lab: 'the-duel', settings: { asks: 'a majority' } });
 });
 
 test('PLAN-3 they only use a lab’s named variants, whose marked answers the labs’ own tests check', async () => {

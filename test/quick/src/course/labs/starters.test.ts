@@ -5,6 +5,7 @@ import { sourcesOf } from '#client/sandbox/sources.ts';
 import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
+import { smallestRound, whatIf } from '#src/simulator/what-if/what-if.ts';
 
 test.each(LABS)('$name can be written with a bug, and from nothing', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
@@ -23,3 +24,10 @@ test.each(LABS)(
       expect([file, firstUnparsableLine(code)]).toEqual([file, null]);
   },
 );
+
+test('the duel’s planted bug shows in the editor’s first ‘What if?’', async () => {
+  const builtIn = Object.fromEntries(await sourcesOf('the-duel'));
+  const usual = builtInLab('the-duel', builtIn);
+  const buggy = compileLab(usual, await starterCodeOf('the-duel', builtIn, 'bug'));
+  expect(whatIf(buggy, smallestRound(buggy)).result).not.toBe(whatIf(usual, smallestRound(usual)).result);
+});
