@@ -10,7 +10,8 @@ import type { StudentGlobals, CompiledModule } from '#src/workshop/student-code/
 /** Files outside its own folder that a lab may import. */
 const SHARED_MODULES = import.meta.glob<object>(
   [
-    '../../src/lesson/lab-kit/{board-lab,board-round,bounds,lab,label,live,property,sources,story,system-models,table-diagram,telling}.ts',
+    '../../src/lesson/lab-kit/{board-lab,board-round,bounds,cues,lab,label,live,property,sources,story,system-models,table-diagram,telling}.ts',
+    '../../src/course/labs/what-came-first/vector.ts',
     '../../src/room/slides/words.ts',
     '../../src/room/activity/diagram.ts',
     '../../src/node/vocabulary.ts',

@@ -18,14 +18,52 @@ export interface BundledPlan {
 const namedPlans = (plans: { readonly [name: string]: Plan }): readonly BundledPlan[] =>
   Object.entries(plans).map(([name, plan]) => ({ name, plan }));
 
-const FIRST_LESSON: Plan = {
+const SPREAD_THE_NEWS: Item = {
+  lab: 'spread-the-news',
+  notes:
+    'Arranged: one node is on nobody’s list of neighbours, because in a small class chance often misses nobody. Its phone says so afterwards. Any other miss is chance. Ask them to pick without looking at the projector: a node can’t see who knows.',
+};
+
+const WHO_KNEW_WHAT: Item = {
+  lab: 'who-knew-what',
+  notes:
+    'Before you press Play, say: a vector counts the notes that you know of, writer by writer. Arranged: all write before they read, and the lab picks the recipients. So one neighbour has heard of your first note, and one hasn’t. Many books also add 1 for reading, which orders the notes in the same way.',
+};
+
+const ONE_DECISION: Item = {
+  lab: 'one-decision',
+  notes:
+    'Terms and votes follow Raft, and its log holds one booking. Arranged: timeouts go by seat and not by chance, so two nodes stand at once, but only one after a tie or behind the wall. The wall puts the leader and any sleepers on the side of three. In etcd, a leader also steps down by itself if it hears from no majority.',
+};
+
+export const FIRST_LESSON: Plan = {
   title: 'A first lesson',
   steps: [
+    SPREAD_THE_NEWS,
+    WHO_KNEW_WHAT,
     {
       watch: 'board',
       notes:
-        'Wait until most have written before you go on. After each result, ask somebody to read out what their phone says.',
+        'Later doesn’t mean informed, so what does ‘last write wins’ throw away? Wait until most have written before you go on. If time is short, go to the next step of the plan once they have seen the CRDT.',
     },
+    ONE_DECISION,
+    {
+      question: 'Behind a wall, both sides could add to the list, but only one could book the bus. Why?',
+      answers: [
+        'The list was sent faster',
+        'Additions can be merged, but two bookings can’t',
+        'The list had a leader on each side',
+      ],
+      right: ['Additions can be merged, but two bookings can’t'],
+      why: 'A list can keep both sides’ things, so nobody has to ask first. ‘Only one bus’ is a rule about everybody’s actions together, so at most one side may act.',
+      notes: 'Let them explain it to a neighbour before they vote. End with ‘Save the lesson’, and hand the page out.',
+    },
+  ],
+};
+
+const FAILURES: Plan = {
+  title: 'What can go wrong, in 45 minutes',
+  steps: [
     {
       question: 'You sent a request, and no reply has come. What do you know?',
       answers: ['The request was lost', 'The other node has crashed', 'The reply was lost', 'It may be any of these'],
@@ -51,7 +89,7 @@ const MERGING: Plan = {
     {
       watch: 'board',
       notes:
-        'Last write wins throws one side’s things away. A CRDT keeps them, but has to decide if the sides disagree.',
+        'Last write wins on the whole list throws one side’s things away. Merging thing by thing keeps them, but has to decide if the sides disagree. Both are CRDTs.',
     },
     { lab: 'count-the-goals', notes: 'A CRDT is a small idea: everybody has an entry of their own.' },
     { lab: 'count-the-goals', settings: { messages: 'come twice' }, notes: '‘Add 1’ isn’t idempotent. Merging is.' },
@@ -142,7 +180,12 @@ const DDIA_CHAPTER_8: Plan = {
 };
 
 /** Plans for a whole lesson or two. */
-export const LESSONS = namedPlans({ 'first-lesson': FIRST_LESSON, merging: MERGING, 'ddia-8': DDIA_CHAPTER_8 });
+export const LESSONS = namedPlans({
+  'first-lesson': FIRST_LESSON,
+  merging: MERGING,
+  failures: FAILURES,
+  'ddia-8': DDIA_CHAPTER_8,
+});
 
 /** Short plans for one topic each. They say which lab goes with which lecture. */
 export const TOPICS = namedPlans({
@@ -192,6 +235,7 @@ export const TOPICS = namedPlans({
   gossip: {
     title: 'Gossip',
     steps: [
+      SPREAD_THE_NEWS,
       {
         watch: 'gossip',
         notes:
@@ -216,6 +260,7 @@ export const TOPICS = namedPlans({
   'logical-clocks': {
     title: 'Vector clocks and the order of messages',
     steps: [
+      WHO_KNEW_WHAT,
       { lab: 'what-came-first', notes: 'Wall clocks can put an answer before its question.' },
       { watch: 'clocks', notes: 'Ask for the vector of somebody’s next note before they send it.' },
       { lab: 'who-wants-cake' },
@@ -234,6 +279,7 @@ export const TOPICS = namedPlans({
   raft: {
     title: 'Split brain, leader election and Raft',
     steps: [
+      ONE_DECISION,
       { lab: 'two-kings', notes: 'A split class gets two leaders.' },
       { lab: 'two-kings', settings: { by: 'a majority' }, notes: 'Only one side can have a majority.' },
       {
@@ -369,7 +415,7 @@ export const TOPIC_OF: ReadonlyMap<string, string> = new Map(
 /** By a lab’s name, the service that a learner tries freely just before that lab, in the plan of the whole course. */
 const FREE_PLAY_BEFORE = new Map<string, Service>([
   ['rumours', 'gossip'],
-  ['the-shared-board', 'board'],
+  ['one-decision', 'board'],
 ]);
 
 /** By a lab’s name, the variant that follows it in that plan, because its puzzle builds on that. */

@@ -34,6 +34,29 @@ interface Chapter {
 
 export const CHAPTERS: readonly Chapter[] = [
   {
+    title: 'The first lesson',
+    labs: [
+      {
+        name: 'spread-the-news',
+        title: 'Spread the news',
+        teaser: 'Each tells two. Does everybody hear it?',
+        load: () => import('./labs/spread-the-news/lab.ts'),
+      },
+      {
+        name: 'who-knew-what',
+        title: 'Who knew what?',
+        teaser: 'Had the later writer heard of your note?',
+        load: () => import('./labs/who-knew-what/lab.ts'),
+      },
+      {
+        name: 'one-decision',
+        title: 'One decision',
+        teaser: 'Which side of a wall can book the bus?',
+        load: () => import('./labs/one-decision/lab.ts'),
+      },
+    ],
+  },
+  {
     title: 'Messages',
     labs: [
       {

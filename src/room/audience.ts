@@ -49,7 +49,14 @@ export function showsResult(activity: Activity | null): boolean {
 
 function labFor(id: NodeId, lab: LabActivity): LabActivity {
   const teams = lab.teams.filter((team) => team.includes(id));
-  return { ...lab, teams, secrets: entryOf(id, lab.secrets), solution: null, hasActed: true };
+  return {
+    ...lab,
+    teams,
+    cues: entryOf(id, lab.cues),
+    secrets: entryOf(id, lab.secrets),
+    solution: null,
+    hasActed: true,
+  };
 }
 
 /**

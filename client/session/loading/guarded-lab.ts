@@ -57,6 +57,11 @@ function withFallbacks(lab: AnyLab): AnyLab {
         carriedBy: orFallback(pictures.carriedBy, null),
         ...(pictures.inPublic && { inPublic: orFallback(pictures.inPublic, null) }),
         ...(pictures.secretsOf && { secretsOf: orFallback(pictures.secretsOf, {}) }),
+        ...(pictures.ofClass && { ofClass: orFallback(pictures.ofClass, []) }),
+        ...(pictures.ofNode && {
+          ofNode: (self) =>
+            orFallback(pictures.ofNode!, { kind: 'stage', rows: [[{ id: self.id }]], arrows: [] })(self),
+        }),
         ...(pictures.wallBefore && { wallBefore: orFallback(pictures.wallBefore, undefined) }),
       },
     }),

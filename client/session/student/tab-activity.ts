@@ -3,6 +3,7 @@ import {
   protocolDefinitionOf,
   type LabEnvironment,
   type LabNode,
+  isAmong,
 } from '#src/lesson/lab-kit/lab-node.ts';
 import type { AnyLab, AnyLabTypes, PlayerView } from '#src/lesson/lab-kit/lab.ts';
 import { assignmentOf, RoundState } from '#src/lesson/lab-kit/round.ts';
@@ -204,13 +205,7 @@ export class TabActivity {
       answerCounts,
       chosen: this.#chosenAnswer,
       role: playerView && lab ? lab.role(playerView, settings, nameOf) : null,
-      choices: firstPerQuestion(openChoices).flatMap(({ question, options }) =>
-        options.map((value) => ({
-          question,
-          value,
-          label: lab!.choices![question]!.label(value, nameOf),
-        })),
-      ),
+      choices: firstPerQuestion(openChoices).flatMap((open) => buttonsOf(lab!, open, playerView, nameOf)),
       choicesEndAt: timesLeftMs.length > 0 ? trueTime() + Math.min(...timesLeftMs) : null,
       nodeChoiceLabels: playerView && lab ? nodeChoiceLabelsOf(lab, playerView, nameOf) : [],
       team: lab && teamNameOf(activity.groups, self, lab.groups !== undefined),
@@ -247,7 +242,9 @@ export class TabActivity {
     const questions = [...new Set(view.choices.map((choice) => choice.question))];
     const choices = questions.map((question) => ({
       question,
-      from: view.choices.filter((choice) => choice.question === question).map(({ label, value }) => ({ label, value })),
+      from: view.choices
+        .filter((choice) => choice.question === question && !choice.isDisabled)
+        .map(({ label, value }) => ({ label, value })),
     }));
     return { name, phase, question, answers, chosen, shown: answerCounts, role, choices, result, own, ownCode: code };
   }
@@ -396,6 +393,24 @@ export class TabActivity {
  */
 const firstPerQuestion = (openChoices: readonly PendingChoice[]): readonly PendingChoice[] =>
   openChoices.filter(({ question }, i) => openChoices.findIndex((each) => each.question === question) === i);
+
+function buttonsOf(
+  lab: AnyLab,
+  { question, options }: PendingChoice,
+  self: PlayerView<AnyLabTypes> | null | undefined,
+  nameOf: (id: NodeId) => string,
+): StudentActivityView['choices'] {
+  const { label, faceOf, allOptions } = lab.choices![question]!;
+  const usual: readonly Json[] = (self && allOptions?.(self)) ?? [];
+  // A student's own code may offer others.
+  return [...usual, ...options.filter((value) => !isAmong(usual, value))].map((value) => ({
+    question,
+    value,
+    label: label(value, nameOf),
+    faceOf: faceOf?.(value),
+    isDisabled: !isAmong(options, value),
+  }));
+}
 
 const nodeChoiceLabelsOf = (lab: AnyLab, { nodeChoices }: PlayerView<AnyLabTypes>, nameOf: (id: NodeId) => string) =>
   Object.entries(nodeChoices).map(([question, json = 'null']) =>

@@ -75,7 +75,7 @@ export class TeacherOrders {
     this.options = {
       ...roomState.choices,
       watching: serviceOf(lesson.activity),
-      teams: lab ? [...lab.groups, ...lab.teams] : [],
+      teams: lab && !lab.playsOverOverlay ? [...lab.groups, ...lab.teams] : [],
     };
     const { wallOffsetMs = 0, driftPpm = 0 } = this.condition;
     lifecycle.wallClock.setOffset(wallOffsetMs);

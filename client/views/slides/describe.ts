@@ -17,10 +17,12 @@ export function describePanel(panel: Panel, cast: Cast): string {
     const actor = actors.find((each) => each.id === id);
     return actor?.sign ? text(actor.role) : nameIn(cast, id);
   };
-  const aboutActor = ({ id, sign, role, state, holds = [], thinks, queue }: Actor) =>
+  const aboutActor = ({ id, sign, role, leads, isCandidate, state, holds = [], thinks, queue }: Actor) =>
     [
       name(id),
       !sign && text(role),
+      leads && !role && 'leads',
+      isCandidate && 'asks for votes',
       state,
       holds.length > 0 && `has ${holds.map(thing).join(' and ')}`,
       thinks && `thinks: ${text(thinks)}`,
@@ -60,6 +62,31 @@ export function describePanel(panel: Panel, cast: Cast): string {
         ];
       case 'chart':
         return aboutChart(picture);
+      case 'spread':
+        return [
+          ...picture.reached.flatMap(({ actor, toldBy, toldAgainBy = [] }) => [
+            toldBy ? `${name(toldBy)} told ${name(actor.id)}` : `${aboutActor(actor)} knew`,
+            ...toldAgainBy.map((id) => `${name(id)} told ${name(actor.id)} again`),
+          ]),
+          picture.missed && `${text(picture.missed.label)}: ${picture.missed.actors.map(aboutActor).join(', ')}`,
+        ];
+      case 'vectors':
+        return [
+          `Vectors of ${text(picture.counting)} ${picture.writers.map(({ id, role }) => (role ? text(role) : name(id))).join(', ')}`,
+          ...picture.rows.map(
+            ({ label, entries }) => `${text(label)}: ${entries.map(({ count }) => count ?? '?').join(', ')}`,
+          ),
+        ];
+      case 'seats':
+        return picture.rows.map(({ left, actors: seated, wallBefore, right }) =>
+          [
+            left && thing(left),
+            ...seated.flatMap((actor) => [actor.id === wallBefore && 'a wall', aboutActor(actor)]),
+            right && thing(right),
+          ]
+            .filter(Boolean)
+            .join('; '),
+        );
       case 'tally':
         return picture.rows.map(({ of, groups }) => `${groups.length} ${text(of.text)}`);
     }

@@ -54,7 +54,7 @@ export function questionOf(act: GuessAct, disputed: string): Caption {
   return act === 'split'
     ? {
         headline: 'The sides are about to meet again. What will be left?',
-        why: 'Your phones merge their lists by a common rule, ‘last write wins’.',
+        why: 'Each write saves the whole list, and the last write wins.',
       }
     : {
         headline: `One side removes ${disputed}, and the other adds it again. What does a CRDT do when they meet?`,
@@ -97,7 +97,7 @@ export function explainLastWriteWins({ things }: ListOutcome, naming: Naming): C
   if (!wonByClock(winner, reallyLast))
     return {
       headline: `Last write wins kept one list. ${lossSentence}`,
-      why: `The network is back. By this rule, every write saves the whole list, and ${name} saved last. So that list replaced the other on every phone.`,
+      why: `The network is back. The whole list was one value, and ${name} saved last. So that list replaced the other on every phone.`,
     };
   const winnerLabel = winner.place === 'blue' || winner.place === 'pink' ? `The ${winner.place} side` : name;
   return {
@@ -122,7 +122,7 @@ export function explainCrdt({ things, crdts }: ListOutcome): Caption & { readonl
   return {
     headline:
       total === 0 ? 'A CRDT had nothing to merge.' : `A CRDT kept ${kept === total ? everything : score(kept)}.`,
-    why: 'In a CRDT (a conflict-free replicated data type), each write only says ‘add this’. So the two sides’ edits can be put together in any order.',
+    why: 'This one merges thing by thing. A CRDT (a conflict-free replicated data type) only promises that copies with the same edits are the same. Last write wins is one, too.',
     scores: [
       `Last write wins kept ${score(things.filter(({ fate }) => fate === 'kept').length)}`,
       `${libraryScores.length > 0 ? `Our CRDT and the libraries ${libraryNames}` : 'Our CRDT'} kept ${score(kept)}`,

@@ -13,8 +13,8 @@ import type { RoundReports } from './round.ts';
 /** A step that takes longer than this is assumed never to end. The tests hold every lab to it. */
 export const MAX_STEP_MS: Milliseconds = 180_000;
 
-/** How far a round has got: its step, the lab's link rules that apply now, and the nodes that have left (`gone`). */
-export type RoundProgress = Pick<LabActivity, 'step' | 'links' | 'gone'>;
+/** How far a round has got: its step with its cues, the lab's link rules that apply now, and who has left. */
+export type RoundProgress = Pick<LabActivity, 'step' | 'cues' | 'links' | 'gone'>;
 
 export interface Advance {
   /** The same object as before if nothing has changed. */
@@ -33,10 +33,11 @@ export function advanceScript(lab: AnyLab, settings: object, before: RoundProgre
   const isOver = stepEnds && before.step >= script.length - 1;
   if (isOver) return { progress: before, orders: [], isOver };
   const step = before.step + Number(stepEnds);
-  const progress = { step, links: linksOf(lab, groups, settings), gone: reports.gone };
+  const cues = stepEnds ? cuesOf(script[step]!, groups) : before.cues;
+  const progress = { step, cues, links: linksOf(lab, groups, settings), gone: reports.gone };
   const { links, gone } = before;
   return {
-    progress: JSON.stringify(progress) === JSON.stringify({ step: before.step, links, gone }) ? before : progress,
+    progress: JSON.stringify(progress) === JSON.stringify({ step: before.step, cues, links, gone }) ? before : progress,
     orders: stepEnds ? ordersOf(script[step]!, groups) : [],
     isOver,
   };
@@ -48,11 +49,11 @@ export const scriptOf = (lab: AnyLab, settings: object): readonly ScriptStep<Any
   ...lab.script(settings),
 ];
 
-/** Whether a group has nothing left to do: `until` holds for all remaining steps, and no later step gives orders. */
+/** Whether a group has nothing left to do: `until` holds for all remaining steps, and none gives orders or cues. */
 export const hasFinished = (lab: AnyLab, settings: object, step: number, group: PlayerGroup<AnyLabTypes>): boolean =>
   scriptOf(lab, settings)
     .slice(step)
-    .every(({ onStart, until }, stepsAhead) => (stepsAhead === 0 || !onStart) && until(group));
+    .every(({ onStart, cue, until }, stepsAhead) => (stepsAhead === 0 || !(onStart ?? cue)) && until(group));
 
 /**
  * The groups whose members a round no longer waits for, so it does no harm if their phones fall asleep. There are none
@@ -75,7 +76,8 @@ export function canMakeItsPoint(
   remainingGroups: readonly PlayerGroup<AnyLabTypes>[],
 ): boolean {
   // Only a lab with groups of fixed sizes has `groups`.
-  if (lab.groups) return startingGroups.every(({ length }) => remainingGroups.some((group) => group.length === length));
+  if (lab.groups)
+    return startingGroups.every(({ length }) => remainingGroups.some(([{ group }]) => group.length === length));
   const hasEverybody = (group: PlayerGroup<AnyLabTypes>) =>
     hasAllMembers(group) && !group.some((self) => lab.hasDroppedOut?.(self));
   return remainingGroups.some((group) => !lab.needsEverybody || hasEverybody(group));
@@ -87,6 +89,10 @@ export const linksOf = (
   groups: readonly PlayerGroup<AnyLabTypes>[],
   settings: object,
 ): readonly LinkRule[] => groups.flatMap((group) => lab.links?.(group, settings) ?? []);
+
+function cuesOf({ cue }: ScriptStep<AnyLabTypes>, groups: readonly PlayerGroup<AnyLabTypes>[]): RoundProgress['cues'] {
+  return cue ? Object.fromEntries(groups.flatMap((group) => group.map((self) => [self.id, cue(self, group)]))) : {};
+}
 
 export function ordersOf(
   { onStart }: ScriptStep<AnyLabTypes>,

@@ -8,7 +8,7 @@ import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 import type { ChoiceTime } from '../../room/protocol-options.ts';
 import { CAUSE, type Cause, causeOf } from './cause.ts';
-import type { AnyLab, LabHost, LabTypes, Player, SeenMessage } from './lab.ts';
+import { type AnyLab, type LabHost, type LabTypes, type Player, type SeenMessage, CUE } from './lab.ts';
 import { detailOfReport, REPORT_KIND, type ReportedFields } from './report.ts';
 import type { Assignment } from './round.ts';
 import { type NodeServices, openServices, type RoundServices } from './services.ts';
@@ -324,14 +324,22 @@ class RunningRound {
   assign(assignment: Assignment): void {
     this.assignment = assignment;
     this.asking.recheck();
+    this.takeCue();
+  }
+
+  private takeCue(): void {
+    const { cue } = this.assignment;
+    if (cue !== undefined) this.choose(CUE, cue, /* isByNode */ true);
   }
 
   pendingChoices(): readonly PendingChoice[] {
-    return [...this.openQuestions].map(({ question, options, endsAt }) => ({
-      question,
-      options,
-      remainingMs: endsAt === null ? null : endsAt - this.host.monotonic(),
-    }));
+    return [...this.openQuestions]
+      .filter(({ question }) => question !== CUE)
+      .map(({ question, options, endsAt }) => ({
+        question,
+        options,
+        remainingMs: endsAt === null ? null : endsAt - this.host.monotonic(),
+      }));
   }
 
   choose(question: string, choice: Json, isByNode: boolean): boolean {
@@ -500,6 +508,7 @@ class RunningRound {
     openQuestions.add(open);
     this.recordWhetherOpen(question);
     environment.onChange?.();
+    if (question === CUE) this.after(0, () => this.takeCue());
     const letNodeChoose = () => choose(fallback(), /* isByNode */ true);
     if (limitMs !== null) this.after(limitMs, letNodeChoose);
 

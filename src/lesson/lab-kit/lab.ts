@@ -200,9 +200,16 @@ export const settingWithDefault = <const Value>(
   defaultValue,
 });
 
+/** The question that only a lab's script answers, and no student sees: see `cues.ts`. */
+export const CUE = 'cue';
+
 /** A question for a student, with a button for each option. The console and the script can answer it, too. */
 export interface Choice<T extends LabTypes, Value> {
   readonly label: (value: NonNullable<Value>, nameOf: (id: NodeId) => string) => string;
+  /** The node whose face is on the button. */
+  readonly faceOf?: (value: NonNullable<Value>) => NodeId;
+  /** For a question that returns with fewer options: all of them. The others are disabled, so no button moves. */
+  readonly allOptions?: (self: PlayerView<T>) => readonly Value[];
   /** The button lets a student break the protocol's rules. Neither its node nor a search ever presses it. */
   readonly breaksRules?: true;
   /** Only a player with a secret is asked this, so the projector doesn't say whom it's waiting for. */
@@ -249,12 +256,16 @@ export const youOrYourNode = <T extends LabTypes>({ nodeChoices }: PlayerView<T>
 
 /**
  * The nodes that play together, in order. If the lab sets group sizes, the group is complete: if somebody
- * leaves for good, the whole group no longer counts. Otherwise, it's everyone who is still here.
+ * leaves for good, the whole group no longer counts. Otherwise, and in a lab with `canFinish`, it's everyone who is
+ * still here.
  */
 export type PlayerGroup<T extends LabTypes> = readonly [PlayerView<T>, PlayerView<T>, ...PlayerView<T>[]];
 
 /** At least one: without a complete group, a round has no result. */
 export type PlayerGroups<T extends LabTypes> = readonly [PlayerGroup<T>, ...PlayerGroup<T>[]];
+
+export const hasGroups = (groups: readonly PlayerGroup<AnyLabTypes>[]): groups is PlayerGroups<AnyLabTypes> =>
+  groups.length > 0;
 
 /** The actions on nodes that a step of the script can use. */
 export interface Orders<T extends LabTypes> {
@@ -274,6 +285,8 @@ export interface ScriptStep<T extends LabTypes> {
   readonly label: string;
   /** What is done to the group's nodes when the step begins. */
   readonly onStart?: (orders: Orders<T>, group: PlayerGroup<T>) => void;
+  /** What each player is told when the step begins: see `cues.ts`. */
+  readonly cue?: (self: PlayerView<T>, group: PlayerGroup<T>) => T['choices'][typeof CUE & keyof T['choices']];
   /** Whether the group has finished the step. It must stay true: it may be checked late, or again after a reload. */
   readonly until: (group: PlayerGroup<T>) => boolean;
   /** Progress, from 0 to 1. Leave it out if it isn't known. */
@@ -475,6 +488,10 @@ export interface Pictures<T extends LabTypes> {
    * there instead, and the projector doesn't show whether it arrives.
    */
   readonly inPublic?: (message: SeenMessage<T>, group: PlayerGroup<T>) => Thing | null;
+  /** What the projector shows during the round, in the place of a stage for each team. */
+  readonly ofClass?: (groups: PlayerGroups<T>) => Panel[];
+  /** What a phone shows during the round, in the place of a stage with its node's last messages. */
+  readonly ofNode?: (self: PlayerView<T>) => Panel['picture'];
 }
 
 /** The technical term for an idea, and where to read about it. */
@@ -589,6 +606,9 @@ export type Chart<T extends LabTypes> =
       readonly columnSettings: readonly [keyof T['settings'], keyof T['settings']];
     };
 
+/** Whether the link between two nodes is open when their round begins. */
+export type IsLinked = (a: NodeId, b: NodeId) => boolean;
+
 export interface Lab<T extends LabTypes> {
   /** The name of its folder. */
   readonly name: string;
@@ -612,6 +632,18 @@ export interface Lab<T extends LabTypes> {
   readonly question: (settings: T['settings'], size: number) => Question;
   /** Group sizes, used in rotation. Leftover nodes watch. Without this, the whole class is one group. */
   readonly groups?: (settings: T['settings']) => readonly number[];
+  /** With `groups`: simulated students fill the last group, so that no student has to watch. */
+  readonly seatsEverybody?: true;
+  /**
+   * Even a large class plays as one group, over the links that it has anyway. Not all of its nodes are linked, so use
+   * `secrets` to tell each its neighbours.
+   */
+  readonly playsOverOverlay?: true;
+  /**
+   * Whether a group can still finish with those who are left. It replaces the rules of `groups` and `specialRoleCount`
+   * on who mustn't leave. A group that can't finish doesn't count, and if none can, the round starts over.
+   */
+  readonly canFinish?: (group: PlayerGroup<T>) => boolean;
   /**
    * If the whole class is one group: how many nodes, from the first on, have special roles. If one of them
    * leaves, the round has no result. The default is 1. Use 0 if all are equal.
@@ -629,12 +661,13 @@ export interface Lab<T extends LabTypes> {
     group: readonly NodeId[],
     random: () => number,
     settings: T['settings'],
+    isLinked: IsLinked,
   ) => readonly T['secret'][];
   /** Puts a node's secret into words, which the class sees next to its name when the round is over. */
   readonly describeSecret?: (secret: T['secret']) => string | null;
   /** Faults on the links during a round. They can depend on what nodes report, so students can cause them. */
   readonly links?: (group: PlayerGroup<T>, settings: T['settings']) => readonly LinkRule[];
-  readonly choices?: { readonly [Q in keyof T['choices']]: Choice<T, T['choices'][Q]> };
+  readonly choices?: { readonly [Q in keyof T['choices'] as Exclude<Q, typeof CUE>]: Choice<T, T['choices'][Q]> };
   readonly script: (settings: T['settings']) => readonly ScriptStep<T>[];
   /** What a team's card on the projector shows during the round. It mustn't give a secret away. */
   readonly live?: (group: PlayerGroup<T>, settings: T['settings']) => LiveValue | null;

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../node/vocabulary.ts';
-import type { Actor, Arrow, StagePicture } from '../../room/slides/slide.ts';
+import type { Actor, Arrow, StagePicture, Panel } from '../../room/slides/slide.ts';
 import type { AnyLabTypes, Pictures, PlayerGroup, PlayerView, SeenMessage } from './lab.ts';
 import { atMost } from './telling.ts';
 
@@ -48,7 +48,8 @@ export function ownPicture(
   self: PlayerView<AnyLabTypes>,
   settings: object,
   messages: readonly SeenMessage<AnyLabTypes>[],
-): StagePicture {
+): Panel['picture'] {
+  if (pictures.ofNode) return pictures.ofNode(self);
   const known = messages.flatMap((message): Arrow[] => {
     const { from, to } = message;
     const carries = pictures.carriedBy(message, settings);

@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Tick } from '../../node/clocks/vector-clock.ts';
 import { tickOf } from '../../node/trace/node-history.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { AnyLab, AnyLabTypes, PlayerGroup, PlayerView } from './lab.ts';
+import type { AnyLab, AnyLabTypes, PlayerGroup, PlayerView, IsLinked } from './lab.ts';
 import { REPORT_KIND, parseReport } from './report.ts';
 
 /**
@@ -18,6 +18,8 @@ export interface Round {
   readonly gone: readonly NodeId[];
   /** What the lab tells each node alone, such as that it's a traitor. */
   readonly secrets: { readonly [id: NodeId]: Json };
+  /** What the script's current step tells each node. */
+  readonly cues?: { readonly [id: NodeId]: string };
 }
 
 /** The part of a round that one node is told. No other node's secret is in it. */
@@ -25,6 +27,7 @@ export interface Assignment extends Pick<Round, 'number' | 'settings' | 'gone'> 
   /** Null for a node that only watches. */
   readonly group: readonly NodeId[] | null;
   readonly secret: Json | undefined;
+  readonly cue?: string | undefined;
 }
 
 /** How many play together in a large class: enough for a majority of five, and few enough to follow everybody. */
@@ -50,6 +53,7 @@ export const minGroupSize = (lab: AnyLab): number => Math.max(2, (lab.specialRol
  * @param askedSize the group size that the lab's question was asked for. Unless the lab sets sizes, teams are near it
  */
 export function groupSizes(lab: AnyLab, settings: object, classSize: number, askedSize: number): readonly number[] {
+  if (lab.playsOverOverlay) return [classSize];
   const fixedSizes = lab.groups?.(settings);
   if (fixedSizes === undefined) {
     const count = Math.max(1, Math.round(classSize / askedSize));
@@ -85,18 +89,19 @@ export function newRound(
   settings: object,
   groups: Round['groups'],
   random: () => number,
+  isLinked: IsLinked = () => true,
 ): Round {
   const secrets = groups.flatMap((group) => {
-    const groupSecrets = lab.secrets?.(group, random, settings) ?? [];
+    const groupSecrets = lab.secrets?.(group, random, settings, isLinked) ?? [];
     return groupSecrets.map((secret, index) => [group[index]!, secret as Json]);
   });
   return { number, settings, groups, gone: [], secrets: Object.fromEntries(secrets) };
 }
 
 export function assignmentOf(round: Round, id: NodeId): Assignment {
-  const { number, settings, groups, gone, secrets } = round;
+  const { number, settings, groups, gone, secrets, cues } = round;
   const group = groups.find((each) => each.includes(id) && !gone.includes(id)) ?? null;
-  return { number, settings, group, gone, secret: secrets[id] };
+  return { number, settings, group, gone, secret: secrets[id], cue: cues?.[id] };
 }
 
 /**
@@ -246,13 +251,14 @@ export class RoundState {
   /** The groups that still have everyone they need. If there are none, the round can't end. */
   groups(): readonly PlayerGroup<AnyLabTypes>[] {
     const isHere = (id: NodeId) => !this.goneNodes.has(id);
-    return (
-      this.round.groups
-        // A group of a fixed size needs all its members. Any other group only needs its special roles, which come first.
-        .filter((group) => (this.lab.groups ? group : group.slice(0, this.lab.specialRoleCount ?? 1)).every(isHere))
-        .map((group) => group.filter(isHere).map((id) => this.viewOf(id, group)))
-        .filter((group) => group.length >= minGroupSize(this.lab)) as unknown as PlayerGroup<AnyLabTypes>[]
-    );
+    const { canFinish, groups: fixedSizes, specialRoleCount = 1 } = this.lab;
+    return this.round.groups.flatMap((ids) => {
+      const group = ids.filter(isHere).map((id) => this.viewOf(id, ids)) as unknown as PlayerGroup<AnyLabTypes>;
+      if (group.length < minGroupSize(this.lab)) return [];
+      // A group of a fixed size needs all its members. Any other group only needs its special roles, which come first.
+      const neededIds = fixedSizes ? ids : ids.slice(0, specialRoleCount);
+      return (canFinish?.(group) ?? neededIds.every(isHere)) ? [group] : [];
+    });
   }
 
   private recordOf(id: NodeId): NodeRecord {

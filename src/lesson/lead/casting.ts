@@ -41,7 +41,8 @@ export function simulatedNeededFor(
   const realCount = ready.filter(({ isSimulated }) => !isSimulated).length;
   const sleeperCount = presence.nodes.filter(isAsleep).length;
   const minAdded = isStartOver ? Math.max(0, (lab.specialRoleCount ?? 1) - (ready.length - realCount)) : 0;
-  const maxAdded = Math.max(minAdded, sleeperCount, activity.size - ready.length);
+  const seatCount = lab.seatsEverybody ? sumOf(lab.groups?.(activity.settings) ?? []) : 0;
+  const maxAdded = Math.max(minAdded, sleeperCount, seatCount, activity.size - ready.length);
   const playerCountWith = (simulatedCount: number) => sumOf(sizesFor(lab, activity, ready.length + simulatedCount));
   const playableCounts = Array.from({ length: maxAdded - minAdded + 1 }, (_, i) => minAdded + i).filter(
     (n) => playerCountWith(n) > 0,

@@ -18,7 +18,8 @@ export function labQuestion(
   classSize: number,
   id: number,
 ): LabActivity {
-  const isInTeams = options.inTeams || !isFullMesh(classSize, options);
+  const { playsOverOverlay = false } = lab;
+  const isInTeams = !playsOverOverlay && (options.inTeams || !isFullMesh(classSize, options));
   // A lab with `groups` sets its own group sizes.
   const size = isInTeams && lab.groups === undefined ? Math.min(classSize, teamSize(classSize)) : classSize;
   const sizes = groupSizes(lab, settings, Math.min(classSize, presentIds.length), size);
@@ -28,7 +29,18 @@ export function labQuestion(
   const variant = variantOf(lab, settings);
   const title = variant === null ? lab.title : `${lab.title} · ${variant}`;
   const question = { title, setup, text, answers: answers.map(answerTextOf) };
-  return { ...BLANK_LAB, id, number: id, askedIn: id, lab: lab.name, settings, question, size, teams };
+  return {
+    ...BLANK_LAB,
+    id,
+    number: id,
+    askedIn: id,
+    lab: lab.name,
+    settings,
+    question,
+    size,
+    teams,
+    playsOverOverlay,
+  };
 }
 
 /** `right` lists the right answers, and `why` explains them. */

@@ -1,5 +1,5 @@
 import { linksOf } from '../lab-kit/director.ts';
-import type { AnyLab } from '../lab-kit/lab.ts';
+import type { AnyLab, IsLinked } from '../lab-kit/lab.ts';
 import { newRound, RoundState, minGroupSize } from '../lab-kit/round.ts';
 import { isFullMesh } from '../../room/protocol-options.ts';
 import { type LabActivity, NOT_PLAYED } from '../../room/activity/activity.ts';
@@ -64,7 +64,8 @@ export function continueStarting(state: LeadState, lab: AnyLab): Transition {
 
   // In a partial mesh, nodes open links to their teammates once the activity lists the teams.
   const linkingSince = task.linkingSince ?? now;
-  if (!isFullMesh(attendance.nodes.length, room.choices) && now - linkingSince < WAIT_FOR_TEAM_LINKS_MS) {
+  const needsLinks = !lab.playsOverOverlay && !isFullMesh(attendance.nodes.length, room.choices);
+  if (needsLinks && now - linkingSince < WAIT_FOR_TEAM_LINKS_MS) {
     const linkingState = { ...state, task: { ...task, linkingSince } };
     if (JSON.stringify(teams) !== JSON.stringify(activity.teams)) return moveOn(linkingState, { ...activity, teams });
     if (!attendance.areLinked(teams)) return transition(linkingState);
@@ -86,7 +87,8 @@ function beginRound(
   // who never fall asleep.
   const simulatedFirst = (a: NodeId, b: NodeId) => (task.isStartOver ? +simulated.has(b) - +simulated.has(a) : 0);
   const groups = teams.map((team) => shuffled(team, random.next).toSorted(simulatedFirst));
-  const round = newRound(lab, nextActivityId(state), activity.settings, groups, random.fork('secrets').next);
+  const isLinked: IsLinked = (a, b) => attendance.areLinked([[a, b]]);
+  const round = newRound(lab, nextActivityId(state), activity.settings, groups, random.fork('secrets').next, isLinked);
   // The link rules and the wiping of the board (a new `boardEdition`) are in the same change as the groups, so they
   // apply from the first message.
   const linkRules = linksOf(lab, new RoundState(lab, round).groups(), activity.settings);

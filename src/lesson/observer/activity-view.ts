@@ -86,6 +86,8 @@ export interface TeacherActivityView {
   }[])[];
   /** While the round runs, one for each of `groups`. */
   readonly cards: readonly TeamCard[];
+  /** While the round runs, in a lab that draws the class as a whole. Otherwise null. */
+  readonly classPanels: readonly Panel[] | null;
   /** The links to which the lab applies faults, each as `[sender, receiver]`. */
   readonly affectedLinks: readonly (readonly [NodeId, NodeId])[];
   /** The teacher changed the room's state during this round. */

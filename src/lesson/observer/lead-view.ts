@@ -6,6 +6,7 @@ import {
   type PlayerGroup,
   type PlayerGroups,
   type PlayerView,
+  hasGroups,
 } from '../lab-kit/lab.ts';
 import { finishedGroups, scriptOf } from '../lab-kit/director.ts';
 import { brokenProperties } from '../lab-kit/property.ts';
@@ -188,6 +189,7 @@ export function leadView({
       })),
     ),
     cards: activity.phase === 'play' ? groups.map(cardOf) : [],
+    classPanels: isPlaying && pictures?.ofClass && hasGroups(groups) ? pictures.ofClass(groups) : null,
     affectedLinks: groups.flatMap((group) =>
       (lab.links?.(group, activity.settings) ?? []).map(({ from, to }) => [from, to] as const),
     ),

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { hasFinished, scriptOf } from '../lab-kit/director.ts';
-import type { AnyLabTypes, Imagine, PlayerGroup, PlayerGroups } from '../lab-kit/lab.ts';
+import { type AnyLabTypes, type Imagine, type PlayerGroup, type PlayerGroups, hasGroups } from '../lab-kit/lab.ts';
 import { historiesIn, type TracedRound, seenIn, storyOf } from '../lab-kit/story.ts';
 import type { RoundOutcome } from '../lead/state.ts';
 import { activityStorySchema } from '../../room/activity/activity-schema.ts';
@@ -44,9 +44,6 @@ export interface RoundEnd {
 }
 
 const NO_RESULT_TEXT = 'Ended early, before there was a result.';
-
-export const hasGroups = (groups: readonly PlayerGroup<AnyLabTypes>[]): groups is PlayerGroups<AnyLabTypes> =>
-  groups.length > 0;
 
 /**
  * The teacher can end a round at any moment, but a lab's sentences assume that it got far enough. So a group only

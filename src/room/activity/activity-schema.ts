@@ -63,6 +63,7 @@ const labFields = {
   askedIn: id,
   phase: v.picklist(PHASES, `phase must be one of ${PHASES.join(', ')}`),
   step: count('step', MAX_STEPS),
+  cues: v.optional(boundedRecord(MAX_ROOM_CAPACITY, v.record(nodeIdSchema, text)), {}),
   slide: count('slide', MAX_STEPS),
   settings: boundedRecord(MAX_ENTRIES, v.record(text, json)),
   question: v.nullable(
@@ -77,6 +78,7 @@ const labFields = {
   size: count('size', MAX_ROOM_CAPACITY),
   groups,
   teams: groups,
+  playsOverOverlay: v.optional(v.boolean(), false),
   isDisturbed: v.boolean(),
   hasActed: v.boolean(),
   gone: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ROOM_CAPACITY)),

@@ -103,6 +103,8 @@ export interface LabActivity {
   readonly phase: Phase;
   /** The current step of the lab's script, the sequence of things that happen in a round. It counts from 0. */
   readonly step: number;
+  /** What this step tells each player, such as ‘read your note’. */
+  readonly cues: { readonly [id: NodeId]: string };
   /** The furthest slide of the result that the projector has shown, from 0. */
   readonly slide: number;
   /** Whether this step's orders, such as a crash, have been sent. If not, a reloaded teacher's page sends them. */
@@ -116,6 +118,8 @@ export interface LabActivity {
   readonly size: number;
   /** In a large class: the groups of the next round, so that their links are open by then. */
   readonly teams: readonly (readonly NodeId[])[];
+  /** The lab uses the links that the class has anyway, so its players open none for it. */
+  readonly playsOverOverlay: boolean;
   /** The nodes that play together in this round. Empty until it begins. */
   readonly groups: readonly (readonly NodeId[])[];
   /**
@@ -173,6 +177,7 @@ export interface LabWithResult extends LabActivity, LabResult {
 /** The fields that playing a round fills in, as they are before the round begins. */
 export const NOT_PLAYED = {
   step: 0,
+  cues: {},
   slide: 0,
   hasActed: true, // There are no orders to send yet.
   groups: [],
@@ -208,6 +213,7 @@ export const BLANK_LAB: LabActivity = {
   solution: null,
   size: 0,
   teams: [],
+  playsOverOverlay: false,
   answers: null,
 };
 

@@ -40,6 +40,9 @@ const sign = v.picklist([
   'people',
   'server',
   'storage',
+  'news',
+  'hand',
+  'bus',
 ]);
 
 /** It looks the same in a hand and on an arrow. Where room is short, a sign stands for its text. */
@@ -55,7 +58,9 @@ const actor = v.strictObject({
   tone,
   leads: flag,
   lies: flag,
-  state: v.optional(v.picklist(['asleep', 'crashed'])),
+  /** It asks for votes, and raises a hand. */
+  isCandidate: flag,
+  state: v.optional(v.picklist(['asleep', 'crashed', 'unplugged'])),
   holds: v.optional(listOf(thing)),
   thinks: optionalWords,
   /** Who waits for this actor, the next one first. Null is a stranger. `room` is how many places are drawn. */
@@ -131,8 +136,54 @@ const tally = v.strictObject({
   rows: listOf(v.strictObject({ of: thing, groups: listOf(listOf(nodeIdSchema), MAX_ROOM_CAPACITY) })),
 });
 
+/** How news has spread through a whole class: a column for each hop, and a box for those whom it hasn't reached. */
+const spread = v.strictObject({
+  kind: v.literal('spread'),
+  reached: listOf(
+    v.strictObject({
+      actor,
+      hops: v.pipe(number, v.integer(), v.minValue(0), v.maxValue(MAX_ROOM_CAPACITY)),
+      toldBy: v.optional(nodeIdSchema),
+      /** Those who told it when it knew already. */
+      toldAgainBy: v.optional(listOf(nodeIdSchema)),
+    }),
+    MAX_ROOM_CAPACITY,
+  ),
+  missed: v.optional(v.strictObject({ label: wordsSchema, actors: listOf(actor, MAX_ROOM_CAPACITY) })),
+});
+
+/** Vectors below each other, with a column for each writer. */
+const vectors = v.strictObject({
+  kind: v.literal('vectors'),
+  /** What the columns count, such as ‘notes by’. */
+  counting: wordsSchema,
+  writers: listOf(actor),
+  rows: listOf(
+    v.strictObject({
+      label: wordsSchema,
+      /** A count of null is still to be worked out. */
+      entries: listOf(v.strictObject({ count: v.nullable(number), tone })),
+      /** It follows from the rows above, and stands below a line, as a sum does. */
+      isResult: flag,
+    }),
+  ),
+});
+
+/** A row of seats for each group. The things at its two ends say how it's doing. */
+const seats = v.strictObject({
+  kind: v.literal('seats'),
+  rows: listOf(
+    v.strictObject({
+      actors: listOf(actor),
+      wallBefore: v.optional(text),
+      left: v.optional(thing),
+      right: v.optional(thing),
+    }),
+  ),
+});
+
 const panel = v.strictObject({
-  picture: v.variant('kind', [stage, time, ring, chart, tally]),
+  picture: v.variant('kind', [stage, time, ring, chart, tally, spread, vectors, seats]),
   title: optionalWords,
   /** It didn't happen in the class's round. It's drawn dashed, and its title follows ‘What if’. */
   isImagined: flag,
@@ -160,5 +211,8 @@ export type TimePicture = v.InferOutput<typeof time>;
 export type RingPicture = v.InferOutput<typeof ring>;
 export type ChartPicture = v.InferOutput<typeof chart>;
 export type TallyPicture = v.InferOutput<typeof tally>;
+export type SpreadPicture = v.InferOutput<typeof spread>;
+export type VectorsPicture = v.InferOutput<typeof vectors>;
+export type SeatsPicture = v.InferOutput<typeof seats>;
 export type Panel = v.InferOutput<typeof panel>;
 export type Slide = v.InferOutput<typeof slide>;

@@ -8,6 +8,8 @@ import {
   type PlayerGroup,
   type PlayerGroups,
   type Seen,
+  CUE,
+  type IsLinked,
 } from '../../lesson/lab-kit/lab.ts';
 import {
   type PlannedChoice,
@@ -50,6 +52,7 @@ import { withSummary } from '../../lesson/lab-kit/run-summary.ts';
 import type { RecordedIncarnation } from './recorded-round.ts';
 import { type NumberedMessage, Steering, type SteeringOptions } from './steering.ts';
 import { TraceHash } from '../trace-hash.ts';
+import { ringSuccessors } from '../../protocols/membership/overlay.ts';
 
 /**
  * Plays one round of a lab in the simulator. Each student's node runs the lab's protocol in a group, and reports its
@@ -257,7 +260,7 @@ class SimulatedActivity {
   /** Each change of the faults on the links, for the story. */
   private readonly ruleChanges: AppliedRules[] = [];
   /** The script's current step, the faults that it has put on links, and the nodes that have left. */
-  private progress: RoundProgress = { step: 0, links: [], gone: [] };
+  private progress: RoundProgress = { step: 0, cues: {}, links: [], gone: [] };
 
   constructor(lab: AnyLab, settings: object, seed: number, conditions: RoundConditions) {
     this.lab = lab;
@@ -402,9 +405,10 @@ class SimulatedActivity {
     const { inTeams = false, recorded, group: givenGroup } = this.conditions;
     const sizes = groupSizes(this.lab, this.settings, ids.length, inTeams ? teamSize(ids.length) : ids.length);
     const groups = recorded?.groups ?? (givenGroup ? [givenGroup] : divideIntoGroups(sizes, ids));
-    const round = newRound(this.lab, number, this.settings, groups, secretRandom);
+    const isLinked = this.linksAmong(ids);
+    const round = newRound(this.lab, number, this.settings, groups, secretRandom, isLinked);
     this.round = recorded ? { ...round, secrets: recorded.secrets } : round;
-    if (this.linksOnlyTeams) for (const group of groups) this.linkGroup(group);
+    if (this.linksOnlyTeams) for (const group of groups) this.linkGroup(group, isLinked);
     this.steering.beganAt = this.cluster.time.now();
     this.roundState = new RoundState(this.lab, this.round);
     this.cluster.members.forEach((_member, index) => this.sendAssignment(index));
@@ -424,9 +428,18 @@ class SimulatedActivity {
     return this.isLargeClass && !this.lab.uses?.tree;
   }
 
-  private linkGroup(group: readonly NodeId[]): void {
-    const indexes = group.map((id) => this.indexOf(id));
-    for (const a of indexes) for (const b of indexes) if (a < b) this.cluster.link(a, b);
+  /** The members of a group are all linked, unless that's a whole large class. Then it has the overlay's rings. */
+  private linksAmong(ids: readonly NodeId[]): IsLinked {
+    if (!this.isLargeClass || !this.lab.playsOverOverlay) return () => true;
+    const othersOf = (self: NodeId) => ids.filter((id) => id !== self);
+    const successors = new Map(ids.map((id) => [id, ringSuccessors(id, othersOf(id), DEFAULT_OPTIONS, () => true)]));
+    return (a, b) => successors.get(a)!.has(b) || successors.get(b)!.has(a);
+  }
+
+  private linkGroup(group: readonly NodeId[], isLinked: IsLinked): void {
+    const nodes = group.map((id) => ({ id, index: this.indexOf(id) }));
+    for (const a of nodes)
+      for (const b of nodes) if (a.index < b.index && isLinked(a.id, b.id)) this.cluster.link(a.index, b.index);
     this.cluster.time.runFor(0);
   }
 
@@ -465,16 +478,17 @@ class SimulatedActivity {
 
   /** Does what the teacher's page does after every report. Returns whether the round is over. */
   private advanceScript(): boolean {
-    const { links, gone } = this.progress;
+    const { cues, links, gone } = this.progress;
     const { progress, orders, isOver } = advanceScript(this.lab, this.settings, this.progress, this.roundState!);
     this.progress = progress;
     this.conditions.onProgress?.(this.round!, progress);
-    if (JSON.stringify([progress.links, progress.gone]) !== JSON.stringify([links, gone])) this.announceProgress();
+    if (JSON.stringify([progress.cues, progress.links, progress.gone]) !== JSON.stringify([cues, links, gone]))
+      this.announceProgress();
     if (!this.replaysFailures) for (const order of orders) this.executeOrder(order);
     return isOver;
   }
 
-  /** Applies the faults that the script has put on links, and tells every node who has left the round. */
+  /** Applies the faults that the script has put on links, and tells every node its cue, and who has left. */
   private announceProgress(): void {
     const { links } = this.progress;
     this.cluster.setRules(links);
@@ -539,6 +553,7 @@ class SimulatedActivity {
   }
 
   private decide(index: number, question: string, alternatives: readonly Json[]): PlannedChoice | undefined {
+    if (question === CUE) return undefined;
     const place = this.round!.groups.flat().indexOf(this.cluster.members[index]!.id);
     const key = `${place} ${question}`;
     if (!this.questions.has(key)) this.questions.set(key, { place, question, alternatives });
@@ -567,7 +582,9 @@ class SimulatedActivity {
       () => {
         const { id, node, protocols } = this.cluster.members[index]!;
         if (this.round) {
-          const assignment = assignmentOf({ ...this.round, gone: this.roundState!.gone }, id);
+          // A recorded round has its cues among its choices.
+          const cues = this.conditions.recorded ? {} : this.progress.cues;
+          const assignment = assignmentOf({ ...this.round, cues, gone: this.roundState!.gone }, id);
           node.dispatch(() => protocols.assign(assignment));
         }
       },

@@ -176,7 +176,7 @@ export function playClass(lab: AnyLab, settings: object, nodes: number, seed: nu
   const firstAttempt = play(nodes, absence ? [{ do: absence, place: indexInGroup }] : []);
   const mustStartOver = !canMakeItsPoint(lab, firstAttempt.startingGroups, firstAttempt.groups);
   const { startingGroups, groups, stuckStep, storyOf, seenOf, size } = mustStartOver
-    ? play(absence === 'leave' ? nodes - 1 : nodes, [])
+    ? play(absence === 'leave' && !lab.seatsEverybody ? nodes - 1 : nodes, [])
     : firstAttempt;
   if (stuckStep !== null || groups.length === 0) return null;
   const endings = teamsOf(lab, groups as PlayerGroups<AnyLabTypes>).map((team) => ({

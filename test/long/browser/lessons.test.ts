@@ -116,7 +116,7 @@ describe('every lab, from the question to the result', () => {
   test('the labs of the first lesson end with one page that has all of them', async () => {
     const { steps } = LESSONS[0]!.plan;
     const hour = LABS.filter(({ name }) => steps.some((step) => 'lab' in step && step.lab === name));
-    expect(hour.length).toBe(4);
+    expect(hour.length).toBe(3);
     await teacher.callConsole('close', []);
     await teacher.classmates(6);
     for (const { name } of hour) await play(name);

@@ -32,7 +32,7 @@ test.for(LABS)(
     expect(played[0]!.groups.flat().length).toBeGreaterThan(0.95 * NODES);
     const teams = played.flatMap(({ groups }) => groups);
     for (const team of teams) {
-      expect(team.length).toBeLessThanOrEqual(12);
+      expect(team.length).toBeLessThanOrEqual(lab.playsOverOverlay ? NODES : 12);
       expect(lab.result([team], settings)).toMatch(/\p{L}/u);
     }
     for (const [name, measure] of Object.entries(lab.measures)) {

@@ -18,12 +18,15 @@ import { VirtualClass } from '../../support/virtual/virtual-class.ts';
 
 type Beat = readonly [kind: ActionKind, waitMs: number, pick?: number];
 
-/** Indexes into the first lesson. */
-const [BOARD, QUESTION, DID_IT_ARRIVE] = [0, 1, 2];
+type PlanItem = Pick<ActionSequence, 'plan' | 'itemIndex'>;
 
-function inFirstLesson(itemIndex: number, ...beats: readonly Beat[]): ActionSequence {
+const BOARD: PlanItem = { plan: 'first-lesson', itemIndex: 2 };
+const QUESTION: PlanItem = { plan: 'first-lesson', itemIndex: 4 };
+const DID_IT_ARRIVE: PlanItem = { plan: 'failures', itemIndex: 1 };
+
+function startingAt(item: PlanItem, ...beats: readonly Beat[]): ActionSequence {
   const actions = beats.map(([kind, waitMs, pick = 0]) => ({ kind, pick, waitMs }));
-  return { seed: 'pinned', students: 3, plan: 'first-lesson', itemIndex, actions };
+  return { seed: 'pinned', students: 3, ...item, actions };
 }
 
 /** From a lab's question to its result, on the projector. */
@@ -34,23 +37,23 @@ const A_ROUND: readonly Beat[] = [
 
 /** Each is the shortest sequence with which the monkey has once found a fault. */
 const SEQUENCES: { readonly [story: string]: ActionSequence } = {
-  'a look at Gossip during a split': inFirstLesson(BOARD, ['tap', 2_000], ['next', 2_000], ['look', 5_000]),
-  '‘Back’ after leaving a split': inFirstLesson(
+  'a look at Gossip during a split': startingAt(BOARD, ['tap', 2_000], ['next', 2_000], ['look', 5_000]),
+  '‘Back’ after leaving a split': startingAt(
     BOARD,
     ['wake', 2_000],
     ['next', 2_000],
-    ['go to step', 2_000, QUESTION],
+    ['go to step', 2_000, QUESTION.itemIndex],
     ['back', 6_000],
   ),
-  '‘Back’ at a result': inFirstLesson(DID_IT_ARRIVE, ['wake', 2_000], ...A_ROUND, ['back', 1_000]),
-  'a second window that presses without the server, and closes': inFirstLesson(
+  '‘Back’ at a result': startingAt(DID_IT_ARRIVE, ['wake', 2_000], ...A_ROUND, ['back', 1_000]),
+  'a second window that presses without the server, and closes': startingAt(
     QUESTION,
     ['second window', 3_000],
     ['server', 1_000],
     ['next', 1_000, 1],
     ['second window', 1_000],
   ),
-  'a reload before the returning server has heard of a move': inFirstLesson(
+  'a reload before the returning server has heard of a move': startingAt(
     QUESTION,
     ['server', 2_000],
     ['next', 20_000],

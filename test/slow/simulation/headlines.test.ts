@@ -60,6 +60,13 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
     [/^(\d+) of you mended/, ([edits]) => ({ kept: 1 + edits!, right: 1 })],
     [/tore (\d+) of .* tore none/, ([torn]) => ({ torn: torn!, tornInFugue: 0 })],
   ],
+  'one-decision': [
+    [/four booked the bus. .* three couldn’t/, () => ({ large: 1, small: 0 })],
+    [
+      /in (\d+) of (\d+) groups, .* in (\d+)/,
+      ([large, groups, small]) => ({ large: large! / groups!, small: small! / groups! }),
+    ],
+  ],
   'one-lock-for-all': [[/^It took (\d+) notification/, ([flashes]) => ({ flashes: flashes! })]],
   'one-slow-in-twenty': [[/^(\d+) of (\d+) requests/, ([waited, all]) => ({ waited: waited! / all! })]],
   'one-story': [
@@ -89,6 +96,9 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
     [/refused (\d+)% of/, ([refused]) => ({ refused: refused! / 100 })],
     [/(\d+)% of the replies still/, ([late]) => ({ inVain: late! / 100 })],
     [/(\d+)% of the replies came in time/, ([intime]) => ({ inVain: 1 - intime! / 100 })],
+  ],
+  'spread-the-news': [
+    [/(\d+) of (\d+) nodes.* (\d+) had/, ([told, all, knowing]) => ({ told: told! / all!, knowing: knowing! / all! })],
   ],
   'the-cloakroom': [
     [/(\d+) of \d+ coats changed hands/, ([moved]) => ({ moved: moved! })],
@@ -150,6 +160,7 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
     [/had to step down/, () => ({ down: 1 })],
     [/stayed the leader/, () => ({ down: 0 })],
   ],
+  'who-knew-what': [[/(\d+) of ([1-9]\d*) pairs/, ([heard, pairs]) => ({ heard: heard! / pairs! })]],
   'who-wants-cake': [
     [/^(\d+) of you were first/, ([owners]) => ({ owners: owners! })],
     [/on (\d+) phones?/, ([wrong]) => ({ wrong: wrong! })],

@@ -3,7 +3,14 @@ import { textWidthPx } from '#client/views/mesh/layout/name-position.ts';
 import type { Mark } from '#client/views/slides/layout/marks.ts';
 import { type Drawing, FRAMES, layOut, layOutForPhone, teamGrid } from '#client/views/slides/layout/panels.ts';
 import { labNamed } from '#src/course/contents.ts';
-import { type AnyLab, type AnyLabTypes, defaultSettings, type ScriptStep } from '#src/lesson/lab-kit/lab.ts';
+import {
+  type AnyLab,
+  type AnyLabTypes,
+  defaultSettings,
+  type ScriptStep,
+  type Seen,
+  type PlayerGroups,
+} from '#src/lesson/lab-kit/lab.ts';
 import { ownPicture, teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
 import type { Panel, StagePicture } from '#src/room/slides/slide.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
@@ -21,11 +28,26 @@ function classesOf(lab: AnyLab): ToldClass[] {
   return [
     ...[4, 7].flatMap((nodes) => seeds(tries(4, 30)).map((seed) => ({ nodes, seed }))),
     ...[24, 28].flatMap((nodes) => seeds(tries(1, 6)).map((seed) => ({ nodes, seed }))),
-    ...seeds(tries(lab.groups ? 1 : 0, 2)).map((seed) => ({ nodes: 150, seed })),
+    ...seeds(tries(lab.groups || lab.playsOverOverlay ? 1 : 0, 2)).map((seed) => ({ nodes: 150, seed })),
     ...Object.values(lab.variants).flatMap((changes) =>
       seeds(tries(2, 10)).map((seed) => ({ nodes: 8, seed, changes })),
     ),
   ];
+}
+
+/** The groups with what they had reported, at some moments all through their round. */
+function momentsOf({ groups, historyOf }: Seen<AnyLabTypes>): PlayerGroups<AnyLabTypes>[] {
+  const histories = groups.map((group) => historyOf(group).reports);
+  const every = Math.ceil(histories[0]!.length / 15);
+  const times = histories[0]!.flatMap(({ at }, i) => (i % every === 0 ? at : []));
+  return times.map((time) =>
+    groups.map((group, i) =>
+      group.map((player) => ({
+        ...player,
+        reported: histories[i]!.findLast(({ id, at }) => id === player.id && at <= time)?.reported ?? {},
+      })),
+    ),
+  ) as unknown as PlayerGroups<AnyLabTypes>[];
 }
 
 const flat = (marks: readonly Mark[]): Mark[] =>
@@ -92,10 +114,16 @@ test.for(await labsWithSlides())(
             faultsOf(
               layOut([{ picture, title: group.length > 2 ? ['Team 1'] : undefined }], size, { cast, isLive: true }),
             );
-          check(
-            'a team',
-            live(teamPicture(pictures, group, settings, messages), teamGrid(groups.length, group.length).size),
-          );
+          for (const atThatTime of pictures.ofClass ? momentsOf(seen) : []) {
+            check('the class', faultsOf(layOut(pictures.ofClass!(atThatTime), FRAMES.live, { cast, isLive: true })));
+            for (const self of pictures.ofNode ? atThatTime[0] : [])
+              check('a node', live(pictures.ofNode!(self), FRAMES.own));
+          }
+          if (!pictures.ofClass)
+            check(
+              'a team',
+              live(teamPicture(pictures, group, settings, messages), teamGrid(groups.length, group.length).size),
+            );
           for (const self of [group[0], group.at(-1)!]) {
             const own = messages.filter(({ from, to }) => from === self.id || to === self.id);
             const last = new Map(own.map((message) => [`${message.from} ${message.to}`, message]));

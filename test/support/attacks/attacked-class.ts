@@ -183,7 +183,7 @@ export class AttackedClass {
     const round = newRound(LAB, 1, settings, [honest.map(({ id }) => id)], cluster.random.next);
     const state = (this.#round = new RoundState(LAB, round));
     for (const { id, node, protocols } of honest) node.dispatch(() => protocols.lab.assign(assignmentOf(round, id)));
-    let progress: RoundProgress = { step: 0, links: [], gone: [] };
+    let progress: RoundProgress = { step: 0, cues: {}, links: [], gone: [] };
     for (let ms = 0; ms < LAB_ENDS_WITHIN_MS; ms += LOOK_EVERY_MS) {
       cluster.time.runFor(LOOK_EVERY_MS);
       const move = advanceScript(LAB, settings, progress, state);

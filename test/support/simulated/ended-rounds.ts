@@ -5,12 +5,12 @@ import { answerFeedback, withOwnRowMarked } from '#client/pages/student/lab/own-
 import { timelineLayoutOf } from '#client/views/timeline/timeline-layout.ts';
 import { ReplayedActivity } from '#client/session/replay/replayed-activity.ts';
 import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
-import { endRound, hasGroups } from '#src/lesson/observer/round-end.ts';
+import { endRound } from '#src/lesson/observer/round-end.ts';
 import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { ticksOf } from '#client/views/spacetime/time-axis.ts';
 import type { RoundProgress } from '#src/lesson/lab-kit/director.ts';
-import { type AnyLab, defaultSettings, sumOf, answerTextOf } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, defaultSettings, sumOf, answerTextOf, hasGroups } from '#src/lesson/lab-kit/lab.ts';
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 import { type Round, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { type AppliedRules, storyOf } from '#src/lesson/lab-kit/story.ts';

@@ -42,9 +42,42 @@ const are =
 
 const tenths = (value: number) => Number(value.toFixed(1));
 const fieldOf = ({ body }: Message<AnyLabTypes>, name: string) => Reflect.get(body ?? {}, name);
+const arrived = (messages: Round['messages'], wanted: string) =>
+  messages.filter(({ type, arrivesAt }) => type === wanted && arrivesAt !== null);
 const countOf = ({ role = [] }: Actor) => Number(/^(\d+) more/.exec(textOf(role, String))?.[1] ?? 1);
 
 const RULES: { readonly [lab: string]: (round: Round, panel: Panel) => readonly Rule[] } = {
+  'spread-the-news': ({ players, messages }) => {
+    const news = arrived(messages, 'news');
+    const told = new Set([players[0]!.id, ...news.map(({ to }) => to)]);
+    const answered = new Set(
+      arrived(messages, 'ask-answer').flatMap((answer) => (fieldOf(answer, 'hasNews') ? answer.to : [])),
+    );
+    const wayCount = new Set(news.map(({ from, to }) => `${from} ${to}`)).size;
+    return [
+      [/reached N of N nodes/, are(told.size, players.length)],
+      [/^Never told: N/, are(players.length - told.size)],
+      [/^N of N messages went/, are(wayCount - (told.size - 1), wayCount)],
+      [/^After asking, N of N/, are(told.size + answered.size, players.length)],
+    ];
+  },
+  'who-knew-what': () => [],
+  'one-decision': ({ groups, messages }, panel) => {
+    const leader = actorsIn(panel)[0]?.id;
+    const term = Number(/\d+/.exec(textOf(panel.title ?? [], String)));
+    const countWith = (id: string | undefined, yeses: readonly Message<AnyLabTypes>[]) =>
+      1 + new Set(yeses.flatMap(({ from, to }) => (to === id ? from : []))).size;
+    const votesIn = (inTerm: number) =>
+      arrived(messages, 'vote').filter(({ body }) => isDeepStrictEqual(body, { term: inTerm, isGranted: true }));
+    const confirmations = arrived(messages, 'appended').filter((message) => fieldOf(message, 'isStored'));
+    return [
+      [/^N of N groups$/, are(4, groups.length)],
+      [/[Tt]erm N$/, ([won], [id = leader]) => countWith(id, votesIn(won)) >= 4],
+      [/N of N votes/, are(countWith(leader, votesIn(term)), 7)],
+      [/^N of N: .* to elect/, (numbers, about) => are(about.length, 7)(numbers)],
+      [/^With the leader, N of N/, are(countWith(leader, confirmations), 7)],
+    ];
+  },
   'two-generals': ({ settings, playerOf }, panel) => [
     [/sent or received message N/, are(settings.messages)],
     [/message N/, are(Math.max(...actorsIn(panel).map(({ id }) => playerOf(id)!.reported.lastSent ?? 0)))],
@@ -230,6 +263,34 @@ function untracedTally({ picture }: Panel, { groups }: Round): string[] {
   return isDeepStrictEqual(drawn.sort(), played.sort()) ? [] : ['the tally'];
 }
 
+/** Each node's first teller is the one whose news arrived first, and the others are all the rest. */
+function untracedSpread({ picture }: Panel, { messages }: Round): string[] {
+  if (picture.kind !== 'spread') return [];
+  const news = arrived(messages, 'news').sort((a, b) => a.arrivesAt! - b.arrivesAt!);
+  return picture.reached.flatMap(({ actor, hops, toldBy, toldAgainBy }) => {
+    const tellers = [...new Set(news.flatMap(({ from, to }) => (to === actor.id ? from : [])))];
+    const first = hops === 0 ? undefined : tellers.shift();
+    return first === toldBy && isDeepStrictEqual(toldAgainBy ?? tellers, tellers) ? [] : 'the tree';
+  });
+}
+
+/** A row that names a note has the vector that this note carried, and a result is the maximum of the rows above. */
+function untracedVectors({ picture }: Panel, { messages }: Round): string[] {
+  if (picture.kind !== 'vectors') return [];
+  const { writers, rows } = picture;
+  return rows.flatMap(({ label, entries, isResult }) => {
+    const [, writer, nth] = /^(.+)’s (first|second) note$/.exec(textOf(label, String)) ?? [];
+    if (!writer && !isResult) return [];
+    const note = arrived(messages, 'note')
+      .filter(({ from }) => from === writer)
+      .at(nth === 'first' ? 0 : -1);
+    const expected = writers.map(({ id }, i) =>
+      note ? (fieldOf(note, 'vector')[id] ?? 0) : Math.max(...rows.slice(0, -1).map((row) => row.entries[i]!.count!)),
+    );
+    return are(...expected)(entries.map(({ count }) => count!)) ? [] : 'a vector';
+  });
+}
+
 /** The parts that don't follow from the trace. The sentence counts, too, unless it states the idea or imagines. */
 export function untracedParts(lab: AnyLab, { says, panels, idea }: Slide, seen: Seen<AnyLabTypes>): string[] {
   const round = roundOf(seen);
@@ -241,5 +302,7 @@ export function untracedParts(lab: AnyLab, { says, panels, idea }: Slide, seen: 
     ...untracedArrows(lab, panel, round),
     ...untracedBars(panel, round),
     ...untracedTally(panel, round),
+    ...untracedSpread(panel, round),
+    ...untracedVectors(panel, round),
   ]);
 }

@@ -14,6 +14,7 @@
   import SlideList from '../../../views/slides/SlideList.svelte';
   import WriteLink from './WriteLink.svelte';
   import SimulatorFailed from '../../../views/SimulatorFailed.svelte';
+  import NodeMark from '../../../views/marks/NodeMark.svelte';
 
   /**
    * The open activity (a lab, or a question of the teacher's own) on a student's page. First the student predicts the
@@ -64,7 +65,7 @@
   {/if}
 {/snippet}
 
-<section class="lesson" aria-labelledby="lesson">
+<section class="lesson" class:pictured={activity.phase === 'play' && activity.ownPicture} aria-labelledby="lesson">
   <p class="title muted">
     {activity.isLab || isQuestionShown ? activity.title : questionText}
     {#if activity.team !== null}<b>{activity.team}</b>{/if}
@@ -179,9 +180,14 @@
       {#if teamHint && !activity.ownPicture}<p class="note muted">{teamHint}</p>{/if}
       <div class="turn stack">
         {#if activity.choicesEndAt !== null}<Countdown endsAt={activity.choicesEndAt} />{/if}
-        <div class="answers choices">
-          {#each activity.choices as { question, value, label } (label)}
-            <button type="button" onclick={() => actions.decide(question, value)}>{label}</button>
+        <div class="answers choices" class:faces={activity.choices[0]?.faceOf}>
+          {#each activity.choices as { question, value, label, faceOf, isDisabled } (JSON.stringify([question, value]))}
+            {@const face = activity.cast.find(({ id }) => id === faceOf)?.face}
+            <button type="button" disabled={isDisabled} onclick={() => actions.decide(question, value)}>
+              {#if face}
+                <svg viewBox="-24 -24 48 48" aria-hidden="true"><NodeMark look="joined" {face} radius={23} /></svg>
+              {/if}{label}
+            </button>
           {/each}
         </div>
       </div>
@@ -274,6 +280,30 @@
     font-weight: 600;
   }
 
+  .faces {
+    grid-template-columns: repeat(auto-fit, minmax(6.5rem, 1fr));
+    gap: var(--gap-2);
+  }
+
+  .faces button {
+    overflow: hidden;
+    padding: var(--gap-1);
+    font-size: var(--size-text);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+
+  .faces svg {
+    --node-color: var(--border-strong);
+    display: block;
+    width: 44px;
+    margin-inline: auto;
+  }
+
+  .faces :disabled svg {
+    opacity: 0.3;
+  }
+
   button[aria-pressed='true'] {
     border-color: var(--text);
     background: var(--text);
@@ -288,5 +318,32 @@
   .letter {
     margin-inline-end: var(--gap-3);
     font-weight: 700;
+  }
+
+  /* With the browser's own bars, a small phone has to show a picture and its buttons in 550 pixels. */
+  @media (max-height: 760px) {
+    .pictured {
+      gap: var(--gap-1);
+      font-size: var(--size-text);
+    }
+
+    .pictured h2 {
+      font-size: var(--size-large);
+    }
+
+    .pictured .turn {
+      position: sticky;
+      bottom: 0;
+      gap: var(--gap-1);
+      background: var(--surface);
+    }
+
+    .pictured button {
+      min-height: 44px;
+    }
+
+    .faces svg {
+      width: 28px;
+    }
   }
 </style>

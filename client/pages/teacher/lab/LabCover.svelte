@@ -13,6 +13,9 @@
   import Votes from '../../../views/slides/Votes.svelte';
   import TeamPictures from './TeamPictures.svelte';
   import TeamCards from './TeamCards.svelte';
+  import { FRAMES } from '../../../views/slides/layout/panels.ts';
+  import Picture from '../../../views/slides/Picture.svelte';
+  import TeamsSlide from './TeamsSlide.svelte';
 
   /**
    * The slide that covers the picture of the mesh during an activity (a lab, or a question of the teacher's own): its
@@ -50,7 +53,11 @@
   {/if}
 {/snippet}
 
-{#if activity.phase === 'play' && activity.setupPicture}
+{#if activity.classPanels}
+  <TeamsSlide {activity} shownCount={activity.cards.length}>
+    <Picture panels={activity.classPanels} cast={activity.cast} frame={FRAMES.live} isLive />
+  </TeamsSlide>
+{:else if activity.phase === 'play' && activity.setupPicture}
   <TeamPictures {activity} />
 {:else if activity.phase === 'play'}
   <TeamCards {activity} />

@@ -6,6 +6,7 @@
   import Button from '../../../ui/Button.svelte';
   import LessonDownloads from '../saved-lesson/LessonDownloads.svelte';
   import UnplugSwitch from '../network/UnplugSwitch.svelte';
+  import { FIRST_LESSON } from '#src/course/bundled-plans.ts';
 
   /** The side panel while no lab is open. It lists the course's labs, and the services to play with outside a lab. */
   interface Props {
@@ -25,6 +26,7 @@
     ['leader', 'Watch the leader'],
   ] as const;
 
+  let problem = $state<string | null>(null);
   let openingLabName = $state<string | null>(null);
   const playedLabNames = $derived(new Set(snapshot.rounds.map(({ name }) => name)));
   const nextLab = $derived(LABS.find(({ name }) => !playedLabNames.has(name)) ?? LABS[0]!);
@@ -37,6 +39,11 @@
     await actions.press({ do: 'open', item: { lab: name } });
     openingLabName = null;
   }
+
+  async function startFirstLesson(): Promise<void> {
+    problem = await actions.teach(FIRST_LESSON);
+    if (problem === null) await actions.press({ do: 'enter item', index: 0 });
+  }
 </script>
 
 <section class="stack" aria-labelledby="today">
@@ -46,11 +53,16 @@
     simulated students join.
   </p>
   <p class="flex-row wrap">
-    <Button look="main" {disabled} onclick={() => void openLab(nextLab.name)}
-      >{playedLabNames.size > 0 ? 'Go on' : 'Start'} with ‘{nextLab.title}’</Button
-    >
+    {#if playedLabNames.size === 0 && !snapshot.plan}
+      <Button look="main" {disabled} onclick={() => void startFirstLesson()}>Start the first lesson</Button>
+    {:else}
+      <Button look="main" {disabled} onclick={() => void openLab(nextLab.name)}
+        >{playedLabNames.size > 0 ? 'Go on' : 'Start'} with ‘{nextLab.title}’</Button
+      >
+    {/if}
     <Button onclick={onplan}>{snapshot.plan ? 'Show the plan' : 'Plan a lesson'}</Button>
   </p>
+  {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
   {#if offline}<p data-testid="labs-need-server" class="muted">
       Labs are loaded from the server, so until it’s back you can only open those that are here already: your plan’s,
       and those that you have played.

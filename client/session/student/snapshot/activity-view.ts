@@ -1,7 +1,7 @@
 import type { Role } from '#src/lesson/lab-kit/lab.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
-import type { StagePicture } from '#src/room/slides/slide.ts';
+import type { Panel } from '#src/room/slides/slide.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 
 /**
@@ -33,7 +33,7 @@ export interface StudentActivityView extends Pick<
   readonly recorded: RecordedRound | null;
   readonly self: NodeId;
   /** All that this node can see. Null before the round, for students who watch, and for a lab without pictures. */
-  readonly ownPicture: StagePicture | null;
+  readonly ownPicture: Panel['picture'] | null;
   /** What happened in this student's team, if `slides` are about another. */
   readonly teamSlides: TeacherActivityView['slides'];
   /** False for a question of the teacher's own. */
@@ -50,6 +50,10 @@ export interface StudentActivityView extends Pick<
     readonly question: string;
     readonly value: Json;
     readonly label: string;
+    /** The node whose face is on the button. */
+    readonly faceOf?: NodeId | undefined;
+    /** It can't be chosen, and only keeps the other buttons in their places. */
+    readonly isDisabled?: boolean;
   }[];
   /** When the first of `choices` is made automatically, by the device's real clock. Null if none has a time limit. */
   readonly choicesEndAt: Milliseconds | null;

@@ -1,7 +1,7 @@
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, hasGroups } from '#src/lesson/lab-kit/lab.ts';
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 import type { RoundOutcome } from '#src/lesson/lead/state.ts';
-import { endRound, hasGroups } from '#src/lesson/observer/round-end.ts';
+import { endRound } from '#src/lesson/observer/round-end.ts';
 import { MAX_RECORDED_LENGTH } from '#src/room/activity/activity-schema.ts';
 import { type ExplainedRound, type LabActivity, withResult } from '#src/room/activity/activity.ts';
 import { NOTHING_IMAGINED } from '#src/lesson/lab-kit/telling.ts';

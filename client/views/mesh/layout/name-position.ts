@@ -117,7 +117,7 @@ const letterEms = (letter: string): number => ASCII_EMS[letter.charCodeAt(0)] ??
 
 function estimateEms(letter: string): number {
   if (/[ijl.,:;|'!\s]/.test(letter)) return 0.33;
-  if (/[frt]/.test(letter)) return 0.43;
+  if (/[frt‘’]/.test(letter)) return 0.43;
   if (/[mwMW@%…]/.test(letter)) return 0.95;
   if (/[A-Z]/.test(letter)) return 0.7;
   // Beyond Latin, Greek and Cyrillic, letters are as wide as they are high, some wider.

@@ -10,6 +10,9 @@ import { drawRing } from './ring.ts';
 import { drawStage } from './stage.ts';
 import { drawTally } from './tally.ts';
 import { drawTime } from './time.ts';
+import { drawSeats } from './seats.ts';
+import { drawSpread } from './spread.ts';
+import { drawVectors } from './vectors.ts';
 
 /** Lays out panels beside or above each other, with as much detail as has room in all of them. */
 
@@ -22,6 +25,7 @@ export interface Drawing extends Size {
 /** The room for pictures on a projector of 1280×720, and for a node's own on a phone. Pages scale them. */
 export const FRAMES = {
   slide: { width: 1_200, height: 496 },
+  live: { width: 1_200, height: 540 },
   idea: { width: 720, height: 476 },
   question: { width: 720, height: 350 },
   own: { width: 560, height: 400 },
@@ -92,6 +96,9 @@ function drawPanel(panel: Panel, box: Box, detail: Detail, setting: Setting): Om
   else if (picture.kind === 'time') drawTime(sheet, picture, detail, setting);
   else if (picture.kind === 'chart') drawChart(sheet, picture, setting);
   else if (picture.kind === 'ring') drawRing(sheet, picture, setting);
+  else if (picture.kind === 'spread') drawSpread(sheet, picture, setting);
+  else if (picture.kind === 'vectors') drawVectors(sheet, picture, setting);
+  else if (picture.kind === 'seats') drawSeats(sheet, picture, detail, setting);
   else drawTally(sheet, picture, detail, setting);
   return { marks: [...frame.marks, ...sheet.marks], clashCount: frame.clashCount + sheet.clashCount };
 }

@@ -22,6 +22,8 @@ export const THING_PX = 38;
 const SIGN_PX = 26;
 export const GAP_PX = 6;
 
+/** A shorter piece of a name says nothing. */
+export const MIN_NAME_PX = 85;
 /** Enough for ‘Hedgehog 2’ and ‘Student 173’. */
 const MAX_NAME_EMS = 6;
 
@@ -117,9 +119,9 @@ export function facePiece({ id, tone, state, lies }: Actor, cast: Cast, radius: 
   return { width: 2 * radius, height: 2 * radius, at: (centre) => [{ kind: 'face', ...look, ...centre }] };
 }
 
-/** A disc with a face, or a square for a machine. A leader wears a crown, and a liar has a mask. */
+/** A disc with a face, or a square for a machine. A leader wears a crown, a liar has a mask, and a candidate a hand. */
 export function actorPiece(actor: Actor, cast: Cast, radius: number): Piece {
-  const { id, sign, leads, lies, tone, state } = actor;
+  const { id, sign, leads, lies, isCandidate, tone, state } = actor;
   const member = cast.find((each) => each.id === id);
   const isMachine = sign === 'server' || sign === 'storage';
   const disc = facePiece(actor, cast, radius);
@@ -128,8 +130,9 @@ export function actorPiece(actor: Actor, cast: Cast, radius: number): Piece {
   const body = isMachine
     ? framed(signPiece(sign, 'text', 1.4 * radius), disc, radius / 4, { fill: 'paper', stroke: 'text' })
     : disc;
-  const badge = lies
-    ? roundSign('mask', 'text', { fill: 'paper', stroke: 'text' }, 0.9 * radius)
+  const badgeSign = lies ? 'mask' : isCandidate && 'hand';
+  const badge = badgeSign
+    ? roundSign(badgeSign, 'text', { fill: 'paper', stroke: 'text' }, 0.9 * radius)
     : isMachine && member && facePiece({ id, state }, cast, 0.42 * radius);
   return {
     ...body,
@@ -137,7 +140,7 @@ export function actorPiece(actor: Actor, cast: Cast, radius: number): Piece {
       ...body.at({ x, y }),
       ...(inner && !isMachine && !state ? inner.at({ x, y }) : []),
       ...(leads ? signPiece('crown', 'crown', radius).at({ x, y: y - 1.05 * radius }) : []),
-      ...(badge ? badge.at({ x: x + 0.72 * radius, y: y + (lies ? 0.68 : -0.75) * radius }) : []),
+      ...(badge ? badge.at({ x: x + 0.72 * radius, y: y + (badgeSign ? 0.68 : -0.75) * radius }) : []),
     ],
   };
 }
@@ -158,8 +161,11 @@ function linesOf(text: string, maxWidth: number): string[] {
   return lines;
 }
 
+export const paragraphPiece = (words: Words, cast: Cast, maxWidth: number): Piece =>
+  column(linesOf(shownText(words, cast), maxWidth).map((line) => textPiece(line)));
+
 export function bubblePiece(thought: Words, cast: Cast, maxWidth: number): Piece {
-  const content = column(linesOf(shownText(thought, cast), maxWidth).map((line) => textPiece(line)));
+  const content = paragraphPiece(thought, cast, maxWidth);
   return framed(content, { width: content.width + 20, height: content.height + 16 }, 20, {
     fill: 'paper',
     stroke: 'text',

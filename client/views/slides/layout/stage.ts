@@ -19,6 +19,7 @@ import {
   textPiece,
   THING_PX,
   thingPiece,
+  MIN_NAME_PX,
 } from './pieces.ts';
 import { boundsOf, type Detail, grown, placesAround, type Setting, type Sheet } from './sheet.ts';
 
@@ -37,8 +38,6 @@ interface Placed {
 const WALL_PX = 18;
 const HULL_MARGIN_PX = 12;
 const MAX_SPACING_PX = 620;
-/** A shorter piece of a name says nothing. */
-const MIN_NAME_PX = 85;
 /** The least that leaves room for a thing on an arrow. */
 const MIN_ROW_GAP_PX = 62;
 const MAX_QUEUE_PLACE_PX = 64;
@@ -161,15 +160,16 @@ function drawQueue(sheet: Sheet, { queue }: Actor, body: Box, keptFreePx: number
   return lane;
 }
 
-function drawWall(sheet: Sheet, { wallBefore }: StagePicture, placed: readonly Placed[]): number | null {
+function drawWall(sheet: Sheet, { wallBefore, hulls }: StagePicture, placed: readonly Placed[]): number | null {
   const index = placed.findIndex(({ actor }) => actor.id === wallBefore);
   const [before, after] = [placed[index - 1], placed[index]];
   if (!before || !after) return null;
   const x = (before.bounds.right + after.bounds.left) / 2;
+  if (hulls && after.body.left - before.body.right < WALL_PX + HULL_MARGIN_PX) sheet.clashCount += 1;
   // Between long names, the wall ends above them.
   const hasRoom = after.bounds.left - before.bounds.right >= WALL_PX;
   const [from, to] = [
-    { x, y: after.body.top - 10 },
+    { x, y: hulls && hasRoom ? sheet.box.top + LINE_PX : after.body.top - 10 },
     { x, y: hasRoom ? sheet.box.bottom : after.body.bottom },
   ];
   sheet.ground.push({ kind: 'wall', from, to });
@@ -177,7 +177,8 @@ function drawWall(sheet: Sheet, { wallBefore }: StagePicture, placed: readonly P
 }
 
 function drawHulls(sheet: Sheet, { hulls = [] }: StagePicture, placed: readonly Placed[], cast: Cast): void {
-  const bottom = sheet.box.bottom - THING_PX;
+  const lowest = Math.max(...placed.map(({ bounds }) => bounds.bottom));
+  const bottom = Math.min(sheet.box.bottom - THING_PX, lowest + HULL_MARGIN_PX);
   const drawn = hulls.flatMap(({ around, label, tone = 'muted' as const }, nth) => {
     const members = placed.filter(({ actor }) => around.includes(actor.id));
     if (members.length === 0) return [];

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { AnyLab, AnyLabTypes, LabHost, Player } from '../../../lesson/lab-kit/lab.ts';
+import { type AnyLab, type AnyLabTypes, type LabHost, type Player, CUE } from '../../../lesson/lab-kit/lab.ts';
 import { reportSchemaOf } from '../../../lesson/lab-kit/report.ts';
 import type { AllServices } from '../../../lesson/lab-kit/services.ts';
 import { ALGORITHMS, DELAYS, FAILURES } from '../../../lesson/lab-kit/system-models.ts';
@@ -73,7 +73,8 @@ function callsOf(lab: AnyLab, host: Host, dispatcher: Dispatcher): CallTable {
     /** Asks the student to pick one of `candidates`. After `withinMs`, the callback `otherwiseId` picks instead. */
     choose(callbackId, uncheckedQuestion, candidates, otherwiseId, withinMs) {
       const question = checkedArgument('choose', textSchema, uncheckedQuestion);
-      if (!Object.hasOwn(lab.choices ?? {}, question)) throw new Mistake(`This lab has no question ‘${question}’.`);
+      if (question !== CUE && !Object.hasOwn(lab.choices ?? {}, question))
+        throw new Mistake(`This lab has no question ‘${question}’.`);
       const otherwise = otherwiseId === undefined ? undefined : dispatcher.remoteCallback(otherwiseId);
       const deadline = otherwise && {
         withinMs: checkedDelay('choose', withinMs),

@@ -28,9 +28,9 @@ test('PLAN-3 they only use a lab’s named variants, whose marked answers the la
       expect(Object.values((await labNamed(item.lab))!.variants), item.lab).toContainEqual(item.settings);
 });
 
-test('the first two lessons fit into 45 minutes, and the chapter into two lectures', () => {
-  const [first, merging, chapter] = LESSONS.map(({ plan }) => minutesOf(plan));
-  expect(Math.max(first!, merging!, chapter! / 2)).toBeLessThanOrEqual(45);
+test('the first three lessons fit into 45 minutes, and the chapter into two lectures', () => {
+  const [first, merging, failures, chapter] = LESSONS.map(({ plan }) => minutesOf(plan));
+  expect(Math.max(first!, merging!, failures!, chapter! / 2)).toBeLessThanOrEqual(45);
 });
 
 test('PLAN-4 no node gets the solution of a question', () => {

@@ -36,7 +36,7 @@ export class StudentPage extends NodeUser implements PhoneUser {
     startStudentRoutines(this, seat, () => this.node.roomConnection.mesh.classSize(), random, timers);
     const own = random.fork(`choices ${seat}`);
     const choose = (): void => {
-      const choices = this.session.snapshot.activity?.choices ?? [];
+      const choices = this.session.snapshot.activity?.choices.filter(({ isDisabled }) => !isDisabled) ?? [];
       const choice = choices.length === 0 ? undefined : choices[own.below(choices.length)];
       if (choice) this.session.decide(choice.question, choice.value);
       timers.after(randomPauseMs(CHOOSING_MS, own), choose);

@@ -23,6 +23,7 @@ import { labsWithSlides } from '../../../../support/simulated/told-rounds.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { tries } from '../../../../support/tries.ts';
 import type { ReportedFields } from '#src/lesson/lab-kit/report.ts';
+import { actorsIn } from '#src/room/slides/view.ts';
 
 // Pages log what a lab couldn't handle, and go on.
 vi.stubGlobal('reportError', () => {});
@@ -91,8 +92,9 @@ test.each(LABS)('$name has a result, whatever a node reports', async ({ name }) 
 test.each(await labsWithSlides())(
   'the live pictures of $name keep a node that the lab can’t read',
   async ({ name }) => {
-    const pictures = (await fetchLab(name))!.pictures!;
-    const { groups, activity } = await play(name, { nodes: 4 });
+    const lab = (await fetchLab(name))!;
+    const pictures = lab.pictures!;
+    const { groups, activity } = await play(name, { nodes: Math.max(4, lab.groups?.(defaultSettings(lab))[0] ?? 0) });
     const unreadable = new Proxy({}, { get: () => expect.unreachable('the lab can’t read this') });
     const [first, ...others] = groups[0]!;
     const liar = { ...first, reported: unreadable };
@@ -103,7 +105,8 @@ test.each(await labsWithSlides())(
       ownPicture(pictures, liar, activity.settings, [message]),
     ];
 
-    for (const { rows } of drawn) expect(rows.flat().map(({ id }) => id)).toContain(liar.id);
+    for (const picture of drawn) expect(actorsIn({ picture }).map(({ id }) => id)).toContain(liar.id);
+    expect(() => pictures.ofClass?.([[liar, ...others]])).not.toThrow();
   },
 );
 

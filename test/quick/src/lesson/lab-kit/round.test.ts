@@ -46,7 +46,7 @@ test('a node whose page was reloaded has been down, though nobody was told', () 
 test('a page that was reloaded in a later step waits until it has heard from everybody', () => {
   const roundState = roundStateOf();
   const quick = { ...lab, script: () => [{ label: 'Nothing happens', until: () => true }] };
-  const isOver = () => advanceScript(quick, {}, { step: 1, links: [], gone: [] }, roundState).isOver;
+  const isOver = () => advanceScript(quick, {}, { step: 1, cues: {}, links: [], gone: [] }, roundState).isOver;
   roundState.add(new TracedIncarnation(A).did(1, ready()));
   expect(isOver()).toBe(false);
   roundState.add(new TracedIncarnation(B).did(1, ready()));

@@ -1,0 +1,37 @@
+import type { SeatsPicture } from '#src/room/slides/slide.ts';
+import { heightOf, widthOf } from '../../mesh/layout/geometry.ts';
+import { actorPiece, column, GAP_PX, LINE_PX, MIN_NAME_PX, namePiece, thingPiece } from './pieces.ts';
+import type { Detail, Setting, Sheet } from './sheet.ts';
+
+/** Lays out groups as rows of seats. */
+
+/** Room at each end of a row, for a thing. */
+const END_PX = 175;
+const WALL_PX = 24;
+
+export function drawSeats(sheet: Sheet, { rows }: SeatsPicture, detail: Detail, { cast }: Setting): void {
+  const { box } = sheet;
+  const rowPx = heightOf(box) / rows.length;
+  // A crown takes up half a radius above its face.
+  const radius = Math.min(detail.radius, (rowPx - LINE_PX - 2) / 2.5);
+  rows.forEach(({ actors, wallBefore, left, right }, rowIndex) => {
+    const top = box.top + rowIndex * rowPx;
+    const y = top + rowPx / 2 + radius / 4;
+    if (rowIndex > 0)
+      sheet.ground.push({ kind: 'path', d: `M${box.left} ${top}H${box.right}`, stroke: 'faint', strokeWidth: 1 });
+    const wallIndex = actors.findIndex(({ id }) => id === wallBefore);
+    const wallPx = wallIndex < 0 ? 0 : WALL_PX;
+    const seatPx = (widthOf(box) - 2 * END_PX - wallPx) / actors.length;
+    actors.forEach((actor, i) => {
+      const name = seatPx >= MIN_NAME_PX && namePiece(actor, cast, seatPx - GAP_PX);
+      const x = box.left + END_PX + (i + 0.5) * seatPx + (i >= wallIndex ? wallPx : 0);
+      sheet.put(column([actorPiece(actor, cast, radius), name]), { x, y });
+    });
+    if (wallIndex >= 0) {
+      const x = box.left + END_PX + wallIndex * seatPx + wallPx / 2;
+      sheet.ground.push({ kind: 'wall', from: { x, y: top + GAP_PX }, to: { x, y: top + rowPx - GAP_PX } });
+    }
+    if (left) sheet.put(thingPiece(left, cast), { x: box.left + END_PX / 2, y: y - LINE_PX / 2 });
+    if (right) sheet.put(thingPiece(right, cast), { x: box.right - END_PX / 2, y: y - LINE_PX / 2 });
+  });
+}

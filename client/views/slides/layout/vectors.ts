@@ -1,0 +1,71 @@
+import type { VectorsPicture } from '#src/room/slides/slide.ts';
+import { centreOf, heightOf, widthOf } from '../../mesh/layout/geometry.ts';
+import {
+  actorPiece,
+  column,
+  framed,
+  GAP_PX,
+  LINE_PX,
+  namePiece,
+  paragraphPiece,
+  type Piece,
+  row,
+  shownText,
+  signPiece,
+  type Size,
+  textPiece,
+} from './pieces.ts';
+import type { Setting, Sheet } from './sheet.ts';
+
+/** Lays out vectors. Beside each number, the notes that it counts are drawn. */
+
+const MAX_WIDTH_PX = 1_000;
+const MAX_ROW_PX = 110;
+const LABEL_SHARE = 0.36;
+const MAX_DRAWN_NOTES = 2;
+
+export function drawVectors(sheet: Sheet, { counting, writers, rows }: VectorsPicture, { cast }: Setting): void {
+  const { box } = sheet;
+  const width = Math.min(MAX_WIDTH_PX, widthOf(box));
+  const labelPx = LABEL_SHARE * width;
+  const columnPx = (width - labelPx) / writers.length;
+  const radius = heightOf(box) / 13;
+  const headPx = 2 * radius + LINE_PX + 2 * GAP_PX;
+  const rowPx = Math.min(MAX_ROW_PX, (heightOf(box) - headPx) / rows.length);
+  const left = centreOf(box).x - width / 2;
+  const top = centreOf(box).y - (headPx + rows.length * rowPx) / 2;
+  const putRow = (label: Piece, cells: readonly Piece[], y: number) => {
+    sheet.put(label, { x: left + labelPx - 2 * GAP_PX - label.width / 2, y });
+    cells.forEach((cell, i) => sheet.put(cell, { x: left + labelPx + (i + 0.5) * columnPx, y }));
+  };
+
+  const heads = writers.map((writer) =>
+    column([
+      actorPiece(writer, cast, radius),
+      namePiece(writer, cast, columnPx - GAP_PX) ?? textPiece(shownText(writer.role ?? [], cast)),
+    ]),
+  );
+  putRow(textPiece(shownText(counting, cast), { ink: 'muted' }), heads, top + headPx / 2);
+  rows.forEach(({ label, entries, isResult }, i) => {
+    const rowTop = top + headPx + i * rowPx;
+    const vector = { left: left + labelPx, right: left + width, top: rowTop + 8, bottom: rowTop + rowPx - 8 };
+    sheet.ground.push({ kind: 'box', box: vector, radius: 14, fill: 'paper', stroke: 'muted' });
+    if (isResult) sheet.lines.push({ kind: 'path', d: `M${left} ${rowTop}h${width}`, stroke: 'text', strokeWidth: 4 });
+    const size = { width: columnPx - 2 * GAP_PX, height: heightOf(vector) - 2 * GAP_PX };
+    putRow(
+      paragraphPiece(label, cast, labelPx - 2 * GAP_PX),
+      entries.map((entry) => entryPiece(entry, size)),
+      rowTop + rowPx / 2,
+    );
+  });
+}
+
+function entryPiece({ count, tone }: VectorsPicture['rows'][number]['entries'][number], size: Size): Piece {
+  const ink = tone ? 'paper' : 'text';
+  const noteCount = count !== null && count <= MAX_DRAWN_NOTES ? count : 0;
+  const notes = Array.from({ length: noteCount }, () =>
+    signPiece('letter', tone ? 'paper' : 'muted', size.width / 4.5),
+  );
+  const number = textPiece(`${count ?? '?'}`, { ink, fontPx: Math.min(0.8 * size.height, 0.5 * size.width) });
+  return framed(row([number, row(notes, 0)]), size, 10, { fill: tone });
+}

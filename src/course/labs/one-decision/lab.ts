@@ -1,0 +1,179 @@
+import {
+  type Lab,
+  linkRulesBetween,
+  markedRight,
+  pickRandom,
+  type PlayerGroup,
+  type PlayerView,
+  type Role,
+} from '../../../lesson/lab-kit/lab.ts';
+import { always } from '../../../lesson/lab-kit/property.ts';
+import { toldBy } from '../../../lesson/lab-kit/telling.ts';
+import type { NodeId } from '../../../node/vocabulary.ts';
+import {
+  analyse,
+  ANSWERS,
+  groupFactsOf,
+  hasBooked,
+  isBehindWall,
+  isUnplugged,
+  largeSideOf,
+  leads,
+  type Member,
+  smallSideOf,
+} from './facts.ts';
+import { labels, pictures } from './pictures.ts';
+import { GROUP_SIZE, type LabTypes, MAJORITY, MAX_TERM, raftByHand } from './raft.ts';
+import { concept, tell, tellOne } from './slides.ts';
+
+/**
+ * The lab ‘One decision’. Groups of seven elect a leader, unplug it, elect another, and try to book a bus on both sides
+ * of a wall. A phone that falls asleep can cause another election at any time, so each step waits for a state that Raft
+ * comes back to by itself.
+ */
+
+/** The one of these nodes that they all follow, once each of their students has had their turn. */
+function settledLeaderOf(nodes: readonly Member[]): Member | undefined {
+  const isFollowed = (leader: Member) =>
+    nodes.every(
+      ({ reported }) => reported.leader === leader.id && reported.term === leader.reported.term && !reported.move,
+    );
+  return nodes.find(isFollowed);
+}
+
+function hasReplacedLeader(group: PlayerGroup<LabTypes>): boolean {
+  const term = settledLeaderOf(group.filter((player) => !isUnplugged(player)))?.reported.term ?? 0;
+  return group.some(({ reported }) => term > (reported.termAtPull ?? Infinity));
+}
+
+/** The leader goes on the small side, and so do the seats of those who have left. Then the large side has four voters. */
+function sideFor(self: Member, group: readonly Member[]): 'large side' | 'small side' {
+  const followers = group.filter((player) => !leads(player) || isUnplugged(player));
+  return followers.slice(-MAJORITY).includes(self) ? 'large side' : 'small side';
+}
+
+const knowsBooking = ({ reported }: Member) => reported.bookedBy !== undefined;
+
+function haveBothSidesTried(group: PlayerGroup<LabTypes>): boolean {
+  const small = smallSideOf(group);
+  const hasTried = ({ reported }: Member) => small.every(({ id }) => reported.storedBy?.includes(id));
+  return largeSideOf(group).every(knowsBooking) && small.filter(leads).every(hasTried);
+}
+
+function canFinish(group: PlayerGroup<LabTypes>): boolean {
+  if (group.every(knowsBooking)) return true;
+  // A majority has to be left without the leader, and then on one side of the wall.
+  if (group.length <= MAJORITY || group.some(({ reported }) => reported.term === MAX_TERM)) return false;
+  return group.length - smallSideOf(group).length >= MAJORITY || largeSideOf(group).every(knowsBooking);
+}
+
+const isCut = (a: Member, b: Member) =>
+  isUnplugged(a) || isUnplugged(b) || (isBehindWall(a) && isBehindWall(b) && a.reported.side !== b.reported.side);
+
+function roleOf(self: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): Role {
+  const { move, leader, votedFor, voters = [], booking, storedBy = [], bookedBy, hasPulled, cue } = self.reported;
+  if (isUnplugged(self))
+    return { title: 'Unplugged', text: 'No message gets in or out. Watch how the others replace you.' };
+  if (leads(self)) {
+    const asLeader = (text: string) => ({ title: 'The leader', text });
+    if (bookedBy) return asLeader('A majority has confirmed it. The bus is booked.');
+    if (booking) return asLeader(`Confirmations, with your own: ${storedBy.length}. It takes ${MAJORITY}.`);
+    return asLeader(
+      move
+        ? 'Ask the others to confirm your booking.'
+        : 'Every second, your node tells the others that it’s still there.',
+    );
+  }
+  if (votedFor === self.id && !leader)
+    return {
+      title: 'A candidate',
+      text: `Your node heard no leader, so it asks for votes. With its own, it has ${voters.length}. It takes ${MAJORITY}.`,
+    };
+  const asFollower = (text: string) => ({ title: 'A follower', text });
+  if (move === 'vote') return asFollower('Who gets your vote? You have only one in this term.');
+  if (!leader)
+    return asFollower(
+      votedFor
+        ? `Your vote went to ${nameOf(votedFor)}. If nobody gets ${MAJORITY}, a new term begins.`
+        : 'Your node knows of no leader.',
+    );
+  if (move === 'pull') return asFollower(`${nameOf(leader)} leads. Pull its plug, all together!`);
+  if (move === 'confirm') return asFollower(`${nameOf(leader)} wants to book the bus.`);
+  if (hasPulled) return asFollower('The plug comes out once the others have pulled, too.');
+  if (bookedBy) return asFollower('The bus is booked.');
+  if (booking && cue === 'book')
+    return asFollower(`Your node has confirmed the booking. It only counts once ${MAJORITY} have.`);
+  return asFollower(`Your node follows ${nameOf(leader)}, until that falls silent.`);
+}
+
+/** The election's timeouts count on the time limits. */
+const tap = { hasFixedLimit: true, simulatedChoice: pickRandom } as const;
+
+export default {
+  name: 'one-decision',
+  title: 'One decision',
+  protocol: raftByHand,
+  settings: {},
+  variants: {},
+  question: () => ({
+    setup:
+      'Your group of seven nodes must book one bus, and never two. So you elect a leader to do it, with a majority’s support. Then a wall splits you, and no message gets through.',
+    question: 'Which side will be able to book the bus?',
+    answers: [markedRight(ANSWERS.large), ANSWERS.small, ANSWERS.both, ANSWERS.neither],
+  }),
+  groups: () => [GROUP_SIZE],
+  seatsEverybody: true,
+  canFinish,
+  // The links stay open, so nobody is told of a fault, and no server is needed to mend it.
+  links: (group) =>
+    group.flatMap((a, i) =>
+      group.slice(i + 1).flatMap((b) => (isCut(a, b) ? linkRulesBetween(a.id, b.id, { blackhole: true }) : [])),
+    ),
+  choices: {
+    vote: { ...tap, label: (id, nameOf) => nameOf(id), faceOf: (id) => id },
+    pull: { ...tap, label: () => 'Pull the plug', faceOf: (id) => id },
+    book: { ...tap, label: () => 'Book the bus' },
+    confirm: { ...tap, label: () => 'Confirm the booking' },
+  },
+  script: () => [
+    {
+      label: 'Elect a leader. It takes 4 votes of 7',
+      cue: () => 'elect',
+      until: (group) => settledLeaderOf(group) !== undefined,
+    },
+    { label: 'Pull your leader’s plug, and elect another', cue: () => 'unplug', until: hasReplacedLeader },
+    {
+      label: 'The plugs are back in, but a wall splits each group',
+      cue: sideFor,
+      until: (group) =>
+        group.every(({ reported }) => reported.side) && settledLeaderOf(largeSideOf(group)) !== undefined,
+    },
+    { label: 'Leaders, book the bus. It takes 4 of 7 to confirm', cue: () => 'book', until: haveBothSidesTried },
+    { label: 'The wall falls', cue: () => 'heal', until: (group) => group.every(knowsBooking) },
+  ],
+  live: (group) => [groupFactsOf(group).elections.length, 'elections won'],
+  role: (self, _settings, nameOf) => roleOf(self, nameOf),
+  hasEarlyResult: (group) => hasBooked(group, 'large side'),
+  ...toldBy({ analyse, tell, tellOne }),
+  pictures,
+  labels,
+  stateLabel: (id, { leader, term }) =>
+    leader ? `${leader === id ? 'leads' : 'follows'} in term ${term}` : 'no leader',
+  concept,
+  properties: () => [
+    always('No term has two leaders', (group) => {
+      const terms = groupFactsOf(group).elections.map(({ term }) => term);
+      return new Set(terms).size === terms.length;
+    }),
+    always(
+      'The bus isn’t booked twice',
+      (group) => new Set(group.flatMap(({ reported }) => reported.bookedBy ?? [])).size <= 1,
+    ),
+  ],
+  measures: {
+    large: { label: 'Sides of four that booked', theory: () => 1, share: (group) => hasBooked(group, 'large side') },
+    small: { label: 'Sides of three that booked', theory: () => 0, share: (group) => hasBooked(group, 'small side') },
+  },
+  explanation:
+    'An election and a booking each take a majority of all nodes, and only one side of a wall can have that. An old leader may still believe that it leads, but it can decide nothing. The lab deals the timeouts, and puts the leader on the smaller side.',
+} satisfies Lab<LabTypes>;

@@ -1,0 +1,157 @@
+import {
+  type ArrowLabels,
+  bodyIfType,
+  type Pictures,
+  type PlayerGroup,
+  type PlayerView,
+} from '../../../lesson/lab-kit/lab.ts';
+import { atMost } from '../../../lesson/lab-kit/telling.ts';
+import type { NodeId } from '../../../node/vocabulary.ts';
+import type { Actor, SeatsPicture, Sign, StagePicture, Thing } from '../../../room/slides/slide.ts';
+import { say, type Words } from '../../../room/slides/words.ts';
+import { groupFactsOf, hasMajority, isBehindWall, isUnplugged, largeSideOf, leads, type Support } from './facts.ts';
+import { GROUP_SIZE, type LabTypes, MAJORITY } from './raft.ts';
+
+type SeatRow = SeatsPicture['rows'][number];
+
+/** The projector has room for this many groups. */
+export const MAX_ROWS = 4;
+
+export const VOTE: Thing = { sign: 'yes', text: say`vote` };
+export const CONFIRMED: Thing = { sign: 'bus', text: say`OK` };
+const VOTE_FOR_ME: Thing = { sign: 'hand', text: say`Vote?` };
+export const I_LEAD: Thing = { text: say`I lead` };
+const BOOK: Thing = { sign: 'bus', text: say`Book it?` };
+const BOOKED: Thing = { sign: 'bus', text: say`booked`, tone: 'good' };
+
+const actorOf = (player: Omit<PlayerView<LabTypes>, 'secret'>): Actor => ({
+  id: player.id,
+  leads: leads(player) && !isUnplugged(player),
+  isCandidate: player.reported.votedFor === player.id && !player.reported.leader,
+  state: isUnplugged(player) ? 'unplugged' : undefined,
+});
+
+/** A node that has left keeps its seat, because a majority is still one of all seven. */
+export function seated(players: PlayerGroup<LabTypes>, draw: (player: PlayerView<LabTypes>) => Actor): Actor[] {
+  return players[0].group.map((id) => {
+    const player = players.find((each) => each.id === id);
+    return player ? draw(player) : { id, state: 'asleep' };
+  });
+}
+
+/** The large side sits to the left of the wall. */
+export function walledRow(
+  players: PlayerGroup<LabTypes>,
+  actors: readonly Actor[],
+): Pick<SeatRow, 'actors' | 'wallBefore'> {
+  const largeIds = new Set<string>(largeSideOf(players).map(({ id }) => id));
+  const placeOf = ({ id, state }: Actor) => (largeIds.has(id) ? 0 : state === 'asleep' ? 1 : 2);
+  const sorted = actors.toSorted((a, b) => placeOf(a) - placeOf(b));
+  return { actors: sorted, wallBefore: sorted[MAJORITY]?.id };
+}
+
+export const shareOf = ({ length }: readonly unknown[]): Words => say`${length} of ${GROUP_SIZE}`;
+
+function liveRow(players: PlayerGroup<LabTypes>): SeatRow {
+  const term = Math.max(...players.map(({ reported }) => reported.term ?? 0));
+  const rivals = players.filter(({ id, reported }) => reported.term === term && reported.votedFor === id);
+  const toneOf = (id: NodeId | null | undefined) =>
+    (['blue', 'pink'] as const)[rivals.findIndex((rival) => rival.id === id)];
+  const [left, right] = rivals.map(({ id }): Thing => {
+    const { length } = players.filter(({ reported }) => reported.term === term && reported.votedFor === id);
+    return { text: length === 1 ? say`1 vote` : say`${length} votes`, tone: toneOf(id) };
+  });
+  const voters = seated(players, (player) => ({
+    ...actorOf(player),
+    tone: player.reported.term === term ? toneOf(player.reported.votedFor) : undefined,
+  }));
+  if (!players.every(({ reported }) => reported.side)) return { actors: voters, left, right };
+  if (!players.some(({ reported }) => reported.cue === 'book' || reported.cue === 'heal'))
+    return { ...walledRow(players, voters), left };
+
+  const { large, small } = groupFactsOf(players);
+  const progressOf = (support: Support | undefined): Thing | undefined =>
+    support && { sign: 'bus', text: shareOf(support.supporters), tone: hasMajority(support) ? 'good' : undefined };
+  const row = { ...walledRow(players, seated(players, actorOf)), left: progressOf(large) };
+  return players.some(isBehindWall) ? { ...row, right: progressOf(small) } : { ...row, wallBefore: undefined };
+}
+
+function ofNode(self: PlayerView<LabTypes>): StagePicture {
+  const { id, reported } = self;
+  const { term = 0, leader, candidates = [], voters = [], booking, storedBy = [], bookedBy, move } = reported;
+  const own: Actor = {
+    ...actorOf(self),
+    thinks: term > 0 ? say`Term ${term}` : undefined,
+    holds: bookedBy ? [BOOKED] : [],
+  };
+  const below = (senders: readonly Actor[], carries: Thing): StagePicture => {
+    const shown = atMost(
+      MAJORITY - 1,
+      senders.filter((sender) => sender.id !== id),
+    );
+    return {
+      kind: 'stage',
+      rows: shown.length > 0 ? [shown, [own]] : [[own]],
+      arrows: shown.map((sender) => ({ from: sender.id, to: id, carries })),
+    };
+  };
+  const plain = (ids: readonly NodeId[]) => ids.map((each) => ({ id: each }));
+  if (isUnplugged(self)) return below([], VOTE);
+  if (own.leads && booking) return below(plain(storedBy), CONFIRMED);
+  if (own.leads || own.isCandidate) return below(plain(voters), VOTE);
+  if (leader && move !== 'vote') return below([{ id: leader, leads: true }], move === 'confirm' ? BOOK : I_LEAD);
+  return below(
+    candidates.map((each) => ({ id: each, isCandidate: true })),
+    VOTE_FOR_ME,
+  );
+}
+
+/** Nodes that aren't in the class, with a wall after a bare majority of them. */
+export function splitStrangers(
+  sign: Sign,
+  count: number,
+  leaderSeat: number,
+  [large, small]: readonly [Words, Words],
+): StagePicture {
+  const ids = Array.from({ length: count }, (_, seat) => `seat ${seat}`);
+  const majority = Math.ceil(count / 2);
+  return {
+    kind: 'stage',
+    rows: [ids.map((id, seat) => ({ id, sign, leads: seat === leaderSeat }))],
+    arrows: [],
+    wallBefore: ids[majority],
+    hulls: [
+      { around: ids.slice(0, majority), label: large },
+      { around: ids.slice(majority), label: small },
+    ],
+  };
+}
+
+export const pictures: Pictures<LabTypes> = {
+  setUp: () => splitStrangers('person', GROUP_SIZE, 5, [say`four`, say`three, with the leader`]),
+  topRowCount: 0,
+  actorOf,
+  carriedBy(message) {
+    if (bodyIfType(message, 'vote')?.isGranted) return VOTE;
+    if (bodyIfType(message, 'appended')?.isStored) return CONFIRMED;
+    return message.type === 'appendEntries' ? I_LEAD : null;
+  },
+  ofNode,
+  ofClass(groups) {
+    const isBooking = groups[0].some(({ reported }) => reported.cue === 'book' || reported.cue === 'heal');
+    const key = isBooking
+      ? say`Crown: thinks that it leads. Bus: confirmations.`
+      : say`Hand: a candidate. Its colour: its voters. Crown: a leader.`;
+    const title =
+      groups.length > MAX_ROWS ? say`${MAX_ROWS} of ${groups.length} groups. ${key}` : say`Each row is a group. ${key}`;
+    return [{ title, picture: { kind: 'seats', rows: groups.slice(0, MAX_ROWS).map(liveRow) } }];
+  },
+};
+
+export const labels: ArrowLabels<LabTypes> = {
+  requestVote: ({ term }) => `vote in term ${term}?`,
+  vote: ({ isGranted }) => (isGranted ? 'yes' : 'no'),
+  appendEntries: 'heartbeat',
+  appended: ({ term, isStored }) => (isStored ? 'confirmed' : `it’s term ${term}`),
+  pull: 'pulls the plug',
+};

@@ -1,0 +1,204 @@
+import type { Concept, PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
+import type { NodeId } from '../../../node/vocabulary.ts';
+import type { Actor, Panel, Slide, StagePicture, Thing } from '../../../room/slides/slide.ts';
+import { say, who, type Words } from '../../../room/slides/words.ts';
+import {
+  ANSWERS,
+  type DecisionFacts,
+  type Election,
+  type GroupFacts,
+  hasBooked,
+  hasMajority,
+  type Support,
+} from './facts.ts';
+import { CONFIRMED, I_LEAD, MAX_ROWS, seated, shareOf, splitStrangers, VOTE, walledRow } from './pictures.ts';
+import { type LabTypes, MAJORITY } from './raft.ts';
+
+/** A leader above the others, with a message from each of its supporters. */
+function fanOf({ leader, supporters }: Support, actors: readonly Actor[], carries: Thing, role?: Words): StagePicture {
+  const others = actors.filter(({ id }) => id !== leader);
+  return {
+    kind: 'stage',
+    rows: [[{ id: leader, leads: true, role }], others],
+    arrows: others.flatMap(({ id }) => (supporters.includes(id as NodeId) ? { from: id, to: leader, carries } : [])),
+  };
+}
+
+const sidesOf = ({ players, large, small }: GroupFacts) =>
+  walledRow(
+    players,
+    seated(players, ({ id }) => ({ id, leads: id === large?.leader || id === small?.leader })),
+  );
+
+function classSlide({ groups, outcome, summary }: DecisionFacts): Slide {
+  const verdictOf = (didBook: boolean): Thing =>
+    didBook ? { sign: 'yes', text: say`booked`, tone: 'good' } : { sign: 'no', text: say`couldn’t`, tone: 'bad' };
+  const rows = groups.slice(0, MAX_ROWS).map(({ players }) => ({
+    ...walledRow(
+      players,
+      seated(players, ({ id }) => ({ id })),
+    ),
+    left: verdictOf(hasBooked(players, 'large side')),
+    right: verdictOf(hasBooked(players, 'small side')),
+  }));
+  return {
+    says:
+      outcome === ANSWERS.large
+        ? say`Only the side of four could book the bus, so it was never booked twice. Here is how that came about.`
+        : [summary],
+    panels: [
+      {
+        title: groups.length > MAX_ROWS ? say`${MAX_ROWS} of ${groups.length} groups` : undefined,
+        picture: { kind: 'seats', rows },
+      },
+    ],
+  };
+}
+
+function electionSlide({ players }: GroupFacts, election: Election, says: Words, unplugged?: NodeId): Slide {
+  const actors = players[0].group.map((id): Actor => ({ id, state: id === unplugged ? 'unplugged' : undefined }));
+  const verdict = {
+    says: say`With its own, that’s ${shareOf(election.supporters)} votes: a majority`,
+    tone: 'good',
+  } as const;
+  return { says, panels: [{ title: say`Term ${election.term}`, picture: fanOf(election, actors, VOTE), verdict }] };
+}
+
+function slidesBeforeWall(group: GroupFacts, old: Election): Slide[] {
+  const opening = (election: Election) =>
+    electionSlide(
+      group,
+      election,
+      say`Each election begins a new ‘term’. A node has one vote in it, and ${who(election.leader)} got a majority.`,
+    );
+  const first = group.elections.findLast(({ term }) => term < old.term);
+  if (!first?.wasUnplugged || !hasMajority(first)) return [opening(old)];
+  const says = say`${who(first.leader)}’s plug was pulled. The others only noticed silence, and elected ${who(old.leader)}.`;
+  return [opening(first), electionSlide(group, old, says, first.leader)];
+}
+
+function wallSlides(group: GroupFacts, large: Support, small: Support): Slide[] {
+  const { actors, wallBefore } = sidesOf(group);
+  const [left, right] = [actors.slice(0, MAJORITY), actors.slice(MAJORITY)];
+  const idsOf = (side: readonly Actor[]) => side.map(({ id }) => id);
+  const row = actors.map((actor) => (actor.id === small.leader ? { ...actor, thinks: say`I still lead!` } : actor));
+  const hulls: StagePicture['hulls'] = [
+    { around: idsOf(left), label: say`${shareOf(left)}: enough to elect`, tone: 'good' },
+    { around: idsOf(right), label: say`${shareOf(right)}: too few to elect`, tone: 'bad' },
+  ];
+  return [
+    {
+      says: say`Then came the wall. The four heard no leader, and elected ${who(large.leader)}. ${who(small.leader)} couldn’t know that.`,
+      panels: [
+        {
+          title: say`No plug is out now, but no message crosses the wall`,
+          picture: { kind: 'stage', rows: [row], arrows: [], wallBefore, hulls },
+        },
+      ],
+    },
+    {
+      says: say`Both tried to book. But a booking also takes a majority of all seven, so the old leader was powerless.`,
+      panels: [
+        {
+          title: say`The side of four`,
+          picture: fanOf(large, left, CONFIRMED, say`new leader`),
+          verdict: { says: say`With the leader, ${shareOf(large.supporters)}: booked`, tone: 'good' },
+        },
+        {
+          title: say`The side of three`,
+          picture: fanOf(small, right, CONFIRMED, say`old leader`),
+          verdict: { says: say`With the leader, ${shareOf(small.supporters)}: not booked`, tone: 'bad' },
+        },
+      ],
+    },
+  ];
+}
+
+function healingSlides(group: GroupFacts, old: Election, latest: Election): Slide[] {
+  const { reported } = group.players.find(({ id }) => id === old.leader)!;
+  if (reported.leader !== latest.leader || reported.bookedBy !== latest.leader) return [];
+  const bookingOf = ({ leader }: Election): Thing => ({ sign: 'bus', text: say`${who(leader)}’s booking` });
+  const final: Thing = { ...bookingOf(latest), tone: 'good' };
+  const row: Actor[] = [
+    { id: latest.leader, leads: true, role: say`leads in term ${latest.term}`, holds: [final] },
+    { id: old.leader, role: say`led in term ${old.term}`, holds: [{ ...bookingOf(old), isGone: true }, final] },
+  ];
+  return [
+    {
+      says: say`When the wall fell, ${who(old.leader)} heard of a later term. It stepped down, and dropped its own booking.`,
+      panels: [
+        { picture: { kind: 'stage', rows: [row], arrows: [{ from: latest.leader, to: old.leader, carries: I_LEAD }] } },
+      ],
+    },
+  ];
+}
+
+/** No simulator can play this, because it can't happen. */
+function overlapSlide(group: GroupFacts): Slide {
+  const ids = sidesOf(group).actors.map(({ id }) => id);
+  const middle = MAJORITY - 1;
+  const row = ids.map((id, seat): Actor =>
+    seat === middle ? { id, thinks: say`I only have one vote!` } : { id, tone: seat < middle ? 'blue' : 'pink' },
+  );
+  const hulls: StagePicture['hulls'] = [
+    { around: ids.slice(0, MAJORITY), label: say`four for one candidate`, tone: 'blue' },
+    { around: ids.slice(middle), label: say`four for another`, tone: 'pink' },
+  ];
+  return {
+    says: say`Could two win in the same term? No: any two majorities share a node, and it only votes once.`,
+    panels: [
+      {
+        isImagined: true,
+        title: say`two candidates each claim four votes`,
+        picture: { kind: 'stage', rows: [row], arrows: [], hulls },
+        verdict: { says: say`That takes eight votes, and there are seven`, tone: 'bad' },
+      },
+    ],
+  };
+}
+
+/** Empty unless both sides had a leader that tried to book, and all went by the rules. */
+function slidesAbout(group: GroupFacts): Slide[] {
+  const { elections, large, small } = group;
+  const [old, latest] = [small, large].map((side) => elections.findLast(({ leader }) => leader === side?.leader));
+  if (!large || !small || !old || !latest || old.term >= latest.term) return [];
+  if (![large, old, latest].every(hasMajority) || hasMajority(small)) return [];
+  return [
+    ...slidesBeforeWall(group, old),
+    ...wallSlides(group, large, small),
+    ...healingSlides(group, old, latest),
+    overlapSlide(group),
+  ];
+}
+
+const SERVERS: Panel = {
+  isImagined: true,
+  title: say`two of five servers are cut off`,
+  picture: splitStrangers('server', 5, 1, [say`three carry on`, say`two must wait`]),
+};
+
+export function tell(facts: DecisionFacts): Slide[] {
+  const own = facts.groups.filter(({ players }) => players.some(({ id }) => id === facts.learner));
+  const fullestFirst = facts.groups.map(slidesAbout).sort((a, b) => b.length - a.length);
+  const story = [...own.map(slidesAbout), ...fullestFirst].find(({ length }) => length > 0);
+  return story ? [classSlide(facts), ...story, ideaSlide(concept(), SERVERS)] : [classSlide(facts)];
+}
+
+export function tellOne({ groups: [group] }: DecisionFacts, { id, reported }: PlayerView<LabTypes>): Words {
+  const win = group!.elections.findLast(({ leader }) => leader === id);
+  if (win) return say`Your node led in term ${win.term}, with ${shareOf(win.supporters)} votes.`;
+  return reported.side === 'large side'
+    ? say`Your node was on the side of four.`
+    : say`Your node was on the side of three.`;
+}
+
+export const concept = (): Concept => ({
+  name: 'leader election',
+  definition:
+    'if each node votes once in a term, and a winner needs more than half of all nodes, no term has two leaders. The price: a side with half or fewer must wait',
+  usedIn: 'Kubernetes keeps its decisions in etcd, whose servers elect a leader in this way.',
+  linkTitle: 'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014',
+  href: 'https://raft.github.io/raft.pdf',
+  citation: 'Raft: Ongaro and Ousterhout, 2014',
+});

@@ -1,0 +1,105 @@
+import {
+  type Choice,
+  hasAllMembers,
+  type Lab,
+  markedRight,
+  pickRandom,
+  type PlayerGroup,
+  type PlayerView,
+} from '../../../lesson/lab-kit/lab.ts';
+import { always, eventually } from '../../../lesson/lab-kit/property.ts';
+import { toldBy } from '../../../lesson/lab-kit/telling.ts';
+import { shuffled } from '../../../node/runtime/shuffled.ts';
+import type { NodeId } from '../../../node/vocabulary.ts';
+import { analyse, ANSWERS, hasNews } from './facts.ts';
+import { labels, pictures } from './pictures.ts';
+import { FANOUT, type LabTypes, MAX_NEIGHBOURS, pushPull } from './push-pull.ts';
+import { concept, tell, tellOne } from './slides.ts';
+
+/** The lab ‘Spread the news’. The whole class plays as one, and each student picks whom their node tells or asks. */
+
+const neighbourChoice: Choice<LabTypes, NodeId> = {
+  label: (id, nameOf) => nameOf(id),
+  faceOf: (id) => id,
+  allOptions: ({ secret }) => secret.neighbours,
+  simulatedChoice: pickRandom,
+};
+
+/** Reports come in any order, so a node that another has reached is waited for, even if it hasn't said so yet. */
+function hasDiedOut(players: PlayerGroup<LabTypes>): boolean {
+  const reachedIds = new Set(
+    players.flatMap(({ secret, reported }) => secret.neighbours.filter((id) => reported.reached?.includes(id))),
+  );
+  return players.every(({ id, indexInGroup, reported }) => {
+    const hasToTell = indexInGroup === 0 || reported.heard || reachedIds.has(id);
+    return !hasToTell || reported.reached;
+  });
+}
+
+function taskOf({ reported }: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): string {
+  const { heard, told = [], reached, asked, answeredBy } = reported;
+  if (answeredBy) return `${nameOf(answeredBy)} had the news.`;
+  if (answeredBy === null) return 'No neighbour has answered with the news.';
+  if (asked) return asked.length === 0 ? 'Nobody has told you. Ask a neighbour.' : 'No news from there. Ask again.';
+  if (!heard) return 'Keep an eye on your phone: somebody may pick you.';
+  if (reached || told.length >= FANOUT) return 'Your part is done. Watch the news spread.';
+  return told.length === 0 ? 'Pick two neighbours to tell.' : 'Pick one more.';
+}
+
+export default {
+  name: 'spread-the-news',
+  title: 'Spread the news',
+  protocol: pushPull,
+  settings: {},
+  variants: {},
+  question: () => ({
+    setup:
+      'Your phone is a node, and knows a few others: its neighbours. One node has news: the trip is on! When a node first hears it, it tells two neighbours, and then stops.',
+    question: 'How many of you will be told?',
+    answers: [ANSWERS.few, markedRight(ANSWERS.most), ANSWERS.all],
+  }),
+  playsOverOverlay: true,
+  canFinish: (players) => players[0].indexInGroup === 0 || players.some(hasNews),
+  // In a small class, chance often misses nobody. So one node is on nobody's list, like a server that has only just joined.
+  secrets(group, random, _settings, isLinked) {
+    const leftOut = pickRandom(group.slice(1), random);
+    return group.map((self) => {
+      const linked = group.filter((id) => id !== self && id !== leftOut && isLinked(self, id));
+      return { neighbours: shuffled(linked, random).slice(0, MAX_NEIGHBOURS), isLeftOut: self === leftOut };
+    });
+  },
+  describeSecret: (secret) => (secret?.isLeftOut ? 'on nobody’s list' : null),
+  choices: { tell: neighbourChoice, ask: neighbourChoice },
+  script: () => [
+    { label: 'When the news reaches you, pick two to tell', cue: () => 'tell', until: hasDiedOut },
+    {
+      label: 'If nobody has told you, ask a neighbour',
+      cue: () => 'ask',
+      until: (players) => players.every(({ reported }) => reported.heard || reported.answeredBy !== undefined),
+    },
+  ],
+  live: (players) => [`${players.filter(hasNews).length} of ${players.length}`, 'have the news'],
+  role: (self, _settings, nameOf) => ({
+    title: hasNews(self) ? 'A node with the news' : 'A node without news',
+    text: taskOf(self, nameOf),
+  }),
+  badge: (reported) => (hasNews({ reported }) ? 'blue' : null),
+  hasEarlyResult: hasDiedOut,
+  ...toldBy({ analyse, tell, tellOne }),
+  pictures,
+  labels,
+  stateLabel: (_id, reported) => (hasNews({ reported }) ? 'knows' : 'no news'),
+  concept,
+  properties: () => [
+    always('No node tells more than two', (players) =>
+      players.every(({ reported }) => (reported.told ?? []).length <= FANOUT),
+    ),
+    eventually('Everybody gets the news', (players) => !hasAllMembers(players) || players.every(hasNews)),
+  ],
+  measures: {
+    told: { label: 'Nodes that were told', share: (players) => players.map(({ reported }) => Boolean(reported.heard)) },
+    knowing: { label: 'Nodes with the news after asking', share: (players) => players.map(hasNews) },
+  },
+  explanation:
+    'Telling (push) is quick at first, but later most messages go to nodes that know already, so it can miss some. Asking (pull) finds those. To make sure that even a small class sees this, the lab puts one node on nobody’s list.',
+} satisfies Lab<LabTypes>;

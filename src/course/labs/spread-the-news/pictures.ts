@@ -1,0 +1,57 @@
+import { type ArrowLabels, bodyIfType, type Pictures, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import { toldBy } from '../../../lesson/lab-kit/telling.ts';
+import type { Actor, SpreadPicture, Thing } from '../../../room/slides/slide.ts';
+import { say } from '../../../room/slides/words.ts';
+import { analyse, hasNews, type Hearer } from './facts.ts';
+import type { LabTypes } from './push-pull.ts';
+
+export const NEWS: Thing = { sign: 'news', text: say`news`, tone: 'blue' };
+export const ANY_NEWS: Thing = { sign: 'question', text: say`Any news?` };
+
+export const informed = (id: string): Actor => ({ id, tone: 'blue' });
+
+const actorOf = (player: Pick<PlayerView<LabTypes>, 'id' | 'reported'>): Actor =>
+  hasNews(player) ? informed(player.id) : { id: player.id };
+
+export const treeOf = (hearers: readonly Hearer[]): SpreadPicture['reached'] =>
+  hearers.map(({ id, hops, toldBy }) => ({ actor: informed(id), hops, toldBy }));
+
+export const pictures: Pictures<LabTypes> = {
+  setUp: () => ({
+    kind: 'stage',
+    rows: [
+      [{ ...informed('first'), sign: 'person', role: say`knows first` }],
+      ['left', 'right'].map((id) => ({ ...informed(id), sign: 'person', role: say`tells two more` })),
+    ],
+    arrows: ['left', 'right'].map((to) => ({ from: 'first', to, carries: NEWS })),
+  }),
+  topRowCount: 0,
+  actorOf,
+  secretsOf: (self) => ({ thinks: hasNews(self) ? say`The trip is on!` : undefined }),
+  carriedBy(message) {
+    if (message.type === 'news') return NEWS;
+    if (message.type === 'ask') return ANY_NEWS;
+    const answer = bodyIfType(message, 'ask-answer');
+    if (!answer) return null;
+    return answer.hasNews ? NEWS : { sign: 'no', text: say`nothing` };
+  },
+  ofClass(groups) {
+    const { players, hearers, missed } = analyse({ groups });
+    return [
+      {
+        title: say`Nodes with the news: ${players.filter(hasNews).length} of ${players.length}`,
+        picture: {
+          kind: 'spread',
+          reached: treeOf(hearers),
+          missed: { label: say`Not told: ${missed.length}`, actors: missed.map(actorOf) },
+        },
+      },
+    ];
+  },
+};
+
+export const labels: ArrowLabels<LabTypes> = {
+  'news-answer': 'got it',
+  ask: 'any news?',
+  'ask-answer': (answer) => (answer.hasNews ? 'news' : 'nothing'),
+};

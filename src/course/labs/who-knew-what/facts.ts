@@ -1,0 +1,94 @@
+import {
+  type Facts,
+  hasAllMembers,
+  type PlayerGroup,
+  type PlayerView,
+  type Seen,
+} from '../../../lesson/lab-kit/lab.ts';
+import type { NodeId } from '../../../node/vocabulary.ts';
+import { compare, merge, tick, type VectorTime } from '../what-came-first/vector.ts';
+import { countsOf, GROUP_SIZE, type LabTypes, type Note, type Reading } from './notes.ts';
+
+export const ANSWERS = { yes: 'Yes', no: 'No', unknown: 'The times don’t tell' };
+
+/** One node's first note, and another's second, which the script has made later. */
+interface NotePair {
+  readonly earlier: Note;
+  readonly later: Note;
+  /** This follows from who has read what, and not from the vectors. */
+  readonly hadHeard: boolean;
+}
+
+/** A note, and two later ones: by a node that had read it, and by one that hadn't heard of it. */
+export interface Example {
+  readonly group: readonly NodeId[];
+  readonly earlier: Note;
+  readonly informed: Note;
+  readonly uninformed: Note;
+  /** How the informed node read the earlier note. */
+  readonly firstReading: Reading;
+  /** How the earlier note's writer read the informed node's. Both know of one note, so a sum would be wrong. */
+  readonly secondReading: Reading;
+}
+
+export interface NoteFacts extends Facts {
+  readonly example: Example | undefined;
+}
+
+const readingOf = ({ reported }: PlayerView<LabTypes>, writer: NodeId) =>
+  reported.readings?.find(({ note }) => note.by === writer);
+
+function pairOf(one: PlayerView<LabTypes>, other: PlayerView<LabTypes>): NotePair | null {
+  const [earlier, later] = [one.reported.written?.[0], other.reported.written?.[1]];
+  if (one === other || earlier?.by !== one.id || later?.by !== other.id) return null;
+  // Before its second note, a node has only read the first note of the node before it.
+  const isNext = other.indexInGroup === (one.indexInGroup + 1) % GROUP_SIZE;
+  return { earlier, later, hadHeard: isNext && readingOf(other, one.id) !== undefined };
+}
+
+export const pairsIn = (group: PlayerGroup<LabTypes>): NotePair[] =>
+  group.flatMap((one) => group.flatMap((other) => pairOf(one, other) ?? []));
+
+export const doVectorsTell = ({ earlier, later, hadHeard }: NotePair): boolean =>
+  compare(earlier.vector, later.vector) === (hadHeard ? 'before' : 'nobody can say');
+
+/** A node may report any vector, and the class mustn't learn the rules from one that breaks them. */
+function examplesIn(players: PlayerGroup<LabTypes>): Example[] {
+  if (!hasAllMembers(players)) return [];
+  return players.flatMap((writer, i) => {
+    const [reader, third] = [players[(i + 1) % GROUP_SIZE]!, players[(i + 2) % GROUP_SIZE]!];
+    const [heard, unheard] = [pairOf(writer, reader), pairOf(writer, third)];
+    const [firstReading, secondReading] = [readingOf(reader, writer.id), readingOf(writer, reader.id)];
+    if (!heard || !unheard || !firstReading || !secondReading) return [];
+    const { group } = writer;
+    const areEqual = (a: VectorTime, b: VectorTime) => countsOf(group, a).join() === countsOf(group, b).join();
+    const followsRules =
+      [heard, unheard].every(doVectorsTell) &&
+      areEqual(heard.earlier.vector, tick({}, writer.id)) &&
+      areEqual(firstReading.after, tick(heard.earlier.vector, reader.id)) &&
+      areEqual(heard.later.vector, tick(firstReading.after, reader.id)) &&
+      areEqual(secondReading.after, merge(secondReading.before, secondReading.note.vector));
+    return followsRules
+      ? { group, earlier: heard.earlier, informed: heard.later, uninformed: unheard.later, firstReading, secondReading }
+      : [];
+  });
+}
+
+/** Whether each of a student's own answers was right. */
+export const answersOf = ({ reported: { readings = [], hasComparedRight } }: PlayerView<LabTypes>): boolean[] =>
+  [...readings.map(({ isRight }) => isRight), hasComparedRight].filter((isRight) => typeof isRight === 'boolean');
+
+export function analyse({ groups, learner }: Seen<LabTypes>): NoteFacts {
+  const pairs = groups.flatMap(pairsIn);
+  const heardCount = pairs.filter(({ hadHeard }) => hadHeard).length;
+  const examples = groups.flatMap(examplesIn);
+  const ifAnyHeard = heardCount === pairs.length ? ANSWERS.yes : ANSWERS.unknown;
+  return {
+    example:
+      examples.find(({ earlier }) => earlier.by === learner) ??
+      examples.find(({ earlier }) => earlier.city) ??
+      examples[0],
+    outcome: heardCount === 0 ? ANSWERS.no : ifAnyHeard,
+    summary: `In ${heardCount} of ${pairs.length} pairs of notes, the later writer had heard of the earlier note.`,
+  };
+}

@@ -1,0 +1,103 @@
+import { type Lab, markedRight, pickRandom, type PlayerView, type Role, sumOf } from '../../../lesson/lab-kit/lab.ts';
+import { always } from '../../../lesson/lab-kit/property.ts';
+import { toldBy } from '../../../lesson/lab-kit/telling.ts';
+import type { NodeId } from '../../../node/vocabulary.ts';
+import { compare } from '../what-came-first/vector.ts';
+import { analyse, ANSWERS, answersOf, doVectorsTell, pairsIn } from './facts.ts';
+import { countsOf, type Cue, CUES, GROUP_SIZE, type LabTypes, notePassing, vectorText } from './notes.ts';
+import { labels, latestReadingOf, pictures } from './pictures.ts';
+import { concept, tell, tellOne } from './slides.ts';
+
+/** The lab ‘Who knew what?’. In groups of three, students pass notes, and work out their vector clocks by hand. */
+
+const STEP_LABELS: { readonly [cue in Cue]: string } = {
+  write: 'Write a note. Your vector counts the notes that you know of',
+  read: 'Read your note, and work out your new vector',
+  'write again': 'Write a second note, to your other neighbour',
+  'read again': 'Read again, and work out your new vector',
+  compare: 'Had the later writer heard of the earlier note?',
+};
+
+function feedbackOn(isRight: boolean | null): string {
+  if (isRight === null) return 'Your node has worked it out.';
+  return isRight ? 'That’s right.' : 'Not quite.';
+}
+
+function roleOf(self: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): Role {
+  const { cue = 'write', written = [], opened, compared, hasComparedRight } = self.reported;
+  const asReader = (text: string) => ({ title: 'A node that reads', text });
+  if (cue === 'write' || cue === 'write again') {
+    const hasWritten = written.length >= (cue === 'write' ? 1 : 2);
+    const text = hasWritten
+      ? 'Your own count has gone up by 1. Your note carries this vector.'
+      : 'Where shall the trip go? Send a neighbour your idea.';
+    return { title: 'A node that writes', text };
+  }
+  if (compared) {
+    const [earlier, later] = compared;
+    if (hasComparedRight === undefined)
+      return asReader(`${nameOf(later.by)} wrote the later note. Had that node heard of the earlier one?`);
+    const reason =
+      compare(earlier.vector, later.vector) === 'before'
+        ? 'It had: the later vector is at least as large in every column.'
+        : 'It hadn’t: each vector is larger somewhere.';
+    return asReader(`${feedbackOn(hasComparedRight)} ${reason}`);
+  }
+  if (opened)
+    return asReader(
+      `${nameOf(opened.by)} sent ${opened.city ? `‘${opened.city}?’` : 'an empty note'}\nWhat is your vector now? Keep the larger number of each column.`,
+    );
+  const reading = latestReadingOf(self);
+  return asReader(
+    reading ? `${feedbackOn(reading.isRight)} Each column keeps its larger number.` : 'No note has come this time.',
+  );
+}
+
+export default {
+  name: 'who-knew-what',
+  title: 'Who knew what?',
+  protocol: notePassing,
+  settings: {},
+  variants: {},
+  question: () => ({
+    setup:
+      'Nodes pass notes on where the trip should go. You get one from Ada, and one that Ben wrote a minute later. All clocks are right.',
+    question: 'Had Ben heard of Ada’s note?',
+    answers: [ANSWERS.yes, ANSWERS.no, markedRight(ANSWERS.unknown)],
+  }),
+  groups: () => [GROUP_SIZE],
+  seatsEverybody: true,
+  // Two can still pass each other a note.
+  canFinish: ({ length }) => length >= 2,
+  choices: {
+    city: { label: (city) => `${city}?`, simulatedChoice: pickRandom },
+    vector: { label: (text) => text, simulatedChoice: pickRandom },
+    hadHeard: { label: (hadHeard) => (hadHeard ? 'It had heard' : 'It hadn’t heard'), simulatedChoice: pickRandom },
+  },
+  script: () =>
+    CUES.map((cue) => ({
+      label: STEP_LABELS[cue],
+      cue: () => cue,
+      until: (group) => group.every(({ reported }) => reported.finished?.includes(cue)),
+    })),
+  live: (group) => [sumOf(group.map(({ reported }) => reported.written?.length ?? 0)), 'notes so far'],
+  role: (self, _settings, nameOf) => roleOf(self, nameOf),
+  hasEarlyResult: (group) => group.every(({ reported }) => reported.finished?.includes('read again')),
+  ...toldBy({ analyse, tell, tellOne }),
+  pictures,
+  labels,
+  stateLabel: (_id, { vector = {} }, rows) => vectorText(countsOf(rows, vector)),
+  concept,
+  properties: () => [
+    always('Vectors tell who had heard of which note', (group) => pairsIn(group).every(doVectorsTell)),
+  ],
+  measures: {
+    heard: {
+      label: 'Pairs of notes whose later writer had heard of the earlier',
+      share: (group) => pairsIn(group).map(({ hadHeard }) => hadHeard),
+    },
+    right: { label: 'Right answers about vectors', share: (group) => group.flatMap(answersOf) },
+  },
+  explanation:
+    'A later time doesn’t mean that a node knew: news has to get there first. A vector counts the notes that a node knows of, so two vectors show whether one note could have influenced the other. The lab decides who writes to whom, so that both cases occur.',
+} satisfies Lab<LabTypes>;
