@@ -204,7 +204,7 @@ export class TabActivity {
       result: ending.result,
       answerCounts,
       chosen: this.#chosenAnswer,
-      role: playerView && lab ? lab.role(playerView, settings, nameOf) : null,
+      role: playerView && lab && !activity.gone.includes(self) ? lab.role(playerView, settings, nameOf) : null,
       choices: firstPerQuestion(openChoices).flatMap((open) => buttonsOf(lab!, open, playerView, nameOf)),
       choicesEndAt: timesLeftMs.length > 0 ? trueTime() + Math.min(...timesLeftMs) : null,
       nodeChoiceLabels: playerView && lab ? nodeChoiceLabelsOf(lab, playerView, nameOf) : [],

@@ -29,6 +29,7 @@ export function advanceScript(lab: AnyLab, settings: object, before: RoundProgre
   const groups = reports.groups();
   const script = scriptOf(lab, settings);
   // A page that was reloaded must get every node's events again, or it would conclude that nothing has happened.
+  if (before.step > 0 && !reports.areReady) return { progress: before, orders: [], isOver: false };
   const stepEnds = reports.areReady && groups.length > 0 && groups.every(script[before.step]?.until ?? (() => true));
   const isOver = stepEnds && before.step >= script.length - 1;
   if (isOver) return { progress: before, orders: [], isOver };

@@ -11,7 +11,7 @@ import { canonicalRules } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import { type LabActivity, NOT_PLAYED } from '../../room/activity/activity.ts';
 import { labOf } from '../../room/lesson.ts';
-import type { NodeId } from '../../node/vocabulary.ts';
+import type { NodeId, Milliseconds } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
 import { availabilityOf, isOverdue } from './presence.ts';
 import { moveOn } from './class.ts';
@@ -40,6 +40,9 @@ import { realRoundToExplain } from './unfolding.ts';
 /** An order is retried several times a second, for about ten seconds: its node may not know the round yet. */
 const MAX_ORDER_TRIES = 50;
 
+/** An election with two ties is quicker than this. The time in which students choose doesn't count. */
+const MAX_CUED_STEP_MS: Milliseconds = 60_000;
+
 /** After this many fresh starts in a row, a round goes on with those left. If it can't, the teacher decides. */
 export const MAX_START_OVERS = 3;
 
@@ -54,6 +57,8 @@ export function continuePlaying(before: LeadState, activity: LabActivity, openLa
 
   const absent = playersToGiveUp(state, activity, openLab);
   if (absent.length > 0) return moveOn(state, { ...activity, gone: [...reports.gone, ...absent].sort() });
+  // `canFinish` reads the nodes' reports, which a reloaded page must get first.
+  if (lab.canFinish && !reports.areReady && stepClock.waitedMs <= MAX_STEP_MS) return transition(state);
   const groups = reports.groups();
   if (!canMakeItsPoint(lab, activity.groups, groups) && mayStartOver(state, openLab)) {
     // The nodes go back to the phase before `play`, while the next round is being cast.
@@ -62,6 +67,8 @@ export function continuePlaying(before: LeadState, activity: LabActivity, openLa
     return moveOn(restarting, { ...activity, ...NOT_PLAYED, phase: 'answers', gone: reports.gone });
   }
   if (groups.length === 0) return transition(state);
+  const leftBehind = playersLeftBehind(activity, openLab, stepClock.waitedMs);
+  if (leftBehind.length > 0) return moveOn(state, { ...activity, gone: [...reports.gone, ...leftBehind].sort() });
   if (stepClock.waitedMs > MAX_STEP_MS) return beginEnding(state, activity, /* isEarly */ true);
 
   if (!activity.hasActed && playing.orderedStep !== activity.step) {
@@ -83,6 +90,19 @@ export function continuePlaying(before: LeadState, activity: LabActivity, openLa
     return moveOn(state, { ...activity, ...progress });
   if (!activity.hasActed && playing.orders.length === 0) return moveOn(state, { ...activity, hasActed: true });
   return transition(withDefaultChoices(state, abandonedChoices(state, openLab)));
+}
+
+/**
+ * Groups that follow cues go in step, so one that can't finish, or that holds up the others, leaves the round for good.
+ * Otherwise it would play on without its cues and its faults.
+ */
+function playersLeftBehind(activity: LabActivity, { lab, reports }: OpenLab, waitedMs: Milliseconds): NodeId[] {
+  const step = scriptOf(lab, activity.settings)[activity.step];
+  if (!step?.cue || !reports.areReady) return [];
+  const goingOn = reports.groups().filter((group) => waitedMs <= MAX_CUED_STEP_MS || step.until(group));
+  if (goingOn.length === 0) return [];
+  const accountedFor = new Set([...reports.gone, ...activity.gone, ...goingOn.flat().map(({ id }) => id)]);
+  return activity.groups.flat().filter((id) => !accountedFor.has(id));
 }
 
 /** For comparing progress. The server reorders the fields of link rules, which is no reason to write them again. */

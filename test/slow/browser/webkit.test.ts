@@ -3,14 +3,13 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { site } from '#client/route.ts';
-import countTheGoals from '#src/course/labs/count-the-goals/lab.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { COURSE, LESSONS } from '#src/course/bundled-plans.ts';
 import { CRDT_STEPS, type Law } from '#src/workshop/projects/build-crdt/steps.ts';
 import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
-import { PHONE_SCREEN } from '../../support/phones/phone.ts';
+import { PHONE_SCREEN, Phone } from '../../support/phones/phone.ts';
 import { StandInProxy } from '../../support/phones/webkit/stand-in-proxy.ts';
 import { WebKit, whyNoWebKit } from '../../support/phones/webkit/webkit.ts';
 import { REPOSITORY } from '../../support/repository.ts';
@@ -123,7 +122,10 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
 
     beforeAll(async () => {
       teacher = await Teacher.in(classroom.browser, proxy.through(classroom.teachUrl), { reducedMotion: 'reduce' });
-      classmate = await classroom.enter(proxy.through(classroom.joinUrl));
+      const phone = await Phone.in(classroom.browser);
+      await phone.scan(proxy.through(classroom.joinUrl));
+      classmate = phone.student;
+      await classmate.is('joined');
     });
     afterAll(async () => {
       for (const tab of [teacher, classmate]) await tab?.page.context().close();
@@ -144,23 +146,40 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
       expect(seen).toEqual({ vendor: 'Apple Computer, Inc.', width, isSecureContext: false, disk: 'ready' });
     });
 
-    step('it predicts, plays a lab by clicks, and sees its result', async () => {
-      await teacher.callConsole('open', ['count-the-goals']);
-      const answer = await classmate.until('the question', ({ lab }) => lab.state()?.answers[1]);
-      await webkit.press(answer);
-      await until(async () => (await lessonOf(teacher))!.answered > 0, { what: 'WebKit’s answer' });
-      await press(teacher.page, LAB.next(LAB.showAnswers));
-      await press(teacher.page, LAB.next(LAB.play));
-      await webkit.press(countTheGoals.choices.goal.label());
-      // In this lab, only a student whose tap has written a score gets a result of their own.
-      const ownResult = await until(() => webkit.evaluate(() => window.netsplit!.lab.state()?.own), {
-        what: 'WebKit’s own result',
-      });
-      await webkit.shows(ownResult);
-      expect(await webkit.evaluate(() => window.netsplit!.lab.state()?.chosen)).toBe(answer);
-      await webkit.finds('[data-testid="own-answer"]', answer);
-      await press(teacher.page, LAB.close);
-    });
+    step(
+      'it plays the first act beside a phone with Chromium, both by their buttons, and sees its result',
+      async () => {
+        await press(teacher.page, LAB.startFirstLesson);
+        const answer = await classmate.until('the question', ({ lab }) => lab.state()?.answers[1]);
+        await webkit.press(answer);
+        await until(async () => (await lessonOf(teacher))!.answered > 0, { what: 'WebKit’s answer' });
+        // Now no node picks for its student, so the round only ends if both phones' taps count.
+        await teacher.order('choose', { choiceTime: 'unlimited' });
+        await press(teacher.page, LAB.next(LAB.showAnswers));
+        await press(teacher.page, LAB.next(LAB.play));
+
+        const offered = () => window.netsplit!.lab.state()?.choices[0]?.from[0]?.label;
+        const tappers = new Set<string>();
+        const playOn = async () => {
+          const [inWebKit, inChromium] = [await webkit.evaluate(offered), await classmate.page.evaluate(offered)];
+          if (inWebKit) await webkit.press(inWebKit).then(() => tappers.add('WebKit'));
+          if (inChromium)
+            await classmate.page
+              .getByRole('button', { name: inChromium, exact: true })
+              .tap()
+              .then(() => tappers.add('Chromium'));
+          return webkit.evaluate(() => window.netsplit!.lab.state()?.own);
+        };
+        await webkit.shows(await until(playOn, { what: 'WebKit’s own result', everyMs: 500 }));
+        expect(tappers).toEqual(new Set(['WebKit', 'Chromium']));
+        expect((await lessonOf(teacher))!.result).toContain('In the end, 7 had the news');
+
+        await teacher.page.keyboard.press('End');
+        await webkit.finds('[data-testid="own-answer"]', answer);
+        await press(teacher.page, LAB.close);
+        await teacher.callConsole('plan', [null]);
+      },
+    );
 
     step('it writes on the board, reads what a classmate writes, and takes back its own last word', async () => {
       await openFreeBoard(teacher.page);

@@ -3,13 +3,11 @@ import { LESSONS } from '#src/course/bundled-plans.ts';
 import type { Plan } from '#src/lesson/plan/plan.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
+import { teachFirstLesson } from '../../support/virtual/first-lesson.ts';
 
 /** Pages download what a plan needs as soon as it's chosen, so the lesson outlives its server. */
 
 const SERVER_DIES_AFTER_MS: Milliseconds = 8_000;
-
-/** How long the teacher gives the class to write on the board. */
-const WRITING_MS: Milliseconds = 18_000;
 
 /** No lab of these plans needs more, so none has to wait for a newcomer. */
 const [STUDENT_COUNT, SIMULATED_COUNT] = [4, 4];
@@ -26,26 +24,9 @@ async function classWithoutServer(plan: Plan) {
 
 test('the first lesson plays to its end, although the server dies just after it was chosen', async () => {
   const { plan } = LESSONS[0]!;
-  const { room, teacher, students } = await classWithoutServer(plan);
+  const { room, teacher } = await classWithoutServer(plan);
 
-  for (const [index, item] of plan.steps.entries()) {
-    await teacher.next('step');
-    expect(teacher.shows.plan!.itemIndex).toBe(index);
-    if (teacher.shows.activity !== null) {
-      await room.until('all answers', () => teacher.shows.activity!.answeredCount === STUDENT_COUNT + SIMULATED_COUNT);
-      await teacher.next('answers');
-      await teacher.next('play');
-      const { name, outcome, dropoutNames } = await teacher.reaches('result');
-      expect(dropoutNames, name).toEqual([]);
-      if ('lab' in item) expect(outcome, name).not.toBeNull();
-      for (const student of students) await student.reaches('result');
-    }
-    while ((await teacher.offers()).kind !== 'step') {
-      if (teacher.nextMove!.kind === 'scene') await room.pass(WRITING_MS);
-      await teacher.next();
-    }
-  }
-  await teacher.next('step');
+  await teachFirstLesson(room);
 
   const { things, crdts } = teacher.shows.roomState.sceneResult!.outcomes.split!;
   expect(things.length).toBeGreaterThanOrEqual(STUDENT_COUNT);

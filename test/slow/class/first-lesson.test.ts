@@ -6,6 +6,7 @@ import type { MoveKind } from '#src/lesson/lead/press.ts';
 import { OWN_QUESTION } from '#src/room/activity/activity.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
+import { expectItsPoint } from '../../support/virtual/first-lesson.ts';
 
 /** How long the teacher gives the class to answer, or to write on the board. */
 const [ANSWERING_MS, WRITING_MS]: [Milliseconds, Milliseconds] = [20_000, 18_000];
@@ -46,9 +47,15 @@ test('28 students get through the first lesson with one key, while another third
       expect(teacher.shows.activity).toMatchObject({ unansweredNames: [], awayCount: asleep.length });
       await next('answers');
       await next('play');
-      const { name, players, outcome, isDisturbed, dropoutNames } = await teacher.reaches('result');
+      const { name, players, isDisturbed, dropoutNames } = await teacher.reaches('result');
       expect({ name, isDisturbed, dropoutNames }).toEqual({ name, isDisturbed: false, dropoutNames: [] });
-      if (name !== OWN_QUESTION) expect(outcome, name).not.toBeNull();
+      if (name !== OWN_QUESTION) {
+        expectItsPoint(teacher.shows.activity!);
+        expect(
+          awake.filter(({ content }) => !content.moves.includes(name)).map(({ title }) => title),
+          name,
+        ).toEqual([]);
+      }
       expect(asleep.filter(({ id }) => players.flat().includes(id))).toEqual([]);
       for (const student of awake) await student.reaches('result');
     }

@@ -41,6 +41,8 @@ interface Surroundings {
   /** Differs whenever the teacher has moved on, which is when a student writes something new. Null if nobody should. */
   position(): string | null;
   reportLostTap(sentence: string): void;
+  /** A prediction, or a step of a protocol, has counted. */
+  reportInput(input: 'votes' | 'moves'): void;
 }
 
 declare global {
@@ -103,7 +105,7 @@ export class PhoneStudent {
     }
   }
 
-  async #doWhatIsAsked({ watch, position }: Surroundings): Promise<void> {
+  async #doWhatIsAsked({ watch, position, reportInput }: Surroundings): Promise<void> {
     const { page, student } = this.phone;
     const lab = await student.run((net) => net.lab.state());
     const since = Date.now();
@@ -117,7 +119,8 @@ export class PhoneStudent {
     if (lab?.phase === 'ask' && lab.chosen === null) {
       const text = this.#oneOf(lab.answers);
       await this.#tap(button(text), text);
-      return reachesTeacher(text, 'answered', { text });
+      await reachesTeacher(text, 'answered', { text });
+      return reportInput('votes');
     }
 
     const now = position();
@@ -129,7 +132,7 @@ export class PhoneStudent {
       const offers = await page.locator('.own .answers button:enabled').all();
       if (offers.length > 0 || (await add.isVisible())) {
         this.#lastPosition = now;
-        if (offers.length === 0) return this.#addThing(add);
+        if (offers.length === 0) return this.#addThing(add).then(() => reportInput('moves'));
         const offer = this.#oneOf(offers);
         return this.#tap(offer, await offer.innerText());
       }
@@ -148,7 +151,8 @@ export class PhoneStudent {
     if (asked === undefined) return;
     const { label, value } = this.#oneOf(asked.from);
     await this.#tap(button(label), label);
-    await reachesTeacher(label, 'chose', { question: asked.question, choice: JSON.stringify(value) });
+    await reachesTeacher(label, 'chose', { question: asked.question, choice: JSON.stringify(value), isByNode: false });
+    reportInput('moves');
   }
 
   /** A sentence at the end of the text that the page offers: in a large class, the team's. */

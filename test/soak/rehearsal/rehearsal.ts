@@ -11,6 +11,7 @@ import { none, type Soak, told } from '../soak.ts';
 import { saveContactSheet } from './contact-sheet.ts';
 import { RehearsedClass } from './rehearsed-class.ts';
 import { countsOf, type Report } from './report.ts';
+import { PHONE_KINDS } from './phone-student.ts';
 
 const DEFAULT_PLAN = 'first-lesson';
 
@@ -25,6 +26,14 @@ export const rehearsal: Soak = async ({ plan: wanted, tell }) => {
     report = await rehearsed.teach(plan, (step) => tell(`\n${step}`));
   } finally {
     await classroom.close();
+  }
+  for (const phone of PHONE_KINDS) {
+    const byStep = (input: 'votes' | 'moves') =>
+      report.steps
+        .slice(1, 1 + plan.steps.length)
+        .map(({ inputs }) => inputs.get(phone)?.[input] ?? 0)
+        .join(' + ');
+    tell(`The ${phone} phone, step by step: ${byStep('moves')} moves, and ${byStep('votes')} votes.`);
   }
   if (report.failure !== null) tell(`\n${report.failure}`);
   const folder = join(REPOSITORY, 'rehearsals', name);

@@ -142,6 +142,7 @@ export class RehearsedClass {
       watch: this.#watch,
       position: () => (this.#isTimeToWrite ? positionOf(this.#now) : null),
       reportLostTap: (sentence: string) => this.#step.add('tap', sentence),
+      reportInput: (input: 'votes' | 'moves') => this.#step.countInput(student.kind, input),
     };
     return student.attend(surroundings, this.#pace, this.#ending.signal);
   }

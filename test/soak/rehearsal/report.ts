@@ -38,6 +38,8 @@ export class StepReport {
   readonly title: string;
   readonly pictures: Picture[] = [];
   readonly problems: Problem[] = [];
+  /** By phone: its predictions, and its choices in rounds and things on the list. */
+  readonly inputs = new Map<string, { votes: number; moves: number }>();
   readonly #beganAt = performance.now();
   #endedAt: Milliseconds | null = null;
 
@@ -64,6 +66,11 @@ export class StepReport {
   /** For something that happened. It counts each time. */
   add(kind: ProblemKind, text: string): void {
     this.problems.push({ kind, text, picture: null });
+  }
+
+  countInput(phone: string, input: 'votes' | 'moves'): void {
+    const counts = this.inputs.get(phone) ?? { votes: 0, moves: 0 };
+    this.inputs.set(phone, { ...counts, [input]: counts[input] + 1 });
   }
 
   /** A fault that stays on a screen only counts in the step's first picture of it. */

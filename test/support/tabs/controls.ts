@@ -106,6 +106,7 @@ export const ROOM = {
 
 /** Leading a lab or a plan. */
 export const LAB = {
+  startFirstLesson: 'Start the first lesson',
   bar: /^The (plan|lab)$/,
   anyNext: /^Next: /,
   showAnswers: 'Show the answers',

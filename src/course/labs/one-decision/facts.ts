@@ -14,7 +14,10 @@ export type Member = Omit<PlayerView<LabTypes>, 'secret'>;
 export const leads = ({ id, reported }: Member): boolean => reported.leader === id;
 export const isUnplugged = ({ reported }: Member): boolean =>
   reported.cue === 'unplug' && reported.unpluggedInTerm !== undefined;
-export const isBehindWall = ({ reported }: Member): boolean => reported.side !== undefined && reported.cue !== 'heal';
+export const isCandidate = ({ id, reported: { voters = [], leader } }: Member): boolean =>
+  voters.includes(id) && !leader;
+export const isBookedAtMostOnce = (group: readonly Member[]): boolean =>
+  new Set(group.flatMap(({ reported }) => reported.bookedBy ?? [])).size <= 1;
 export const largeSideOf = (group: readonly Member[]) => group.filter(({ reported }) => reported.side === 'large side');
 export const smallSideOf = (group: readonly Member[]) => group.filter(({ reported }) => reported.side === 'small side');
 
@@ -85,7 +88,9 @@ export function hasBooked(players: PlayerGroup<LabTypes>, side: 'large side' | '
 export function analyse({ groups, learner }: Seen<LabTypes>): DecisionFacts {
   const largeCount = groups.filter((group) => hasBooked(group, 'large side')).length;
   const smallCount = groups.filter((group) => hasBooked(group, 'small side')).length;
-  const [ifLarge, ifNotLarge] = smallCount > 0 ? [ANSWERS.both, ANSWERS.small] : [ANSWERS.large, ANSWERS.neither];
+  // Raft doesn't withstand a node that lies, so one group doesn't decide the class's answer.
+  const [ifLarge, ifNotLarge] =
+    smallCount > groups.length / 2 ? [ANSWERS.both, ANSWERS.small] : [ANSWERS.large, ANSWERS.neither];
   const verb = (count: number) => (count > 0 ? 'booked' : 'couldn’t book');
   return {
     groups: groups.map(groupFactsOf),

@@ -15,7 +15,8 @@ import {
   ANSWERS,
   groupFactsOf,
   hasBooked,
-  isBehindWall,
+  isBookedAtMostOnce,
+  isCandidate,
   isUnplugged,
   largeSideOf,
   leads,
@@ -23,7 +24,7 @@ import {
   smallSideOf,
 } from './facts.ts';
 import { labels, pictures } from './pictures.ts';
-import { GROUP_SIZE, type LabTypes, MAJORITY, MAX_TERM, raftByHand } from './raft.ts';
+import { GROUP_SIZE, type LabTypes, MAJORITY, raftByHand } from './raft.ts';
 import { concept, tell, tellOne } from './slides.ts';
 
 /**
@@ -63,12 +64,15 @@ function haveBothSidesTried(group: PlayerGroup<LabTypes>): boolean {
 function canFinish(group: PlayerGroup<LabTypes>): boolean {
   if (group.every(knowsBooking)) return true;
   // A majority has to be left without the leader, and then on one side of the wall.
-  if (group.length <= MAJORITY || group.some(({ reported }) => reported.term === MAX_TERM)) return false;
+  if (group.length <= MAJORITY) return false;
   return group.length - smallSideOf(group).length >= MAJORITY || largeSideOf(group).every(knowsBooking);
 }
 
-const isCut = (a: Member, b: Member) =>
-  isUnplugged(a) || isUnplugged(b) || (isBehindWall(a) && isBehindWall(b) && a.reported.side !== b.reported.side);
+/** A node that hasn't reported its side yet, because it's asleep, mustn't bridge the wall. */
+function isCut(a: Member, b: Member): boolean {
+  const isWallUp = [a, b].every(({ reported }) => reported.cue !== 'heal');
+  return isUnplugged(a) || isUnplugged(b) || (isWallUp && largeSideOf([a, b]).length === 1);
+}
 
 function roleOf(self: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): Role {
   const { move, leader, votedFor, voters = [], booking, storedBy = [], bookedBy, hasPulled, cue } = self.reported;
@@ -84,7 +88,7 @@ function roleOf(self: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): Rol
         : 'Every second, your node tells the others that it’s still there.',
     );
   }
-  if (votedFor === self.id && !leader)
+  if (isCandidate(self))
     return {
       title: 'A candidate',
       text: `Your node heard no leader, so it asks for votes. With its own, it has ${voters.length}. It takes ${MAJORITY}.`,
@@ -93,7 +97,7 @@ function roleOf(self: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): Rol
   if (move === 'vote') return asFollower('Who gets your vote? You have only one in this term.');
   if (!leader)
     return asFollower(
-      votedFor
+      votedFor && votedFor !== self.id
         ? `Your vote went to ${nameOf(votedFor)}. If nobody gets ${MAJORITY}, a new term begins.`
         : 'Your node knows of no leader.',
     );
@@ -165,10 +169,7 @@ export default {
       const terms = groupFactsOf(group).elections.map(({ term }) => term);
       return new Set(terms).size === terms.length;
     }),
-    always(
-      'The bus isn’t booked twice',
-      (group) => new Set(group.flatMap(({ reported }) => reported.bookedBy ?? [])).size <= 1,
-    ),
+    always('The bus isn’t booked twice', isBookedAtMostOnce),
   ],
   measures: {
     large: { label: 'Sides of four that booked', theory: () => 1, share: (group) => hasBooked(group, 'large side') },

@@ -9,7 +9,16 @@ import { atMost } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, SeatsPicture, Sign, StagePicture, Thing } from '../../../room/slides/slide.ts';
 import { say, type Words } from '../../../room/slides/words.ts';
-import { groupFactsOf, hasMajority, isBehindWall, isUnplugged, largeSideOf, leads, type Support } from './facts.ts';
+import {
+  groupFactsOf,
+  hasMajority,
+  isCandidate,
+  isUnplugged,
+  largeSideOf,
+  leads,
+  type Member,
+  type Support,
+} from './facts.ts';
 import { GROUP_SIZE, type LabTypes, MAJORITY } from './raft.ts';
 
 type SeatRow = SeatsPicture['rows'][number];
@@ -24,10 +33,10 @@ export const I_LEAD: Thing = { text: say`I lead` };
 const BOOK: Thing = { sign: 'bus', text: say`Book it?` };
 const BOOKED: Thing = { sign: 'bus', text: say`booked`, tone: 'good' };
 
-const actorOf = (player: Omit<PlayerView<LabTypes>, 'secret'>): Actor => ({
+const actorOf = (player: Member): Actor => ({
   id: player.id,
   leads: leads(player) && !isUnplugged(player),
-  isCandidate: player.reported.votedFor === player.id && !player.reported.leader,
+  isCandidate: isCandidate(player),
   state: isUnplugged(player) ? 'unplugged' : undefined,
 });
 
@@ -52,6 +61,9 @@ export function walledRow(
 
 export const shareOf = ({ length }: readonly unknown[]): Words => say`${length} of ${GROUP_SIZE}`;
 
+const isTimeToBook = (players: readonly Member[]) =>
+  players.some(({ reported }) => reported.cue === 'book' || reported.cue === 'heal');
+
 function liveRow(players: PlayerGroup<LabTypes>): SeatRow {
   const term = Math.max(...players.map(({ reported }) => reported.term ?? 0));
   const rivals = players.filter(({ id, reported }) => reported.term === term && reported.votedFor === id);
@@ -66,14 +78,15 @@ function liveRow(players: PlayerGroup<LabTypes>): SeatRow {
     tone: player.reported.term === term ? toneOf(player.reported.votedFor) : undefined,
   }));
   if (!players.every(({ reported }) => reported.side)) return { actors: voters, left, right };
-  if (!players.some(({ reported }) => reported.cue === 'book' || reported.cue === 'heal'))
-    return { ...walledRow(players, voters), left };
+  if (!isTimeToBook(players)) return { ...walledRow(players, voters), left };
 
   const { large, small } = groupFactsOf(players);
   const progressOf = (support: Support | undefined): Thing | undefined =>
     support && { sign: 'bus', text: shareOf(support.supporters), tone: hasMajority(support) ? 'good' : undefined };
   const row = { ...walledRow(players, seated(players, actorOf)), left: progressOf(large) };
-  return players.some(isBehindWall) ? { ...row, right: progressOf(small) } : { ...row, wallBefore: undefined };
+  return players.some(({ reported }) => reported.cue !== 'heal')
+    ? { ...row, right: progressOf(small) }
+    : { ...row, wallBefore: undefined };
 }
 
 function ofNode(self: PlayerView<LabTypes>): StagePicture {
@@ -138,8 +151,7 @@ export const pictures: Pictures<LabTypes> = {
   },
   ofNode,
   ofClass(groups) {
-    const isBooking = groups[0].some(({ reported }) => reported.cue === 'book' || reported.cue === 'heal');
-    const key = isBooking
+    const key = isTimeToBook(groups[0])
       ? say`Crown: thinks that it leads. Bus: confirmations.`
       : say`Hand: a candidate. Its colour: its voters. Crown: a leader.`;
     const title =

@@ -14,8 +14,8 @@ import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 
 export const GROUP_SIZE = 7;
 export const MAJORITY = 4;
-/** A round takes three or four terms. A group that gets this far has been sabotaged, and gives up. */
-export const MAX_TERM = 15;
+/** A round takes three or four terms. Only a sabotaged group gets this far, and its nodes then stop standing. */
+const MAX_TERM = 15;
 
 /** People are slow, so these take seconds where servers take milliseconds. */
 const HEARTBEAT_MS: Milliseconds = 1_000;
@@ -34,7 +34,7 @@ const messages = defineMessages({
   requestVote: { body: { term: termSchema, lastLogTerm: termSchema } },
   vote: { body: { term: termSchema, isGranted: v.boolean() } },
   /** It's also the leader's heartbeat. */
-  appendEntries: { body: { term: termSchema, booking: bookingSchema, isCommitted: v.boolean() } },
+  appendEntries: { body: { term: termSchema, booker: v.nullable(nodeIdSchema), isCommitted: v.boolean() } },
   appended: { body: { term: termSchema, isStored: v.boolean() } },
   /** This isn't Raft's: a student pulls at the leader's plug. */
   pull: { body: {} },
@@ -81,8 +81,11 @@ export type LabTypes = {
 };
 
 /**
- * Raft (Ongaro and Ousterhout, 2014, figure 2), with a log of one entry. Students give their nodes' votes and
+ * Raft's rules for terms and votes (Ongaro and Ousterhout, 2014, figure 2). Students give their nodes' votes and
  * confirmations, but are only offered what the rules allow.
+ *
+ * Two things differ from the paper. The log has one entry, so a new leader stamps it with its own term, where Raft would
+ * append an empty entry behind it. And a voter resets its timeout when it's asked, because its student needs time.
  */
 export const raftByHand: LabProtocol<LabTypes> = {
   lane: 'datagram',
@@ -217,16 +220,17 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   }
 
   function sendHeartbeats(): void {
-    const { booking = null, bookedBy, cue } = persisted;
+    const { booking, bookedBy, cue } = persisted;
+    const booker = booking?.by ?? null;
     for (const id of others)
-      host.send(id, 'appendEntries', { term: currentTerm(), booking, isCommitted: bookedBy !== undefined });
+      host.send(id, 'appendEntries', { term: currentTerm(), booker, isCommitted: bookedBy !== undefined });
     if (cue === 'book' && !booking) offer('book', [self], propose);
     laterInTerm(HEARTBEAT_MS, sendHeartbeats);
   }
 
   function propose(by: NodeId): void {
     store(by);
-    countStored(self);
+    if (!persisted.bookedBy) countStored(self);
   }
 
   function store(by: NodeId): void {
@@ -305,14 +309,14 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       if (isGranted) countVote(from);
       else state.refusers.add(from);
     },
-    appendEntries(from, { term, booking, isCommitted }) {
+    appendEntries(from, { term, booker, isCommitted }) {
       if (!observeTerm(term)) return host.send(from, 'appended', { term: currentTerm(), isStored: false });
       if (state.role === 'leader') return;
       state.role = 'follower';
       if (state.leader !== from) host.report({ leader: from });
       state.leader = from;
       resetTimeout(TIMEOUT_TICKS.leader);
-      if (booking) append(from, booking.by, isCommitted);
+      if (booker) append(from, booker, isCommitted);
       if (isTimeToPull()) pullAt(from);
     },
     appended(from, { term, isStored }) {

@@ -4,12 +4,12 @@ import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, Panel, Slide, StagePicture, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import {
-  ANSWERS,
   type DecisionFacts,
   type Election,
   type GroupFacts,
   hasBooked,
   hasMajority,
+  isBookedAtMostOnce,
   type Support,
 } from './facts.ts';
 import { CONFIRMED, I_LEAD, MAX_ROWS, seated, shareOf, splitStrangers, VOTE, walledRow } from './pictures.ts';
@@ -31,7 +31,8 @@ const sidesOf = ({ players, large, small }: GroupFacts) =>
     seated(players, ({ id }) => ({ id, leads: id === large?.leader || id === small?.leader })),
   );
 
-function classSlide({ groups, outcome, summary }: DecisionFacts): Slide {
+function classSlide({ groups, summary }: DecisionFacts): Slide {
+  const isAsPromised = groups.every(({ players }) => hasBooked(players, 'large side') && isBookedAtMostOnce(players));
   const verdictOf = (didBook: boolean): Thing =>
     didBook ? { sign: 'yes', text: say`booked`, tone: 'good' } : { sign: 'no', text: say`couldn’t`, tone: 'bad' };
   const rows = groups.slice(0, MAX_ROWS).map(({ players }) => ({
@@ -43,10 +44,9 @@ function classSlide({ groups, outcome, summary }: DecisionFacts): Slide {
     right: verdictOf(hasBooked(players, 'small side')),
   }));
   return {
-    says:
-      outcome === ANSWERS.large
-        ? say`Only the side of four could book the bus, so it was never booked twice. Here is how that came about.`
-        : [summary],
+    says: isAsPromised
+      ? say`Only the side of four could book the bus, so it was never booked twice. Here is how that came about.`
+      : [summary],
     panels: [
       {
         title: groups.length > MAX_ROWS ? say`${MAX_ROWS} of ${groups.length} groups` : undefined,

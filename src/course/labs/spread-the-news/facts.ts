@@ -7,6 +7,17 @@ export const ANSWERS = { few: 'Half of you, or fewer', most: 'Most, but not all'
 export const hasNews = ({ reported }: Pick<PlayerView<LabTypes>, 'reported'>): boolean =>
   Boolean(reported.heard ?? reported.answeredBy);
 
+/** Reports come in any order, so a node that another has reached is waited for, even if it hasn't said so yet. */
+export function hasDiedOut(players: PlayerGroup<LabTypes>): boolean {
+  const reachedIds = new Set(
+    players.flatMap(({ secret, reported }) => secret.neighbours.filter((id) => reported.reached?.includes(id))),
+  );
+  return players.every(({ id, indexInGroup, reported }) => {
+    const hasToTell = indexInGroup === 0 || reported.heard || reachedIds.has(id);
+    return !hasToTell || reported.reached;
+  });
+}
+
 /** A node that was told the news. Only nodes that are still here are named as its tellers. */
 export interface Hearer {
   readonly id: NodeId;
@@ -23,13 +34,13 @@ export interface NewsFacts extends Facts {
 
 export function analyse({ groups: [players] }: Pick<Seen<LabTypes>, 'groups'>): NewsFacts {
   const toldByNode = new Map(players.map(({ id, reported }) => [id, reported.told ?? []]));
-  const hearers = players.flatMap(({ id, reported: { heard, toldAgainBy = [] } }) => {
+  const hearers = players.flatMap(({ id, indexInGroup, reported: { heard, toldAgainBy = [] } }) => {
     if (!heard) return [];
     // A message only counts if both of its ends have reported it.
     const hasTold = (teller: NodeId) => teller !== id && toldByNode.get(teller)?.includes(id);
     const toldBy = heard.from && hasTold(heard.from) ? heard.from : undefined;
     const others = [...new Set(toldAgainBy)].filter((teller) => teller !== toldBy && hasTold(teller));
-    return { id, hops: heard.hops, toldBy, toldAgainBy: others };
+    return { id, hops: indexInGroup === 0 ? 0 : Math.max(1, heard.hops), toldBy, toldAgainBy: others };
   });
   const missed = players.filter(({ reported }) => !reported.heard);
   const ifMissed = hearers.length > missed.length ? ANSWERS.most : ANSWERS.few;
@@ -38,6 +49,6 @@ export function analyse({ groups: [players] }: Pick<Seen<LabTypes>, 'groups'>): 
     hearers,
     missed,
     outcome: missed.length === 0 ? ANSWERS.all : ifMissed,
-    summary: `Telling reached ${hearers.length} of ${players.length} nodes. After asking, ${players.filter(hasNews).length} had the news.`,
+    summary: `Telling reached ${hearers.length} of ${players.length} nodes. In the end, ${players.filter(hasNews).length} had the news.`,
   };
 }

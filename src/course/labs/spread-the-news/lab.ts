@@ -4,14 +4,13 @@ import {
   type Lab,
   markedRight,
   pickRandom,
-  type PlayerGroup,
   type PlayerView,
 } from '../../../lesson/lab-kit/lab.ts';
 import { always, eventually } from '../../../lesson/lab-kit/property.ts';
 import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { shuffled } from '../../../node/runtime/shuffled.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import { analyse, ANSWERS, hasNews } from './facts.ts';
+import { analyse, ANSWERS, hasDiedOut, hasNews } from './facts.ts';
 import { labels, pictures } from './pictures.ts';
 import { FANOUT, type LabTypes, MAX_NEIGHBOURS, pushPull } from './push-pull.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -24,17 +23,6 @@ const neighbourChoice: Choice<LabTypes, NodeId> = {
   allOptions: ({ secret }) => secret.neighbours,
   simulatedChoice: pickRandom,
 };
-
-/** Reports come in any order, so a node that another has reached is waited for, even if it hasn't said so yet. */
-function hasDiedOut(players: PlayerGroup<LabTypes>): boolean {
-  const reachedIds = new Set(
-    players.flatMap(({ secret, reported }) => secret.neighbours.filter((id) => reported.reached?.includes(id))),
-  );
-  return players.every(({ id, indexInGroup, reported }) => {
-    const hasToTell = indexInGroup === 0 || reported.heard || reachedIds.has(id);
-    return !hasToTell || reported.reached;
-  });
-}
 
 function taskOf({ reported }: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): string {
   const { heard, told = [], reached, asked, answeredBy } = reported;
@@ -84,7 +72,7 @@ export default {
     text: taskOf(self, nameOf),
   }),
   badge: (reported) => (hasNews({ reported }) ? 'blue' : null),
-  hasEarlyResult: hasDiedOut,
+  hasEarlyResult: (players) => players.filter(hasNews).length > 1,
   ...toldBy({ analyse, tell, tellOne }),
   pictures,
   labels,

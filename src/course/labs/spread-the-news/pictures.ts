@@ -1,5 +1,4 @@
 import { type ArrowLabels, bodyIfType, type Pictures, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import type { Actor, SpreadPicture, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import { analyse, hasNews, type Hearer } from './facts.ts';

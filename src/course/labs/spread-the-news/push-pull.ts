@@ -24,7 +24,8 @@ const MAX_ASKS = MAX_NEIGHBOURS;
 const MAX_REPEATS = 20;
 
 const PICK_WITHIN_MS: Milliseconds = 8_000;
-const REPLY_WITHIN_MS: Milliseconds = 3_000;
+/** A phone that only naps still gets its news. A node that asks would rather try another neighbour. */
+const REPLY_WITHIN_MS = { news: 10_000, ask: 3_000 };
 
 /** How often the news has been passed on, on its way to a node. It's only for the picture. */
 const hopsSchema = integerBetween(0, MAX_GROUP_SIZE);
@@ -82,7 +83,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     body: LabTypes['messages'][M]['body'],
     onEnd: (answer?: LabTypes['messages'][M]['answer']) => void,
   ): void {
-    const cancelTimeout = host.after(REPLY_WITHIN_MS, () => {
+    const cancelTimeout = host.after(REPLY_WITHIN_MS[type], () => {
       cancelCall();
       onEnd();
     });

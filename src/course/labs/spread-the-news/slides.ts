@@ -1,9 +1,9 @@
 import { type Concept, type PlayerView, sumOf } from '../../../lesson/lab-kit/lab.ts';
-import { ideaSlide, toldBy } from '../../../lesson/lab-kit/telling.ts';
+import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, Panel, Slide, SpreadPicture, StagePicture, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
-import { hasNews, type NewsFacts } from './facts.ts';
+import { hasDiedOut, hasNews, type NewsFacts } from './facts.ts';
 import { ANY_NEWS, informed, NEWS, treeOf } from './pictures.ts';
 import { FANOUT, type LabTypes } from './push-pull.ts';
 
@@ -21,11 +21,15 @@ function spreadSlide({ players, hearers, missed }: NewsFacts): Slide {
       says: say`This time, telling reached all ${players.length} nodes. That was luck.`,
       panels: [{ picture: { kind: 'spread', reached } }],
     };
+  const leftOut = missed.find(({ secret }) => secret.isLeftOut);
   return {
-    says: say`The news reached ${hearers.length} of ${players.length} nodes, and then it died out.`,
+    says: hasDiedOut(players)
+      ? say`The news reached ${hearers.length} of ${players.length} nodes, and then it died out.`
+      : say`The news had reached ${hearers.length} of ${players.length} nodes when the round was ended.`,
     panels: [
       {
         title: say`Who told whom first`,
+        verdict: leftOut && { says: say`We arranged one miss: nobody could pick ${who(leftOut.id)}` },
         picture: { kind: 'spread', reached, missed: neverTold(missed) },
       },
     ],

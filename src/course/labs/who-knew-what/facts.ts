@@ -7,7 +7,7 @@ import {
 } from '../../../lesson/lab-kit/lab.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { compare, merge, tick, type VectorTime } from '../what-came-first/vector.ts';
-import { countsOf, GROUP_SIZE, type LabTypes, type Note, type Reading } from './notes.ts';
+import { countsOf, GROUP_SIZE, type LabTypes, neighboursOf, type Note, type Reading } from './notes.ts';
 
 export const ANSWERS = { yes: 'Yes', no: 'No', unknown: 'The times don’t tell' };
 
@@ -35,14 +35,14 @@ export interface NoteFacts extends Facts {
   readonly example: Example | undefined;
 }
 
-const readingOf = ({ reported }: PlayerView<LabTypes>, writer: NodeId) =>
+export const readingOf = ({ reported }: PlayerView<LabTypes>, writer: NodeId) =>
   reported.readings?.find(({ note }) => note.by === writer);
 
 function pairOf(one: PlayerView<LabTypes>, other: PlayerView<LabTypes>): NotePair | null {
   const [earlier, later] = [one.reported.written?.[0], other.reported.written?.[1]];
   if (one === other || earlier?.by !== one.id || later?.by !== other.id) return null;
   // Before its second note, a node has only read the first note of the node before it.
-  const isNext = other.indexInGroup === (one.indexInGroup + 1) % GROUP_SIZE;
+  const isNext = other.id === neighboursOf(one).next;
   return { earlier, later, hadHeard: isNext && readingOf(other, one.id) !== undefined };
 }
 
@@ -62,12 +62,16 @@ function examplesIn(players: PlayerGroup<LabTypes>): Example[] {
     if (!heard || !unheard || !firstReading || !secondReading) return [];
     const { group } = writer;
     const areEqual = (a: VectorTime, b: VectorTime) => countsOf(group, a).join() === countsOf(group, b).join();
+    const withNotesBy = (...writers: PlayerView<LabTypes>[]) =>
+      writers.reduce<VectorTime>((time, { id }) => tick(time, id), {});
     const followsRules =
-      [heard, unheard].every(doVectorsTell) &&
-      areEqual(heard.earlier.vector, tick({}, writer.id)) &&
-      areEqual(firstReading.after, tick(heard.earlier.vector, reader.id)) &&
-      areEqual(heard.later.vector, tick(firstReading.after, reader.id)) &&
-      areEqual(secondReading.after, merge(secondReading.before, secondReading.note.vector));
+      areEqual(heard.earlier.vector, withNotesBy(writer)) &&
+      areEqual(firstReading.after, withNotesBy(writer, reader)) &&
+      areEqual(heard.later.vector, withNotesBy(writer, reader, reader)) &&
+      areEqual(unheard.later.vector, withNotesBy(reader, third, third)) &&
+      areEqual(secondReading.before, withNotesBy(third, writer, writer)) &&
+      areEqual(secondReading.note.vector, heard.later.vector) &&
+      areEqual(secondReading.after, merge(secondReading.before, heard.later.vector));
     return followsRules
       ? { group, earlier: heard.earlier, informed: heard.later, uninformed: unheard.later, firstReading, secondReading }
       : [];

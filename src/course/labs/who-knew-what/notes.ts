@@ -59,10 +59,19 @@ type Reports = Reported<typeof reports>;
 export type LabTypes = {
   settings: Record<never, never>;
   choices: { cue: Cue; city: Note['city']; vector: string | null; hadHeard: boolean | null };
-  persisted: Pick<Reports, 'cue' | 'finished' | 'vector' | 'written' | 'readings'> & { inbox: Note[] };
+  persisted: Pick<Reports, 'cue' | 'finished' | 'vector' | 'written' | 'readings'> & {
+    inbox: Note[];
+    hasCompared: boolean;
+  };
   reported: Reports;
   messages: Messages<typeof messages>;
 };
+
+/** The nodes on either side of one, in their circle. First notes go to the next, and second notes to the previous. */
+export function neighboursOf({ id, group }: { readonly id: NodeId; readonly group: readonly NodeId[] }) {
+  const index = group.indexOf(id);
+  return { next: group[(index + 1) % group.length]!, previous: group.at(index - 1)! };
+}
 
 /** A vector's counts, in the order of the group. */
 export const countsOf = (group: readonly string[], time: VectorTime): number[] => group.map((id) => time[id] ?? 0);
@@ -82,8 +91,7 @@ export const notePassing: LabProtocol<LabTypes> = {
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, persisted } = host;
-  const next = group[(group.indexOf(self) + 1) % group.length]!;
-  const previous = group.at(group.indexOf(self) - 1)!;
+  const { next, previous } = neighboursOf({ id: self, group });
   const random = () => host.random();
   const textFor = (time: VectorTime) => vectorText(countsOf(group, time));
 
@@ -133,10 +141,11 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     const { inbox = [], written = [] } = persisted;
     const later = inbox.find(({ by }) => by === next);
     const firstNotes = [...written.slice(0, 1), ...inbox.filter(({ by }) => by === previous)];
-    if (!later || firstNotes.length === 0) return onEnd();
+    if (!later || firstNotes.length === 0 || persisted.hasCompared) return onEnd();
     const earlier = pickRandom(firstNotes, random);
     const hadHeard = compare(earlier.vector, later.vector) === 'before';
     const onChoice = (choice: boolean | null) => {
+      host.persist({ hasCompared: true });
       host.report({ hasComparedRight: choice === null ? null : choice === hadHeard });
       host.after(FEEDBACK_MS, onEnd);
     };

@@ -10,7 +10,8 @@ import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, Arrow, Panel, StagePicture, Thing, Tone, VectorsPicture } from '../../../room/slides/slide.ts';
 import { say, type Words } from '../../../room/slides/words.ts';
 import type { VectorTime } from '../what-came-first/vector.ts';
-import { countsOf, type Cue, CUES, GROUP_SIZE, type LabTypes, type Note, type Reading, vectorText } from './notes.ts';
+import { readingOf } from './facts.ts';
+import { countsOf, type Cue, CUES, type LabTypes, neighboursOf, type Note, type Reading, vectorText } from './notes.ts';
 
 type Rows = VectorsPicture['rows'];
 type Labelled = readonly [label: Words, counts: readonly number[]];
@@ -84,14 +85,10 @@ function ruleFor(cue: Cue): Panel {
 }
 
 /** The reading that a node has done in the present step. */
-export function latestReadingOf({
-  group,
-  indexInGroup,
-  reported: { cue, readings },
-}: PlayerView<LabTypes>): Reading | undefined {
-  if (cue !== 'read' && cue !== 'read again') return undefined;
-  const writer = group.at((indexInGroup + (cue === 'read' ? -1 : 1)) % GROUP_SIZE);
-  return readings?.find(({ note }) => note.by === writer);
+export function latestReadingOf(self: PlayerView<LabTypes>): Reading | undefined {
+  const { next, previous } = neighboursOf(self);
+  if (self.reported.cue === 'read') return readingOf(self, previous);
+  return self.reported.cue === 'read again' ? readingOf(self, next) : undefined;
 }
 
 function ownRows(self: PlayerView<LabTypes>): Rows {
@@ -125,12 +122,14 @@ const actorOf = ({ id, group, reported }: Omit<PlayerView<LabTypes>, 'secret'>):
 
 /** A group with its vectors, and the notes that are going around. */
 function circleOf(players: PlayerGroup<LabTypes>, cue: Cue): StagePicture {
-  const [index, direction] = cue === 'write' || cue === 'read' ? [0, 1] : [1, -1];
-  const arrows = players.flatMap(({ id, group, indexInGroup, reported }): Arrow[] =>
-    reported.written?.[index]
-      ? [{ from: id, to: group.at((indexInGroup + direction) % GROUP_SIZE)!, carries: { sign: 'letter' } }]
-      : [],
-  );
+  const isFirstLap = cue === 'write' || cue === 'read';
+  const arrows = players
+    .filter(({ reported }) => reported.written?.[isFirstLap ? 0 : 1])
+    .map((writer): Arrow => ({
+      from: writer.id,
+      to: neighboursOf(writer)[isFirstLap ? 'next' : 'previous'],
+      carries: { sign: 'letter' },
+    }));
   const actors = players.map(actorOf);
   return { kind: 'stage', rows: [actors.slice(0, 1), actors.slice(1)], arrows };
 }

@@ -18,6 +18,8 @@ export class StudentPage extends NodeUser implements PhoneUser {
   readonly session: StudentSession;
   readonly netsplit: ReturnType<typeof consoleOf>;
   readonly habit = null;
+  /** For each tap in a round that the node has accepted, the lab's name. */
+  readonly moves: string[] = [];
 
   constructor(code: RoomCode) {
     super();
@@ -38,7 +40,8 @@ export class StudentPage extends NodeUser implements PhoneUser {
     const choose = (): void => {
       const choices = this.session.snapshot.activity?.choices.filter(({ isDisabled }) => !isDisabled) ?? [];
       const choice = choices.length === 0 ? undefined : choices[own.below(choices.length)];
-      if (choice) this.session.decide(choice.question, choice.value);
+      if (choice && this.node.activity?.decide(choice.question, choice.value))
+        this.moves.push(this.session.snapshot.activity!.name);
       timers.after(randomPauseMs(CHOOSING_MS, own), choose);
     };
     choose();

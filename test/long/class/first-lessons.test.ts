@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { FIRST_LESSON } from '#src/course/bundled-plans.ts';
+import { expectItsPoint, teachFirstLesson } from '../../support/virtual/first-lesson.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+
+const LAB_NAMES = FIRST_LESSON.steps.flatMap((item) => ('lab' in item ? item.lab : []));
+
+async function classOf(size: number) {
+  const room = await openClass();
+  await room.join(size);
+  await room.teacher.order(({ plan }) => plan(FIRST_LESSON));
+  return room;
+}
+
+test.for([2, 3, 7, 13, 28, 150])(
+  'with %i students, each has a move in every act, and eight in all',
+  { timeout: 3_600_000 },
+  async (size) => {
+    const room = await classOf(size);
+    await teachFirstLesson(room);
+    const { things } = room.server.roomState.sceneResult!.outcomes.split!;
+    for (const { id, content } of room.students) {
+      const thingCount = things.filter(({ by }) => by === id).length;
+      expect([...new Set(content.moves)]).toEqual(LAB_NAMES);
+      expect(thingCount).toBeGreaterThan(0);
+      expect(content.moves.length + thingCount).toBeGreaterThanOrEqual(8);
+    }
+  },
+);
+
+test('28 get to the end although the server dies after the first slide', { timeout: 900_000 }, async () => {
+  const room = await classOf(28);
+  await teachFirstLesson(room, (index) => index === 0 && room.pass(8_000).then(() => room.killServer()));
+});
+
+test.for(LAB_NAMES)(
+  '%s makes its point although a third of 28 fall asleep while it runs',
+  { timeout: 900_000 },
+  async (name) => {
+    const room = await classOf(28);
+    await room.teacher.startLab(name);
+    for (const student of room.students.filter((_, seat) => seat % 3 === 0)) {
+      await room.pass(2_000);
+      student.sleep();
+    }
+    expectItsPoint(await room.teacher.reaches('result'));
+  },
+);

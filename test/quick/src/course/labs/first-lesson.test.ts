@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import { raftByHand } from '#src/course/labs/one-decision/raft.ts';
+import whoKnewWhat from '#src/course/labs/who-knew-what/lab.ts';
+import { type AnyLab, CUE } from '#src/lesson/lab-kit/lab.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+
+const GROUP = [0, 1, 2, 3, 4, 5, 6].map(testNodeId);
+const [SELF, ADA, BEN, CLEO] = GROUP as [NodeId, NodeId, NodeId, NodeId];
+const noAnswer = () => {};
+
+/** One node of ‘One decision’ that starts with this disk. Its student taps the last button at once. */
+function raftNode(persisted: object) {
+  const time = new VirtualTime();
+  const sent: object[] = [];
+  const host = {
+    self: SELF,
+    group: GROUP,
+    others: GROUP.slice(1),
+    persisted,
+    persist: (fields: object) => Object.assign(persisted, fields),
+    report() {},
+    after: time.after.bind(time),
+    send: (to: NodeId, type: string, body: object) => sent.push({ to, type, ...body }),
+    choose: (question: string, options: unknown[], onChoice: (choice: unknown) => void) =>
+      time.after(0, () => question !== CUE && onChoice(options.at(-1))),
+  };
+  const player = raftByHand.create(host as never);
+  player.start!();
+  const ask = (candidates: readonly NodeId[], term: number, lastLogTerm = 0) => {
+    for (const id of candidates) player.requestVote!(id, { term, lastLogTerm }, noAnswer);
+    time.runFor(2_000);
+    return sent.splice(0);
+  };
+  return { player, time, sent, ask };
+}
+
+test('a student picks among the candidates, and their node keeps to that vote after a restart', () => {
+  const disk = {};
+  const votes = [
+    { to: ADA, isGranted: false },
+    { to: BEN, isGranted: true },
+  ];
+  expect(raftNode(disk).ask([ADA, BEN], 1)).toMatchObject(votes);
+  expect(raftNode(disk).ask([BEN, ADA], 1)).toMatchObject(votes.toReversed());
+});
+
+test('no student is offered a candidate of an earlier term, or one that lacks their booking', () => {
+  const { ask } = raftNode({ term: 3, booking: { by: BEN, term: 3 } });
+  expect(ask([ADA], 2, 3)).toMatchObject([{ term: 3, isGranted: false }]);
+  expect(ask([ADA], 4, 2)).toMatchObject([{ term: 4, isGranted: false }]);
+  expect(ask([CLEO], 4, 3)).toMatchObject([{ term: 4, isGranted: true }]);
+});
+
+test('a new leader keeps the booking that it has stored, and has it confirmed in its own term', () => {
+  const { player, time, sent } = raftNode({ cue: 'book', term: 3, booking: { by: BEN, term: 3 } });
+  time.runFor(20_000);
+  for (const id of [ADA, BEN, CLEO]) player.vote!(id, { term: 4, isGranted: true }, noAnswer);
+  expect(sent.at(-1)).toMatchObject({ type: 'appendEntries', term: 4, booker: BEN, isCommitted: false });
+});
+
+test('LAB-27 if nobody taps, nodes send empty notes and guess nothing, but keep the right vectors', () => {
+  const idle = Object.entries(whoKnewWhat.choices).map(([name, { label }]) => [name, { label }]);
+  const lab: AnyLab = { ...whoKnewWhat, choices: Object.fromEntries(idle) };
+  const [{ group, reported }] = playRound(lab, {}, 1, { nodes: 3, reportLossShare: 0 }).groups[0]!;
+  expect(reported).toMatchObject({
+    written: [{ city: null }, { city: null }],
+    readings: [{ isRight: null }, { isRight: null }],
+    hasComparedRight: null,
+  });
+  expect(group.map((id) => reported.vector[id])).toEqual([2, 2, 1]);
+});

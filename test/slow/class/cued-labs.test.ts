@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest';
+import { tries } from '../../support/tries.ts';
+import { expectItsPoint } from '../../support/virtual/first-lesson.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+import { labOf } from '#src/room/lesson.ts';
+
+/** The labs of the first lesson, with something in their way. `long/class/first-lessons.test.ts` has larger classes. */
+
+const CUED_LABS = ['one-decision', 'who-knew-what', 'spread-the-news'];
+
+test.for(CUED_LABS.slice(0, tries(1, Infinity)))(
+  'LAB-30 %s goes on if a phone naps through a cue, and the teacher reloads',
+  async (name) => {
+    const room = await openClass();
+    const { teacher } = room;
+    const [student] = await room.join(7);
+    await teacher.startLab(name);
+    await room.until('the second cue', () => teacher.shows.activity!.steps[1]!.isDone);
+    student.sleep();
+    await room.pass(6_000);
+    student.wake();
+    await teacher.reload();
+    expectItsPoint(await teacher.reaches('result'));
+  },
+);
+
+test('LAB-31 simulated students fill the last group, and one that has lost its majority starts over', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const students = await room.join(7);
+  await teacher.startLab('who-knew-what');
+  expect((await teacher.reaches('play')).players.flat()).toHaveLength(9);
+  await teacher.order(({ close }) => close());
+
+  await teacher.startLab('one-decision');
+  const { round } = await teacher.reaches('play');
+  for (const student of students.slice(0, 3)) student.sleep();
+  const result = await teacher.reaches('result');
+  expect(result.round).toBe(round + 1);
+  expectItsPoint(result);
+});
+
+test('LAB-32 a class that is too large for a full mesh spreads the news as one, and opens no link for it', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  await teacher.order(({ choose }) => choose({ fullMeshUpTo: 5, activeView: 6 }));
+  const students = await room.join(13);
+  await room.pass(30_000);
+  const linksOf = () => students.map(({ openLinks }) => openLinks.toSorted());
+  const before = linksOf();
+
+  await teacher.startLab('spread-the-news');
+  const { players, result } = await teacher.reaches('result');
+
+  expect(players.map(({ length }) => length)).toEqual([13]);
+  expect(result).toContain('In the end, 13 had');
+  expect(linksOf()).toEqual(before);
+});
+
+test('LAB-30 the wall of ‘One decision’ stands while the teacher reloads', async () => {
+  const room = await openClass();
+  await room.join(7);
+  await room.teacher.startLab('one-decision');
+  const lab = () => labOf(room.server.roomState.lesson)!;
+  await room.until('the wall', () => lab().links.length === 2 * 4 * 3);
+  await room.teacher.reload();
+  await room.until('its end', () => lab().links.length === 0);
+  expect(Object.values(lab().cues)).toContain('heal');
+});
+
+test('LAB-31 the class goes on without a group in which a node never does its part', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [student] = await room.join(9);
+  await teacher.startLab('who-knew-what');
+  await room.until('the second cue', () => teacher.shows.activity!.steps[1]!.isDone);
+  student.content.node.activity!.apply = () => {};
+  const result = await teacher.reaches('result');
+  expect(result.dropoutNames).toHaveLength(3);
+  expectItsPoint(result);
+});

@@ -1,0 +1,52 @@
+import { expect } from 'vitest';
+import { FIRST_LESSON } from '#src/course/bundled-plans.ts';
+import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import type { VirtualClass } from './virtual-class.ts';
+
+/** How long the teacher gives the class to answer, or to write on the board. */
+const WORKING_MS: Milliseconds = 18_000;
+
+/** The round has shown the right answer, and no slide had to be played again by the simulator. */
+export function expectItsPoint({ name, outcome, answers, slides, broken }: TeacherActivityView): void {
+  expect({ name, outcome, broken }).toEqual({
+    name,
+    outcome: answers.find(({ isRight }) => isRight)!.text,
+    broken: [],
+  });
+  expect(
+    slides!.filter(({ panels }) => panels.length === 0),
+    name,
+  ).toEqual([]);
+}
+
+/**
+ * Teaches the first lesson, which the teacher has chosen already, with one key. Each lab has to make its point.
+ * @param onOpened is called at the first slide of each item
+ */
+export async function teachFirstLesson(room: VirtualClass, onOpened?: (index: number) => unknown): Promise<void> {
+  const { teacher, students } = room;
+  for (const [index, item] of FIRST_LESSON.steps.entries()) {
+    await teacher.next('step');
+    expect(teacher.shows.plan!.itemIndex).toBe(index);
+    await onOpened?.(index);
+    if (!('watch' in item)) {
+      await room.until('all answers', () => {
+        const { answeredCount = 0, expectedCount = 0 } = teacher.shows.activity ?? {};
+        return answeredCount >= Math.max(students.length, expectedCount);
+      });
+      await teacher.next('answers');
+      await teacher.next('play');
+      const result = await teacher.reaches('result');
+      expect(result.dropoutNames, result.name).toEqual([]);
+      if ('lab' in item) expectItsPoint(result);
+      for (const student of students) await student.reaches('result');
+    }
+    while ((await teacher.offers()).kind !== 'step') {
+      const { scene } = teacher.shows;
+      if (scene && (scene.wall || scene.step === 0)) await room.pass(WORKING_MS);
+      await teacher.next();
+    }
+  }
+  await teacher.next('step');
+}
