@@ -16,6 +16,7 @@ import { type Naps, PHONE_KINDS, PhoneStudent } from './phone-student.ts';
 import { inSeconds, type Report, StepReport } from './report.ts';
 import { MAX_WAIT_MS, WaitTimer } from './waits.ts';
 import { LAB } from '../../support/tabs/controls.ts';
+import { NAMING_HELPER } from '../../support/browsers/browser.ts';
 
 /** How long the teacher and the sleepy phone take for things. */
 export interface Pace extends Naps {
@@ -96,6 +97,7 @@ export class RehearsedClass {
     const students: PhoneStudent[] = [];
     for (const kind of PHONE_KINDS)
       students.push(await PhoneStudent.join(kind, await Phone.in(classroom.browser), classroom.joinUrl));
+    await teacher.page.evaluate(NAMING_HELPER);
     const joining = teacher.classmates(size - students.length, { alive: true, habits: true });
     await withinStepLimit(joining, 'The simulated students didn’t join');
     return new RehearsedClass(teacher, errors, students, pace);
