@@ -96,6 +96,8 @@ export interface NodeOptions extends ProtocolOptions {
   readonly watching?: Service | null;
   /** The groups of the open lab's current round, and then those of its next one. */
   readonly teams?: readonly (readonly NodeId[])[];
+  /** A round counts on the links that are open now, so the node closes none of them. */
+  readonly keepsLinks?: boolean;
 }
 
 /** A change of some options. Those that it leaves out keep their values. */

@@ -76,6 +76,7 @@ export class TeacherOrders {
       ...roomState.choices,
       watching: serviceOf(lesson.activity),
       teams: lab && !lab.playsOverOverlay ? [...lab.groups, ...lab.teams] : [],
+      keepsLinks: lab?.phase === 'play' && lab.playsOverOverlay,
     };
     const { wallOffsetMs = 0, driftPpm = 0 } = this.condition;
     lifecycle.wallClock.setOffset(wallOffsetMs);

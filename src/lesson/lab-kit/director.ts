@@ -50,7 +50,7 @@ export const scriptOf = (lab: AnyLab, settings: object): readonly ScriptStep<Any
   ...lab.script(settings),
 ];
 
-/** Whether a group has nothing left to do: `until` holds for all remaining steps, and none gives orders or cues. */
+/** Whether a group has nothing left to do: `until` holds from here on, and no later step gives orders or cues. */
 export const hasFinished = (lab: AnyLab, settings: object, step: number, group: PlayerGroup<AnyLabTypes>): boolean =>
   scriptOf(lab, settings)
     .slice(step)

@@ -23,7 +23,7 @@ export interface LinkControl {
 }
 
 /** `activeView` is the number of links that a node aims for: two in each ring. */
-export type OverlayOptions = MeshSizeOptions & Pick<NodeOptions, 'activeView' | 'teams'>;
+export type OverlayOptions = MeshSizeOptions & Pick<NodeOptions, 'activeView' | 'teams' | 'keepsLinks'>;
 
 /** How many links to Raft's members a node keeps that isn't a member itself. */
 const LINKS_TO_RAFT = 2;
@@ -106,7 +106,7 @@ export class Overlay implements Protocol<never> {
         ? raftMembers
         : ringSuccessors(host.self, memberCandidates, { activeView: 2 * LINKS_TO_RAFT }, isResponsive)),
     ];
-    for (const id of [...needed, ...teammates].filter(isContact)) {
+    for (const id of [...needed, ...teammates, ...(options.keepsLinks ? linked : [])].filter(isContact)) {
       const { since } = wantedLinks.get(id) ?? { since: now };
       wantedLinks.set(id, { since, neededAt: now });
     }

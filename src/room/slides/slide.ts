@@ -163,7 +163,7 @@ const vectors = v.strictObject({
       label: wordsSchema,
       /** A count of null is still to be worked out. */
       entries: listOf(v.strictObject({ count: v.nullable(number), tone })),
-      /** It follows from the rows above, and stands below a line, as a sum does. */
+      /** It follows from the rows above, and has a bold outline. */
       isResult: flag,
     }),
   ),

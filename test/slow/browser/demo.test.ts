@@ -283,7 +283,11 @@ if (RETURNS.includes('learner'))
 
     const first = await onPhone();
     await sees(first, 'course-progress', 0, COURSE.steps.length);
-    await first.getByRole('link', { name: LEARN.start }).click();
+    // The course's first labs have no puzzles.
+    await first
+      .getByRole('link', { name: labTitle('did-it-arrive') })
+      .first()
+      .click();
     await learnLab(first);
     expect(await first.evaluate('netsplit.peers().length')).toBe(CLASS);
     const { answers, chosen } = (await first.evaluate(() => window.netsplit!.lab.state()))!;
@@ -299,7 +303,7 @@ if (RETURNS.includes('learner'))
 
     const second = await onPhone();
     await second.getByRole('link', { name: LEARN.done(labTitle('did-it-arrive')) }).waitFor();
-    await second.getByRole('link', { name: LEARN.goOnWith(labTitle('two-generals')) }).waitFor();
+    await second.getByRole('link', { name: LEARN.goOnWith(labTitle('spread-the-news')) }).waitFor();
     await second.getByRole('button', { name: LEARN.forget }).click();
     await second.getByRole('button', { name: LEARN.confirmForgetting }).click();
     await sees(second, 'course-progress', 0, COURSE.steps.length);

@@ -3,6 +3,7 @@ import { tries } from '../../support/tries.ts';
 import { expectItsPoint } from '../../support/virtual/first-lesson.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import { labOf } from '#src/room/lesson.ts';
+import { LINGER_MS } from '#src/protocols/membership/overlay.ts';
 
 /** The labs of the first lesson, with something in their way. `long/class/first-lessons.test.ts` has larger classes. */
 
@@ -40,7 +41,7 @@ test('LAB-31 simulated students fill the last group, and one that has lost its m
   expectItsPoint(result);
 });
 
-test('LAB-32 a class that is too large for a full mesh spreads the news as one, and opens no link for it', async () => {
+test('LAB-32 a class that is too large for a full mesh spreads the news as one, over the links that it had', async () => {
   const room = await openClass();
   const { teacher } = room;
   await teacher.order(({ choose }) => choose({ fullMeshUpTo: 5, activeView: 6 }));
@@ -48,6 +49,10 @@ test('LAB-32 a class that is too large for a full mesh spreads the news as one, 
   await room.pass(30_000);
   const linksOf = () => students.map(({ openLinks }) => openLinks.toSorted());
   const before = linksOf();
+
+  // From now on they would make do with fewer, as after a lab in teams. The others would close in the middle of the round.
+  await teacher.order(({ choose }) => choose({ activeView: 2 }));
+  await room.pass(LINGER_MS / 2);
 
   await teacher.startLab('spread-the-news');
   const { players, result } = await teacher.reaches('result');

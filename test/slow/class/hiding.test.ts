@@ -6,7 +6,18 @@ import { openClass } from '../../support/virtual/open-class.ts';
 
 /** Hiding in whole rounds. `slow/browser/hiding.test.ts` has what pages draw of them. */
 
-const LABS = ['traitors', 'rumours', 'slow-server', 'the-duel', 'all-or-nothing', 'two-generals', 'sleeping-holder'];
+const LABS = [
+  'traitors',
+  'rumours',
+  'slow-server',
+  'the-duel',
+  'all-or-nothing',
+  'two-generals',
+  'sleeping-holder',
+  'spread-the-news',
+  'who-knew-what',
+  'one-decision',
+];
 
 /** A result only names a few players, so every student gets a name that will be hidden. */
 async function playedBy(lab: string, names: readonly string[]) {

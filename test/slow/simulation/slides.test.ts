@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { textWidthPx } from '#client/views/mesh/layout/name-position.ts';
 import type { Mark } from '#client/views/slides/layout/marks.ts';
 import { type Drawing, FRAMES, layOut, layOutForPhone, teamGrid } from '#client/views/slides/layout/panels.ts';
-import { labNamed } from '#src/course/contents.ts';
+import { labNamed, CHAPTERS } from '#src/course/contents.ts';
 import {
   type AnyLab,
   type AnyLabTypes,
@@ -98,7 +98,8 @@ test.for(await labsWithSlides())(
       const check = (what: string, faults: readonly string[]) => {
         if (faults.length > 0) problems.set(what, `${faults.join('; ')} (${JSON.stringify(played)})`);
       };
-      check('the question', faultsOf(layOut([{ picture: pictures.setUp(settings) }], FRAMES.question, { cast: [] })));
+      for (const frame of [FRAMES.question, FRAMES.questionOnPhone])
+        check('the question', faultsOf(layOut([{ picture: pictures.setUp(settings) }], frame, { cast: [] })));
       for (const { seen, slides } of teams) {
         expect(slides.at(-1)!.idea).toBeDefined();
         for (const cast of [castOf(players, false), castOf(players, true)]) {
@@ -135,6 +136,15 @@ test.for(await labsWithSlides())(
     expect([...problems].map((problem) => problem.join(': ')).join('\n')).toBe('');
   },
 );
+
+test.for(CHAPTERS[0]!.labs)('a phone shows the slides of $name in letters of 13 pixels or more', async ({ load }) => {
+  const { players, teams } = tellRound((await load()).default, { nodes: 28, seed: 1 });
+  const cast = castOf(players, false);
+  const tooWide = teams[0]!.slides.filter(
+    ({ panels, seenBy }) => layOutForPhone(panels, { cast, seenBy }).width > FRAMES.questionOnPhone.width,
+  );
+  expect(tooWide.map(({ says }) => textOf(says, () => 'X'))).toEqual([]);
+});
 
 /** With an odd seed, every student presses a button. */
 const WILLING_SEEDS = Array.from({ length: tries(6, 30) }, (_, i) => 2 * i + 1);

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { QUEUE_CAPACITY, SPIKE, TIMEOUT_MS, WORKERS } from '#src/course/labs/slow-server/calls.ts';
 import { type AnyLab, type AnyLabTypes, type Message, type Seen, sumOf } from '#src/lesson/lab-kit/lab.ts';
-import type { Actor, Panel, Slide } from '#src/room/slides/slide.ts';
+import type { Actor, Panel, Slide, Thing } from '#src/room/slides/slide.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { textOf, type Words } from '#src/room/slides/words.ts';
 
@@ -218,6 +218,10 @@ function untracedNumbers(rules: readonly Rule[], claims: readonly Claim[]): stri
   });
 }
 
+/** A slide may colour a plain thing, to follow it. */
+const isDrawnAs = (carried: Thing | null, drawn: Thing) =>
+  carried !== null && JSON.stringify({ ...carried, tone: carried.tone ?? drawn.tone }) === JSON.stringify(drawn);
+
 /** Every arrow must be a message of the trace, with what it carried and what became of it. */
 function untracedArrows(lab: AnyLab, panel: Panel, { messages, settings }: Round): string[] {
   return arrowsIn(panel).flatMap((arrow) => {
@@ -226,7 +230,7 @@ function untracedArrows(lab: AnyLab, panel: Panel, { messages, settings }: Round
       (message) =>
         (message.from === from || from === 'callers') &&
         message.to === to &&
-        JSON.stringify(lab.pictures!.carriedBy(message, settings)) === JSON.stringify(carries) &&
+        isDrawnAs(lab.pictures!.carriedBy(message, settings), carries) &&
         (fate === 'flying' || (fate === 'lost') === (message.arrivesAt === null)),
     );
     // A late messenger is held back by its general, so the round ends before the trace has it.

@@ -53,7 +53,7 @@ export async function skipResult({ page }: Teacher): Promise<void> {
 /** On a student's or a learner's page, taps the first choice whenever there is one. @returns stops it */
 export function playAlong(page: Page): () => void {
   // In the page, because a tap from outside first waits for frames, and on a busy machine the choice may be gone by then.
-  const tap = () => page.evaluate(`document.querySelector('.choices button')?.click()`).catch(() => {});
+  const tap = () => page.evaluate(`document.querySelector('.choices button:enabled')?.click()`).catch(() => {});
   const timer = setInterval(() => void tap(), 1_000);
   return () => clearInterval(timer);
 }

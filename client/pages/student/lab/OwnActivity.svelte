@@ -96,7 +96,7 @@
     {#if activity.setupPicture && activity.phase === 'ask'}<Picture
         panels={[{ picture: activity.setupPicture }]}
         cast={[]}
-        frame={FRAMES.question}
+        frame={FRAMES.questionOnPhone}
       />{/if}
   {:else if isUntold}
     <h2 id="lesson">{ownResult ?? 'The round is over.'}</h2>
@@ -325,6 +325,10 @@
     .pictured {
       gap: var(--gap-1);
       font-size: var(--size-text);
+    }
+
+    .pictured .title {
+      display: none;
     }
 
     .pictured h2 {

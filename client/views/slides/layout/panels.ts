@@ -28,6 +28,8 @@ export const FRAMES = {
   live: { width: 1_200, height: 540 },
   idea: { width: 720, height: 476 },
   question: { width: 720, height: 350 },
+  /** At this width, words have 13 pixels on a phone of 390. */
+  questionOnPhone: { width: 680, height: 350 },
   own: { width: 560, height: 400 },
 } satisfies { [name: string]: Size };
 
@@ -43,6 +45,7 @@ const DETAILS: readonly Detail[] = [
   { radius: 32 },
   { radius: 38, hasShortArrows: true },
   { radius: 32, hasShortArrows: true, hasShortHolds: true },
+  { radius: 28 },
 ];
 
 const LIVE_DETAILS: readonly Detail[] = [
@@ -146,7 +149,7 @@ export function layOut(
 }
 
 /** The narrower a drawing is, the larger a phone shows its words. */
-const PHONE_WIDTHS = [600, 720, 900, FRAMES.slide.width];
+const PHONE_WIDTHS = [600, FRAMES.questionOnPhone.width, 720, 900, FRAMES.slide.width];
 
 export function layOutForPhone(panels: readonly Panel[], setting: Setting): Drawing {
   const height = panels.length * FRAMES.slide.height * (panels.every(isLow) ? 0.6 : 1);

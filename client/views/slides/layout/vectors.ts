@@ -49,8 +49,14 @@ export function drawVectors(sheet: Sheet, { counting, writers, rows }: VectorsPi
   rows.forEach(({ label, entries, isResult }, i) => {
     const rowTop = top + headPx + i * rowPx;
     const vector = { left: left + labelPx, right: left + width, top: rowTop + 8, bottom: rowTop + rowPx - 8 };
-    sheet.ground.push({ kind: 'box', box: vector, radius: 14, fill: 'paper', stroke: 'muted' });
-    if (isResult) sheet.lines.push({ kind: 'path', d: `M${left} ${rowTop}h${width}`, stroke: 'text', strokeWidth: 4 });
+    sheet.ground.push({
+      kind: 'box',
+      box: vector,
+      radius: 14,
+      fill: 'paper',
+      stroke: isResult ? 'text' : 'faint',
+      strokeWidth: isResult ? 6 : 2,
+    });
     const size = { width: columnPx - 2 * GAP_PX, height: heightOf(vector) - 2 * GAP_PX };
     putRow(
       paragraphPiece(label, cast, labelPx - 2 * GAP_PX),

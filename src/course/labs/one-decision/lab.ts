@@ -121,7 +121,7 @@ export default {
   variants: {},
   question: () => ({
     setup:
-      'Your group of seven nodes must book one bus, and never two. So you elect a leader to do it, with a majority’s support. Then a wall splits you, and no message gets through.',
+      'Your group of seven nodes must book one bus, and never two. So you elect a leader to do it. Electing and booking each take a majority. Then a wall splits you, and no message gets through.',
     question: 'Which side will be able to book the bus?',
     answers: [markedRight(ANSWERS.large), ANSWERS.small, ANSWERS.both, ANSWERS.neither],
   }),
@@ -141,7 +141,7 @@ export default {
   },
   script: () => [
     {
-      label: 'Elect a leader. It takes 4 votes of 7',
+      label: 'Candidates raise a hand. It takes 4 votes of 7 to get the crown',
       cue: () => 'elect',
       until: (group) => settledLeaderOf(group) !== undefined,
     },

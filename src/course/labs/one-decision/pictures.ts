@@ -69,8 +69,10 @@ function liveRow(players: PlayerGroup<LabTypes>): SeatRow {
   const rivals = players.filter(({ id, reported }) => reported.term === term && reported.votedFor === id);
   const toneOf = (id: NodeId | null | undefined) =>
     (['blue', 'pink'] as const)[rivals.findIndex((rival) => rival.id === id)];
-  const [left, right] = rivals.map(({ id }): Thing => {
-    const { length } = players.filter(({ reported }) => reported.term === term && reported.votedFor === id);
+  const [left, right] = rivals.map(({ id, reported: { voters = [] } }): Thing => {
+    // A vote is reported by both of its ends, and either may be first.
+    const given = players.filter(({ reported }) => reported.term === term && reported.votedFor === id);
+    const length = Math.max(given.length, voters.length);
     return { text: length === 1 ? say`1 vote` : say`${length} votes`, tone: toneOf(id) };
   });
   const voters = seated(players, (player) => ({
@@ -122,26 +124,25 @@ function ofNode(self: PlayerView<LabTypes>): StagePicture {
 /** Nodes that aren't in the class, with a wall after a bare majority of them. */
 export function splitStrangers(
   sign: Sign,
-  count: number,
+
   leaderSeat: number,
   [large, small]: readonly [Words, Words],
 ): StagePicture {
-  const ids = Array.from({ length: count }, (_, seat) => `seat ${seat}`);
-  const majority = Math.ceil(count / 2);
+  const ids = Array.from({ length: GROUP_SIZE }, (_, seat) => `seat ${seat}`);
   return {
     kind: 'stage',
     rows: [ids.map((id, seat) => ({ id, sign, leads: seat === leaderSeat }))],
     arrows: [],
-    wallBefore: ids[majority],
+    wallBefore: ids[MAJORITY],
     hulls: [
-      { around: ids.slice(0, majority), label: large },
-      { around: ids.slice(majority), label: small },
+      { around: ids.slice(0, MAJORITY), label: large },
+      { around: ids.slice(MAJORITY), label: small },
     ],
   };
 }
 
 export const pictures: Pictures<LabTypes> = {
-  setUp: () => splitStrangers('person', GROUP_SIZE, 5, [say`four`, say`three, with the leader`]),
+  setUp: () => splitStrangers('person', 5, [say`four`, say`three`]),
   topRowCount: 0,
   actorOf,
   carriedBy(message) {
@@ -151,11 +152,13 @@ export const pictures: Pictures<LabTypes> = {
   },
   ofNode,
   ofClass(groups) {
-    const key = isTimeToBook(groups[0])
-      ? say`Crown: thinks that it leads. Bus: confirmations.`
-      : say`Hand: a candidate. Its colour: its voters. Crown: a leader.`;
-    const title =
-      groups.length > MAX_ROWS ? say`${MAX_ROWS} of ${groups.length} groups. ${key}` : say`Each row is a group. ${key}`;
+    const key =
+      largeSideOf(groups[0]).length > 0
+        ? say`A leader keeps its crown until it hears of a later election.`
+        : say`Voters take their candidate’s colour. After a tie, you vote again.`;
+    const rowsText =
+      groups.length > MAX_ROWS ? say`${MAX_ROWS} of ${groups.length} groups.` : say`Each row is a group.`;
+    const title = groups.length > 1 ? say`${rowsText} ${key}` : key;
     return [{ title, picture: { kind: 'seats', rows: groups.slice(0, MAX_ROWS).map(liveRow) } }];
   },
 };

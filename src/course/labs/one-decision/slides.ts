@@ -45,7 +45,7 @@ function classSlide({ groups, summary }: DecisionFacts): Slide {
   }));
   return {
     says: isAsPromised
-      ? say`Only the side of four could book the bus, so it was never booked twice. Here is how that came about.`
+      ? say`While the wall stood, only the side of four could book, so no group booked twice. Here is how that came about.`
       : [summary],
     panels: [
       {
@@ -59,7 +59,7 @@ function classSlide({ groups, summary }: DecisionFacts): Slide {
 function electionSlide({ players }: GroupFacts, election: Election, says: Words, unplugged?: NodeId): Slide {
   const actors = players[0].group.map((id): Actor => ({ id, state: id === unplugged ? 'unplugged' : undefined }));
   const verdict = {
-    says: say`With its own, that’s ${shareOf(election.supporters)} votes: a majority`,
+    says: say`With its own, that’s ${shareOf(election.supporters)} votes`,
     tone: 'good',
   } as const;
   return { says, panels: [{ title: say`Term ${election.term}`, picture: fanOf(election, actors, VOTE), verdict }] };
@@ -73,16 +73,23 @@ function slidesBeforeWall(group: GroupFacts, old: Election): Slide[] {
       say`Each election begins a new ‘term’. A node has one vote in it, and ${who(election.leader)} got a majority.`,
     );
   const first = group.elections.findLast(({ term }) => term < old.term);
-  if (!first?.wasUnplugged || !hasMajority(first)) return [opening(old)];
+  if (!first?.wasUnplugged || !hasMajority(first)) return [opening(old), overlapSlide(group)];
   const says = say`${who(first.leader)}’s plug was pulled. The others only noticed silence, and elected ${who(old.leader)}.`;
-  return [opening(first), electionSlide(group, old, says, first.leader)];
+  return [opening(first), overlapSlide(group), electionSlide(group, old, says, first.leader)];
 }
 
-function wallSlides(group: GroupFacts, large: Support, small: Support): Slide[] {
+function wallSlides(group: GroupFacts, large: Support, small: Support, wins: readonly Election[]): Slide[] {
   const { actors, wallBefore } = sidesOf(group);
   const [left, right] = [actors.slice(0, MAJORITY), actors.slice(MAJORITY)];
   const idsOf = (side: readonly Actor[]) => side.map(({ id }) => id);
-  const row = actors.map((actor) => (actor.id === small.leader ? { ...actor, thinks: say`I still lead!` } : actor));
+  const row = actors.map((actor) => {
+    const win = wins.find(({ leader }) => leader === actor.id);
+    return {
+      ...actor,
+      role: win && say`term ${win.term}`,
+      thinks: actor.id === small.leader ? say`I still lead!` : undefined,
+    };
+  });
   const hulls: StagePicture['hulls'] = [
     { around: idsOf(left), label: say`${shareOf(left)}: enough to elect`, tone: 'good' },
     { around: idsOf(right), label: say`${shareOf(right)}: too few to elect`, tone: 'bad' },
@@ -92,7 +99,7 @@ function wallSlides(group: GroupFacts, large: Support, small: Support): Slide[] 
       says: say`Then came the wall. The four heard no leader, and elected ${who(large.leader)}. ${who(small.leader)} couldn’t know that.`,
       panels: [
         {
-          title: say`No plug is out now, but no message crosses the wall`,
+          title: say`All are plugged in again`,
           picture: { kind: 'stage', rows: [row], arrows: [], wallBefore, hulls },
         },
       ],
@@ -118,15 +125,14 @@ function wallSlides(group: GroupFacts, large: Support, small: Support): Slide[] 
 function healingSlides(group: GroupFacts, old: Election, latest: Election): Slide[] {
   const { reported } = group.players.find(({ id }) => id === old.leader)!;
   if (reported.leader !== latest.leader || reported.bookedBy !== latest.leader) return [];
-  const bookingOf = ({ leader }: Election): Thing => ({ sign: 'bus', text: say`${who(leader)}’s booking` });
-  const final: Thing = { ...bookingOf(latest), tone: 'good' };
+  const final: Thing = { sign: 'bus', text: say`${who(latest.leader)}’s booking`, tone: 'good' };
   const row: Actor[] = [
     { id: latest.leader, leads: true, role: say`leads in term ${latest.term}`, holds: [final] },
-    { id: old.leader, role: say`led in term ${old.term}`, holds: [{ ...bookingOf(old), isGone: true }, final] },
+    { id: old.leader, role: say`led in term ${old.term}`, holds: [{ text: say`own attempt`, isGone: true }, final] },
   ];
   return [
     {
-      says: say`When the wall fell, ${who(old.leader)} heard of a later term. It stepped down, and dropped its own booking.`,
+      says: say`When the wall fell, ${who(old.leader)} heard of a later term. It stepped down, and dropped its failed attempt.`,
       panels: [
         { picture: { kind: 'stage', rows: [row], arrows: [{ from: latest.leader, to: old.leader, carries: I_LEAD }] } },
       ],
@@ -135,8 +141,8 @@ function healingSlides(group: GroupFacts, old: Election, latest: Election): Slid
 }
 
 /** No simulator can play this, because it can't happen. */
-function overlapSlide(group: GroupFacts): Slide {
-  const ids = sidesOf(group).actors.map(({ id }) => id);
+function overlapSlide({ players }: GroupFacts): Slide {
+  const ids = players[0].group;
   const middle = MAJORITY - 1;
   const row = ids.map((id, seat): Actor =>
     seat === middle ? { id, thinks: say`I only have one vote!` } : { id, tone: seat < middle ? 'blue' : 'pink' },
@@ -150,9 +156,9 @@ function overlapSlide(group: GroupFacts): Slide {
     panels: [
       {
         isImagined: true,
-        title: say`two candidates each claim four votes`,
+        title: say`two each claim four votes`,
         picture: { kind: 'stage', rows: [row], arrows: [], hulls },
-        verdict: { says: say`That takes eight votes, and there are seven`, tone: 'bad' },
+        verdict: { says: say`That takes eight votes, not seven`, tone: 'bad' },
       },
     ],
   };
@@ -166,21 +172,25 @@ function slidesAbout(group: GroupFacts): Slide[] {
   if (![large, old, latest].every(hasMajority) || hasMajority(small)) return [];
   return [
     ...slidesBeforeWall(group, old),
-    ...wallSlides(group, large, small),
+    ...wallSlides(group, large, small, [old, latest]),
     ...healingSlides(group, old, latest),
-    overlapSlide(group),
   ];
 }
 
 const SERVERS: Panel = {
   isImagined: true,
-  title: say`two of five servers are cut off`,
-  picture: splitStrangers('server', 5, 1, [say`three carry on`, say`two must wait`]),
+  title: say`the nodes are servers`,
+  picture: splitStrangers('server', 1, [say`four carry on`, say`three must wait`]),
 };
 
 export function tell(facts: DecisionFacts): Slide[] {
   const own = facts.groups.filter(({ players }) => players.some(({ id }) => id === facts.learner));
-  const fullestFirst = facts.groups.map(slidesAbout).sort((a, b) => b.length - a.length);
+  // A group that had no tie has the simplest story.
+  const lastTermOf = ({ elections }: GroupFacts) => elections.at(-1)?.term ?? 0;
+  const fullestFirst = facts.groups
+    .toSorted((a, b) => lastTermOf(a) - lastTermOf(b))
+    .map(slidesAbout)
+    .sort((a, b) => b.length - a.length);
   const story = [...own.map(slidesAbout), ...fullestFirst].find(({ length }) => length > 0);
   return story ? [classSlide(facts), ...story, ideaSlide(concept(), SERVERS)] : [classSlide(facts)];
 }

@@ -18,7 +18,7 @@ export function hasDiedOut(players: PlayerGroup<LabTypes>): boolean {
   });
 }
 
-/** A node that was told the news. Only nodes that are still here are named as its tellers. */
+/** A node that was told the news. Its tellers may have left since. */
 export interface Hearer {
   readonly id: NodeId;
   readonly hops: number;
@@ -36,10 +36,13 @@ export function analyse({ groups: [players] }: Pick<Seen<LabTypes>, 'groups'>): 
   const toldByNode = new Map(players.map(({ id, reported }) => [id, reported.told ?? []]));
   const hearers = players.flatMap(({ id, indexInGroup, reported: { heard, toldAgainBy = [] } }) => {
     if (!heard) return [];
-    // A message only counts if both of its ends have reported it.
-    const hasTold = (teller: NodeId) => teller !== id && toldByNode.get(teller)?.includes(id);
+    // A message only counts if both of its ends have reported it, or its sender has left.
+    const hasTold = (teller: NodeId) =>
+      teller !== id && (toldByNode.get(teller)?.includes(id) ?? players[0].group.includes(teller));
     const toldBy = heard.from && hasTold(heard.from) ? heard.from : undefined;
-    const others = [...new Set(toldAgainBy)].filter((teller) => teller !== toldBy && hasTold(teller));
+    const others = [...new Set(toldAgainBy)].filter(
+      (teller) => teller !== toldBy && toldByNode.has(teller) && hasTold(teller),
+    );
     return { id, hops: indexInGroup === 0 ? 0 : Math.max(1, heard.hops), toldBy, toldAgainBy: others };
   });
   const missed = players.filter(({ reported }) => !reported.heard);

@@ -43,7 +43,7 @@ export default {
   question: () => ({
     setup:
       'Your phone is a node, and knows a few others: its neighbours. One node has news: the trip is on! When a node first hears it, it tells two neighbours, and then stops.',
-    question: 'How many of you will be told?',
+    question: 'How many will know when the telling stops?',
     answers: [ANSWERS.few, markedRight(ANSWERS.most), ANSWERS.all],
   }),
   playsOverOverlay: true,
@@ -56,7 +56,7 @@ export default {
       return { neighbours: shuffled(linked, random).slice(0, MAX_NEIGHBOURS), isLeftOut: self === leftOut };
     });
   },
-  describeSecret: (secret) => (secret?.isLeftOut ? 'on nobody’s list' : null),
+  describeSecret: (secret) => (secret.isLeftOut ? 'on nobody’s list' : null),
   choices: { tell: neighbourChoice, ask: neighbourChoice },
   script: () => [
     { label: 'When the news reaches you, pick two to tell', cue: () => 'tell', until: hasDiedOut },
@@ -86,7 +86,12 @@ export default {
   ],
   measures: {
     told: { label: 'Nodes that were told', share: (players) => players.map(({ reported }) => Boolean(reported.heard)) },
-    knowing: { label: 'Nodes with the news after asking', share: (players) => players.map(hasNews) },
+    knowing: {
+      label: 'Nodes with the news after asking',
+      theory: () => 1,
+      theoryApplies: hasAllMembers,
+      share: (players) => players.map(hasNews),
+    },
   },
   explanation:
     'Telling (push) is quick at first, but later most messages go to nodes that know already, so it can miss some. Asking (pull) finds those. To make sure that even a small class sees this, the lab puts one node on nobody’s list.',

@@ -1,4 +1,5 @@
 import { type ArrowLabels, bodyIfType, type Pictures, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, SpreadPicture, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import { analyse, hasNews, type Hearer } from './facts.ts';
@@ -12,8 +13,18 @@ export const informed = (id: string): Actor => ({ id, tone: 'blue' });
 const actorOf = (player: Pick<PlayerView<LabTypes>, 'id' | 'reported'>): Actor =>
   hasNews(player) ? informed(player.id) : { id: player.id };
 
-export const treeOf = (hearers: readonly Hearer[]): SpreadPicture['reached'] =>
-  hearers.map(({ id, hops, toldBy }) => ({ actor: informed(id), hops, toldBy }));
+/** A node that has left stays in the tree, faded, if others have the news from it. */
+export function treeOf(hearers: readonly Hearer[], { withRepeats = false } = {}): SpreadPicture['reached'] {
+  const nodes = new Map<NodeId, SpreadPicture['reached'][number]>(
+    hearers.map(({ id, toldAgainBy, ...way }) => [
+      id,
+      { actor: informed(id), ...way, ...(withRepeats && { toldAgainBy }) },
+    ]),
+  );
+  for (const { toldBy: id, hops } of hearers)
+    if (id && !nodes.has(id)) nodes.set(id, { actor: { id, state: 'asleep' }, hops: Math.max(0, hops - 1) });
+  return [...nodes.values()];
+}
 
 export const pictures: Pictures<LabTypes> = {
   setUp: () => ({
@@ -38,7 +49,7 @@ export const pictures: Pictures<LabTypes> = {
     const { players, hearers, missed } = analyse({ groups });
     return [
       {
-        title: say`Nodes with the news: ${players.filter(hasNews).length} of ${players.length}`,
+        title: say`Told: ${hearers.length} of ${players.length}. Blue nodes have the news. Arrows show who told them first.`,
         picture: {
           kind: 'spread',
           reached: treeOf(hearers),

@@ -29,7 +29,7 @@ function spreadSlide({ players, hearers, missed }: NewsFacts): Slide {
     panels: [
       {
         title: say`Who told whom first`,
-        verdict: leftOut && { says: say`We arranged one miss: nobody could pick ${who(leftOut.id)}` },
+        verdict: leftOut && { says: say`We let nobody pick ${who(leftOut.id)}, on purpose` },
         picture: { kind: 'spread', reached, missed: neverTold(missed) },
       },
     ],
@@ -42,7 +42,7 @@ function oldNewsSlides({ hearers, missed }: NewsFacts): Slide[] {
   if (!example || !first || !second) return [];
   const repeatCount = sumOf(hearers.map(({ toldAgainBy }) => toldAgainBy.length));
   const messageCount = repeatCount + hearers.filter(({ toldBy }) => toldBy).length;
-  const reached = hearers.map(({ id, ...way }) => ({ actor: informed(id), ...way }));
+  const reached = treeOf(hearers, { withRepeats: true });
   const closeUp: StagePicture = {
     kind: 'stage',
     rows: [
@@ -65,7 +65,7 @@ function oldNewsSlides({ hearers, missed }: NewsFacts): Slide[] {
       panels: [
         {
           picture: { kind: 'spread', reached, missed: neverTold(missed) },
-          verdict: { says: say`The curved arrows were wasted`, tone: 'bad' },
+          verdict: { says: say`The orange curves were wasted`, tone: 'bad' },
         },
       ],
     },
@@ -90,7 +90,10 @@ function askingSlide({ players, missed }: NewsFacts): Slide | null {
         title: shown.length < missed.length ? say`For example` : undefined,
         picture: {
           kind: 'stage',
-          rows: [shown.map(([, id]) => informed(id)), shown.map(([id]) => ({ id, role: say`was never told` }))],
+          rows: [
+            shown.map(([, id]) => informed(id)),
+            shown.map(([id]) => ({ ...informed(id), role: say`had been missed` })),
+          ],
           arrows: shown.flatMap(([asker, answerer]) => [
             { from: asker, to: answerer, carries: ANY_NEWS },
             { from: answerer, to: asker, carries: NEWS },
@@ -115,7 +118,7 @@ function oneSenderSlides({ players, hearers }: NewsFacts): Slide[] {
   const actors = players.flatMap(({ id }) => (early.some((hearer) => hearer.id === id) ? [] : { id }));
   return [
     {
-      says: say`Why not let ${who(source)} tell everybody? Because if that one node crashes halfway, nobody carries on.`,
+      says: say`Why not let ${who(source)} tell everybody? Because if that one node crashes early, nobody carries on.`,
       panels: [
         {
           isImagined: true,
@@ -134,14 +137,17 @@ function oneSenderSlides({ players, hearers }: NewsFacts): Slide[] {
 }
 
 const server = (id: string, role: Words): Actor => ({ id, sign: 'server', role });
-const JOINED: Thing = { ...NEWS, text: say`D has joined` };
+const JOINED: Thing = { ...NEWS, text: say`A is new` };
 const SERVERS: Panel = {
   isImagined: true,
   title: say`the nodes are servers`,
   picture: {
     kind: 'stage',
-    rows: [[server('a', say`Server A`)], [server('b', say`Server B`), server('c', say`Server C`)]],
-    arrows: ['b', 'c'].map((to) => ({ from: 'a', to, carries: JOINED })),
+    rows: [[server('a', say`Server A`), server('c', say`Server C`)], [server('b', say`Server B`)]],
+    arrows: [
+      { from: 'a', to: 'b', carries: JOINED },
+      { from: 'b', to: 'c', carries: JOINED },
+    ],
   },
 };
 

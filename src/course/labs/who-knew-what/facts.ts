@@ -6,7 +6,7 @@ import {
   type Seen,
 } from '../../../lesson/lab-kit/lab.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import { compare, merge, tick, type VectorTime } from '../what-came-first/vector.ts';
+import { compare, tick, type VectorTime } from '../what-came-first/vector.ts';
 import { countsOf, GROUP_SIZE, type LabTypes, neighboursOf, type Note, type Reading } from './notes.ts';
 
 export const ANSWERS = { yes: 'Yes', no: 'No', unknown: 'The times don’t tell' };
@@ -25,10 +25,10 @@ export interface Example {
   readonly earlier: Note;
   readonly informed: Note;
   readonly uninformed: Note;
+  /** The informed node's first note, which is all that the uninformed one had read. */
+  readonly unrelated: Note;
   /** How the informed node read the earlier note. */
-  readonly firstReading: Reading;
-  /** How the earlier note's writer read the informed node's. Both know of one note, so a sum would be wrong. */
-  readonly secondReading: Reading;
+  readonly reading: Reading;
 }
 
 export interface NoteFacts extends Facts {
@@ -58,22 +58,20 @@ function examplesIn(players: PlayerGroup<LabTypes>): Example[] {
   return players.flatMap((writer, i) => {
     const [reader, third] = [players[(i + 1) % GROUP_SIZE]!, players[(i + 2) % GROUP_SIZE]!];
     const [heard, unheard] = [pairOf(writer, reader), pairOf(writer, third)];
-    const [firstReading, secondReading] = [readingOf(reader, writer.id), readingOf(writer, reader.id)];
-    if (!heard || !unheard || !firstReading || !secondReading) return [];
+    const [unrelated, reading] = [reader.reported.written?.[0], readingOf(reader, writer.id)];
+    if (!heard || !unheard || !unrelated || !reading) return [];
     const { group } = writer;
     const areEqual = (a: VectorTime, b: VectorTime) => countsOf(group, a).join() === countsOf(group, b).join();
     const withNotesBy = (...writers: PlayerView<LabTypes>[]) =>
       writers.reduce<VectorTime>((time, { id }) => tick(time, id), {});
     const followsRules =
       areEqual(heard.earlier.vector, withNotesBy(writer)) &&
-      areEqual(firstReading.after, withNotesBy(writer, reader)) &&
       areEqual(heard.later.vector, withNotesBy(writer, reader, reader)) &&
       areEqual(unheard.later.vector, withNotesBy(reader, third, third)) &&
-      areEqual(secondReading.before, withNotesBy(third, writer, writer)) &&
-      areEqual(secondReading.note.vector, heard.later.vector) &&
-      areEqual(secondReading.after, merge(secondReading.before, heard.later.vector));
+      areEqual(reading.before, withNotesBy(reader)) &&
+      areEqual(reading.after, withNotesBy(writer, reader));
     return followsRules
-      ? { group, earlier: heard.earlier, informed: heard.later, uninformed: unheard.later, firstReading, secondReading }
+      ? { group, earlier: heard.earlier, informed: heard.later, uninformed: unheard.later, unrelated, reading }
       : [];
   });
 }
@@ -90,7 +88,7 @@ export function analyse({ groups, learner }: Seen<LabTypes>): NoteFacts {
   return {
     example:
       examples.find(({ earlier }) => earlier.by === learner) ??
-      examples.find(({ earlier }) => earlier.city) ??
+      examples.find(({ earlier, unrelated }) => earlier.city && earlier.city !== unrelated.city) ??
       examples[0],
     outcome: heardCount === 0 ? ANSWERS.no : ifAnyHeard,
     summary: `In ${heardCount} of ${pairs.length} pairs of notes, the later writer had heard of the earlier note.`,

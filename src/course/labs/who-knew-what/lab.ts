@@ -11,7 +11,7 @@ import { concept, tell, tellOne } from './slides.ts';
 /** The lab ‘Who knew what?’. In groups of three, students pass notes, and work out their vector clocks by hand. */
 
 const STEP_LABELS: { readonly [cue in Cue]: string } = {
-  write: 'Write a note. Your vector counts the notes that you know of',
+  write: 'Write a note. It carries a ‘vector’ of the notes that you know',
   read: 'Read your note, and work out your new vector',
   'write again': 'Write a second note, to your other neighbour',
   'read again': 'Read again, and work out your new vector',
@@ -39,8 +39,8 @@ function roleOf(self: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): Rol
       return asReader(`${nameOf(later.by)} wrote the later note. Had that node heard of the earlier one?`);
     const reason =
       compare(earlier.vector, later.vector) === 'before'
-        ? 'It had: the later vector is at least as large in every column.'
-        : 'It hadn’t: each vector is larger somewhere.';
+        ? 'It had: the later vector counts that note.'
+        : 'It hadn’t: the later vector has a 0 in that writer’s column.';
     return asReader(`${feedbackOn(hasComparedRight)} ${reason}`);
   }
   if (opened)
@@ -95,6 +95,11 @@ export default {
     heard: {
       label: 'Pairs of notes whose later writer had heard of the earlier',
       share: (group) => pairsIn(group).map(({ hadHeard }) => hadHeard),
+    },
+    told: {
+      label: 'Pairs whose vectors show that',
+      theory: () => 1,
+      share: (group) => pairsIn(group).map(doVectorsTell),
     },
     right: { label: 'Right answers about vectors', share: (group) => group.flatMap(answersOf) },
   },

@@ -7,11 +7,11 @@ import {
   type PlayerView,
 } from '../../../lesson/lab-kit/lab.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import type { Actor, Arrow, Panel, StagePicture, Thing, Tone, VectorsPicture } from '../../../room/slides/slide.ts';
-import { say, type Words } from '../../../room/slides/words.ts';
+import type { Actor, Panel, StagePicture, Thing, Tone, VectorsPicture } from '../../../room/slides/slide.ts';
+import { say, who, type Words } from '../../../room/slides/words.ts';
 import type { VectorTime } from '../what-came-first/vector.ts';
 import { readingOf } from './facts.ts';
-import { countsOf, type Cue, CUES, type LabTypes, neighboursOf, type Note, type Reading, vectorText } from './notes.ts';
+import { countsOf, type Cue, CUES, type LabTypes, neighboursOf, type Note, type Reading } from './notes.ts';
 
 type Rows = VectorsPicture['rows'];
 type Labelled = readonly [label: Words, counts: readonly number[]];
@@ -21,65 +21,77 @@ export const noteThing = ({ city }: Pick<Note, 'city'>): Thing => ({
   text: city ? [`${city}?`] : say`empty`,
 });
 
-export const vectorsOf = (writers: readonly (NodeId | Actor)[], rows: Rows): VectorsPicture => ({
+export const vectorsOf = (writers: readonly NodeId[], rows: Rows): VectorsPicture => ({
   kind: 'vectors',
   counting: say`notes by`,
-  writers: writers.map((writer) => (typeof writer === 'string' ? { id: writer } : writer)),
+  writers: writers.map((id) => ({ id })),
   rows,
 });
 
-export const plainRow = ([label, counts]: Labelled): Rows[number] => ({
+const plainRow = ([label, counts]: Labelled): Rows[number] => ({
   label,
   entries: counts.map((count) => ({ count })),
 });
 
-/** In each column, the larger number has its row's colour. */
-export function comparedRows(upper: Labelled, lower: Labelled): [Rows[number], Rows[number]] {
-  const rowOf = ([label, counts]: Labelled, [, others]: Labelled, tone: Tone) => ({
-    label,
-    entries: counts.map((count, i) => ({ count, tone: count > others[i]! ? tone : undefined })),
-  });
-  return [rowOf(upper, lower, 'blue'), rowOf(lower, upper, 'pink')];
-}
+const markedRow = (
+  [label, counts]: Labelled,
+  tone: Tone,
+  isMarked: (count: number, column: number) => boolean,
+): Rows[number] => ({
+  label,
+  entries: counts.map((count, column) => ({ count, tone: isMarked(count, column) ? tone : undefined })),
+});
 
-/** Each number of the result has the colour of the row that it came from. */
-export function mergedRows(own: Labelled, note: Labelled, [label, counts]: Labelled): Rows {
-  const [upper, lower] = comparedRows(own, note);
-  const entries = counts.map((count, i) => ({ count, tone: upper.entries[i]?.tone ?? lower.entries[i]?.tone }));
-  return [upper, lower, { label, entries, isResult: true }];
-}
+/** Marks the larger number of each column. */
+export const comparedRows = (upper: Labelled, lower: Labelled): Rows => [
+  markedRow(upper, 'pink', (count, column) => count > lower[1][column]!),
+  markedRow(lower, 'pink', (count, column) => count > upper[1][column]!),
+];
+
+const mergedRows = (own: Labelled, note: Labelled, result: Labelled): Rows => [
+  ...comparedRows(own, note),
+  { ...plainRow(result), isResult: true },
+];
+
+/** Marks a writer's first note in each vector that counts it. */
+export const rowsCounting = (writerColumn: number, vectors: readonly Labelled[]): Rows =>
+  vectors.map((vector) => markedRow(vector, 'blue', (count, column) => column === writerColumn && count > 0));
 
 const stranger = (name: string): Actor => ({ id: name, sign: 'person', role: [name] });
-const STRANGERS = ['Ada', 'Ben', 'Cleo'].map(stranger);
 
-/** The rule that the class needs for a step, with other numbers than its own. */
-function ruleFor(cue: Cue): Panel {
+/** The rule that the class needs for a step. Its numbers are made up, so that nobody can copy them. */
+function ruleFor(cue: Cue, group: readonly NodeId[]): Panel {
+  const [first = [], second = [], third = []] = group.map(who);
   const example = (title: Words, rows: Rows, says: Words) => ({
     title,
     isImagined: true,
-    picture: vectorsOf(STRANGERS, rows),
+    picture: vectorsOf(group, rows),
     verdict: { says },
   });
   switch (cue) {
     case 'write':
     case 'write again':
       return example(
-        say`Ben writes a note`,
-        comparedRows([say`Ben, before`, [2, 0, 1]], [say`Ben, after`, [2, 1, 1]]),
+        say`${second} writes a note`,
+        comparedRows([say`before`, [2, 0, 1]], [say`after`, [2, 1, 1]]),
         say`Add 1 in your own column`,
       );
     case 'read':
     case 'read again':
       return example(
-        say`Ben reads Cleo’s note`,
-        mergedRows([say`Ben, before`, [2, 1, 1]], [say`Cleo’s note`, [1, 0, 2]], [say`Ben, after`, [2, 1, 2]]),
+        say`${second} reads a note`,
+        mergedRows([say`before`, [2, 1, 1]], [say`the note’s vector`, [1, 0, 2]], [say`after`, [2, 1, 2]]),
         say`Keep the larger number of each column`,
       );
     case 'compare':
       return example(
-        say`Ben hadn’t heard of it`,
-        comparedRows([say`Ada’s note`, [2, 0, 0]], [say`Ben’s later note`, [1, 1, 0]]),
-        say`Then Ben’s is smaller in some column`,
+        say`${first} wrote first`,
+        rowsCounting(0, [
+          [say`that note`, [1, 0, 0]],
+          [say`${second} had heard`, [1, 1, 0]],
+          [say`${third} hadn’t`, [0, 0, 1]],
+        ]),
+        say`Does the later vector count it?`,
       );
   }
 }
@@ -96,10 +108,12 @@ function ownRows(self: PlayerView<LabTypes>): Rows {
   const labelled = (label: Words, time: VectorTime): Labelled => [label, countsOf(self.group, time)];
   if (compared) {
     const notes = [
-      labelled(say`Earlier note`, compared[0].vector),
-      labelled(say`Later note`, compared[1].vector),
+      labelled(say`Earlier, by ${who(compared[0].by)}`, compared[0].vector),
+      labelled(say`Later, by ${who(compared[1].by)}`, compared[1].vector),
     ] as const;
-    return hasComparedRight === undefined ? notes.map(plainRow) : comparedRows(...notes);
+    return hasComparedRight === undefined
+      ? notes.map(plainRow)
+      : rowsCounting(self.group.indexOf(compared[0].by), notes);
   }
   const inputs = (own: VectorTime, note: Note) =>
     [labelled(say`You knew of`, own), labelled(say`The note`, note.vector)] as const;
@@ -115,21 +129,20 @@ function ownRows(self: PlayerView<LabTypes>): Rows {
     : [plainRow(labelled(label, vector))];
 }
 
-const actorOf = ({ id, group, reported }: Omit<PlayerView<LabTypes>, 'secret'>): Actor => ({
+const actorOf = ({ id, reported: { cue, finished } }: Omit<PlayerView<LabTypes>, 'secret'>): Actor => ({
   id,
-  holds: [{ text: [vectorText(countsOf(group, reported.vector ?? {}))] }],
+  holds: cue && finished?.includes(cue) ? [{ sign: 'yes', text: say`done` }] : [],
 });
 
-/** A group with its vectors, and the notes that are going around. */
+/** A group, and the notes that are going around it. */
 function circleOf(players: PlayerGroup<LabTypes>, cue: Cue): StagePicture {
   const isFirstLap = cue === 'write' || cue === 'read';
-  const arrows = players
-    .filter(({ reported }) => reported.written?.[isFirstLap ? 0 : 1])
-    .map((writer): Arrow => ({
-      from: writer.id,
-      to: neighboursOf(writer)[isFirstLap ? 'next' : 'previous'],
-      carries: { sign: 'letter' },
-    }));
+  const arrows = players.flatMap((writer) => {
+    const note = writer.reported.written?.[isFirstLap ? 0 : 1];
+    return note
+      ? { from: writer.id, to: neighboursOf(writer)[isFirstLap ? 'next' : 'previous'], carries: noteThing(note) }
+      : [];
+  });
   const actors = players.map(actorOf);
   return { kind: 'stage', rows: [actors.slice(0, 1), actors.slice(1)], arrows };
 }
@@ -137,7 +150,7 @@ function circleOf(players: PlayerGroup<LabTypes>, cue: Cue): StagePicture {
 export const pictures: Pictures<LabTypes> = {
   setUp: () => ({
     kind: 'stage',
-    rows: [STRANGERS.slice(0, 2), [stranger('You')]],
+    rows: [['Ada', 'Ben'].map(stranger), [stranger('You')]],
     arrows: [
       { from: 'Ada', to: 'You', carries: { text: say`10:01 Oslo?` } },
       { from: 'Ben', to: 'You', carries: { text: say`10:02 Rome?` } },
@@ -156,7 +169,7 @@ export const pictures: Pictures<LabTypes> = {
     const cue = CUES.findLast((each) => players.filter(({ reported }) => reported.cue === each).length > 1) ?? 'write';
     const doneCount = players.filter(({ reported }) => reported.finished?.includes(cue)).length;
     return [
-      ruleFor(cue),
+      ruleFor(cue, shown[0].group),
       {
         title: say`One of your groups`,
         picture: circleOf(shown, cue),

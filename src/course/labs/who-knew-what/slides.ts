@@ -2,20 +2,19 @@ import type { Concept, PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { Panel, Slide, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
-import type { VectorTime } from '../what-came-first/vector.ts';
 import { answersOf, type Example, type NoteFacts } from './facts.ts';
 import { countsOf, type LabTypes, type Note } from './notes.ts';
-import { comparedRows, mergedRows, noteThing, vectorsOf } from './pictures.ts';
+import { comparedRows, noteThing, rowsCounting, vectorsOf } from './pictures.ts';
 
-/** It only draws the way of the earlier note. Its times are the script's steps. */
-function timeSlide({ earlier, informed, uninformed }: Example): Slide {
+/** It only draws what led to the two later notes. Its times are the script's steps. */
+function timeSlide({ earlier, informed, uninformed, unrelated }: Example): Slide {
   const spanOf = (thing: Thing, from: number) => ({ thing, from, to: from + 1 });
   const laterLane = (note: Note, knew: Thing) => ({
     actor: { id: note.by, holds: [knew] },
-    spans: [spanOf({ text: say`first note` }, 0), spanOf({ text: say`second note`, tone: 'pink' }, 2)],
+    spans: [spanOf({ text: say`first note` }, 0), spanOf({ text: say`second note` }, 2)],
   });
   return {
-    says: say`Both second notes came after ${who(earlier.by)}’s first, but only ${who(informed.by)} had heard of it. Later doesn’t mean informed.`,
+    says: say`Follow ${who(earlier.by)}’s blue note. Both others wrote again later, but only ${who(informed.by)} had heard of it. Times can’t show that.`,
     panels: [
       {
         picture: {
@@ -23,28 +22,34 @@ function timeSlide({ earlier, informed, uninformed }: Example): Slide {
           until: 3,
           lanes: [
             { actor: { id: earlier.by }, spans: [spanOf({ text: say`first note`, tone: 'blue' }, 0)] },
-            laterLane(informed, { sign: 'yes', text: say`had heard` }),
+            laterLane(informed, { sign: 'yes', text: say`had heard`, tone: 'blue' }),
             laterLane(uninformed, { sign: 'no', text: say`had no idea` }),
           ],
-          arrows: [{ from: earlier.by, to: informed.by, carries: noteThing(earlier), at: 1.02, arrivesAt: 1.9 }],
+          arrows: [
+            {
+              from: earlier.by,
+              to: informed.by,
+              carries: { ...noteThing(earlier), tone: 'blue' },
+              at: 1.02,
+              arrivesAt: 1.9,
+            },
+            { from: informed.by, to: uninformed.by, carries: noteThing(unrelated), at: 1.02, arrivesAt: 1.9 },
+          ],
         },
       },
     ],
   };
 }
 
-function ruleSlides({ group, earlier, informed, firstReading, secondReading }: Example): Slide[] {
-  const [writer, reader] = [who(informed.by), who(earlier.by)];
-  const counts = (time: VectorTime) => countsOf(group, time);
-  const writing = comparedRows(
-    [say`${writer} knew of`, counts(firstReading.after)],
-    [say`with its second note`, counts(informed.vector)],
-  );
-  const reading = mergedRows(
-    [say`${reader} knew of`, counts(secondReading.before)],
-    [say`${writer}’s second note`, counts(secondReading.note.vector)],
-    [say`now ${reader} knows of`, counts(secondReading.after)],
-  );
+function ruleSlides({ group, earlier, informed, reading: { before, after } }: Example): Slide[] {
+  const [writer, reader, column] = [who(earlier.by), who(informed.by), group.indexOf(earlier.by)];
+  const note = [say`${writer}’s first note`, countsOf(group, earlier.vector)] as const;
+  const writing = rowsCounting(column, [[say`${writer} at the start`, countsOf(group, {})], note]);
+  const reading = rowsCounting(column, [
+    [say`${reader}, before`, countsOf(group, before)],
+    note,
+    [say`${reader}, after`, countsOf(group, after)],
+  ]).map((row, i, { length }) => ({ ...row, isResult: i === length - 1 }));
   return [
     {
       says: say`So each node counts the notes that it knows of, writer by writer. That’s its vector, and each note carries a copy.`,
@@ -56,7 +61,7 @@ function ruleSlides({ group, earlier, informed, firstReading, secondReading }: E
       ],
     },
     {
-      says: say`A node that reads a note learns what its writer knew. Here, ${reader} merged two vectors.`,
+      says: say`${reader} read the blue note, and merged that note’s vector into its own.`,
       panels: [
         {
           picture: vectorsOf(group, reading),
@@ -68,30 +73,35 @@ function ruleSlides({ group, earlier, informed, firstReading, secondReading }: E
 }
 
 function comparisonSlides({ group, earlier, informed, uninformed }: Example): Slide[] {
-  const pictureWith = (later: Note) =>
-    vectorsOf(
-      group,
-      comparedRows(
-        [say`${who(earlier.by)}’s first note`, countsOf(group, earlier.vector)],
-        [say`${who(later.by)}’s second note`, countsOf(group, later.vector)],
-      ),
-    );
+  const first = [say`${who(earlier.by)}’s first note`, countsOf(group, earlier.vector)] as const;
+  const second = ({ by, vector }: Note) => [say`${who(by)}’s second note`, countsOf(group, vector)] as const;
   return [
     {
-      says: say`Had ${who(informed.by)} heard of ${who(earlier.by)}’s note? Yes: the later vector is at least as large in every column.`,
+      says: say`Now the vectors show who had heard of ${who(earlier.by)}’s blue note: ${who(informed.by)} counts it, and ${who(uninformed.by)} doesn’t.`,
       panels: [
         {
-          picture: pictureWith(informed),
-          verdict: { says: say`The first could have influenced the second` },
+          picture: vectorsOf(
+            group,
+            rowsCounting(group.indexOf(earlier.by), [first, second(informed), second(uninformed)]),
+          ),
         },
       ],
     },
     {
-      says: say`Had ${who(uninformed.by)} heard of it? No: each vector is larger somewhere, so neither writer knew of the other note.`,
+      says: say`In general, mark the larger number of each column. If only one vector has marks, its writer knew of the other note.`,
       panels: [
         {
-          picture: pictureWith(uninformed),
-          verdict: { says: say`‘Concurrent’, although one came later` },
+          picture: vectorsOf(group, comparedRows(first, second(informed))),
+          verdict: { says: say`${who(informed.by)} knew all that ${who(earlier.by)} knew` },
+        },
+      ],
+    },
+    {
+      says: say`If both have marks, neither writer knew of the other note. That’s called ‘concurrent’, whatever the clocks say.`,
+      panels: [
+        {
+          picture: vectorsOf(group, comparedRows(first, second(uninformed))),
+          verdict: { says: say`Each knew something that the other didn’t` },
         },
       ],
     },
@@ -129,7 +139,7 @@ export function tellOne(_facts: NoteFacts, self: PlayerView<LabTypes>): Words {
 export const concept = (): Concept => ({
   name: 'a vector clock',
   definition:
-    'two notes are concurrent exactly if each one’s vector is larger in some column. Then no chain of messages leads from one to the other',
+    'it counts notes instead of seconds. Neither of two notes could have influenced the other exactly if each one’s vector is larger in some column',
   usedIn: 'Syncthing keeps such a vector for each file, to spot edits that didn’t know of each other.',
   linkTitle: 'Vector clock',
   href: 'https://en.wikipedia.org/wiki/Vector_clock',

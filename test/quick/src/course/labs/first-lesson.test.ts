@@ -55,9 +55,11 @@ test('no student is offered a candidate of an earlier term, or one that lacks th
 });
 
 test('a new leader keeps the booking that it has stored, and has it confirmed in its own term', () => {
-  const { player, time, sent } = raftNode({ cue: 'book', term: 3, booking: { by: BEN, term: 3 } });
+  const disk = { cue: 'book', term: 3, booking: { by: BEN, term: 3 } };
+  const { player, time, sent } = raftNode(disk);
   time.runFor(20_000);
   for (const id of [ADA, BEN, CLEO]) player.vote!(id, { term: 4, isGranted: true }, noAnswer);
+  expect(disk.booking).toEqual({ by: BEN, term: 4 });
   expect(sent.at(-1)).toMatchObject({ type: 'appendEntries', term: 4, booker: BEN, isCommitted: false });
 });
 
