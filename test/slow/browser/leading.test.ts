@@ -144,7 +144,7 @@ test('without the server, the page says what can’t be done, and the open lab a
   await button(page, LAB.endRound).waitFor();
   await pressTwice(page, LAB.close);
   await sees(page, 'labs-need-server');
-  expect(await page.getByRole('button', { name: TEACHER.wall }).isDisabled()).toBe(true);
+  expect(await page.getByRole('button', { name: TEACHER.wall, exact: true }).isDisabled()).toBe(true);
   await page.getByRole('button', { name: TEACHER.beliefs }).click();
   await sees(page, 'not-fetched');
   const download = page.waitForEvent('download');

@@ -56,6 +56,7 @@ describe('a lesson is prepared in one room, and taught in another', () => {
     for (const label of [PLANS.addLab, PLANS.addQuestion, PLANS.addLab, PLANS.addFreePlay])
       await button(evening, label).click();
     const row = (number: number) => evening.getByRole('listitem', { name: PLANS.step(number) });
+    await row(1).getByLabel(PLANS.lab, { exact: true }).selectOption('did-it-arrive');
     await row(1).getByLabel(PLANS.variant).selectOption(VARIANT);
     await row(3).getByLabel(PLANS.lab, { exact: true }).selectOption('two-generals');
     await row(2).getByLabel(PLANS.position).selectOption({ label: '1' });

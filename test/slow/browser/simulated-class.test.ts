@@ -4,11 +4,12 @@ import { habitOf } from '#client/session/simulated/habits.ts';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
-import { BOARD, LEARN, LOBBY, ROOM, TEACHER } from '../../support/tabs/controls.ts';
+import { BOARD, LEARN, LOBBY, ROOM, TEACHER, LAB } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { openFreeBoard, press, putOnPhones } from '../../support/tabs/press.ts';
 import { guideOf, learnLab } from '../../support/tabs/taught-plan.ts';
 import { simulatedStudentsIn, Teacher } from '../../support/tabs/teacher.ts';
+import { labTitle } from '../../support/tabs/played-lab.ts';
 
 /** Simulated students in a real worker. `slow/class/simulated-students.test.ts` has what they do by themselves. */
 
@@ -80,5 +81,7 @@ test('a learner plays a lab in a browser without WebRTC', async () => {
   await page.goto(`${classroom.server.origin}/learn`);
   await page.getByRole('link', { name: LEARN.start }).click();
   await learnLab(page);
-  await guideOf(page).getByRole('button', { name: LEARN.toPuzzle }).waitFor();
+  await guideOf(page)
+    .getByRole('button', { name: LAB.next(labTitle('who-knew-what')) })
+    .waitFor();
 });
