@@ -174,6 +174,7 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
         expect(tappers).toEqual(new Set(['WebKit', 'Chromium']));
         expect((await lessonOf(teacher))!.result).toContain('In the end, 7 had the news');
 
+        expect(await webkit.evaluate(() => window.netsplit!.lab.state()?.chosen)).toBe(answer);
         await teacher.page.keyboard.press('End');
         await webkit.finds('[data-testid="own-answer"]', answer);
         await press(teacher.page, LAB.close);

@@ -26,7 +26,12 @@ test('the first lesson plays to its end, although the server dies just after it 
   const { plan } = LESSONS[0]!;
   const { room, teacher } = await classWithoutServer(plan);
 
-  await teachFirstLesson(room);
+  await teachFirstLesson(
+    room,
+    () =>
+      teacher.shows.activity &&
+      room.until('all answers', () => teacher.shows.activity!.answeredCount === STUDENT_COUNT + SIMULATED_COUNT),
+  );
 
   const { things, crdts } = teacher.shows.roomState.sceneResult!.outcomes.split!;
   expect(things.length).toBeGreaterThanOrEqual(STUDENT_COUNT);

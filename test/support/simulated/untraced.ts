@@ -218,9 +218,9 @@ function untracedNumbers(rules: readonly Rule[], claims: readonly Claim[]): stri
   });
 }
 
-/** A slide may colour a plain thing, to follow it. */
-const isDrawnAs = (carried: Thing | null, drawn: Thing) =>
-  carried !== null && JSON.stringify({ ...carried, tone: carried.tone ?? drawn.tone }) === JSON.stringify(drawn);
+/** Only ‘Who knew what?’ colours a plain thing, to follow one note. */
+const asCarried = (lab: AnyLab, drawn: Thing): Thing =>
+  lab.name === 'who-knew-what' ? { ...drawn, tone: undefined } : drawn;
 
 /** Every arrow must be a message of the trace, with what it carried and what became of it. */
 function untracedArrows(lab: AnyLab, panel: Panel, { messages, settings }: Round): string[] {
@@ -230,7 +230,7 @@ function untracedArrows(lab: AnyLab, panel: Panel, { messages, settings }: Round
       (message) =>
         (message.from === from || from === 'callers') &&
         message.to === to &&
-        isDrawnAs(lab.pictures!.carriedBy(message, settings), carries) &&
+        JSON.stringify(lab.pictures!.carriedBy(message, settings)) === JSON.stringify(asCarried(lab, carries)) &&
         (fate === 'flying' || (fate === 'lost') === (message.arrivesAt === null)),
     );
     // A late messenger is held back by its general, so the round ends before the trace has it.
