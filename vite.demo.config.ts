@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { defineConfig, type Plugin } from 'vite';
-import { LABS } from './src/course/contents.ts';
+import { TEAM_LABS } from './src/course/contents.ts';
 import site, { isNeededBy, shareOf } from './vite.config.ts';
 
 /** Builds all pages as a folder of plain files, for any web host and any path. */
@@ -61,7 +61,7 @@ function worksOffline(): Plugin {
  * of these becomes a folder whose page leads on. The fragment of a link survives that.
  */
 function answersLikeTheServer(): Plugin {
-  const written = ['build-raft', 'build-crdt', ...LABS.map(({ name }) => name)];
+  const written = ['build-raft', 'build-crdt', ...TEAM_LABS.map(({ name }) => name)];
   const targets = [
     ...['merge', 'replay', 'plan', 'learn', 'puzzles'].map((page) => [page, `../${page}.html`] as const),
     ...written.map((name) => [`write/${name}`, `../../write.html#${name}`] as const),

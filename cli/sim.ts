@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 import { SIMULATIONS, WITH_AUTOMERGE } from '#src/course/simulations.ts';
 import { campaign, type FailedSeed, type Simulation } from '#src/simulator/scenarios/campaign.ts';
-import { LABS, labNamed } from '#src/course/contents.ts';
+import { TEAM_LABS, labNamed } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import {
@@ -83,13 +83,13 @@ export async function sim(args: string[]): Promise<number> {
     return 0;
   }
   if (values.list) {
-    console.log([...SCENARIO_NAMES, ...LABS.map(({ name }) => name)].join('\n'));
+    console.log([...SCENARIO_NAMES, ...TEAM_LABS.map(({ name }) => name)].join('\n'));
     return 0;
   }
   if (values.puzzles) return checkPuzzles(values.scenario);
   if (values.points) return printLabSuccessRates(values);
   const file = values['scenario-file'];
-  const lab = LABS.find(({ name }) => name === values.scenario);
+  const lab = TEAM_LABS.find(({ name }) => name === values.scenario);
   if (lab && file === undefined) return checkLab(lab, values);
   const simulation = await (file === undefined ? scenarioNamed(values.scenario) : loadScenarioFile(file));
   const nodes = parseWholeNumber('nodes', values.nodes ?? '5', MIN_SCENARIO_NODES, MAX_NODES);
@@ -136,7 +136,7 @@ function recordingOfSeed({ run }: Simulation, nodes: number, seed: number, onlyF
 
 /** Plays a lab over many seeds, and prints each measure beside what theory expects. Returns the exit code. */
 async function checkLab(
-  { load }: (typeof LABS)[number],
+  { load }: (typeof TEAM_LABS)[number],
   values: { readonly nodes?: string; readonly seed: string; readonly seeds: string },
 ): Promise<number> {
   const seeds = parseWholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
@@ -191,8 +191,9 @@ async function printLabSuccessRates(values: {
   readonly seed: string;
   readonly seeds: string;
 }): Promise<number> {
-  const labs = LABS.filter(({ name }) => name === (values.scenario ?? name));
-  if (labs.length === 0) throw new UsageError(`There are only these labs: ${LABS.map(({ name }) => name).join(', ')}`);
+  const labs = TEAM_LABS.filter(({ name }) => name === (values.scenario ?? name));
+  if (labs.length === 0)
+    throw new UsageError(`There are only these labs: ${TEAM_LABS.map(({ name }) => name).join(', ')}`);
   const classSizes =
     values.nodes === undefined ? CLASS_SIZES : [parseWholeNumber('nodes', values.nodes, MIN_LAB_NODES, MAX_NODES)];
   const firstSeed = parseWholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
@@ -240,7 +241,9 @@ async function scenarioNamed(name: string | undefined): Promise<Simulation> {
   if (name === WITH_AUTOMERGE.name) return WITH_AUTOMERGE.from(await import('@automerge/automerge'));
   const found = SIMULATIONS.find((simulation) => simulation.name === name);
   if (found !== undefined) return found;
-  throw new UsageError(`--scenario must be one of ${[...SCENARIO_NAMES, ...LABS.map(({ name }) => name)].join(', ')}`);
+  throw new UsageError(
+    `--scenario must be one of ${[...SCENARIO_NAMES, ...TEAM_LABS.map(({ name }) => name)].join(', ')}`,
+  );
 }
 
 async function loadScenarioFile(file: string): Promise<Simulation> {

@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { sceneWallOf, separates } from '#src/room/faults.ts';
+import { classWallOf, separates } from '#src/room/faults.ts';
 import { labOf } from '#src/room/lesson.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import { TokenBucket } from '#src/node/network/token-bucket.ts';
@@ -128,7 +128,7 @@ export class RoomReplica {
       const rules = [...roomState.rules, ...(labOf(roomState.lesson)?.links ?? [])];
       this.#rulesCache = { madeFrom: roomState, rules: new LinkRules({ version: roomState.version, rules }) };
     }
-    const walls = [roomState.wall, sceneWallOf(roomState)];
+    const walls = [roomState.wall, classWallOf(roomState)];
     return this.#rulesCache.rules.isCut(a, b) || walls.some((wall) => wall?.style === 'cut' && separates(wall, a, b));
   }
 

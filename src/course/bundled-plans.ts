@@ -1,4 +1,4 @@
-import { CHAPTERS } from './contents.ts';
+import { CHAPTERS, variantLabsOf } from './contents.ts';
 import { PUZZLES } from './puzzles.ts';
 import type { Service } from '../room/protocol-options.ts';
 import type { Plan, Item } from '../lesson/plan/plan.ts';
@@ -27,7 +27,13 @@ const SPREAD_THE_NEWS: Item = {
 const WHO_KNEW_WHAT: Item = {
   lab: 'who-knew-what',
   notes:
-    'Before you press Play, say: a vector counts the notes that you know of, writer by writer. Arranged: all write before they read, and the lab picks the recipients. So one neighbour has heard of your first note, and one hasn’t. Many books also add 1 for reading, which orders the notes in the same way.',
+    'Arranged: all write before they read, and the lab picks the recipients. So one neighbour has heard of your first note, and one hasn’t. Many books also add 1 for reading, which orders the notes in the same way.',
+};
+
+const ONE_LIST_TWO_SIDES: Item = {
+  lab: 'one-list-two-sides',
+  notes:
+    'Press Next when most have written. Before the wall, invite somebody to unplug, write and come back. Arranged: the sides take turns, and the smaller one saves last, or the longer list would seem to win. Your page replays the class’s edits in Yjs, Automerge and Loro.',
 };
 
 const ONE_DECISION: Item = {
@@ -41,11 +47,7 @@ export const FIRST_LESSON: Plan = {
   steps: [
     SPREAD_THE_NEWS,
     WHO_KNEW_WHAT,
-    {
-      watch: 'board',
-      notes:
-        'Later doesn’t mean informed, so what does ‘last write wins’ throw away? Wait until most have written before you go on. If time is short, go to the next step of the plan once they have seen the CRDT.',
-    },
+    ONE_LIST_TWO_SIDES,
     ONE_DECISION,
     {
       question: 'Behind a wall, both sides could add to the list, but only one could book the bus. Why?',
@@ -86,10 +88,16 @@ const FAILURES: Plan = {
 const MERGING: Plan = {
   title: 'Merging in 45 minutes',
   steps: [
+    ONE_LIST_TWO_SIDES,
     {
-      watch: 'board',
+      lab: 'the-sides-disagree',
       notes:
-        'Last write wins on the whole list throws one side’s things away. Merging thing by thing keeps them, but has to decide if the sides disagree. Both are CRDTs.',
+        'Arranged: the lab picks the thing, and tells each side what to do. Wait until both sides have a captain. Your page replays the class’s edits in the real libraries.',
+    },
+    {
+      lab: 'a-wrong-clock',
+      notes:
+        'Arranged: the blue nodes’ clocks are ten minutes fast while the wall stands, so let pink write within that time. Real clocks are closer, but so are real writes.',
     },
     { lab: 'count-the-goals', notes: 'A CRDT is a small idea: everybody has an entry of their own.' },
     { lab: 'count-the-goals', settings: { messages: 'come twice' }, notes: '‘Add 1’ isn’t idempotent. Merging is.' },
@@ -355,6 +363,7 @@ export const TOPICS = namedPlans({
       { puzzle: 'the-vanished-write' },
     ],
   },
+  'last-write-wins': { title: 'Merging after a partition', steps: MERGING.steps.slice(0, 3) },
   crdts: {
     title: 'CRDTs',
     steps: [
@@ -413,10 +422,7 @@ export const TOPIC_OF: ReadonlyMap<string, string> = new Map(
 );
 
 /** By a lab’s name, the service that a learner tries freely just before that lab, in the plan of the whole course. */
-const FREE_PLAY_BEFORE = new Map<string, Service>([
-  ['rumours', 'gossip'],
-  ['one-decision', 'board'],
-]);
+const FREE_PLAY_BEFORE = new Map<string, Service>([['rumours', 'gossip']]);
 
 /** By a lab’s name, the variant that follows it in that plan, because its puzzle builds on that. */
 const VARIANT_BEFORE_PUZZLE = new Map([['the-duel', { asks: 'a majority' }]]);
@@ -428,7 +434,9 @@ function courseItemsFor(lab: string): readonly Item[] {
     ...(service ? [{ watch: service }] : []),
     { lab },
     ...(settings ? [{ lab, settings }] : []),
-    ...(PUZZLES.has(lab) ? [{ puzzle: lab }] : []),
+    ...[lab, ...variantLabsOf(lab).map(({ name }) => name)].flatMap((puzzle) =>
+      PUZZLES.has(puzzle) ? { puzzle } : [],
+    ),
   ];
 }
 

@@ -25,12 +25,25 @@ interface ListedLab {
    * this sentence instead.
    */
   readonly whyNoWhatIf?: string;
+  /** The whole class plays it on the shared board. It's in `class-labs/`, and has no protocol to simulate or rewrite. */
+  readonly isClassLab?: true;
+  /**
+   * It teaches the same as that lab, so the course only has its puzzle, and that lab offers its round as a variant. It keeps
+   * its name and its protocol, which students rewrite and hand in.
+   */
+  readonly variantOf?: string;
 }
 
 interface Chapter {
   readonly title: string;
   readonly labs: readonly ListedLab[];
 }
+
+const CLASS_LAB = {
+  isClassLab: true,
+  whyNoWhatIf:
+    'This lab has no ‘What if …?’, because it sends no messages of its own: your nodes used the class’s board.',
+} as const;
 
 export const CHAPTERS: readonly Chapter[] = [
   {
@@ -47,6 +60,13 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'Who knew what?',
         teaser: 'Had the later writer heard of your note?',
         load: () => import('./labs/who-knew-what/lab.ts'),
+      },
+      {
+        name: 'one-list-two-sides',
+        title: 'One list, two sides',
+        teaser: 'Whose things are left when the wall falls?',
+        load: () => import('./class-labs/one-list-two-sides.ts'),
+        ...CLASS_LAB,
       },
       {
         name: 'one-decision',
@@ -118,13 +138,6 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'Whose clock is right?',
         teaser: 'Can you tell that yours is wrong?',
         load: () => import('./labs/whose-clock/lab.ts'),
-      },
-      {
-        name: 'what-came-first',
-        title: 'Which came first?',
-        teaser: 'Can an answer come before its question?',
-        load: () => import('./labs/what-came-first/lab.ts'),
-        service: 'clocks',
       },
       {
         name: 'who-wants-cake',
@@ -225,10 +238,18 @@ export const CHAPTERS: readonly Chapter[] = [
         load: () => import('./labs/the-vanished-write/lab.ts'),
       },
       {
-        name: 'the-shared-board',
-        title: 'The shared board',
-        teaser: 'What happens to edits made on both sides of a split?',
-        load: () => import('./labs/the-shared-board/lab.ts'),
+        name: 'the-sides-disagree',
+        title: 'The sides disagree',
+        teaser: 'Two captains. Whom does a CRDT keep?',
+        load: () => import('./class-labs/the-sides-disagree.ts'),
+        ...CLASS_LAB,
+      },
+      {
+        name: 'a-wrong-clock',
+        title: 'A wrong clock',
+        teaser: 'Does the last write really win?',
+        load: () => import('./class-labs/a-wrong-clock.ts'),
+        ...CLASS_LAB,
       },
       {
         name: 'count-the-goals',
@@ -296,7 +317,29 @@ export const CHAPTERS: readonly Chapter[] = [
   },
 ];
 
-export const LABS: readonly ListedLab[] = CHAPTERS.flatMap(({ labs }) => labs);
+const VARIANTS_WITH_PROTOCOLS: readonly ListedLab[] = [
+  {
+    name: 'what-came-first',
+    title: 'Which came first?',
+    teaser: 'Can an answer come before its question?',
+    load: () => import('./labs/what-came-first/lab.ts'),
+    service: 'clocks',
+    variantOf: 'who-knew-what',
+  },
+  {
+    name: 'the-shared-board',
+    title: 'The shared board',
+    teaser: 'What happens to edits made on both sides of a split?',
+    load: () => import('./labs/the-shared-board/lab.ts'),
+    variantOf: 'one-list-two-sides',
+  },
+];
+
+export const LABS: readonly ListedLab[] = [...CHAPTERS.flatMap(({ labs }) => labs), ...VARIANTS_WITH_PROTOCOLS];
+
+export const variantLabsOf = (name: string): readonly ListedLab[] => LABS.filter(({ variantOf }) => variantOf === name);
+/** The labs in which teams run a protocol, which the simulator can play and students can rewrite. */
+export const TEAM_LABS = LABS.filter(({ isClassLab }) => !isClassLab);
 
 export function whyNoWhatIf(name: string): string | undefined {
   return LABS.find((lab) => lab.name === name)?.whyNoWhatIf;

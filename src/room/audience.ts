@@ -17,7 +17,7 @@ const MAX_UNFILTERED_RULES = 500;
  * @param role an `observer` watches the whole class, so it gets the rules of all links
  */
 export function roomStateFor(id: NodeId, roomState: RoomState, role: 'node' | 'observer' = 'node'): RoomState {
-  const { lesson, rules, result, recorded, code, sceneResult, upcoming } = roomState;
+  const { lesson, rules, result, recorded, code, upcoming } = roomState;
   const ownOf = (all: readonly LinkRule[]) => all.filter(({ from, to }) => from === id || to === id);
   const isOfClass = role === 'observer' || belongsToClass(id, roomState);
   const activity = isOfClass || !showsResult(lesson.activity) ? lesson.activity : null;
@@ -28,7 +28,6 @@ export function roomStateFor(id: NodeId, roomState: RoomState, role: 'node' | 'o
     ...NO_ATTACHMENTS,
     lesson: { ...NO_LESSON, activity: lab ? { ...labFor(id, lab), links, slide: slideFor(lab, roomState) } : activity },
     ...(lab && { result: result && resultFor(id, lab, result), recorded, code }),
-    ...(isOfClass && activity?.kind === 'scene' && { sceneResult }),
     upcoming,
     rules: rules.length > MAX_UNFILTERED_RULES && role === 'node' ? ownOf(rules) : rules,
   };
@@ -37,13 +36,11 @@ export function roomStateFor(id: NodeId, roomState: RoomState, role: 'node' | 'o
 /** A newcomer may belong to the next class, so it sees no result that it hasn't been there for. */
 function belongsToClass(id: NodeId, { lesson: { nodes, activity } }: RoomState): boolean {
   if (nodes.includes(id)) return true;
-  if (activity?.kind === 'scene') return activity.sides.blue.includes(id) || activity.sides.pink.includes(id);
-  return activity?.kind === 'lab' && activity.groups.some((group) => group.includes(id));
+  if (activity?.kind !== 'lab') return false;
+  return [...activity.groups, ...Object.values(activity.classRound?.sides ?? {})].some((group) => group.includes(id));
 }
 
-/** A scene shows a result whenever its sides have met again. */
 export function showsResult(activity: Activity | null): boolean {
-  if (activity?.kind === 'scene') return activity.step > 0 && activity.wall === null;
   return activity?.kind === 'lab' && activity.phase === 'result';
 }
 

@@ -1,6 +1,7 @@
 import { type LinkRule, partition } from '../node/network/link-rule.ts';
 import type { NodeId } from '../node/vocabulary.ts';
 import type { RoomState, Wall } from './room-state.ts';
+import { labOf } from './lesson.ts';
 
 /**
  * Each fault is stored with whoever made it: the teacher's in `rules`, `wall` and `conditions`, the activity's in the
@@ -8,9 +9,9 @@ import type { RoomState, Wall } from './room-state.ts';
  * page shows, so looking at something never changes a fault.
  */
 
-/** The teacher's and the scene's faults, as one node applies them. A lab's `links` come on top. */
+/** The teacher's and a class lab's faults, as one node applies them. A team lab's `links` come on top. */
 export function faultsOf(
-  { rules, wall, conditions, lesson: { activity } }: RoomState,
+  { rules, wall, conditions, lesson }: RoomState,
   self: NodeId,
 ): Pick<RoomState, 'rules' | 'conditions'> {
   const rulesAgainst = (others: readonly NodeId[], style: Wall['style']) =>
@@ -20,12 +21,13 @@ export function faultsOf(
     ]);
   const behindWall = [...new Set(wall?.groups.flat())].filter((other) => separates(wall!, self, other));
   const teacherRules = wall ? [...rules, ...rulesAgainst(behindWall, wall.style)] : rules;
-  if (activity?.kind !== 'scene' || !activity.wall) return { rules: teacherRules, conditions };
+  const round = labOf(lesson)?.classRound;
+  if (!round?.wall) return { rules: teacherRules, conditions };
 
   // A latecomer is cut off from both sides until it's given one, so it can't be a bridge between them.
-  const otherSides = Object.values(activity.sides).flatMap((side) => (side.includes(self) ? [] : side));
-  // `wallOffsetMs` is the offset of the wall clock, and isn't named after the scene's `wall`.
-  const wallOffsetMs = activity.sides.blue.includes(self) ? activity.wall.blueAheadMs : 0;
+  const otherSides = Object.values(round.sides).flatMap((side) => (side.includes(self) ? [] : side));
+  // `wallOffsetMs` is the offset of the wall clock, and isn't named after the round's `wall`.
+  const wallOffsetMs = round.sides.blue.includes(self) ? round.wall.blueAheadMs : 0;
   return {
     rules: [...teacherRules, ...rulesAgainst(otherSides, 'cut')],
     conditions: [{ ...conditions.find(({ id }) => id === self), id: self, ...(wallOffsetMs > 0 && { wallOffsetMs }) }],
@@ -39,10 +41,11 @@ export function separates({ groups }: Wall, a: NodeId, b: NodeId): boolean {
   return groupsOfA.length > 0 && groups.some(hasB) && !groupsOfA.some(hasB);
 }
 
-/** The scene's split, if it stands. */
-export function sceneWallOf({ lesson: { activity } }: Pick<RoomState, 'lesson'>): Wall | null {
-  if (activity?.kind !== 'scene' || !activity.wall) return null;
-  return { groups: [[...activity.sides.blue], [...activity.sides.pink]], style: 'cut' };
+/** A class lab's split, if it stands. */
+export function classWallOf({ lesson }: Pick<RoomState, 'lesson'>): Wall | null {
+  const round = labOf(lesson)?.classRound;
+  if (!round?.wall) return null;
+  return { groups: [[...round.sides.blue], [...round.sides.pink]], style: 'cut' };
 }
 
 const rulesByWall = new WeakMap<Wall, { readonly rules: readonly LinkRule[]; readonly all: LinkRule[] }>();

@@ -1,13 +1,5 @@
 import type { Json, Milliseconds, NodeId } from '../node/vocabulary.ts';
-import type {
-  Activity,
-  ExplainedRound,
-  LabActivity,
-  LabResult,
-  SceneActivity,
-  SharedCode,
-} from './activity/activity.ts';
-import type { BoardScene } from './board-scene.ts';
+import type { Activity, ExplainedRound, LabActivity, LabResult, SharedCode } from './activity/activity.ts';
 import type { Service, SomeOptions } from './protocol-options.ts';
 
 /**
@@ -45,10 +37,6 @@ export interface Attachments {
   readonly recorded: Json;
   /** A student's code, if the whole class plays it. */
   readonly code: SharedCode | null;
-  /** This class's latest scene, as it was at its last outcome, or when it was left. It outlasts the activity, for the saved lesson. */
-  readonly sceneResult: BoardScene | null;
-  /** This class's scenes before that one, if they had a result. The oldest is first. */
-  readonly earlierScenes: readonly BoardScene[];
   /** The activity before this one, which the teacher can look back at. */
   readonly previous: ActivityRecord | null;
   /** The plan that is being taught (`src/lesson/plan/plan.ts`), with the speaker's notes. */
@@ -58,7 +46,7 @@ export interface Attachments {
 }
 
 /** An activity with all that it takes to show it. */
-export interface ActivityRecord extends Pick<Attachments, 'result' | 'explained'>, Pick<BoardScene, 'outcomes'> {
+export interface ActivityRecord extends Pick<Attachments, 'result' | 'explained'> {
   readonly activity: Activity;
 }
 
@@ -93,8 +81,6 @@ export const NO_ATTACHMENTS: Attachments = {
   explained: null,
   recorded: null,
   code: null,
-  sceneResult: null,
-  earlierScenes: [],
   previous: null,
   plan: null,
   upcoming: { labs: [], services: [], puzzles: [], hasExamples: false },
@@ -103,31 +89,8 @@ export const NO_ATTACHMENTS: Attachments = {
 /** The open lab or question, if there is one. */
 export const labOf = ({ activity }: Lesson): LabActivity | null => (activity?.kind === 'lab' ? activity : null);
 
-/** The service that the class plays with outside a lab, if there is one. */
+/** The service that the class plays with, freely or in a class lab, if there is one. */
 export function serviceOf(activity: Activity | null): Service | null {
-  if (activity?.kind === 'scene') return 'board';
+  if (activity?.kind === 'lab' && activity.classRound) return 'board';
   return activity?.kind === 'free play' ? activity.service : null;
-}
-
-/** A scene's outcomes are bulky, so its activity goes without them. */
-export function sceneActivityOf({ outcomes: _outcomes, ...fields }: BoardScene, id: number): SceneActivity {
-  return { ...fields, kind: 'scene', id };
-}
-
-/** All of this class's scenes that have had a result, the oldest first. */
-export function playedScenesOf({ earlierScenes, sceneResult }: Attachments): readonly BoardScene[] {
-  return sceneResult?.outcomes.split ? [...earlierScenes, sceneResult] : earlierScenes;
-}
-
-const joinedScenes = new WeakMap<object, BoardScene>();
-
-/** The open scene with its outcomes. It's the same object for the same state, because pages redraw what is new. */
-export function sceneOf(roomState: { readonly lesson: Lesson } & Pick<Attachments, 'sceneResult'>): BoardScene | null {
-  const { activity } = roomState.lesson;
-  if (activity?.kind !== 'scene') return null;
-  if (!joinedScenes.has(roomState)) {
-    const { kind: _kind, id: _id, ...fields } = activity;
-    joinedScenes.set(roomState, { ...fields, outcomes: roomState.sceneResult?.outcomes ?? {} });
-  }
-  return joinedScenes.get(roomState)!;
 }

@@ -12,7 +12,6 @@ import {
   recordedSchema,
   sharedCodeSchema,
 } from './activity/activity-schema.ts';
-import { boardSceneSchema, MAX_EARLIER_SCENES, outcomesSchema } from './board-scene-schema.ts';
 import type { Attachments, Lesson, LessonChange } from './lesson.ts';
 import { foundingSchema } from './founding.ts';
 import type { FaultNamed } from '../node/network/fault.ts';
@@ -65,14 +64,11 @@ const attachmentFields: { readonly [Name in keyof Attachments]: v.GenericSchema<
   explained: v.nullable(explainedRoundSchema),
   recorded: recordedSchema,
   code: v.nullable(sharedCodeSchema),
-  sceneResult: v.nullable(boardSceneSchema),
-  earlierScenes: v.pipe(v.array(boardSceneSchema), v.maxLength(MAX_EARLIER_SCENES)),
   previous: v.nullable(
     v.strictObject({
       activity: activitySchema,
       result: v.nullable(labResultSchema),
       explained: v.nullable(explainedRoundSchema),
-      outcomes: outcomesSchema,
     }),
   ),
   // Only teacher's pages write or get a plan, and they check it when it's chosen.

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { Classroom, withoutFrames } from '../support/tabs/classroom.ts';
 import { launchBrowser } from '../support/browsers/browser.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
@@ -44,7 +44,7 @@ async function tasks(tell: (line: string) => void): Promise<Row> {
     await teacher.watches(CLASS_SIZES.class + students.length);
     await delay(SETTLED_MS);
     const all: { ours: number; baseline: number }[] = [];
-    for (const { name } of LABS) {
+    for (const { name } of TEAM_LABS) {
       const { tasks } = await tasksOf(browser, teacher.page, async () => {
         await playLab(teacher, students, name);
         await teacher.callConsole('close', []);
@@ -109,7 +109,7 @@ async function question(classroom: Classroom): Promise<Row> {
   await teacher.watches(TABS + CLASS_SIZES.seminar);
   await delay(SETTLED_MS);
   const figures: { ours: number[]; baseline: number[] } = { ours: [], baseline: [] };
-  for (const { title } of LABS.slice(0, RUNS)) {
+  for (const { title } of TEAM_LABS.slice(0, RUNS)) {
     const seen = seenOn(phone!.page);
     const heard = phone!.until('the lesson', (net) => net.lab.state()).then(() => Date.now());
     await delay(500);

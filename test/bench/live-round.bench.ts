@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { busyTimeOf, type PhoneInClass, withPhoneInClass } from '../support/phones/phone-in-class.ts';
 import { REPOSITORY } from '../support/repository.ts';
-import { playToTheEnd } from '../support/tabs/played-lab.ts';
+import { playToTheEnd, startRound } from '../support/tabs/played-lab.ts';
 import { until } from '../support/until.ts';
 import { compare, type Row } from './section.ts';
 
@@ -77,7 +77,7 @@ async function playRounds(gathered: PhoneInClass): Promise<Times> {
 
 /** False if the phone is dealt the role of the server, which has twice the work of a caller. */
 async function playInUsualRole({ teacher, phone: { student } }: PhoneInClass): Promise<boolean> {
-  await teacher.callConsole('next', []);
+  await startRound(teacher);
   const role = await until(() => student.run((net) => net.lab.state()?.role), { what: 'a role', everyMs: 500 });
   if (role.startsWith('The server')) return false;
   await playToTheEnd(teacher, [student], { everyMs: 1_000 });

@@ -35,8 +35,8 @@ const LESSONS: readonly { readonly steps: readonly object[]; readonly presses: r
       null,
     ],
   },
-  // The board opens, is split, and asks for a prediction.
-  { steps: [{ watch: 'board' }], presses: [null, null, null] },
+  // A class lab opens, and goes as far as its wall.
+  { steps: [{ watch: 'board' }], presses: [null, null, null, null, null] },
 ];
 
 export interface PressCosts {

@@ -5,13 +5,11 @@ import gifenc from 'gifenc';
 import { PNG } from 'pngjs';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { launchBrowser } from '../support/browsers/browser.ts';
-import { boardOn, clickTo } from '../support/tabs/board-scene.ts';
-import { press } from '../support/tabs/press.ts';
 import { startTestServer } from '../support/server/server.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { until } from '../support/until.ts';
-import { BOARD } from '../support/tabs/controls.ts';
-import { sees } from '../support/tabs/parts.ts';
+import { setTimeout as delay } from 'node:timers/promises';
+import { openLabOf, startRound } from '../support/tabs/played-lab.ts';
 
 /** `npm run pictures`: takes the README's pictures again, of a real class. */
 
@@ -21,12 +19,19 @@ const CLASS = 6;
 
 /** The loop shows a whole class, and leaves out the page's header and buttons. */
 const LOOP_CLASS = 28;
-const LOOP_PAGE = { width: 1_200, height: 709 };
-const LOOP = { x: 0, y: 58, width: 1_200, height: 566 };
-/** While the class writes, the loop shows one frame for each new thing. */
-const FRAME_MS = 160;
-const STEP_MS = 1_600;
-const RESULT_MS = 5_000;
+const LOOP_PAGE = { width: 1_280, height: 720 };
+const LOOP = { x: 0, y: 0, width: 1_280, height: 650 };
+/** A round is photographed every `everyMs`, and then these of its slides are. */
+const ACTS = [
+  { lab: 'spread-the-news', everyMs: 1_500, slides: [0] },
+  { lab: 'who-knew-what', everyMs: 5_000, slides: [1] },
+  { lab: 'one-list-two-sides', everyMs: 3_000, slides: [0, 1] },
+  { lab: 'one-decision', everyMs: 3_500, slides: [0] },
+];
+/** How long a side gets to add its things. */
+const TURN_MS = 15_000;
+const FRAME_MS = 450;
+const RESULT_MS = 3_500;
 /** One less than a table holds: the last place is for pixels that don't change. */
 const COLORS = 255;
 
@@ -45,7 +50,7 @@ try {
   await split(teacher);
   await page.screenshot({ path: `${FOLDER}split-class.png` });
   await teacher.order('heal');
-  await writeFile(`${FOLDER}split-class.gif`, await film(teacher));
+  await writeFile(`${FOLDER}first-lesson.gif`, await film(teacher));
 } finally {
   await browser.close();
   await server.stop();
@@ -66,40 +71,36 @@ async function split(teacher: Teacher): Promise<void> {
 
 interface Frame {
   readonly png: Buffer;
-  ms: number;
+  readonly ms: number;
 }
 
-/** The board's scene: a class is split, both sides write, and they meet again. */
+/** The first lesson: each act while the class plays it, and the slide that says what came of it. */
 async function film(teacher: Teacher): Promise<Uint8Array> {
   const { page } = teacher;
-  const board = boardOn(page);
   const frames: Frame[] = [];
   const shoot = async (ms: number) => frames.push({ png: await page.screenshot({ clip: LOOP }), ms });
-  const things = () => board.locator('[data-words]').count();
-  const allHaveWritten = () => until(async () => (await things()) === LOOP_CLASS, { what: 'a full list' });
-
   await teacher.classmates(LOOP_CLASS, { alive: true });
-  await press(page, BOARD.open);
   await page.setViewportSize(LOOP_PAGE);
-  await allHaveWritten();
-  await shoot(STEP_MS);
-
-  await clickTo(teacher, 'split');
-  await sees(board, 'lists-apart');
-  for (let count = 0; count <= LOOP_CLASS; count++) {
-    await until(async () => (await things()) >= count, { what: 'another thing' });
-    await shoot(FRAME_MS);
+  for (const { lab, everyMs, slides } of ACTS) {
+    await teacher.callConsole('close', []);
+    await teacher.callConsole('open', [lab]);
+    await startRound(teacher);
+    await page.keyboard.press('Escape');
+    for (let stepMs = 0; ; stepMs += everyMs) {
+      await delay(everyMs);
+      const { phase, classRound, step } = await openLabOf(teacher);
+      if (phase !== 'play') break;
+      if (step > 0) await shoot(FRAME_MS);
+      if (!classRound || (step > 0 && stepMs < TURN_MS)) continue;
+      await teacher.callConsole('next', []);
+      stepMs = 0;
+    }
+    for (let slide = 0; slide <= Math.max(...slides); slide++) {
+      if (slide > 0) await teacher.callConsole('next', []);
+      await delay(1_000);
+      if (slides.includes(slide)) await shoot(RESULT_MS);
+    }
   }
-  frames.at(-1)!.ms = STEP_MS;
-
-  await clickTo(teacher, 'predict');
-  await clickTo(teacher, 'last write wins');
-  await board.locator('del').first().waitFor();
-  await shoot(RESULT_MS);
-
-  await clickTo(teacher, 'crdt');
-  await sees(board, 'score', LOOP_CLASS, LOOP_CLASS);
-  await shoot(RESULT_MS);
   return encode(frames);
 }
 

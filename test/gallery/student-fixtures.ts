@@ -103,7 +103,6 @@ function snapshot(change: Partial<StudentSnapshot> = {}): StudentSnapshot {
     imposedFaults: NO_ORDERS,
     watching: null,
     exercise: null,
-    scene: null,
     hidden: NOTHING_HIDDEN,
     rumour: null,
     isReadyForRumours: true,

@@ -1,4 +1,4 @@
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { type AnyLab, type AnyLabTypes, type PlayerGroups, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { runOf } from '#src/course/system-models/run.ts';
@@ -36,7 +36,7 @@ export const fingerprints: Soak = async ({ tell }) => {
 
 /** Every variant of every lab, once with each surprise. */
 async function* simulatedRounds(): AsyncGenerator<string> {
-  for (const { name } of LABS) {
+  for (const { name } of TEAM_LABS) {
     const lab = (await labToSimulate(name))!;
     for (const [variant, changes] of Object.entries({ default: {}, ...lab.variants }))
       for (const seed of DISRUPTIONS.keys())
@@ -83,7 +83,7 @@ async function* systemModelRuns(): AsyncGenerator<string> {
 async function* virtualRounds(): AsyncGenerator<string> {
   // Only here, because it compiles the product.
   const { VirtualClass } = await import('../support/virtual/virtual-class.ts');
-  for (const { name } of LABS) {
+  for (const { name } of TEAM_LABS) {
     const room = await VirtualClass.open(name);
     await room.join(VIRTUAL_STUDENTS);
     await room.teacher.startLab(name);

@@ -1,11 +1,11 @@
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { isOk } from '#src/protocols/store/commands.ts';
 import type { AcquireOutcome } from '#src/protocols/store/lock.ts';
 import { labOf } from '#src/room/lesson.ts';
 import type { NodeId, Milliseconds } from '#src/node/vocabulary.ts';
 import { Classroom, withoutFrames, type Student } from '../support/tabs/classroom.ts';
 import { hostNodes } from '../support/tabs/crowd.ts';
-import { lessonOf, playToTheEnd } from '../support/tabs/played-lab.ts';
+import { lessonOf, playToTheEnd, startRound } from '../support/tabs/played-lab.ts';
 import { type Observed, Teacher } from '../support/tabs/teacher.ts';
 import { put } from '../support/tabs/store-tabs.ts';
 import { until } from '../support/until.ts';
@@ -38,7 +38,7 @@ export const lecture: Soak = async ({ trials, first, tell }) => {
     const linkedMs: Milliseconds[] = [];
     const mendedMs: Milliseconds[] = [];
     const broken: string[] = [];
-    for (const { name } of LABS.slice(first, first + trials)) {
+    for (const { name } of TEAM_LABS.slice(first, first + trials)) {
       // A lab may have crashed a third of the class. Its teacher would now talk about the result.
       const endedAt = performance.now();
       await until(async () => isCalm(await teacher.observe()), { what: 'links that are back', ...SLOWLY });
@@ -47,8 +47,7 @@ export const lecture: Soak = async ({ trials, first, tell }) => {
       await teacher.callConsole('open', [name]);
       await until(async () => areLinked(await teacher.observe()), { what: 'linked teams', ...SLOWLY });
       linkedMs.push(performance.now() - since);
-      await teacher.callConsole('next', []);
-      await teacher.callConsole('next', []);
+      await startRound(teacher);
       const { result, teams } = await playToTheEnd(teacher, inTabs, SLOWLY).catch(async () => {
         tell(`${name} is stuck: ${JSON.stringify((await lessonOf(teacher))?.steps)}`);
         return { result: null, teams: [] };

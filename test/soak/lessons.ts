@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { Classroom, Student } from '../support/tabs/classroom.ts';
@@ -51,7 +51,7 @@ const TROUBLES: { readonly [says: string]: (lesson: Lesson) => Promise<unknown> 
 export const lessons: Soak = async ({ trials, first, tell }) => {
   const classroom = await Classroom.open();
   try {
-    const labs = LABS.map(({ name }) => name);
+    const labs = TEAM_LABS.map(({ name }) => name);
     const teacher = await Teacher.of(classroom);
     const observer = new Student(teacher.page);
     const students = await classroom.join(STUDENTS);

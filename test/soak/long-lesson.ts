@@ -10,7 +10,7 @@ import {
   withPhoneInClass,
 } from '../support/phones/phone-in-class.ts';
 import { Student } from '../support/tabs/classroom.ts';
-import { playToTheEnd } from '../support/tabs/played-lab.ts';
+import { playToTheEnd, startRound } from '../support/tabs/played-lab.ts';
 import { ROUND_MS } from '../support/tabs/taught-plan.ts';
 import { type Finding, none, type Soak, told } from './soak.ts';
 import { BOARD } from '../support/tabs/controls.ts';
@@ -120,8 +120,7 @@ async function playLab({ teacher, phone }: PhoneInClass, name: string) {
   const questionMs = performance.now() - openedAt;
   await answer.tap();
   await delay(READING_MS);
-  await next();
-  await next();
+  await startRound(teacher);
   const round = playToTheEnd(teacher, [phone.student], { startOver: next, deadlineMs: ROUND_MS });
   const [onPhone, onTeacher] = await Promise.all([
     busyTimeOf(phone.page, () => round),

@@ -1,12 +1,12 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UsageError } from '#cli/usage.ts';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { MIN_NODES } from '#src/lesson/lead/casting.ts';
 import { REPOSITORY } from '../support/repository.ts';
 import { shoot } from '../support/tabs/camera.ts';
 import { Classroom } from '../support/tabs/classroom.ts';
-import { lessonOf, playToTheEnd } from '../support/tabs/played-lab.ts';
+import { lessonOf, playToTheEnd, startRound } from '../support/tabs/played-lab.ts';
 import { nextButton, ROUND_MS } from '../support/tabs/taught-plan.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { none, type Soak } from './soak.ts';
@@ -20,7 +20,7 @@ const PROJECTOR = { width: 1280, height: 720 };
 
 /** Labs are played with simulated students, and the projector is photographed at each step of their results. */
 export const results: Soak = async ({ labs, tell }) => {
-  const all = LABS.map(({ name }) => name);
+  const all = TEAM_LABS.map(({ name }) => name);
   const unknown = labs.find((name) => !all.includes(name));
   if (unknown !== undefined)
     throw new UsageError(`There is no lab '${unknown}'. These are the labs: ${all.join(', ')}`);
@@ -39,9 +39,9 @@ export const results: Soak = async ({ labs, tell }) => {
     };
     await teacher.callConsole('open', [lab]);
     await teacher.callConsole('next', []);
-    await teacher.page.getByRole('button', { name: LAB.next(LAB.play) }).waitFor();
+    await teacher.page.getByRole('button', { name: LAB.anyNext }).waitFor();
     await save('question');
-    await teacher.callConsole('next', []);
+    await startRound(teacher);
     const startOver = async () => void (await teacher.callConsole('next', []));
     await playToTheEnd(teacher, [], { deadlineMs: ROUND_MS, startOver });
     // The simulator may still be searching for a round to explain, and until then the steps aren't known.

@@ -1,4 +1,4 @@
-import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
+import { TEAM_LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { shuffled } from '#src/node/runtime/shuffled.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { WhatIfResult } from '#src/simulator/what-if/what-if.ts';
@@ -30,7 +30,7 @@ export const whatIf: Soak = async ({ trials, first, tell }) => {
     const ask = (changes: readonly MessageAction[]) => teacher.callConsole('whatIf', [changes]) as Promise<Told>;
     const found = { rounds: 0, offered: 0, repeated: 0, changed: 0 };
     for (let trial = 0; trial < trials; trial++)
-      for (const { name } of LABS.slice(first)) {
+      for (const { name } of TEAM_LABS.slice(first)) {
         const { result } = await playLab(teacher, students, name);
         const again = await ask([]);
         if (whyNoWhatIf(name) !== undefined) tell(`${name}: no messages`);

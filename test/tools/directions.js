@@ -18,7 +18,7 @@ const CORE_LAYERS = [['node'], ['room'], ['protocols'], ['lesson'], ['simulator'
 
 const NODE_LAYERS = [['clocks', 'trace'], ['runtime', 'wire'], ['network']];
 
-const LESSON_LAYERS = [['lab-kit', 'board-scene'], ['plan'], ['lead'], ['observer']];
+const LESSON_LAYERS = [['lab-kit'], ['plan'], ['lead'], ['observer']];
 
 const WORKSHOP_LAYERS = [['student-code'], ['projects']];
 

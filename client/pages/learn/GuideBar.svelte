@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { type SceneStepName, stepOf } from '#src/lesson/board-scene/steps.ts';
   import { CATALOGUE } from '#src/course/catalogue.ts';
   import { titleOf } from '#src/lesson/plan/plan.ts';
   import type { Service } from '#src/room/protocol-options.ts';
@@ -12,7 +11,7 @@
    */
   const { learner }: { learner: LearnerSession } = $props();
   const { item, nextMove, problem, plan, itemIndex } = $derived(learner);
-  const { activity, scene, controls } = $derived(learner.teacher.snapshot);
+  const { activity, controls } = $derived(learner.teacher.snapshot);
 
   /** For a 'watch' item, in which the learner plays freely with one of these protocols. */
   const FREE_PLAY_HINTS: { readonly [Name in Service]: string } = {
@@ -20,21 +19,6 @@
     clocks: 'Send a few notes, and watch your vector clock. Then unplug yourself, and send another.',
     leader: 'Wait until there’s a leader, and pull its plug. Who takes over?',
     board: 'Last write wins is only as right as the clocks are.',
-  };
-
-  /** The scene is a guided demonstration of merging on the shared board: the class is split, writes, and is healed. */
-  const HINT_BY_SCENE_STEP: { readonly [Name in SceneStepName]: string } = {
-    together: 'Add a thing, and watch the others come.',
-    split: 'The class is split. Add another thing: the other side does, too.',
-    predict: 'What do you expect? Choose an answer.',
-    'last write wins': 'The sides have met.',
-    crdt: 'That’s half of the truth about CRDTs.',
-    disagree: 'Each side needs a captain. Be your side’s!',
-    'predict again': 'What do you expect? Choose an answer.',
-    decided: 'Real libraries decide by different rules.',
-    'blue first': 'The blue side writes now.',
-    'pink last': 'The pink side writes now.',
-    'clock wins': '',
   };
 
   const nextLabel = $derived.by(() => {
@@ -56,6 +40,7 @@
   const guide = $derived.by((): { readonly text: string; readonly buttonLabel?: string } => {
     if (problem !== null) return { text: problem, buttonLabel: 'Try again' };
     if (controls?.confirmation) return { text: `${controls.confirmation.prompt}.` };
+    if (activity?.briefingSlide && nextMove) return { text: '', buttonLabel: nextMove.label };
     // `nextMove` is what a teacher's ‘Next’ button would do now.
     switch (nextMove?.kind) {
       // The lab's question is open.
@@ -71,8 +56,10 @@
         };
       case 'start over':
         return { text: 'This round has lost a node that it needs.', buttonLabel: 'Start over' };
-      case 'scene':
-        return { text: HINT_BY_SCENE_STEP[stepOf(scene!).name], buttonLabel: nextMove.label };
+      case 'class step':
+        return { text: 'Go on when you’re ready.', buttonLabel: nextMove.label };
+      case 'sequel':
+        return { text: '', buttonLabel: `Next: ${nextMove.label}` };
       // The item is an example of merging.
       case 'merge':
         return { text: 'Predict the result, and press ‘Merge’.', buttonLabel: nextLabel };

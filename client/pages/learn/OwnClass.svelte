@@ -18,6 +18,8 @@
   import { addressOf } from './address.ts';
   import GuideBar from './GuideBar.svelte';
   import { LearnerSession } from './learner.svelte.ts';
+  import Slide from '../../views/slides/Slide.svelte';
+  import { variantItemsOf } from '../../views/round/variant-items.ts';
 
   /**
    * The page of somebody who takes the course alone, among simulated students. It has the student's page, below that
@@ -95,7 +97,11 @@
 {/snippet}
 
 {#snippet below()}
-  {#if activity?.phase === 'play' || (service && !activity)}
+  {#if activity?.liveSlide}
+    <section class="variants" aria-label="Your class from above">
+      <Slide slide={activity.liveSlide} cast={activity.cast} place="column" />
+    </section>
+  {:else if activity?.phase === 'play' || (service && !activity)}
     <div class="above">
       <Boundary what="the class">
         <Stage
@@ -112,13 +118,12 @@
   {:else if activity?.phase === 'result' && 'lab' in learner.item}
     <section class="variants stack">
       <p><MoveButton kind="play again" look="normal" {controls} onpress={(kind) => learner.press(kind)} /></p>
-      <details hidden={activity.variants.length === 0}>
+      <details hidden={variantItemsOf(activity).length === 0}>
         <summary>Try a variant of this lab</summary>
         <div class="flex-row wrap">
-          {#each activity.variants as { label, settings } (label)}
-            <Button
-              aria-disabled={controls?.isPausing}
-              onclick={() => void learner.press({ do: 'open', item: { lab: activity.name, settings } })}>{label}</Button
+          {#each variantItemsOf(activity) as { label, item } (label)}
+            <Button aria-disabled={controls?.isPausing} onclick={() => void learner.press({ do: 'open', item })}
+              >{label}</Button
             >
           {/each}
         </div>

@@ -58,15 +58,18 @@ export class LearnerSession {
       wasInRoom ||= isLearnerInRoom;
     });
 
-    // Presses ‘Next’ once the learner has answered the lab's question ('answers'), and to start the round ('play').
+    // Presses ‘Next’ once the learner has answered the lab's question ('answers'), and then to begin its briefing
+    // or its round. The learner goes through a briefing at their own pace.
+    const isInBriefing = $derived(Boolean(this.teacher.snapshot.activity?.briefingSlide));
     const nextMoveKind = $derived(this.problem === null ? this.nextMove?.kind : undefined);
     const position = $derived(this.teacher.snapshot.controls?.position);
     const prediction = $derived(this.teacher.snapshot.activity?.answers.find(({ count }) => count > 0)?.text);
     $effect(() => {
       const hasPredicted = nextMoveKind === 'answers' && prediction !== undefined;
-      if (!hasPredicted && nextMoveKind !== 'play') return;
+      if (isInBriefing || (!hasPredicted && nextMoveKind !== 'brief' && nextMoveKind !== 'play')) return;
+      const kind = nextMoveKind;
       void position;
-      const goOn = () => void this.#showProblemOf(this.teacher.perform(hasPredicted ? 'answers' : 'play'));
+      const goOn = () => void this.#showProblemOf(this.teacher.perform(kind));
       const timer = setTimeout(goOn, hasPredicted ? CHANGE_ANSWER_WITHIN_MS : 0);
       return () => clearTimeout(timer);
     });

@@ -3,7 +3,7 @@
   import type { StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../ui/Button.svelte';
   import { payloadText } from '../../views/words/sentences.ts';
-  import { timeOfDay } from '../../views/words/time-words.ts';
+  import { timeOfDay } from '../../platform/time-words.ts';
   import { MAX_BROADCAST_LENGTH, type StudentPageState } from './student-page-state.svelte.ts';
 
   /** A form to broadcast a message to the whole class, and the list of messages that this node has delivered. */

@@ -27,7 +27,9 @@
   const service = $derived(exercise ? null : session.snapshot.watching);
   /** An activity begins with a question: students answer it ('ask'), and then see how the class did ('answers'). */
   const isQuestionShown = $derived(activity?.phase === 'ask' || activity?.phase === 'answers');
-  const needsBoard = $derived(activity ? activity.usesBoard : service === 'board');
+  const needsBoard = $derived(activity ? activity.usesBoard || activity.classRound : service === 'board');
+  /** `OwnBoard` draws a class lab's round, and `OwnActivity` its question and its result. */
+  const isClassPlaying = $derived(activity?.classRound && activity.phase === 'play');
   const loadBoard = () => import('./board/OwnBoard.svelte');
   // Loads the board's code while everybody thinks about the question. Later, the server may be down.
   $effect(() => void (needsBoard && loadBoard().catch(() => {})));
@@ -39,23 +41,23 @@
 </script>
 
 {#snippet classView()}
-  {#if activity}
-    <LazyComponent
-      what="the lesson"
-      from={() => import('./lab/OwnActivity.svelte')}
-      props={{ activity, actions: session, server: session.snapshot.server }}
-    />
+  {#if activity}{#if !isClassPlaying}
+      <LazyComponent
+        what="the lesson"
+        from={() => import('./lab/OwnActivity.svelte')}
+        props={{ activity, actions: session, server: session.snapshot.server }}
+      />
+    {/if}
   {:else if exercise}
     <LazyComponent what="the exercise" from={() => import('../../views/Exercise.svelte')} props={{ exercise }} />
-  {:else if service && !session.snapshot.scene}
-    <!-- The scene, a guided demonstration on the shared board, has its own view in `OwnBoard`. -->
+  {:else if service}
     <LazyComponent
       what="this view"
       from={() => import('./service-views/OwnServiceView.svelte')}
       props={{ snapshot: session.snapshot, actions: session }}
     />
   {/if}
-  {#if needsBoard && !isQuestionShown}
+  {#if activity?.classRound ? isClassPlaying : needsBoard && !isQuestionShown}
     <LazyComponent
       what="the board"
       from={loadBoard}

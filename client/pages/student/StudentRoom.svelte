@@ -75,7 +75,7 @@
     if (labPartKey !== null) pageState.part = 'lab';
     else if (untrack(() => latestLab !== null || pageState.part === 'lab')) pageState.part = 'me';
     const activity = untrack(() => snapshot.activity);
-    if (activity?.isLab) latestLab = activity;
+    if (activity?.isLab && !activity.classRound) latestLab = activity;
   });
   /** Whether the node has no open link ('isolated'), although not all its links were cut on purpose. */
   const reachesNobody = $derived(

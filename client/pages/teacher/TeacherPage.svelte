@@ -41,6 +41,7 @@
   import StudentRaftChooser from './service-views/leader/StudentRaftChooser.svelte';
   import ToolBar from './network/ToolBar.svelte';
   import { SERVICE_VIEWS } from './service-views/view-loaders.ts';
+  import ClassPlayTools from './lab/ClassPlayTools.svelte';
 
   /**
    * The teacher's page, which is usually on the projector. Its large area, the stage, has the mesh, another view, or a
@@ -339,6 +340,10 @@
               />
             {:else if activity}
               <Boundary what="the lab’s controls">
+                {#if activity.classRound && activity.phase !== 'result' && !isLookingBack}<ClassPlayTools
+                    {activity}
+                    teacher={{ snapshot, actions, pageState }}
+                  />{/if}
                 <LabPanel
                   {activity}
                   lesson={{ controls: snapshot.controls, isLookingBack, press: (move) => actions.press(move) }}

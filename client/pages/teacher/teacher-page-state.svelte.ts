@@ -121,8 +121,8 @@ export class TeacherPageState extends StageState {
       return activity ? (LABS.find(({ name }) => name === activity.name)?.service ?? null) : service;
     });
     const screenKey = $derived.by(() => {
-      const { activity, scene, roomState } = this.#snapshot();
-      return [roomState.lesson.activity?.id, activity?.name, scene?.step].join();
+      const { activity, roomState } = this.#snapshot();
+      return [roomState.lesson.activity?.id, activity?.name].join();
     });
     // Whatever service the teacher was looking at, the stage returns to the lesson when that moves on.
     $effect(() => {

@@ -16,7 +16,6 @@ export function viewDownloadsFor(needs: PlanNeeds): Download[] {
       () => import('../../views/board/ClassBoard.svelte'),
       () => import('../../views/board/TeamBoard.svelte'),
       () => import('./saved-lesson/SavedBoard.svelte'),
-      () => import('./saved-lesson/SavedScene.svelte'),
     ),
     ...exerciseViewDownloads(needs),
     () => import('./plan/PlanPanel.svelte'),

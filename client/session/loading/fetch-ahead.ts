@@ -73,7 +73,7 @@ function needsOf(upcoming: Upcoming, labs: readonly AnyLab[]): PlanNeeds {
   const hasBoardLab = labs.some(({ uses }) => uses?.board);
   return {
     ...upcoming,
-    usesBoard: hasBoardLab || upcoming.services.includes('board'),
+    usesBoard: hasBoardLab || labs.some(({ classPlay }) => classPlay) || upcoming.services.includes('board'),
     hasBoardLab,
     usesElections: upcoming.services.includes('leader') || labs.some(({ uses }) => uses?.tree),
     usesSimulator: labs.some(({ uses }) => uses?.simulator),

@@ -234,7 +234,7 @@ export class Observer {
     const addPair = (a: NodeId, b: NodeId) =>
       higherIdsById.has(a) && higherIdsById.has(b) && higherIdsById.get(a < b ? a : b)!.add(a < b ? b : a);
     for (const from of ids) for (const to of this.#linkReports.get(from)?.keys() ?? []) addPair(from, to);
-    // Links get faults from the teacher, from the open lab, and from the guided exercise on the shared board.
+    // Links get faults from the teacher, and from the open lab.
     for (const { from, to } of [...teacherRulesOf(roomState), ...activityRulesOf(roomState)]) addPair(from, to);
     return [...higherIdsById].flatMap(([a, others]) => [...others].map((b) => [a, b] as const));
   }

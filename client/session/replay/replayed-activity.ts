@@ -125,7 +125,7 @@ export class ReplayedActivity {
     if (lab === null || activity === null) return null;
     // The live teacher's page makes its view with the same function.
     const view = leadView({
-      traffic: { trace: this.#trace, now: at },
+      traffic: { trace: this.#trace, now: at, isReplay: true },
       lab,
       activity,
       roundState: this.#roundStateAt(lab, activity, version, at),

@@ -1,5 +1,4 @@
 import type { Habit } from '#src/lesson/observer/observed.ts';
-import { GUESS_ANSWERS, type Offers } from '#src/lesson/board-scene/edits.ts';
 import { type BoardAction, MAX_ERASED_LENGTH } from '#src/protocols/merge/edit.ts';
 import type { Service } from '#src/room/protocol-options.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
@@ -10,6 +9,7 @@ import type { Timers } from '../../platform/time/timers.ts';
 import { DEFAULT_KEYS } from '../student/board/default-board-fields.ts';
 import { NOTES, RUMOURS } from '../student/things-to-say.ts';
 import { SENTENCES, SILLY_SENTENCES, SILLY_THINGS, SNACKS, THINGS } from './words.ts';
+import { firstOffered, type Offers } from '#src/lesson/lab-kit/class-play.ts';
 
 /**
  * What simulated students do without being asked: answer questions, write on the board (a document that the class
@@ -27,13 +27,13 @@ export interface StudentScreen {
     readonly answers: readonly string[];
     readonly right: readonly string[];
   } | null;
-  /** Rises whenever the teacher wipes the board. Null until the board has loaded, and during the `scene`. */
+  /** Rises whenever the teacher wipes the board. Null until the board has loaded, and during a class lab. */
   readonly boardEdition: number | null;
   /**
-   * The guided exercise on the board, which the teacher leads step by step. `stepKey` changes whenever there may be
+   * The step of a class lab, which is played on the board. `stepKey` changes whenever there may be
    * something new to do, `hasWall` says whether the class is partitioned, and `offers` returns the edits allowed now.
    */
-  readonly scene: { readonly stepKey: string; readonly hasWall: boolean; offers(): Offers } | null;
+  readonly classStep: { readonly stepKey: string; readonly hasWall: boolean; offers(): Offers } | null;
   /** Whether a link of this node is cut, or loses every message. */
   readonly isSplit: boolean;
   /** Identifies the current rumour. Null if this node knows none. */
@@ -98,7 +98,7 @@ export const PAUSES_MS = {
 /** Writers are staggered by about this much each, so that they don't all begin at once. */
 const WRITERS_BEGIN_EVERY_MS: Milliseconds = 400;
 
-/** The pause before seat 0 edits in a step of the scene. It isn't random, or two students could edit at once. */
+/** The pause before seat 0 edits in a step of a class lab. It isn't random, or two students could edit at once. */
 const FIRST_TURN_AFTER_MS: Milliseconds = 1_500;
 
 /**
@@ -144,11 +144,7 @@ export function startStudentRoutines(
         seatRandom.fork('board'),
       ),
       erasing(student, seatRandom.fork('erase')),
-      playingScene(
-        student,
-        { seat, classSize, textsToWrite: shuffled(THINGS, random.fork('things').next) },
-        seatRandom.fork('scene'),
-      ),
+      playingClassLab(student, { seat, classSize, textsToWrite: shuffled(THINGS, random.fork('things').next) }),
     );
   const cancels = routines.map((routine) => runRoutine(routine, timers));
   return () => {
@@ -247,14 +243,14 @@ function* typing(student: PhoneUser, sentence: string, mayGoOn: () => boolean, r
   }
 }
 
-/** In each step of the board's scene, makes one of the edits that the student's page allows. */
-function* playingScene(student: PhoneUser, { seat, classSize, textsToWrite }: WriterSetup, random: Random): Routine {
+/** In each step of a class lab, makes one of the edits that the student's page allows. */
+function* playingClassLab(student: PhoneUser, { seat, classSize, textsToWrite }: WriterSetup): Routine {
   let doneStepKey: string | null = null;
   let hadWall = false;
   for (let addedCount = 0; ;) {
     const { stepKey, hasWall } = yield* until(() => {
-      const scene = student.screen()?.scene;
-      return scene?.stepKey !== doneStepKey && scene;
+      const step = student.screen()?.classStep;
+      return step?.stepKey !== doneStepKey && step;
     });
     const settlingMs = hasWall && !hadWall ? classSize() * SPLIT_SETTLES_MS_PER_NODE : 0;
     hadWall = hasWall;
@@ -262,21 +258,19 @@ function* playingScene(student: PhoneUser, { seat, classSize, textsToWrite }: Wr
     const writerCount = Math.ceil(classSize() / seatsPerWriter);
     // Students take turns by seat. In a lecture, their one thread needs about a second to bring an edit to all.
     yield settlingMs + FIRST_TURN_AFTER_MS + seat * WRITERS_BEGIN_EVERY_MS;
-    const scene = student.screen()?.scene;
-    if (scene?.stepKey !== stepKey) continue;
+    const step = student.screen()?.classStep;
+    if (step?.stepKey !== stepKey) continue;
     doneStepKey = stepKey;
     const isSilly = student.habit === 'is silly';
     if (!isSilly && seat % seatsPerWriter !== 0) continue;
-    // An offer is null unless this step allows it: adding a thing to the list, guessing what a merge will keep,
-    // removing or adding again the thing that the two sides dispute, and naming oneself captain.
-    const { add, guess, disagree, becomeCaptain } = scene.offers();
+    const offers = step.offers();
     const textIndex = Math.floor(seat / seatsPerWriter) + addedCount * writerCount;
     const thing = isSilly
       ? SILLY_THINGS[addedCount % SILLY_THINGS.length]!
       : textsToWrite[textIndex % textsToWrite.length]!;
-    const guessEdits = guess?.choose(random.below(GUESS_ANSWERS[guess.act].length));
-    for (const action of add?.(thing) ?? guessEdits ?? disagree ?? becomeCaptain ?? []) student.edit(action);
-    if (add) addedCount += 1;
+    const edit = firstOffered(offers, thing);
+    if (edit) student.edit(edit);
+    if (offers.add) addedCount += 1;
   }
 }
 
@@ -375,7 +369,7 @@ function pickStudent(students: readonly PhoneUser[], isFitting: (screen: Student
   return fitting.length === 0 ? null : oneOf(fitting, random);
 }
 
-/** Null unless the student sees the board, outside of its scene. */
+/** Null unless the student sees the board, outside of a class lab. */
 function freeBoardScreenOf(student: PhoneUser): StudentScreen | null {
   const screen = student.screen();
   return screen?.watching === 'board' && screen.boardEdition !== null ? screen : null;

@@ -1,12 +1,11 @@
-import { offersFor } from '#src/lesson/board-scene/edits.ts';
-import { sideOf } from '#src/lesson/board-scene/steps.ts';
 import { type BoardAction, EditRefused } from '#src/protocols/merge/edit.ts';
-import { sceneOf } from '#src/room/lesson.ts';
 import { mayPull } from '#src/room/plugs/pulled-plugs.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { teamTextsOf, textsWrittenIn } from '../student/board/board-teams.ts';
 import type { StudentNode } from '../student/student-node.ts';
 import type { StudentScreen } from './behaviour.ts';
+import { sideOf } from '#src/lesson/lab-kit/class-play.ts';
+import { labOf } from '#src/room/lesson.ts';
 
 /**
  * Reads and uses a node as a student does through its page. This is the part of `PhoneUser` (`behaviour.ts`, which
@@ -27,19 +26,18 @@ export abstract class NodeUser {
     const { roomState, mesh } = roomConnection;
     const { rules } = teacherOrders.roomState;
     const otherNodes = () => mesh.members().filter(({ role }) => role === 'node');
-    // The scene is a guided exercise on the board, and its wall is a partition. Each wipe raises the board's edition.
-    const scene = sceneOf(roomState);
+    const [round, step] = [labOf(roomState.lesson)?.classRound, activity?.classStep];
     return {
       watching: choices.watching ?? null,
       question: activity?.openQuestion() ?? null,
-      boardEdition: scene ? null : (board?.edition ?? null),
-      scene:
-        scene && board?.edition === scene.edition
+      boardEdition: round ? null : (board?.edition ?? null),
+      classStep:
+        round && step && board?.edition === round.edition
           ? {
-              stepKey: `${scene.edition} ${scene.step} ${sideOf(scene, mesh.self)}`,
-              hasWall: scene.wall !== null,
+              stepKey: `${round.number} ${step.label} ${sideOf(round, mesh.self)}`,
+              hasWall: round.wall !== null,
               offers: () =>
-                offersFor(scene, {
+                step.offers(round, {
                   id: mesh.self,
                   edits: board.records.map(({ edit }) => edit),
                   isPlugged: roomConnection.self.plugged,

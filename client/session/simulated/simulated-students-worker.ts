@@ -12,7 +12,7 @@ import { RemoteConnection } from '../../platform/worker/remote-connection.ts';
 import { RemoteServerLink } from '../../platform/worker/remote-server.ts';
 import { site } from '../../route.ts';
 import type { CodeRunner } from '../../sandbox/port-transport.ts';
-import { consoleOf, type NetsplitConsole, describeSelf } from '../student/console/console.ts';
+import { consoleOf, describeSelf } from '../student/console/console.ts';
 import type { CallOutcome, PageCalls, SandboxCalls, WorkerCalls, WorkerSetup } from './calls.ts';
 import { withVerificationCache } from './verification-cache.ts';
 import { SimulatedClass } from './simulated-class.ts';
@@ -130,7 +130,7 @@ type ConsoleCall = (...args: readonly unknown[]) => unknown;
 function consoleFunctionsOf(studentIndex: number): ReadonlyMap<string, ConsoleCall> {
   const student = simulatedClass.students[studentIndex];
   if (student === undefined) throw new Error('This classmate has left again.');
-  const netsplit: NetsplitConsole = consoleOf(student.node);
+  const netsplit = { ...consoleOf(student.node), sleep: () => student.sleep(), wake: () => student.wake() };
   const calls = Object.entries(netsplit).flatMap(([name, member]) =>
     typeof member === 'function'
       ? [[name, member]]

@@ -18,7 +18,8 @@ type Async<Calls> = {
 };
 
 /** A simulated student's `window.netsplit` API. It's on another thread, so every call but `self` returns a promise. */
-export type SimulatedConsole = Pick<NetsplitConsole, 'self'> & Async<Omit<NetsplitConsole, 'self'>>;
+export type SimulatedConsole = Pick<NetsplitConsole, 'self'> &
+  Async<Omit<NetsplitConsole, 'self'> & { sleep(): void; wake(): void }>;
 
 export interface SimulatedStudentsOptions {
   readonly room: RoomCode;

@@ -27,7 +27,7 @@ export const SILLY_SENTENCES = [
 export const SNACKS = ['popcorn', 'grapes', 'biscuits', 'carrots', 'waffles', 'peanuts', 'melon', 'toffee'];
 
 /**
- * What students add to a packing list in the board's guided exercise. A class of 28 can add three each, and none twice.
+ * What students add to a packing list in a class lab. A class of 28 can add three each, and none twice.
  */
 export const THINGS = `
   tent | map | sun cream | guitar | matches | cards | coffee | rope | socks | plasters | a ball | tea | soap | a kite

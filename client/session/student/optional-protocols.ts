@@ -1,5 +1,4 @@
 import type { NodeOptions } from '#src/room/protocol-options.ts';
-import { isLabOpen } from '#src/room/plugs/pulled-plugs.ts';
 import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
 import type { addConsensus } from '#src/protocols/consensus.ts';
 import type { Epidemic, epidemic } from '#src/protocols/epidemic/epidemic.ts';
@@ -10,6 +9,7 @@ import type { BoardTab, TabBoard } from './board/tab-board.ts';
 import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { ActivityTab, TabActivity } from './tab-activity.ts';
+import { labOf } from '#src/room/lesson.ts';
 
 /** The parts of `StudentNode` that these protocols need. Its `changed` asks for a redraw, at once with 'now'. */
 interface ProtocolTab extends ActivityTab, Pick<BoardTab, 'choices' | 'activity'> {
@@ -110,12 +110,12 @@ export class OptionalProtocols {
     if (epidemic) this.#tab.node?.dispatch(() => epidemic.setOptions(choices));
     if (watching === 'board') {
       this.board.loadInBackground();
-      // The board's guided demonstration goes in steps that the class waits for, so each is drawn at once.
+      // A class lab goes in steps that the class waits for, so each is drawn at once.
       this.#tab.changed('now');
     }
     // The board is updated before the activity, whose round may need the board to be wiped first.
     this.board.loaded?.applyOptions();
-    if (isLabOpen(this.#tab.roomConnection.roomState)) this.activity.loadInBackground();
+    if (labOf(this.#tab.roomConnection.roomState.lesson)) this.activity.loadInBackground();
     this.activity.loaded?.apply();
     // The board is updated again, because opening or closing a lab changes the merge engines that it must run.
     this.board.loaded?.applyOptions();

@@ -1,5 +1,5 @@
 import type { RoomState } from '#src/room/room-state.ts';
-import { isLabOpen, LAB_IS_OPEN_TEXT, type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
+import { isTeamLabOpen, LAB_IS_OPEN_TEXT, type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
 import { mention } from '#src/room/titles/node-titles.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { ActiveFaults } from '#src/node/trace/event.ts';
@@ -35,7 +35,7 @@ export class StudentFaults {
   readonly #tab: FaultedTab;
   /** How often the teacher has pressed ‘Heal all’. Whenever this count rises, students' faults are undone. */
   #healCount = 0;
-  #isLabOpen = false;
+  #isTeamLabOpen = false;
   /** When the latest pull began. It distinguishes a new pull from one that this tab has already ended. */
   #pulledAt: Milliseconds | null = null;
   #cancelPullTimer: Cancel | null = null;
@@ -57,7 +57,7 @@ export class StudentFaults {
     const { roomConnection, nameOf } = this.#tab;
     const { mesh } = roomConnection;
     if (mesh.member(id)?.role !== 'node') return NO_SUCH_CLASSMATE;
-    if (isCut && this.#isLabOpen) return LAB_IS_OPEN_TEXT;
+    if (isCut && this.#isTeamLabOpen) return LAB_IS_OPEN_TEXT;
     if (mesh.ownCuts.has(id) !== isCut) {
       mesh.setCut(id, isCut);
       this.#record(` ${isCut ? 'cuts' : 'mends'} its link to ${mention(id)}`);
@@ -81,7 +81,7 @@ export class StudentFaults {
     const { mesh, timers } = this.#tab.roomConnection;
     const hasNewHeal = heals > this.#healCount;
     this.#healCount = heals;
-    this.#isLabOpen = isLabOpen(roomState);
+    this.#isTeamLabOpen = isTeamLabOpen(roomState);
 
     const pull = pulls.find(({ id }) => id === mesh.self);
     if (pull?.at !== this.#pulledAt) {

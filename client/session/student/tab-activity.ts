@@ -18,7 +18,7 @@ import { boardEnginesOf, type NodeServices } from '#src/lesson/lab-kit/services.
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Json, NodeId } from '#src/node/vocabulary.ts';
-import { standInFor, withShownNames } from '#src/room/slides/shown-names.ts';
+import { standInFor, withShownNames, withShownQuotes } from '#src/room/slides/shown-names.ts';
 import { textOf } from '#src/room/slides/words.ts';
 import { ownPicture } from '#src/lesson/lab-kit/live-pictures.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
@@ -31,6 +31,8 @@ import type { StudentActivityView } from './snapshot/activity-view.ts';
 import { teamNameOf } from '#src/lesson/lab-kit/team-name.ts';
 import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
 import { fetchLab } from '../loading/guarded-lab.ts';
+import type { ClassStep } from '#src/lesson/lab-kit/class-play.ts';
+import { briefingSlideOf } from '#src/lesson/lab-kit/telling.ts';
 
 /** The parts of `StudentNode` that an activity needs. */
 export interface ActivityTab {
@@ -145,6 +147,14 @@ export class TabActivity {
     return { round: activity.number, answers: activity.question.answers, right: rightAnswersOf(lab, activity) };
   }
 
+  /** Null unless a class lab has loaded, and is at one of its steps. */
+  get classStep(): ClassStep | null {
+    const [activity, lab] = [this.#activity, this.#lab];
+    return activity?.phase === 'play' && lab?.name === activity.lab
+      ? (lab.classPlay?.steps[activity.step] ?? null)
+      : null;
+  }
+
   #recordAnswer(): void {
     const [activity, text] = [this.#activity, this.#chosenAnswer];
     if (activity?.phase !== 'ask' || text === null) return;
@@ -188,7 +198,11 @@ export class TabActivity {
     const pictures = this.#tab.device.isSimulated ? undefined : lab?.pictures;
     const ownWords = activity.own[self];
     const isTold = activity.slide >= (activity.slides?.length ?? 0) - 1;
-    return withShownNames(this.#tab.roomConnection.roomState.choices.hidden, {
+    const { hidden } = this.#tab.roomConnection.roomState.choices;
+    const picturedIds = activity.classRound
+      ? [self, ...mesh.members().map(({ id }) => id)]
+      : pictures && playerView?.group;
+    return withShownNames(hidden, {
       title: activity.question.title,
       setup: activity.question.setup,
       question: activity.question.text,
@@ -196,6 +210,8 @@ export class TabActivity {
       self,
       name: activity.lab,
       isLab: activity.lab !== OWN_QUESTION,
+      classRound: activity.classRound,
+      classStep: this.classStep,
       usesBoard: lab?.uses?.board === true,
       focus: lab?.boardFocus?.(settings) ?? null,
       opener: playerView?.group[0] ?? null,
@@ -209,7 +225,7 @@ export class TabActivity {
       choicesEndAt: timesLeftMs.length > 0 ? trueTime() + Math.min(...timesLeftMs) : null,
       nodeChoiceLabels: playerView && lab ? nodeChoiceLabelsOf(lab, playerView, nameOf) : [],
       team: lab && teamNameOf(activity.groups, self, lab.groups !== undefined),
-      own: ownWords ? textOf(ownWords, nameOf) : null,
+      own: ownWords ? textOf(withShownQuotes(hidden, ownWords), nameOf) : null,
       isInTeam: activity.endings.length > 0,
       rightAnswers: phase === 'result' && lab ? rightAnswersOf(lab, activity) : [],
       outcome: ending.outcome,
@@ -217,8 +233,9 @@ export class TabActivity {
       story: ending.story,
       slides: isTold ? activity.slides : [],
       teamSlides: isTold ? (activity.endings[0]?.slides ?? null) : null,
-      cast: phase === 'play' && pictures && playerView ? playerView.group.map(castMemberOf) : activity.cast,
-      setupPicture: pictures?.setUp(settings) ?? null,
+      cast: phase === 'play' && picturedIds ? picturedIds.map(castMemberOf) : activity.cast,
+      briefingSlide: lab && briefingSlideOf(lab, activity),
+      setupPicture: pictures?.setUp(settings) ?? lab?.classPlay?.setUp ?? null,
       ownPicture:
         pictures && playerView
           ? ownPicture(pictures, playerView, settings, this.#protocol?.lastMessages() ?? [])

@@ -9,7 +9,7 @@ import {
   nodeConditionSchema,
 } from '#src/node/network/node-condition.ts';
 import { teacherRulesOf } from '#src/room/faults.ts';
-import { sceneOf, serviceOf } from '#src/room/lesson.ts';
+import { serviceOf } from '#src/room/lesson.ts';
 import { type Service, SERVICES, type SomeOptions } from '#src/room/protocol-options.ts';
 import { planOf } from '#src/lesson/plan/plan.ts';
 import { hideAuthor, showAuthor } from '#src/room/hiding.ts';
@@ -114,7 +114,6 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
         const choices = {
           ...roomState.choices,
           watching: serviceOf(lesson.activity),
-          boardScene: sceneOf(roomState) ?? roomState.sceneResult,
         };
         const state = {
           version,
@@ -160,9 +159,9 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
       next: async () => {
         const lesson = await lessonLoaded;
         const { activity } = observer.roomState.lesson;
-        // The clicker does nothing on the free board, but the console has no other way to open the scene.
+        // The clicker does nothing on the free board, but the console has no other way to open its labs.
         const isOnFreeBoard = activity?.kind === 'free play' && activity.service === 'board';
-        await lesson.perform(isOnFreeBoard && lesson.controls?.next === null ? 'open scene' : 'next');
+        await lesson.perform(isOnFreeBoard && lesson.controls?.next === null ? 'class labs' : 'next');
         if (activity !== null && observer.roomState.lesson.activity === null) await lesson.simulatedSettled();
       },
       back: async () => (await lessonLoaded).perform('back'),
@@ -185,7 +184,7 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
         const lesson = await lessonLoaded;
         await lesson.whatIfChecked();
         const view = lesson.openLabView();
-        if (view?.phase !== 'result') return null;
+        if (view?.phase !== 'result' || view.classRound) return null;
         const baseRound = await roundToChange(view.name, classRoundOf(view));
         const replayed = baseRound && (await playAgain(view.name, baseRound.round)(changes, /* baseline */ null));
         return replayed && { result: replayed.result, messages: replayed.messages, isSimulated: baseRound.isSimulated };

@@ -12,7 +12,6 @@ import type { Controls, Press } from '#src/lesson/lead/press.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import type { Plan } from '#src/lesson/plan/plan.ts';
 import type { Exercise } from '#src/room/activity/activity.ts';
-import type { BoardScene } from '#src/room/board-scene.ts';
 import type { Service } from '#src/room/protocol-options.ts';
 import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 import type { RecordingView } from '../observer/recording.ts';
@@ -26,13 +25,12 @@ import type { RecordingView } from '../observer/recording.ts';
 export interface Screen {
   /** A lab or a question. */
   readonly activity: TeacherActivityView | null;
-  readonly scene: BoardScene | null;
-  /** The service of free play or, in a scene, the board. */
+  /** The service of free play or, in a class lab, the board. */
   readonly service: Service | null;
   readonly exercise: Exercise | null;
 }
 
-export const NO_SCREEN: Screen = { activity: null, scene: null, service: null, exercise: null };
+export const NO_SCREEN: Screen = { activity: null, service: null, exercise: null };
 
 /** Which page leads the lesson. `silent` is another page that doesn't answer, and `awaited` one that may be reconnecting. */
 export type LeadPlace = 'here' | 'elsewhere' | 'silent' | 'awaited' | 'unknown';

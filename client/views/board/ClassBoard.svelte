@@ -1,6 +1,5 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { isSceneKey } from '#src/lesson/board-scene/edits.ts';
   import { compare, type Comparer } from '#src/protocols/merge/comparison/comparison.ts';
   import type { EngineName } from '#src/protocols/merge/engine.ts';
   import { fieldIdOf, editIdOf, hasSeenEdit, type Edit } from '#src/protocols/merge/edit.ts';
@@ -11,15 +10,18 @@
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import { getHidden } from '../hidden-words.ts';
-  import { absenceRow, type LostEdits } from './absence-rows.ts';
+  import { absenceRow, type LostEdits, writersPanel } from './absence-rows.ts';
   import { classAuthors, colouredBySide } from './authors.ts';
-  import { absencesOf, hasReachedAll, MAX_SIDES, currentSides } from './class-board.ts';
+  import { absencesOf, hasReachedAll, MAX_SIDES, currentSides, type Absence } from './class-board.ts';
   import Comparison from './comparison/Comparison.svelte';
   import { PageEngines } from './comparison/engines.svelte.ts';
   import { Replays } from './comparison/replays.ts';
-  import AwayRows from './scene/AwayRows.svelte';
+  import AwayRows from './AwayRows.svelte';
   import Sides from './Sides.svelte';
   import type { MoreRows } from './comparison/result-row.ts';
+  import { isClassLabKey } from '#src/lesson/lab-kit/class-play.ts';
+  import Picture from '../slides/Picture.svelte';
+  import { FRAMES } from '../slides/layout/panels.ts';
 
   /**
    * The class's shared board on the projector, live or in a recording. During a partition it shows each side's board.
@@ -60,11 +62,8 @@
   onDestroy(() => replays.stop());
 
   const board = $derived(boards.edition(props.edition ?? boards.editionAt(classMoment.at) ?? 0));
-  /**
-   * Leaves out the fields of the board's scene, a guided exercise that has its own view. A recording can't show that
-   * view, so in a recording the items that were added to the scene's lists stay in.
-   */
-  const isShown = ({ action }: Edit) => !isSceneKey(action.key) || (props.edition === null && action.do === 'insert');
+  /** The fields of class labs have their own slides. */
+  const isShown = ({ action }: Edit) => !isClassLabKey(action.key);
 
   /** A new `classMoment` arrives four times a second, but the boards are only drawn again if `redrawKey` changes. */
   const latestState = $derived.by(() => {
@@ -181,14 +180,30 @@
     });
     return { lww: lostByLww!, crdt: lostByCrdt! };
   });
+  /** The first two sides have these colours. Other sides, and unplugged students, have none. */
+  const colourOf = ({ authors }: Absence) => (['blue', 'pink'] as const)[nodesBySide.indexOf(authors)] ?? null;
+  /** With few writers, the picture is low, so that their merged text is in sight below it. */
+  const WRITERS_PICTURE = { emptyPx: 150, perWriterPx: 12 };
+  const writersFrame = $derived({
+    width: FRAMES.slide.width,
+    height: Math.min(
+      FRAMES.slide.height,
+      WRITERS_PICTURE.emptyPx +
+        WRITERS_PICTURE.perWriterPx * new Set(boardState.mergedAbsences.flatMap(({ authors }) => authors)).size,
+    ),
+  });
+  const cast = $derived(
+    boardState.mergedAbsences
+      .flatMap(({ authors }) => authors)
+      .map((id) => ({ id, name: authorOf(id)!.name, face: classMoment.nodes.find((node) => node.id === id)?.face })),
+  );
   /** During a partition, only unplugged students get a row, because each side's whole board is shown. */
   const absenceRows = $derived(
     boardState.absences
       .filter(({ isUnplugged }) => isUnplugged || !boardState.isPartitioned)
       .map((absence) =>
         absenceRow(absence, boardState.mergedAbsences.includes(absence) ? lostEdits : null, {
-          // The first two sides have these colours. Other sides, and unplugged students, have none.
-          side: (['blue', 'pink'] as const)[nodesBySide.indexOf(absence.authors)] ?? null,
+          side: colourOf(absence),
           hidden: hidden(),
           nameOf: (id) => authorOf(id)!.name,
         }),
@@ -244,9 +259,12 @@
         >
       {/if}
     </div>
-    {#if absenceRows.length > 0}<div class="rows">
-        <AwayRows title="Written while cut off" rows={absenceRows} />
+    {#if lostEdits}<div>
+        <Picture panels={[writersPanel(boardState.mergedAbsences, lostEdits, colourOf)]} {cast} frame={writersFrame} />
       </div>{/if}
+    {#if absenceRows.length > 0}<details class="rows" open={!showsComparison}>
+        <summary>Written while cut off</summary><AwayRows rows={absenceRows} />
+      </details>{/if}
     {#if !boardState.isPartitioned && isEmpty}
       <p class="hint muted">{props.emptyHint}</p>
     {:else if sides === null}

@@ -5,6 +5,7 @@
   import type { AuthorOf } from './authors.ts';
   import FieldName from './FieldName.svelte';
   import Parts from './Parts.svelte';
+  import Bricks from '../mesh/Bricks.svelte';
 
   /** The shared board as each side of a network partition has it, side by side. Without a partition, there's one. */
   interface Props {
@@ -16,7 +17,9 @@
   const { sides, authorOf }: Props = $props();
 
   /** With more nodes on a side, the rest is given as a number. */
-  const MAX_NAMES = 8;
+  const MAX_NAMES = 3;
+  const SIDE_COLOURS = ['var(--hue-blue)', 'var(--hue-pink)'];
+  let heightPx = $state(0);
 
   /** With two sides, boards of up to this many letters get the largest font. */
   const FULL_SIZE_LETTERS = 120;
@@ -34,9 +37,12 @@
   );
 </script>
 
-<div class="sides" style:--scale={fontScale}>
+<div class="sides" style:--scale={fontScale} bind:clientHeight={heightPx}>
   {#each sides as { nodes, board }, nth (nth)}
-    <section aria-label="Side {nth + 1}">
+    {#if nth > 0}<div class="wall" aria-hidden="true">
+        <svg><Bricks from={{ x: 16, y: 0 }} to={{ x: 16, y: heightPx }} /></svg>
+      </div>{/if}
+    <section aria-label="Side {nth + 1}" style:border-color={sides.length > 1 ? SIDE_COLOURS[nth] : undefined}>
       <h3 hidden={nodes.length === 0}>
         {#each nodes.slice(0, MAX_NAMES) as node (node)}
           {@const author = authorOf(node)}
@@ -81,12 +87,20 @@
   section {
     flex: 1 1 14rem;
     min-width: 0;
-    padding-inline-end: var(--gap-5);
+    padding: var(--gap-3) var(--gap-4);
+    border: 3px solid var(--border-subtle);
+    border-radius: var(--radius-large);
+    background: var(--surface-raised);
   }
 
-  section + section {
-    padding-inline-start: var(--gap-5);
-    border-inline-start: 3px dashed var(--partition-color);
+  .wall {
+    flex: 0 0 32px;
+    contain: strict;
+  }
+
+  svg {
+    width: 100%;
+    height: 100%;
   }
 
   h3:not([hidden]) {

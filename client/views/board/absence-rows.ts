@@ -1,11 +1,13 @@
-import { type AwayRow, type Chip, survivalOf } from '#src/lesson/board-scene/picture.ts';
 import { type BoardAction, type EditId, editIdOf } from '#src/protocols/merge/edit.ts';
-import { type Hidden, shownWords } from '#src/room/hidden.ts';
+import { type Hidden, shownWords, type AuthoredText } from '#src/room/hidden.ts';
 import { shortened } from '#src/node/trace/shortened.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { shortNameList } from '../words/sentences.ts';
 import type { Absence } from './class-board.ts';
 import { safeToDraw } from './drawn-text.ts';
+import type { Side } from '#src/room/activity/class-round.ts';
+import type { Panel } from '#src/room/slides/slide.ts';
+import { say, who, type Words } from '#src/room/slides/words.ts';
 
 /**
  * Makes the rows of the table ‘Written while cut off’ on the projector. An absence is what one side of a partition, or
@@ -16,6 +18,26 @@ import { safeToDraw } from './drawn-text.ts';
 const MAX_QUOTED = { authors: 2, letters: 30 };
 
 const SURVIVAL_WORDS = { kept: 'kept it', lost: 'lost it', 'partly-lost': 'lost some of it' };
+
+/** How much of what somebody wrote while cut off is left in one engine. */
+type Survival = keyof typeof SURVIVAL_WORDS;
+
+const survivalOf = (lostCount: number, writtenCount: number): Survival =>
+  lostCount === 0 ? 'kept' : lostCount === writtenCount ? 'lost' : 'partly-lost';
+
+interface Chip extends AuthoredText {
+  /** It differs from `text` if that is long, or if the teacher has hidden it. */
+  readonly displayText: string;
+  readonly side: Side | null;
+}
+
+export interface AwayRow {
+  readonly by: NodeId;
+  readonly name: string;
+  readonly chips: readonly Chip[];
+  readonly outcome: 'unmerged' | `lww-${Survival}-crdt-${Survival}`;
+  readonly fate: string;
+}
 
 /** The edits that last write wins and the CRDT have each lost in the merge. Null if nothing is merged yet. */
 export type LostEdits = { readonly lww: ReadonlySet<EditId>; readonly crdt: ReadonlySet<EditId> } | null;
@@ -32,8 +54,7 @@ export function absenceRow(
   const chips = authors.slice(0, MAX_QUOTED.authors).map((authorId): Chip => {
     const text = wordsToQuote(edits.flatMap(({ author, action }) => (author.node === authorId ? action : [])));
     const displayText = safeToDraw(shortened(shownWords(display.hidden, authorId, text).trim(), MAX_QUOTED.letters));
-    // The row already names its authors, so the quote has no `author` label. Nor is it struck through as gone.
-    return { by: authorId, text, displayText, author: '', side: display.side, isGone: false };
+    return { by: authorId, text, displayText, side: display.side };
   });
   const survivalIn = (lostIds: ReadonlySet<EditId>) =>
     survivalOf(edits.filter((edit) => lostIds.has(editIdOf(edit))).length, edits.length);
@@ -46,6 +67,30 @@ export function absenceRow(
     fate: survival
       ? `Last write wins ${SURVIVAL_WORDS[survival.lww]}. The CRDT ${SURVIVAL_WORDS[survival.crdt]}.`
       : 'Not merged yet.',
+  };
+}
+
+/** Everybody who wrote while cut off, once for each way of merging. Those who have lost an edit there are struck out. */
+export function writersPanel(
+  absences: readonly Absence[],
+  lostEdits: NonNullable<LostEdits>,
+  sideOf: (absence: Absence) => Side | null,
+): Panel {
+  const sides = new Map(absences.flatMap((absence) => absence.authors.map((id) => [id, sideOf(absence)] as const)));
+  const edits = absences.flatMap((absence) => absence.edits);
+  const listOf = (title: Words, lostIds: ReadonlySet<EditId>) => {
+    const losers = new Set(edits.flatMap((edit) => (lostIds.has(editIdOf(edit)) ? edit.author.node : [])));
+    const things = [...sides].map(([id, side]) => ({ text: who(id), tone: side ?? undefined, isGone: losers.has(id) }));
+    return { title, things, moreCount: 0, note: say`Writers who lost an edit: ${losers.size} of ${sides.size}` };
+  };
+  return {
+    picture: {
+      kind: 'lists',
+      lists: [
+        listOf(say`Last write wins, on whole fields`, lostEdits.lww),
+        listOf(say`Merged piece by piece`, lostEdits.crdt),
+      ],
+    },
   };
 }
 

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import Arrows from './Arrows.svelte';
   import type { DrawnMesh, MeshLink } from './drawn-mesh.ts';
   import FlightMarks from './flights/FlightMarks.svelte';
   import type { Box, Point } from './layout/geometry.ts';
@@ -91,7 +90,7 @@
     links={unhighlightedLinks}
     places={layout.places}
     isInCrowd={mesh.isCrowd}
-    emphasis={highlighted.size > 0 || mesh.arrows?.length ? 'faint' : undefined}
+    emphasis={highlighted.size > 0 ? 'faint' : undefined}
   />
   <MeshLinks
     links={mesh.links.filter(isHighlighted)}
@@ -99,7 +98,6 @@
     isInCrowd={mesh.isCrowd}
     emphasis="strong"
   />
-  {#if mesh.arrows}<Arrows arrows={mesh.arrows} places={layout.places} />{/if}
 {/snippet}
 
 <div class="picture" class:drawing={isDrawing} bind:clientWidth={width} bind:clientHeight={height}>

@@ -30,8 +30,6 @@ export interface DrawnMesh {
   /** Whether every node shows its term in Raft, however many there are. */
   readonly isAboutTerms?: boolean;
   readonly faultSummaries?: readonly FaultSummary[];
-  /** Drawn over the links, such as the way that a rumour has spread. At most one leads to each node. */
-  readonly arrows?: readonly MeshArrow[];
 }
 
 /** Links with the same fault, which a sentence stands for. */
@@ -40,14 +38,6 @@ export interface FaultSummary {
   readonly node: string | null;
   readonly look: CombinedLook;
   readonly count: number;
-}
-
-export interface MeshArrow {
-  readonly from: string;
-  readonly to: string;
-  readonly color: string;
-  readonly isDashed: boolean;
-  readonly isFaint: boolean;
 }
 
 export interface MeshNode extends DrawnNode {

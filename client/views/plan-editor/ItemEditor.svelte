@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { DEFAULT_TASK } from '#src/lesson/board-scene/steps.ts';
   import { LABS } from '#src/course/contents.ts';
   import { PUZZLES } from '#src/course/puzzles.ts';
   import { EXAMPLE_GROUPS, EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
   import { MAX_LENGTHS } from '#src/lesson/plan/check.ts';
-  import type { Item } from '#src/lesson/plan/plan.ts';
+  import { type Item, CLASS_LABS, type FreePlayItem, type LabItem } from '#src/lesson/plan/plan.ts';
   import { type Service, SERVICE_TITLES, SERVICES } from '#src/room/protocol-options.ts';
   import { site } from '../../route.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import LabEditor from './LabEditor.svelte';
   import QuestionEditor from './QuestionEditor.svelte';
+  import { DEFAULT_TASK } from '#src/lesson/lab-kit/class-play.ts';
 
   /**
    * Edits one item of a lesson plan, with its speaker's notes. An item is a lab, a question, an example of merging, a
@@ -21,8 +21,7 @@
   const replaceContent = (content: Item) => onchange({ ...content, ...(item.notes && { notes: item.notes }) });
 
   const SERVICE_DESCRIPTIONS: { readonly [Name in Service]: string } = {
-    board:
-      'Everybody adds a thing to a list. ‘Next’ splits the class, heals it, and shows what was lost. Then the sides disagree, and a clock goes wrong.',
+    board: 'Three labs in a row: ‘One list, two sides’, ‘The sides disagree’ and ‘A wrong clock’.',
     gossip: 'A student starts a rumour, and the class watches it spread.',
     clocks: 'Students pass notes, and the class compares their vector clocks.',
     leader: 'The class elects a leader with Raft, and students pull its plug.',
@@ -30,9 +29,21 @@
   const labTitle = (name: string | undefined) => LABS.find((lab) => lab.name === name)?.title;
 </script>
 
+{#snippet taskInput(content: LabItem | FreePlayItem, task = '')}
+  <label
+    ><span class="small muted">The task, if you want another one</span><input
+      maxlength={MAX_LENGTHS.task}
+      placeholder={DEFAULT_TASK}
+      value={task}
+      oninput={({ currentTarget: { value } }) => replaceContent({ ...content, ...(value && { task: value }) })}
+    /></label
+  >
+{/snippet}
+
 <div class="stack">
   {#if 'lab' in item}
     <LabEditor {item} onchange={replaceContent} />
+    {#if CLASS_LABS.includes(item.lab)}{@render taskInput({ lab: item.lab }, item.task)}{/if}
   {:else if 'question' in item}
     <QuestionEditor {item} onchange={replaceContent} />
   {:else if 'watch' in item}
@@ -44,16 +55,7 @@
       {#each SERVICES as name (name)}<option value={name}>{SERVICE_TITLES[name]}</option>{/each}
     </select>
     <p class="muted">{SERVICE_DESCRIPTIONS[item.watch]}</p>
-    {#if item.watch === 'board'}
-      <label
-        ><span class="small muted">The task, if you want another one</span><input
-          maxlength={MAX_LENGTHS.task}
-          placeholder={DEFAULT_TASK}
-          value={item.task ?? ''}
-          oninput={({ currentTarget: { value } }) => replaceContent({ watch: 'board', ...(value && { task: value }) })}
-        /></label
-      >
-    {/if}
+    {#if item.watch === 'board'}{@render taskInput({ watch: 'board' }, item.task)}{/if}
   {:else if 'example' in item}
     <select
       aria-label="Example"

@@ -64,7 +64,8 @@
       font-size={mark.fontPx}
       text-anchor={mark.anchor}
       fill={COLOURS[mark.ink]}
-      data-by={mark.nameOf}>{mark.text}</text
+      data-by={mark.quote?.by ?? mark.nameOf}
+      data-words={mark.quote?.text}>{mark.text}</text
     >
   {:else if mark.kind === 'face'}
     <g
@@ -77,6 +78,10 @@
     </g>
   {:else if mark.kind === 'wall'}
     <Bricks from={mark.from} to={mark.to} />
+  {:else if mark.kind === 'enlarged'}
+    <g transform="translate({mark.x} {mark.y}) scale({mark.scale})"
+      >{#each mark.marks as part, i (i)}{@render draw(part)}{/each}</g
+    >
   {:else}
     <g class="travelling" style:--from="translate({mark.from.x}px, {mark.from.y}px)">
       {#each mark.marks as part, i (i)}{@render draw(part)}{/each}
@@ -87,6 +92,11 @@
 {#each keyed as { mark, key } (key)}{@render draw(mark)}{/each}
 
 <style>
+  /* A click on words that are struck out must reach them. */
+  path {
+    pointer-events: none;
+  }
+
   text {
     font-weight: 600;
   }

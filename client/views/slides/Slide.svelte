@@ -4,8 +4,8 @@
   import type { Slide } from '#src/room/slides/slide.ts';
   import type { Cast } from '#src/room/slides/words.ts';
   import { FRAMES } from './layout/panels.ts';
-  import { shortName } from './layout/pieces.ts';
   import Picture from './Picture.svelte';
+  import Sentence from './Sentence.svelte';
 
   /** One sentence over its panels. The last slide of a lab has its idea's name, and the sentence beside the picture. */
   interface Props {
@@ -23,12 +23,6 @@
   const frame = $derived(isNarrow ? 'phone' : idea ? FRAMES.idea : FRAMES.slide);
 </script>
 
-{#snippet sentence()}
-  {#each says as part, i (i)}{#if typeof part === 'string'}{part}{:else}<bdi data-by={part.node}
-        >{shortName(cast, part.node)}</bdi
-      >{/if}{/each}
-{/snippet}
-
 <div
   class="layout"
   class:fills={place === 'projector' && !isNarrow}
@@ -38,11 +32,11 @@
   <div class:idea aria-live={place === 'projector' ? 'polite' : null}>
     {#if idea}
       <h2><span>This is called</span> {idea.name}</h2>
-      <p class="exact">{@render sentence()}</p>
+      <p class="exact"><Sentence words={says} {cast} /></p>
       <p>{idea.usedIn}</p>
       <p class="source">{idea.source}</p>
     {:else}
-      <h2>{@render sentence()}</h2>
+      <h2><Sentence words={says} {cast} /></h2>
     {/if}
   </div>
   {#if panels.length > 0}<Picture {panels} {cast} {frame} {seenBy} />{/if}

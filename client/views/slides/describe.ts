@@ -1,6 +1,6 @@
 import type { Actor, Arrow, ChartPicture, Panel, Thing } from '#src/room/slides/slide.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
-import { type Cast, nameIn, textOf, type Words } from '#src/room/slides/words.ts';
+import { type Cast, nameIn, textOf, type Words, isQuote } from '#src/room/slides/words.ts';
 import { titleOf } from './layout/panels.ts';
 
 const MAX_BARS_READ = 30;
@@ -12,7 +12,8 @@ export function describePanel(panel: Panel, cast: Cast): string {
   const { picture, verdict } = panel;
   const actors = actorsIn(panel);
   const text = (words: Words = []) => textOf(words, (id) => nameIn(cast, id));
-  const thing = ({ text: words, sign, isGone }: Thing) => `‘${words ? text(words) : sign}’${isGone ? ' (gone)' : ''}`;
+  const thing = ({ text: words, sign, isGone }: Thing) =>
+    `${words?.some(isQuote) ? text(words) : `‘${words ? text(words) : sign}’`}${isGone ? ' (gone)' : ''}`;
   const name = (id: string) => {
     const actor = actors.find((each) => each.id === id);
     return actor?.sign ? text(actor.role) : nameIn(cast, id);
@@ -86,6 +87,17 @@ export function describePanel(panel: Panel, cast: Cast): string {
           ]
             .filter(Boolean)
             .join('; '),
+        );
+      case 'lists':
+        return picture.lists.flatMap(({ title, things, moreCount, note }, i) => [
+          i === 1 && picture.between === 'wall' && 'A wall',
+          `${text(title)}: ${[...things.map(thing), ...(moreCount > 0 ? [`${moreCount} more`] : [])].join(', ') || 'empty'}`,
+          text(note),
+        ]);
+      case 'places':
+        return picture.places.map(
+          (values) =>
+            `One place gets ${values.map(({ things }) => things.map(thing).join(' with ')).join(', and then ')}`,
         );
       case 'tally':
         return picture.rows.map(({ of, groups }) => `${groups.length} ${text(of.text)}`);

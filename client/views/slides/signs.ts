@@ -1,6 +1,8 @@
 import {
   mdiAccount,
   mdiAccountGroup,
+  mdiArrowLeftBold,
+  mdiArrowRightBold,
   mdiBullhorn,
   mdiBus,
   mdiCheckBold,
@@ -48,4 +50,6 @@ export const SIGN_PATHS: { readonly [sign in DrawnSign]: string } = {
   mask: mdiDominoMask,
   refused: mdiMinusThick,
   equal: mdiEqual,
+  'arrow left': mdiArrowLeftBold,
+  'arrow right': mdiArrowRightBold,
 };

@@ -2,7 +2,7 @@
   import type { TraceEvent } from '#src/node/trace/event.ts';
   import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
   import Button from '../../ui/Button.svelte';
-  import { timeOfDay } from '../words/time-words.ts';
+  import { timeOfDay } from '../../platform/time-words.ts';
   import { formatElapsed } from './time-axis.ts';
   import { eventName } from './picture.ts';
   import { getHidden } from '../hidden-words.ts';

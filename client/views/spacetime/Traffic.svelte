@@ -14,7 +14,7 @@
     slowestDirection,
     type DirectionLatency,
   } from './traffic.ts';
-  import { roundedDuration } from '../words/time-words.ts';
+  import { roundedDuration } from '../../platform/time-words.ts';
 
   /** Two line charts of the last minute: the messages sent each second, and the bytes that waited in links' queues. */
   interface Props {

@@ -49,10 +49,11 @@ export class Cover {
   #detour = $state<{ readonly stepKey: string; readonly view: Detour } | null>(null);
   readonly #activity: () => TeacherActivityView | null;
   readonly #planSlide: () => string | null;
-  /** Changes with each round and phase of the open lab or question, or with the plan's slide. */
+  /** Changes with each round and phase of the open lab or question, a class lab's step, or the plan's slide. */
   readonly #phaseKey = $derived.by(() => {
     const activity = this.#activity();
-    return activity ? `${activity.round} ${activity.phase}` : this.#planSlide();
+    const classStep = activity?.classRound && activity.steps.findIndex(({ isDone }) => !isDone);
+    return activity ? `${activity.round} ${activity.phase} ${classStep}` : this.#planSlide();
   });
   /** A result is explained in steps, which `unfolding.index` counts. This key changes with each step, too. */
   readonly #stepKey = $derived.by(() => `${this.#phaseKey} ${this.#activity()?.unfolding?.index}`);

@@ -4,7 +4,7 @@ import type { LinkPath, ConnectionStage } from '#src/node/wire/link-messages.ts'
 import type { OtherClockView } from '../../session/student/snapshot/other-clocks.ts';
 import type { PeerView } from '../../session/student/snapshot/peer-view.ts';
 import { asSentence, shortNameList } from './sentences.ts';
-import { roundedDuration } from './time-words.ts';
+import { roundedDuration } from '../../platform/time-words.ts';
 
 /**
  * The texts in which a student's node describes its peers: their links, their liveness, and their clocks. The node

@@ -10,6 +10,7 @@ import type { Actor, Panel, Slide, Thing } from '../../room/slides/slide.ts';
 import type { Words } from '../../room/slides/words.ts';
 import type { Action } from './action.ts';
 import type { SystemModels } from './system-models.ts';
+import type { ClassPlay } from './class-play.ts';
 
 /**
  * What a lab consists of. A lab is an experiment for a class: students predict an answer, their nodes play one round of
@@ -614,6 +615,8 @@ export interface Lab<T extends LabTypes> {
   readonly name: string;
   readonly title: string;
   readonly protocol: LabProtocol<T>;
+  /** Set if the whole class plays on the shared board, in the place of teams with a protocol. */
+  readonly classPlay?: ClassPlay;
   readonly uses?: UsedServices<T>;
   /**
    * For a lab that uses the board: the merge engines that its protocol reads, beside last write wins and our CRDTs.
@@ -630,6 +633,8 @@ export interface Lab<T extends LabTypes> {
   /** If the defaults leave a part of the protocol unused: settings that use it, for the editor's first ‘What if?’. */
   readonly editorSettings?: Partial<T['settings']>;
   readonly question: (settings: T['settings'], size: number) => Question;
+  /** What students must know to make their moves. These slides come between the vote and the round, one for each press. */
+  readonly briefing?: readonly Slide[];
   /** Group sizes, used in rotation. Leftover nodes watch. Without this, the whole class is one group. */
   readonly groups?: (settings: T['settings']) => readonly number[];
   /** With `groups`: simulated students fill the last group, so that no student has to watch. */

@@ -3,6 +3,7 @@ import type { Actor, Panel, Slide } from '../../room/slides/slide.ts';
 import { looksTheSame } from '../../room/slides/view.ts';
 import { say, who, type Words } from '../../room/slides/words.ts';
 import type { AnyLab, AnyLabTypes, Concept, Facts, Imagine, LabTypes, PlayerGroups, Seen, Telling } from './lab.ts';
+import type { LabActivity } from '../../room/activity/activity.ts';
 
 /** For labs that find their facts once, and tell them as slides. */
 
@@ -113,3 +114,7 @@ const asPlayedAgain = (panel: Panel): Panel => ({
   isImagined: true,
   title: panel.title ?? say`you played again`,
 });
+
+/** The slide of the lab's briefing that the class has got to, if it's at one. */
+export const briefingSlideOf = (lab: AnyLab, { phase, step }: Pick<LabActivity, 'phase' | 'step'>): Slide | null =>
+  (phase === 'answers' ? lab.briefing?.[step - 1] : null) ?? null;

@@ -69,9 +69,8 @@ export function withObservation(before: LeadState, { presence, ...observed }: Ob
 
 /** Whether this page may still lack votes or reports, because it has only just woken up or begun to lead. */
 export function isAwaitingClass({ room, waking, attendance, now, startedAt }: LeadState): boolean {
-  const { activity } = room.lesson;
   const isVoting = labOf(room.lesson)?.phase === 'ask';
-  const readsReports = isVoting || labOf(room.lesson)?.phase === 'play' || activity?.kind === 'scene';
+  const readsReports = isVoting || labOf(room.lesson)?.phase === 'play';
   if (waking !== null) return readsReports;
   return isVoting && now - startedAt < FIRST_LINKS_MS && areStudentsArriving(attendance, now);
 }

@@ -1,23 +1,30 @@
 import { itemIndexAfterRevision, type Plan, planOf, upcomingOf } from '../plan/plan.ts';
 import { type LabActivity, NOT_PLAYED, type SharedCode } from '../../room/activity/activity.ts';
-import { MAX_TASK_LENGTH } from '../../room/board-scene.ts';
-import { labOf, sceneOf } from '../../room/lesson.ts';
+import { labOf } from '../../room/lesson.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import { moveOn, studentsHere } from './class.ts';
-import { askLabQuestion, beginNewClass, beginScene, nextActivityId, openItem, replaceActivity } from './opening.ts';
+import {
+  askLabQuestion,
+  beginNewClass,
+  nextActivityId,
+  openItem,
+  replaceActivity,
+  openLabItem,
+  withoutFaults,
+} from './opening.ts';
 import { beginEnding, sendOrders, withDefaultChoices } from './playing.ts';
 import type { Command } from './press.ts';
 import { answerCountsOf, shownSolution } from './question.ts';
-import { nextInScene } from './scene.ts';
 import { continueStarting, withStartingTask } from './starting.ts';
 import { andThen, failure, type LeadState, type OpenLab, type Transition, transition, write } from './state.ts';
 import { withHurried } from './step-clock.ts';
+import { MAX_TASK_LENGTH } from '../../room/activity/class-round.ts';
+import { goToStep, runningClassLabOf } from './class-play.ts';
 
 /** Carries out a move's command. `next-and-back.ts` has chosen it, and has checked that it suits the moment. */
 export function runCommand(state: LeadState, command: Command): Transition {
   const { room, openLab } = state;
   const { activity } = room.lesson;
-  const scene = sceneOf(room);
   switch (command.do) {
     case 'look back':
       return write(state, { back: command.screens });
@@ -44,14 +51,17 @@ export function runCommand(state: LeadState, command: Command): Transition {
     case 'merge example':
       if (activity?.kind !== 'exercise') return transition(state);
       return moveOn(state, { ...activity, exercise: { ...activity.exercise, kind: 'merged example' } });
-    case 'next in scene':
-      return nextInScene(state);
-    case 'restart scene':
-      return scene ? beginScene(state, scene.task) : transition(state);
+    case 'go to step': {
+      const classLab = runningClassLabOf(state);
+      return classLab ? goToStep(state, classLab, command.step) : transition(state);
+    }
+    case 'open sequel':
+      return openLabItem(state, { lab: command.lab, isInSeries: true }, null);
     case 'set task':
       if (command.task.length > MAX_TASK_LENGTH)
         return failure(state, `A task has ${MAX_TASK_LENGTH} characters at most. Nothing was changed.`);
-      return activity?.kind === 'scene' ? moveOn(state, { ...activity, task: command.task }) : transition(state);
+      if (activity?.kind !== 'lab' || !activity.classRound) return transition(state);
+      return moveOn(state, { ...activity, classRound: { ...activity.classRound, task: command.task } });
     default: {
       const lab = labOf(room.lesson);
       return lab && openLab ? runLabCommand(state, command, lab, openLab) : failure(state, 'no-lab: No lab is open.');
@@ -71,6 +81,8 @@ function runLabCommand(state: LeadState, command: Command, activity: LabActivity
   switch (command.do) {
     case 'show answers':
       return moveOn(state, { ...activity, phase: 'answers', answers: answerCountsOf(reports, activity) });
+    case 'brief':
+      return moveOn(state, { ...activity, step: activity.step + 1 });
     case 'show solution': {
       const { settings, result } = shownSolution(activity);
       return moveOn(state, { ...activity, phase: 'result', settings }, { result });
@@ -84,7 +96,7 @@ function runLabCommand(state: LeadState, command: Command, activity: LabActivity
     case 'show slide':
       return write(state, { activity: { ...activity, slide: command.slide }, back: 0 });
     case 'ask again': {
-      if (activity.solution === null) return askLabQuestion(state, lab, activity.settings);
+      if (activity.solution === null) return askLabQuestion(state, lab, activity);
       const id = nextActivityId(state);
       return replaceActivity(state, { ...activity, id, number: id, askedIn: id, phase: 'ask', answers: null });
     }
@@ -105,7 +117,7 @@ function runLabCommand(state: LeadState, command: Command, activity: LabActivity
 /** The class keeps its votes, and the result before can still be looked at. */
 function playAgain(state: LeadState, activity: LabActivity, { lab }: OpenLab, code: SharedCode | null): Transition {
   const id = nextActivityId(state);
-  const again: LabActivity = { ...activity, ...NOT_PLAYED, id, number: id, phase: 'answers' };
+  const again: LabActivity = { ...withoutFaults(activity), ...NOT_PLAYED, id, number: id, phase: 'answers' };
   return andThen(replaceActivity(state, again, null, { code }), (opened) =>
     continueStarting(withStartingTask(opened, /* isStartOver */ false), lab),
   );

@@ -1,15 +1,15 @@
-import { labOf, sceneOf } from '../../room/lesson.ts';
+import { labOf } from '../../room/lesson.ts';
 import { admitNewcomers, hasClassEnded, withObservation } from './class.ts';
 import { findExample, isAwaitingExample, onExampleFound } from './example.ts';
 import { onPress, withPosition } from './next-and-back.ts';
 import { giveUpSlowDownload, onLabLoaded } from './opening.ts';
 import { continuePlaying, onConcluded, sendOrders, withOrderAnswer } from './playing.ts';
-import { continueScene, onJudged } from './scene.ts';
 import { continueStarting } from './starting.ts';
 import { andThen, type LeadEvent, type LeadState, type Transition, transition, write } from './state.ts';
+import { continueClassRound, runningClassLabOf } from './class-play.ts';
 
 /**
- * The lead is the pure state machine that takes a class through its lesson: labs, questions, the board's scene, free
+ * The lead is the pure state machine that takes a class through its lesson: labs, questions, free
  * play and plans. It runs in the one page that leads. `state.ts` has its state, its events and its effects, and
  * `next-and-back.ts` says what a press does.
  *
@@ -35,7 +35,7 @@ function handle(state: LeadState, event: LeadEvent): Transition {
     case 'press':
       return onPress(state, event.press);
     case 'disturbed':
-      if (lab?.phase !== 'play' || lab.isDisturbed) return transition(state);
+      if (lab?.phase !== 'play' || lab.isDisturbed || lab.classRound) return transition(state);
       return write(state, { activity: { ...lab, isDisturbed: true } });
     case 'loaded':
       return onLabLoaded(state, event.lab, event.problem);
@@ -48,8 +48,6 @@ function handle(state: LeadState, event: LeadEvent): Transition {
     case 'recorded':
       if (lab?.number !== event.round || lab.phase !== 'result') return transition(state);
       return write(state, {}, { recorded: event.recorded });
-    case 'judged':
-      return onJudged(state, event.activityId, event.outcomes);
   }
 }
 
@@ -61,8 +59,8 @@ function onTick(state: LeadState): Transition {
 
 function continueActivity(state: LeadState): Transition {
   const { room, openLab, task } = state;
-  const [scene, lab] = [sceneOf(room), labOf(room.lesson)];
-  if (scene) return continueScene(state, scene);
+  const [classLab, lab] = [runningClassLabOf(state), labOf(room.lesson)];
+  if (classLab) return continueClassRound(state, classLab);
   if (lab === null || openLab === null) return transition(state);
   if (task?.kind === 'starting') return continueStarting(state, openLab.lab);
   if (task !== null) return transition(state);

@@ -1,8 +1,7 @@
-import { actToJudge, nextLabel } from '../board-scene/steps.ts';
-import { currentItemOf, type Item, planOf, titleOf } from '../plan/plan.ts';
+import { currentItemOf, type Item, planOf, titleOf, CLASS_LABS } from '../plan/plan.ts';
 import type { LabActivity } from '../../room/activity/activity.ts';
 import { isSameJson } from '../../room/audience.ts';
-import { labOf, sceneOf } from '../../room/lesson.ts';
+import { labOf } from '../../room/lesson.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { hasClassEnded, isAwaitingClass } from './class.ts';
 import { runCommand } from './commands.ts';
@@ -22,6 +21,7 @@ import {
 import { screensOf } from './screens.ts';
 import { type LeadState, type Transition, transition } from './state.ts';
 import { nextLabelOf, stepsOf } from './unfolding.ts';
+import { runningClassLabOf } from './class-play.ts';
 
 /**
  * What ‘Next’ and ‘Back’ do: for the bar, the clicker, the console, the second window, the phone and /learn.
@@ -29,9 +29,9 @@ import { nextLabelOf, stepsOf } from './unfolding.ts';
  * ‘Next’ takes the open activity to its end, and then opens the plan's next item. Without a plan, that's the course's
  * next lab. Opening something replaces the activity, and heals the network.
  *
- *     a lab         close the vote and show it ─► start the round ─► (it ends by itself, or is cut short) ─► each slide of its result
+ *     a lab         close the vote and show it ─► (its briefing) ─► start the round ─► (it ends by itself, or is cut short) ─► each slide of its result
  *     a question    close the vote and show it ─► show the solution
- *     the board     each step of its scene: split the class, ask it, heal it, show what was lost
+ *     a class lab   the same, but each step of its round takes a press, and so does healing its wall
  *     an example    merge its edits
  *     a puzzle, or free play, has no steps
  *
@@ -75,12 +75,12 @@ export function moves(state: LeadState): Moves {
 
 function whatNextWaitsFor(state: LeadState): Moves['waitsFor'] {
   const { room, task, opening, openLab, board } = state;
-  const scene = sceneOf(room);
-  if (opening !== null || (labOf(room.lesson) && openLab === null) || (scene && board === null)) return 'a download';
+  const classLab = runningClassLabOf(state);
+  if (opening !== null || (labOf(room.lesson) && openLab === null) || (classLab && board === null)) return 'a download';
   if (task?.kind === 'starting') return 'the players';
-  if (task?.kind === 'ending') return 'the round’s end';
+  if (task?.kind === 'ending' || (classLab && !classLab.step)) return 'the round’s end';
   if (isAwaitingClass(state)) return 'the class';
-  return isAwaitingExample(state) || (scene && actToJudge(scene)) ? 'the result' : null;
+  return isAwaitingExample(state) ? 'the result' : null;
 }
 
 /** Null at the activity's end. */
@@ -89,11 +89,6 @@ function nextInActivity(state: LeadState): Move | null {
   switch (activity?.kind) {
     case 'lab':
       return nextInLab(state, activity);
-    case 'scene': {
-      // The labels are such as ‘Split in two’, ‘What will be left?’ and ‘Heal’.
-      const label = nextLabel(activity);
-      return label === null ? null : move('scene', label, { do: 'next in scene' });
-    }
     case 'exercise':
       return activity.exercise.kind === 'example' ? move('merge', 'Merge', { do: 'merge example' }) : null;
     case 'free play':
@@ -102,17 +97,23 @@ function nextInActivity(state: LeadState): Move | null {
   }
 }
 
-function nextInLab({ room, openLab, attendance }: LeadState, { phase, solution, slide }: LabActivity): Move | null {
+function nextInLab(
+  { room, openLab, attendance }: LeadState,
+  { phase, solution, step, slide }: LabActivity,
+): Move | null {
   switch (phase) {
     case 'ask':
       return move('answers', 'Show the answers', { do: 'show answers' });
     case 'answers':
+      if (openLab!.lab.briefing?.[step]) return move('brief', step === 0 ? 'How to play' : 'Go on', { do: 'brief' });
       // Only a question that the teacher has written has a solution, and it has nothing to play.
       return solution
         ? move('play', 'Show the solution', { do: 'show solution' })
         : move('play', 'Play', { do: 'start round' });
     case 'play': {
-      const { reports } = openLab!;
+      const { lab, reports } = openLab!;
+      if (lab.classPlay)
+        return move('class step', lab.classPlay.steps[step + 1]?.label ?? 'Heal', { do: 'go to step', step: step + 1 });
       // The round has lost nodes that it needs, and can't end.
       if (reports.groups().length === 0) return move('start over', 'Start over', { do: 'start round' });
       const isAwake = (id: NodeId) => !['hidden', 'suspended'].includes(availabilityOf(attendance, id));
@@ -133,16 +134,20 @@ function nextInLab({ room, openLab, attendance }: LeadState, { phase, solution, 
 function nextActivity({ room, catalogue }: LeadState): Move | null {
   const { activity, planIndex } = room.lesson;
   const plan = planOf(room);
-  // A scene that was opened by hand ends on the free board.
-  if (activity?.kind === 'scene' && currentItemOf(room) === null)
-    return move('scene', 'Write freely', { do: 'open free board' });
+  if (activity?.kind === 'lab' && activity.classRound?.isInSeries) {
+    const lab = CLASS_LABS[CLASS_LABS.indexOf(activity.lab) + 1];
+    if (lab !== undefined) return move('sequel', titleOf({ lab }, catalogue), { do: 'open sequel', lab });
+    if (currentItemOf(room) === null) return move('sequel', 'Write freely', { do: 'open free board' });
+  }
   if (plan !== null && planIndex < plan.steps.length) {
     const label = itemLabel(plan.steps[planIndex + 1], catalogue);
     return move('step', label, { do: 'enter item', index: planIndex + 1 }, activity ? 'pause' : 'none');
   }
   if (activity?.kind !== 'lab') return null;
-  const index = catalogue.labs.findIndex(({ name }) => name === activity.lab);
-  const nextLab = index < 0 ? undefined : catalogue.labs[index + 1];
+  const course = catalogue.labs.filter(({ variantOf }) => variantOf === undefined);
+  const current = catalogue.labs.find(({ name }) => name === activity.lab)?.variantOf ?? activity.lab;
+  const index = course.findIndex(({ name }) => name === current);
+  const nextLab = index < 0 ? undefined : course[index + 1];
   return nextLab
     ? move('step', nextLab.title, { do: 'open', item: { lab: nextLab.name } })
     : move('step', 'Finish', { do: 'close' });
@@ -164,19 +169,16 @@ function moreMoves(state: LeadState): Move[] {
     move(kind, label, command, guardOfLeaving(state));
   const offered = [NEW_CLASS];
   if (activity === null) return offered;
-  if (activity.kind === 'scene')
-    offered.push(
-      leaving('free board', 'Free board', { do: 'open free board' }),
-      move('restart scene', 'Start again', { do: 'restart scene' }, 'twice'),
-    );
   if (activity.kind === 'free play' && activity.service === 'board')
-    offered.push(leaving('open scene', 'The task', { do: 'open', item: { watch: 'board' } }));
+    offered.push(leaving('class labs', 'The board’s labs', { do: 'open', item: { watch: 'board' } }));
   if (activity.kind !== 'lab') return [...offered, leaving('close', 'Take it away', { do: 'close' })];
 
   const { phase, solution, slide } = activity;
   const lastSlide = room.explained ? stepsOf(room.explained).length - 1 : 0;
   if (phase === 'answers' && openLab) offered.push(leaving('ask again', 'Ask again', { do: 'ask again' }));
   if (phase === 'play' && task === null && openLab?.reports.groups().length) offered.push(END_EARLY);
+  if (activity.classRound) offered.push(leaving('free board', 'Free board', { do: 'open free board' }));
+  if (runningClassLabOf(state)) offered.push(leaving('play again', 'Start again', { do: 'play again' }));
   if (phase === 'result' && !solution) offered.push(leaving('play again', 'Play it again', { do: 'play again' }));
   if (phase === 'result' && lastSlide > 0 && (slide < lastSlide || back > 0))
     offered.push(move('last slide', 'Skip to the end', { do: 'show slide', slide: lastSlide }, 'none'));
@@ -187,7 +189,6 @@ function moreMoves(state: LeadState): Move[] {
 function guardOfLeaving({ room: { lesson } }: LeadState): Guard {
   const { activity } = lesson;
   if (activity?.kind === 'lab') return activity.phase === 'play' ? 'twice' : 'pause';
-  if (activity?.kind === 'scene') return activity.wall ? 'twice' : 'pause';
   return 'none';
 }
 
@@ -222,7 +223,6 @@ function moveOfChoice(state: LeadState, command: Choice) {
 const CONSEQUENCES: { readonly [Name in Command['do']]?: string } = {
   'end round': 'end the round early',
   'choose for them': 'go on without waiting',
-  'restart scene': 'wipe the board on every phone',
   'new class': 'clear this class’s results',
 };
 
@@ -248,14 +248,17 @@ export function withPosition(state: LeadState): LeadState {
   return unconfirmed && now - unconfirmed.pressedAt > CONFIRMATION_MS.max ? { ...state, unconfirmed: null } : state;
 }
 
-/** A text that changes whenever the projector shows another screen. The steps of a running round are all one screen. */
+/** A text that changes whenever the projector shows another screen. The steps of a team lab's round are all one screen. */
 function positionOf(state: LeadState): string {
   const { activity, classNumber, planIndex, back } = state.room.lesson;
   const within =
     activity?.kind === 'lab'
-      ? [activity.number, activity.phase, activity.slide]
-      : activity?.kind === 'scene'
-        ? [activity.step, actToJudge(sceneOf(state.room)!)]
-        : [activity?.kind === 'exercise' && activity.exercise.kind];
+      ? [
+          activity.number,
+          activity.phase,
+          activity.slide,
+          (activity.classRound !== null || activity.phase === 'answers') && activity.step,
+        ]
+      : [activity?.kind === 'exercise' && activity.exercise.kind];
   return [classNumber, planIndex, activity?.id, ...within, back, hasClassEnded(state)].join(' ');
 }

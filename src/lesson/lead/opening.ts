@@ -1,20 +1,8 @@
-import { DEFAULT_TASK, healed, isOver, newScene, sideOf } from '../board-scene/steps.ts';
 import { type AnyLab, defaultSettings, sumOf } from '../lab-kit/lab.ts';
 import { ownQuestion } from '../plan/own-question.ts';
-import type { Item, LabItem } from '../plan/plan.ts';
+import { type Item, CLASS_LABS } from '../plan/plan.ts';
 import type { Activity, LabActivity } from '../../room/activity/activity.ts';
-import { MAX_EARLIER_SCENES } from '../../room/board-scene-schema.ts';
-import type { BoardScene } from '../../room/board-scene.ts';
-import {
-  type ActivityRecord,
-  labOf,
-  type LessonChange,
-  NO_ATTACHMENTS,
-  NO_LESSON,
-  playedScenesOf,
-  sceneActivityOf,
-  sceneOf,
-} from '../../room/lesson.ts';
+import { type ActivityRecord, labOf, type LessonChange, NO_ATTACHMENTS, NO_LESSON } from '../../room/lesson.ts';
 import { MAX_EDITION } from '../../room/protocol-options.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { MIN_NODES } from './casting.ts';
@@ -22,15 +10,18 @@ import { addSimulated, classSizeOf, dismissSimulated, hasClassEnded, studentsHer
 import { classMembers } from './presence.ts';
 import { answerCountsOf, labQuestion, teachersQuestion } from './question.ts';
 import { recordOf } from './screens.ts';
-import { andThen, failure, type LeadState, type Transition, transition, write } from './state.ts';
+import { andThen, failure, type LeadState, type Transition, transition, write, type LabToOpen } from './state.ts';
+import type { ClassRound } from '../../room/activity/class-round.ts';
+import { DEFAULT_TASK } from '../lab-kit/class-play.ts';
+import { NO_SIDES } from './sides.ts';
 
 /** Opening an activity replaces the one before, its faults and its result, in one write. */
 
 /**
- * Free play needs two nodes on each side of a partition. With fewer, simulated students join, so that a teacher can
+ * Free play and class labs need two nodes on each side of a partition. With fewer, simulated students join, so that a teacher can
  * rehearse a plan alone.
  */
-const MIN_NODES_FOR_FREE_PLAY = 4;
+const MIN_NODES_TO_SPLIT = 4;
 
 /** A lab is a small file. If it hasn't arrived by now, the teacher had better know. */
 const DOWNLOAD_TIMEOUT_MS: Milliseconds = 15_000;
@@ -66,24 +57,25 @@ export function replaceActivity(
       code: null,
       // The class that is here now mustn't get to see an earlier one's result.
       previous: hasClassEnded(state) ? null : (recordToKeep(state) ?? previous),
-      sceneResult: latestSceneOf(state),
       ...(!keepsFaults && { heals: heals + 1 }),
       ...others,
     },
   );
 }
 
-/** The open scene, or else the one that was left last. */
-const latestSceneOf = ({ room }: LeadState): BoardScene | null => sceneOf(room) ?? room.sceneResult;
+export const withoutFaults = (lab: LabActivity): LabActivity => ({
+  ...lab,
+  links: [],
+  classRound: lab.classRound && { ...lab.classRound, wall: null },
+});
 
 /** Its faults end with it. Votes that haven't been shown yet are counted now, so they can still be looked at. */
 function recordToKeep({ room, openLab }: LeadState): ActivityRecord | null {
   const [record, lab] = [recordOf(room), labOf(room.lesson)];
-  if (record?.activity.kind === 'scene') return { ...record, activity: { ...record.activity, wall: null } };
   if (record === null || lab === null) return record;
   const answers = lab.phase === 'ask' && openLab ? answerCountsOf(openLab.reports, lab) : {};
   const counted = Object.keys(answers).length > 0 ? ({ phase: 'answers', answers } as const) : {};
-  return { ...record, activity: { ...lab, ...counted, links: [] } };
+  return { ...record, activity: { ...withoutFaults(lab), ...counted } };
 }
 
 /** @param item undefined opens nothing, as at the end of a plan */
@@ -93,11 +85,14 @@ export function openItem(state: LeadState, item: Item | undefined, planIndex: nu
   // A question needs no players, and the next lab may need those who are here.
   if (item && 'question' in item) return replaceActivity(state, teachersQuestion(item, id), planIndex);
   if (item && 'watch' in item) {
-    const opened =
-      item.watch === 'board'
-        ? openScene(state, item.task, planIndex)
-        : replaceActivity(state, { kind: 'free play', id, service: item.watch }, planIndex);
-    return planIndex === null ? opened : andThen(opened, (next) => dismissSimulated(next, MIN_NODES_FOR_FREE_PLAY));
+    if (item.watch === 'board')
+      return openLabItem(
+        state,
+        { lab: CLASS_LABS[0]!, isInSeries: true, ...(item.task && { task: item.task }) },
+        planIndex,
+      );
+    const opened = replaceActivity(state, { kind: 'free play', id, service: item.watch }, planIndex);
+    return planIndex === null ? opened : andThen(opened, (next) => dismissSimulated(next, MIN_NODES_TO_SPLIT));
   }
   const exercise =
     item &&
@@ -108,7 +103,7 @@ export function openItem(state: LeadState, item: Item | undefined, planIndex: nu
   return andThen(opened, (next) => dismissSimulated(next, 0));
 }
 
-function openLabItem(state: LeadState, item: LabItem, planIndex: number | null): Transition {
+export function openLabItem(state: LeadState, item: LabToOpen, planIndex: number | null): Transition {
   const { lab: name, settings = {} } = item;
   if (name === ownQuestion.name) return failure(state, `unknown-lab: There is no lab ‘${name}’.`);
   const lab = state.labs.get(name);
@@ -117,7 +112,22 @@ function openLabItem(state: LeadState, item: LabItem, planIndex: number | null):
   for (const [setting, value] of Object.entries(settings))
     if (!Object.hasOwn(lab.settings, setting) || !lab.settings[setting]!.values.includes(value))
       return failure(state, `bad-setting: ${name} has no setting ${setting}: ${JSON.stringify(value)}.`);
-  return askLabQuestion(state, lab, { ...defaultSettings(lab), ...settings }, planIndex);
+  const classRound = lab.classPlay ? newClassRound(state, item) : null;
+  return askLabQuestion(state, lab, { settings: { ...defaultSettings(lab), ...settings }, classRound }, planIndex);
+}
+
+/** A class lab that follows another keeps its task and its sides. */
+function newClassRound({ room }: LeadState, { task, isInSeries }: LabToOpen): ClassRound {
+  const before = labOf(room.lesson)?.classRound;
+  return {
+    number: 0,
+    edition: room.choices.boardEdition,
+    task: task ?? before?.task ?? DEFAULT_TASK,
+    sides: before?.sides ?? NO_SIDES,
+    wall: null,
+    given: null,
+    isInSeries: isInSeries ?? false,
+  };
 }
 
 /** @param problem why the download has failed. Null if it has worked, or has shown that there is no such lab */
@@ -141,45 +151,18 @@ export function giveUpSlowDownload(state: LeadState): Transition {
 export function askLabQuestion(
   state: LeadState,
   lab: AnyLab,
-  settings: LabActivity['settings'],
+  { settings, classRound }: Pick<LabActivity, 'settings' | 'classRound'>,
   planIndex: number | null = null,
 ): Transition {
   const { room, attendance, now } = state;
   const presentIds = classMembers(attendance, now).map(({ id }) => id);
-  const classSize = Math.max(classSizeOf(state), MIN_NODES, sumOf(lab.groups?.(settings) ?? []));
+  const minNodes = classRound ? MIN_NODES_TO_SPLIT : MIN_NODES;
+  const classSize = Math.max(classSizeOf(state), minNodes, sumOf(lab.groups?.(settings) ?? []));
   const activity = labQuestion(lab, settings, room.choices, presentIds, classSize, nextActivityId(state));
   const missingCount = classSize - presentIds.length - attendance.simulated.pendingCount;
-  return andThen(replaceActivity(state, activity, planIndex), (opened) =>
+  return andThen(replaceActivity(state, { ...activity, classRound }, planIndex), (opened) =>
     addSimulated(opened, missingCount, /* areForAbsent */ false),
   );
-}
-
-/**
- * Continues the class's latest scene, so that opening the board again loses nothing. If it was left while split,
- * its sides have met since, so it goes on with the result of that.
- */
-function openScene(state: LeadState, task: string | undefined, planIndex: number | null): Transition {
-  const latest = latestSceneOf(state);
-  const wantedTask = task ?? (planIndex === null ? latest?.task : null) ?? DEFAULT_TASK;
-  const canContinue =
-    latest?.edition === state.room.choices.boardEdition &&
-    latest.task === wantedTask &&
-    (planIndex === null || !isOver(latest)) &&
-    (latest.step === 0 || state.attendance.nodes.some(({ id }) => sideOf(latest, id) !== null));
-  if (!canContinue) return beginScene(state, wantedTask, planIndex);
-  const scene = sceneOf(state.room) ?? healed(latest);
-  return replaceActivity(state, sceneActivityOf(scene, nextActivityId(state)), planIndex);
-}
-
-/** The board is only wiped if a scene has been played on it. That one's results are kept. */
-export function beginScene(state: LeadState, task: string, planIndex: number | null = null): Transition {
-  const { choices, sceneResult } = state.room;
-  const edition =
-    sceneResult?.edition === choices.boardEdition ? nextEdition(choices.boardEdition) : choices.boardEdition;
-  const scene = newScene(edition, task);
-  const earlierScenes = playedScenesOf(state.room).slice(-MAX_EARLIER_SCENES);
-  const others = { sceneResult: scene, earlierScenes, choices: { boardEdition: edition } };
-  return replaceActivity(state, sceneActivityOf(scene, nextActivityId(state)), planIndex, others);
 }
 
 export const nextEdition = (edition: number): number => Math.min(edition + 1, MAX_EDITION);

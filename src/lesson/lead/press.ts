@@ -5,9 +5,9 @@ import type { Item, Plan } from '../plan/plan.ts';
 
 /** Something that the teacher picks from a list or types, so it isn't among the moves on offer. */
 export type Choice =
-  /** Opens a lab, a question or the like by hand. The plan stays where it is. The board opens with its scene. */
+  /** Opens a lab, a question or the like by hand. The plan stays where it is. The board opens with its labs. */
   | { readonly do: 'open'; readonly item: Item }
-  /** Opens the board without its scene. */
+  /** Opens the board for free play. */
   | { readonly do: 'open free board' }
   /** Opens an item of the plan. An index beyond its last item ends it. */
   | { readonly do: 'enter item'; readonly index: number }
@@ -23,18 +23,21 @@ export type Command =
   | Choice
   /** Makes the projector show the screen that is this many before the class's own. */
   | { readonly do: 'look back'; readonly screens: number }
+  /** Goes to a step of a class lab. After the last one, its wall falls. */
+  | { readonly do: 'go to step'; readonly step: number }
+  /** Opens the next of the board's labs, within the same item of the plan. */
+  | { readonly do: 'open sequel'; readonly lab: string }
   | { readonly do: 'show slide'; readonly slide: number }
   | {
       readonly do:
         | 'show answers'
+        | 'brief'
         | 'show solution'
         | 'start round'
         | 'choose for them'
         | 'end round'
         | 'ask again'
         | 'play again'
-        | 'next in scene'
-        | 'restart scene'
         | 'merge example'
         | 'close'
         | 'new class'
@@ -46,6 +49,7 @@ export type MoveKind =
   | 'back'
   | 'forward'
   | 'answers'
+  | 'brief'
   | 'play'
   | 'stop waiting'
   | 'end early'
@@ -54,10 +58,10 @@ export type MoveKind =
   | 'last slide'
   | 'ask again'
   | 'play again'
-  | 'scene'
-  | 'open scene'
+  | 'class step'
+  | 'sequel'
+  | 'class labs'
   | 'free board'
-  | 'restart scene'
   | 'merge'
   | 'step'
   | 'close'

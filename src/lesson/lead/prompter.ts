@@ -52,8 +52,6 @@ function titleOfActivity({ room, catalogue }: LeadState): string | null {
       return planOf(room)?.title ?? null;
     case 'lab':
       return (activity.solution ? activity.question?.text : activity.question?.title) ?? null;
-    case 'scene':
-      return SERVICE_TITLES.board;
     case 'free play':
       return SERVICE_TITLES[activity.service];
     case 'exercise': {

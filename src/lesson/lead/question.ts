@@ -19,7 +19,7 @@ export function labQuestion(
   id: number,
 ): LabActivity {
   const { playsOverOverlay = false } = lab;
-  const isInTeams = !playsOverOverlay && (options.inTeams || !isFullMesh(classSize, options));
+  const isInTeams = !playsOverOverlay && !lab.classPlay && (options.inTeams || !isFullMesh(classSize, options));
   // A lab with `groups` sets its own group sizes.
   const size = isInTeams && lab.groups === undefined ? Math.min(classSize, teamSize(classSize)) : classSize;
   const sizes = groupSizes(lab, settings, Math.min(classSize, presentIds.length), size);

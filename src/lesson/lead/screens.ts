@@ -1,6 +1,5 @@
-import { stepsUpTo } from '../board-scene/steps.ts';
 import { type Activity, type LabActivity, NOT_PLAYED } from '../../room/activity/activity.ts';
-import { type ActivityRecord, sceneOf } from '../../room/lesson.ts';
+import type { ActivityRecord } from '../../room/lesson.ts';
 import type { RoomState } from '../../room/room-state.ts';
 
 /**
@@ -11,7 +10,7 @@ import type { RoomState } from '../../room/room-state.ts';
 /** The open activity with its result. */
 export function recordOf(room: RoomState): ActivityRecord | null {
   const { lesson, result, explained } = room;
-  return lesson.activity && { activity: lesson.activity, result, explained, outcomes: sceneOf(room)?.outcomes ?? {} };
+  return lesson.activity && { activity: lesson.activity, result, explained };
 }
 
 /** The previous activity's screens, and then the open one's. The last is where the class is: null if nothing is open. */
@@ -42,10 +41,9 @@ function earlierScreensOf(record: ActivityRecord): ActivityRecord[] {
       });
       const slides = Array.from({ length: activity.slide }, (_, slide) => as({ ...activity, slide }));
       if (activity.phase === 'ask') return [];
-      return [beforeRound('ask'), ...(activity.phase === 'answers' ? [] : [beforeRound('answers')]), ...slides];
+      if (activity.phase !== 'answers') return [beforeRound('ask'), beforeRound('answers'), ...slides];
+      return [beforeRound('ask'), ...Array.from({ length: activity.step }, (_, step) => as({ ...activity, step }))];
     }
-    case 'scene':
-      return stepsUpTo(activity).map((step) => as({ ...activity, step }));
     case 'exercise': {
       const { kind, name } = activity.exercise;
       return kind === 'merged example' ? [as({ ...activity, exercise: { kind: 'example', name } })] : [];

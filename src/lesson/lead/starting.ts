@@ -13,6 +13,7 @@ import { labQuestion } from './question.ts';
 import { addSimulated, moveOn } from './class.ts';
 import { nextActivityId, nextEdition, replaceActivity } from './opening.ts';
 import { failure, type LeadState, type LeadTask, type Transition, transition } from './state.ts';
+import { beginClassRound } from './class-play.ts';
 
 /**
  * What the lead does between a press of ‘Play’ and the first step of a lab's round: it waits for latecomers,
@@ -49,6 +50,7 @@ export function continueStarting(state: LeadState, lab: AnyLab): Transition {
   const waitsForStudents = now - task.startedAt < WAIT_FOR_ARRIVALS_MS && areStudentsArriving(attendance, now);
   if (waitsForStudents || areSimulatedArriving(attendance, now)) return transition(state);
 
+  if (lab.classPlay) return beginClassRound({ ...state, task: null }, activity, lab.classPlay);
   const simulatedNeeded = simulatedNeededFor(lab, activity, attendance, task.isStartOver);
   // `spareCount` is how many more simulated students could join.
   if (simulatedNeeded > 0 && attendance.simulated.spareCount > 0 && task.addAttempts < MAX_ADD_ATTEMPTS)

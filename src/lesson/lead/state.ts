@@ -1,11 +1,9 @@
-import type { SceneAct, SceneClass } from '../board-scene/steps.ts';
 import type { AnyLab } from '../lab-kit/lab.ts';
 import type { RoundReports } from '../lab-kit/round.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import type { Catalogue, LabItem } from '../plan/plan.ts';
 import type { BoardAction } from '../../protocols/merge/edit.ts';
 import type { ExplainedRound, LabResult } from '../../room/activity/activity.ts';
-import type { BoardScene } from '../../room/board-scene.ts';
 import { withLesson } from '../../room/change.ts';
 import type { Lesson, LessonChange } from '../../room/lesson.ts';
 import { INITIAL_ROOM_STATE, type RoomState } from '../../room/room-state.ts';
@@ -13,6 +11,8 @@ import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
 import type { Command, MoveKind, Press } from './press.ts';
 import { type Attendance, NO_ATTENDANCE, type Presence } from './presence.ts';
+import type { ClassRound } from '../../room/activity/class-round.ts';
+import type { ClassSeen, ClassStep } from '../lab-kit/class-play.ts';
 
 /**
  * The state, the events and the effects of the lead: the pure state machine that takes a class through its lesson.
@@ -25,22 +25,26 @@ export interface RoundOutcome extends LabResult {
   readonly isDisturbed: boolean;
 }
 
+/** `isInSeries` is set for the labs that `watch: board` opens. */
+export type LabToOpen = LabItem & { readonly isInSeries?: true };
+
 export interface OpenLab {
   readonly lab: AnyLab;
   readonly reports: RoundReports;
 }
 
-/** What the nodes have reported about the shared board, for its scene. */
+/** What the nodes have reported about the shared board, for a class lab. */
 export interface BoardReports {
-  sceneClassOf(scene: BoardScene): SceneClass;
+  /** The edits that count for a result. */
+  countedIn(round: ClassRound): ClassSeen;
   /** Whether the nodes have got the edits that two of them had `dueAgoMs` ago. */
-  haveMerged(scene: BoardScene, dueAgoMs: Milliseconds): boolean;
+  haveMerged(round: ClassRound, dueAgoMs: Milliseconds): boolean;
   /** Whether this page has them, too. */
-  hasAllEdits(scene: BoardScene, dueAgoMs: Milliseconds): boolean;
+  hasAllEdits(round: ClassRound, dueAgoMs: Milliseconds): boolean;
   /** Whether somebody who is awake may have edits that no other node has yet. */
-  hasLoneEdits(scene: BoardScene): boolean;
+  hasLoneEdits(round: ClassRound): boolean;
   /** What a simulated student would write if it were told to. Each `promptNumber` gives other words. */
-  editsFor(scene: BoardScene, id: NodeId, promptNumber: number): BoardAction[];
+  editsFor(round: ClassRound, step: ClassStep, id: NodeId, promptNumber: number): BoardAction[];
 }
 
 /** What the leading page knows of the world around the lead. */
@@ -56,7 +60,7 @@ export interface Observation {
   readonly labs: ReadonlyMap<string, AnyLab>;
   /** Null if no lab is open, or if it's still loading. */
   readonly openLab: OpenLab | null;
-  /** Null until the scene's code has loaded. */
+  /** Null until a class lab is open, and this code has loaded. */
   readonly board: BoardReports | null;
 }
 
@@ -79,9 +83,7 @@ export type LeadEvent =
   /** The answer to `find example`. Null if the simulator has found none. */
   | { readonly type: 'example found'; readonly round: number; readonly example: ExplainedRound | null }
   /** The simulator can repeat the round from this data (‘What if?’). */
-  | { readonly type: 'recorded'; readonly round: number; readonly recorded: Json }
-  /** The answer to `judge`. Null if that has failed. */
-  | { readonly type: 'judged'; readonly activityId: number; readonly outcomes: BoardScene['outcomes'] | null };
+  | { readonly type: 'recorded'; readonly round: number; readonly recorded: Json };
 
 export type LeadEffect =
   /** Only one page leads, so a write can't conflict with another, and counts at once. */
@@ -94,14 +96,7 @@ export type LeadEffect =
   /** Works out the round's result. Unless it's ended early, that waits for the nodes' last reports. */
   | { readonly type: 'conclude'; readonly round: number; readonly isEarly: boolean }
   /** Lets the simulator search for a round like this one that has shown this answer. */
-  | { readonly type: 'find example'; readonly round: number; readonly outcome: string | null }
-  /** Works out what the merges have kept of an act of the scene. */
-  | {
-      readonly type: 'judge';
-      readonly activityId: number;
-      readonly scene: BoardScene;
-      readonly act: Exclude<SceneAct, 'together'>;
-    };
+  | { readonly type: 'find example'; readonly round: number; readonly outcome: string | null };
 
 /** Work on the open activity that takes time. It's dropped when the activity is replaced. */
 export type LeadTask =
@@ -115,8 +110,8 @@ export type LeadTask =
       /** In a large class: since when the teams are being linked. */
       readonly linkingSince: Milliseconds | null;
     }
-  | { readonly kind: 'ending' | 'finding example' | 'judging' }
-  /** The sides of the scene have met, and exchange their edits. From `mergedAt` on, only lone edits are waited for. */
+  | { readonly kind: 'ending' | 'finding example' }
+  /** The sides of a class lab have met, and exchange their edits. From `mergedAt` on, only lone edits are waited for. */
   | { readonly kind: 'merging'; readonly startedAt: Milliseconds; readonly mergedAt?: Milliseconds };
 
 /** An order that its node hasn't accepted yet. */
@@ -170,13 +165,17 @@ export interface LeadState extends Omit<Observation, 'presence'> {
   /** Why the latest move has failed. It's forgotten as soon as the lesson moves. */
   readonly problem: string | null;
   /** A lab that is opened once it has been downloaded. `planIndex` is null if the teacher has picked it by hand. */
-  readonly opening: { readonly item: LabItem; readonly planIndex: number | null; readonly since: Milliseconds } | null;
+  readonly opening: {
+    readonly item: LabToOpen;
+    readonly planIndex: number | null;
+    readonly since: Milliseconds;
+  } | null;
   readonly task: LeadTask | null;
   readonly playing: PlayState | null;
   readonly lastOrderKey: number;
   /** The players whose loss stopped an earlier round of this activity, and how often this page has started over. */
   readonly startOvers: { readonly lostPlayers: readonly NodeId[]; readonly count: number } | null;
-  /** The simulated students that have been told to write in this step of the scene. `count` is over all steps. */
+  /** The simulated students that have been told to write in this step of a class lab. `count` is over all steps. */
   readonly prompted: {
     readonly stepKey: string;
     readonly ids: readonly NodeId[];

@@ -8,10 +8,11 @@ import type {
   Phase as ActivityPhase,
 } from '../../room/activity/activity.ts';
 import type { Timeline } from '../../room/activity/timeline.ts';
-import type { Panel, StagePicture } from '../../room/slides/slide.ts';
+import type { Panel, StagePicture, Slide } from '../../room/slides/slide.ts';
 import type { Cast } from '../../room/slides/words.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import type { SettingsTable, Plot, ScatterPlot } from './charts.ts';
+import type { ClassRound } from '../../room/activity/class-round.ts';
 
 /** The activity (the open lab or question), as the teacher's page shows it. `lead-view.ts` works it out. */
 
@@ -40,6 +41,8 @@ export interface TeacherActivityView {
   readonly question: string;
   /** The picture of that setup. Null for a lab without pictures. */
   readonly setupPicture: Panel['picture'] | null;
+  /** Null unless the class is being told how to play. */
+  readonly briefingSlide: Slide | null;
   readonly answers: readonly {
     readonly text: string;
     readonly count: number;
@@ -88,6 +91,10 @@ export interface TeacherActivityView {
   readonly cards: readonly TeamCard[];
   /** While the round runs, in a lab that draws the class as a whole. Otherwise null. */
   readonly classPanels: readonly Panel[] | null;
+  /** Null unless it's a class lab. */
+  readonly classRound: Pick<ClassRound, 'task' | 'wall'> | null;
+  /** What the projector shows while a class lab is played. */
+  readonly liveSlide: Slide | null;
   /** The links to which the lab applies faults, each as `[sender, receiver]`. */
   readonly affectedLinks: readonly (readonly [NodeId, NodeId])[];
   /** The teacher changed the room's state during this round. */

@@ -1,7 +1,7 @@
 import type { Face } from '../../node/faces.ts';
 import * as v from 'valibot';
 import { type LinkRule, LinkRules, partition, type LinkFaults } from '../../node/network/link-rule.ts';
-import { sceneWallOf, teacherRulesOf } from '../../room/faults.ts';
+import { classWallOf, teacherRulesOf } from '../../room/faults.ts';
 import { labOf } from '../../room/lesson.ts';
 import type { RoomState } from '../../room/room-state.ts';
 import type { NodeCondition } from '../../node/network/node-condition.ts';
@@ -106,9 +106,9 @@ const rulesWithActivityCuts = memoized((roomState: RoomState) => {
   return new LinkRules({ version: roomState.version, rules: [...teacherRulesOf(roomState), ...cuts] });
 });
 
-/** The faults that the open lab or the board's scene gives to links. */
+/** The faults that the open lab gives to links. */
 export const activityRulesOf = memoized((roomState: RoomState): readonly LinkRule[] => {
-  const wall = sceneWallOf(roomState);
+  const wall = classWallOf(roomState);
   return wall ? partition(wall.groups, wall.style) : (labOf(roomState.lesson)?.links ?? []);
 });
 

@@ -7,6 +7,7 @@ import {
   type PlayerGroups,
   type PlayerView,
   hasGroups,
+  type ScriptStep,
 } from '../lab-kit/lab.ts';
 import { finishedGroups, scriptOf } from '../lab-kit/director.ts';
 import { brokenProperties } from '../lab-kit/property.ts';
@@ -22,11 +23,12 @@ import type { LatestReport, TeacherActivityView } from './activity-view.ts';
 import type { ObservedNode } from './observed.ts';
 import { BODY, recordedBody } from '../lab-kit/label.ts';
 import { teamPicture } from '../lab-kit/live-pictures.ts';
-import { ownResultsOf } from '../lab-kit/telling.ts';
+import { ownResultsOf, briefingSlideOf } from '../lab-kit/telling.ts';
 import type { TraceIndex } from '../../node/trace/trace-index.ts';
 import { standInFor } from '../../room/slides/shown-names.ts';
 import { teamNameOf } from '../lab-kit/team-name.ts';
 import { type PlayedRound, ROUND_FIELDS, type RoundResult } from './played-round.ts';
+import { classSeenIn, liveSlideOf, withEditsWhere } from './live-class.ts';
 
 /**
  * Works out what the teacher's page shows of the activity (the open lab or question), and a round's result and charts.
@@ -39,7 +41,7 @@ export interface LeadViewInput {
   readonly activity: LabWithResult;
   readonly roundState: RoundState;
   readonly nodes: readonly (Pick<ObservedNode, 'id' | 'name' | 'isSimulated'> &
-    Partial<Pick<ObservedNode, 'state' | 'face'>>)[];
+    Partial<Pick<ObservedNode, 'state' | 'face' | 'plugged'>>)[];
   /** The name of a node that has left the room. */
   readonly formerNameOf?: (id: NodeId) => string | undefined;
   /** The players without whom an earlier round of this question couldn't go on. */
@@ -48,8 +50,8 @@ export interface LeadViewInput {
   readonly doSimulatedStudentsAnswer?: boolean;
   /** The rounds that this class has finished, for the charts. */
   readonly rounds: readonly PlayedRound[];
-  /** For the messages in the teams' pictures. */
-  readonly traffic?: { readonly trace: TraceIndex; readonly now: Milliseconds };
+  /** For the messages in the teams' pictures, and a class lab's edits. A replay's trace goes on beyond `now`. */
+  readonly traffic?: { readonly trace: TraceIndex; readonly now: Milliseconds; readonly isReplay?: true };
 }
 
 /** A message stays in a team's picture for this long, so that a class can read it. */
@@ -141,6 +143,16 @@ export function leadView({
     awaitedNames: awaitedNamesAmong(group.map(({ id }) => id)),
     isDone: activity.step > 0 && (script[activity.step]?.until(group) ?? false),
   });
+  const [{ classPlay }, { classRound }] = [lab, activity];
+  const drawLiveSlide = () => {
+    if (!isPlaying || !classPlay || !classRound || !traffic) return null;
+    const seen = classSeenIn(traffic.trace, classRound, nodes, traffic.now);
+    const soFar = traffic.isReplay ? withEditsWhere(seen, (edit) => seen.madeAt(edit) <= traffic.now) : seen;
+    return liveSlideOf(classPlay, activity.step, classRound, soFar);
+  };
+  const steps: readonly Pick<ScriptStep<AnyLabTypes>, 'label' | 'progress'>[] = classPlay
+    ? [...classPlay.steps, { label: 'Heal' }]
+    : script;
   return {
     name: lab.name,
     title: lab.title,
@@ -152,7 +164,8 @@ export function leadView({
     round: activity.number,
     setup,
     question: questionText,
-    setupPicture: pictures?.setUp(activity.settings) ?? null,
+    briefingSlide: briefingSlideOf(lab, activity),
+    setupPicture: pictures?.setUp(activity.settings) ?? classPlay?.setUp ?? null,
     settings: activity.settings,
     size: activity.size,
     teamCount: lab.groups ? 0 : activity.teams.length,
@@ -172,10 +185,10 @@ export function leadView({
     otherSleeperNames: nodes.flatMap(({ id, name, state }) => (state === 'asleep' && !playerIds.has(id) ? name : [])),
     dropoutNames: namesOf(activity.gone),
     startedOverWithout: namesOf(lostPlayers),
-    steps: script.map(({ label, progress }, index) => ({
+    steps: steps.map(({ label, progress }, index) => ({
       label,
       progress: progress && groups[0] ? progress(groups[0]) : null,
-      isDone: isOver || index < activity.step,
+      isDone: isOver || (isPlaying && index < activity.step),
     })),
     groups: groups.map((group) =>
       group.map((player) => ({
@@ -190,6 +203,8 @@ export function leadView({
     ),
     cards: activity.phase === 'play' ? groups.map(cardOf) : [],
     classPanels: isPlaying && pictures?.ofClass && hasGroups(groups) ? pictures.ofClass(groups) : null,
+    classRound: classRound && { task: classRound.task, wall: classRound.wall },
+    liveSlide: drawLiveSlide(),
     affectedLinks: groups.flatMap((group) =>
       (lab.links?.(group, activity.settings) ?? []).map(({ from, to }) => [from, to] as const),
     ),
@@ -197,11 +212,11 @@ export function leadView({
     sharedBy: activity.code && namesOf([activity.code.by])[0]!,
     authors: activity.code ? [] : codeAuthors.map(({ id }) => ({ id, name: nameOf(id) })),
     isCounted,
-    canEnd: activity.phase !== 'play' || groups.length > 0,
+    canEnd: activity.phase !== 'play' || groups.length > 0 || classRound !== null,
     result: activity.result,
     story: activity.story,
     slides: activity.slides,
-    cast: !isOver && pictures ? nodes.map(({ id, name, face }) => ({ id, name, face })) : activity.cast,
+    cast: !isOver && (pictures || classPlay) ? nodes.map(({ id, name, face }) => ({ id, name, face })) : activity.cast,
     unfolding: null,
     recorded: activity.recorded,
     endings: activity.endings.map((ending) => ({

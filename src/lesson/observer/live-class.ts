@@ -1,45 +1,59 @@
 import type { TraceIndex } from '../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { WatchedLog } from '../../protocols/board/watched-log.ts';
-import { hasSeenEdit, parseReplicaKey, type VersionVector } from '../../protocols/merge/edit.ts';
-import type { BoardScene } from '../../room/board-scene.ts';
-import type { LiveClass } from '../board-scene/picture.ts';
-import { sideOf } from '../board-scene/steps.ts';
+import { hasSeenEdit, parseReplicaKey, type VersionVector, type Edit } from '../../protocols/merge/edit.ts';
 import { boardsOf } from './class-boards.ts';
 import { isRunning, type ObservedNode } from './observed.ts';
+import type { ClassRound } from '../../room/activity/class-round.ts';
+import type { Slide } from '../../room/slides/slide.ts';
+import { type ClassPlay, type ClassSeen, MERGING_TEXT, sideOf } from '../lab-kit/class-play.ts';
 
-/** The shared board, in the form that the guided exercise on it (`../board-scene/`) reads. */
-export function liveClassOf(
+/** A replay only has the ids. */
+type KnownNode = Pick<ObservedNode, 'id'> & Partial<Pick<ObservedNode, 'state' | 'plugged'>>;
+
+/** The shared board, in the form that a class lab reads. */
+export function classSeenIn(
   traceIndex: TraceIndex,
-  scene: BoardScene,
-  nodes: readonly ObservedNode[],
+  round: ClassRound,
+  nodes: readonly KnownNode[],
   now: Milliseconds,
-): LiveClass {
-  const board = boardsOf(traceIndex).edition(scene.edition);
-  const awake = nodes.filter(isRunning).map(({ id }) => id);
-  // An unplugged node is cut off from all others by a simulated fault.
-  const pluggedIds = nodes.flatMap(({ id, plugged: isPlugged }) => (isPlugged ? id : []));
+): ClassSeen {
+  const board = boardsOf(traceIndex).edition(round.edition);
+  const awake = nodes.flatMap(({ id, state = 'joined' }) => (isRunning({ state }) ? id : []));
+  const isUnplugged = (id: NodeId, at: Milliseconds) => traceIndex.faultsAt(id, at).node['unplugged'] === true;
+  const pluggedIds = nodes.flatMap(({ id, plugged = !isUnplugged(id, now) }) => (plugged ? id : []));
   let editsSeenByPlugged, countedEdits;
   return {
     edits: board.edits,
     records: board.log.signed.edits.records,
     awake,
     madeAt: (edit) => board.madeAt(edit),
-    wasUnplugged: (edit) => traceIndex.faultsAt(edit.author.node, board.madeAt(edit)).node['unplugged'] === true,
+    wasUnplugged: (edit) => isUnplugged(edit.author.node, board.madeAt(edit)),
     hasArrived: (edit) =>
       !board.log.signed.hasForked(edit.author) &&
       hasSeenEdit((editsSeenByPlugged ??= board.seenBy(pluggedIds, now)), edit),
-    isCounted: (edit) => hasSeenEdit((countedEdits ??= countedEditsOf(board.log, scene, awake)), edit),
+    isCounted: (edit) => hasSeenEdit((countedEdits ??= countedEditsOf(board.log, round, awake)), edit),
   };
+}
+
+export const withEditsWhere = (seen: ClassSeen, isWanted: (edit: Edit) => boolean): ClassSeen => ({
+  ...seen,
+  edits: seen.edits.filter(isWanted),
+  records: seen.records.filter(({ edit }) => isWanted(edit)),
+});
+
+/** What the projector shows while a class lab is played. While the sides merge, the last step's picture stays. */
+export function liveSlideOf({ steps }: ClassPlay, step: number, round: ClassRound, seen: ClassSeen): Slide {
+  return steps[step]?.slide(round, seen) ?? { ...steps.at(-1)!.slide(round, seen), says: [MERGING_TEXT] };
 }
 
 /**
  * The edits that a node other than their author has witnessed. Somebody who is alone on their side can't have a witness
  * before the heal, so their own word has to do.
  */
-function countedEditsOf({ signed, witnessed }: WatchedLog, scene: BoardScene, awake: readonly NodeId[]): VersionVector {
+function countedEditsOf({ signed, witnessed }: WatchedLog, round: ClassRound, awake: readonly NodeId[]): VersionVector {
   const isAlone = (author: NodeId) =>
-    sideOf(scene, author) !== null && awake.every((id) => id === author || sideOf(scene, id) !== sideOf(scene, author));
+    sideOf(round, author) !== null && awake.every((id) => id === author || sideOf(round, id) !== sideOf(round, author));
   const ofLoneAuthors = [...signed.edits.seen].filter(([key]) => isAlone(parseReplicaKey(key).node));
   return signed.edits.causalPastOf([...witnessed, ...ofLoneAuthors]);
 }

@@ -135,8 +135,7 @@ function slidesOrNothing(
   const seen = { ...seenIn(round, groups), learner: round.learner };
   try {
     const slides = slidesOf(round.lab, seen, imagine);
-    // The room's state is JSON, which has no undefined fields.
-    return slides && v.parse(slidesSchema, JSON.parse(JSON.stringify(slides)));
+    return slides && checkedSlides(slides);
   } catch (error) {
     round.onError(error);
     return null;
@@ -148,3 +147,7 @@ function withTrace(ended: EndedRound): EndedRound & TracedRound {
   const round = { ...ended, number, settings, nameOf: (id: NodeId) => standInFor(ended.cast, id) };
   return { ...round, histories: historiesIn(round) };
 }
+
+/** As the room's state takes them. That's JSON, which has no undefined fields. */
+export const checkedSlides = (slides: readonly Slide[]): Slide[] =>
+  v.parse(slidesSchema, JSON.parse(JSON.stringify(slides)));

@@ -5,6 +5,7 @@ import type { Slide } from '../../room/slides/slide.ts';
 import { changeStory, pageTextsOf } from '../lab-kit/change-story.ts';
 import type { AnyLab, AnyLabTypes, PlayerGroup, PlayerGroups } from '../lab-kit/lab.ts';
 import { storyOf, type TracedRound } from '../lab-kit/story.ts';
+import { isQuote } from '../../room/slides/words.ts';
 
 /** A moment quotes a student's page, and must leave room for the words around that. */
 const MAX_QUOTED_LENGTH = 250;
@@ -20,7 +21,9 @@ export function storyBesideSlides(
   learner: NodeId | undefined,
 ): Timeline | null {
   const { lab } = round;
-  const namedIds = slides.flatMap(({ says }) => says.flatMap((part) => (typeof part === 'string' ? [] : part.node)));
+  const namedIds = slides.flatMap(({ says }) =>
+    says.flatMap((part) => (typeof part === 'string' || isQuote(part) ? [] : part.node)),
+  );
   const featuredIds = learner ? [learner, ...namedIds] : namedIds;
   const shownGroup = groups.find((group) => group.some(({ id }) => id === featuredIds[0])) ?? groups[0];
   // The first node has a special role, such as the server's, even if no sentence names it.

@@ -1,6 +1,5 @@
 import type { Setting } from '../lab-kit/lab.ts';
 import { EXAMPLES } from '../../protocols/merge/comparison/examples.ts';
-import { MAX_TASK_LENGTH } from '../../room/board-scene.ts';
 import { type Service, SERVICES } from '../../room/protocol-options.ts';
 import { shortened } from '../../node/trace/shortened.ts';
 import type { Json } from '../../node/vocabulary.ts';
@@ -12,9 +11,10 @@ import {
   type QuestionItem,
   ITEM_KINDS,
   type ItemKind,
-  type FreePlayItem,
+  CLASS_LABS,
 } from './plan.ts';
 import { listed } from '../lab-kit/wording.ts';
+import { MAX_TASK_LENGTH } from '../../room/activity/class-round.ts';
 
 /**
  * Checks a lesson plan that comes from a file, a link or the console. Its items are called steps in files and error
@@ -63,7 +63,7 @@ type Fields = { readonly [name: string]: unknown };
 
 /** A `watch` item is free play with a service, such as gossip. An `example` is a prepared case of conflicting edits. */
 const ALLOWED_FIELDS: { readonly [Kind in ItemKind]: readonly string[] } = {
-  lab: ['lab', 'settings', 'notes'],
+  lab: ['lab', 'settings', 'task', 'notes'],
   watch: ['watch', 'task', 'notes'],
   example: ['example', 'notes'],
   puzzle: ['puzzle', 'notes'],
@@ -98,10 +98,17 @@ async function contentOf(kind: ItemKind, item: Fields, path: PlanPath, catalogue
   const nameAmong = (names: readonly string[], noun: string) => checkedName(item[kind], names, [...path, kind], noun);
   const namesOf = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name);
   switch (kind) {
-    case 'lab':
-      return labItem(nameAmong(namesOf(catalogue.labs), 'lab'), item['settings'], [...path, 'settings'], catalogue);
-    case 'watch':
-      return freePlayItem(nameAmong(SERVICES, 'thing to watch') as Service, item['task'], [...path, 'task']);
+    case 'lab': {
+      const lab = nameAmong(namesOf(catalogue.labs), 'lab');
+      return {
+        ...(await labItem(lab, item['settings'], [...path, 'settings'], catalogue)),
+        ...taskOf(item, CLASS_LABS.includes(lab), path),
+      };
+    }
+    case 'watch': {
+      const watch = nameAmong(SERVICES, 'thing to watch') as Service;
+      return { watch, ...taskOf(item, watch === 'board', path) };
+    }
     case 'example':
       return { example: nameAmong(namesOf(EXAMPLES), 'example') };
     case 'puzzle':
@@ -111,10 +118,11 @@ async function contentOf(kind: ItemKind, item: Fields, path: PlanPath, catalogue
   }
 }
 
-function freePlayItem(service: Service, rawTask: unknown, path: PlanPath): FreePlayItem {
-  const task = optionalText(rawTask, path, 'The task', MAX_LENGTHS.task);
-  if (task !== '' && service !== 'board') throw new PlanProblem(path, 'Only the board has a ‘task’.');
-  return { watch: service, ...(task && { task }) };
+function taskOf(item: Fields, isOnBoard: boolean, itemPath: PlanPath): Pick<LabItem, 'task'> {
+  const path = [...itemPath, 'task'];
+  const task = optionalText(item['task'], path, 'The task', MAX_LENGTHS.task);
+  if (task !== '' && !isOnBoard) throw new PlanProblem(path, 'Only the board has a ‘task’.');
+  return task === '' ? {} : { task };
 }
 
 async function labItem(lab: string, settings: unknown, path: PlanPath, catalogue: Catalogue): Promise<LabItem> {

@@ -1,5 +1,6 @@
 import { type Lab, markedRight } from '../lab-kit/lab.ts';
 import { OWN_QUESTION, type QuestionSolution } from '../../room/activity/activity.ts';
+import { NO_TEAM_PLAY } from '../lab-kit/no-team-play.ts';
 
 /**
  * A question that the teacher has written is run as a lab that only has its opening question, and no experiment. So
@@ -19,6 +20,7 @@ interface LabTypes {
 }
 
 export const ownQuestion: Lab<LabTypes> = {
+  ...NO_TEAM_PLAY,
   name: OWN_QUESTION,
   title: 'Question',
   question: ({ question, answers, right: rightAnswers = [] }) => ({
@@ -28,14 +30,6 @@ export const ownQuestion: Lab<LabTypes> = {
   }),
   // The teacher writes the settings, so there are none to choose from.
   settings: {} as Lab<LabTypes>['settings'],
-  variants: {},
-  // Nothing is played: the protocol only records the answer.
-  protocol: { lane: 'stream', messages: {}, reports: {}, create: () => ({}) },
-  script: () => [],
-  role: () => ({ title: '', text: '' }),
-  result: () => '',
-  outcome: () => '',
-  measures: {},
   explanation: '',
 };
 

@@ -10,7 +10,7 @@ import type { AnyLab } from '../lab-kit/lab.ts';
  * pass them in.
  */
 export interface Catalogue {
-  readonly labs: readonly { readonly name: string; readonly title: string }[];
+  readonly labs: readonly { readonly name: string; readonly title: string; readonly variantOf?: string }[];
   /** The keys are the puzzles' names. */
   readonly puzzles: ReadonlyMap<string, { readonly title: string }>;
   readonly labNamed: (name: string) => Promise<AnyLab | null>;
@@ -32,7 +32,12 @@ export interface LabItem {
   readonly lab: string;
   /** The settings that differ from the lab's defaults. */
   readonly settings?: LabActivity['settings'];
+  /** Only for a class lab: what the class is asked to add to its list, instead of the default task. */
+  readonly task?: string;
 }
+
+/** The item `watch: board` plays these class labs, one after the other. */
+export const CLASS_LABS: readonly string[] = ['one-list-two-sides', 'the-sides-disagree', 'a-wrong-clock'];
 
 /** The class plays freely with one service, such as gossip, while the projector shows what happens. */
 export interface FreePlayItem {
@@ -121,9 +126,11 @@ export function itemIndexAfterRevision(room: PlannedRoom, { steps }: Plan, catal
 /** What pages have to download for a plan. Students get this, so it says nothing about questions, settings or notes. */
 export function upcomingOf(plan: Plan | null): Upcoming {
   if (plan === null) return NO_ATTACHMENTS.upcoming;
-  const distinct = <Name>(nameOf: (item: Item) => Name | []) => [...new Set(plan.steps.flatMap(nameOf) as Name[])];
+  const distinct = <Name>(nameOf: (item: Item) => Name | readonly Name[]) => [...new Set(plan.steps.flatMap(nameOf))];
   return {
-    labs: distinct((item) => ('lab' in item ? item.lab : [])),
+    labs: distinct<string>((item) =>
+      'lab' in item ? item.lab : 'watch' in item && item.watch === 'board' ? CLASS_LABS : [],
+    ),
     services: distinct((item) => ('watch' in item ? item.watch : [])),
     puzzles: distinct((item) => ('puzzle' in item ? item.puzzle : [])),
     hasExamples: plan.steps.some((item) => 'example' in item),

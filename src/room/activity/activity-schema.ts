@@ -4,12 +4,13 @@ import { MAX_ROOM_CAPACITY } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 import { linkRuleSchema, MAX_RULES } from '../../node/network/link-rule.ts';
 import type { Json } from '../../node/vocabulary.ts';
-import { sceneFields } from '../board-scene-schema.ts';
-import { MAX_SHORT_TEXT_LENGTH, SERVICES } from '../protocol-options.ts';
+import { MAX_SHORT_TEXT_LENGTH, SERVICES, MAX_EDITION } from '../protocol-options.ts';
 import { type Activity, type ExplainedRound, type LabResult, type LabWithResult, PHASES } from './activity.ts';
 import { faceSchema } from '../../node/faces.ts';
 import { slidesSchema, wordsSchema } from '../slides/slide.ts';
 import { timelineSchema } from './timeline.ts';
+import { MAX_CLOCK_OFFSET_MS } from '../../node/network/node-condition.ts';
+import { MAX_SIDE_SIZE, MAX_TASK_LENGTH } from './class-round.ts';
 
 /**
  * The schemas with which the server checks an activity and its result. `activity.ts` explains the fields. Tabs trust
@@ -55,6 +56,17 @@ export const labNameSchema = v.pipe(v.string(), v.regex(/^[a-z-]{1,40}$/, 'lab m
 
 export const exerciseNameSchema = v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH));
 
+const side = v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_SIDE_SIZE));
+const classRound = v.strictObject({
+  number: id,
+  edition: count('edition', MAX_EDITION),
+  task: v.pipe(v.string(), v.maxLength(MAX_TASK_LENGTH)),
+  sides: v.strictObject({ blue: side, pink: side }),
+  wall: v.nullable(v.strictObject({ blueAheadMs: count('blueAheadMs', MAX_CLOCK_OFFSET_MS) })),
+  given: v.nullable(v.strictObject({ by: nodeIdSchema, text })),
+  isInSeries: v.boolean(),
+});
+
 const labFields = {
   kind: v.literal('lab'),
   id,
@@ -79,6 +91,7 @@ const labFields = {
   groups,
   teams: groups,
   playsOverOverlay: v.optional(v.boolean(), false),
+  classRound: v.optional(v.nullable(classRound), null),
   isDisturbed: v.boolean(),
   hasActed: v.boolean(),
   gone: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ROOM_CAPACITY)),
@@ -89,7 +102,6 @@ const labFields = {
 
 export const activitySchema: v.GenericSchema<unknown, Activity> = v.variant('kind', [
   v.strictObject(labFields),
-  v.strictObject({ kind: v.literal('scene'), id, ...sceneFields }),
   v.strictObject({ kind: v.literal('free play'), id, service: v.picklist(SERVICES) }),
   v.strictObject({
     kind: v.literal('exercise'),

@@ -1,23 +1,16 @@
 import type { Json, NodeId } from '../../node/vocabulary.ts';
 import type { LinkRule } from '../../node/network/link-rule.ts';
-import type { BoardScene } from '../board-scene.ts';
 import type { Service } from '../protocol-options.ts';
 import type { Slide } from '../slides/slide.ts';
 import type { Cast, Words } from '../slides/words.ts';
 import type { Timeline } from './timeline.ts';
+import type { ClassRound } from './class-round.ts';
 
 /**
  * An activity is what the class is doing, and a room has one at most. It's part of the room's state, so late or
  * reloaded pages get it at once. It holds its own position and its own faults, so both end with it.
  */
-export type Activity = LabActivity | SceneActivity | FreePlay | ExerciseActivity;
-
-/** The guided exercise on the shared board. */
-export interface SceneActivity extends Omit<BoardScene, 'outcomes'> {
-  readonly kind: 'scene';
-  /** New for every opening, also if the same thing is opened again. */
-  readonly id: number;
-}
+export type Activity = LabActivity | FreePlay | ExerciseActivity;
 
 /** The class plays with one service, such as gossip, for as long as the teacher likes. */
 export interface FreePlay {
@@ -94,6 +87,7 @@ export interface TeamEnding {
 /** An open lab, or a question of the teacher's own. */
 export interface LabActivity {
   readonly kind: 'lab';
+  /** New for every opening, also if the same thing is opened again. */
   readonly id: number;
   readonly lab: string;
   /** The round's number. It's the same as `id` until the first round begins, and no two rounds of a room share one. */
@@ -101,7 +95,7 @@ export interface LabActivity {
   /** The `id` of the activity in which the class has voted. A lab that is played again keeps its votes. */
   readonly askedIn: number;
   readonly phase: Phase;
-  /** The current step of the lab's script, the sequence of things that happen in a round. It counts from 0. */
+  /** The current step of the lab's script, from 0. Before the round, how many slides of its briefing have been shown. */
   readonly step: number;
   /** What this step tells each player, such as ‘read your note’. */
   readonly cues: { readonly [id: NodeId]: string };
@@ -120,6 +114,8 @@ export interface LabActivity {
   readonly teams: readonly (readonly NodeId[])[];
   /** The lab uses the links that the class has anyway, so its players open none for it. */
   readonly playsOverOverlay: boolean;
+  /** Null unless the whole class plays on the shared board. Such a lab has no groups. */
+  readonly classRound: ClassRound | null;
   /** The nodes that play together in this round. Empty until it begins. */
   readonly groups: readonly (readonly NodeId[])[];
   /**
@@ -214,6 +210,7 @@ export const BLANK_LAB: LabActivity = {
   size: 0,
   teams: [],
   playsOverOverlay: false,
+  classRound: null,
   answers: null,
 };
 

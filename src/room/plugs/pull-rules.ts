@@ -1,7 +1,7 @@
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
 import {
-  isLabOpen,
+  isTeamLabOpen,
   LAB_IS_OPEN_TEXT,
   MAX_PULLED_AT_ONCE,
   type Pull,
@@ -53,7 +53,7 @@ export function objectionToPull(request: PullRequest, now: Milliseconds): Refusa
 
   if (!roomState.choices.studentsMayUnplug)
     return notAllowed('Your teacher hasn’t allowed students to unplug each other.');
-  if (isLabOpen(roomState)) return notAllowed(LAB_IS_OPEN_TEXT);
+  if (isTeamLabOpen(roomState)) return notAllowed(LAB_IS_OPEN_TEXT);
   if (victim.id === puller.id) return notAllowed('That’s your own plug. Choose a classmate.');
   if (!victim.plugged || current.some(({ id }) => id === victim.id))
     return notAllowed(`${victim.name} is unplugged already.`);

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
-import type { Lesson } from '../lesson.ts';
+import { type Lesson, labOf } from '../lesson.ts';
 import type { ProtocolOptions } from '../protocol-options.ts';
 
 /**
@@ -34,10 +34,10 @@ export interface PullSettings {
   readonly choices: ProtocolOptions;
 }
 
-/** While a lab is open, students may cause no faults, because those would distort the lab's measurements. */
-export const isLabOpen = ({ lesson }: PullSettings): boolean => lesson.activity?.kind === 'lab';
+/** While a team lab is open, students may cause no faults, because those would distort the lab's measurements. */
+export const isTeamLabOpen = ({ lesson }: PullSettings): boolean => labOf(lesson)?.classRound === null;
 
 export const mayPull = (roomState: PullSettings): boolean =>
-  roomState.choices.studentsMayUnplug && !isLabOpen(roomState);
+  roomState.choices.studentsMayUnplug && !isTeamLabOpen(roomState);
 
 export const LAB_IS_OPEN_TEXT = 'While a lab is open, the network belongs to the lab. Try again afterwards.';

@@ -11,6 +11,9 @@ const MAX_TEXT_LENGTH = 500;
 const MAX_ENTRIES = 20;
 const MAX_POINTS = 100;
 const MAX_PANELS = 2;
+const MAX_LISTS = 3;
+const MAX_PLACES = 4;
+export const MAX_LISTED_THINGS = 50;
 const MAX_QUEUE_ROOM = 30;
 
 const listOf = <Entry extends v.GenericSchema>(entry: Entry, max = MAX_ENTRIES) =>
@@ -19,7 +22,9 @@ const text = v.pipe(v.string(), v.maxLength(MAX_TEXT_LENGTH));
 const number = v.pipe(v.number(), v.finite());
 const flag = v.optional(v.boolean());
 
-export const wordsSchema: v.GenericSchema<Words> = listOf(v.union([text, v.strictObject({ node: nodeIdSchema })]));
+export const wordsSchema: v.GenericSchema<Words> = listOf(
+  v.union([text, v.strictObject({ node: nodeIdSchema }), v.strictObject({ by: nodeIdSchema, text })]),
+);
 const optionalWords = v.optional(wordsSchema);
 
 /** Blue and pink are rival values, and the other two judge. */
@@ -158,6 +163,8 @@ const vectors = v.strictObject({
   /** What the columns count, such as ‘notes by’. */
   counting: wordsSchema,
   writers: listOf(actor),
+  /** A last line says how the second row compares with the first, column by column. */
+  isCompared: flag,
   rows: listOf(
     v.strictObject({
       label: wordsSchema,
@@ -182,8 +189,33 @@ const seats = v.strictObject({
   ),
 });
 
+/** Lists side by side. A thing that quotes a student has their face. */
+const lists = v.strictObject({
+  kind: v.literal('lists'),
+  lists: listOf(
+    v.strictObject({
+      title: wordsSchema,
+      tone,
+      things: listOf(thing, MAX_LISTED_THINGS),
+      /** How many further things the list has. */
+      moreCount: number,
+      /** It stands at the list's foot, such as the time at which that was saved. */
+      note: optionalWords,
+    }),
+    MAX_LISTS,
+  ),
+  /** What stands between the first two lists. An arrow points at the one that was replaced. */
+  between: v.optional(v.picklist(['wall', 'equal', 'arrow left', 'arrow right'])),
+});
+
+/** Open boxes, each with room for one value. Of the values that were written to a box, it holds the last. */
+const places = v.strictObject({
+  kind: v.literal('places'),
+  places: listOf(listOf(v.strictObject({ things: listOf(thing), note: optionalWords }), 2), MAX_PLACES),
+});
+
 const panel = v.strictObject({
-  picture: v.variant('kind', [stage, time, ring, chart, tally, spread, vectors, seats]),
+  picture: v.variant('kind', [stage, time, ring, chart, tally, spread, vectors, seats, lists, places]),
   title: optionalWords,
   /** It didn't happen in the class's round. It's drawn dashed, and its title follows ‘What if’. */
   isImagined: flag,
@@ -214,5 +246,7 @@ export type TallyPicture = v.InferOutput<typeof tally>;
 export type SpreadPicture = v.InferOutput<typeof spread>;
 export type VectorsPicture = v.InferOutput<typeof vectors>;
 export type SeatsPicture = v.InferOutput<typeof seats>;
+export type ListsPicture = v.InferOutput<typeof lists>;
+export type PlacesPicture = v.InferOutput<typeof places>;
 export type Panel = v.InferOutput<typeof panel>;
 export type Slide = v.InferOutput<typeof slide>;

@@ -1,11 +1,12 @@
 import type { Face } from '../../node/faces.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
+import type { AuthoredText } from '../hidden.ts';
 
 /**
  * A sentence that holds ids instead of names. Pages look the names up when they draw it, so hiding a student can neither
  * miss their name nor change another word. It's a list, because a student could type any placeholder into a text.
  */
-export type Words = (string | { node: NodeId })[];
+export type Words = (string | { node: NodeId } | AuthoredText)[];
 
 /** A player, as they were called when their round ended. They may have left since. */
 export interface CastMember {
@@ -17,6 +18,12 @@ export interface CastMember {
 export type Cast = readonly CastMember[];
 
 export const who = (node: NodeId): Words => [{ node }];
+
+/** A student's own words, from an edit that they have signed. */
+export const quote = ({ by, text }: AuthoredText): Words => [{ by, text }];
+
+export const isQuote = (part: unknown): part is AuthoredText =>
+  typeof part === 'object' && part !== null && 'by' in part && 'text' in part;
 
 /** For example say`${who(id)} waited for ${3} seconds.` A string doesn't compile, because a student may have written it. */
 export function say(texts: TemplateStringsArray, ...values: readonly (Words | number)[]): Words {
@@ -31,6 +38,8 @@ export function say(texts: TemplateStringsArray, ...values: readonly (Words | nu
 }
 
 export const textOf = (words: Words, nameOf: (id: NodeId) => string): string =>
-  words.map((part) => (typeof part === 'string' ? part : nameOf(part.node))).join('');
+  words
+    .map((part) => (typeof part === 'string' ? part : isQuote(part) ? `‘${part.text}’` : nameOf(part.node)))
+    .join('');
 
 export const nameIn = (cast: Cast, id: string): string => cast.find((member) => member.id === id)?.name ?? 'Somebody';

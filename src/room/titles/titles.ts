@@ -139,9 +139,7 @@ function titleOfActivity(activity: Activity | null, before: Activity | null): st
     case undefined:
       return before?.kind === 'lab' ? 'closes the lab' : 'clears the phones';
     case 'lab':
-      return PHASE_TITLES[activity.phase];
-    case 'scene':
-      return activity.wall ? 'keeps the sides apart' : 'next step on the board';
+      return activity.classRound?.wall ? 'keeps the sides apart' : PHASE_TITLES[activity.phase];
     case 'free play':
       return `puts ‘${SERVICE_TITLES[activity.service]}’ on the phones`;
     case 'exercise':

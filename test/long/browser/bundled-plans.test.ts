@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { DEFAULT_TASK, STEPS } from '#src/lesson/board-scene/steps.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { COURSE, LESSONS, TOPICS } from '#src/course/bundled-plans.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
@@ -7,7 +6,16 @@ import { type Item, titleOf } from '#src/lesson/plan/plan.ts';
 import { SERVICE_TITLES } from '#src/room/protocol-options.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf } from '../../support/tabs/played-lab.ts';
-import { click, guideOf, learnLab, nextButton, planOf, playAlong, skipResult } from '../../support/tabs/taught-plan.ts';
+import {
+  click,
+  guideOf,
+  learnLab,
+  nextButton,
+  planOf,
+  playAlong,
+  skipResult,
+  labelsToPlay,
+} from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, LAB, LEARN } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
@@ -17,8 +25,7 @@ import { part, sees, words } from '../../support/tabs/parts.ts';
 const MINUTE_MS = 60_000;
 const PHONE = { width: 390, height: 844 };
 
-/** These match a count such as ‘3 of 7’. How many simulated students take part depends on the steps before. */
-const AT_LEAST_ONE = /^\D*[1-9]/;
+/** This matches a count such as ‘3 of 7’. How many simulated students take part depends on the steps before. */
 const ALL = /^\D*(\d+)\D+\1\D*$/;
 
 const goalOf = async (puzzle: string) => (await PUZZLES.get(puzzle)!.load()).default.goal;
@@ -53,16 +60,13 @@ describe('a teacher takes a class to the end with one key', () => {
       await click(teacher, BOARD.merge);
       for (const page of pages) await sees(page, 'example-term');
     } else if ('watch' in item) {
-      const title = item.watch === 'board' ? DEFAULT_TASK : SERVICE_TITLES[item.watch];
-      await student.page.getByRole('heading', { name: title }).first().waitFor();
-      if (item.watch !== 'board') return;
-      await part(teacher.page, 'writers').filter({ hasText: AT_LEAST_ONE }).waitFor();
-      for (const { label } of STEPS.slice(1)) await click(teacher, label);
+      await student.page.getByRole('heading', { name: SERVICE_TITLES[item.watch] }).first().waitFor();
     } else {
       await student.page.locator('.answers button').first().click();
       await part(teacher.page, 'answered').filter({ hasText: ALL }).waitFor();
       await click(teacher, LAB.showAnswers);
-      await click(teacher, 'lab' in item ? LAB.play : LAB.showSolution);
+      for (const label of 'lab' in item ? await labelsToPlay(item.lab) : [LAB.showSolution])
+        await click(teacher, label);
       if ('lab' in item) await skipResult(teacher);
       await nextButton(teacher.page, onward).waitFor({ timeout: 3 * MINUTE_MS });
       const { phase, isCounted, steps } = (await lessonOf(teacher))!;
@@ -100,10 +104,6 @@ test('a learner on a phone takes the whole course', { timeout: 45 * MINUTE_MS },
     await sees(page, 'learner-step', index + 1, COURSE.steps.length);
     if ('puzzle' in item) await words(page, await goalOf(item.puzzle)).waitFor();
     if ('lab' in item) await learnLab(page);
-    if ('watch' in item && item.watch === 'board') {
-      await page.locator('[data-words]').first().waitFor();
-      for (const { label } of STEPS.slice(1)) await press(label);
-    }
     await press('puzzle' in item ? LEARN.skip : LEARN.onward);
   }
   const done = COURSE.steps.filter((item) => !('puzzle' in item)).length;

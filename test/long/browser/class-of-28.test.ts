@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
-import { labNamed, LABS } from '#src/course/contents.ts';
+import { labNamed, TEAM_LABS } from '#src/course/contents.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
 import { playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
@@ -24,7 +24,7 @@ describe('every lab comes to its result, in teams, with a real tab among simulat
   });
   afterAll(() => classroom?.close());
 
-  test.each(LABS)('$name', async ({ name }) => {
+  test.each(TEAM_LABS)('$name', async ({ name }) => {
     await startLab(teacher, [student], name);
     const { result, steps, teams } = await playToTheEnd(teacher, [student], { deadlineMs: HANGS_MS });
     // A lab with groups of its own, such as pairs, counts the whole class as one team.

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { type Assumptions, GUARANTEE_TEXTS } from '#src/lesson/lab-kit/system-models.ts';
 import pickYourModel from '#src/course/labs/pick-your-model/lab.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
@@ -42,7 +42,7 @@ describe('every lab, from the question to the result', () => {
     for (const { page } of students) await page.getByRole('heading', { name: STUDENT.clocks }).waitFor();
   }
 
-  test.each(LABS)('$name, by a teacher alone', ({ name }) => play(name));
+  test.each(TEAM_LABS)('$name, by a teacher alone', ({ name }) => play(name));
 
   test('two students come, one with a phone', async () => {
     students = await classroom.join(2);
@@ -51,7 +51,7 @@ describe('every lab, from the question to the result', () => {
     await teacher.watches(SIMULATED_COUNT + students.length);
   });
 
-  test.each(LABS)('$name, with two students and simulated students', ({ name }) => play(name));
+  test.each(TEAM_LABS)('$name, with two students and simulated students', ({ name }) => play(name));
 
   test('a run of the simulator that went wrong is played on the mesh', async () => {
     const { page } = teacher;
@@ -115,7 +115,7 @@ describe('every lab, from the question to the result', () => {
 
   test('the labs of the first lesson end with one page that has all of them', async () => {
     const { steps } = LESSONS[0]!.plan;
-    const hour = LABS.filter(({ name }) => steps.some((step) => 'lab' in step && step.lab === name));
+    const hour = TEAM_LABS.filter(({ name }) => steps.some((step) => 'lab' in step && step.lab === name));
     expect(hour.length).toBe(3);
     await teacher.callConsole('close', []);
     await teacher.classmates(6);

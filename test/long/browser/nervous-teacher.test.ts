@@ -4,19 +4,16 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test, type TestContext, vi } from 'vitest';
 import { LESSONS } from '#src/course/bundled-plans.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
-import { DEFAULT_TASK, STEPS } from '#src/lesson/board-scene/steps.ts';
-import { explainLastWriteWins, guessesText, type Naming } from '#src/lesson/board-scene/words.ts';
-import { type Item, type Plan, titleOf } from '#src/lesson/plan/plan.ts';
+import { type Item, type Plan, titleOf, CLASS_LABS } from '#src/lesson/plan/plan.ts';
 import { type Phase, PHASES } from '#src/room/activity/activity.ts';
 import { BrowserProcesses } from '../../support/browsers/browser-processes.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
-import { boardOn, sceneOf } from '../../support/tabs/board-scene.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
-import { BOARD, LAB, TEACHER } from '../../support/tabs/controls.ts';
+import { LAB, TEACHER } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 import { lessonOf, openLabOf } from '../../support/tabs/played-lab.ts';
 import { press } from '../../support/tabs/press.ts';
-import { click, lookBack, offers, playAlong, ROUND_MS } from '../../support/tabs/taught-plan.ts';
+import { click, lookBack, offers, playAlong, ROUND_MS, labelsToPlay } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 
@@ -91,10 +88,12 @@ async function resultIsShown({ teacher, students }: TaughtClass): Promise<string
     return lesson?.phase === 'result' && lesson;
   };
   const limits = { what: 'a result', deadlineMs: 2 * ROUND_MS, everyMs: 500 };
-  const { result, answers } = await until(ended, limits, () => lessonOf(teacher));
+  const { result, answers, slides } = await until(ended, limits, () => lessonOf(teacher));
   // They all gave the same answer.
   expect(Object.values(answers).filter((count) => count > 0)).toEqual([STUDENTS]);
-  await words(teacher.page, result!).first().waitFor();
+  await words(teacher.page, slides?.[0] ?? result!)
+    .first()
+    .waitFor();
   for (const student of students) await student.until('the result', ({ lab }) => lab.state()?.phase === 'result');
   return result!;
 }
@@ -129,10 +128,11 @@ const DOUBLING_THUMB: Thumb = {
 };
 
 async function backAndForth(teacher: Teacher): Promise<void> {
-  const { activity } = (await teacher.observe()).lesson;
+  const { activity, planIndex } = (await teacher.observe()).lesson;
   await hammer(teacher, 'PageUp', BACK_PRESSES);
   // The plan's first screen has none before it.
-  const hasEarlierScreen = activity !== null && (activity.kind !== 'scene' || activity.step > 0);
+  const hasEarlierScreen =
+    activity !== null && (planIndex > 0 || (activity.kind === 'lab' && activity.phase !== 'ask'));
   if (hasEarlierScreen) await sees(teacher.page, 'looking-back');
   await lookBack(teacher, 0);
   await part(teacher.page, 'looking-back').waitFor({ state: 'detached' });
@@ -147,41 +147,6 @@ const BACKING_THUMB: Thumb = {
   fidget: backAndForth,
 };
 
-/** @returns the headlines of its results */
-async function teachScene({ teacher, students }: TaughtClass, thumb: Thumb): Promise<string[]> {
-  const board = boardOn(teacher.page);
-  const headlines: string[] = [];
-  const thingsOf = (step: string) => students.map((_, nth) => `${step} ${nth}`);
-  for (const { name, label, act } of STEPS) {
-    if (name !== 'together') await thumb.next(teacher, label);
-    if (name === 'together' || name === 'split')
-      for (const [nth, thing] of thingsOf(name).entries()) {
-        const { page } = students[nth]!;
-        if (name === 'split') await sees(page, 'own-list-apart');
-        await page.getByRole('textbox', { name: DEFAULT_TASK }).fill(thing);
-        await press(page, BOARD.add);
-        await words(board, thing).first().waitFor();
-      }
-    if (name === 'predict' || name === 'predict again') {
-      for (const { page } of students) await press(page, name === 'predict' ? BOARD.everythingStays : BOARD.addingWins);
-      await sees(board, 'score', STUDENTS);
-    }
-    if (name === 'last write wins' || name === 'clock wins') {
-      const judged = async () => (await sceneOf(teacher)).outcomes[act];
-      const outcome = await until(judged, { what: `the outcome of ‘${act}’`, deadlineMs: ROUND_MS });
-      const { nodes } = await teacher.observe();
-      const naming: Naming = { nameOf: (id) => nodes.find((node) => node.id === id)!.name, textOf: ({ text }) => text };
-      headlines.push(explainLastWriteWins(outcome, naming).headline);
-      await words(board, headlines.at(-1)!).waitFor();
-      if (act === 'clock') continue;
-      expect(outcome.things.map(({ text }) => text)).toEqual(expect.arrayContaining(thingsOf('split')));
-      await words(board, guessesText('split', [STUDENTS, 0, 0, 0])!).waitFor();
-    }
-  }
-  expect(Object.keys((await sceneOf(teacher)).outcomes).sort()).toEqual(['clock', 'dispute', 'split']);
-  return headlines;
-}
-
 /** @returns its result */
 async function teachLabOrQuestion(taught: TaughtClass, item: Item, thumb: Thumb): Promise<string> {
   const { teacher } = taught;
@@ -192,10 +157,12 @@ async function teachLabOrQuestion(taught: TaughtClass, item: Item, thumb: Thumb)
     await thumb.next(teacher, LAB.showSolution);
     return resultIsShown(taught);
   }
-  await thumb.next(teacher, LAB.play);
+  for (const label of await labelsToPlay(item.lab)) await thumb.next(teacher, label);
   const round = await roundBegins(taught);
-  await teacher.page.getByRole('button', { name: LAB.endRound, disabled: false }).waitFor();
-  await thumb.fidget(teacher);
+  if (!CLASS_LABS.includes(item.lab)) {
+    await teacher.page.getByRole('button', { name: LAB.endRound, disabled: false }).waitFor();
+    await thumb.fidget(teacher);
+  }
   const result = await resultIsShown(taught);
   await expectUndisturbed(taught, round);
   expect((await lessonOf(teacher))!.moment!.index).toBe(0);
@@ -218,8 +185,7 @@ async function teachFirstPlan(thumb: Thumb, context: TestContext): Promise<void>
   for (const [index, item] of FIRST_PLAN.steps.entries()) {
     await thumb.next(teacher, 'question' in item ? LAB.question : titleOf(item, CATALOGUE));
     await sees(page, 'plan-step', index + 1, FIRST_PLAN.steps.length);
-    if ('watch' in item) results.push(...(await teachScene(taught, thumb)));
-    else results.push(await teachLabOrQuestion(taught, item, thumb));
+    results.push(await teachLabOrQuestion(taught, item, thumb));
   }
   await thumb.next(teacher, LAB.finish);
   await sees(page, 'plan-over');

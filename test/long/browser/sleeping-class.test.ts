@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { UNREADABLE_RESULT } from '#client/session/loading/guarded-lab.ts';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
-import { lessonOf, openLabOf, playToTheEnd } from '../../support/tabs/played-lab.ts';
+import { lessonOf, openLabOf, playToTheEnd, startRound } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 
@@ -44,7 +44,7 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
   });
   afterAll(() => classroom?.close());
 
-  test.each(LABS.map(({ name }) => name))('%s comes to a result', { timeout: LAB_MS + 60_000 }, async (name) => {
+  test.each(TEAM_LABS.map(({ name }) => name))('%s comes to a result', { timeout: LAB_MS + 60_000 }, async (name) => {
     const [[lastId, last], ...sleepers] = [...phones] as [[NodeId, Phone], ...[NodeId, Phone][]];
     await teacher.callConsole('close', []);
     for (const phone of phones.values()) await phone.thaw();
@@ -53,7 +53,7 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
     await teacher.callConsole('next', []);
     for (const [, phone] of sleepers) await phone.freeze();
     await untilAsleep(sleepers.length);
-    await teacher.callConsole('next', []);
+    await startRound(teacher);
 
     const { groups } = await openLabOf(teacher);
     expect(groups.flat().filter((id) => phones.has(id))).toEqual([lastId]);

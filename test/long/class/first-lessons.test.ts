@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { FIRST_LESSON } from '#src/course/bundled-plans.ts';
 import { expectItsPoint, teachFirstLesson } from '../../support/virtual/first-lesson.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
+import { CLASS_LABS } from '#src/lesson/plan/plan.ts';
 
 const LAB_NAMES = FIRST_LESSON.steps.flatMap((item) => ('lab' in item ? item.lab : []));
 
@@ -18,21 +19,19 @@ test.for([2, 3, 7, 13, 28])(
   async (size) => {
     const room = await classOf(size);
     await teachFirstLesson(room);
-    const { things } = room.server.roomState.sceneResult!.outcomes.split!;
-    for (const { id, content } of room.students) {
-      const thingCount = things.filter(({ by }) => by === id).length;
+    for (const { content } of room.students) {
       expect([...new Set(content.moves)]).toEqual(LAB_NAMES);
-      expect(thingCount).toBeGreaterThan(0);
-      expect(content.moves.length + thingCount).toBeGreaterThanOrEqual(8);
+      expect(content.moves.length).toBeGreaterThanOrEqual(8);
     }
   },
 );
 
 /** In a lecture, only some of the virtual students write on the board, as only some simulated ones do. */
-test('150 get to the end, and each has a move in every lab', { timeout: 3_600_000 }, async () => {
+test('150 get to the end, and each has a move in every team lab', { timeout: 3_600_000 }, async () => {
   const room = await classOf(150);
   await teachFirstLesson(room);
-  for (const { content } of room.students) expect([...new Set(content.moves)]).toEqual(LAB_NAMES);
+  for (const { content } of room.students)
+    expect(content.moves).toEqual(expect.arrayContaining(LAB_NAMES.filter((name) => !CLASS_LABS.includes(name))));
 });
 
 test('28 get to the end although the server dies after the first slide', { timeout: 900_000 }, async () => {
@@ -50,6 +49,7 @@ test.for(LAB_NAMES)(
       await room.pass(2_000);
       student.sleep();
     }
+    if (CLASS_LABS.includes(name)) await room.teacher.playClassSteps(20_000);
     expectItsPoint(await room.teacher.reaches('result'));
   },
 );

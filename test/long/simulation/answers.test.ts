@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { countOutcomesByVariant } from '#src/simulator/rounds/lab-statistics.ts';
 
@@ -13,7 +13,7 @@ const TIMEOUT_MS = 900_000;
 /** The share of rounds that must have an explanation. */
 const TOLD = 0.8;
 
-test.each(LABS)(
+test.each(TEAM_LABS)(
   'LAB-11 what usually happens in $name is marked as right, and rounds say why it happened',
   async ({ load }) => {
     const lab = withSystemModels((await load()).default);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { loadStudentLab } from '#cli/grader/student-lab.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
@@ -71,7 +71,7 @@ test.for(EXERCISES)('$lab: the solution passes, and a typical mistake doesn’t'
   expect(rows).toMatchObject([{ passed: '1' }, { passed: '0', rule: expect.stringMatching(/./) }]);
 });
 
-test.for(LABS)('GRADER-4 $name: every variant plays in the sandbox exactly as outside', LONG, async ({ name }) => {
+test.for(TEAM_LABS)('GRADER-4 $name: every variant plays in the sandbox exactly as outside', LONG, async ({ name }) => {
   const usual = (await labToSimulate(name))!;
   const { lab, sandbox } = await loadStudentLab(usual, {});
   for (const variant of [{}, ...Object.values(usual.variants)]) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { CLASS_SIZES, MIN_RIGHT_ANSWER_SHARE, findFailedClasses } from '#src/simulator/rounds/lab-statistics.ts';
 
@@ -26,7 +26,7 @@ const EXCEPTIONS = new Map([['rumours with 7', 0.7]]);
 
 const TIMEOUT_MS = 900_000;
 
-test.each(LABS.flatMap((lab) => CLASS_SIZES.map((nodes) => ({ ...lab, nodes }))))(
+test.each(TEAM_LABS.flatMap((lab) => CLASS_SIZES.map((nodes) => ({ ...lab, nodes }))))(
   'LAB-25 classes of $nodes with people’s habits see the point of $name in their own round',
   async ({ name, load, nodes }) => {
     const seeds = HEAVY.has(name) ? HEAVY_CLASSES : CLASSES;

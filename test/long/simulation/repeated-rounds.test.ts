@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
+import { TEAM_LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { roundToChange } from '#src/simulator/what-if/round-to-change.ts';
@@ -10,7 +10,7 @@ const ROUNDS = 10;
 /** For labs on the shared board, whose engines also draw random numbers. All other labs repeat all ten. */
 const MIN_REPEATED = 8;
 
-test.each(LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }) => {
+test.each(TEAM_LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }) => {
   const lab = withSystemModels((await load()).default);
   const rounds = Object.values({ 'As it is': {}, ...lab.variants });
   const repeated = Array.from({ length: ROUNDS }, (_, seed) => {
@@ -20,7 +20,7 @@ test.each(LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }
   expect(repeated.filter((one) => one !== null).length).toBeGreaterThanOrEqual(MIN_REPEATED);
 });
 
-const WITH_MESSAGES = LABS.filter(({ name }) => whyNoWhatIf(name) === undefined);
+const WITH_MESSAGES = TEAM_LABS.filter(({ name }) => whyNoWhatIf(name) === undefined);
 
 test.each(WITH_MESSAGES)('WHATIF-9 every variant of $name has a simulated round to change', async ({ load }) => {
   const lab = withSystemModels((await load()).default);

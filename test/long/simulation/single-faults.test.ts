@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { CounterexampleSearch } from '#src/simulator/search/search.ts';
@@ -20,7 +20,7 @@ const MAX_MESSAGES_IF_SAFE = 1_500_000;
 const table: { [lab: string]: { 'safe variants: all': number; 'other variants: tried': number; of: number } } = {};
 afterAll(() => console.table(table));
 
-test.for(sample(LABS, { name: 'labs with single faults', oneIn: 12 }))(
+test.for(sample(TEAM_LABS, { name: 'labs with single faults', oneIn: 12 }))(
   'WRITE-8 $name survives every fair single fault, and whatever people choose',
   { timeout: 900_000 },
   async ({ name, load }) => {

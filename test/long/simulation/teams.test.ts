@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import board from '#src/course/labs/the-shared-board/lab.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
@@ -10,7 +10,7 @@ import { playRound, DISRUPTIONS } from '#src/simulator/rounds/lab-round.ts';
 
 const NODES = 150;
 
-test.for(LABS)(
+test.for(TEAM_LABS)(
   'LAB-13 a lecture plays $name in teams while students leave and reload, and its numbers fit the theory',
   { timeout: 600_000 },
   async ({ load }) => {

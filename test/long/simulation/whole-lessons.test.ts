@@ -4,7 +4,7 @@ import { recordIfAllPass } from '../../support/matrix.ts';
 /** The slow tier plays samples of these. Commit `../whole-matrices.json` after a run. */
 
 describe('model lessons', async () => void (await import('../../slow/simulation/lead-model.test.ts')));
-describe('the board’s scene', async () => void (await import('../../slow/simulation/board-scene.test.ts')));
+describe('the board’s labs', async () => void (await import('../../slow/simulation/class-labs.test.ts')));
 describe('pictures of results', async () => void (await import('../../slow/simulation/pictures-of-results.test.ts')));
 
 recordIfAllPass();

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { DOWNLOAD_RETRY_MS } from '#client/session/loading/retry-download.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { TeacherWindow } from '../../support/virtual/virtual-class.ts';
+import { briefing } from '#src/course/labs/who-knew-what/pictures.ts';
 
 /** What one part of a lesson leaves behind for the next. */
 
@@ -56,22 +57,17 @@ test('a wall from a plan’s free play is gone in its next step', async () => {
   await room.isFullMesh();
 });
 
-test('the board’s scene keeps what was written while the class plays something else, and ‘Start again’ wipes it', async () => {
+test('a briefing comes between the vote and the round, on the phones too, and ‘Back’ goes through it', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [student] = await room.join(1, { playsAlong: false });
-  const edits = () => student.content.node.board?.records.length;
-  await teacher.choose({ do: 'open', item: { watch: 'board' } });
-  await room.until('the scene', () => student.content.screen()?.scene);
-  await student.act((page) => page.screen()!.scene!.offers().add!('tent').forEach((action) => page.edit(action)));
-  for (const watch of ['gossip', 'board'] as const) {
-    await room.pass(2_000);
-    await teacher.choose({ do: 'open', item: { watch } });
-    await room.pass(2_000);
-  }
-  expect(edits()).toBeGreaterThan(0);
-  await teacher.click('restart scene');
-  await room.until('an empty board', () => edits() === 0, 5_000);
+  await teacher.order(({ open }) => open('who-knew-what'));
+  for (const kind of ['answers', 'brief', 'brief'] as const) await teacher.next(kind);
+  await teacher.back();
+  await room.pass(500);
+  expect([teacher, student].map(({ shows }) => shows.activity!.briefingSlide)).toEqual(briefing.slice(0, 2));
+  for (const kind of ['forward', 'brief', 'play'] as const) await teacher.next(kind);
+  expect(await student.reaches('play')).toMatchObject({ briefingSlide: null });
 });
 
 test('the tool that cuts a link mends it again', async () => {

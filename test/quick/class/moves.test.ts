@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { STEPS } from '#src/lesson/board-scene/steps.ts';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { CONFIRMATION_MS, PAUSE_MS } from '#src/lesson/lead/next-and-back.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
+import { CLASS_LABS } from '#src/lesson/plan/plan.ts';
 
 /** What ‘Next’ and ‘Back’ do, by the clicker's keys. */
 
@@ -13,7 +13,7 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     const room = await openClass();
     const { teacher } = room;
     await room.join(2);
-    await teacher.startLab(LABS[0]!.name);
+    await teacher.startLab(TEAM_LABS[0]!.name);
     const { unfolding } = await teacher.reaches('result');
     await teacher.next('unfold');
     await teacher.back();
@@ -21,14 +21,14 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     await teacher.next('forward');
     for (const _step of unfolding!.steps.slice(2)) await teacher.next('unfold');
     await teacher.next('step');
-    expect(teacher.shows.activity).toMatchObject({ name: LABS[1]!.name, phase: 'ask' });
+    expect(teacher.shows.activity).toMatchObject({ name: TEAM_LABS[1]!.name, phase: 'ask' });
   });
 
   test('a plan that is chosen during a lab begins after it', async () => {
     const room = await openClass();
     const { teacher } = room;
     await room.join(2);
-    await teacher.startLab(LABS[0]!.name);
+    await teacher.startLab(TEAM_LABS[0]!.name);
     await teacher.order(({ plan }) => plan({ title: 'Later', steps: [QUESTION] }));
     await teacher.skipResult();
     await teacher.next('step');
@@ -54,15 +54,20 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     expect([teacher.shows.service, teacher.controls!.back, await onPhone()]).toEqual(['gossip', null, null]);
   });
 
-  test('the board’s scene goes on while a plan hasn’t begun, and ends on the free board', async () => {
+  test('the board’s labs go on while a plan hasn’t begun, and end on the free board', async () => {
     const room = await openClass();
     const { teacher } = room;
     const [student] = await room.join(2);
     await teacher.choose({ do: 'open', item: { watch: 'board' } });
     await teacher.order(({ plan }) => plan({ title: 'Later', steps: [QUESTION] }));
     await room.pass(5_000);
-    for (const _step of STEPS) await teacher.next('scene');
-    await room.until('the free board', () => student.shows.watching === 'board' && student.shows.scene === null);
+    for (const name of CLASS_LABS) {
+      await teacher.startRound();
+      expect((await teacher.playClassSteps(0)).name).toBe(name);
+      await teacher.click('last slide');
+      await teacher.next('sequel');
+    }
+    await room.until('the free board', () => student.shows.watching === 'board' && student.shows.activity === null);
     expect(teacher.shows.plan!.itemIndex).toBe(-1);
     await teacher.next('step');
     await student.reaches('ask');
@@ -144,7 +149,7 @@ test('a move that has failed isn’t complained about once the class is somewher
   await teacher.choose({ do: 'open', item: { lab: 'no-such-lab' } });
   await room.until('a complaint', () => teacher.controls!.problem?.includes('no-such-lab'));
   await teacher.choose({ do: 'open', item: { watch: 'board' } });
-  await teacher.offers('scene');
+  await teacher.offers('answers');
   expect(teacher.controls!.problem).toBeNull();
 });
 
@@ -161,14 +166,14 @@ test('a page that is still loading its result doesn’t offer to skip it', async
   expect([teacher.shows.activity, teacher.controls!.waitsFor]).toEqual([null, 'a download']);
 });
 
-test('on the free board the clicker does nothing, and a button opens the scene', async () => {
+test('on the free board the clicker does nothing, and a button opens its labs', async () => {
   const room = await openClass();
   const { teacher } = room;
   await room.join(1);
   await teacher.order(({ choose }) => choose({ watching: 'board' }));
   await teacher.press('PageDown');
   await room.pass(1_000);
-  expect(teacher.shows.scene).toBeNull();
-  await teacher.click('open scene');
-  expect(teacher.shows.scene).toMatchObject({ step: 0 });
+  expect(teacher.shows.activity).toBeNull();
+  await teacher.click('class labs');
+  expect(await teacher.reaches('ask')).toMatchObject({ name: CLASS_LABS[0] });
 });

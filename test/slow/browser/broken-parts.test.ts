@@ -209,6 +209,7 @@ describe('a class', () => {
     await sees(ada.page, 'no-rumour');
     await ada.page.getByLabel(WATCH.newRumour).fill('Cake');
     await press(ada.page, WATCH.startRumour);
+    await press(projector, WATCH.curves);
     await sees(projector, 'knowers', 2, 2);
     expect([...projectorErrors, ...ada.errors, ...ben.errors]).toEqual([]);
   });

@@ -304,6 +304,9 @@ if (RETURNS.includes('learner'))
     const second = await onPhone();
     await second.getByRole('link', { name: LEARN.done(labTitle('did-it-arrive')) }).waitFor();
     await second.getByRole('link', { name: LEARN.goOnWith(labTitle('spread-the-news')) }).waitFor();
+    await second.evaluate(() => localStorage.setItem('netsplit.done.lab:spread-the-news', 'yes'));
+    await second.reload();
+    await second.getByRole('link', { name: LEARN.goOnWith(labTitle('who-knew-what')) }).waitFor();
     await second.getByRole('button', { name: LEARN.forget }).click();
     await second.getByRole('button', { name: LEARN.confirmForgetting }).click();
     await sees(second, 'course-progress', 0, COURSE.steps.length);

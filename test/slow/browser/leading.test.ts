@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import twoGenerals from '#src/course/labs/two-generals/lab.ts';
 import { sample } from '../../support/matrix.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
@@ -90,7 +90,7 @@ test('LEAD-3 ‘Back’ only shows the question, and ‘Ask again’ asks it ane
 /** The server takes 60 changes at once from one page, and a lab takes four. On an idle machine, this test is that fast. */
 const LABS_AT_ONCE = 12;
 
-const ENDED_LABS = sample(LABS, {
+const ENDED_LABS = sample(TEAM_LABS, {
   name: 'real pages of labs',
   oneIn: 5,
   foldersOf: ({ name }) => [`src/course/labs/${name}`],
@@ -133,7 +133,7 @@ test('without the server, the page says what can’t be done, and the open lab a
   await sees(page, 'server-gone');
   await playToTheEnd(teacher, [student]);
   await page.getByRole('button', { name: LAB.skipResult }).click();
-  await click(teacher, LABS[LABS.findIndex(({ name }) => name === twoGenerals.name) + 1]!.title);
+  await click(teacher, TEAM_LABS[TEAM_LABS.findIndex(({ name }) => name === twoGenerals.name) + 1]!.title);
   await page.getByRole('region', { name: LAB.bar }).getByRole('alert').waitFor();
   expect(await openLabOf(teacher)).toMatchObject({ lab: twoGenerals.name, phase: 'result' });
 

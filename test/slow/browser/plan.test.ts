@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { DEFAULT_TASK, STEPS } from '#src/lesson/board-scene/steps.ts';
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
@@ -9,9 +8,11 @@ import { orderedSteps } from '../../support/ordered-steps.ts';
 import { click, guideOf, nextButton, planOf } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { LAB, LEARN, LOBBY, PLANS, TEACHER } from '../../support/tabs/controls.ts';
+import { LAB, LEARN, LOBBY, PLANS, TEACHER, BOARD } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { button } from '../../support/tabs/press.ts';
+import { DEFAULT_TASK } from '#src/lesson/lab-kit/class-play.ts';
+import { draws } from '../../support/tabs/class-labs.ts';
 
 const QUESTION = 'Is the network reliable?';
 const WHY = 'Messages get lost, and nobody is told.';
@@ -184,15 +185,15 @@ steps:
     expect(student.errors).toEqual([]);
   });
 
-  step('on the board, the bar has the only ‘Next’, and the key goes through the scene', async () => {
+  step('on the board, the bar has the only ‘Next’, and the key goes through its first lab', async () => {
     await teacher.callConsole('close', []);
     await teacher.callConsole('plan', [{ title: 'Only the board', steps: [{ watch: 'board' }] }]);
-    await click(teacher, TEACHER.board);
+    for (const label of [TEACHER.board, LAB.showAnswers, 'How to play', LAB.play]) await click(teacher, label);
     await student.page.getByRole('heading', { name: DEFAULT_TASK }).waitFor();
-    await nextButton(teacher.page, STEPS[1].label).waitFor();
+    await nextButton(teacher.page, BOARD.split).waitFor();
     expect(await teacher.page.getByRole('button', { name: LAB.anyNext }).count()).toBe(1);
-    await click(teacher, STEPS[1].label);
-    await sees(teacher.page, 'lists-apart');
+    await click(teacher, BOARD.split);
+    await draws(teacher.page, 'Added on the blue side');
   });
 });
 

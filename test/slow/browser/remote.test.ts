@@ -4,10 +4,11 @@ import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { REMOTE, TEACHER, WATCH } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
-import { lessonOf } from '../../support/tabs/played-lab.ts';
+import { lessonOf, startRound } from '../../support/tabs/played-lab.ts';
 import { button, press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { draws } from '../../support/tabs/class-labs.ts';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
@@ -100,7 +101,8 @@ describe('a teacher leads from their phone, until the server dies', () => {
     await until(async () => ((await lessonOf(teacher))?.answered ?? 0) > 0, { what: 'the answer' });
     await words(teacher.page, answer).first().waitFor();
     for (const call of ['close', 'next']) await teacher.callConsole(call, []);
-    await sees(teacher.page, 'lists-together');
+    await startRound(teacher);
+    await draws(teacher.page, 'Added so far');
     await student.page.getByRole('textbox').first().waitFor();
     for (const page of [teacher.page, student.page]) expect(await part(page, 'not-fetched').count()).toBe(0);
   });

@@ -4,7 +4,7 @@ import { habitOf } from '#client/session/simulated/habits.ts';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
-import { BOARD, LEARN, LOBBY, ROOM, TEACHER, LAB } from '../../support/tabs/controls.ts';
+import { BOARD, LEARN, LOBBY, ROOM, TEACHER, LAB, WATCH } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { openFreeBoard, press, putOnPhones } from '../../support/tabs/press.ts';
 import { guideOf, learnLab } from '../../support/tabs/taught-plan.ts';
@@ -33,6 +33,7 @@ describe('a teacher tries it alone, by clicks', () => {
     simulatedStudents = await simulatedStudentsIn(page, CLASS);
     await fullMesh(simulatedStudents);
     await putOnPhones(page, TEACHER.gossip);
+    await press(page, WATCH.curves);
     await sees(page, 'knowers', CLASS, CLASS);
     await press(page, TEACHER.takeAway);
   });

@@ -18,6 +18,7 @@ import { tries } from '../../support/tries.ts';
 import { until } from '../../support/until.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, TeacherWindow } from '../../support/virtual/virtual-class.ts';
+import oneList from '#src/course/class-labs/one-list-two-sides.ts';
 
 /** What the real components draw at moments of a virtual lesson. No test here waits for a round in real time. */
 
@@ -90,7 +91,7 @@ const measureSlide = () =>
     return { minPx: Math.min(...sizes), lines: Math.round(lines), heading: heading?.textContent };
   });
 
-test.for(await labsWithSlides())(
+test.for([...(await labsWithSlides()), oneList])(
   'SLIDE-1 $name fits both projectors from its question to its idea, with long names',
   async (lab) => {
     const room = await openClass();
@@ -127,9 +128,13 @@ test.for(await labsWithSlides())(
       await room.pass(1_000);
       await check();
     }
-    await teacher.startLab(lab.name);
+    await teacher.order(({ open }) => open(lab.name));
+    await teacher.next('answers');
+    for (const _slide of lab.briefing ?? []) await teacher.next('brief').then(check);
+    await teacher.next('play');
     await room.pass(1_000);
     await check();
+    if (lab.classPlay) await teacher.playClassSteps(6_000);
     const { slides } = await teacher.reaches('result');
     for (const index of slides!.keys()) {
       if (index > 0) await teacher.next('unfold');
@@ -220,6 +225,7 @@ describe('labs use the pictures of free play', () => {
     await draw(room.teacher);
     await press(page, LAB.showClass);
     await sees(page, 'headline', size, size);
+    await press(page, WATCH.curves);
     await sees(page, 'knowers', size, size);
   });
 
@@ -229,6 +235,7 @@ describe('labs use the pictures of free play', () => {
     await room.teacher.reaches('result');
     await draw(room.teacher);
     await press(page, LAB.showClass);
+    await press(page, WATCH.timeline);
     await page.getByRole('button', { name: WATCH.anyNote }).first().waitFor();
     await page.getByRole('table', { name: WATCH.twoNotes }).waitFor();
   });
@@ -323,16 +330,16 @@ test('the shared board’s round says that the teacher has cut in, and its detai
   expect(await savedLesson()).toMatch(/aria-label="snacks"[^]*<del /);
 });
 
-test('the projector says who has pulled a plug, below the mesh, a rumour, the board’s scene and the free board', async () => {
+test('the projector says who has pulled a plug, below the mesh, a rumour, a class lab and the free board', async () => {
   const room = await openClass();
   const { teacher } = room;
-  const [ada, ben] = await room.join(3);
+  const [ada, ben] = await room.join(4);
   await teacher.order(({ choose }) => choose({ studentsMayUnplug: true }));
-  // Opening the scene would end the pull, so that comes first.
-  await teacher.choose({ do: 'open', item: { watch: 'board' } });
+  // Opening the lab would end the pull, so that comes first.
+  await teacher.startLab('one-list-two-sides');
   await room.isFullMesh();
   expect(await ada.act(({ session }) => session.unplugClassmate(ben.id))).toBeNull();
-  for (const [watching, hasScene] of [
+  for (const [watching, isInLab] of [
     ['board', true],
     ['gossip', false],
     ['board', false],
@@ -342,7 +349,7 @@ test('the projector says who has pulled a plug, below the mesh, a rumour, the bo
 
     await room.pass(1_000);
     await draw(teacher);
-    if (hasScene) await button(page, LAB.anyNext).waitFor();
+    if (isInLab) await button(page, LAB.anyNext).waitFor();
     await sees(page, 'pulled-plug', ada.name, ben.name);
   }
 });

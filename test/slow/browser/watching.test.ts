@@ -7,6 +7,7 @@ import { button, press, putOnPhones } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { draws } from '../../support/tabs/class-labs.ts';
 
 /** Each control of free play is wired. `slow/class/watching.test.ts` has what happens, and when. */
 
@@ -78,6 +79,8 @@ describe('gossip, clocks and the election, by taps alone', () => {
       await sees(second.page, 'heard-rumour', 'No exam');
       await sees(second.page, 'rumour-route', names[0]);
       await sees(projector, 'headline', names[2]);
+      await draws(projector, `${names[0]} told ${names[1]}. Not yet: 1: ${names[2]}`);
+      await press(projector, WATCH.curves);
       await sees(projector, 'knowers', 2, 3);
       await press(third.page, STUDENT.plugIn);
       await sees(third.page, 'heard-rumour', 'No exam');
@@ -116,6 +119,8 @@ describe('gossip, clocks and the election, by taps alone', () => {
     await sendNote(0, 1, 'Lunch?');
     await sendNote(1, 0, 'Yes!');
     await sees(projector, 'headline', names[0], 'Lunch?', names[1], 'Yes!');
+    await draws(projector, `${names[1]}’s note: 1, 1.`);
+    await press(projector, WATCH.timeline);
     await sees(projector, 'order-before');
     await sendNote(2, 1, 'Tea?');
     for (const text of ['Tea?', 'Yes!']) await projector.getByRole('button', { name: WATCH.writtenNote(text) }).click();
@@ -131,6 +136,7 @@ describe('gossip, clocks and the election, by taps alone', () => {
       await putOnPhones(projector, TEACHER.leader);
       await part(projector, 'votes-needed', 2, 3).waitFor(PATIENT);
       leader = await shownLeader(students);
+      await draws(projector, new RegExp(`votes? for ${names[leader]}`));
       for (const student of students.toSpliced(leader, 1)) {
         await words(ownElection(student).getByRole('status'), names[leader]!).waitFor();
         await sees(student.page, 'own-vote', names[leader]!);
@@ -173,6 +179,7 @@ describe('gossip, clocks and the election, by taps alone', () => {
     await words(replay, 'Free cake').waitFor();
     await press(replay, TEACHER.clocks);
     await sees(replay, 'headline', names[2], 'Tea?');
+    await press(replay, WATCH.timeline);
     await sees(replay, 'order-concurrent');
     await press(replay, TEACHER.leader);
     expect(await stopwatch(replay, WATCH.stoppedWatch).innerText()).toBe(keptTime);

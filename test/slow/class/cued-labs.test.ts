@@ -16,9 +16,11 @@ test.for(CUED_LABS.slice(0, tries(1, Infinity)))(
     const { teacher } = room;
     const [student] = await room.join(7);
     await teacher.startLab(name);
-    await room.until('the second cue', () => teacher.shows.activity!.steps[1]!.isDone);
+    // The server has the cue, and the phone hasn't got it yet.
+    await room.until('the second cue', () => labOf(room.server.roomState.lesson)!.step === 2);
     student.sleep();
     await room.pass(6_000);
+    expect(labOf(student.content.node.roomConnection.roomState.lesson)!.step).toBe(1);
     student.wake();
     await teacher.reload();
     expectItsPoint(await teacher.reaches('result'));

@@ -4,6 +4,7 @@ import type { Plan } from '#src/lesson/plan/plan.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import { teachFirstLesson } from '../../support/virtual/first-lesson.ts';
+import { fatesOn, keptByLibraries } from '../../support/merge/listed-things.ts';
 
 /** Pages download what a plan needs as soon as it's chosen, so the lesson outlives its server. */
 
@@ -33,10 +34,11 @@ test('the first lesson plays to its end, although the server dies just after it 
       room.until('all answers', () => teacher.shows.activity!.answeredCount === STUDENT_COUNT + SIMULATED_COUNT),
   );
 
-  const { things, crdts } = teacher.shows.roomState.sceneResult!.outcomes.split!;
+  const slides = teacher.shows.rounds.find(({ name }) => name === 'one-list-two-sides')!.slides!;
+  const things = fatesOn(slides);
   expect(things.length).toBeGreaterThanOrEqual(STUDENT_COUNT);
-  expect(crdts).toEqual(['crdt', 'yjs', 'automerge', 'loro'].map((engine) => ({ engine, kept: things.length })));
-  expect(teacher.shows.rounds).toHaveLength(plan.steps.length - 1);
+  expect(keptByLibraries(slides)).toBe(things.length);
+  expect(teacher.shows.rounds).toHaveLength(plan.steps.length);
 });
 
 test('protocols that were fetched ahead only start when their step comes', async () => {

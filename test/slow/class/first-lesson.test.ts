@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
@@ -7,6 +6,7 @@ import { OWN_QUESTION } from '#src/room/activity/activity.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import { expectItsPoint } from '../../support/virtual/first-lesson.ts';
+import { fatesOn, keptByLibraries } from '../../support/merge/listed-things.ts';
 
 /** How long the teacher gives the class to answer, or to write on the board. */
 const [ANSWERING_MS, WRITING_MS]: [Milliseconds, Milliseconds] = [20_000, 18_000];
@@ -21,12 +21,10 @@ test('28 students get through the first lesson with one key, while another third
   /** Presses ‘Next’. Unless that brings a result, it costs no phone more than 3 kB (SIG-76). */
   async function next(kind?: MoveKind): Promise<void> {
     await teacher.offers(kind);
-    const [{ result, sceneResult }, before] = [room.server.roomState, students.map(({ line }) => line.roomStateBytes)];
+    const [{ result }, before] = [room.server.roomState, students.map(({ line }) => line.roomStateBytes)];
     await teacher.next(kind);
     const { roomState } = room.server;
-    const bringsResult =
-      (roomState.result !== null && result === null) ||
-      !isDeepStrictEqual(roomState.sceneResult?.outcomes ?? {}, sceneResult?.outcomes ?? {});
+    const bringsResult = roomState.result !== null && result === null;
     const mostBytes = Math.max(...students.map(({ line }, seat) => line.roomStateBytes - before[seat]!));
     if (!bringsResult) expect(mostBytes, roomState.title).toBeLessThanOrEqual(3_000);
   }
@@ -42,35 +40,32 @@ test('28 students get through the first lesson with one key, while another third
     await next('step');
     expect(teacher.shows.plan!.itemIndex).toBe(index);
 
-    if (teacher.shows.activity !== null) {
-      await room.until('all answers', () => teacher.shows.activity!.answeredCount === awake.length, ANSWERING_MS);
-      expect(teacher.shows.activity).toMatchObject({ unansweredNames: [], awayCount: asleep.length });
-      await next('answers');
-      await next('play');
-      const { name, players, isDisturbed, dropoutNames } = await teacher.reaches('result');
-      expect({ name, isDisturbed, dropoutNames }).toEqual({ name, isDisturbed: false, dropoutNames: [] });
-      if (name !== OWN_QUESTION) {
-        expectItsPoint(teacher.shows.activity!);
-        expect(
-          awake.filter(({ content }) => !content.moves.includes(name)).map(({ title }) => title),
-          name,
-        ).toEqual([]);
-      }
-      expect(asleep.filter(({ id }) => players.flat().includes(id))).toEqual([]);
-      for (const student of awake) await student.reaches('result');
+    await room.until('all answers', () => teacher.shows.activity!.answeredCount === awake.length, ANSWERING_MS);
+    expect(teacher.shows.activity).toMatchObject({ unansweredNames: [], awayCount: asleep.length });
+    await next('answers');
+    while ((await teacher.offers()).kind === 'brief') await next('brief');
+    await next('play');
+    while (teacher.nextMove?.kind === 'class step') await room.pass(WRITING_MS).then(() => next('class step'));
+    const { name, players, isDisturbed, dropoutNames } = await teacher.reaches('result');
+    expect({ name, isDisturbed, dropoutNames }).toEqual({ name, isDisturbed: false, dropoutNames: [] });
+    if (name !== OWN_QUESTION) {
+      expectItsPoint(teacher.shows.activity!);
+      expect(
+        awake.filter(({ content }) => !content.moves.includes(name)).map(({ title }) => title),
+        name,
+      ).toEqual([]);
     }
-    while (!['step', undefined].includes(teacher.nextMove?.kind)) {
-      const { scene } = teacher.shows;
-      if (teacher.nextMove!.kind === 'scene' && (scene!.wall || scene!.step === 0)) await room.pass(WRITING_MS);
-      await next();
-    }
+    expect(asleep.filter(({ id }) => players.flat().includes(id))).toEqual([]);
+    for (const student of awake) await student.reaches('result');
+    while (!['step', undefined].includes(teacher.nextMove?.kind)) await next();
   }
   await next('step');
 
-  const { things, crdts } = room.server.roomState.sceneResult!.outcomes.split!;
+  const slides = teacher.shows.rounds.find(({ name }) => name === 'one-list-two-sides')!.slides!;
+  const things = fatesOn(slides);
   expect(things.length).toBeGreaterThanOrEqual(18);
   expect(things.filter(({ fate }) => fate === 'kept').length).toBeLessThan(things.length);
-  expect(crdts).toEqual(['crdt', 'yjs', 'automerge', 'loro'].map((name) => ({ engine: name, kept: things.length })));
+  expect(keptByLibraries(slides)).toBe(things.length);
   const rounds = plan.steps.filter((item) => 'lab' in item || 'question' in item);
   expect(teacher.shows.rounds).toHaveLength(rounds.length);
 });

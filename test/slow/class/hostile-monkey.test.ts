@@ -27,13 +27,13 @@ const ATTACKS: { readonly [story: string]: Attack } = {
   'a false report of which edits a node has': {
     seed: 'scene-15',
     students: 7,
-    activity: 'scene',
+    activity: 'class lab',
     moves: [{ kind: 'falsifies its annotations', moment: 'just before the start', pick: 327549 }],
   },
   'a false report of an edit': {
     seed: 'scene-92',
     students: 7,
-    activity: 'scene',
+    activity: 'class lab',
     moves: [{ kind: 'falsifies its annotations', moment: 'just before the start', pick: 118480 }],
   },
 };

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { STEPS } from '#src/lesson/board-scene/steps.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student } from '../../support/virtual/virtual-class.ts';
+import { CLASS_LABS } from '#src/lesson/plan/plan.ts';
+import { expectItsPoint } from '../../support/virtual/first-lesson.ts';
 
 /** Whole rounds and plans, with something in their way. */
 
@@ -98,14 +99,17 @@ test('PLAN-5 one key plays two labs and the board, and a reload in a round goes 
   await teacher.skipResult();
 
   await teacher.next('step');
-  for (const _step of STEPS.slice(1)) {
-    await room.pass(10_000);
-    await teacher.next('scene');
+  for (const name of CLASS_LABS) {
+    if (name !== CLASS_LABS[0]) await teacher.next('sequel');
+    await teacher.startRound();
+    // The lead tells the simulated students to write.
+    const result = await teacher.playClassSteps(10_000);
+    expect([result.name, teacher.shows.plan!.itemIndex]).toEqual([name, 2]);
+    expectItsPoint(result);
+    await teacher.click('last slide');
   }
-  // The plan has told the simulated students to write.
-  expect(room.server.roomState.sceneResult!.outcomes.split!.things.length).toBeGreaterThan(1);
   await teacher.next('step');
-  await room.until('a phone without the board', () => student.shows.watching === null);
+  await room.until('a phone without the board', () => student.shows.activity === null);
   expect([teacher.shows.plan!.itemIndex, teacher.nextMove]).toEqual([steps.length, null]);
   expect(teacher.shows.rounds.map(({ name }) => name)).toEqual(['did-it-arrive', 'two-generals']);
 });

@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { stepOf } from '#src/lesson/board-scene/steps.ts';
 import { CLASS_ENDS_AFTER_MS } from '#src/lesson/lead/class.ts';
-import { labOf, playedScenesOf, sceneOf } from '#src/room/lesson.ts';
+import { labOf } from '#src/room/lesson.ts';
 import { MAX_ROOM_STATE_CHARACTERS } from '#src/room/room-state.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, TeacherWindow, VirtualClass } from '../../support/virtual/virtual-class.ts';
+import { fieldKey } from '#src/lesson/lab-kit/class-play.ts';
+import { classWallOf } from '#src/room/faults.ts';
+import { fatesOn, listsOn, quotesIn } from '../../support/merge/listed-things.ts';
 
 /** What a nervous lecturer does with one try, a clicker, two windows and a shaky network. */
 
@@ -17,7 +19,6 @@ const QUESTION = {
 const SECOND_QUESTION = { question: 'Is latency zero?', answers: ['Yes', 'No'], right: 'No' };
 
 const labIn = ({ server }: VirtualClass) => labOf(server.roomState.lesson);
-const sceneIn = ({ server }: VirtualClass) => sceneOf(server.roomState);
 
 async function classAt(steps: readonly object[], size = 2) {
   const room = await openClass();
@@ -25,6 +26,12 @@ async function classAt(steps: readonly object[], size = 2) {
   await room.teacher.order(({ plan }) => plan({ title: 'A plan', steps }));
   await room.teacher.next('step');
   return { room, teacher: room.teacher, students: students as [Student, Student, ...Student[]] };
+}
+
+async function classOnBoard(size = 4) {
+  const opened = await classAt([{ watch: 'board' }], size);
+  await opened.teacher.startRound();
+  return opened;
 }
 
 async function secondWindowOf(room: VirtualClass, options?: Parameters<VirtualClass['openWindow']>[0]) {
@@ -38,8 +45,8 @@ async function secondWindowOf(room: VirtualClass, options?: Parameters<VirtualCl
 
 describe('MOVE-4 looking changes nothing', () => {
   test('a glance at Gossip leaves the board’s wall standing, and so does ‘Heal all’, which says so', async () => {
-    const { room, teacher, students } = await classAt([{ watch: 'board' }], 4);
-    await teacher.next('scene');
+    const { room, teacher, students } = await classOnBoard();
+    await teacher.next('class step');
     await room.pass(2_000);
     const linksBefore = students.map(({ openLinks }) => openLinks.length);
     expect(linksBefore).toEqual([1, 1, 1, 1]);
@@ -51,7 +58,7 @@ describe('MOVE-4 looking changes nothing', () => {
         key,
       ).toEqual(linksBefore);
     }
-    expect(students.map(({ shows }) => shows.scene?.wall)).toEqual(Array(4).fill({ blueAheadMs: 0 }));
+    expect(students.map(({ shows }) => shows.activity?.classRound?.wall)).toEqual(Array(4).fill({ blueAheadMs: 0 }));
     expect(teacher.content.pageState.networkTools.problem).toContain('wall stays');
   });
 
@@ -100,77 +107,54 @@ test('MOVE-1 with a plan chosen and the board open, there is one ‘Next’, and
   const room = await openClass();
   const { teacher } = room;
   await room.join(2);
-  await teacher.choose({ do: 'open', item: { watch: 'board' } });
+  await teacher.startLab('one-list-two-sides');
   await teacher.order(({ plan }) => plan({ title: 'Later', steps: [QUESTION] }));
   // The projector shows the table of links, so it's no matter of which component is on the page.
   await teacher.press('t');
-  expect((await teacher.offers('scene')).label).toBe('Split in two');
-  await teacher.next('scene');
-  expect([stepOf(sceneIn(room)!).name, teacher.shows.plan!.itemIndex]).toEqual(['split', -1]);
-  expect(teacher.content.pageState.view).toBe('board');
+  expect((await teacher.offers('class step')).label).toBe('Split in two');
+  await teacher.next('class step');
+  expect([labIn(room)!.step, teacher.shows.plan!.itemIndex]).toEqual([1, -1]);
+  expect(teacher.content.pageState.cover.isShown).toBe(true);
 });
 
-test('SCENE-9 a heal is quick after a writer has left and the projector was reloaded', async () => {
-  const { room, teacher, students } = await classAt([{ watch: 'board' }], 5);
+test('SIDES-9 a heal is quick after a writer has left and the projector was reloaded', async () => {
+  const { room, teacher, students } = await classOnBoard(5);
   await room.until('everybody’s things', () =>
     students.every(({ content }) => (content.node.board?.records.length ?? 0) >= 5),
   );
   await students[0].close();
   await teacher.reload();
-  for (const _step of ['split', 'predict']) await teacher.next('scene');
+  for (const _step of ['blue', 'pink']) await teacher.next('class step');
   await room.pass(15_000);
-  await teacher.offers('scene');
+  await teacher.offers('class step');
   await teacher.press('PageDown');
-  await room.until('the outcome', () => teacher.shows.scene!.outcomes.split, 7_000);
+  await room.until('the outcome', () => teacher.shows.activity!.slides, 7_000);
 });
 
-test('MOVE-4 the board’s scene keeps its result when it’s opened again', async () => {
-  const { room, teacher } = await classAt([{ watch: 'board' }], 4);
-  for (const _step of ['split', 'predict', 'heal']) await teacher.next('scene');
-  const { outcomes, step, edition } = sceneIn(room)!;
-  for (const watch of ['gossip', 'clocks', 'board'] as const) {
-    await room.pass(2_000);
-    await teacher.choose({ do: 'open', item: { watch } });
+test('SIDES-1 the wall falls with its lab, and ‘Start again’ begins on empty lists', async () => {
+  const { room, teacher } = await classOnBoard();
+  const things = () => quotesIn(...listsOn(teacher.shows.activity!.liveSlide!));
+  for (const leaving of ['play again', 'free board'] as const) {
+    expect(things()).toEqual([]);
+    await room.until('everybody’s things', () => things().length === 4);
+    await teacher.next('class step');
+    await teacher.click(leaving);
+    expect(classWallOf(room.server.roomState)).toBeNull();
   }
-  await room.until('the scene', () => sceneIn(room));
-  expect(sceneIn(room)).toMatchObject({ outcomes: { split: outcomes.split! }, step, edition });
+  await room.isFullMesh();
 });
 
-test('MOVE-4 a scene that was left while split goes on with what its sides’ meeting has kept', async () => {
-  const { room, teacher, students } = await classAt([{ watch: 'board' }, QUESTION], 4);
-  async function leaveAndReturn(): Promise<void> {
-    await room.pass(20_000);
-    for (const index of [1, 0]) {
-      await teacher.act(({ session }) => session.perform({ do: 'enter item', index }));
-      await room.pass(5_000);
-    }
+test('SIDES-2 the saved lesson keeps each round as it was, whatever is written later', async () => {
+  const { teacher, students, room } = await classOnBoard();
+  const shown = [];
+  for (const _round of ['first', 'second']) {
+    shown.push((await teacher.playClassSteps(5_000)).slides);
+    const key = fieldKey(labIn(room)!.classRound!, 'apart');
+    await students[0].act(({ netsplit }) => netsplit.board.insert(key, 0, 'late'));
+    await teacher.click('play again');
   }
-  await teacher.next('scene');
-  await leaveAndReturn();
-  const { split } = sceneIn(room)!.outcomes;
-  expect(stepOf(sceneIn(room)!).name).toBe('last write wins');
-  expect(new Set(split!.things.map(({ by }) => by))).toEqual(new Set(students.map(({ id }) => id)));
-  expect(split!.things.map(({ fate }) => fate)).toContain('lost');
-
-  for (const _step of ['crdt', 'disagree']) await teacher.next('scene');
-  await leaveAndReturn();
-  expect(stepOf(sceneIn(room)!).name).toBe('decided');
-  expect(students[0].shows.scene).toMatchObject({ wall: null, outcomes: { split, dispute: {} } });
-});
-
-test('MOVE-4 the saved lesson keeps a scene’s results when another scene begins, until a new class does', async () => {
-  const { room, teacher } = await classAt([{ watch: 'board' }], 4);
-  const savedOutcomes = () => playedScenesOf(teacher.shows.roomState).map(({ outcomes }) => outcomes);
-  const shownOutcomes = [];
-  for (const _scene of ['first', 'second']) {
-    for (const _step of ['split', 'predict', 'heal']) await teacher.next('scene');
-    shownOutcomes.push(sceneIn(room)!.outcomes);
-    await teacher.click('restart scene');
-  }
-  await teacher.click('restart scene');
-  expect(savedOutcomes()).toEqual(shownOutcomes);
-  await teacher.click('new class');
-  expect(savedOutcomes()).toEqual([]);
+  expect(teacher.shows.rounds.map(({ slides }) => slides)).toEqual(shown);
+  expect(shown.map((slides) => fatesOn(slides!).length)).toEqual([4, 4]);
 });
 
 test('MOVE-3 presses on a page that is still loading its lesson do nothing', async () => {
@@ -454,11 +438,10 @@ describe('LEAD-12 the lesson goes on after the teacher’s laptop has slept for 
   });
 
   test('and the board’s wall stands meanwhile', async () => {
-    const { room, teacher, students } = await classAt([{ watch: 'board' }], 4);
-    await teacher.next('scene');
+    const { room, teacher, students } = await classOnBoard();
+    await teacher.next('class step');
     await sleep(room);
     expect(students.map(({ openLinks }) => openLinks.length)).toEqual([1, 1, 1, 1]);
-    for (const _step of ['predict', 'heal']) await teacher.next('scene');
-    expect(teacher.shows.scene!.outcomes.split!.things).toHaveLength(4);
+    expect(fatesOn((await teacher.playClassSteps(5_000)).slides!)).toHaveLength(4);
   });
 });

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { sample } from '../../support/matrix.ts';
 import { endEverywhere, type Plan } from '../../support/simulated/ended-rounds.ts';
@@ -19,7 +19,7 @@ const CLASSES: readonly Omit<Plan, 'variant'>[] = [
 const total = { endings: 0, pictures: 0 };
 afterAll(() => console.table(total));
 
-test.for(LABS)(
+test.for(TEAM_LABS)(
   'LAB-14 no page throws or shows a hole, whenever a round of $name ends, and whoever has left',
   async ({ name, load }) => {
     const lab = withSystemModels((await load()).default);

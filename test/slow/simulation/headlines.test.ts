@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { resultOf } from '#src/lesson/observer/lead-view.ts';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import {
   type AnyLab,
@@ -193,7 +193,7 @@ const isSame = (said: number, { value, isShare }: Measurement) => Math.abs(said 
 /** CI plays a sample that has every variant, and `npm run test:all` plays every combination. */
 const EVERY = tries(17, 1);
 
-test.each(LABS)('the headline and the table of $name count the same', async ({ name, load }) => {
+test.each(TEAM_LABS)('the headline and the table of $name count the same', async ({ name, load }) => {
   const lab: AnyLab = withSystemModels((await load()).default);
   const cases = Object.entries({ 'As it is': {}, ...lab.variants }).flatMap(([variant, some]) =>
     SIZES.flatMap((size) => WAYS.map((way) => ({ variant, some, size, way }))),
@@ -201,7 +201,7 @@ test.each(LABS)('the headline and the table of $name count the same', async ({ n
   const problems: string[] = [];
   let compared = 0;
   cases.forEach(({ variant, some, size, way }, i) => {
-    if ((i + LABS.findIndex((one) => one.name === name)) % EVERY > 0) return;
+    if ((i + TEAM_LABS.findIndex((one) => one.name === name)) % EVERY > 0) return;
     const settings = { ...defaultSettings(lab), ...some };
     const { groups } = playRound(played(lab, way, i), settings, i, {
       nodes: Math.max(size, MIN_NODES, sumOf(lab.groups?.(settings) ?? [])),

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { type Diagram, VERDICT_MOMENT } from '#src/room/activity/diagram.ts';
@@ -71,7 +71,7 @@ function momentsIn(diagram: Diagram): readonly number[] {
 const TOLD = (await labsWithSlides()).map(({ name }) => name);
 
 const PLAYED = sample(
-  LABS.filter(({ name }) => !TOLD.includes(name)),
+  TEAM_LABS.filter(({ name }) => !TOLD.includes(name)),
   {
     name: 'pictures of results',
     oneIn: 3,

@@ -2,7 +2,7 @@ import * as automerge from '@automerge/automerge';
 import { expect, test } from 'vitest';
 import { SIMULATIONS, WITH_AUTOMERGE } from '#src/course/simulations.ts';
 import { campaign, type FailedSeed } from '#src/simulator/scenarios/campaign.ts';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import { compareWithTheory } from '#src/simulator/rounds/lab-statistics.ts';
@@ -17,7 +17,7 @@ test.each([...SIMULATIONS, WITH_AUTOMERGE.from(automerge)])('scenario $name hold
 });
 
 /** The first two seeds are classes in which somebody reloads or has played before. `slow/src/course/labs/choices.test.ts` has others. */
-test.each(LABS)('LAB-1 the lab $name measures what theory says, and ends', async ({ load }) => {
+test.each(TEAM_LABS)('LAB-1 the lab $name measures what theory says, and ends', async ({ load }) => {
   const lab: AnyLab = withSystemModels((await load()).default);
   // In CI, `headlines.test.ts` plays the variants.
   const variants = Object.fromEntries(Object.entries(lab.variants).slice(0, tries(0, Infinity)));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import {
   type AnyLab,
   defaultSettings,
@@ -20,7 +20,7 @@ const SETTINGS_THAT_RACE: { readonly [lab: string]: object } = { 'two-generals':
 
 type LimitOf = (question: string, usualMs: number) => number;
 
-const labs = (await Promise.all(LABS.map(async ({ load }) => (await load()).default as AnyLab))).filter(
+const labs = (await Promise.all(TEAM_LABS.map(async ({ load }) => (await load()).default as AnyLab))).filter(
   ({ choices }) => choices,
 );
 

@@ -31,6 +31,8 @@ export interface Glance {
 
 /** Sees what the teacher's page knows, and also which phones the rehearsal has put to sleep. */
 export class ClassWatch {
+  /** All who have been asleep at some glance. */
+  readonly sleepers = new Set<NodeId>();
   readonly #teacher: Teacher;
   readonly #sleepingPhones: () => readonly NodeId[];
   /** The keys of the page's events that have been fetched. */
@@ -73,13 +75,14 @@ export class ClassWatch {
       else if (!node?.present) absences.set(id, 'gone');
       else if (node.state === 'joining') absences.set(id, 'still arriving');
     }
+    for (const [id, absence] of absences) if (absence === 'asleep') this.sleepers.add(id);
     const absent = [...absences.keys()];
     const waitOf = (what: string, awaited: readonly NodeId[]): Wait | null =>
       awaited.length === 0 ? null : { what, whom: awaited.map((id) => `${this.#names.get(id)} (${absences.get(id)})`) };
 
     const lab = activity?.lab ? await fetchLab(activity.lab) : null;
     let wait: Wait | null = null;
-    if (lab && activity?.phase === 'play') {
+    if (lab && activity?.phase === 'play' && !activity.classRound) {
       const isQuiet = !news.some(({ type }) => type === 'note');
       const { label } = scriptOf(lab, activity.settings)[activity.step]!;
       wait = waitOf(`The round, at ‘${label}’,`, awaitedInRound(lab, activity, this.#events, absent, isQuiet));
@@ -111,8 +114,7 @@ async function readTeachersPage(fetched: Set<string>) {
   for (const event of news) fetched.add(keyOf(event));
   const [answered = 0, of = 0] = document.querySelector('[data-testid="answered"]')?.textContent?.match(/\d+/g) ?? [];
   const isBusy = next === null && at < steps.length;
-  const showsResult = lesson.activity?.kind === 'scene' && lesson.activity.step > 0 && lesson.activity.wall === null;
-  const isFreePlay = choices.watching !== null && !showsResult;
+  const isFreePlay = choices.watching !== null && (activity === null || activity.phase === 'play');
   return {
     at,
     next,

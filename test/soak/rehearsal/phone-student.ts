@@ -134,7 +134,7 @@ export class PhoneStudent {
         this.#lastPosition = now;
         if (offers.length === 0) return this.#addThing(add).then(() => reportInput('moves'));
         const offer = this.#oneOf(offers);
-        return this.#tap(offer, await offer.innerText());
+        return this.#tap(offer, await offer.innerText()).then(() => reportInput('moves'));
       }
       const mayWrite = await area.isVisible();
       if (mayWrite || (await send.isVisible())) {
@@ -178,7 +178,7 @@ export class PhoneStudent {
     await counts(areAllSeen, lost).finally(() => this.phone.commit());
   }
 
-  /** In the board's scene. The last word is still being composed when the finger comes down on ‘Add’. */
+  /** In a class lab. The last word is still being composed when the finger comes down on ‘Add’. */
   async #addThing(add: Locator): Promise<void> {
     const thing = WORDS[this.kind][this.#sentences++ % WORDS[this.kind].length]!;
     await this.#tap(this.phone.page.locator('#thing'), 'the input');

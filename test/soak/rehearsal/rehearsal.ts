@@ -10,8 +10,9 @@ import { Classroom } from '../../support/tabs/classroom.ts';
 import { none, type Soak, told } from '../soak.ts';
 import { saveContactSheet } from './contact-sheet.ts';
 import { RehearsedClass } from './rehearsed-class.ts';
-import { countsOf, type Report } from './report.ts';
+import { countsOf, type Report, inSeconds } from './report.ts';
 import { PHONE_KINDS } from './phone-student.ts';
+import { timeProjector } from './projector-timer.ts';
 
 const DEFAULT_PLAN = 'first-lesson';
 
@@ -23,7 +24,15 @@ export const rehearsal: Soak = async ({ plan: wanted, tell }) => {
   let report: Report;
   try {
     const rehearsed = await RehearsedClass.gather(classroom, CLASS_SIZES.class);
+    const times = await timeProjector(rehearsed.teacher.page);
     report = await rehearsed.teach(plan, (step) => tell(`\n${step}`));
+    tell(`\n${rehearsed.sleeperCount} were asleep at some time.`);
+    // A page that hangs wouldn't answer.
+    if (report.failure === null) {
+      const { longestStillMs, resultDelaysMs } = await times.jsonValue();
+      tell(`In a round, the projector stood still for ${inSeconds(longestStillMs)} at most.`);
+      tell(`The results came ${resultDelaysMs.map(Math.round).join(', ')} ms after their last steps.`);
+    }
   } finally {
     await classroom.close();
   }

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Page } from 'playwright-core';
+import type { Page, JSHandle } from 'playwright-core';
 import { PAUSES_MS } from '#client/session/simulated/behaviour.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
 import { type Plan, titleOf } from '#src/lesson/plan/plan.ts';
@@ -17,6 +17,7 @@ import { inSeconds, type Report, StepReport } from './report.ts';
 import { MAX_WAIT_MS, WaitTimer } from './waits.ts';
 import { LAB } from '../../support/tabs/controls.ts';
 import { NAMING_HELPER } from '../../support/browsers/browser.ts';
+import type { SimulatedConsole } from '#client/session/simulated/simulated-students.ts';
 
 /** How long the teacher and the sleepy phone take for things. */
 export interface Pace extends Naps {
@@ -43,6 +44,7 @@ export const USUAL_PACE: Pace = {
 const PROJECTOR = { width: 1280, height: 720 };
 const LARGE_PROJECTOR = { width: 1920, height: 1080 };
 
+const SEATS_PER_NAP = 12;
 const GLANCE_EVERY_MS: Milliseconds = 500;
 
 /** By then, a round has usually got beyond its first step. */
@@ -61,7 +63,13 @@ const isRunning = ({ next }: Glance) => next === LAB.endRound || next === LAB.st
 
 /** Differs whenever the lesson has moved on. */
 const positionOf = (glance: Glance) =>
-  [glance.at, glance.activity?.number, glance.activity?.phase, glance.moment, isRunning(glance) || glance.next].join();
+  [
+    glance.at,
+    glance.activity?.number,
+    glance.activity?.phase,
+    glance.moment,
+    isRunning(glance) || [glance.next, glance.activity?.step],
+  ].join();
 
 /** A teacher with a clicker, three students on phones, and simulated ones with habits. */
 export class RehearsedClass {
@@ -74,9 +82,19 @@ export class RehearsedClass {
   readonly #waits = new WaitTimer();
   readonly #steps = [new StepReport(0, 'The class arrives')];
   readonly #ending = new AbortController();
+  readonly #simulated: JSHandle<SimulatedConsole[]>;
+  /** The plan's step in which phones were last put to sleep. */
+  #nappedAt = -1;
   #latest: Glance | null = null;
 
-  private constructor(teacher: Teacher, teachersErrors: string[], students: readonly PhoneStudent[], pace: Pace) {
+  private constructor(
+    teacher: Teacher,
+    teachersErrors: string[],
+    students: readonly PhoneStudent[],
+    simulated: JSHandle<SimulatedConsole[]>,
+    pace: Pace,
+  ) {
+    this.#simulated = simulated;
     this.teacher = teacher;
     this.students = students;
     this.#pace = pace;
@@ -98,9 +116,12 @@ export class RehearsedClass {
     for (const kind of PHONE_KINDS)
       students.push(await PhoneStudent.join(kind, await Phone.in(classroom.browser), classroom.joinUrl));
     await teacher.page.evaluate(NAMING_HELPER);
-    const joining = teacher.classmates(size - students.length, { alive: true, habits: true });
-    await withinStepLimit(joining, 'The simulated students didn’t join');
-    return new RehearsedClass(teacher, errors, students, pace);
+    const joining = teacher.page.evaluateHandle(
+      (count) => window.netsplit!.teacher!.classmates(count, { alive: true, habits: true }),
+      size - students.length,
+    );
+    const simulated = await withinStepLimit(joining, 'The simulated students didn’t join');
+    return new RehearsedClass(teacher, errors, students, simulated, pace);
   }
 
   /** It never rejects: if the plan can't be taught to its end, the report has the steps until then, and says why. */
@@ -131,6 +152,10 @@ export class RehearsedClass {
     return { title: plan.title, steps: this.#steps, failure };
   }
 
+  get sleeperCount(): number {
+    return this.#watch.sleepers.size;
+  }
+
   get #step(): StepReport {
     return this.#steps.at(-1)!;
   }
@@ -158,9 +183,29 @@ export class RehearsedClass {
     for (;;) {
       await delay(GLANCE_EVERY_MS, null, { signal: this.#ending.signal });
       this.#latest = await this.#watch.glance();
+      await this.#startNaps();
       this.#noteWait(this.#waits.see(this.#latest.wait, performance.now()));
       this.#noteErrors();
     }
+  }
+
+  /** Habits alone put a sixth of a class to sleep. So in each lab, some more phones lock just as its round has begun. */
+  async #startNaps(): Promise<void> {
+    const { at, activity } = this.#now;
+    if (activity?.phase !== 'play' || activity.step === 0 || at === this.#nappedAt) return;
+    this.#nappedAt = at;
+    await this.#simulated.evaluate(
+      (consoles, { item, seatsPerNap, asleepMs }) => {
+        // Those with habits sit on odd seats.
+        for (const student of consoles
+          .filter((_, seat) => seat % seatsPerNap === (2 * item) % seatsPerNap)
+          .slice(0, consoles.length / seatsPerNap)) {
+          void student.sleep();
+          setTimeout(() => void student.wake(), asleepMs);
+        }
+      },
+      { item: at, seatsPerNap: SEATS_PER_NAP, asleepMs: this.#pace.asleepMs },
+    );
   }
 
   #noteWait(sentence: string | null): void {

@@ -331,7 +331,6 @@ export class LedClass {
       }
       case 'load':
       case 'find example':
-      case 'judge':
         throw new Error(`The model labs need no ‘${effect.type}’.`);
     }
   }

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { teamsOf } from '#src/lesson/lab-kit/endings.ts';
 import { type AnyLab, type AnyLabTypes, defaultSettings, type PlayerGroups, sumOf } from '#src/lesson/lab-kit/lab.ts';
 import { slidesOf } from '#src/lesson/lab-kit/telling.ts';
@@ -14,7 +14,7 @@ import { imagineIn } from '#src/simulator/what-if/imagine.ts';
 /** Simulated rounds of the labs that tell their facts as slides. */
 
 export async function labsWithSlides(): Promise<AnyLab[]> {
-  const labs = await Promise.all(LABS.map(async ({ load }) => (await load()).default));
+  const labs = await Promise.all(TEAM_LABS.map(async ({ load }) => (await load()).default));
   return labs.filter(({ telling }) => telling);
 }
 

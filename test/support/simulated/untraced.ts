@@ -3,7 +3,7 @@ import { QUEUE_CAPACITY, SPIKE, TIMEOUT_MS, WORKERS } from '#src/course/labs/slo
 import { type AnyLab, type AnyLabTypes, type Message, type Seen, sumOf } from '#src/lesson/lab-kit/lab.ts';
 import type { Actor, Panel, Slide, Thing } from '#src/room/slides/slide.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
-import { textOf, type Words } from '#src/room/slides/words.ts';
+import { textOf, type Words, isQuote } from '#src/room/slides/words.ts';
 
 /** Checks a slide's solid panels against the trace of their round, without the lab's own `analyse`. */
 
@@ -197,7 +197,12 @@ function claimsIn(value: unknown, field = '', about: readonly string[] = []): Cl
   if (typeof value !== 'object' || value === null || field === 'arrows') return [];
   if (WORD_FIELDS.includes(field)) {
     const words = value as Words;
-    return [{ words, about: [...about, ...words.flatMap((part) => (typeof part === 'string' ? [] : part.node))] }];
+    return [
+      {
+        words,
+        about: [...about, ...words.flatMap((part) => (typeof part === 'string' || isQuote(part) ? [] : part.node))],
+      },
+    ];
   }
   const { id, around, groups } = value as { id?: string; around?: string[]; groups?: string[][] };
   return Object.entries(value).flatMap(([name, each]) =>

@@ -165,6 +165,8 @@ export const STUDENT = {
 
 /** Gossip, clocks and the election, on both kinds of page. */
 export const WATCH = {
+  curves: 'Curves',
+  timeline: 'Timeline',
   spreadRumour: 'Spread a rumour',
   newRumour: 'A new rumour',
   startRumour: 'Start a rumour',
@@ -196,17 +198,16 @@ export const BOARD = {
   ofClass: 'The class’s board',
   free: 'Free board',
   task: 'The task',
+  labs: 'The board’s labs',
+  awayRows: 'Written while cut off',
   changeTask: 'Change the task',
   setTask: 'Set the task',
   add: 'Add',
   split: 'Split in two',
   drawWall: 'Draw a wall',
   heal: 'Heal',
-  blueSide: 'Blue side',
   anySide: /^Side \d/,
   becomeCaptain: 'Make me captain',
-  everythingStays: 'Everything from both sides',
-  addingWins: 'Adding wins',
   startAgain: 'Start again',
   renew: 'New board',
   crdtOfPhones: 'The CRDT that phones write in',

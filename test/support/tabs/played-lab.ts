@@ -1,4 +1,4 @@
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { labOf } from '#src/room/lesson.ts';
 import type { Student } from './classroom.ts';
 import type { Teacher } from './teacher.ts';
@@ -31,7 +31,7 @@ export interface LessonState {
   readonly measures: { readonly [name: string]: { readonly value: number } };
 }
 
-export const labTitle = (name: string): string => LABS.find((lab) => lab.name === name)!.title;
+export const labTitle = (name: string): string => TEAM_LABS.find((lab) => lab.name === name)!.title;
 
 export const lessonOf = (teacher: Teacher) => teacher.callConsole('lesson', []) as Promise<LessonState | null>;
 
@@ -88,8 +88,13 @@ export async function startLab(teacher: Teacher, students: readonly Student[], n
     what: 'all answers',
     deadlineMs: PLAYED_MS,
   });
-  await teacher.callConsole('next', []);
-  await teacher.callConsole('next', []);
+  await startRound(teacher);
+}
+
+/** Goes on from the lab's question or its votes, and through its briefing. */
+export async function startRound(teacher: Teacher): Promise<void> {
+  do await teacher.callConsole('next', []);
+  while ((await lessonOf(teacher))!.phase === 'answers');
 }
 
 /** From the question to the result. */

@@ -22,8 +22,6 @@ export async function putOnPhones(projector: Page, view: string): Promise<void> 
   await button(projector, TEACHER.takeAway).waitFor();
 }
 
-/** The board opens with its task. The text, the list and the counter are one click further. */
 export async function openFreeBoard(projector: Page): Promise<void> {
   await press(projector, BOARD.open);
-  await press(projector, BOARD.free);
 }

@@ -1,8 +1,9 @@
 import type { Page } from 'playwright-core';
 import { until } from '../until.ts';
 import type { Teacher } from './teacher.ts';
-import { LAB, LEARN } from './controls.ts';
+import { LAB, LEARN, BOARD } from './controls.ts';
 import { sees } from './parts.ts';
+import { labNamed } from '#src/course/contents.ts';
 
 /** Teaches a plan as a teacher with a clicker does. */
 
@@ -67,5 +68,18 @@ export async function learnLab(page: Page): Promise<void> {
   await page.locator('.answers button').first().click();
   const stop = playAlong(page);
   const onward = guideOf(page).getByRole('button', { name: LEARN.onward });
-  await onward.waitFor({ timeout: ROUND_MS }).finally(stop);
+  // A briefing, and the steps of a class lab, go at the learner's pace.
+  const paced = guideOf(page).locator('button.main:not([aria-disabled="true"])').filter({ hasNotText: LEARN.onward });
+  const isOver = async () => {
+    await paced.evaluateAll(([shown]) => (shown as HTMLElement | undefined)?.click());
+    return onward.isVisible();
+  };
+  await until(isOver, { what: 'the lab’s end', deadlineMs: ROUND_MS, everyMs: 500 }).finally(stop);
+}
+
+/** The labels of ‘Next’ from a lab's votes until its round ends by itself. */
+export async function labelsToPlay(name: string): Promise<string[]> {
+  const { briefing = [], classPlay } = (await labNamed(name))!;
+  const steps = classPlay ? [...classPlay.steps.slice(1).map(({ label }) => label), BOARD.heal] : [];
+  return [...briefing.map((_slide, index) => (index === 0 ? 'How to play' : 'Go on')), LAB.play, ...steps];
 }

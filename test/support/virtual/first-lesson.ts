@@ -4,8 +4,9 @@ import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts'
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { VirtualClass } from './virtual-class.ts';
 
-/** How long the teacher gives the class to answer, or to write on the board. */
-const WORKING_MS: Milliseconds = 18_000;
+/** How long the teacher gives the class to write on the board. */
+const WORKING_MS: Milliseconds = 6_000;
+const PER_WRITER_MS: Milliseconds = 500;
 
 /** The round has shown the right answer, and no slide had to be played again by the simulator. */
 export function expectItsPoint({ name, outcome, answers, slides, broken }: TeacherActivityView): void {
@@ -30,23 +31,18 @@ export async function teachFirstLesson(room: VirtualClass, onOpened?: (index: nu
     await teacher.next('step');
     expect(teacher.shows.plan!.itemIndex).toBe(index);
     await onOpened?.(index);
-    if (!('watch' in item)) {
-      await room.until('all answers', () => {
-        const { answeredCount = 0, expectedCount = 0 } = teacher.shows.activity ?? {};
-        return answeredCount >= Math.max(students.length, expectedCount);
-      });
-      await teacher.next('answers');
-      await teacher.next('play');
-      const result = await teacher.reaches('result');
-      expect(result.dropoutNames, result.name).toEqual([]);
-      if ('lab' in item) expectItsPoint(result);
-      for (const student of students) await student.reaches('result');
-    }
-    while ((await teacher.offers()).kind !== 'step') {
-      const { scene } = teacher.shows;
-      if (scene && (scene.wall || scene.step === 0)) await room.pass(WORKING_MS);
-      await teacher.next();
-    }
+
+    await room.until('all answers', () => {
+      const { answeredCount = 0, expectedCount = 0 } = teacher.shows.activity ?? {};
+      return answeredCount >= Math.max(students.length, expectedCount);
+    });
+    await teacher.startRound();
+    if (teacher.shows.activity!.classRound) await teacher.playClassSteps(WORKING_MS + students.length * PER_WRITER_MS);
+    const result = await teacher.reaches('result');
+    expect(result.dropoutNames, result.name).toEqual([]);
+    if ('lab' in item) expectItsPoint(result);
+    for (const student of students) await student.reaches('result');
+    while ((await teacher.offers()).kind !== 'step') await teacher.next();
   }
   await teacher.next('step');
 }

@@ -466,8 +466,23 @@ export class TeacherWindow extends Tab<TeacherPage> {
   /** Opens a lab, and presses ‘Next’ until its round runs. */
   async startLab(name: string, settings?: TeacherActivityView['settings']): Promise<void> {
     await this.order((teacher) => teacher.open(name, settings));
+    await this.startRound();
+  }
+
+  /** Goes from the open question through the lab's briefing, if it has one. */
+  async startRound(): Promise<void> {
     await this.next('answers');
+    while ((await this.offers()).kind === 'brief') await this.next('brief');
     await this.next('play');
+  }
+
+  /** Gives the class this long for each remaining step of a class lab, and heals its wall. */
+  async playClassSteps(stepMs: Milliseconds): Promise<TeacherActivityView> {
+    while ((await this.offers()).kind === 'class step') {
+      await this.room.pass(stepMs);
+      await this.next('class step');
+    }
+    return this.reaches('result');
   }
 
   /** Goes to the last step of a result. */

@@ -8,18 +8,18 @@
   import BoardView from './BoardView.svelte';
   import LabBoard from './LabBoard.svelte';
   import OfferCrdt from './OfferCrdt.svelte';
-  import OwnScene from './scene/OwnScene.svelte';
+  import OwnClassPlay from './OwnClassPlay.svelte';
 
   /**
-   * The class's shared board on a student's page. It picks the view: the scene (a scripted split and heal that the
-   * teacher leads), a lab's single text, or all fields. The replica belongs to the node, and outlives this component.
+   * The class's shared board on a student's page. It picks the view: a class lab's step,
+   * a team lab's single text, or all fields. The replica belongs to the node, and outlives this component.
    */
   const props: { studentNode: StudentNode; snapshot: StudentSnapshot; actions: StudentActions } = $props();
   const session = untrack(() => new BoardSession(props.studentNode));
   /** A snapshot of the replica if its status is 'open', and otherwise why there's none. */
   const { state: board } = $derived(session);
   const { snapshot, actions } = $derived(props);
-  const { activity, scene } = $derived(snapshot);
+  const { activity } = $derived(snapshot);
   setHidden(() => session.hidden);
 
   onMount(() => {
@@ -28,10 +28,17 @@
   });
 </script>
 
-{#if scene}
-  <!-- A scene begins on a wiped board, which is a new edition. This node may still have the one before. -->
-  {@const view = board.status === 'open' && board.edition === scene.edition ? board : null}
-  <OwnScene {scene} {snapshot} {actions} {view} boardActions={session} />
+{#if activity?.classRound}
+  {@const view = board.status === 'open' && board.edition === activity.classRound.edition ? board : null}
+  <OwnClassPlay
+    round={activity.classRound}
+    step={activity.classStep}
+    cast={activity.cast}
+    {snapshot}
+    {actions}
+    {view}
+    boardActions={session}
+  />
 {:else if board.status === 'open' && activity?.focus}
   <!-- A lab with a `focus` compares only certain fields and merge engines. -->
   <LabBoard view={board} actions={session} {activity} />

@@ -1,4 +1,3 @@
-import { isSceneKey } from '#src/lesson/board-scene/edits.ts';
 import type { Comparer } from '#src/protocols/merge/comparison/comparison.ts';
 import type { Atom, BoardValue, EngineName } from '#src/protocols/merge/engine.ts';
 import {
@@ -24,6 +23,7 @@ import { drawnText } from '../../../views/board/drawn-text.ts';
 import { isTeamText } from '../../../session/student/board/board-teams.ts';
 import { DEFAULT_KEYS } from '../../../session/student/board/default-board-fields.ts';
 import type { LedgerExcerpt } from './comparing/requests.ts';
+import { isClassLabKey } from '#src/lesson/lab-kit/class-play.ts';
 
 /**
  * The view model of a node's replica of the class's shared board. Every edit goes to several merge engines (last write
@@ -142,7 +142,7 @@ const isDefaultField = (kind: FieldKind, key: string) =>
 
 /**
  * The ids of the fields that a page draws. The earliest fields are kept, so a flood of new ones pushes none out. The
- * fields of the board's scene (a scripted demonstration with its own view) are never among them.
+ * fields of class labs are never among them.
  *
  * @param teamTextKey the key of this team's text. The texts of other teams are left out
  */
@@ -153,7 +153,7 @@ export function shownFieldIds(records: readonly EditRecord[], teamTextKey: strin
     if (fieldIds.size === DEFAULT_KINDS.length + MAX_FIELDS_SHOWN) break;
     const count = fieldCountByAuthor.get(edit.author.node) ?? 0;
     if (count === MAX_FIELDS_PER_AUTHOR || fieldIds.has(fieldIdOf(edit.action))) continue;
-    if (isDefaultField(fieldKindOf(edit.action), edit.action.key) || isSceneKey(edit.action.key)) continue;
+    if (isDefaultField(fieldKindOf(edit.action), edit.action.key) || isClassLabKey(edit.action.key)) continue;
     fieldCountByAuthor.set(edit.author.node, count + 1);
     fieldIds.add(fieldIdOf(edit.action));
   }
@@ -167,7 +167,7 @@ export function shownFieldsOf(
   teamTextKey: string,
 ): Pick<OpenBoard, 'fields' | 'omittedFieldCount'> {
   const addedFields = FIELD_KINDS.flatMap((kind) => Array.from(board[kind].keys(), (key) => ({ kind, key }))).filter(
-    ({ kind, key }) => !isDefaultField(kind, key) && !isSceneKey(key),
+    ({ kind, key }) => !isDefaultField(kind, key) && !isClassLabKey(key),
   );
   const shownFields = addedFields.filter((field) => shownIds.has(fieldId(field)));
   const fields = [...defaultFields(teamTextKey), ...shownFields].map(({ kind, key }) =>

@@ -67,10 +67,12 @@
 
 <section class="lesson" class:pictured={activity.phase === 'play' && activity.ownPicture} aria-labelledby="lesson">
   <p class="title muted">
-    {activity.isLab || isQuestionShown ? activity.title : questionText}
+    <span>{activity.isLab || isQuestionShown ? activity.title : questionText}</span>
     {#if activity.team !== null}<b>{activity.team}</b>{/if}
   </p>
-  {#if isQuestionShown}
+  {#if activity.briefingSlide}
+    <div id="lesson"><SlideList slides={[activity.briefingSlide]} cast={[]} place="column" /></div>
+  {:else if isQuestionShown}
     <p class="setup">{scenario}</p>
     <h2 id="lesson">{questionText}</h2>
     <div class="answers">
@@ -165,8 +167,8 @@
             : ''}.
         </p>
       {/if}
-      {#if activity.isLab}
-        <p>{explanation}</p>
+      {#if activity.isLab}<p>{explanation}</p>{/if}
+      {#if activity.isLab && !activity.classRound}
         {#await import('./AfterRound.svelte') then { default: AfterRound }}
           <Boundary what="‘What if?’">
             <AfterRound {activity} />
@@ -327,7 +329,14 @@
       font-size: var(--size-text);
     }
 
+    /* The team's name moves beside ‘You are’. */
     .pictured .title {
+      justify-content: end;
+      height: 0;
+      margin-bottom: calc(-1 * var(--gap-1));
+    }
+
+    .pictured .title span {
       display: none;
     }
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { scrollable } from '../../../ui/dom/scrollable.ts';
   import type { ClocksView } from '../../../session/student/snapshot/student-snapshot.ts';
-  import { timeToTheMinute, timeToTheSecond } from '../../../views/words/time-words.ts';
+  import { timeToTheMinute, timeToTheSecond } from '../../../platform/time-words.ts';
 
   /**
    * This node's wall clock, Lamport clock and vector clock. The logical clocks only count notes, which are the messages

@@ -1,6 +1,6 @@
 import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
 import { listOf } from '../../../ui/list.ts';
-import { roundedDuration } from '../../../views/words/time-words.ts';
+import { roundedDuration } from '../../../platform/time-words.ts';
 import { shortNameList } from '../../../views/words/sentences.ts';
 
 const MAX_NAMED_PEERS = 2;

@@ -16,6 +16,8 @@
   import { FRAMES } from '../../../views/slides/layout/panels.ts';
   import Picture from '../../../views/slides/Picture.svelte';
   import TeamsSlide from './TeamsSlide.svelte';
+  import PulledPlugs from '../../../views/stage/PulledPlugs.svelte';
+  import { unpluggerOf } from '../../../views/mesh/drawn-mesh.ts';
 
   /**
    * The slide that covers the picture of the mesh during an activity (a lab, or a question of the teacher's own): its
@@ -53,7 +55,16 @@
   {/if}
 {/snippet}
 
-{#if activity.classPanels}
+{#if activity.briefingSlide}
+  <section class="slide pictured" aria-label="How to play">
+    <Slide slide={activity.briefingSlide} cast={[]} place="projector" />
+  </section>
+{:else if activity.liveSlide}
+  <section class="slide pictured live" aria-label="The class’s board">
+    <Slide slide={activity.liveSlide} cast={activity.cast} place="projector" />
+    <PulledPlugs nodes={classSnapshot.classMoment.nodes.map((node) => ({ ...node, unpluggedBy: unpluggerOf(node) }))} />
+  </section>
+{:else if activity.classPanels}
   <TeamsSlide {activity} shownCount={activity.cards.length}>
     <Picture panels={activity.classPanels} cast={activity.cast} frame={FRAMES.live} isLive />
   </TeamsSlide>
@@ -91,3 +102,10 @@
     {/if}
   </Result>
 {/if}
+
+<style>
+  .live {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+</style>

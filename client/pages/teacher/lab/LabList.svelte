@@ -1,6 +1,5 @@
 <script lang="ts">
   import { CHAPTERS, LABS } from '#src/course/contents.ts';
-  import { playedScenesOf } from '#src/room/lesson.ts';
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
@@ -30,8 +29,6 @@
   let openingLabName = $state<string | null>(null);
   const playedLabNames = $derived(new Set(snapshot.rounds.map(({ name }) => name)));
   const nextLab = $derived(LABS.find(({ name }) => !playedLabNames.has(name)) ?? LABS[0]!);
-  /** Whether the class has got a result in the guided exercise on the shared text board, which isn't a lab. */
-  const hasBoardResult = $derived(playedScenesOf(snapshot.roomState).length > 0);
   const disabled = $derived(openingLabName !== null);
 
   async function openLab(name: string): Promise<void> {
@@ -74,13 +71,16 @@
     {#each SERVICE_BUTTONS as [service, label] (service)}
       <Button
         disabled={disabled || snapshot.nodes.length === 0}
-        onclick={() => void actions.press({ do: 'open', item: { watch: service } })}>{label}</Button
+        onclick={() =>
+          void actions.press(
+            service === 'board' ? { do: 'open free board' } : { do: 'open', item: { watch: service } },
+          )}>{label}</Button
       >
     {/each}
   </p>
   <UnplugSwitch {snapshot} {actions} />
 </section>
-{#if snapshot.rounds.length > 0 || hasBoardResult}<LessonDownloads {snapshot} {classSnapshot} />{/if}
+{#if snapshot.rounds.length > 0}<LessonDownloads {snapshot} {classSnapshot} />{/if}
 <nav aria-label="Labs">
   {#each CHAPTERS as { title, labs } (title)}
     <h3>{title}</h3>

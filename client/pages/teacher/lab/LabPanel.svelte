@@ -12,6 +12,7 @@
   import { shortNameList } from '../../../views/words/sentences.ts';
   import StepList from '../../../views/round/StepList.svelte';
   import MoveButton from '../presenting/MoveButton.svelte';
+  import { variantItemsOf } from '../../../views/round/variant-items.ts';
 
   /**
    * The side panel of the open activity: a lab, or a question of the teacher's own. Its content follows the phases:
@@ -150,16 +151,14 @@
     </details>
   </section>
 {/if}
-{#if !isQuestion && (activity.phase === 'play' || activity.phase === 'result')}
+{#if !isQuestion && !activity.classRound && (activity.phase === 'play' || activity.phase === 'result')}
   <section><Code lab={activity.name} selected={null} /></section>
 {/if}
-{#if controls && activity.phase === 'result' && activity.variants.length > 0}
+{#if controls && activity.phase === 'result' && variantItemsOf(activity).length > 0}
   <section class="go">
     <h2>Try a variant</h2>
-    {#each activity.variants as { label, settings } (label)}
-      <Button
-        aria-disabled={controls.isPausing}
-        onclick={() => onpress({ do: 'open', item: { lab: activity.name, settings } })}
+    {#each variantItemsOf(activity) as { label, item } (label)}
+      <Button aria-disabled={controls.isPausing} onclick={() => onpress({ do: 'open', item })}
         >{label === activity.variant ? `✓ ${label}` : label}</Button
       >
     {/each}
@@ -170,6 +169,7 @@
     <MoveButton kind="end early" look="normal" {controls} {onpress} />
     <MoveButton kind="ask again" {controls} {onpress} />
     <MoveButton kind="play again" {controls} {onpress} />
+    <MoveButton kind="free board" {controls} {onpress} />
     {@render children?.()}
     <MoveButton kind="close" {controls} {onpress} />
   </section>

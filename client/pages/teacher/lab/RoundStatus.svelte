@@ -46,7 +46,7 @@
 </script>
 
 <div class="status">
-  {#if isAsking}
+  {#if isAsking && !activity.briefingSlide}
     {#if activity.expectedCount > 0}<p class="count" data-testid="answered">
         <b>{activity.answeredCount}</b> of {activity.expectedCount} answered
       </p>{/if}
@@ -95,7 +95,9 @@
     {/if}
     {#if otherSleeperNames.length > 0}
       <p data-testid="sleepers" class="muted">
-        Asleep: {shortNameList(otherSleeperNames)}. Wake your phone to {isAsking ? 'take part' : 'play the next round'}.
+        Asleep: {shortNameList(otherSleeperNames)}. Wake your phone to {isAsking || activity.classRound
+          ? 'take part'
+          : 'play the next round'}.
       </p>
     {/if}
   {/if}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { LinkState } from '#src/node/wire/link-messages.ts';
   import type { ObservedLink } from '#src/lesson/observer/observed.ts';
-  import { roundedDuration } from '../../../views/words/time-words.ts';
+  import { roundedDuration } from '../../../platform/time-words.ts';
   import { PATH_WORDS } from '../../../views/words/peer-words.ts';
 
   /**

@@ -2,7 +2,7 @@
   import type { ClassMoment, MomentNode } from '#src/lesson/observer/class-moment.ts';
   import { linkKey } from '../../../views/mesh/drawn-parts.ts';
   import { wordsOfLink } from '../../../views/mesh/drawn-mesh.ts';
-  import { roundedDuration } from '../../../views/words/time-words.ts';
+  import { roundedDuration } from '../../../platform/time-words.ts';
   import { PATH_WORDS } from '../../../views/words/peer-words.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 

@@ -3,7 +3,7 @@
 
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { LinkRules } from '#src/node/network/link-rule.ts';
-import { sceneWallOf, teacherRulesOf } from '#src/room/faults.ts';
+import { classWallOf, teacherRulesOf } from '#src/room/faults.ts';
 import { labOf } from '#src/room/lesson.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { PartitionStyle } from '../../../session/teacher/teacher-snapshot.ts';
@@ -235,6 +235,6 @@ export class NetworkTools implements StageTools {
 
 /** Healing only clears the teacher's and the students' faults. Null if the activity has none of its own. */
 function remainingFaultsText(roomState: RoomState): string | null {
-  if (sceneWallOf(roomState)) return 'The board’s own wall stays until ‘Next’ heals it.';
+  if (classWallOf(roomState)) return 'The board’s own wall stays until ‘Next’ heals it.';
   return labOf(roomState.lesson)?.links.length ? 'The lab’s own faults stay until its round ends.' : null;
 }

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { CATALOGUE } from '#src/course/catalogue.ts';
-  import { stepOf } from '#src/lesson/board-scene/steps.ts';
   import { nextButtonText, type Press, problemText } from '#src/lesson/lead/press.ts';
   import { currentItemOf, titleOf } from '#src/lesson/plan/plan.ts';
   import { labOf } from '#src/room/lesson.ts';
@@ -10,6 +9,7 @@
   import MoveButton from './MoveButton.svelte';
   import NextButton from './NextButton.svelte';
   import SecondWindowButton from './SecondWindowButton.svelte';
+  import { classWallOf } from '#src/room/faults.ts';
 
   /**
    * The bar at the bottom of the page while a lesson runs: the plan's current item, the head count and the page's only
@@ -33,8 +33,7 @@
   const WHILE_LOOKING_BACK = { ask: 'The vote is still open.', play: 'The round runs on.', answers: '', result: '' };
   const meanwhileText = $derived.by(() => {
     const { lesson } = roomState;
-    if (lesson.activity?.kind === 'scene' && lesson.activity.wall) return 'The class is still split.';
-    if (snapshot.scene && stepOf(snapshot.scene).isApart) return 'This split is over.';
+    if (classWallOf(roomState)) return 'The class is still split.';
     return WHILE_LOOKING_BACK[labOf(lesson)?.phase ?? 'result'];
   });
 </script>

@@ -8,31 +8,27 @@
 
   /**
    * Offers what the class has played as files: the whole lesson as HTML, and the measurements of its labs' rounds as
-   * CSV. If there are no rounds, the class has only played the guided exercise on the shared text board.
+   * CSV.
    */
 
   const {
     snapshot,
     classSnapshot,
-  }: { snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds' | 'roomState'>; classSnapshot: ClassSnapshot } =
-    $props();
+  }: { snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds'>; classSnapshot: ClassSnapshot } = $props();
   const { code: roomCode, rounds } = $derived(snapshot);
 </script>
 
 <section class="stack" aria-labelledby="rounds-played">
   <h3 id="rounds-played">
-    {rounds.length === 0 ? 'The board was' : rounds.length === 1 ? '1 round' : `${rounds.length} rounds`} played
+    {rounds.length === 1 ? '1 round' : `${rounds.length} rounds`} played
   </h3>
   <p class="small muted">Questions, answers, results and plots, to keep or to hand out.</p>
   <p class="flex-row wrap">
     <SaveLesson {snapshot} {classSnapshot} />
-    {#if rounds.length > 0}
-      <Button
-        look="plain"
-        onclick={() => saveFile(csvFile(measurementRows(rounds)), fileName(roomCode, new Date(), 'csv'))}
-        >Figures</Button
-      >
-    {/if}
+    <Button
+      look="plain"
+      onclick={() => saveFile(csvFile(measurementRows(rounds)), fileName(roomCode, new Date(), 'csv'))}>Figures</Button
+    >
   </p>
 </section>
 

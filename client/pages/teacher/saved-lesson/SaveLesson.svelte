@@ -4,14 +4,12 @@
   import { fileName, saveFile } from '../../../platform/save-file.ts';
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
-  import type { BoardScene } from '#src/room/board-scene.ts';
-  import { playedScenesOf } from '#src/room/lesson.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
 
   /** The button that saves the lesson as one HTML file, with every round's question and result. */
   interface Props {
-    snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds' | 'roomState'>;
+    snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds'>;
     classSnapshot: ClassSnapshot;
     look?: 'normal' | 'plain';
   }
@@ -23,13 +21,8 @@
   // gone when the lesson is saved.
   const hasBoards = $derived(snapshot.rounds.some(({ usesBoard }) => usesBoard));
   const boardImport = $derived(hasBoards ? import('./SavedBoard.svelte').catch(() => null) : null);
-  /** The board's scene is a guided exercise: the class writes a list, is split in two, and merges it again. */
-  const scenes = $derived(playedScenesOf(snapshot.roomState));
-  const hasSceneResult = $derived(scenes.length > 0);
-  const sceneImport = $derived(hasSceneResult ? import('./SavedScene.svelte').catch(() => null) : null);
-  let SavedScene = $state.raw<typeof import('./SavedScene.svelte').default | null>(null);
-  // A derived value is lazy, so this effect reads the two imports to start them.
-  $effect(() => void [boardImport, sceneImport]);
+  // A derived value is lazy, so this effect reads the import to start it.
+  $effect(() => void boardImport);
 
   /** `renderSavedLesson` is bundled with the page, so a lesson can still be saved when the server has stopped. */
   async function save(): Promise<void> {
@@ -38,12 +31,8 @@
     // Engines are the merge algorithms whose results the saved boards compare.
     await boardModule?.loadEngines(rounds);
     SavedBoard = boardModule?.default ?? null;
-    SavedScene = (await sceneImport)?.default ?? null;
     saveFile(
-      await renderSavedLesson(
-        { title: room?.name || `Room ${code}`, rounds, boards, scenes: SavedScene ? scenes : [], sceneResults },
-        context,
-      ),
+      await renderSavedLesson({ title: room?.name || `Room ${code}`, rounds, boards }, context),
       fileName(code, new Date(), 'html'),
     );
   }
@@ -51,10 +40,6 @@
 
 {#snippet boards(round: PlayedRound)}
   {#if round.usesBoard && SavedBoard}<SavedBoard {classSnapshot} {round} />{/if}
-{/snippet}
-
-{#snippet sceneResults(scene: BoardScene)}
-  {#if SavedScene}<SavedScene {scene} nameOf={(id) => classSnapshot.formerNameOf?.(id)} />{/if}
 {/snippet}
 
 <Button {look} onclick={() => void save()}>Save the lesson</Button>

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { OWN_QUESTION } from '#src/room/activity/activity.ts';
-  import type { BoardScene } from '#src/room/board-scene.ts';
   import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
   import BarChart from '../../../views/round/charts/BarChart.svelte';
   import ScatterPlot from '../../../views/round/charts/ScatterPlot.svelte';
@@ -17,11 +16,8 @@
     rounds: readonly PlayedRound[];
     /** Draws a round's merged text boards, if its lab was played on the shared board. */
     boards?: Snippet<[round: PlayedRound]>;
-    /** The guided exercises on that board (‘Split, write, merge’) that the class has played, and what draws one. */
-    scenes?: readonly BoardScene[];
-    sceneResults?: Snippet<[scene: BoardScene]>;
   }
-  const { title, rounds, boards, scenes = [], sceneResults }: Props = $props();
+  const { title, rounds, boards }: Props = $props();
   const DATE_FORMAT = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long' });
   const TIME_FORMAT = new Intl.DateTimeFormat('en-GB', { timeStyle: 'short' });
 </script>
@@ -30,12 +26,6 @@
   <h1>{title}</h1>
   <p class="muted">{DATE_FORMAT.format(rounds[0]?.at)} · played with Netsplit</p>
 </header>
-{#each scenes as scene, index (index)}
-  <section class="stack">
-    <h2>Split, write, merge{index > 0 ? ' · on a new board' : ''}</h2>
-    {@render sceneResults?.(scene)}
-  </section>
-{/each}
 {#each rounds as round (round.round)}
   <section class="stack">
     <h2>{round.title}{round.variant ? ` · ${round.variant}` : ''}</h2>

@@ -9,6 +9,8 @@
   import UnplugSwitch from '../network/UnplugSwitch.svelte';
   import OnPhones from './OnPhones.svelte';
   import type { ServiceViewProps } from './service-view.ts';
+  import Sentence from '../../../views/slides/Sentence.svelte';
+  import type { Words } from '#src/room/slides/words.ts';
 
   /**
    * The layout of the projector's views of gossip, vector clocks and leader election (the services): a headline, the
@@ -18,7 +20,7 @@
     service: Service;
     viewProps: ServiceViewProps;
     /** A sentence that says what is happening now. */
-    headline: string;
+    headline: string | Words;
     mesh: DrawnMesh;
     /** The protocol whose messages are animated in the mesh. */
     protocol: string;
@@ -61,7 +63,9 @@
       </div>
     </div>
   {/if}
-  <h2 data-testid="headline" aria-live="polite">{headline}</h2>
+  <h2 data-testid="headline" aria-live="polite">
+    <span><Sentence words={[headline].flat()} cast={classSnapshot.classMoment.nodes} /></span>
+  </h2>
   <div class="mesh" class:large={meshShare > 0.5 && mesh.nodes.length <= MAX_NODES_FOR_LARGE_NAMES}>
     <MeshArea
       label={teacher ? 'The mesh as the nodes report it' : 'The mesh as it was'}
@@ -131,6 +135,9 @@
   .own {
     grid-area: own;
     min-height: 0;
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap-1);
     overflow: hidden auto;
   }
 

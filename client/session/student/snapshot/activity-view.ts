@@ -3,6 +3,8 @@ import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import type { Panel } from '#src/room/slides/slide.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
+import type { ClassStep } from '#src/lesson/lab-kit/class-play.ts';
+import type { ClassRound } from '#src/room/activity/class-round.ts';
 
 /**
  * The open activity, as one student's page shows it. An activity is a lab (an experiment) or a question of the
@@ -26,6 +28,7 @@ export interface StudentActivityView extends Pick<
   | 'slides' // Empty until the projector has shown the last one.
   | 'cast'
   | 'setupPicture'
+  | 'briefingSlide'
   | 'settings'
   | 'concept' // The idea that the lab teaches.
 > {
@@ -38,6 +41,10 @@ export interface StudentActivityView extends Pick<
   readonly teamSlides: TeacherActivityView['slides'];
   /** False for a question of the teacher's own. */
   readonly isLab: boolean;
+  /** Null unless it's a class lab. */
+  readonly classRound: ClassRound | null;
+  /** The step that such a lab is at. Null outside its round, while its sides merge, and until it has loaded. */
+  readonly classStep: ClassStep | null;
   readonly answers: readonly string[];
   /** This student's answer, or null. */
   readonly chosen: string | null;

@@ -1,5 +1,4 @@
 import type { Face } from '#src/node/faces.ts';
-import type { BoardScene } from '#src/room/board-scene.ts';
 import type { Exercise } from '#src/room/activity/activity.ts';
 import type { Service } from '#src/room/protocol-options.ts';
 import type { Hidden } from '#src/room/hidden.ts';
@@ -100,8 +99,6 @@ export interface StudentSnapshot {
   readonly watching: Service | null;
   /** The puzzle or example that each student works on alone. An open lab hides it, and it hides the demonstration. */
   readonly exercise: Exercise | null;
-  /** The guided demonstration in which the class edits a shared board through a partition. Null unless it's running. */
-  readonly scene: BoardScene | null;
   /** The students' texts that the teacher has hidden. Hidden names are already replaced in this snapshot. */
   readonly hidden: Hidden;
   /** A rumour is a short text that spreads by gossip. False until the code for rumours has been downloaded. */

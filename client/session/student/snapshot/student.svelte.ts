@@ -2,7 +2,6 @@
 // it. `student-snapshot.ts` describes each field and action.
 
 import type { Cancel } from '#src/node/runtime/host.ts';
-import { sceneOf } from '#src/room/lesson.ts';
 import { shownName } from '#src/room/hidden.ts';
 import { cleanName, problemWithName } from '#src/room/identity/names.ts';
 import { mayPull } from '#src/room/plugs/pulled-plugs.ts';
@@ -228,9 +227,8 @@ export class StudentSession implements StudentActions {
       withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
       relayPlace: relayPlaceOf(ice),
       activity: studentNode.activity?.view() ?? null,
-      watching: studentNode.choices.watching ?? null,
+      watching: openActivity?.kind === 'free play' ? openActivity.service : null,
       exercise: openActivity?.kind === 'exercise' ? openActivity.exercise : null,
-      scene: sceneOf(roomState),
       hidden: studentNode.choices.hidden,
       isReadyForRumours: studentNode.isReadyForRumours,
       rumour: studentNode.rumour,

@@ -13,9 +13,9 @@ export const loadImagine = () => import('#src/simulator/what-if/imagine.ts');
 
 /** What a teacher's page needs to lead a plan, besides its labs and its views. */
 export function leadDownloadsFor(needs: PlanNeeds): Download[] {
-  const { labs, services, usesBoard, hasExamples } = needs;
+  const { labs, usesBoard, hasExamples } = needs;
   return [
-    ...onlyIf(services.includes('board'), () => import('./start-scene-watch.ts')),
+    ...onlyIf(usesBoard, () => import('./start-board-watch.ts')),
     // The simulator finds the round that a result's slides explain.
     ...onlyIf(labs.length > 0, loadImagine, simulatorDownload(needs)),
     ...puzzleDownloads(needs),

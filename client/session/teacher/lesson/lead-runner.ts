@@ -1,16 +1,16 @@
 import { CATALOGUE } from '#src/course/catalogue.ts';
 import { update } from '#src/lesson/lead/lead.ts';
-import { type BoardReports, type LeadEffect, type LeadEvent, type LeadState, newLead } from '#src/lesson/lead/state.ts';
-import type { SceneWatch } from '#src/lesson/observer/scene-watch.ts';
+import { type LeadEffect, type LeadEvent, type LeadState, newLead } from '#src/lesson/lead/state.ts';
 import { labOf } from '#src/room/lesson.ts';
 import { randomHex } from '../../../platform/random.ts';
 import { retryDownload, URGENT_DOWNLOAD_RETRY_MS } from '../../loading/retry-download.ts';
 import type { SimulatedSettings } from '../../simulated/settings.ts';
-import { THINGS } from '../../simulated/words.ts';
 import type { TaughtRoom } from '../taught-room.ts';
 import { classPresence } from './class-presence.ts';
 import type { LabWatch } from './lab-watch.ts';
 import { conclude, findExample, recordingOf, waitForLastReports } from './round-results.ts';
+import type { ClassPlay } from '#src/lesson/lab-kit/class-play.ts';
+import { BoardWatch } from '#src/lesson/observer/board-watch.ts';
 
 /**
  * Runs the lead, the pure state machine in `src/lesson/lead/`, for as long as this page leads. It feeds it events from
@@ -25,8 +25,8 @@ export class LeadRunner {
   readonly #room: TaughtRoom;
   readonly #labWatch: LabWatch;
   readonly #onChange: () => void;
-  /** Follows the students' edits of the board. It's downloaded when a scene first opens. */
-  #sceneWatch: SceneWatch | 'loading' | null = null;
+  /** Follows the students' edits of the board. It's downloaded when a class lab first opens. */
+  #boardWatch: BoardWatch | 'loading' | null = null;
   #simulateCount = 0;
   #isStopped = false;
 
@@ -94,18 +94,13 @@ export class LeadRunner {
       case 'simulate':
         return this.simulate({ count: effect.count });
       case 'conclude':
-        return void this.#conclude(effect.round, effect.isEarly);
+        return void (this.state.openLab?.lab.classPlay
+          ? this.#concludeClassLab(this.state.openLab.lab.classPlay)
+          : this.#conclude(effect.round, effect.isEarly));
       case 'find example':
         return void findExample(this.#room, labOf(observer.roomState.lesson)!, effect.outcome).then((example) =>
           this.dispatch({ type: 'example found', round: effect.round, example }),
         );
-      case 'judge':
-        return void (this.#sceneWatch as SceneWatch)
-          .judge(effect.scene, effect.act)
-          .catch((error: unknown) => void reportError(error))
-          .then((outcomes) =>
-            this.dispatch({ type: 'judged', activityId: effect.activityId, outcomes: outcomes ?? null }),
-          );
     }
   }
 
@@ -128,31 +123,31 @@ export class LeadRunner {
       .catch(reportError);
   }
 
-  #boardReports(): BoardReports | null {
-    const { activity } = this.#room.observer.roomState.lesson;
-    if (activity?.kind !== 'scene') return null;
-    const watch = this.#sceneWatch;
-    if (watch === null) void this.#loadSceneWatch();
-    if (watch === null || watch === 'loading') return null;
-    // From the first split on, the CRDT libraries will be needed.
-    if (activity.step > 0) void watch.loadLibraries();
-    return {
-      sceneClassOf: (scene) => watch.sceneClassOf(scene),
-      haveMerged: (scene, dueAgoMs) => watch.haveMerged(scene, dueAgoMs),
-      hasAllEdits: (scene, dueAgoMs) => watch.hasAllEdits(scene, dueAgoMs),
-      hasLoneEdits: (scene) => watch.hasLoneEdits(scene),
-      // Simulated students that are `alive` write by themselves.
-      editsFor: (scene, id, promptNumber) =>
-        this.#room.simulatedSettings.alive ? [] : watch.editsFor(scene, id, THINGS[promptNumber % THINGS.length]!),
-    };
+  async #concludeClassLab(play: ClassPlay): Promise<void> {
+    const round = labOf(this.state.room.lesson)!.classRound!;
+    const outcome = await this.#boardReports()
+      ?.conclude(play, round)
+      .catch((error: unknown) => void reportError(error));
+    this.dispatch({ type: 'concluded', round: round.number, outcome: outcome ?? null });
   }
 
-  async #loadSceneWatch(): Promise<void> {
+  #boardReports(): BoardWatch | null {
+    const round = labOf(this.#room.observer.roomState.lesson)?.classRound;
+    if (!round) return null;
+    const watch = this.#boardWatch;
+    if (watch === null) void this.#loadBoardWatch();
+    if (watch === null || watch === 'loading') return null;
+    // The CRDT libraries will be needed when the wall falls.
+    if (round.wall) void watch.loadLibraries();
+    return watch;
+  }
+
+  async #loadBoardWatch(): Promise<void> {
     const { observer } = this.#room;
-    this.#sceneWatch = 'loading';
-    const download = () => import('./start-scene-watch.ts');
-    const { startSceneWatch } = await retryDownload(observer.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, download);
-    this.#sceneWatch = startSceneWatch(observer);
+    this.#boardWatch = 'loading';
+    const download = () => import('./start-board-watch.ts');
+    const { startBoardWatch } = await retryDownload(observer.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, download);
+    this.#boardWatch = startBoardWatch(this.#room);
     this.dispatch({ type: 'refresh' });
   }
 }

@@ -119,10 +119,9 @@ export class TaughtLesson {
     if (!isLeadKnown || status?.controls.hasClassEnded) return NO_SCREEN;
     const record = shownScreenOf(this.#room.observer.roomState);
     if (record === null) return NO_SCREEN;
-    const { activity, outcomes } = record;
+    const { activity } = record;
     return {
       activity: this.labWatch.viewOf(record, status?.lostPlayers),
-      scene: activity.kind === 'scene' ? { ...activity, outcomes } : null,
       service: serviceOf(activity),
       exercise: activity.kind === 'exercise' ? activity.exercise : null,
     };

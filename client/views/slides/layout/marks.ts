@@ -1,6 +1,7 @@
 import type { Face } from '#src/node/faces.ts';
 import type { Actor, Sign, Tone } from '#src/room/slides/slide.ts';
 import type { Box, Point } from '../../mesh/layout/geometry.ts';
+import type { AuthoredText } from '#src/room/hidden.ts';
 
 /** What a layout makes of a picture, and all that `Marks.svelte` can draw. Units are pixels of a 1280×720 projector. */
 
@@ -14,7 +15,7 @@ export interface Paint {
   readonly isDashed?: boolean;
 }
 
-export type DrawnSign = Sign | 'crown' | 'mask' | 'refused' | 'equal';
+export type DrawnSign = Sign | 'crown' | 'mask' | 'refused' | 'equal' | 'arrow left' | 'arrow right';
 
 export type Mark =
   | ({ readonly kind: 'box'; readonly box: Box; readonly radius: number } & Paint)
@@ -28,6 +29,8 @@ export type Mark =
       readonly anchor: 'start' | 'middle';
       /** The student whose name this is. */
       readonly nameOf?: string | undefined;
+      /** The student's words that this shows, perhaps shortened. */
+      readonly quote?: AuthoredText | undefined;
     } & Point)
   | ({
       readonly kind: 'face';
@@ -38,5 +41,7 @@ export type Mark =
       readonly isDark: boolean;
     } & Point)
   | { readonly kind: 'wall'; readonly from: Point; readonly to: Point }
+  /** Marks that are laid out around (0, 0), and drawn larger at this point. */
+  | ({ readonly kind: 'enlarged'; readonly scale: number; readonly marks: readonly Mark[] } & Point)
   /** Marks that come to their places from this offset, once for each `key`. */
   | { readonly kind: 'travelling'; readonly key: string; readonly from: Point; readonly marks: readonly Mark[] };

@@ -13,6 +13,8 @@ import { drawTime } from './time.ts';
 import { drawSeats } from './seats.ts';
 import { drawSpread } from './spread.ts';
 import { drawVectors } from './vectors.ts';
+import { drawLists } from './lists.ts';
+import { drawPlaces } from './places.ts';
 
 /** Lays out panels beside or above each other, with as much detail as has room in all of them. */
 
@@ -31,6 +33,7 @@ export const FRAMES = {
   /** At this width, words have 13 pixels on a phone of 390. */
   questionOnPhone: { width: 680, height: 350 },
   own: { width: 560, height: 400 },
+  ownList: { width: 560, height: 560 },
 } satisfies { [name: string]: Size };
 
 const PANEL_GAP_PX = 16;
@@ -102,6 +105,8 @@ function drawPanel(panel: Panel, box: Box, detail: Detail, setting: Setting): Om
   else if (picture.kind === 'spread') drawSpread(sheet, picture, setting);
   else if (picture.kind === 'vectors') drawVectors(sheet, picture, setting);
   else if (picture.kind === 'seats') drawSeats(sheet, picture, detail, setting);
+  else if (picture.kind === 'lists') drawLists(sheet, picture, setting);
+  else if (picture.kind === 'places') drawPlaces(sheet, picture, setting);
   else drawTally(sheet, picture, detail, setting);
   return { marks: [...frame.marks, ...sheet.marks], clashCount: frame.clashCount + sheet.clashCount };
 }

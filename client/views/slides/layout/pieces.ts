@@ -1,8 +1,10 @@
 import type { Actor, Thing } from '#src/room/slides/slide.ts';
-import { type Cast, nameIn, textOf, type Words } from '#src/room/slides/words.ts';
+import { type Cast, nameIn, textOf, type Words, isQuote } from '#src/room/slides/words.ts';
 import type { Box, Point } from '../../mesh/layout/geometry.ts';
 import { fitText, textWidthPx } from '../../mesh/layout/name-position.ts';
 import type { DrawnSign, Ink, Mark, Paint } from './marks.ts';
+import type { AuthoredText } from '#src/room/hidden.ts';
+import { safeToDraw } from '../../board/drawn-text.ts';
 
 /** The parts that all pictures share: texts, things, actors and thoughts. Each knows its size before it has a place. */
 
@@ -29,6 +31,10 @@ const MAX_NAME_EMS = 6;
 
 export const shortName = (cast: Cast, id: string): string => fitText(nameIn(cast, id), MAX_NAME_EMS, 1);
 
+/** Enough for most things of `MAX_THING_LENGTH`. */
+const MAX_QUOTE_EMS = 12;
+export const shortQuote = ({ text }: AuthoredText, maxWidth = Infinity): string =>
+  fitText(safeToDraw(text), Math.min(maxWidth, MAX_QUOTE_EMS * FONT_PX), FONT_PX);
 export const shownText = (words: Words, cast: Cast): string => textOf(words, (id) => shortName(cast, id));
 
 export const boxAround = ({ x, y }: Point, { width, height }: Size): Box => ({
@@ -43,18 +49,19 @@ interface TextOptions {
   readonly fontPx?: number;
   readonly anchor?: 'start' | 'middle';
   readonly nameOf?: string;
+  readonly quote?: AuthoredText;
 }
 
 export function textPiece(
   text: string,
-  { ink = 'text', fontPx = FONT_PX, anchor = 'middle', nameOf }: TextOptions = {},
+  { ink = 'text', fontPx = FONT_PX, anchor = 'middle', nameOf, quote }: TextOptions = {},
 ): Piece {
   const width = textWidthPx(text, fontPx);
   return {
     width,
     height: (LINE_PX * fontPx) / FONT_PX,
     at: ({ x, y }) => [
-      { kind: 'text', text, fontPx, ink, anchor, nameOf, x: anchor === 'start' ? x - width / 2 : x, y },
+      { kind: 'text', text, fontPx, ink, anchor, nameOf, quote, x: anchor === 'start' ? x - width / 2 : x, y },
     ],
   };
 }
@@ -97,16 +104,52 @@ export const framed = (content: Piece, size: Size, radius: number, paint: Paint)
   at: (centre) => [{ kind: 'box', box: boxAround(centre, size), radius, ...paint }, ...content.at(centre)],
 });
 
+export const enlarged = (piece: Piece, scale: number): Piece => ({
+  width: scale * piece.width,
+  height: scale * piece.height,
+  at: (centre) => [{ kind: 'enlarged', scale, marks: piece.at({ x: 0, y: 0 }), ...centre }],
+});
+
 export const roundSign = (sign: DrawnSign, ink: Ink, paint: Paint, size = THING_PX): Piece =>
   framed(signPiece(sign, ink, 0.72 * size), { width: size, height: size }, size / 2, paint);
 
-/** A pill. If it `isShort`, its sign stands for its text. */
-export function thingPiece({ sign, text, tone, isGone }: Thing, cast: Cast, isShort = false): Piece {
+const PILL_PADDING_PX = 20;
+const PILL_FACE_PX = 30;
+const MIN_WIDTH_FOR_FACE_PX = 200;
+
+/** A name or a quotation that stands alone in a pill, behind its student's face. */
+function studentsLabel(
+  part: Exclude<Words[number], string>,
+  cast: Cast,
+  ink: Ink,
+  hasFace: boolean,
+  maxWidth: number,
+): Piece {
+  const id = isQuote(part) ? part.by : part.node;
+  const face = hasFace && facePiece({ id }, cast, PILL_FACE_PX / 2);
+  const width = maxWidth - PILL_PADDING_PX - (hasFace ? PILL_FACE_PX + GAP_PX : 0);
+  return row([
+    face,
+    isQuote(part)
+      ? textPiece(shortQuote(part, width), { ink, quote: part })
+      : textPiece(fitText(shortName(cast, id), width, FONT_PX), { ink, nameOf: id }),
+  ]);
+}
+
+/**
+ * A pill. If it `isShort`, its sign stands for its text.
+ * @param maxWidth only in a list or a place. A student's name or words then have their face, unless the pill `isShort`
+ */
+export function thingPiece({ sign, text, tone, isGone }: Thing, cast: Cast, isShort = false, maxWidth?: number): Piece {
   const isFilled = tone !== undefined && !isGone;
   const ink = isFilled ? 'paper' : (tone ?? 'text');
-  const label = text && !(isShort && sign) && textPiece(shownText(text, cast), { ink });
+  const only = text?.length === 1 ? text[0] : undefined;
+  const label =
+    typeof only === 'object' && maxWidth !== undefined
+      ? studentsLabel(only, cast, ink, !isShort && maxWidth >= MIN_WIDTH_FOR_FACE_PX, maxWidth)
+      : text && !(isShort && sign) && textPiece(shownText(text, cast), { ink });
   const content = row([sign && signPiece(sign, ink), label], 4);
-  const size = { width: label ? Math.max(THING_PX, content.width + 20) : THING_PX, height: THING_PX };
+  const size = { width: label ? Math.max(THING_PX, content.width + PILL_PADDING_PX) : THING_PX, height: THING_PX };
   const pill = framed(content, size, THING_PX / 2, { fill: isFilled ? tone : 'paper', stroke: tone ?? 'muted' });
   if (!isGone) return pill;
   const strike = ({ x, y }: Point) => `M${x - size.width / 2} ${y + 10}l${size.width} -20`;

@@ -14,11 +14,11 @@ const REST_PX = 70;
 
 export function drawTally(sheet: Sheet, { rows }: TallyPicture, detail: Detail, { cast }: Setting): void {
   const { box } = sheet;
+  // Single faces need no gap to tell their groups apart.
+  const gapPx = rows.every(({ groups }) => groups.every(({ length }) => length === 1)) ? 2 : GROUP_GAP_PX;
   const radiusForAll = Math.min(
     ...rows.map(({ groups }) =>
-      Math.floor(
-        (widthOf(box) / groups.length - GROUP_GAP_PX) / Math.max(1, ...groups.map(({ length }) => length)) / 2,
-      ),
+      Math.floor((widthOf(box) / groups.length - gapPx) / Math.max(1, ...groups.map(({ length }) => length)) / 2),
     ),
   );
   const radius = Math.min(
@@ -35,12 +35,12 @@ export function drawTally(sheet: Sheet, { rows }: TallyPicture, detail: Detail, 
         0,
       ),
     );
-    const groupPx = GROUP_GAP_PX + Math.max(0, ...all.map(({ width }) => width));
+    const groupPx = gapPx + Math.max(0, ...all.map(({ width }) => width));
     const shown =
       all.length * groupPx <= widthOf(box) ? all : all.slice(0, Math.floor((widthOf(box) - REST_PX) / groupPx));
     const rest = shown.length < all.length && textPiece(`+ ${all.length - shown.length}`);
     const middle = box.top + ((i + 0.5) * heightOf(box)) / rows.length;
     putLeft(heading, middle - radius - 1);
-    putLeft(row([...shown, rest], GROUP_GAP_PX), middle + heading.height / 2 + 1);
+    putLeft(row([...shown, rest], gapPx), middle + heading.height / 2 + 1);
   });
 }

@@ -24,16 +24,21 @@ const MAX_ROW_PX = 110;
 const LABEL_SHARE = 0.36;
 const MAX_DRAWN_NOTES = 2;
 
-export function drawVectors(sheet: Sheet, { counting, writers, rows }: VectorsPicture, { cast }: Setting): void {
+export function drawVectors(
+  sheet: Sheet,
+  { counting, writers, rows, isCompared }: VectorsPicture,
+  { cast }: Setting,
+): void {
   const { box } = sheet;
   const width = Math.min(MAX_WIDTH_PX, widthOf(box));
   const labelPx = LABEL_SHARE * width;
   const columnPx = (width - labelPx) / writers.length;
   const radius = heightOf(box) / 13;
   const headPx = 2 * radius + LINE_PX + 2 * GAP_PX;
-  const rowPx = Math.min(MAX_ROW_PX, (heightOf(box) - headPx) / rows.length);
+  const footPx = isCompared ? LINE_PX + GAP_PX : 0;
+  const rowPx = Math.min(MAX_ROW_PX, (heightOf(box) - headPx - footPx) / rows.length);
   const left = centreOf(box).x - width / 2;
-  const top = centreOf(box).y - (headPx + rows.length * rowPx) / 2;
+  const top = centreOf(box).y - (headPx + rows.length * rowPx + footPx) / 2;
   const putRow = (label: Piece, cells: readonly Piece[], y: number) => {
     sheet.put(label, { x: left + labelPx - 2 * GAP_PX - label.width / 2, y });
     cells.forEach((cell, i) => sheet.put(cell, { x: left + labelPx + (i + 0.5) * columnPx, y }));
@@ -64,6 +69,16 @@ export function drawVectors(sheet: Sheet, { counting, writers, rows }: VectorsPi
       rowTop + rowPx / 2,
     );
   });
+  const [upper, lower] = rows;
+  if (!isCompared || !upper || !lower) return;
+  const differences = lower.entries.map(({ count }, i) => (count ?? 0) - (upper.entries[i]?.count ?? 0));
+  putRow(
+    textPiece('this one is', { ink: 'muted' }),
+    differences.map((by) =>
+      textPiece(by > 0 ? 'larger' : by < 0 ? 'smaller' : 'equal', { ink: by === 0 ? 'muted' : 'text' }),
+    ),
+    top + headPx + rows.length * rowPx + footPx / 2,
+  );
 }
 
 function entryPiece({ count, tone }: VectorsPicture['rows'][number]['entries'][number], size: Size): Piece {

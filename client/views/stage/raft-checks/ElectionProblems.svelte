@@ -3,7 +3,7 @@
   import type { ClassMoment } from '#src/lesson/observer/class-moment.ts';
   import Button from '../../../ui/Button.svelte';
   import { getHidden } from '../../hidden-words.ts';
-  import { timeToTheSecond } from '../../words/time-words.ts';
+  import { timeToTheSecond } from '../../../platform/time-words.ts';
   import { MAX_LINES, problemLines } from './election-problems.ts';
   import type { ElectionWatch } from './election-watch.ts';
 

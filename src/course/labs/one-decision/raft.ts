@@ -193,6 +193,11 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     laterInTerm(HEARTBEAT_MS, requestVotes);
   }
 
+  function offerVote(): void {
+    if (cancelMove) laterInTerm(HEARTBEAT_MS, offerVote);
+    else offer('vote', [...state.candidates], voteFor);
+  }
+
   function voteFor(votedFor: NodeId): void {
     host.persist({ votedFor });
     host.report({ votedFor });
@@ -302,7 +307,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       host.report({ candidates: [...state.candidates.add(from)] });
       if (state.candidates.size > 1) return;
       resetTimeout(TIMEOUT_TICKS.election);
-      laterInTerm(2 * RIVALS_MS, () => offer('vote', [...state.candidates], voteFor));
+      laterInTerm(2 * RIVALS_MS, offerVote);
     },
     vote(from, { term, isGranted }) {
       if (!observeTerm(term) || persisted.votedFor !== self) return;

@@ -185,10 +185,10 @@ const SERVERS: Panel = {
 
 export function tell(facts: DecisionFacts): Slide[] {
   const own = facts.groups.filter(({ players }) => players.some(({ id }) => id === facts.learner));
-  // A group that had no tie has the simplest story.
+  // A group that had no sleeper and no tie has the simplest story.
   const lastTermOf = ({ elections }: GroupFacts) => elections.at(-1)?.term ?? 0;
   const fullestFirst = facts.groups
-    .toSorted((a, b) => lastTermOf(a) - lastTermOf(b))
+    .toSorted((a, b) => b.players.length - a.players.length || lastTermOf(a) - lastTermOf(b))
     .map(slidesAbout)
     .sort((a, b) => b.length - a.length);
   const story = [...own.map(slidesAbout), ...fullestFirst].find(({ length }) => length > 0);

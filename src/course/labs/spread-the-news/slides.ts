@@ -3,7 +3,7 @@ import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, Panel, Slide, SpreadPicture, StagePicture, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
-import { hasDiedOut, hasNews, type NewsFacts } from './facts.ts';
+import { hasDiedOut, hasNews, type NewsFacts, type Hearer } from './facts.ts';
 import { ANY_NEWS, informed, NEWS, treeOf } from './pictures.ts';
 import { FANOUT, type LabTypes } from './push-pull.ts';
 
@@ -29,7 +29,7 @@ function spreadSlide({ players, hearers, missed }: NewsFacts): Slide {
     panels: [
       {
         title: say`Who told whom first`,
-        verdict: leftOut && { says: say`We let nobody pick ${who(leftOut.id)}, on purpose` },
+        verdict: leftOut && { says: say`To be sure of a miss, we left ${who(leftOut.id)} out` },
         picture: { kind: 'spread', reached, missed: neverTold(missed) },
       },
     ],
@@ -37,8 +37,12 @@ function spreadSlide({ players, hearers, missed }: NewsFacts): Slide {
 }
 
 function oldNewsSlides({ hearers, missed }: NewsFacts): Slide[] {
-  const example = hearers.find(({ toldBy, toldAgainBy }) => toldBy && toldAgainBy.length > 0);
-  const [first, second] = [example?.toldBy, example?.toldAgainBy[0]];
+  // A node that has had the news from another one can see that this one knows.
+  const hasHeardFrom = (id: NodeId, teller: NodeId) =>
+    hearers.some((hearer) => hearer.id === id && [hearer.toldBy, ...hearer.toldAgainBy].includes(teller));
+  const unwittingTellerOf = ({ id, toldAgainBy }: Hearer) => toldAgainBy.find((teller) => !hasHeardFrom(teller, id));
+  const example = hearers.find((hearer) => hearer.toldBy && unwittingTellerOf(hearer));
+  const [first, second] = [example?.toldBy, example && unwittingTellerOf(example)];
   if (!example || !first || !second) return [];
   const repeatCount = sumOf(hearers.map(({ toldAgainBy }) => toldAgainBy.length));
   const messageCount = repeatCount + hearers.filter(({ toldBy }) => toldBy).length;

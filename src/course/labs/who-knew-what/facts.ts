@@ -7,7 +7,7 @@ import {
 } from '../../../lesson/lab-kit/lab.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { compare, tick, type VectorTime } from '../what-came-first/vector.ts';
-import { countsOf, GROUP_SIZE, type LabTypes, neighboursOf, type Note, type Reading } from './notes.ts';
+import { countsOf, GROUP_SIZE, type LabTypes, neighboursOf, type Note } from './notes.ts';
 
 export const ANSWERS = { yes: 'Yes', no: 'No', unknown: 'The times don’t tell' };
 
@@ -25,10 +25,6 @@ export interface Example {
   readonly earlier: Note;
   readonly informed: Note;
   readonly uninformed: Note;
-  /** The informed node's first note, which is all that the uninformed one had read. */
-  readonly unrelated: Note;
-  /** How the informed node read the earlier note. */
-  readonly reading: Reading;
 }
 
 export interface NoteFacts extends Facts {
@@ -58,8 +54,7 @@ function examplesIn(players: PlayerGroup<LabTypes>): Example[] {
   return players.flatMap((writer, i) => {
     const [reader, third] = [players[(i + 1) % GROUP_SIZE]!, players[(i + 2) % GROUP_SIZE]!];
     const [heard, unheard] = [pairOf(writer, reader), pairOf(writer, third)];
-    const [unrelated, reading] = [reader.reported.written?.[0], readingOf(reader, writer.id)];
-    if (!heard || !unheard || !unrelated || !reading) return [];
+    if (!heard?.hadHeard || !unheard) return [];
     const { group } = writer;
     const areEqual = (a: VectorTime, b: VectorTime) => countsOf(group, a).join() === countsOf(group, b).join();
     const withNotesBy = (...writers: PlayerView<LabTypes>[]) =>
@@ -67,12 +62,8 @@ function examplesIn(players: PlayerGroup<LabTypes>): Example[] {
     const followsRules =
       areEqual(heard.earlier.vector, withNotesBy(writer)) &&
       areEqual(heard.later.vector, withNotesBy(writer, reader, reader)) &&
-      areEqual(unheard.later.vector, withNotesBy(reader, third, third)) &&
-      areEqual(reading.before, withNotesBy(reader)) &&
-      areEqual(reading.after, withNotesBy(writer, reader));
-    return followsRules
-      ? { group, earlier: heard.earlier, informed: heard.later, uninformed: unheard.later, unrelated, reading }
-      : [];
+      areEqual(unheard.later.vector, withNotesBy(reader, third, third));
+    return followsRules ? { group, earlier: heard.earlier, informed: heard.later, uninformed: unheard.later } : [];
   });
 }
 
@@ -88,7 +79,7 @@ export function analyse({ groups, learner }: Seen<LabTypes>): NoteFacts {
   return {
     example:
       examples.find(({ earlier }) => earlier.by === learner) ??
-      examples.find(({ earlier, unrelated }) => earlier.city && earlier.city !== unrelated.city) ??
+      examples.find(({ earlier }) => earlier.city) ??
       examples[0],
     outcome: heardCount === 0 ? ANSWERS.no : ifAnyHeard,
     summary: `In ${heardCount} of ${pairs.length} pairs of notes, the later writer had heard of the earlier note.`,

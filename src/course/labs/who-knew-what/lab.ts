@@ -5,13 +5,13 @@ import type { NodeId } from '../../../node/vocabulary.ts';
 import { compare } from '../what-came-first/vector.ts';
 import { analyse, ANSWERS, answersOf, doVectorsTell, pairsIn } from './facts.ts';
 import { countsOf, type Cue, CUES, GROUP_SIZE, type LabTypes, notePassing, vectorText } from './notes.ts';
-import { labels, latestReadingOf, pictures } from './pictures.ts';
+import { labels, latestReadingOf, pictures, briefing } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
 
 /** The lab ‘Who knew what?’. In groups of three, students pass notes, and work out their vector clocks by hand. */
 
 const STEP_LABELS: { readonly [cue in Cue]: string } = {
-  write: 'Write a note. It carries a ‘vector’ of the notes that you know',
+  write: 'Your turn: write a note to your neighbour',
   read: 'Read your note, and work out your new vector',
   'write again': 'Write a second note, to your other neighbour',
   'read again': 'Read again, and work out your new vector',
@@ -65,6 +65,7 @@ export default {
     question: 'Had Ben heard of Ada’s note?',
     answers: [ANSWERS.yes, ANSWERS.no, markedRight(ANSWERS.unknown)],
   }),
+  briefing,
   groups: () => [GROUP_SIZE],
   seatsEverybody: true,
   // Two can still pass each other a note.

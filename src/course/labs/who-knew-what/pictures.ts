@@ -7,7 +7,7 @@ import {
   type PlayerView,
 } from '../../../lesson/lab-kit/lab.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import type { Actor, Panel, StagePicture, Thing, Tone, VectorsPicture } from '../../../room/slides/slide.ts';
+import type { Actor, Panel, StagePicture, Thing, Tone, VectorsPicture, Slide } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import type { VectorTime } from '../what-came-first/vector.ts';
 import { readingOf } from './facts.ts';
@@ -59,42 +59,63 @@ export const rowsCounting = (writerColumn: number, vectors: readonly Labelled[])
 
 const stranger = (name: string): Actor => ({ id: name, sign: 'person', role: [name] });
 
-/** The rule that the class needs for a step. Its numbers are made up, so that nobody can copy them. */
-function ruleFor(cue: Cue, group: readonly NodeId[]): Panel {
-  const [first = [], second = [], third = []] = group.map(who);
-  const example = (title: Words, rows: Rows, says: Words) => ({
-    title,
-    isImagined: true,
-    picture: vectorsOf(group, rows),
-    verdict: { says },
-  });
-  switch (cue) {
-    case 'write':
-    case 'write again':
-      return example(
-        say`${second} writes a note`,
-        comparedRows([say`before`, [2, 0, 1]], [say`after`, [2, 1, 1]]),
-        say`Add 1 in your own column`,
-      );
-    case 'read':
-    case 'read again':
-      return example(
-        say`${second} reads a note`,
-        mergedRows([say`before`, [2, 1, 1]], [say`the note’s vector`, [1, 0, 2]], [say`after`, [2, 1, 2]]),
-        say`Keep the larger number of each column`,
-      );
-    case 'compare':
-      return example(
-        say`${first} wrote first`,
-        rowsCounting(0, [
-          [say`that note`, [1, 0, 0]],
-          [say`${second} had heard`, [1, 1, 0]],
-          [say`${third} hadn’t`, [0, 0, 1]],
-        ]),
-        say`Does the later vector count it?`,
-      );
-  }
-}
+/** A rule, with made-up numbers that nobody can copy. */
+const ruleOf = (title: Words, rows: Rows, says: Words): Panel => ({
+  title,
+  isImagined: true,
+  picture: { ...vectorsOf([], rows), writers: ['Ada', 'Ben', 'Cleo'].map(stranger) },
+  verdict: { says },
+});
+
+const WRITING = ruleOf(
+  say`Ben writes a note`,
+  comparedRows([say`Ben, before`, [2, 0, 1]], [say`Ben, after`, [2, 1, 1]]),
+  say`Add 1 in your own column`,
+);
+const READING = ruleOf(
+  say`Ben reads Cleo’s note`,
+  mergedRows([say`Ben, before`, [2, 1, 1]], [say`Cleo’s note`, [1, 0, 2]], [say`Ben, after`, [2, 1, 2]]),
+  say`Keep the larger number of each column`,
+);
+const COMPARING = ruleOf(
+  say`Ada wrote first`,
+  rowsCounting(0, [
+    [say`Ada’s note`, [1, 0, 0]],
+    [say`Ben’s note: had heard`, [1, 1, 0]],
+    [say`Cleo’s note: hadn’t`, [0, 0, 1]],
+  ]),
+  say`Look in the first writer’s column`,
+);
+
+/** The rule that the class needs for each step. */
+const RULES: { readonly [cue in Cue]: Panel } = {
+  write: WRITING,
+  read: READING,
+  'write again': WRITING,
+  'read again': READING,
+  compare: COMPARING,
+};
+
+export const briefing: readonly Slide[] = [
+  {
+    says: say`To find out who knew what, each node counts the notes that it knows of. That row of counts is its ‘vector’.`,
+    panels: [
+      ruleOf(
+        say`Ada, Ben and Cleo pass notes`,
+        [plainRow([say`Ben’s vector`, [2, 0, 1]])],
+        say`Ben knows of 2 by Ada, and 1 by Cleo`,
+      ),
+    ],
+  },
+  {
+    says: say`When you write a note, you know of one more by yourself. The note carries a copy of your new vector.`,
+    panels: [WRITING],
+  },
+  {
+    says: say`When you read a note, you learn all that its writer knew. Don’t add up: you would count the same notes twice.`,
+    panels: [READING],
+  },
+];
 
 /** The reading that a node has done in the present step. */
 export function latestReadingOf(self: PlayerView<LabTypes>): Reading | undefined {
@@ -169,7 +190,7 @@ export const pictures: Pictures<LabTypes> = {
     const cue = CUES.findLast((each) => players.filter(({ reported }) => reported.cue === each).length > 1) ?? 'write';
     const doneCount = players.filter(({ reported }) => reported.finished?.includes(cue)).length;
     return [
-      ruleFor(cue, shown[0].group),
+      RULES[cue],
       {
         title: say`One of your groups`,
         picture: circleOf(shown, cue),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
+import { TEAM_LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
@@ -61,7 +61,7 @@ test('WHATIF-8 a class that is too large or too small, or has unknown settings, 
   expect(from).not.toBe(to);
 });
 
-test.each(LABS)(
+test.each(TEAM_LABS)(
   'WHATIF-9 pages say that $name has no ‘What if?’ only if it has no messages',
   async ({ name, load }) => {
     const lab = withSystemModels((await load()).default);

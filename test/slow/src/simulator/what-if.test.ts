@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import rumours from '#src/course/labs/rumours/lab.ts';
@@ -46,7 +46,7 @@ test('a change can be undone', () => {
   expect(story!.moments[0]!.says).toMatchInlineSnapshot(`"Cleo’s message ‘buy’ to Ada arrived this time."`);
 });
 
-test.each(LABS)('the story of $name shows the message that was changed', async ({ load }) => {
+test.each(TEAM_LABS)('the story of $name shows the message that was changed', async ({ load }) => {
   const lab = withSystemModels((await load()).default);
   const round = { settings: defaultSettings(lab), nodes: lab.groups ? 4 : 5, seed: 1, changes: [] };
   const { messages } = whatIf(lab, round);

@@ -1,14 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
-import { actToJudge, sideOf } from '#src/lesson/board-scene/steps.ts';
 import { OWN_QUESTION, PHASES } from '#src/room/activity/activity.ts';
 import { roomStateFor } from '#src/room/audience.ts';
-import { labOf, playedScenesOf, sceneOf, serviceOf } from '#src/room/lesson.ts';
+import { labOf, serviceOf } from '#src/room/lesson.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { StudentPage } from '../pages/student.ts';
 import type { Student, TeacherWindow, VirtualClass } from '../virtual-class.ts';
 import type { ReportedError } from '../world.ts';
+import { sideOf } from '#src/lesson/lab-kit/class-play.ts';
+import { classWallOf } from '#src/room/faults.ts';
 
 /** What must hold in a class, whatever anybody does. Each check returns what is wrong, or nothing. */
 
@@ -33,7 +34,7 @@ type UnderAttack =
   | 'honest boards agree within five seconds of a heal'
   | 'an honest edit costs at most twice as much'
   | 'a heal isn’t made to wait'
-  | 'the scene tells what honest phones have kept';
+  | 'a class lab tells what honest phones have kept';
 
 export type Invariant =
   Always | UnderAttack | keyof typeof EVENTUALLY | 'two windows agree without a server' | 'Next goes on';
@@ -81,9 +82,10 @@ export class Checker {
       const { world, teacher } = this.#room;
       const hasHadNews =
         world.now - Math.max(this.#notSplitAt, this.#unreachableAt.get(student) ?? world.now) > NEWS_MS;
-      const scene = hasHadNews && teacher.isLoaded ? teacher.shows.scene : sceneOf(node.roomConnection.roomState);
-      if (!scene?.wall) return;
-      const [own, other] = [sideOf(scene, event.node), sideOf(scene, event.from)];
+      const { roomState } = hasHadNews && teacher.isLoaded ? teacher.shows : node.roomConnection;
+      const round = labOf(roomState.lesson)?.classRound;
+      if (!round?.wall) return;
+      const [own, other] = [sideOf(round, event.node), sideOf(round, event.from)];
       if (own && other && own !== other)
         this.fail('while pages say ‘split’, nothing crosses', `${event.protocol}, to the ${own} side`);
     };
@@ -108,7 +110,7 @@ export class Checker {
       teacher.isLoaded && (teacher.shows.leadPlace !== 'here' || teacher.id === server.roomState.lead)
         ? teacher.shows
         : null;
-    if (!shows?.scene?.wall || !isConnected(teacher, shows)) this.#notSplitAt = world.now;
+    if (!shows?.activity?.classRound?.wall || !isConnected(teacher, shows)) this.#notSplitAt = world.now;
     for (const student of this.#room.students)
       if (!student.isLoaded || student.isHidden || !isConnected(student, student.shows))
         this.#unreachableAt.set(student, world.now);
@@ -124,25 +126,18 @@ export class Checker {
   #compare(before: RoomState, now: RoomState): void {
     if (before.lesson.classNumber !== now.lesson.classNumber) return this.shownResults.clear();
     const lose = (what: string) => this.fail('no navigation loses a result or a vote', what);
-    const scene = playedScenesOf(before).at(-1);
-    const savedOutcomes = playedScenesOf(now).find(({ edition }) => edition === scene?.edition)?.outcomes ?? {};
-    for (const act of Object.keys(scene?.outcomes ?? {}))
-      if (!(act in savedOutcomes)) lose(`the saved lesson’s outcome of ‘${act}’`);
     const [was, is] = [before.lesson.activity, now.lesson.activity];
     // Several moves may have reached the server at once. Then only the saved lesson has this activity.
-    const kept = was?.id === is?.id ? { ...now, activity: is, outcomes: sceneOf(now)?.outcomes } : now.previous;
+    const kept = was?.id === is?.id ? { ...now, activity: is } : now.previous;
     if (was === null || kept?.activity?.id !== was.id) {
       if (was !== null && !this.#hasClassEnded && now.lesson.lastNumber === before.lesson.lastNumber + 1)
         lose('nothing to look back at');
       return;
     }
-    const { activity, result, outcomes } = kept;
-    if (was.kind === 'scene' && activity.kind === 'scene') {
-      if (activity.step < was.step) lose(`the scene went back from step ${was.step}`);
-      for (const [act, outcome] of Object.entries(sceneOf(before)!.outcomes))
-        if (!isDeepStrictEqual(outcome, Reflect.get(outcomes!, act))) lose(`the outcome of ‘${act}’`);
-    }
+    const { activity, result } = kept;
     if (was.kind !== 'lab' || activity.kind !== 'lab') return;
+    if (was.classRound && was.phase === 'play' && activity.step < was.step)
+      lose(`the round went back from step ${was.step}`);
     const hasStartedOver = was.phase === 'play' && activity.phase === 'answers';
     if (PHASES.indexOf(activity.phase) < PHASES.indexOf(was.phase) && !hasStartedOver) lose(`the phase ‘${was.phase}’`);
     if (was.answers && !isDeepStrictEqual(was.answers, activity.answers)) lose(`the votes of ${was.lab}`);
@@ -159,12 +154,10 @@ export const EVENTUALLY = {
 
   'a round ends': (room) => {
     const lab = labOf(room.server.roomState.lesson);
-    return lab?.phase === 'play' && !hasClassEnded(room) && `${lab.lab} is still at its step ${lab.step}`;
-  },
-
-  'a heal is judged': (room) => {
-    const scene = sceneOf(room.server.roomState);
-    return scene && !hasClassEnded(room) && actToJudge(scene);
+    // The teacher ends the steps of a class lab, and ‘every press is answered’ covers its heal.
+    return (
+      lab?.phase === 'play' && !lab.classRound && !hasClassEnded(room) && `${lab.lab} is still at its step ${lab.step}`
+    );
   },
 
   'every phone is in the room': (room) =>
@@ -190,7 +183,10 @@ export const EVENTUALLY = {
       nameOf(labOf(lesson) && { ...labOf(lesson)!, name: labOf(lesson)!.lab });
     const phone = openPhones(room).find(({ id, shows }) => {
       const own = roomStateFor(id, roomState);
-      return nameOf(shows.activity) !== wantedIn(own) || shows.scene?.step !== sceneOf(own)?.step;
+      return (
+        nameOf(shows.activity) !== wantedIn(own) ||
+        !isDeepStrictEqual(shows.activity?.classRound, labOf(own.lesson)?.classRound)
+      );
     });
     const showsLesson = roomState.lesson.back === 0 && !hasClassEnded(room);
     const window = openWindows(room).find(({ shows }) => showsLesson && nameOf(shows.activity) !== wantedIn(roomState));
@@ -208,9 +204,11 @@ export const EVENTUALLY = {
 
   'boards converge without a wall': (room) => {
     const { roomState } = room.server;
-    const isSplit = sceneOf(roomState)?.wall || roomState.wall || roomState.rules.length > 0;
+    const isSplit = classWallOf(roomState) || roomState.wall || roomState.rules.length > 0;
     if (serviceOf(roomState.lesson.activity) !== 'board' || isSplit) return;
-    const plugged = openPhones(room).filter(({ shows }) => shows.self.plugged && shows.watching === 'board');
+    const plugged = openPhones(room).filter(
+      ({ shows, content }) => shows.self.plugged && content.node.choices.watching === 'board',
+    );
     const counts = plugged.map(({ content }) => content.node.board?.records.length);
     return (new Set(counts).size > 1 || counts.includes(undefined)) && `the phones have ${counts.join(', ')} edits`;
   },
@@ -250,10 +248,10 @@ export const openPhones = ({ students }: VirtualClass): Student[] => students.fi
 const hasClassEnded = ({ teacher }: VirtualClass) => teacher.controls?.hasClassEnded === true;
 
 /** What a window shows of the lesson. */
-export function positionOf({ shows: { plan, activity, scene, service, exercise, roomState } }: TeacherWindow): string {
+export function positionOf({ shows: { plan, activity, service, exercise, roomState } }: TeacherWindow): string {
   const doing = activity
     ? `${activity.name}, round ${activity.round}, ${activity.phase} ${activity.unfolding?.index ?? ''}`
-    : `${service ?? exercise?.kind} ${scene?.step ?? ''}`;
+    : `${service ?? exercise?.kind}`;
   return `class ${roomState.lesson.classNumber}, step ${plan?.itemIndex}, ${doing.trim()}, ${roomState.lesson.back} back`;
 }
 

@@ -8,6 +8,8 @@ import { StudentSession } from '#client/session/student/snapshot/student.svelte.
 import { StudentNode } from '#client/session/student/student-node.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import { labOf } from '#src/room/lesson.ts';
 
 /** How long a student takes over a lab's choice. */
 const CHOOSING_MS = [500, 2_500] as const;
@@ -36,12 +38,21 @@ export class StudentPage extends NodeUser implements PhoneUser {
     const timers = new TabTimers();
     const random = new Random(seed);
     startStudentRoutines(this, seat, () => this.node.roomConnection.mesh.classSize(), random, timers);
+    const { record } = this.node.recorder;
+    Object.assign(this.node.recorder, {
+      record: (event: TraceEvent) => {
+        record(event);
+        if (event.type !== 'annotation') return;
+        const isOwnChoice = event.kind === 'chose' && event.detail['choice'] !== null && !event.detail['isByNode'];
+        const lab = labOf(this.node.roomConnection.roomState.lesson);
+        if (lab && (isOwnChoice || event.kind === 'edit')) this.moves.push(lab.lab);
+      },
+    });
     const own = random.fork(`choices ${seat}`);
     const choose = (): void => {
       const choices = this.session.snapshot.activity?.choices.filter(({ isDisabled }) => !isDisabled) ?? [];
       const choice = choices.length === 0 ? undefined : choices[own.below(choices.length)];
-      if (choice && this.node.activity?.decide(choice.question, choice.value))
-        this.moves.push(this.session.snapshot.activity!.name);
+      if (choice) this.session.decide(choice.question, choice.value);
       timers.after(randomPauseMs(CHOOSING_MS, own), choose);
     };
     choose();

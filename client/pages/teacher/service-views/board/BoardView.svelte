@@ -3,30 +3,25 @@
   import { unpluggerOf } from '../../../../views/mesh/drawn-mesh.ts';
   import PulledPlugs from '../../../../views/stage/PulledPlugs.svelte';
   import LiveBoard from './LiveBoard.svelte';
-  import LiveScene from './LiveScene.svelte';
   import type { ServiceViewProps } from '../service-view.ts';
 
   /**
-   * The view of the board, a text that the whole class edits. It shows the board's scene (a guided exercise) if one is
-   * open, and otherwise the board for free editing. `teacher` is null in a recording, which has no controls.
+   * The view of the board, a text that the whole class edits. `teacher` is null in a recording, which has no controls.
    * `PulledPlugs` says which student has disconnected whose node.
    */
   const { classSnapshot, teacher }: ServiceViewProps = $props();
-  const scene = $derived(teacher?.snapshot.scene);
   const nodes = $derived(
     classSnapshot.classMoment.nodes.map((node) => ({ id: node.id, name: node.name, unpluggedBy: unpluggerOf(node) })),
   );
 </script>
 
-{#if teacher && scene}
-  <LiveScene {scene} {classSnapshot} {teacher}><PulledPlugs {nodes} /></LiveScene>
-{:else if teacher}
+{#if teacher}
   <LiveBoard {classSnapshot} {teacher} />
 {:else}
   <!-- Each wipe of the board begins a new edition. Null picks the one that was in use at the moment shown. -->
   <div class="recorded"><ClassBoard {classSnapshot} edition={null} /></div>
 {/if}
-{#if !scene}<div class="pulled"><PulledPlugs {nodes} /></div>{/if}
+<div class="pulled"><PulledPlugs {nodes} /></div>
 
 <style>
   /* The notice of pulled plugs stays at the lower edge. It takes no room, so the board doesn't move. */

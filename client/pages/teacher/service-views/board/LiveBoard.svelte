@@ -95,7 +95,7 @@
         </ConfirmButton>
       {/if}
       <MoveButton
-        kind="open scene"
+        kind="class labs"
         look="normal"
         controls={snapshot.controls}
         onpress={(kind) => actions.press(kind)}

@@ -8,14 +8,24 @@
   import { getHidden } from '../../../../views/hidden-words.ts';
   import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
   import { NOTES } from '../../../../session/student/things-to-say.ts';
-  import { eventsInLab, noteDiagram, notesSentence, pairWorthComparing } from './note-diagram.ts';
+  import {
+    eventsInLab,
+    noteDiagram,
+    notesSentence,
+    pairWorthComparing,
+    noteWords,
+    vectorsPanel,
+  } from './note-diagram.ts';
   import NoteTimeline from './NoteTimeline.svelte';
   import TwoNotes from './TwoNotes.svelte';
   import { activeSimulatedStudents, type ServiceViewProps } from '../service-view.ts';
   import ServiceViewLayout from '../ServiceViewLayout.svelte';
+  import Choice from '../../../../ui/Choice.svelte';
+  import ServicePicture from '../ServicePicture.svelte';
+  import { say } from '#src/room/slides/words.ts';
 
   /**
-   * The view of vector clocks. Students send each other notes, and this compares two of them in a space-time diagram.
+   * The view of vector clocks. Students send each other notes, and this compares two of their vectors.
    * While the lab ‘Which came first?’ is open, it shows that lab's notes instead of those that students write freely.
    */
   const viewProps: ServiceViewProps = $props();
@@ -80,7 +90,8 @@
   const mesh = $derived.by(() => {
     const baseMesh = drawnMesh(classMoment, lab);
     const isInDiagram = (id: NodeId) => diagram.rows.some((row) => row.id === id);
-    const colorOf = (id: NodeId) => (isInDiagram(id) ? authorOf(id).colour : 'var(--border-strong)');
+    const colorOf = (id: NodeId) =>
+      panel === 'timeline' && isInDiagram(id) ? authorOf(id).colour : 'var(--border-strong)';
     return { ...baseMesh, nodes: baseMesh.nodes.map((node) => ({ ...node, role: null, color: colorOf(node.id) })) };
   });
 
@@ -90,12 +101,17 @@
       return lab
         ? 'Everyone is about to ask everyone a question.'
         : 'There’s no note yet. Send one to a classmate from your phone.';
-    if (b !== undefined) return notesSentence(a, b, (id) => authorOf(id).name);
-    const { name } = authorOf(a.author);
+    if (b !== undefined) return notesSentence(a, b);
     return chosenNotes.length > 0
-      ? `Select another note, to compare it with ${name}’s.`
-      : `${name} has written the first note.`;
+      ? say`Select another note, to compare it with ${noteWords(a)}.`
+      : say`${noteWords(a)} is the first note.`;
   });
+
+  const PANELS = [
+    { value: 'vectors', name: 'Two vectors' },
+    { value: 'timeline', name: 'Timeline' },
+  ] as const;
+  let panel = $state<'vectors' | 'timeline'>('vectors');
 
   function select({ key }: WrittenNote): void {
     frozenAt ??= { lastKey: history[visibleCount - 1]!.key, hasStepped: false };
@@ -154,28 +170,39 @@
   {headline}
   {mesh}
   protocol={lab?.name ?? NOTES_TRANSPORT}
-  meshShare={0.28}
+  meshShare={panel === 'vectors' ? 0.38 : 0.28}
   controls={activity ? undefined : controls}
 >
-  <div class="notes">
-    <p class="rules">
-      <span><b>To write,</b> add 1 to your own entry. <b>To read,</b> take the larger of each entry.</span>
-      {#if history.length > 0}
-        <span class="flex-row tool">
-          {#if frozenAt !== null}<Button look="plain" onclick={backToNow}>Back to now</Button>{/if}
-          <Button look="plain" aria-label="Earlier notes" disabled={laterNoteIndex <= 1} onclick={() => stepBy(-1)}
-            >‹</Button
-          >
-          <Button
-            look="plain"
-            aria-label="Later notes"
-            disabled={laterNoteIndex === history.length - 1}
-            onclick={() => stepBy(1)}>›</Button
-          >
-        </span>
-      {/if}
-    </p>
+  <div class="flex-row wrap tool bar">
+    <Choice label="Beside the class" options={PANELS} chosen={panel} onchoose={(name) => (panel = name)} />
     {#if history.length > 0}
+      <span class="flex-row">
+        {#if frozenAt !== null}<Button look="plain" onclick={backToNow}>Back to now</Button>{/if}
+        <Button look="plain" aria-label="Earlier notes" disabled={laterNoteIndex <= 1} onclick={() => stepBy(-1)}
+          >‹</Button
+        >
+        <Button
+          look="plain"
+          aria-label="Later notes"
+          disabled={laterNoteIndex === history.length - 1}
+          onclick={() => stepBy(1)}>›</Button
+        >
+      </span>
+    {/if}
+  </div>
+  {#if history.length === 0}
+    <p class="rules">
+      <b>To write,</b> add 1 in your own column. <b>To read,</b> keep the larger number of each column.
+    </p>
+  {:else if panel === 'vectors'}
+    <ServicePicture
+      panel={vectorsPanel(
+        comparedNotes,
+        diagram.rows.map(({ id }) => id),
+      )}
+      cast={classMoment.nodes}
+    />
+  {:else}<div class="notes">
       <NoteTimeline {diagram} selected={comparedNotes} {authorOf} onselect={select} />
       <p class="entries muted">
         Below each name is its vector at the start. The entries are
@@ -187,20 +214,18 @@
           ids={diagram.rows.map(({ id }) => id)}
           {authorOf}
         />{/if}
-    {/if}
-  </div>
+    </div>{/if}
 </ServiceViewLayout>
 
 <style>
   .notes {
     display: grid;
-    grid-template: auto minmax(160px, 1fr) auto minmax(0, auto) / minmax(0, 1fr);
+    grid-template: minmax(160px, 1fr) auto minmax(0, auto) / minmax(0, 1fr);
     gap: var(--gap-1);
-    height: 100%;
+    flex: 1;
     padding-inline-end: var(--gap-1);
   }
 
-  .rules,
   .entries {
     display: flex;
     flex-wrap: wrap;
@@ -210,6 +235,10 @@
   }
 
   .rules {
+    font-size: 23px;
+  }
+
+  .bar {
     justify-content: space-between;
   }
 

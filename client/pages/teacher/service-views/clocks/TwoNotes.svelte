@@ -3,7 +3,7 @@
   import type { NodeId } from '#src/node/vocabulary.ts';
   import type { Author } from '../../../../views/board/authors.ts';
   import Words from '../../../../views/Words.svelte';
-  import { timeOfDay } from '../../../../views/words/time-words.ts';
+  import { timeOfDay } from '../../../../platform/time-words.ts';
   import { nodesInVectors, shortText } from './note-diagram.ts';
 
   /**

@@ -3,6 +3,8 @@ import { causalRelation, type ClockEvent, type WrittenNote } from '#src/protocol
 import type { NoteVector } from '#src/protocols/notes/notes.ts';
 import type { Annotation } from '#src/node/trace/trace-index.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
+import type { Panel } from '#src/room/slides/slide.ts';
+import { quote, say, who, type Words } from '#src/room/slides/words.ts';
 
 /**
  * Students send each other notes, which carry vector clocks. This file picks two notes that are worth comparing, and
@@ -215,14 +217,39 @@ function mergedVector(notes: readonly Pick<WrittenNote, 'vector'>[]): NoteVector
 }
 
 /** Says how two notes are causally related, and why. */
-export function notesSentence(a: WrittenNote, b: WrittenNote, nameOf: (id: NodeId) => string): string {
-  const [one, other] = [a, b].map(({ author, text }) => `${nameOf(author)}’s ‘${shortText(text)}’`);
+export function notesSentence(a: WrittenNote, b: WrittenNote): Words {
+  const [one, other] = [noteWords(a), noteWords(b)];
   const verdict = causalRelation(a.vector, b.vector);
-  if (verdict === 'concurrent') return `${one} and ${other} are concurrent: neither writer knew of the other note.`;
+  if (verdict === 'concurrent') return say`${one} and ${other} are concurrent: neither writer knew of the other note.`;
   const later = verdict === 'before' ? b : a;
   const reason =
-    a.author === b.author ? 'one person wrote both' : `${nameOf(later.author)} already knew of the other note`;
-  return `${one} happened ${verdict} ${other}: ${reason}.`;
+    a.author === b.author ? say`one person wrote both` : say`${who(later.author)} already knew of the other note`;
+  return say`${one} happened ${[verdict]} ${other}: ${reason}.`;
+}
+
+export const noteWords = ({ author, text }: WrittenNote): Words => say`${who(author)}’s ${quote({ by: author, text })}`;
+
+/** The vectors of one or two notes, with the larger number of each column marked. `ids` include both writers. */
+export function vectorsPanel(notes: readonly WrittenNote[], ids: readonly NodeId[]): Panel {
+  const counted = nodesInVectors(notes);
+  const columns = ids.filter((id) => counted.includes(id));
+  const rows = notes.map(({ author, vector }) => ({
+    label: say`${who(author)}’s note`,
+    entries: columns.map((id) => {
+      const count = vector[id] ?? 0;
+      return { count, tone: notes.some((other) => (other.vector[id] ?? 0) < count) ? ('pink' as const) : undefined };
+    }),
+  }));
+  return {
+    title: columns.length < counted.length ? say`${columns.length} of ${counted.length} columns` : undefined,
+    picture: {
+      kind: 'vectors',
+      counting: say`notes by`,
+      writers: columns.map((id) => ({ id })),
+      rows,
+      isCompared: notes.length === 2,
+    },
+  };
 }
 
 const MAX_TEXT_LETTERS = 14;

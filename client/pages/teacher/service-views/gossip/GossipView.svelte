@@ -15,15 +15,17 @@
   import Words from '../../../../views/Words.svelte';
   import { RUMOURS } from '../../../../session/student/things-to-say.ts';
   import { PendingChanges } from '../../pending-changes.svelte.ts';
-  import { rumourSentence, spreadInLab, withRumour } from './rumour.ts';
+  import { rumourSentence, spreadInLab, withRumour, rumourPanel } from './rumour.ts';
   import RumourQueue from './RumourQueue.svelte';
   import SpreadCurve from './SpreadCurve.svelte';
   import { activeSimulatedStudents, type ServiceViewProps } from '../service-view.ts';
   import ServiceViewLayout from '../ServiceViewLayout.svelte';
+  import Choice from '../../../../ui/Choice.svelte';
+  import ServicePicture from '../ServicePicture.svelte';
 
   /**
-   * The view of gossip: a rumour on its way through the mesh, beside one curve of the nodes that know it and one of the
-   * messages that it has cost. It's read from the events (annotations) that the protocol `epidemic` records, or the
+   * The view of gossip: a rumour on its way through the mesh, beside a tree of who told whom or, on request,
+   * curves of its reach and its cost. It's read from the events (annotations) that the protocol `epidemic` records, or the
    * lab ‘Rumours’ while that is open. Raising `rumourEdition` makes all nodes forget their rumour.
    */
   const viewProps: ServiceViewProps = $props();
@@ -57,7 +59,12 @@
   });
   const authorOf = $derived(classAuthors(new Map(classMoment.nodes.map(({ id, name }) => [id, name]))));
   const starter = $derived(spread && authorOf(spread.starter));
-  const color = $derived(starter?.colour ?? 'var(--accent)');
+  const color = 'var(--hue-blue)';
+  const PANELS = [
+    { value: 'tree', name: 'Who told whom' },
+    { value: 'curves', name: 'Curves' },
+  ] as const;
+  let panel = $state<'tree' | 'curves'>('tree');
   const mesh = $derived(withRumour(drawnMesh(classMoment, lab), spread, color));
 
   const headline = $derived.by(() => {
@@ -181,11 +188,7 @@
       links={shownMesh.links.filter(({ look, isAcrossWall }) => look !== 'clear' && !isAcrossWall)}
     >
       {#if spread}
-        <li><span class="disc">2</span> {lab ? 'heard it in round 2' : 'knows it, after 2 hops'}</li>
-        <li><span class="arrow"></span> heard it this way</li>
-        {#if spread.informed.some(({ wasPulled }) => wasPulled)}
-          <li><span class="arrow asked"></span> got it by asking</li>
-        {/if}
+        <li><span class="disc"></span> knows the rumour</li>
       {/if}
     </Legend>
   </div>
@@ -197,20 +200,23 @@
   {headline}
   {mesh}
   protocol={lab?.name ?? 'epidemic'}
-  meshShare={0.68}
+  meshShare={0.5}
   controls={activity ? undefined : controls}
   {legend}
 >
-  <div class="side">
-    {#if spread && curves}
-      {@const { startedAt, informed, pullCount } = spread}
-      {@const { pushes, seconds, endsAt } = curves}
-      {@const messageCount = pushes.reduce((sum, { count }) => sum + count, 0)}
-      <div class="curves">
-        <p class="rumour">
-          <span class="muted" data-by={spread.starter}>{starter?.name}’s rumour:</span>
-          <b style:color>‘<Words author={spread.starter} text={spread.text} format={shortened} />’</b>
-        </p>
+  <div class="tool">
+    <Choice label="Beside the class" options={PANELS} chosen={panel} onchoose={(name) => (panel = name)} />
+  </div>
+  {#if spread && curves}
+    {@const { startedAt, informed, pullCount } = spread}
+    {@const { pushes, seconds, endsAt } = curves}
+    {@const messageCount = pushes.reduce((sum, { count }) => sum + count, 0)}
+
+    <p class="rumour">
+      <span class="muted" data-by={spread.starter}>{starter?.name}’s rumour:</span>
+      <b style:color>‘<Words author={spread.starter} text={spread.text} format={shortened} />’</b>
+    </p>
+    {#if panel === 'tree'}<ServicePicture panel={rumourPanel(spread, nodes)} cast={nodes} />{:else}<div class="curves">
         <SpreadCurve
           data-testid="knowers"
           label="of {nodes.length} know it"
@@ -233,35 +239,28 @@
         />
         <p class="axis muted"><span>0</span><span>{seconds} seconds</span></p>
       </div>
-    {:else if options && !activity}
-      <p class="rumour muted">
-        Each node that hears a rumour tells {options.fanout === 1 ? 'one other' : `${options.fanout} others`} at random, and
-        then stops. Will everybody hear it?
-      </p>
     {/if}
-    {#if queue.length > 0}
-      <RumourQueue
-        {queue}
-        nameOf={(id) => authorOf(id)!.name}
-        {disabled}
-        onpick={(rumour) => void replaceRumour(rumour)}
-      />
-    {/if}
-  </div>
+  {:else if options && !activity}
+    <p class="rumour muted">
+      Each node that hears a rumour tells {options.fanout === 1 ? 'one other' : `${options.fanout} others`} at random, and
+      then stops. Will everybody hear it?
+    </p>
+  {/if}
+  {#if queue.length > 0}
+    <RumourQueue
+      {queue}
+      nameOf={(id) => authorOf(id)!.name}
+      {disabled}
+      onpick={(rumour) => void replaceRumour(rumour)}
+    />
+  {/if}
 </ServiceViewLayout>
 
 <style>
-  .side {
-    display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    gap: var(--gap-1);
-    height: 100%;
-    padding-inline-end: var(--gap-1);
-  }
-
   .curves {
     display: grid;
-    grid-template-rows: auto minmax(0, 1fr) minmax(0, 1fr) auto;
+    flex: 1;
+    grid-template-rows: minmax(0, 1fr) minmax(0, 1fr) auto;
     gap: var(--gap-1);
   }
 
@@ -285,22 +284,9 @@
   }
 
   .disc {
-    display: inline-grid;
-    place-content: center;
-    width: 1.5em;
-    height: 1.5em;
+    width: 1.3em;
+    height: 1.3em;
     border-radius: 50%;
     background: var(--color);
-    color: var(--surface);
-    font-weight: 700;
-  }
-
-  .arrow {
-    width: 2em;
-    border-top: 3.5px solid var(--color);
-  }
-
-  .asked {
-    border-top-style: dashed;
   }
 </style>

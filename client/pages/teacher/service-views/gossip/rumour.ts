@@ -6,6 +6,8 @@ import { counted } from '#src/lesson/lab-kit/wording.ts';
 import type { ClassMoment, MomentNode } from '#src/lesson/observer/class-moment.ts';
 import { listOf } from '../../../../ui/list.ts';
 import type { DrawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
+import type { Actor, Panel } from '#src/room/slides/slide.ts';
+import { say } from '#src/room/slides/words.ts';
 
 /**
  * The headline and the picture of the mesh for a rumour that gossip spreads, inside or outside the lab ‘Rumours’. A
@@ -50,19 +52,33 @@ function unawareClause(unaware: readonly MomentNode[]): string {
   return `${names} ${unaware.length === 1 ? 'hasn’t' : 'haven’t'} heard it`;
 }
 
-/** More arrows would hide the faces, so only the latest stay bold. */
-const MAX_BOLD_ARROWS = 8;
+/** Who had the rumour from whom, hop by hop, and who lacks it. */
+export function rumourPanel({ informed }: RumourSpread, nodes: readonly MomentNode[]): Panel {
+  const actors = nodes.flatMap(({ id, state }): Actor[] =>
+    informed.some((each) => each.id === id)
+      ? []
+      : [{ id, state: state === 'asleep' || state === 'crashed' || state === 'unplugged' ? state : undefined }],
+  );
+  const reached = informed.map(({ id, hops, from }) => ({
+    actor: { id, tone: 'blue' } as const,
+    hops,
+    toldBy: from ?? undefined,
+  }));
+  return {
+    picture: {
+      kind: 'spread',
+      reached,
+      missed: actors.length > 0 ? { label: say`Not yet: ${actors.length}`, actors } : undefined,
+    },
+  };
+}
 
-/** Nodes that know the rumour take its colour and show their hop count, and an arrow says from whom they have it. */
+/** Nodes that know the rumour are filled. Arrows would hide their faces, so `rumourPanel` has those. */
 export function withRumour(mesh: DrawnMesh, spread: RumourSpread | null, color: string): DrawnMesh {
   const informedById = new Map<string, InformedNode>(
     spread?.informed.map((informedNode) => [informedNode.id, informedNode]),
   );
   const nameOf = (id: NodeId) => mesh.nodes.find((node) => node.id === id)?.name ?? 'somebody';
-  const latestIds = [...informedById.values()]
-    .sort((a, b) => b.at - a.at)
-    .slice(0, MAX_BOLD_ARROWS)
-    .map(({ id }) => id);
   return {
     ...mesh,
     nodes: mesh.nodes.map((node) => {
@@ -78,23 +94,8 @@ export function withRumour(mesh: DrawnMesh, spread: RumourSpread | null, color: 
       const sourceText =
         from === null ? 'started the rumour' : `${wasPulled ? 'asked' : 'was told by'} ${nameOf(from)}`;
       const description = `${node.description}, ${sourceText}${hops > 1 ? `, after ${hops} hops` : ''}`;
-      // In a small disc, the number would cover the icon of a node that is unplugged or has crashed.
-      const isJoined = node.look === 'joined';
-      return { ...undecorated, color, isFilled: isJoined, badge: isJoined ? `${hops}` : null, description };
+      return { ...undecorated, color, isFilled: node.look === 'joined', description };
     }),
-    arrows: [...informedById.values()].flatMap(({ id, from, wasPulled }) =>
-      from === null
-        ? []
-        : [
-            {
-              from,
-              to: id,
-              color,
-              isDashed: wasPulled,
-              isFaint: !latestIds.includes(id),
-            },
-          ],
-    ),
   };
 }
 

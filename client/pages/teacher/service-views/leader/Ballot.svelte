@@ -2,6 +2,8 @@
   import type { Milliseconds } from '#src/node/vocabulary.ts';
   import { shortNameList } from '../../../../views/words/sentences.ts';
   import type { ElectionCommentary } from './election-commentary.ts';
+  import ServicePicture from '../ServicePicture.svelte';
+  import { type Cast, say, who } from '#src/room/slides/words.ts';
 
   /** A stopwatch of the time without a leader, and the votes of each leader and candidate. */
   interface Props {
@@ -12,13 +14,25 @@
     animationTime: (() => Milliseconds) | null;
     /** The stopwatch's caption until the first leader is lost. */
     hint: string;
+    cast: Cast;
   }
-  const { commentary, at, animationTime, hint }: Props = $props();
+  const { commentary, at, animationTime, hint, cast }: Props = $props();
   const { stopwatch, tallies, learnerNames } = $derived(commentary);
 
-  /** More tallies don't fit on a projector that is 720 pixels high. The voters' names only fit if there's one tally. */
+  /** More tallies don't fit on a projector that is 720 pixels high. */
   const MAX_TALLIES = 2;
-  const MAX_NAMES = 7;
+  const rows = $derived(
+    tallies.slice(0, MAX_TALLIES).map(({ id, term, isElected, supporters, receivedCount }, i) => {
+      // This page may have missed some of the votes that a leader has got.
+      const votes = say`${[receivedCount > supporters.length ? 'known ' : '']}${[supporters.length === 1 ? 'vote' : 'votes']} for ${who(id)}`;
+      const text =
+        receivedCount < supporters.length ? say`${votes}: ${receivedCount} arrived` : say`${votes} in term ${term}`;
+      return {
+        of: { sign: isElected ? 'yes' : 'hand', text, tone: i === 0 ? 'blue' : 'pink' } as const,
+        groups: supporters.map((voter) => [voter]),
+      };
+    }),
+  );
   /** The stopwatch shows tenths of a second. */
   const TICK_MS: Milliseconds = 100;
 
@@ -48,30 +62,8 @@
       <p>{hint}</p>
     </div>
   {/if}
-  <ul aria-label="The votes">
-    {#each tallies.slice(0, MAX_TALLIES) as { id, name, term, isElected, supporterNames, receivedCount, neededCount, voterCount } (id)}
-      <li class:isElected>
-        <p><b>{name}</b> {isElected ? 'won' : 'wants'} term {term}</p>
-        <p
-          class="votes"
-          role="img"
-          aria-label="{receivedCount} of {voterCount} votes, and it takes {neededCount}"
-          style:--voters={voterCount}
-        >
-          {#each { length: voterCount }, i (i)}
-            <i class:received={i < receivedCount} class:cast={i < supporterNames.length}></i>
-            {#if i + 1 === neededCount}<span class="bar"></span>{/if}
-          {/each}
-        </p>
-        <p class="names muted">
-          {#if tallies.length === 1 && supporterNames.length > 0}{shortNameList(supporterNames, MAX_NAMES)} voted for it.{/if}
-          {#if supporterNames.length > receivedCount}{supporterNames.length - receivedCount} of these votes
-            {supporterNames.length - receivedCount === 1 ? 'hasn’t' : 'haven’t'} arrived yet.{/if}
-        </p>
-      </li>
-    {/each}
-  </ul>
   {#if tallies[0]}
+    <ServicePicture panel={{ picture: { kind: 'tally', rows } }} {cast} />
     <p data-testid="votes-needed" class="names muted">
       {#if tallies.length > MAX_TALLIES}{tallies.length} nodes want to lead.{/if}
       It takes {tallies[0].neededCount} of the {tallies[0].voterCount} voters.
@@ -82,14 +74,11 @@
 </div>
 
 <style>
-  .ballot,
-  ul {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--gap-2);
-  }
-
   .ballot {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap-2);
     font-size: clamp(1rem, 1.9cqw, 1.6rem);
     line-height: 1.2;
   }
@@ -103,45 +92,6 @@
 
   .isRunning {
     color: var(--alarm);
-  }
-
-  li {
-    --vote: var(--hue-amber);
-    padding-top: var(--gap-2);
-    border-top: 1px solid var(--border-subtle);
-  }
-
-  .isElected {
-    --vote: var(--accent);
-  }
-
-  .votes {
-    display: flex;
-    align-items: center;
-    gap: min(8px, 25% / var(--voters));
-    padding-block: var(--gap-1);
-  }
-
-  i {
-    flex: 0 1 1.4em;
-    aspect-ratio: 1;
-    border: 1.5px solid var(--border-strong);
-    border-radius: 50%;
-  }
-
-  .cast {
-    border: 3px dashed var(--vote);
-  }
-
-  .received {
-    border: 0;
-    background: var(--vote);
-  }
-
-  .bar {
-    flex: none;
-    height: 1.8em;
-    border-inline-start: 3px solid var(--text);
   }
 
   .names {

@@ -87,41 +87,34 @@
   {headline}
   {mesh}
   protocol={lab?.name ?? 'election'}
-  meshShare={showsLogs ? 0.38 : 0.6}
+  meshShare={showsLogs ? 0.38 : 0.52}
   controls={lab === null ? controls : undefined}
 >
-  <div class="stack">
-    {#if lab === null}
-      <div class="tool">
-        <Choice label="Beside the class" options={PANELS} chosen={panel} onchoose={(name) => (panel = name)} />
-      </div>
-    {/if}
-    {#if showsLogs}
-      <ElectionProblems watch={electionWatch} {version} {classMoment} onshow={showInTimeline} />
-      <Logs
-        nodes={classMoment.nodes}
-        {traceIndex}
-        time={classMoment.at}
+  {#if lab === null}
+    <div class="tool">
+      <Choice label="Beside the class" options={PANELS} chosen={panel} onchoose={(name) => (panel = name)} />
+    </div>
+  {/if}
+  {#if showsLogs}
+    <ElectionProblems watch={electionWatch} {version} {classMoment} onshow={showInTimeline} />
+    <Logs nodes={classMoment.nodes} {traceIndex} time={classMoment.at} {version} selected={pageState.selection.nodes} />
+  {:else}
+    {#if lab === null}<ElectionProblems
+        watch={electionWatch}
         {version}
-        selected={pageState.selection.nodes}
-      />
-    {:else}
-      {#if lab === null}<ElectionProblems
-          watch={electionWatch}
-          {version}
-          {classMoment}
-          onshow={showInTimeline}
-          onlyViolations
-        />{/if}
-      <Ballot
-        {commentary}
-        at={classMoment.at}
-        {animationTime}
-        hint={teacher && !lab
-          ? 'Unplug the leader, and this stopwatch runs until the next one.'
-          : 'This stopwatch starts when the leader is lost.'}
-      />
-      {#if electorates.length > 1}<p class="muted tool">Select a node to follow its team.</p>{/if}
-    {/if}
-  </div>
+        {classMoment}
+        onshow={showInTimeline}
+        onlyViolations
+      />{/if}
+    <Ballot
+      cast={classMoment.nodes}
+      {commentary}
+      at={classMoment.at}
+      {animationTime}
+      hint={teacher && !lab
+        ? 'Unplug the leader, and this stopwatch runs until the next one.'
+        : 'This stopwatch starts when the leader is lost.'}
+    />
+    {#if electorates.length > 1}<p class="muted tool">Select a node to follow its team.</p>{/if}
+  {/if}
 </ServiceViewLayout>

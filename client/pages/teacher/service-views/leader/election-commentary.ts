@@ -35,7 +35,7 @@ export interface VoteTally {
   readonly term: number;
   readonly isElected: boolean;
   /** The candidate's voters, in the order in which they voted. */
-  readonly supporterNames: readonly string[];
+  readonly supporters: readonly NodeId[];
   /** The votes that have reached the candidate. The others are on their way, or lost. */
   readonly receivedCount: number;
   readonly neededCount: number;
@@ -107,9 +107,7 @@ class ElectionNarrator {
     // An unplugged node keeps starting elections, but nobody hears it, so it gets no tally.
     const candidates = this.nodesWithRole('candidate').filter((id) => this.#nodes.get(id)?.state !== 'unplugged');
     const sortedTallies = (ids: readonly NodeId[]) =>
-      ids
-        .map((id) => this.#tallyOf(id))
-        .sort((a, b) => b.supporterNames.length - a.supporterNames.length || b.term - a.term);
+      ids.map((id) => this.#tallyOf(id)).sort((a, b) => b.supporters.length - a.supporters.length || b.term - a.term);
     this.tallies = electorate.needsMajority ? [...sortedTallies(this.#realLeaders), ...sortedTallies(candidates)] : [];
   }
 
@@ -225,7 +223,7 @@ class ElectionNarrator {
       name: this.nameOf(id),
       term,
       isElected,
-      supporterNames: votes.sort((a, b) => a.at - b.at).map(({ voter }) => this.nameOf(voter)),
+      supporters: votes.sort((a, b) => a.at - b.at).map(({ voter }) => voter),
       receivedCount: isElected ? Math.max(neededCount, votes.length) : Math.max(1, candidateVoteCount),
       neededCount,
       voterCount: voters.length,

@@ -137,7 +137,11 @@ describe('the election of a class', () => {
       expect(withRoles(sentence, { term })).toMatchSnapshot();
       expect(tallies).toMatchObject([{ name: 'N0', term, isElected: true, voterCount: voters, neededCount: needed }]);
       expect(learnerNames).toHaveLength(nodes - voters);
-      expect(tallies[0]!.supporterNames.filter((name) => learnerNames.includes(name))).toEqual([]);
+      expect(
+        tallies[0]!.supporters.filter((id) =>
+          learnerNames.includes(`N${room.cluster.members.findIndex((member) => member.id === id)}`),
+        ),
+      ).toEqual([]);
       for (let at = room.now - 6_000; at < room.now; at += 15) expect(room.commentary(at).stopwatch).toBeNull();
     },
   );
@@ -225,7 +229,7 @@ describe('the election of a class', () => {
     );
     expect(stopwatch).toMatchObject({ stoppedAt: null });
     const moments = Array.from({ length: 400 }, (_, i) => room.commentary(from + 10 * i).tallies[0]);
-    expect(moments.some((tally) => tally?.receivedCount === 1 && tally.supporterNames.length === 2)).toBe(true);
+    expect(moments.some((tally) => tally?.receivedCount === 1 && tally.supporters.length === 2)).toBe(true);
   });
 
   test('has two leaders if the smaller side founds a configuration of its own', () => {
@@ -292,7 +296,7 @@ describe('the election of the lab ‘Two kings’', () => {
     );
     expect(tallies[0]).toMatchObject({ isElected: true, receivedCount: 5, neededCount: 5, voterCount: 8 });
     expect(tallies[1]).toMatchObject({ isElected: false, neededCount: 5 });
-    expect(tallies[1]!.supporterNames.length).toBeLessThanOrEqual(3);
+    expect(tallies[1]!.supporters.length).toBeLessThanOrEqual(3);
   });
 
   test.each(['no heartbeat', 'the highest id', 'a majority'] as const)(

@@ -40,7 +40,7 @@ class Class {
       watching: null,
       question: null,
       boardEdition: null,
-      scene: null,
+      classStep: null,
       isSplit: false,
       rumourKey: null,
       leader: null,
@@ -163,28 +163,28 @@ describe('a question', () => {
   });
 });
 
-test('ALIVE-4 in the board’s scene, each does once what a step offers, and no two add the same thing', () => {
+test('ALIVE-4 in a class lab, each does once what a step offers, and no two add the same thing', () => {
   const students = new Class(28, { watching: 'board' });
   const added: string[] = [];
-  const add = (item: string) => [{ do: 'insert', key: 'things', position: added.push(item), item } as const];
+  const add = (item: string) => ({ do: 'insert', key: 'things', position: added.push(item), item }) as const;
   for (const stepKey of ['together', 'split', 'clock']) {
-    const offers = () => ({ add, guess: null, disagree: null, becomeCaptain: null });
-    const acts = students.run(MINUTE_MS, { scene: { stepKey, hasWall: false, offers } });
+    const offers = () => ({ add });
+    const acts = students.run(MINUTE_MS, { classStep: { stepKey, hasWall: false, offers } });
     expect(seatsOf(only('insert', acts))).toHaveLength(28);
   }
   expect([added.length, new Set(added).size]).toEqual([3 * 28, 3 * 28]);
 });
 
-describe('in the board’s scene', () => {
-  const add = (item: string) => [{ do: 'insert', key: 'things', position: 0, item } as const];
-  const offers = () => ({ add, guess: null, disagree: null, becomeCaptain: null });
+describe('in a class lab', () => {
+  const add = (item: string) => ({ do: 'insert', key: 'things', position: 0, item }) as const;
+  const offers = () => ({ add });
   /** When they add their things, from the start of a step. */
   const timesIn = (students: Class, stepKey: string, hasWall: boolean) => {
     const startedAt = students.time.now();
-    return students.run(MINUTE_MS, { scene: { stepKey, hasWall, offers } }).map(({ atMs }) => atMs - startedAt);
+    return students.run(MINUTE_MS, { classStep: { stepKey, hasWall, offers } }).map(({ atMs }) => atMs - startedAt);
   };
 
-  test('in the board’s scene, no two write at the same moment', () => {
+  test('in a class lab, no two write at the same moment', () => {
     const students = new Class(28, { watching: 'board' });
     for (const moment of ['together', 'split', 'pink last']) {
       const times = timesIn(students, moment, moment !== 'together');

@@ -4,7 +4,7 @@ import { answerCountsOf } from '#src/lesson/lead/question.ts';
 import { resultOf } from '#src/lesson/observer/lead-view.ts';
 import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import {
   type AnyLab,
   type AnyLabTypes,
@@ -72,8 +72,8 @@ const answersOf = (lab: AnyLab) => lab.question(defaultSettings(lab), CLASS.node
 const problemsOf = (activity: LabWithResult) =>
   v.safeParse(labWithResultSchema, activity).issues?.map(({ message }) => message) ?? [];
 
-test.each(LABS)('LAB-12 $name goes on without a node that reports nonsense', async ({ name }) => {
-  const place = LABS.findIndex((lab) => lab.name === name);
+test.each(TEAM_LABS)('LAB-12 $name goes on without a node that reports nonsense', async ({ name }) => {
+  const place = TEAM_LABS.findIndex((lab) => lab.name === name);
   for (const nonsense of NONSENSE.filter((_, i) => (place + i) % tries(NONSENSE.length, 1) === 0)) {
     const { stuckStep, groups, activity } = await play(name, {
       forgeReport: (reported) => changed(reported, () => nonsense),
@@ -82,7 +82,7 @@ test.each(LABS)('LAB-12 $name goes on without a node that reports nonsense', asy
   }
 });
 
-test.each(LABS)('$name has a result, whatever a node reports', async ({ name }) => {
+test.each(TEAM_LABS)('$name has a result, whatever a node reports', async ({ name }) => {
   const { next } = new Random(name);
   const unlikely = () => UNLIKELY[Math.floor(next() * UNLIKELY.length)]!;
   const { activity } = await play(name, { forgeReport: (reported) => changed(reported, unlikely) });

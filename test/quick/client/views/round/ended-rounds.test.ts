@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { endEverywhere } from '../../../../support/simulated/ended-rounds.ts';
 
 /** `test/slow/simulation/ended-rounds.test.ts` ends every variant, in more classes and at more moments. */
@@ -13,7 +13,7 @@ test('LAB-14 a round that has hardly begun says that it has no result', () => {
   expect(NO_RESULT).toMatchInlineSnapshot(`"Ended early, before there was a result."`);
 });
 
-test.each(LABS)('LAB-14 no page throws or shows a hole, whenever a round of $name ends', async ({ name }) => {
+test.each(TEAM_LABS)('LAB-14 no page throws or shows a hole, whenever a round of $name ends', async ({ name }) => {
   const { problems, results } = await endEverywhere(name, PLAN);
   expect(problems).toEqual([]);
   expect(results[0]!.result).toBe(NO_RESULT);

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { protocolDefinitionOf } from '#src/lesson/lab-kit/lab-node.ts';
 import { nodeIdSchema } from '#src/node/wire/signaling-messages.ts';
 import type { Schema } from '../../../../support/attacks/extremes.ts';
@@ -38,9 +38,9 @@ function unboundedIn(schema: Schema, path: string): string[] {
 }
 
 const schemaOf = async (name: string) =>
-  protocolDefinitionOf((await LABS.find((lab) => lab.name === name)!.load()).default).schema;
+  protocolDefinitionOf((await TEAM_LABS.find((lab) => lab.name === name)!.load()).default).schema;
 
-test.each(LABS)('$name: every text, list and record in a message has a limit (LAB-29)', async ({ name }) => {
+test.each(TEAM_LABS)('$name: every text, list and record in a message has a limit (LAB-29)', async ({ name }) => {
   expect(unboundedIn((await schemaOf(name)) as unknown as Schema, 'message')).toEqual([]);
 });
 

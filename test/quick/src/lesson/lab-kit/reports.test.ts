@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import shop from '#src/course/labs/did-it-arrive/lab.ts';
 import { type AnyLab, type AnyLabTypes, type GroupHistory, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
@@ -50,7 +50,7 @@ test.each([
   expect(broken).toMatchSnapshot();
 });
 
-test.each(LABS)(
+test.each(TEAM_LABS)(
   'LAB-19 $name names each property once, and its puzzles break one that exists',
   async ({ name, load }) => {
     const lab = withSystemModels((await load()).default);

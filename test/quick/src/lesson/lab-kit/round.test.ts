@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import lab from '#src/course/labs/all-or-nothing/lab.ts';
-import { labNamed, LABS } from '#src/course/contents.ts';
+import { labNamed, TEAM_LABS } from '#src/course/contents.ts';
 import { advanceScript } from '#src/lesson/lab-kit/director.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { divideIntoGroups, groupSizes, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
@@ -55,7 +55,7 @@ test('a page that was reloaded in a later step waits until it has heard from eve
 
 test('LAB-7 a role’s title doesn’t give away its secret', async () => {
   const ids = Array.from({ length: 12 }, (_, i) => testNodeId(i));
-  const labs = await Promise.all(LABS.map(async ({ name }) => (await labNamed(name))!));
+  const labs = await Promise.all(TEAM_LABS.map(async ({ name }) => (await labNamed(name))!));
   const withSecrets = labs.filter(({ secrets }) => secrets !== undefined);
   const { next: random } = new Random(1);
   expect(withSecrets.length).toBeGreaterThan(3);

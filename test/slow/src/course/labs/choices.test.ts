@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
@@ -20,7 +20,7 @@ const CLASSES = [
   [last, []],
 ] as const;
 
-test.each(LABS)('LAB-1 $name ends, whatever the class chooses, and even if somebody leaves', async ({ load }) => {
+test.each(TEAM_LABS)('LAB-1 $name ends, whatever the class chooses, and even if somebody leaves', async ({ load }) => {
   const lab = withSystemModels((await load()).default);
   for (const [simulatedChoice, actions] of CLASSES.slice(0, tries(2, 4))) {
     const choices = Object.entries(lab.choices ?? {}).map(([question, choice]) => [

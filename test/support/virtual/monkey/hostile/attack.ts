@@ -1,4 +1,4 @@
-import { LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { pickRandom } from '#src/lesson/lab-kit/lab.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { type MoveKind, MOVES } from './moves.ts';
@@ -25,7 +25,7 @@ export interface Attack {
   readonly moves: readonly HostileMove[];
 }
 
-const OTHER_ACTIVITIES = ['scene', 'board', 'gossip', 'clocks', 'leader'];
+const OTHER_ACTIVITIES = ['class lab', 'board', 'gossip', 'clocks', 'leader'];
 
 /** Enough for every lab, so that no simulated student has to join. */
 const STUDENTS = 7;
@@ -45,7 +45,7 @@ const PICKS = 1_000_000;
 
 export function attackOf(seed: string, given: Partial<Pick<Attack, 'activity' | 'students'>> = {}): Attack {
   const random = new Random(`attack ${seed}`);
-  const activities = random.next() < 0.5 ? LABS.map(({ name }) => name) : OTHER_ACTIVITIES;
+  const activities = random.next() < 0.5 ? TEAM_LABS.map(({ name }) => name) : OTHER_ACTIVITIES;
   return {
     seed,
     students: STUDENTS,

@@ -22,6 +22,7 @@ export async function attackLab(attacked: AttackedRoom, lab: AnyLab): Promise<vo
   await room.until('the lab', () => hostile.liars.some(({ definition }) => definition.name === lab.name));
   attacked.strike('early', lab.name, lab);
   await teacher.next('answers');
+  for (const _slide of lab.briefing ?? []) await teacher.next('brief');
   await teacher.offers('play');
   attacked.strike('just before the start', lab.name, lab);
   await teacher.press('PageDown');

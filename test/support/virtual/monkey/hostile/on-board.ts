@@ -1,11 +1,12 @@
-import { listKey } from '#src/lesson/board-scene/edits.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { encodedBytes } from '#src/node/wire/frame.ts';
 import { editIdOf } from '#src/protocols/merge/edit.ts';
-import { sceneOf } from '#src/room/lesson.ts';
 import { boardOf } from '../../board-cost.ts';
 import type { Student } from '../../virtual-class.ts';
 import type { AttackedRoom } from './attacked-room.ts';
+import { fieldKey } from '#src/lesson/lab-kit/class-play.ts';
+import { labOf } from '#src/room/lesson.ts';
+import { fatesOn } from '../../../merge/listed-things.ts';
 
 const HEAL_MS: Milliseconds = 5_000;
 const MAX_COST_FACTOR = 2;
@@ -45,36 +46,40 @@ export async function attackFreeBoard(attacked: AttackedRoom): Promise<void> {
   await expectAgreement(attacked);
 }
 
-/** The scene's first split, up to its outcome. */
-export async function attackScene(attacked: AttackedRoom): Promise<void> {
+/** ‘One list, two sides’, up to its result. */
+export async function attackClassLab(attacked: AttackedRoom): Promise<void> {
   const { room, honest, checker, isHonest } = attacked;
   const { teacher, server } = room;
-  await teacher.choose({ do: 'open', item: { watch: 'board' } });
+  await teacher.startLab('one-list-two-sides');
+  const listKey = (name: string) => fieldKey(labOf(server.roomState.lesson)!.classRound!, name);
   await waitForBoards(attacked);
   attacked.strike('early', 'board');
   for (const student of room.students) await write(student, listKey('together'));
   await attacked.pass(SPREAD_MS);
   attacked.strike('just before the start', 'board');
-  await teacher.next('scene');
-  await writeApart(attacked, listKey('split'));
-  await teacher.next('scene');
+  await teacher.next('class step');
+  await writeApart(attacked, listKey('apart'));
+  await teacher.next('class step');
   // This is ‘Heal’. `next` would wait for its outcome.
-  await teacher.offers('scene');
+  await teacher.offers('class step');
   await teacher.press('PageDown');
   attacked.tell('the teacher heals');
-  const outcome = () => sceneOf(server.roomState)!.outcomes.split;
+  const outcome = () => server.roomState.result?.slides;
   await Promise.all([
     expectAgreement(attacked),
-    attacked.expect('a heal isn’t made to wait', HEAL_MS, () => !outcome() && 'the scene has no outcome yet'),
+    attacked.expect('a heal isn’t made to wait', HEAL_MS, () => !outcome() && 'the lab has no outcome yet'),
   ]);
 
-  const { things } = await room.until('the outcome', outcome);
-  attacked.tell('the scene has its outcome');
-  const list = boardOf(honest[0]!).engine('lww')!.engine.value().list.get(listKey('split')) ?? [];
+  const things = fatesOn(await room.until('the outcome', outcome));
+  attacked.tell('the lab has its outcome');
+  const list = boardOf(honest[0]!).engine('lww')!.engine.value().list.get(listKey('apart')) ?? [];
   const real = honest.map(({ title }) => `${title}: ${list.includes(title)}`);
   const told = things.flatMap(({ by, text, fate }) => (isHonest(by) ? `${text}: ${fate === 'kept'}` : []));
   if (told.sort().join() !== real.sort().join())
-    checker.fail('the scene tells what honest phones have kept', `it says ${told.join()}, but a phone ${real.join()}`);
+    checker.fail(
+      'a class lab tells what honest phones have kept',
+      `it says ${told.join()}, but a phone ${real.join()}`,
+    );
 }
 
 async function waitForBoards({ room }: AttackedRoom): Promise<void> {

@@ -5,7 +5,7 @@ import type { Run } from '../monkey.ts';
 import { type Attack, MOMENTS } from './attack.ts';
 import { AttackedRoom } from './attacked-room.ts';
 import { attackLab } from './in-lab.ts';
-import { attackFreeBoard, attackScene } from './on-board.ts';
+import { attackFreeBoard, attackClassLab } from './on-board.ts';
 
 /** The teacher and all other students behave, so whatever goes wrong is the work of the hostile one. */
 
@@ -23,7 +23,7 @@ export async function playAttack(attack: Attack): Promise<Run> {
     await attacked.start();
     attacked.tell(`${attack.students} students are at ‘${attack.activity}’`);
     if (lab !== null) await attackLab(attacked, lab);
-    else if (attack.activity === 'scene') await attackScene(attacked);
+    else if (attack.activity === 'class lab') await attackClassLab(attacked);
     else if (attack.activity === 'board') await attackFreeBoard(attacked);
     else await attackFreePlay(attacked, attack.activity as keyof typeof PROTOCOLS);
     const { hash, timingHash } = room.world;

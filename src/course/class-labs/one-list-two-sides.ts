@@ -1,0 +1,212 @@
+import type { ClassPlay } from '../../lesson/lab-kit/class-play.ts';
+import { type AnyLab, type Concept, markedRight } from '../../lesson/lab-kit/lab.ts';
+import { NO_TEAM_PLAY } from '../../lesson/lab-kit/no-team-play.ts';
+import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
+import type { Panel, Slide, Thing } from '../../room/slides/slide.ts';
+import { say, type Words } from '../../room/slides/words.ts';
+import { analyseList, type ListFacts, type MergedThing, wonByClock } from './list-facts.ts';
+import { eachThingSlides, lastWriteSlides, tellOneOfList } from './list-slides.ts';
+import { TOGETHER, turnOf } from './list-steps.ts';
+import { listOf, listsOf, madeUp, pillOf, SIDES, WAYS } from './pictures.ts';
+
+/** The lab ‘One list, two sides’. Both sides of a wall add to a list, and the same edits are merged in two ways. */
+
+const SAVED_LAST = 'The later list';
+
+const CONCEPT: Concept = {
+  name: 'a CRDT',
+  definition:
+    'a ‘conflict-free replicated data type’. Copies that got the same edits are the same, in whatever order those came. It needn’t keep every edit',
+  usedIn: 'JupyterLab uses the CRDT library Yjs, so that several people can edit one notebook.',
+  linkTitle: 'About CRDTs',
+  href: 'https://crdt.tech/',
+  citation: 'Shapiro and others, 2011',
+};
+
+/** A few things from each of two lists that met. The `later` list has replaced the `earlier`. */
+interface Meeting {
+  readonly earlier: readonly Thing[];
+  readonly later: readonly Thing[];
+  readonly isImagined: boolean;
+}
+
+const SAMPLE_SIZE = 2;
+const MADE_UP: Meeting = {
+  earlier: madeUp('blue', 'tent', 'map'),
+  later: madeUp('pink', 'rope', 'tea'),
+  isImagined: true,
+};
+
+function meetingOf({ things, winner, rival }: ListFacts): Meeting {
+  if (!winner || !rival) return MADE_UP;
+  // Short words fit best.
+  const sampleLike = (last: MergedThing) =>
+    things
+      .filter(
+        (thing) =>
+          thing === last ||
+          (thing.side === last.side && thing.fate === last.fate && !thing.wasUnplugged && !last.wasUnplugged),
+      )
+      .sort((a, b) => a.text.length - b.text.length)
+      .slice(0, SAMPLE_SIZE)
+      .map((thing) => pillOf(thing, thing.side));
+  return { earlier: sampleLike(rival), later: sampleLike(winner), isImagined: false };
+}
+
+const gone = (things: readonly Thing[]) => things.map((thing) => ({ ...thing, isGone: true }));
+
+function placesSlide({ earlier, later, isImagined }: Meeting): Slide {
+  return {
+    says: isImagined
+      ? say`Your round didn’t show two sides’ lists competing. Here is a made-up case.`
+      : say`Why the difference? Two whole lists want the same box, and the later time wins. Single things each get their own.`,
+    panels: [
+      {
+        title: WAYS.whole,
+        isImagined,
+        picture: {
+          kind: 'places',
+          places: [
+            [
+              { things: gone(earlier), note: say`earlier time` },
+              { things: [...later], note: say`later time` },
+            ],
+          ],
+        },
+        verdict: { says: say`Two lists compete: one is lost`, tone: 'bad' },
+      },
+      {
+        title: WAYS.each,
+        isImagined,
+        picture: { kind: 'places', places: [...earlier, ...later].map((thing) => [{ things: [thing] }]) },
+        verdict: { says: say`Nothing competes: all stay`, tone: 'good' },
+      },
+    ],
+  };
+}
+
+function convergenceSlides({ earlier, later, isImagined }: Meeting): Slide[] {
+  const copies = (title: Words, things: readonly Thing[], says: Words): Panel => ({
+    title,
+    isImagined,
+    picture: listsOf(
+      SIDES.map((side) => listOf(say`A ${[side]} node`, things, { note: say`got ${[side]} first` })),
+      'equal',
+    ),
+    verdict: { says },
+  });
+  const bothWays = (whole: Words, each: Words) => [
+    copies(WAYS.whole, later, whole),
+    copies(WAYS.each, [...earlier, ...later], each),
+  ];
+  return [
+    {
+      says: say`Your nodes got the same edits in different orders. In both ways of storing, their copies end up the same.`,
+      panels: bothWays(say`The same, with things lost`, say`The same, with all things`),
+    },
+    {
+      says: say`Same edits, same copies: data with that promise is called a ‘CRDT’. So even ‘last write wins’ is a CRDT.`,
+      panels: bothWays(say`Last write wins: a CRDT that forgets`, say`A CRDT that keeps all additions`),
+    },
+  ];
+}
+
+const SAMPLE: Thing[] = [{ text: say`tent` }, { text: say`map` }, { text: say`rope` }];
+
+const TWO_WAYS_SLIDE: Slide = {
+  says: say`To compare, your nodes will store the list in two ways. A value is like a box: a save replaces all that is in it.`,
+  panels: [
+    {
+      title: WAYS.whole,
+      picture: { kind: 'places', places: [[{ things: SAMPLE }]] },
+      verdict: { says: say`To add, save the whole list again` },
+    },
+    {
+      title: WAYS.each,
+      picture: { kind: 'places', places: SAMPLE.map((thing) => [{ things: [thing] }]) },
+      verdict: { says: say`To add, make a new box` },
+    },
+  ],
+};
+
+const SAME_THING_SLIDE: Slide = {
+  says: say`Even a box for each thing can lose an edit. If both sides overwrite the same box, Yjs picks one by a fixed rule.`,
+  panels: [
+    {
+      isImagined: true,
+      title: say`both sides rename ‘tent’`,
+      picture: {
+        kind: 'places',
+        places: [
+          [
+            { things: gone(madeUp('blue', 'big tent')), note: say`Blue writes` },
+            { things: madeUp('pink', 'old tent'), note: say`Pink writes` },
+          ],
+        ],
+      },
+      verdict: { says: say`All copies agree, but one edit is lost` },
+    },
+  ],
+};
+
+const NOTEBOOK: Panel = {
+  isImagined: true,
+  title: say`two of you edit a notebook`,
+  picture: listsOf(
+    [say`Your laptop`, say`Your friend’s`].map((title, i) =>
+      listOf(title, [...madeUp('blue', 'x = load_data()'), ...madeUp('pink', 'draw_chart(x)')], {
+        note: say`got ${[SIDES[i]!]} first`,
+      }),
+    ),
+    'equal',
+  ),
+};
+
+const classPlay: ClassPlay<ListFacts> = {
+  setUp: listsOf(
+    [
+      listOf(say`Blue list`, madeUp('blue', 'tent', 'map', 'torch'), { tone: 'blue', note: say`Saved at 10:01` }),
+      listOf(say`Pink list`, madeUp('pink', 'rope', 'tea'), { tone: 'pink', note: say`Saved at 10:02` }),
+    ],
+    'wall',
+  ),
+  steps: [
+    TOGETHER,
+    turnOf('blue', {
+      label: 'Split in two',
+      says: say`A wall splits the network, and you start a new list. Blue side: add a thing.`,
+    }),
+    turnOf('pink', {
+      label: 'The pink side’s turn',
+      says: say`Pink side: add a thing. Your nodes have heard nothing of the blue things.`,
+    }),
+  ],
+  analyse: (round, seen, crdts) =>
+    analyseList(round, seen, crdts, (winner, rival) => (wonByClock(winner, rival) ? null : SAVED_LAST)),
+  tell: (facts, timeOf) => [
+    ...lastWriteSlides(facts, timeOf),
+    ...eachThingSlides(facts),
+    placesSlide(meetingOf(facts)),
+    ...convergenceSlides(meetingOf(facts)),
+    SAME_THING_SLIDE,
+    ideaSlide(CONCEPT, NOTEBOOK),
+  ],
+  tellOne: tellOneOfList,
+};
+
+export default {
+  ...NO_TEAM_PLAY,
+  name: 'one-list-two-sides',
+  title: 'One list, two sides',
+  classPlay,
+  question: () => ({
+    setup:
+      'Every node has a copy of one packing list. Each addition saves the whole list. A wall splits the network, both sides add things, and then the wall falls.',
+    question: 'If the last write wins, which things are left?',
+    answers: ['All of them', 'The longer list', markedRight(SAVED_LAST), 'The last thing'],
+  }),
+  briefing: [TWO_WAYS_SLIDE],
+  concept: () => CONCEPT,
+  explanation:
+    'Neither side could hear the other, so each saved a list without the other’s things. If the whole list is one value, only one of them can stay. If each thing is a value of its own, additions don’t compete. Both ways are CRDTs: they promise equal copies, and not that every edit stays.',
+} satisfies AnyLab;

@@ -1,0 +1,238 @@
+import { type ClassPlay, type ClassStep, fieldKey, sideOf } from '../../lesson/lab-kit/class-play.ts';
+import { type AnyLab, type Concept, markedRight } from '../../lesson/lab-kit/lab.ts';
+import { NO_TEAM_PLAY } from '../../lesson/lab-kit/no-team-play.ts';
+import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
+import { listed } from '../../lesson/lab-kit/wording.ts';
+import type { NodeId } from '../../node/vocabulary.ts';
+import type { Edit } from '../../protocols/merge/edit.ts';
+import type { ClassRound, Side } from '../../room/activity/class-round.ts';
+import type { Panel, Slide, Thing } from '../../room/slides/slide.ts';
+import { quote, say, who, type Words } from '../../room/slides/words.ts';
+import {
+  analyseDispute,
+  ANSWERS,
+  type Decision,
+  disputableThings,
+  type Dispute,
+  type DisputeFacts,
+  disputeOf,
+  isLibrary,
+} from './dispute-facts.ts';
+import { offerToAdd, phraseOf, thingEdits } from './edits.ts';
+import { LIBRARY_NAMES } from './merging.ts';
+import { listOf, listsOf, madeUp, ownSlideOf, pillOf, SIDE_NAMES, SIDES, writersText } from './pictures.ts';
+
+/** The lab ‘The sides disagree’. Two sides make edits that contradict each other, and five CRDTs decide. */
+
+const CONCEPT: Concept = {
+  name: 'conflict resolution',
+  definition:
+    'if concurrent edits contradict each other, a CRDT follows a fixed rule. That makes all copies the same, but it can’t know what you meant',
+  usedIn: 'Automerge shows one value, and lets an app ask for the others, so that a person can choose.',
+  linkTitle: 'Conflicts in Automerge',
+  href: 'https://automerge.org/docs/reference/documents/conflicts/',
+};
+
+const ENGINE_NAMES = { lww: 'Last write wins', crdt: 'Netsplit’s own CRDT', ...LIBRARY_NAMES };
+
+/** How each engine resolves a concurrent removal and addition of a thing, and two writes of the captain. */
+const RULES = {
+  lww: { thing: say`The later time wins`, captain: say`The later time wins` },
+  crdt: { thing: say`Adding wins`, captain: say`All stay, until somebody chooses` },
+  yjs: { thing: say`Adding wins`, captain: say`The node with the higher id wins` },
+  automerge: { thing: say`Adding wins`, captain: say`It shows one, and keeps the rest as conflicts` },
+  loro: {
+    thing: say`The higher edit counter wins, then the higher id`,
+    captain: say`The higher edit counter wins, then the higher id`,
+  },
+};
+
+const bagOf = (round: ClassRound, edits: readonly Edit[]) =>
+  thingEdits(round, 'bag', edits).map((edit) => pillOf(phraseOf(edit)));
+
+const COLLECT: ClassStep = {
+  label: 'Collect things',
+  wall: null,
+  offers: (round, own) => ({ add: offerToAdd(round, 'bag', own) }),
+  slide: (round, { edits, awake }) => ({
+    says: [round.task],
+    panels: [
+      {
+        picture: listsOf([listOf(say`A new list`, bagOf(round, edits))]),
+        verdict: { says: writersText(awake, thingEdits(round, 'bag', edits)) },
+      },
+    ],
+  }),
+  ownSlide: (round, { edits }) =>
+    ownSlideOf(say`In a moment, the class will disagree about one of these things.`, bagOf(round, edits)),
+};
+
+const editorsOn = (side: Side | null, { removers, adders }: Dispute) => (side === 'blue' ? removers : adders);
+const captainsOn = (round: ClassRound, side: Side | null, { captains }: Dispute) =>
+  captains.filter((id) => sideOf(round, id) === side);
+
+/** The given thing and the captains, as one side has them. */
+function pillsOn(round: ClassRound, side: Side | null, dispute: Dispute): Thing[] {
+  const isEdited = editorsOn(side, dispute).length > 0;
+  return [
+    ...(round.given ? [pillOf(round.given, isEdited ? side : null, isEdited && side === 'blue')] : []),
+    ...captainsOn(round, side, dispute).map((id) => ({ text: say`Captain ${who(id)}`, tone: side ?? undefined })),
+  ];
+}
+
+const DISAGREE: ClassStep = {
+  label: 'Split in two',
+  wall: { blueAheadMs: 0 },
+  gives: disputableThings,
+  offers(round, { id, edits }) {
+    const [{ given }, side, dispute] = [round, sideOf(round, id), disputeOf(round, edits)];
+    if (side === null) return {};
+    const naming = { do: 'set', key: fieldKey(round, 'captain'), value: id } as const;
+    const captain = {
+      label: say`Make me captain`,
+      edit: captainsOn(round, side, dispute).length === 0 ? naming : null,
+    };
+    if (given === null) return { buttons: [captain] };
+    const isKnown = thingEdits(round, 'bag', edits).some(({ action }) => action.item === given.text);
+    const edit = { do: side === 'blue' ? 'remove' : 'add', key: fieldKey(round, 'bag'), item: given.text } as const;
+    const label = side === 'blue' ? say`Remove ${quote(given)}` : say`Add ${quote(given)} again`;
+    return { buttons: [captain, { label, edit: isKnown && editorsOn(side, dispute).length === 0 ? edit : null }] };
+  },
+  slide(round, seen) {
+    const dispute = disputeOf(
+      round,
+      seen.edits.filter((edit) => seen.isCounted(edit)),
+    );
+    const lists = SIDES.map((side) => {
+      const [editor] = editorsOn(side, dispute);
+      const note = editor && say`${who(editor)} ${side === 'blue' ? say`removed it` : say`added it again`}`;
+      return listOf(say`${SIDE_NAMES[side]} side`, pillsOn(round, side, dispute), { tone: side, note });
+    });
+    const aboutThing = round.given ? say` Blue: remove ${quote(round.given)}. Pink: add it again.` : [];
+    return {
+      says: say`A wall! Each side, name the trip’s one captain.${aboutThing}`,
+      panels: [{ picture: listsOf(lists, round.wall ? 'wall' : undefined) }],
+    };
+  },
+  ownSlide(round, { id, edits }) {
+    const side = sideOf(round, id);
+    return ownSlideOf(
+      say`One of you can do each of these for your whole side.`,
+      pillsOn(round, side, disputeOf(round, edits)),
+      side,
+    );
+  },
+};
+
+const namesOf = (decisions: readonly Decision[]): Words => [
+  listed(decisions.map(({ engine }) => ENGINE_NAMES[engine])),
+];
+
+/** The libraries side by side, and then Netsplit's own two engines. */
+function comparisonSlides(
+  { decisions }: DisputeFacts,
+  subject: 'thing' | 'captain',
+  says: (some: readonly Decision[]) => Words,
+  pillsOf: (decision: Decision) => Thing[],
+): Slide[] {
+  const slideOf = (title: Words, some: readonly Decision[]): Slide[] => {
+    const lists = some.map((decision) =>
+      listOf([ENGINE_NAMES[decision.engine]], pillsOf(decision), { note: RULES[decision.engine][subject] }),
+    );
+    return some.length > 0 ? [{ says: says(some), panels: [{ title, picture: listsOf(lists) }] }] : [];
+  };
+  return [
+    ...slideOf(say`Your edits, merged by real libraries`, decisions.filter(isLibrary)),
+    ...slideOf(
+      say`The same edits, under two more rules`,
+      decisions.filter((decision) => !isLibrary(decision)),
+    ),
+  ];
+}
+
+/** Such as ‘Yjs and Loro kept it. Automerge dropped it.’ */
+function whoDid(
+  decisions: readonly Decision[],
+  did: (decision: Decision) => boolean,
+  ifSo: Words,
+  ifNot: Words,
+): Words {
+  const [some, others] = [decisions.filter(did), decisions.filter((decision) => !did(decision))];
+  const [first, second] = [say`${namesOf(some)} ${ifSo}.`, say`${namesOf(others)} ${ifNot}.`];
+  if (some.length === 0) return second;
+  return others.length === 0 ? first : say`${first} ${second}`;
+}
+
+function captainSlides(facts: DisputeFacts): Slide[] {
+  const { round, captains, summary } = facts;
+  if (captains.length < 2) return [{ says: [summary], panels: [] }];
+  return comparisonSlides(
+    facts,
+    'captain',
+    (some) =>
+      say`You named ${captains.length} captains. ${whoDid(some, (each) => each.captains.length > 1, captains.length > 2 ? say`kept all` : say`kept both`, say`kept only one`)}`,
+    (decision) =>
+      captains
+        .map((id) => ({ text: who(id), tone: sideOf(round, id) ?? undefined, isGone: !decision.captains.includes(id) }))
+        .sort((a, b) => +a.isGone - +b.isGone),
+  );
+}
+
+function thingSlides(facts: DisputeFacts): Slide[] {
+  const {
+    round: { given },
+    removers,
+    adders,
+  } = facts;
+  if (!given || removers.length === 0 || adders.length === 0) return [];
+  return comparisonSlides(
+    facts,
+    'thing',
+    (some) =>
+      say`Blue removed a thing, and pink added it again. ${whoDid(some, ({ hasThing }) => hasThing, say`kept it`, say`dropped it`)}`,
+    ({ hasThing }) => [pillOf(given, hasThing ? 'pink' : 'blue', !hasThing)],
+  );
+}
+
+function tellOne({ round: { given }, captains, removers, adders, decisions }: DisputeFacts, id: NodeId): Words {
+  const libraries = decisions.some(isLibrary) ? decisions.filter(isLibrary) : decisions;
+  if (captains.includes(id))
+    return say`You wanted to be captain. ${whoDid(libraries, (each) => each.captains.includes(id), say`kept your name`, say`dropped your name`)}`;
+  if (!given || ![...removers, ...adders].includes(id)) return say`You left the quarrel to the others.`;
+  const deed = removers.includes(id) ? say`removed ${quote(given)}` : say`added ${quote(given)} again`;
+  return say`You ${deed}. ${whoDid(libraries, ({ hasThing }) => hasThing, say`kept it`, say`dropped it`)}`;
+}
+
+const [ADA, BEN] = [madeUp('blue', 'Captain Ada'), madeUp('pink', 'Captain Ben')];
+const APP: Panel = {
+  isImagined: true,
+  title: say`an app uses Automerge`,
+  picture: listsOf([listOf(say`Every copy shows`, ADA), listOf(say`The app can offer`, [...ADA, ...BEN])]),
+};
+
+const classPlay: ClassPlay<DisputeFacts> = {
+  setUp: listsOf(
+    [listOf(say`Blue side`, ADA, { tone: 'blue' }), listOf(say`Pink side`, BEN, { tone: 'pink' })],
+    'wall',
+  ),
+  steps: [COLLECT, DISAGREE],
+  analyse: analyseDispute,
+  tell: (facts) => [...captainSlides(facts), ...thingSlides(facts), ideaSlide(CONCEPT, APP)],
+  tellOne,
+};
+
+export default {
+  ...NO_TEAM_PLAY,
+  name: 'the-sides-disagree',
+  title: 'The sides disagree',
+  classPlay,
+  question: () => ({
+    setup:
+      'The trip has one captain. Behind a wall, each side writes another name into that field. Then the wall falls, and a CRDT library merges the copies.',
+    question: 'Which names can you still get out of it?',
+    answers: [ANSWERS.both, ANSWERS.one, 'Neither', markedRight(ANSWERS.depends)],
+  }),
+  concept: () => CONCEPT,
+  explanation:
+    'Neither side knew of the other’s edit, so neither edit is the newer one. A CRDT has to decide without asking anybody. Any fixed rule makes the copies equal, as long as it doesn’t depend on the order of arrival, so libraries differ in what they keep.',
+} satisfies AnyLab;

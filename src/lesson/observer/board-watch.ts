@@ -1,0 +1,137 @@
+import { type BoardAction, hasSeenAll, hasSeenEdit } from '../../protocols/merge/edit.ts';
+import type { EngineFactory } from '../../protocols/merge/engines.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { TraceIndex } from '../../node/trace/trace-index.ts';
+import { boardsOf } from './class-boards.ts';
+import { isRunning, type ObservedNode } from './observed.ts';
+import { MAX_ROOM_CAPACITY } from '../../node/wire/signaling-limits.ts';
+import { NO_RESULT } from '../../room/activity/activity.ts';
+import type { ClassRound } from '../../room/activity/class-round.ts';
+import {
+  type ClassPlay,
+  type ClassSeen,
+  type ClassStep,
+  COMPARED_CRDTS,
+  type ComparedCrdt,
+  sideOf,
+  type TimeFormat,
+} from '../lab-kit/class-play.ts';
+import type { BoardReports, RoundOutcome } from '../lead/state.ts';
+import { classSeenIn, withEditsWhere } from './live-class.ts';
+import { checkedSlides } from './round-end.ts';
+
+/** The sides count as merged although this share of the awake nodes, or at least one, still lacks edits. */
+const STRAGGLER_SHARE = 0.1;
+
+/** What the teacher's page supplies: what it observes, its clock, and what only a browser can do. */
+export interface BoardEnvironment {
+  nodes(): readonly ObservedNode[];
+  traceIndex(): TraceIndex;
+  /** The name of a node that has left the room. */
+  formerNameOf(id: NodeId): string | undefined;
+  readonly timeOf: TimeFormat;
+  /** What a simulated student adds when it's told to. Null if they write by themselves. */
+  simulatedText(promptNumber: number): string | null;
+  /** The real time, whatever the nodes' clocks have been set to. */
+  trueTime(): Milliseconds;
+  readonly engines: {
+    /** Resolves once the engine has arrived, or failed to. One that has failed isn't downloaded again. */
+    load(name: ComparedCrdt): Promise<void>;
+    get(name: ComparedCrdt): EngineFactory | undefined;
+  };
+  /** Runs long work without freezing the page. */
+  runInSlices<Result>(steps: Generator<void, Result>): Promise<Result>;
+}
+
+/** Reads the shared board for the lead of a class lab. It's only loaded for such a lab, as it needs the merge engines. */
+export class BoardWatch implements BoardReports {
+  readonly #page: BoardEnvironment;
+
+  constructor(page: BoardEnvironment) {
+    this.#page = page;
+  }
+
+  /** Resolves when the CRDT libraries have loaded, or failed to. A result goes without those that are missing. */
+  loadLibraries(): Promise<unknown> {
+    return Promise.all(COMPARED_CRDTS.map((name) => this.#page.engines.load(name)));
+  }
+
+  /**
+   * Whether nearly all awake nodes have got the edits that were due. Those are the ones that two nodes had `dueAgoMs` ago,
+   * so neither one node's claim nor its later edits are waited for.
+   */
+  haveMerged(round: ClassRound, dueAgoMs: Milliseconds): boolean {
+    const [board, awake] = [this.#boardOf(round), this.#awakeIds()];
+    const due = board.dueAt(awake, this.#page.trueTime() - dueAgoMs);
+    const stragglers = awake.filter((id) => !board.hasHeardFrom(id) || !hasSeenAll(board.claimOf(id), due));
+    return stragglers.length <= Math.max(1, STRAGGLER_SHARE * awake.length);
+  }
+
+  /** Whether this page has fetched those edits. After a reload, it begins with none. */
+  hasAllEdits(round: ClassRound, dueAgoMs: Milliseconds): boolean {
+    const [board, awake] = [this.#boardOf(round), this.#awakeIds()];
+    const isAnyHeard = awake.some((id) => board.hasHeardFrom(id));
+    return isAnyHeard && hasSeenAll(board.log.signed.edits.seen, board.dueAt(awake, this.#page.trueTime() - dueAgoMs));
+  }
+
+  /** Whether an awake node has a signed edit that nobody has witnessed, or hasn't been asked for its edits yet. */
+  hasLoneEdits(round: ClassRound): boolean {
+    const board = this.#boardOf(round);
+    const { signed, witnessed } = board.log;
+    const unwitnessed = [...signed.edits.seen].filter(([key, count]) => count > (witnessed.get(key) ?? 0));
+    return this.#awakeIds().some((id) => {
+      if (!board.syncedNodes.has(id) && board.isAhead(id)) return true;
+      const claim = board.claimOf(id);
+      return unwitnessed.some(([key]) => (claim.get(key) ?? 0) > (witnessed.get(key) ?? 0));
+    });
+  }
+
+  /** Merges the round's edits in each engine, and tells what each has kept. */
+  async conclude(play: ClassPlay, round: ClassRound): Promise<RoundOutcome> {
+    const [seen, nodes] = [this.countedIn(round), this.#page.nodes()];
+    await this.loadLibraries();
+    const { engines, timeOf } = this.#page;
+    const crdts = new Map(COMPARED_CRDTS.flatMap((name) => (engines.get(name) ? [[name, engines.get(name)!]] : [])));
+    const facts = await this.#page.runInSlices(play.analyse(round, seen, crdts));
+    const cast = [...new Set(facts.authors)].slice(-MAX_ROOM_CAPACITY).map((id) => {
+      const { name = this.#page.formerNameOf(id) ?? 'Somebody', face } = nodes.find((node) => node.id === id) ?? {};
+      return { id, name, ...(face && { face }) };
+    });
+    return {
+      ...NO_RESULT,
+      result: facts.summary,
+      outcome: facts.outcome,
+      slides: checkedSlides(play.tell(facts, timeOf)),
+      cast,
+      own: Object.fromEntries(nodes.map(({ id }) => [id, play.tellOne(facts, id)])),
+      isDisturbed: false,
+    };
+  }
+
+  editsFor(round: ClassRound, step: ClassStep, id: NodeId, promptNumber: number): BoardAction[] {
+    const [nodes, board, text] = [this.#page.nodes(), this.#boardOf(round), this.#page.simulatedText(promptNumber)];
+    if (text === null || !board.hasHeardFrom(id) || !this.#awakeIds().includes(id)) return [];
+    const versionVector = board.claimOf(id);
+    const edits = board.edits.filter((edit) => hasSeenEdit(versionVector, edit));
+    const { add, buttons = [] } = step.offers(round, { id, edits, isPlugged: true, classSize: nodes.length });
+    // One node presses a button for its whole side, so that's left to a real student if there is one.
+    const side = nodes.filter((node) => isRunning(node) && sideOf(round, node.id) === sideOf(round, id));
+    const pressesButtons = side.every(({ isSimulated }) => isSimulated) && side[0]?.id === id;
+    return [add?.(text), ...(pressesButtons ? buttons.map(({ edit }) => edit) : [])].flatMap((edit) => edit ?? []);
+  }
+
+  /** In lists of their own: the observer's go on growing while the engines work. */
+  countedIn(round: ClassRound): ClassSeen {
+    this.#boardOf(round).log.dropForked();
+    const seen = classSeenIn(this.#page.traceIndex(), round, this.#page.nodes(), this.#page.trueTime());
+    return withEditsWhere(seen, (edit) => seen.isCounted(edit));
+  }
+
+  #boardOf({ edition }: ClassRound) {
+    return boardsOf(this.#page.traceIndex()).edition(edition);
+  }
+
+  #awakeIds(): NodeId[] {
+    return this.#page.nodes().flatMap((node) => (isRunning(node) ? node.id : []));
+  }
+}

@@ -1,0 +1,201 @@
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { faultsOf } from '#src/room/faults.ts';
+import { NO_LESSON } from '#src/room/lesson.ts';
+import { INITIAL_ROOM_STATE, type RoomState } from '#src/room/room-state.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { testNodeId } from '../../../support/node-ids.ts';
+import { MAX_EDITS_PER_AUTHOR } from '#src/course/class-labs/edits.ts';
+import { MAX_CONSOLE_EDITS } from '#src/course/class-labs/list-facts.ts';
+import { type Crdts, fieldKey } from '#src/lesson/lab-kit/class-play.ts';
+import type { Attendee } from '#src/lesson/lead/presence.ts';
+import { NO_SIDES, sidesFor, withLatecomers } from '#src/lesson/lead/sides.ts';
+import type { BoardAction } from '#src/protocols/merge/edit.ts';
+import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
+import { BLANK_LAB } from '#src/room/activity/activity.ts';
+import { MAX_THING_LENGTH } from '#src/room/activity/class-round.ts';
+import { TwoSidedClass } from '../../../support/merge/two-sided-class.ts';
+import { fatesOn, listsOn, quotesIn } from '../../../support/merge/listed-things.ts';
+import oneList from '#src/course/class-labs/one-list-two-sides.ts';
+import sidesDisagree from '#src/course/class-labs/the-sides-disagree.ts';
+import wrongClock from '#src/course/class-labs/a-wrong-clock.ts';
+
+const [a, b, c, d, e] = [1, 2, 3, 4, 5].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId, NodeId];
+const here = (...ids: NodeId[]): Attendee[] => ids.map((id) => ({ id, isSimulated: false, availability: 'ready' }));
+const SIDES = sidesFor(here(a, b, c), NO_SIDES);
+function stateWith(blueAheadMs: number): RoomState {
+  const classRound = {
+    number: 1,
+    edition: 0,
+    task: '',
+    sides: SIDES,
+    wall: { blueAheadMs },
+    given: null,
+    isInSeries: false,
+  };
+  return { ...INITIAL_ROOM_STATE, lesson: { ...NO_LESSON, activity: { ...BLANK_LAB, classRound } } };
+}
+const cutsOf = (self: NodeId) =>
+  faultsOf(stateWith(0), self).rules.flatMap(({ from, to }) => (from === self ? to : []));
+/** Our own CRDT is enough here. `slow/simulation/class-labs.test.ts` has the libraries. */
+const OWN_CRDT: Crdts = new Map([['crdt', LIGHT_ENGINES.crdt]]);
+
+/** Both sides have had their turn. */
+function splitClass(size = 4, gapMs = (_rank: number) => 1_000): TwoSidedClass {
+  const mesh = new TwoSidedClass(size).open(oneList);
+  for (const _side of ['blue', 'pink']) {
+    mesh.next();
+    for (const rank of mesh.ranks) {
+      mesh.add(rank, `thing ${rank}`);
+      mesh.runFor(gapMs(rank));
+    }
+  }
+  return mesh;
+}
+
+/** Each list as its title and its things, with a minus before those that are struck out. */
+const read = (mesh: TwoSidedClass, slide = mesh.liveSlide()) =>
+  listsOn(slide).map(
+    (list) =>
+      `${mesh.text(list.title)}: ${quotesIn(list)
+        .map(({ text, isGone }) => (isGone ? `-${text}` : text))
+        .join(', ')}`,
+  );
+
+describe('SIDES-1 the wall', () => {
+  test('keeps each side from the other, and a latecomer from both until it has a side', () => {
+    expect([a, b, c, d].map(cutsOf)).toEqual([[b], [a, c], [b], [a, c, b]]);
+    const seated = withLatecomers(here(a, b, c, d, e), SIDES);
+    expect(seated).toEqual({ blue: [a, c, e], pink: [b, d] });
+    expect(withLatecomers(here(a, d), seated)).toBe(seated);
+  });
+
+  test('sets only the blue side’s clocks ahead, and keeps a node’s other faults', () => {
+    const state = { ...stateWith(600), conditions: [{ id: a, slowMs: 5 }] };
+    expect([a, b].map((id) => faultsOf(state, id).conditions)).toEqual([
+      [{ id: a, slowMs: 5, wallOffsetMs: 600 }],
+      [{ id: b }],
+    ]);
+  });
+
+  test('parts the class anew if one side has left, or is asleep', () => {
+    expect(sidesFor(here(a, c), SIDES)).toEqual({ blue: [a], pink: [c] });
+    expect(sidesFor(here(a, b, c).with(1, { id: b, isSimulated: false, availability: 'suspended' }), SIDES)).toEqual({
+      blue: [a, b],
+      pink: [c],
+    });
+  });
+});
+
+test('a page offers a few things, and one more to a student who is unplugged', () => {
+  const mesh = new TwoSidedClass(9).open(oneList);
+  mesh.add(0, 'tent');
+  expect(mesh.offers(0).add).toBeNull();
+  mesh.setPlug(0, false);
+  mesh.write(0, mesh.offers(0).add!('map'));
+  expect(mesh.offers(0).add).toBeNull();
+});
+
+test('if half of a side taps at once, the slides tell those losses from the wall’s', () => {
+  const mesh = splitClass(7, (rank) => (rank < 2 ? 0 : 1_000));
+  const slides = mesh.conclude(OWN_CRDT).slides.slice(0, 3);
+  expect(slides.flatMap((slide) => [mesh.text(slide.says), ...read(mesh, slide)])).toMatchInlineSnapshot();
+});
+
+test('SIDES-5 a console can’t flood the picture, nor make a result that the server refuses', () => {
+  const mesh = splitClass();
+  const key = fieldKey(mesh.round, 'apart');
+  for (let nth = 0; nth < 50; nth++) mesh.write(0, { do: 'insert', key, position: 0, item: 'x'.repeat(1_000) });
+  mesh.write(0, { do: 'drop', key, position: 0 });
+  const own = fatesOn(mesh.conclude(OWN_CRDT).slides).filter(({ by }) => by === mesh.id(0));
+  expect([own.length, Math.max(...own.map(({ text }) => text.length))]).toEqual([
+    MAX_EDITS_PER_AUTHOR,
+    MAX_THING_LENGTH,
+  ]);
+});
+
+test('before the wall, the projector shows what became of the things of those who were unplugged', () => {
+  const mesh = new TwoSidedClass(4).open(oneList);
+  for (const rank of [1, 2, 3]) {
+    mesh.setPlug(rank, false);
+    mesh.add(rank, `thing ${rank}`);
+    mesh.runFor(2_000);
+  }
+  for (const rank of [2, 1]) mesh.setPlug(rank, true);
+  mesh.runFor(3_000);
+  expect(read(mesh)).toEqual([
+    'The whole list is one value: -thing 1, thing 2',
+    'Each thing is its own value: thing 1, thing 2',
+    'Added while unplugged: thing 3',
+  ]);
+});
+
+describe('SIDES-10', () => {
+  function classWithTent(): TwoSidedClass {
+    const mesh = new TwoSidedClass(3).open(oneList);
+    mesh.setPlug(1, false);
+    mesh.add(1, 'tent');
+    mesh.setPlug(1, true);
+    mesh.runFor(3_000);
+    return mesh;
+  }
+
+  test('before the wall, too, last write wins is said to have what the phones have', () => {
+    const mesh = classWithTent();
+    const key = fieldKey(mesh.round, 'together');
+    expect(read(mesh)[0]).toBe('The whole list is one value: tent');
+    // This student has seen the tent, but writes over an empty list.
+    const { engine } = mesh.machine(0).protocols.engine('lww')!;
+    Object.assign(engine['inner'], { currentVersions: new Map() });
+    mesh.add(0, 'map');
+    mesh.runFor(500);
+    expect(mesh.machine(2).protocols.engine('lww')!.engine.value().list.get(key)).toEqual(['map']);
+    expect(read(mesh)[0]).toBe('The whole list is one value: -tent, map');
+    // An edit that was signed for the projector alone changes nothing.
+    expect(
+      read(mesh, mesh.liveSlide({ ...mesh.seen(), hasArrived: ({ author }) => author.node !== mesh.id(0) }))[0],
+    ).toBe('The whole list is one value: tent');
+    mesh.write(
+      0,
+      ...Array<BoardAction>(MAX_EDITS_PER_AUTHOR + MAX_CONSOLE_EDITS).fill({
+        do: 'insert',
+        key,
+        position: 0,
+        item: 'x',
+      }),
+    );
+    mesh.runFor(500);
+    expect(read(mesh)).toEqual(['Added so far: tent, map, x, x, x']);
+  });
+
+  test('a thing that a console has removed is neither said to be kept, nor lost in the merge', () => {
+    const mesh = classWithTent();
+    mesh.write(0, { do: 'drop', key: fieldKey(mesh.round, 'together'), position: 0 });
+    mesh.runFor(500);
+    expect(read(mesh)).toEqual(['Added so far: tent']);
+  });
+
+  test('no classmate is said to have saved last if a console did', () => {
+    const mesh = splitClass();
+    const key = fieldKey(mesh.round, 'apart');
+    mesh.write(0, { do: 'insert', key, position: 0, item: 'tent' }, { do: 'drop', key, position: 0 });
+    expect(listsOn(mesh.conclude(OWN_CRDT).slides[0]).map(({ note }) => note)).toEqual([undefined, undefined]);
+  });
+});
+
+test.for([oneList, sidesDisagree, wrongClock])(
+  'if nobody writes in $name, it confirms no answer, and still gets to its idea',
+  (lab) => {
+    const mesh = new TwoSidedClass(2).open(lab);
+    for (const _step of lab.classPlay.steps.slice(1)) mesh.next();
+    const { outcome, slides } = mesh.conclude(OWN_CRDT);
+    expect([outcome, slides.at(-1)!.idea!.name]).toEqual([null, lab.concept().name]);
+    expect(mesh.text(slides[0]!.says)).toMatch(/^(Nobody wrote|You didn’t)/);
+    expect(
+      slides
+        .slice(1)
+        .flatMap(({ panels }) => panels)
+        .filter(({ isImagined }) => !isImagined),
+    ).toEqual([]);
+  },
+);

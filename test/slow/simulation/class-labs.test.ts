@@ -1,0 +1,247 @@
+import { expect, test } from 'vitest';
+import { type Edit, hasSeenEdit } from '#src/protocols/merge/edit.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import { shuffled } from '#src/node/runtime/shuffled.ts';
+import { sample } from '../../support/matrix.ts';
+import { lastWriteWins, latestOf, mergedBy } from '../../support/merge/library-oracle.ts';
+import { timeOfDay } from '#client/platform/time-words.ts';
+import { FRAMES, layOut, layOutForPhone } from '#client/views/slides/layout/panels.ts';
+import { LIBRARY_NAMES } from '#src/course/class-labs/merging.ts';
+import { fieldKey, sideOf } from '#src/lesson/lab-kit/class-play.ts';
+import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import type { Slide } from '#src/room/slides/slide.ts';
+import { fatesOn, keptByLibraries, listsOn, quotesIn } from '../../support/merge/listed-things.ts';
+import { TwoSidedClass } from '../../support/merge/two-sided-class.ts';
+import oneList from '#src/course/class-labs/one-list-two-sides.ts';
+import sidesDisagree from '#src/course/class-labs/the-sides-disagree.ts';
+import wrongClock from '#src/course/class-labs/a-wrong-clock.ts';
+
+/** SIDES-8: whatever a class does, each count and each sentence agrees with the oracle. */
+
+const SIZES = [2, 4, 5, 9, 4, 6, 3, 12];
+const CLASSES = [...Array.from({ length: 48 }, (_, seed) => [seed, SIZES[seed % SIZES.length]!]), [48, 28], [49, 28]];
+
+const PLAYED = sample(CLASSES, {
+  name: 'classes on the board',
+  oneIn: 4,
+  foldersOf: () => ['src/course/class-labs', 'src/protocols/merge', 'src/protocols/board'],
+});
+
+/** The kinds of sentence that the classes have brought about. */
+const told = new Set<string>();
+
+const itemOf = ({ action }: Edit) => ('item' in action ? action.item : '');
+const things = (count: number) => `${count} thing${count === 1 ? '' : 's'}`;
+
+/** SLIDE-1 */
+function expectToFit(mesh: TwoSidedClass, slides: readonly Slide[]): void {
+  const cast = mesh.ranks.map((rank) => ({ id: mesh.id(rank), name: `Student${rank}` }));
+  for (const { says, panels, idea } of slides.filter((slide) => slide.panels.length > 0))
+    for (const drawing of [
+      layOut(panels, idea ? FRAMES.idea : FRAMES.slide, { cast }),
+      layOutForPhone(panels, { cast }),
+    ])
+      expect(drawing.clashCount, mesh.text(says)).toBe(0);
+}
+
+/** Students write in any order. Some write at the same moment, some don't write, and some unplug first. */
+function takeTurns(mesh: TwoSidedClass, random: Random, act: (rank: number) => void): void {
+  const laziness = random.next() < 0.2 ? 0.7 : 0.1;
+  for (const rank of shuffled([...mesh.ranks, ...mesh.ranks], random.next)) {
+    if (random.next() < laziness) continue;
+    if (random.next() < 0.08) mesh.setPlug(rank, false);
+    else if (random.next() < 0.5) mesh.setPlug(rank, true);
+    act(rank);
+    mesh.runFor(random.next() < 0.15 ? 1 : 100 + random.below(1_500));
+  }
+}
+
+function checkList(mesh: TwoSidedClass): void {
+  const { slides, ownOf, outcome } = mesh.conclude();
+  expectToFit(mesh, slides);
+  const key = fieldKey(mesh.round, 'apart');
+  const all = [...mesh.made.keys()].filter(({ action }) => action.key === key);
+  const kept = lastWriteWins(all);
+  const placeOf = (edit: Edit) => (mesh.made.get(edit)!.wasUnplugged ? null : sideOf(mesh.round, edit.author.node));
+  const onSide = (side: string | null) => all.filter((edit) => placeOf(edit) === side);
+  const sideHas = (edit: Edit) =>
+    lastWriteWins(all.filter((other) => onSide(placeOf(edit)).some(({ seen }) => hasSeenEdit(seen, other)))).includes(
+      edit,
+    );
+  const gone = all.filter((edit) => !kept.includes(edit));
+  const overwritten = gone.filter((edit) => placeOf(edit) !== null && !sideHas(edit));
+  const lost = gone.filter((edit) => !overwritten.includes(edit));
+  const winner = latestOf(all);
+  const nameOf = ({ author }: Edit) => mesh.nameOf(author.node);
+  const atOf = (edit: Edit) => mesh.made.get(edit)!.at;
+
+  // The nodes' own engines have what the projector says.
+  for (const rank of mesh.ranks) {
+    const listIn = (engine: 'lww' | 'crdt') =>
+      mesh.machine(rank).protocols.engine(engine)!.engine.value().list.get(key) ?? [];
+    expect([listIn('lww'), listIn('crdt').length]).toEqual([kept.map(itemOf), all.length]);
+  }
+
+  const headline = mesh.text(slides[0]!.says);
+  const loss = `${things(lost.length)} ${lost.length === 1 ? 'is' : 'are'} gone.`;
+  const sideOfEdit = ({ author }: Edit) => sideOf(mesh.round, author.node);
+  const rival = winner && latestOf(all.filter((edit) => sideOfEdit(edit) !== sideOfEdit(winner)));
+  if (winner === undefined) expect(headline).toBe('Nobody wrote while the wall stood.');
+  else if (lost.length === 0) expect(headline).toContain('the merge lost nothing');
+  else if (!rival || !placeOf(winner) || !placeOf(rival))
+    expect(headline).toBe(
+      `The wall fell. ${nameOf(winner)}’s list had the latest time, so it replaced all others. ${loss}`,
+    );
+  else {
+    const cause =
+      atOf(rival) > atOf(winner) + 1_000 ? ' saved first, and its list still' : '’s list had the later time, so it';
+    expect(headline.toLowerCase()).toBe(
+      `the wall fell. ${placeOf(winner)}${cause} replaced the ${placeOf(rival)} one. ${loss}`,
+    );
+  }
+  if (!rival) expect(outcome).toBeNull();
+  told.add(/Nobody|lost nothing|all others|saved first|later time/.exec(headline)![0]);
+
+  const fateOf = (edit: Edit) => (kept.includes(edit) ? 'kept' : lost.includes(edit) ? 'lost' : 'overwritten');
+  expect(new Set(fatesOn(slides))).toEqual(
+    new Set(all.map((edit) => ({ by: edit.author.node, text: itemOf(edit), fate: fateOf(edit) }))),
+  );
+  for (const list of listsOn(slides[0])) {
+    const own = onSide(list.tone ?? null).filter((edit) => !overwritten.includes(edit));
+    expect(
+      quotesIn(list)
+        .map(({ text }) => text)
+        .sort(),
+    ).toEqual(own.map(itemOf).sort());
+    if (list.tone && own.length > 0)
+      expect(mesh.text(list.note)).toBe(`Saved at ${timeOfDay(latestOf(own)!.wallClockMs)}`);
+    expect(mesh.text(list.title).endsWith('kept')).toBe(list.tone !== undefined && own.includes(winner!));
+  }
+  if (overwritten.length > 0)
+    expect(mesh.text(slides[1]!.says)).toContain(`you had lost ${things(overwritten.length)}.`);
+  for (const { picture, isImagined } of slides.flatMap(({ panels }) => panels)) {
+    if (picture.kind !== 'places' || picture.places.length > 1 || isImagined) continue;
+    for (const { text, isGone } of picture.places.flat().flatMap((value) => value.things))
+      expect((isGone ? lost : kept).map((edit) => `‘${itemOf(edit)}’`)).toContain(mesh.text(text));
+  }
+
+  const span = (ms: number) => {
+    const [seconds, minutes] = [Math.round(ms / 1_000), Math.round(ms / 60_000)];
+    if (seconds >= 120) return `${minutes} minutes`;
+    return seconds === 0 ? 'a moment' : `${seconds} second${seconds > 1 ? 's' : ''}`;
+  };
+  for (const edit of all) {
+    const ownResult = ownOf(edit.author.node);
+    expect(ownResult).toContain(`Your ‘${itemOf(edit)}’ is ${kept.includes(edit) ? 'still there' : 'gone'}`);
+    told.add(`${fateOf(edit)}${placeOf(edit) ? '' : ' unplugged'}`);
+    if (edit !== latestOf(gone.filter(({ author }) => author.node === edit.author.node))) continue;
+    if (overwritten.includes(edit)) expect(ownResult).toContain('on your own side');
+    else if (atOf(edit) > atOf(winner!) + 1_000)
+      expect(ownResult).toContain(`${nameOf(winner!)} saved ${span(atOf(edit) - atOf(winner!))} before you`);
+    else
+      expect(ownResult).toContain(
+        `${nameOf(winner!)}’s list lacked it, and was stamped ${span(winner!.wallClockMs - edit.wallClockMs)} later`,
+      );
+  }
+  for (const library of ['yjs', 'automerge', 'loro'] as const)
+    expect(mergedBy(library, all).list).toHaveLength(keptByLibraries(slides) ?? 0);
+}
+
+function checkDispute(mesh: TwoSidedClass, before: ReadonlySet<Edit>): void {
+  const { slides, ownOf, outcome } = mesh.conclude();
+  expectToFit(mesh, slides);
+  const thing = mesh.round.given?.text;
+  const isOfThing = (edit: Edit) => edit.action.key === fieldKey(mesh.round, 'bag') && itemOf(edit) === thing;
+  const all = [...mesh.made.keys()].filter(
+    (edit) => isOfThing(edit) || edit.action.key === fieldKey(mesh.round, 'captain'),
+  );
+  const doing = (what: string) => all.filter((edit) => edit.action.do === what && !before.has(edit));
+  const named = doing('set');
+  const unreplaced = (some: readonly Edit[], by: readonly Edit[]) =>
+    some.filter((edit) => !by.some((other) => other !== edit && hasSeenEdit(other.seen, edit)));
+  const additions = all.filter(({ action }) => action.do === 'add');
+  const expected = {
+    'Last write wins': {
+      hasThing: latestOf(all.filter(isOfThing))?.action.do === 'add',
+      captains: named.length > 0 ? [latestOf(named)!.author.node] : [],
+    },
+    'Netsplit’s own CRDT': {
+      hasThing: unreplaced(additions, doing('remove')).length > 0,
+      captains: unreplaced(named, named).map(({ author }) => author.node),
+    },
+    Yjs: mergedBy('yjs', all),
+    Automerge: mergedBy('automerge', all),
+    Loro: mergedBy('loro', all),
+  };
+
+  const hasTwoCaptains = unreplaced(named, named).length > 1;
+  const isDisputed = doing('remove').length > 0 && doing('add').length > 0;
+  expect(outcome !== null).toBe(hasTwoCaptains);
+  told
+    .add(hasTwoCaptains ? 'two captains' : 'no two captains')
+    .add(isDisputed ? 'a disputed thing' : 'no disputed thing');
+  for (const [name, { hasThing, captains }] of Object.entries(expected)) {
+    const verbIn = (text: string) =>
+      text
+        .split(/\. ?/)
+        .find((sentence) => sentence.includes(name))
+        ?.replace(/.*(kept|dropped)/, '$1');
+    const shown = slides.flatMap((slide) =>
+      listsOn(slide)
+        .filter(({ title }) => mesh.text(title) === name)
+        .map((list) => ({
+          says: verbIn(mesh.text(slide.says)),
+          has: list.things.flatMap(({ text, isGone }) => (isGone ? [] : mesh.text(text))).sort(),
+        })),
+    );
+    const ofCaptains = {
+      says: ['kept only one', 'kept both'][captains.length - 1] ?? 'kept all',
+      has: captains.map((id) => mesh.nameOf(id as NodeId)).sort(),
+    };
+    const ofThing = hasThing ? { says: 'kept it', has: [`‘${thing}’`] } : { says: 'dropped it', has: [] };
+    expect(shown, name).toEqual([...(hasTwoCaptains ? [ofCaptains] : []), ...(isDisputed ? [ofThing] : [])]);
+    if (Object.values(LIBRARY_NAMES).includes(name))
+      for (const { author } of named)
+        expect(verbIn(ownOf(author.node))).toBe(`${captains.includes(author.node) ? 'kept' : 'dropped'} your name`);
+  }
+}
+
+test.each(PLAYED)('class %i, of %i students', (seed, size) => {
+  const random = new Random(`class ${seed}`);
+  const mesh = new TwoSidedClass(size!, seed);
+  for (const rank of mesh.ranks) if (random.next() < 0.15) mesh.setSkew(rank, random.below(10_000) - 5_000);
+  let written = 0;
+  const addThings = () => {
+    takeTurns(mesh, random, (rank) => mesh.add(rank, `thing ${written++}`));
+    expectToFit(mesh, [mesh.liveSlide()]);
+  };
+  const playList = (lab: AnyLab) => {
+    mesh.open(lab);
+    for (const index of lab.classPlay!.steps.keys()) {
+      if (index > 0) mesh.next();
+      addThings();
+    }
+    checkList(mesh);
+  };
+
+  playList(oneList);
+  mesh.open(sidesDisagree);
+  addThings();
+  const before = new Set(mesh.made.keys());
+  mesh.next();
+  takeTurns(mesh, random, (rank) => mesh.write(rank, mesh.offers(rank).buttons![random.below(2)]?.edit));
+  checkDispute(mesh, before);
+  playList(wrongClock);
+});
+
+if (PLAYED.length === CLASSES.length)
+  test('these classes have brought about every kind of sentence', () => {
+    expect([...told]).toEqual(
+      expect.arrayContaining([
+        ...['lost nothing', 'all others', 'saved first', 'later time'],
+        ...['two captains', 'no two captains', 'a disputed thing', 'no disputed thing'],
+        ...['kept', 'overwritten', 'lost', 'kept unplugged', 'lost unplugged'],
+      ]),
+    );
+  });
