@@ -100,10 +100,7 @@ const MERGING: Plan = {
         'Arranged: the blue nodes’ clocks are ten minutes fast while the wall stands, so let pink write within that time. Real clocks are closer, but so are real writes.',
     },
     { lab: 'count-the-goals', notes: 'A CRDT is a small idea: everybody has an entry of their own.' },
-    { lab: 'count-the-goals', settings: { messages: 'come twice' }, notes: '‘Add 1’ isn’t idempotent. Merging is.' },
     { lab: 'mend-the-typo', notes: 'Keeping every edit can be wrong.' },
-    { lab: 'the-playlist', notes: 'Real libraries disagree: Yjs doubles the song, and Loro moves it.' },
-    { example: 'shopping-cart', notes: 'Amazon’s Dynamo paper reports this one.' },
     {
       lab: 'the-last-seat',
       notes:
@@ -369,6 +366,7 @@ export const TOPICS = namedPlans({
     steps: [
       { lab: 'the-shared-board' },
       { lab: 'count-the-goals', notes: 'Everybody has an entry of their own.' },
+      { lab: 'count-the-goals', settings: { messages: 'come twice' }, notes: '‘Add 1’ isn’t idempotent. Merging is.' },
       {
         lab: 'one-story',
         notes:
@@ -384,6 +382,7 @@ export const TOPICS = namedPlans({
       { example: 'typed-backwards' },
       { lab: 'the-playlist', notes: 'Real libraries disagree.' },
       { lab: 'the-playlist', settings: { moved: 'folders' } },
+      { example: 'shopping-cart', notes: 'Amazon’s Dynamo paper reports this one.' },
       { lab: 'the-last-seat', notes: 'Some rules need agreement before the answer.' },
     ],
   },

@@ -39,6 +39,14 @@ interface Chapter {
   readonly labs: readonly ListedLab[];
 }
 
+/** They come together, so that a class can go on to the next one without the server. */
+const loadClassLabs = () =>
+  Promise.all([
+    import('./class-labs/one-list-two-sides.ts'),
+    import('./class-labs/the-sides-disagree.ts'),
+    import('./class-labs/a-wrong-clock.ts'),
+  ]);
+
 const CLASS_LAB = {
   isClassLab: true,
   whyNoWhatIf:
@@ -65,7 +73,7 @@ export const CHAPTERS: readonly Chapter[] = [
         name: 'one-list-two-sides',
         title: 'One list, two sides',
         teaser: 'Whose things are left when the wall falls?',
-        load: () => import('./class-labs/one-list-two-sides.ts'),
+        load: async () => (await loadClassLabs())[0],
         ...CLASS_LAB,
       },
       {
@@ -241,14 +249,14 @@ export const CHAPTERS: readonly Chapter[] = [
         name: 'the-sides-disagree',
         title: 'The sides disagree',
         teaser: 'Two captains. Whom does a CRDT keep?',
-        load: () => import('./class-labs/the-sides-disagree.ts'),
+        load: async () => (await loadClassLabs())[1],
         ...CLASS_LAB,
       },
       {
         name: 'a-wrong-clock',
         title: 'A wrong clock',
         teaser: 'Does the last write really win?',
-        load: () => import('./class-labs/a-wrong-clock.ts'),
+        load: async () => (await loadClassLabs())[2],
         ...CLASS_LAB,
       },
       {

@@ -254,7 +254,8 @@ function* playingClassLab(student: PhoneUser, { seat, classSize, textsToWrite }:
     });
     const settlingMs = hasWall && !hadWall ? classSize() * SPLIT_SETTLES_MS_PER_NODE : 0;
     hadWall = hasWall;
-    const seatsPerWriter = Math.ceil(classSize() / MAX_CLASS_WHERE_ALL_WRITE);
+    // It's rounded, because other labs may have added a few students to fill their groups.
+    const seatsPerWriter = Math.max(1, Math.round(classSize() / MAX_CLASS_WHERE_ALL_WRITE));
     const writerCount = Math.ceil(classSize() / seatsPerWriter);
     // Students take turns by seat. In a lecture, their one thread needs about a second to bring an edit to all.
     yield settlingMs + FIRST_TURN_AFTER_MS + seat * WRITERS_BEGIN_EVERY_MS;

@@ -14,7 +14,7 @@
   const MAX_ROWS = 6;
 </script>
 
-<table>
+<table aria-label="Written while cut off">
   {#if rows.length > MAX_ROWS}<caption>The last {MAX_ROWS} of {rows.length}</caption>{/if}
   <tbody>
     {#each rows.slice(-MAX_ROWS) as { by, name, chips, outcome, fate }, nth (nth)}

@@ -18,11 +18,11 @@ export function describePanel(panel: Panel, cast: Cast): string {
     const actor = actors.find((each) => each.id === id);
     return actor?.sign ? text(actor.role) : nameIn(cast, id);
   };
-  const aboutActor = ({ id, sign, role, leads, isCandidate, state, holds = [], thinks, queue }: Actor) =>
+  const aboutActor = ({ id, sign, role, leads, isOutdated, isCandidate, state, holds = [], thinks, queue }: Actor) =>
     [
       name(id),
       !sign && text(role),
-      leads && !role && 'leads',
+      leads && !role && (isOutdated ? 'believes that it leads' : 'leads'),
       isCandidate && 'asks for votes',
       state,
       holds.length > 0 && `has ${holds.map(thing).join(' and ')}`,

@@ -4,10 +4,11 @@ import {
   type ComparedCrdt,
   type Crdts,
   fieldKey,
+  sideOf,
 } from '../../lesson/lab-kit/class-play.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { type BoardAction, type Edit, editIdOf, hasSeenEdit } from '../../protocols/merge/edit.ts';
-import { editsIn, MergeEngine } from '../../protocols/merge/engine.ts';
+import { editsIn, type MergeEngine } from '../../protocols/merge/engine.ts';
 import { type ClassRound, MAX_THING_LENGTH } from '../../room/activity/class-round.ts';
 import type { AuthoredText } from '../../room/hidden.ts';
 import { phraseOf, thingEdits, withinQuotas } from './edits.ts';
@@ -19,6 +20,8 @@ import { lastWriteWinsOf, LIBRARY_NAMES, readEach } from './merging.ts';
 export interface Dispute {
   readonly removers: readonly NodeId[];
   readonly adders: readonly NodeId[];
+  /** All who have named themselves. `captains` are those whom nobody has replaced. */
+  readonly candidates: readonly NodeId[];
   readonly captains: readonly NodeId[];
 }
 
@@ -66,8 +69,11 @@ export function disputeOf(round: ClassRound, edits: readonly Edit[]): Dispute {
   const follows = (later: Edit, earlier: Edit) => later !== earlier && hasSeenEdit(later.seen, earlier);
   const [additions, namings] = [ofKind('add'), ofKind('set')];
   return {
-    removers: authorsOf(ofKind('remove')),
-    adders: authorsOf(additions.filter((edit) => additions.some((other) => follows(edit, other)))),
+    removers: authorsOf(ofKind('remove')).filter((id) => sideOf(round, id) === 'blue'),
+    adders: authorsOf(additions.filter((edit) => additions.some((other) => follows(edit, other)))).filter(
+      (id) => sideOf(round, id) === 'pink',
+    ),
+    candidates: authorsOf(namings),
     // Only concurrent captains conflict. One that a causally later edit has overwritten doesn't count.
     captains: authorsOf(namings.filter((edit) => !namings.some((other) => follows(other, edit)))),
   };
@@ -102,7 +108,7 @@ export function* analyseDispute(round: ClassRound, seen: ClassSeen, crdts: Crdts
     authors: authorsOf(edits),
     outcome: hasConflict && choosingCount > 0 && choosingCount < libraries.length ? ANSWERS.depends : null,
     summary: hasConflict
-      ? `You named ${dispute.captains.length} captains, and ${choosingCount} of ${libraries.length} libraries kept only one of them.`
-      : 'You didn’t name two captains, so no library had to choose between them.',
+      ? `The sides met with ${dispute.captains.length} captains, and ${choosingCount} of ${libraries.length} libraries kept only one of them.`
+      : 'No two captains met, so no library had to choose.',
   };
 }

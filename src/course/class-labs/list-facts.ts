@@ -113,7 +113,7 @@ export function* analyseList(
     outcome: winner && rival ? answerOf(winner, rival) : null,
     summary:
       things.length === 0
-        ? 'Nobody wrote while the wall stood.'
+        ? 'No things from behind the wall have arrived, so there was nothing to merge.'
         : `With the whole list as one value, last write wins kept ${withFate(things, 'kept').length} of ${counted(things.length, 'thing')}.`,
   };
 }

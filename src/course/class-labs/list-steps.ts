@@ -22,14 +22,19 @@ export const TOGETHER: ClassStep = {
     const pillsOf = (some: readonly ThingEdit[]) => some.map((edit) => pillOf(phraseOf(edit)));
     const asOneValue = arrived.map((edit) => pillOf(phraseOf(edit), null, !kept?.has(editIdOf(edit))));
     const lostCount = asOneValue.filter(({ isGone }) => isGone).length;
-    // The two ways are only compared once they differ, or somebody has tried to make them.
-    const isCompared = kept !== null && (lostCount > 0 || arrived.some((edit) => seen.wasUnplugged(edit)));
+    // The two ways are only compared once somebody has unplugged, written and come back.
+    const isCompared = kept !== null && arrived.some((edit) => seen.wasUnplugged(edit));
     const lists = isCompared
       ? [
           listOf(
             WAYS.whole,
             asOneValue.toSorted((a, b) => Number(b.isGone) - Number(a.isGone)),
-            { note: say`Lost to a later save: ${lostCount}` },
+            {
+              note:
+                lostCount === 0
+                  ? say`Lost: 0`
+                  : say`Lost: ${lostCount}. Another node saved without ${[lostCount === 1 ? 'it' : 'them']}`,
+            },
           ),
           listOf(WAYS.each, pillsOf(arrived), { note: say`Lost: 0` }),
         ]
@@ -52,8 +57,8 @@ export const TOGETHER: ClassStep = {
     const lost = ownEdits.findLast((edit) => kept?.has(editIdOf(edit)) === false);
     const usual =
       ownEdits.length > 0
-        ? say`Yours is in. You may also unplug, add another, and come back.`
-        : say`Your node sends it to all the others.`;
+        ? say`Yours is in. What happens if you write while you’re unplugged?`
+        : say`Your node passes it on to all that it can reach.`;
     return ownSlideOf(
       lost
         ? say`Where the whole list is one value, your ${quote(phraseOf(lost))} is gone: a list without it has a later time.`
@@ -114,7 +119,7 @@ export function turnOf(
       const fault =
         side === 'blue' && blueAheadMs > 0
           ? say`Your node’s clock is ${blueAheadMs / 60_000} minutes fast.`
-          : say`Your node only reaches its own side.`;
+          : say`Your node can’t reach the other side.`;
       return ownSlideOf(
         say`${side === writers ? inTurn : outOfTurn} ${fault}`,
         pillsOf(round, thingEdits(round, 'apart', own.edits)),

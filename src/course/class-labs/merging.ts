@@ -1,7 +1,7 @@
 import type { EditRecord } from '../../protocols/merge/comparison/ledger.ts';
 import { READER_REPLICA, Replay } from '../../protocols/merge/comparison/replay.ts';
 import type { Edit } from '../../protocols/merge/edit.ts';
-import { MergeEngine } from '../../protocols/merge/engine.ts';
+import { type MergeEngine } from '../../protocols/merge/engine.ts';
 import { BoardEngine, type EngineFactory } from '../../protocols/merge/engines.ts';
 import { LastWriteWins } from '../../protocols/merge/last-write-wins.ts';
 

@@ -4,7 +4,7 @@ import { NO_TEAM_PLAY } from '../../lesson/lab-kit/no-team-play.ts';
 import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
 import type { Panel, Slide, Thing } from '../../room/slides/slide.ts';
 import { say, type Words } from '../../room/slides/words.ts';
-import { analyseList, type ListFacts, type MergedThing, wonByClock } from './list-facts.ts';
+import { analyseList, type ListFacts, type MergedThing, wonByClock, withFate } from './list-facts.ts';
 import { eachThingSlides, lastWriteSlides, tellOneOfList } from './list-slides.ts';
 import { TOGETHER, turnOf } from './list-steps.ts';
 import { listOf, listsOf, madeUp, pillOf, SIDES, WAYS } from './pictures.ts';
@@ -85,23 +85,27 @@ function placesSlide({ earlier, later, isImagined }: Meeting): Slide {
   };
 }
 
-function convergenceSlides({ earlier, later, isImagined }: Meeting): Slide[] {
-  const copies = (title: Words, things: readonly Thing[], says: Words): Panel => ({
+function convergenceSlides(facts: ListFacts): Slide[] {
+  const { earlier, later, isImagined } = meetingOf(facts);
+  const copies = (title: Words, things: readonly Thing[], { length }: readonly MergedThing[], says: Words): Panel => ({
     title,
     isImagined,
     picture: listsOf(
-      SIDES.map((side) => listOf(say`A ${[side]} node`, things, { note: say`got ${[side]} first` })),
+      SIDES.map((side) => ({
+        ...listOf(say`A ${[side]} node`, things, { note: say`got ${[side]} first` }),
+        moreCount: isImagined ? 0 : length - things.length,
+      })),
       'equal',
     ),
     verdict: { says },
   });
   const bothWays = (whole: Words, each: Words) => [
-    copies(WAYS.whole, later, whole),
-    copies(WAYS.each, [...earlier, ...later], each),
+    copies(WAYS.whole, later, withFate(facts.things, 'kept'), whole),
+    copies(WAYS.each, [...earlier, ...later], facts.things, each),
   ];
   return [
     {
-      says: say`Your nodes got the same edits in different orders. In both ways of storing, their copies end up the same.`,
+      says: say`Blue and pink nodes get the same edits in different orders. In both ways of storing, their copies end up the same.`,
       panels: bothWays(say`The same, with things lost`, say`The same, with all things`),
     },
     {
@@ -130,7 +134,7 @@ const TWO_WAYS_SLIDE: Slide = {
 };
 
 const SAME_THING_SLIDE: Slide = {
-  says: say`Even a box for each thing can lose an edit. If both sides overwrite the same box, Yjs picks one by a fixed rule.`,
+  says: say`Even a box for each thing can lose an edit. If both sides overwrite the same box, the library Yjs keeps only one.`,
   panels: [
     {
       isImagined: true,
@@ -187,7 +191,7 @@ const classPlay: ClassPlay<ListFacts> = {
     ...lastWriteSlides(facts, timeOf),
     ...eachThingSlides(facts),
     placesSlide(meetingOf(facts)),
-    ...convergenceSlides(meetingOf(facts)),
+    ...convergenceSlides(facts),
     SAME_THING_SLIDE,
     ideaSlide(CONCEPT, NOTEBOOK),
   ],

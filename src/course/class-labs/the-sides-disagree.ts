@@ -90,13 +90,13 @@ const DISAGREE: ClassStep = {
     const naming = { do: 'set', key: fieldKey(round, 'captain'), value: id } as const;
     const captain = {
       label: say`Make me captain`,
-      edit: captainsOn(round, side, dispute).length === 0 ? naming : null,
+      edit: dispute.candidates.includes(id) ? null : naming,
     };
     if (given === null) return { buttons: [captain] };
     const isKnown = thingEdits(round, 'bag', edits).some(({ action }) => action.item === given.text);
     const edit = { do: side === 'blue' ? 'remove' : 'add', key: fieldKey(round, 'bag'), item: given.text } as const;
     const label = side === 'blue' ? say`Remove ${quote(given)}` : say`Add ${quote(given)} again`;
-    return { buttons: [captain, { label, edit: isKnown && editorsOn(side, dispute).length === 0 ? edit : null }] };
+    return { buttons: [{ label, edit: isKnown && editorsOn(side, dispute).length === 0 ? edit : null }, captain] };
   },
   slide(round, seen) {
     const dispute = disputeOf(
@@ -117,7 +117,7 @@ const DISAGREE: ClassStep = {
   ownSlide(round, { id, edits }) {
     const side = sideOf(round, id);
     return ownSlideOf(
-      say`One of you can do each of these for your whole side.`,
+      say`Each of you may try once to be captain. You replace the one that your node knows of.`,
       pillsOn(round, side, disputeOf(round, edits)),
       side,
     );
@@ -170,9 +170,10 @@ function captainSlides(facts: DisputeFacts): Slide[] {
     facts,
     'captain',
     (some) =>
-      say`You named ${captains.length} captains. ${whoDid(some, (each) => each.captains.length > 1, captains.length > 2 ? say`kept all` : say`kept both`, say`kept only one`)}`,
+      say`The sides met with ${captains.length} captains. ${whoDid(some, (each) => each.captains.length > 1, captains.length > 2 ? say`kept all` : say`kept both`, say`kept only one`)}`,
+    // With a slow clock, last write wins can keep a captain who had been replaced.
     (decision) =>
-      captains
+      [...new Set([...captains, ...decision.captains])]
         .map((id) => ({ text: who(id), tone: sideOf(round, id) ?? undefined, isGone: !decision.captains.includes(id) }))
         .sort((a, b) => +a.isGone - +b.isGone),
   );
@@ -194,11 +195,17 @@ function thingSlides(facts: DisputeFacts): Slide[] {
   );
 }
 
-function tellOne({ round: { given }, captains, removers, adders, decisions }: DisputeFacts, id: NodeId): Words {
+function tellOne(
+  { round: { given }, captains, candidates, removers, adders, decisions }: DisputeFacts,
+  id: NodeId,
+): Words {
   const libraries = decisions.some(isLibrary) ? decisions.filter(isLibrary) : decisions;
   if (captains.includes(id))
     return say`You wanted to be captain. ${whoDid(libraries, (each) => each.captains.includes(id), say`kept your name`, say`dropped your name`)}`;
-  if (!given || ![...removers, ...adders].includes(id)) return say`You left the quarrel to the others.`;
+  if (!given || ![...removers, ...adders].includes(id))
+    return candidates.includes(id)
+      ? say`You were captain, until a node that knew of you took over.`
+      : say`You changed nothing behind the wall, or it came too late to be counted.`;
   const deed = removers.includes(id) ? say`removed ${quote(given)}` : say`added ${quote(given)} again`;
   return say`You ${deed}. ${whoDid(libraries, ({ hasThing }) => hasThing, say`kept it`, say`dropped it`)}`;
 }

@@ -59,7 +59,7 @@ export function beginClassRound(state: LeadState, activity: LabActivity, { steps
   return goToStep(state, { activity: { ...activity, phase: 'play' }, round, steps }, 0);
 }
 
-/** When the wall comes down, the teacher's own faults of links go too, and unplugged nodes reconnect. */
+/** When the round begins, and when its wall comes down, the teacher's own faults of links go, and unplugged nodes reconnect. */
 export function goToStep(
   state: LeadState,
   { activity, round, steps }: Omit<RunningClassLab, 'step'>,
@@ -74,7 +74,7 @@ export function goToStep(
   return moveOn(
     state,
     { ...activity, step: index, classRound: { ...round, wall, sides, given } },
-    step ? {} : { heals: room.heals + 1 },
+    step && index > 0 ? {} : { heals: room.heals + 1 },
   );
 }
 

@@ -11,6 +11,7 @@ import {
   replaceActivity,
   openLabItem,
   withoutFaults,
+  nextEdition,
 } from './opening.ts';
 import { beginEnding, sendOrders, withDefaultChoices } from './playing.ts';
 import type { Command } from './press.ts';
@@ -118,7 +119,9 @@ function runLabCommand(state: LeadState, command: Command, activity: LabActivity
 function playAgain(state: LeadState, activity: LabActivity, { lab }: OpenLab, code: SharedCode | null): Transition {
   const id = nextActivityId(state);
   const again: LabActivity = { ...withoutFaults(activity), ...NOT_PLAYED, id, number: id, phase: 'answers' };
-  return andThen(replaceActivity(state, again, null, { code }), (opened) =>
+  // A class lab is started again if something has gone wrong, such as a board that a student has filled.
+  const wipe = runningClassLabOf(state) && { choices: { boardEdition: nextEdition(state.room.choices.boardEdition) } };
+  return andThen(replaceActivity(state, again, null, { code, ...wipe }), (opened) =>
     continueStarting(withStartingTask(opened, /* isStartOver */ false), lab),
   );
 }

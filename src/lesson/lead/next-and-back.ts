@@ -223,6 +223,7 @@ function moveOfChoice(state: LeadState, command: Choice) {
 const CONSEQUENCES: { readonly [Name in Command['do']]?: string } = {
   'end round': 'end the round early',
   'choose for them': 'go on without waiting',
+  'play again': 'wipe the board on every phone',
   'new class': 'clear this class’s results',
 };
 

@@ -114,9 +114,10 @@ export class BoardWatch implements BoardReports {
     const versionVector = board.claimOf(id);
     const edits = board.edits.filter((edit) => hasSeenEdit(versionVector, edit));
     const { add, buttons = [] } = step.offers(round, { id, edits, isPlugged: true, classSize: nodes.length });
-    // One node presses a button for its whole side, so that's left to a real student if there is one.
-    const side = nodes.filter((node) => isRunning(node) && sideOf(round, node.id) === sideOf(round, id));
-    const pressesButtons = side.every(({ isSimulated }) => isSimulated) && side[0]?.id === id;
+    // One of each side is enough to press the buttons.
+    const pressesButtons =
+      nodes.find((node) => node.isSimulated && isRunning(node) && sideOf(round, node.id) === sideOf(round, id))?.id ===
+      id;
     return [add?.(text), ...(pressesButtons ? buttons.map(({ edit }) => edit) : [])].flatMap((edit) => edit ?? []);
   }
 

@@ -38,6 +38,7 @@ export interface LabItem {
 
 /** The item `watch: board` plays these class labs, one after the other. */
 export const CLASS_LABS: readonly string[] = ['one-list-two-sides', 'the-sides-disagree', 'a-wrong-clock'];
+const isBoardSeries = (item: Item) => 'watch' in item && item.watch === 'board';
 
 /** The class plays freely with one service, such as gossip, while the projector shows what happens. */
 export interface FreePlayItem {
@@ -96,7 +97,10 @@ const MINUTES = { lab: 7, 'lab again': 4, watch: 7, example: 3, puzzle: 4, quest
 export function minutesOf({ steps }: Plan): number {
   const labs = steps.map((item) => ('lab' in item ? item.lab : null));
   const isRepeatedLab = (index: number) => labs[index] !== null && labs[index] === labs[index - 1];
-  return steps.reduce((sum, item, index) => sum + MINUTES[isRepeatedLab(index) ? 'lab again' : kindOf(item)], 0);
+  const minutes = steps.map((item, index) =>
+    isBoardSeries(item) ? CLASS_LABS.length * MINUTES.lab : MINUTES[isRepeatedLab(index) ? 'lab again' : kindOf(item)],
+  );
+  return minutes.reduce((sum, each) => sum + each, 0);
 }
 
 /** A copy of the plan that is safe to share with students. */
@@ -128,9 +132,7 @@ export function upcomingOf(plan: Plan | null): Upcoming {
   if (plan === null) return NO_ATTACHMENTS.upcoming;
   const distinct = <Name>(nameOf: (item: Item) => Name | readonly Name[]) => [...new Set(plan.steps.flatMap(nameOf))];
   return {
-    labs: distinct<string>((item) =>
-      'lab' in item ? item.lab : 'watch' in item && item.watch === 'board' ? CLASS_LABS : [],
-    ),
+    labs: distinct<string>((item) => ('lab' in item ? item.lab : isBoardSeries(item) ? CLASS_LABS : [])),
     services: distinct((item) => ('watch' in item ? item.watch : [])),
     puzzles: distinct((item) => ('puzzle' in item ? item.puzzle : [])),
     hasExamples: plan.steps.some((item) => 'example' in item),

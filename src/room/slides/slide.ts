@@ -62,6 +62,8 @@ const actor = v.strictObject({
   /** The colour of what it has decided. */
   tone,
   leads: flag,
+  /** With `leads`: another leader has been elected since, so its crown is grey. */
+  isOutdated: flag,
   lies: flag,
   /** It asks for votes, and raises a hand. */
   isCandidate: flag,
@@ -149,6 +151,8 @@ const spread = v.strictObject({
       actor,
       hops: v.pipe(number, v.integer(), v.minValue(0), v.maxValue(MAX_ROOM_CAPACITY)),
       toldBy: v.optional(nodeIdSchema),
+      /** It had to ask for the news, so its arrow is dashed. */
+      hasAsked: flag,
       /** Those who told it when it knew already. */
       toldAgainBy: v.optional(listOf(nodeIdSchema)),
     }),

@@ -59,6 +59,7 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     const { teacher } = room;
     const [student] = await room.join(2);
     await teacher.choose({ do: 'open', item: { watch: 'board' } });
+    await teacher.reaches('ask');
     await teacher.order(({ plan }) => plan({ title: 'Later', steps: [QUESTION] }));
     await room.pass(5_000);
     for (const name of CLASS_LABS) {
@@ -164,6 +165,15 @@ test('a page that is still loading its result doesn’t offer to skip it', async
   teacher.page.stallDownloads(/labs\/did-it-arrive/);
   await room.until('the plan', () => teacher.shows.plan && teacher.shows.phase.status === 'inside');
   expect([teacher.shows.activity, teacher.controls!.waitsFor]).toEqual([null, 'a download']);
+});
+
+test('a wall from before ‘Play’ doesn’t skip a class lab’s first step', async () => {
+  const room = await openClass();
+  const ids = (await room.join(4, { playsAlong: false })).map(({ id }) => id);
+  await room.teacher.order(({ open }) => open('the-sides-disagree'));
+  await room.teacher.order(({ partition }) => partition([ids.slice(0, 2), ids.slice(2)]));
+  await room.teacher.startRound();
+  expect((await room.teacher.offers('class step')).label).toBe('Split in two');
 });
 
 test('on the free board the clicker does nothing, and a button opens its labs', async () => {

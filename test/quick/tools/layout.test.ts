@@ -22,7 +22,7 @@ test('src/course/labs/ has only labs', () => {
 // The table in `tools/directions.js` knows these folders. A file beside them could import anything.
 test.each([
   ['src/', ['course', 'lesson', 'node', 'protocols', 'room', 'simulator', 'workshop']],
-  ['src/lesson/', ['board-scene', 'lab-kit', 'lead', 'observer', 'plan']],
+  ['src/lesson/', ['lab-kit', 'lead', 'observer', 'plan']],
   [
     'client/session/',
     ['connection', 'loading', 'observer', 'publishing', 'remote', 'replay', 'simulated', 'student', 'teacher'],

@@ -80,7 +80,7 @@ describe('the board as free play, by clicks alone', () => {
       await sees(row(page, 'crdt'), 'verdict-kept');
     }
     await draws(projector, /lost an edit: 1 of 2.*lost an edit: 0 of 2/);
-    await projector.locator('details:not([open]) summary', { hasText: BOARD.awayRows }).click();
+    await projector.locator('details:not([open]) summary', { hasText: BOARD.absences }).click();
     await sees(absence(projector, 'on Monday'), 'fate-lww-lost-crdt-kept');
     await sees(absence(projector, 'hard'), 'fate-lww-kept-crdt-kept');
     // The projector replays the edits, and must get what the nodes have.
@@ -142,7 +142,7 @@ describe('the board as free play, by clicks alone', () => {
     await append(first, 'Here');
     await words(sides(), 'Here').waitFor();
     await press(second.page, STUDENT.plugIn);
-    await projector.locator('details:not([open]) summary', { hasText: BOARD.awayRows }).click();
+    await projector.locator('details:not([open]) summary', { hasText: BOARD.absences }).click();
     await sees(absence(projector, 'Alone'), 'fate-lww-lost-crdt-kept');
     await expect.poll(() => struckOut(row(projector, 'lww')), PATIENT).toEqual(['Alone']);
   });

@@ -81,7 +81,7 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
   step('the teacher words the task, and the class predicts', async () => {
     await press(projector, BOARD.open);
     await press(projector, BOARD.labs);
-    for (const { page } of pupils) await press(page, 'All of them');
+    for (const { page } of pupils) await press(page, BOARD.everythingStays);
     await press(projector, BOARD.changeTask);
     await projector.getByRole('textbox', { name: BOARD.task }).fill(TASK);
     await press(projector, BOARD.setTask);
@@ -154,7 +154,7 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
     await draws(projector, /4 of 4 things.*Yjs, Automerge and Loro/);
     await projector.keyboard.press('End');
     await says('4 said ‘All of them’');
-    await sees(pupils[0]!.page, 'own-answer', 'All of them', 'The later list');
+    await sees(pupils[0]!.page, 'own-answer', BOARD.everythingStays, 'The later list');
   });
 
   step('the sides disagree, and each library decides', async () => {
@@ -192,6 +192,8 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
 
   step('a click on a thing names its author, and hides it on the phones and in the saved lesson, too', async () => {
     const [author] = sides.pink as [Pupil];
+    // The teacher's tools come back as the pointer moves, and the slide makes room for them.
+    await projector.mouse.move(300, 300, { steps: 5 });
     await words(slideOn(projector), 'leeks').click();
     const byline = projector.getByRole('dialog', { name: HIDING.menu }).getByRole('status');
     await byline.filter({ hasText: author.name }).filter({ hasText: 'leeks' }).waitFor();

@@ -17,8 +17,8 @@ test.for(CUED_LABS.slice(0, tries(1, Infinity)))(
     const [student] = await room.join(7);
     await teacher.startLab(name);
     // The server has the cue, and the phone hasn't got it yet.
-    await room.until('the second cue', () => labOf(room.server.roomState.lesson)!.step === 2);
-    student.sleep();
+    while (labOf(room.server.roomState.lesson)!.step < 2) await room.pass(1);
+    student.page.freeze();
     await room.pass(6_000);
     expect(labOf(student.content.node.roomConnection.roomState.lesson)!.step).toBe(1);
     student.wake();

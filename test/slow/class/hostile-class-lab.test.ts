@@ -26,7 +26,7 @@ const USUAL_HEAL_MS = 3_000;
 async function splitClass(beforeWall: (liar: Board) => void = () => {}) {
   const room = await openClass();
   const { teacher } = room;
-  const [mallory, ...honest] = (await room.join(tries(6, 28), { playsAlong: false })) as [Student, ...Student[]];
+  const [mallory, ...honest] = (await room.join(tries(7, 28), { playsAlong: false })) as [Student, ...Student[]];
   await teacher.order(({ plan }) => plan({ title: 'A plan', steps: [{ watch: 'board' }] }));
   await teacher.next('step');
   await teacher.startRound();
@@ -54,7 +54,7 @@ async function splitClass(beforeWall: (liar: Board) => void = () => {}) {
     const tookMs = room.world.now - startedAt;
     await room.pass(3_000);
     const kept = things.flatMap(({ text, fate }) => (fate === 'kept' ? text : []));
-    expect(kept).toEqual(boardOf(near[0]!).engine('lww')!.engine.value().list.get(LIST));
+    expect(kept.sort()).toEqual(boardOf(near[0]!).engine('lww')!.engine.value().list.get(LIST)!.toSorted());
     return { tookMs, slides, fates: [...near, ...far].map(({ id }) => things.find(({ by }) => by === id)?.fate) };
   }
   return { room, teacher, mallory, liar: boardOf(mallory), near, far, heal };

@@ -35,13 +35,16 @@ const A_ROUND: readonly Beat[] = [
   ['next', 15_000],
 ];
 
+/** From a class lab's question, through its votes, its briefing and its first step. */
+const TO_THE_WALL = Array<Beat>(4).fill(['next', 3_000]);
+
 /** Each is the shortest sequence with which the monkey has once found a fault. */
 const SEQUENCES: { readonly [story: string]: ActionSequence } = {
-  'a look at Gossip during a split': startingAt(BOARD, ['tap', 2_000], ['next', 2_000], ['look', 5_000]),
+  'a look at Gossip during a split': startingAt(BOARD, ['tap', 2_000], ...TO_THE_WALL, ['look', 5_000]),
   '‘Back’ after leaving a split': startingAt(
     BOARD,
     ['wake', 2_000],
-    ['next', 2_000],
+    ...TO_THE_WALL,
     ['go to step', 2_000, QUESTION.itemIndex],
     ['back', 6_000],
   ),

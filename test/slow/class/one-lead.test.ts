@@ -142,6 +142,7 @@ test('SIDES-1 the wall falls with its lab, and ‘Start again’ begins on empty
     expect(classWallOf(room.server.roomState)).toBeNull();
   }
   await room.isFullMesh();
+  expect(room.server.roomState.choices.boardEdition).toBe(1);
 });
 
 test('SIDES-2 the saved lesson keeps each round as it was, whatever is written later', async () => {

@@ -87,7 +87,8 @@ function checkList(mesh: TwoSidedClass): void {
   const loss = `${things(lost.length)} ${lost.length === 1 ? 'is' : 'are'} gone.`;
   const sideOfEdit = ({ author }: Edit) => sideOf(mesh.round, author.node);
   const rival = winner && latestOf(all.filter((edit) => sideOfEdit(edit) !== sideOfEdit(winner)));
-  if (winner === undefined) expect(headline).toBe('Nobody wrote while the wall stood.');
+  if (winner === undefined)
+    expect(headline).toBe('No things from behind the wall have arrived, so there was nothing to merge.');
   else if (lost.length === 0) expect(headline).toContain('the merge lost nothing');
   else if (!rival || !placeOf(winner) || !placeOf(rival))
     expect(headline).toBe(
@@ -101,7 +102,7 @@ function checkList(mesh: TwoSidedClass): void {
     );
   }
   if (!rival) expect(outcome).toBeNull();
-  told.add(/Nobody|lost nothing|all others|saved first|later time/.exec(headline)![0]);
+  told.add(/No things|lost nothing|all others|saved first|later time/.exec(headline)![0]);
 
   const fateOf = (edit: Edit) => (kept.includes(edit) ? 'kept' : lost.includes(edit) ? 'lost' : 'overwritten');
   expect(new Set(fatesOn(slides))).toEqual(
@@ -202,7 +203,7 @@ function checkDispute(mesh: TwoSidedClass, before: ReadonlySet<Edit>): void {
     const ofThing = hasThing ? { says: 'kept it', has: [`‘${thing}’`] } : { says: 'dropped it', has: [] };
     expect(shown, name).toEqual([...(hasTwoCaptains ? [ofCaptains] : []), ...(isDisputed ? [ofThing] : [])]);
     if (Object.values(LIBRARY_NAMES).includes(name))
-      for (const { author } of named)
+      for (const { author } of unreplaced(named, named))
         expect(verbIn(ownOf(author.node))).toBe(`${captains.includes(author.node) ? 'kept' : 'dropped'} your name`);
   }
 }

@@ -10,7 +10,7 @@ import { classPresence } from './class-presence.ts';
 import type { LabWatch } from './lab-watch.ts';
 import { conclude, findExample, recordingOf, waitForLastReports } from './round-results.ts';
 import type { ClassPlay } from '#src/lesson/lab-kit/class-play.ts';
-import { BoardWatch } from '#src/lesson/observer/board-watch.ts';
+import type { BoardWatch } from '#src/lesson/observer/board-watch.ts';
 
 /**
  * Runs the lead, the pure state machine in `src/lesson/lead/`, for as long as this page leads. It feeds it events from

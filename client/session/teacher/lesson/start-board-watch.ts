@@ -5,7 +5,7 @@ import { EngineCache } from '../../loading/engine-cache.ts';
 import { BoardWatch } from '#src/lesson/observer/board-watch.ts';
 import { timeOfDay, timeToTheSecond } from '../../../platform/time-words.ts';
 import { THINGS } from '../../simulated/words.ts';
-import { TaughtRoom } from '../taught-room.ts';
+import type { TaughtRoom } from '../taught-room.ts';
 
 /** Connects a `BoardWatch` to this page. This code is only downloaded for a class lab. */
 export function startBoardWatch(room: TaughtRoom): BoardWatch {

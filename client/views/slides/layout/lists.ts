@@ -13,7 +13,7 @@ import {
   thingPiece,
   enlarged,
 } from './pieces.ts';
-import { grown, type Setting, Sheet } from './sheet.ts';
+import { grown, type Setting, type Sheet } from './sheet.ts';
 
 /** Lays out lists side by side. If a list is too long, its things lose their faces, and then the last are only counted. */
 

@@ -48,7 +48,7 @@ interface TextOptions {
   readonly ink?: Ink;
   readonly fontPx?: number;
   readonly anchor?: 'start' | 'middle';
-  readonly nameOf?: string;
+  readonly nameOf?: string | undefined;
   readonly quote?: AuthoredText;
 }
 
@@ -147,7 +147,12 @@ export function thingPiece({ sign, text, tone, isGone }: Thing, cast: Cast, isSh
   const label =
     typeof only === 'object' && maxWidth !== undefined
       ? studentsLabel(only, cast, ink, !isShort && maxWidth >= MIN_WIDTH_FOR_FACE_PX, maxWidth)
-      : text && !(isShort && sign) && textPiece(shownText(text, cast), { ink });
+      : text &&
+        !(isShort && sign) &&
+        textPiece(shownText(text, cast), {
+          ink,
+          nameOf: text.flatMap((part) => (typeof part === 'object' && 'node' in part ? part.node : []))[0],
+        });
   const content = row([sign && signPiece(sign, ink), label], 4);
   const size = { width: label ? Math.max(THING_PX, content.width + PILL_PADDING_PX) : THING_PX, height: THING_PX };
   const pill = framed(content, size, THING_PX / 2, { fill: isFilled ? tone : 'paper', stroke: tone ?? 'muted' });
@@ -182,7 +187,9 @@ export function actorPiece(actor: Actor, cast: Cast, radius: number): Piece {
     at: ({ x, y }) => [
       ...body.at({ x, y }),
       ...(inner && !isMachine && !state ? inner.at({ x, y }) : []),
-      ...(leads ? signPiece('crown', 'crown', radius).at({ x, y: y - 1.05 * radius }) : []),
+      ...(leads
+        ? signPiece('crown', actor.isOutdated ? 'muted' : 'crown', radius).at({ x, y: y - 1.05 * radius })
+        : []),
       ...(badge ? badge.at({ x: x + 0.72 * radius, y: y + (badgeSign ? 0.68 : -0.75) * radius }) : []),
     ],
   };

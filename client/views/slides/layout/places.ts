@@ -13,7 +13,7 @@ import {
   thingPiece,
   enlarged,
 } from './pieces.ts';
-import { grown, type Setting, Sheet } from './sheet.ts';
+import { grown, type Setting, type Sheet } from './sheet.ts';
 
 /** Lays out open boxes, with the values that were written to each above it. Only the last value gets in. */
 

@@ -42,7 +42,7 @@ function drawTree(sheet: Sheet, reached: SpreadPicture['reached'], box: Box, { c
     });
   });
 
-  const drawArrow = (from: Point | undefined, to: Point, ink: Ink, bend = 0) => {
+  const drawArrow = (from: Point | undefined, to: Point, ink: Ink, bend = 0, isDashed = false) => {
     if (!from) return;
     const isClear = (point: Point) => Math.min(distance(point, from), distance(point, to)) > radius + 2;
     const track = trackBetween(from, to, bend).filter(isClear);
@@ -53,15 +53,16 @@ function drawTree(sheet: Sheet, reached: SpreadPicture['reached'], box: Box, { c
         kind: 'path',
         d: pathThrough(bend ? track.slice(0, -1) : [track[0]!, track.at(-2)!]),
         stroke: ink,
+        isDashed,
         strokeWidth: 1 + radius / 12,
       },
       { kind: 'path', d: arrowPaths(track.at(-3)!, track.at(-1)!, 5 + radius / 3).head, fill: ink },
     );
   };
   const newsInk = reached.some(({ toldAgainBy }) => toldAgainBy?.length) ? 'faint' : 'blue';
-  for (const { actor, toldBy, toldAgainBy = [] } of reached) {
+  for (const { actor, toldBy, hasAsked, toldAgainBy = [] } of reached) {
     const centre = centres.get(actor.id)!;
-    drawArrow(centres.get(toldBy), centre, newsInk);
+    drawArrow(centres.get(toldBy), centre, newsInk, 0, hasAsked);
     for (const id of toldAgainBy) drawArrow(centres.get(id), centre, 'bad', REPEAT_BEND_PX);
   }
 

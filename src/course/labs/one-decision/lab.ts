@@ -153,7 +153,11 @@ export default {
         group.every(({ reported }) => reported.side) && settledLeaderOf(largeSideOf(group)) !== undefined,
     },
     { label: 'Leaders, book the bus. It takes 4 of 7 to confirm', cue: () => 'book', until: haveBothSidesTried },
-    { label: 'The wall falls', cue: () => 'heal', until: (group) => group.every(knowsBooking) },
+    {
+      label: 'The wall falls, so the old leader will hear of the new one',
+      cue: () => 'heal',
+      until: (group) => group.every(knowsBooking),
+    },
   ],
   live: (group) => [groupFactsOf(group).elections.length, 'elections won'],
   role: (self, _settings, nameOf) => roleOf(self, nameOf),

@@ -75,8 +75,13 @@ function liveRow(players: PlayerGroup<LabTypes>): SeatRow {
     const length = Math.max(given.length, voters.length);
     return { text: length === 1 ? say`1 vote` : say`${length} votes`, tone: toneOf(id) };
   });
-  const voters = seated(players, (player) => ({
+  const latestLeadersTerm = Math.max(...players.filter(leads).map(({ reported }) => reported.term ?? 0));
+  const drawn = (player: Member): Actor => ({
     ...actorOf(player),
+    isOutdated: (player.reported.term ?? 0) < latestLeadersTerm,
+  });
+  const voters = seated(players, (player) => ({
+    ...drawn(player),
     tone: player.reported.term === term ? toneOf(player.reported.votedFor) : undefined,
   }));
   if (!players.every(({ reported }) => reported.side)) return { actors: voters, left, right };
@@ -85,7 +90,7 @@ function liveRow(players: PlayerGroup<LabTypes>): SeatRow {
   const { large, small } = groupFactsOf(players);
   const progressOf = (support: Support | undefined): Thing | undefined =>
     support && { sign: 'bus', text: shareOf(support.supporters), tone: hasMajority(support) ? 'good' : undefined };
-  const row = { ...walledRow(players, seated(players, actorOf)), left: progressOf(large) };
+  const row = { ...walledRow(players, seated(players, drawn)), left: progressOf(large) };
   return players.some(({ reported }) => reported.cue !== 'heal')
     ? { ...row, right: progressOf(small) }
     : { ...row, wallBefore: undefined };
@@ -154,7 +159,7 @@ export const pictures: Pictures<LabTypes> = {
   ofClass(groups) {
     const key =
       largeSideOf(groups[0]).length > 0
-        ? say`A leader keeps its crown until it hears of a later election.`
+        ? say`Grey crown: the old leader hasn’t heard of the new one yet.`
         : say`Voters take their candidate’s colour. After a tie, you vote again.`;
     const rowsText =
       groups.length > MAX_ROWS ? say`${MAX_ROWS} of ${groups.length} groups.` : say`Each row is a group.`;

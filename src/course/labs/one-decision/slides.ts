@@ -16,11 +16,16 @@ import { CONFIRMED, I_LEAD, MAX_ROWS, seated, shareOf, splitStrangers, VOTE, wal
 import { type LabTypes, MAJORITY } from './raft.ts';
 
 /** A leader above the others, with a message from each of its supporters. */
-function fanOf({ leader, supporters }: Support, actors: readonly Actor[], carries: Thing, role?: Words): StagePicture {
+function fanOf(
+  { leader, supporters }: Support,
+  actors: readonly Actor[],
+  carries: Thing,
+  look: Partial<Actor> = {},
+): StagePicture {
   const others = actors.filter(({ id }) => id !== leader);
   return {
     kind: 'stage',
-    rows: [[{ id: leader, leads: true, role }], others],
+    rows: [[{ id: leader, leads: true, ...look }], others],
     arrows: others.flatMap(({ id }) => (supporters.includes(id as NodeId) ? { from: id, to: leader, carries } : [])),
   };
 }
@@ -28,24 +33,25 @@ function fanOf({ leader, supporters }: Support, actors: readonly Actor[], carrie
 const sidesOf = ({ players, large, small }: GroupFacts) =>
   walledRow(
     players,
-    seated(players, ({ id }) => ({ id, leads: id === large?.leader || id === small?.leader })),
+    seated(players, ({ id }) => ({
+      id,
+      leads: id === large?.leader || id === small?.leader,
+      isOutdated: large !== undefined && id === small?.leader,
+    })),
   );
 
 function classSlide({ groups, summary }: DecisionFacts): Slide {
   const isAsPromised = groups.every(({ players }) => hasBooked(players, 'large side') && isBookedAtMostOnce(players));
   const verdictOf = (didBook: boolean): Thing =>
     didBook ? { sign: 'yes', text: say`booked`, tone: 'good' } : { sign: 'no', text: say`couldn’t`, tone: 'bad' };
-  const rows = groups.slice(0, MAX_ROWS).map(({ players }) => ({
-    ...walledRow(
-      players,
-      seated(players, ({ id }) => ({ id })),
-    ),
-    left: verdictOf(hasBooked(players, 'large side')),
-    right: verdictOf(hasBooked(players, 'small side')),
+  const rows = groups.slice(0, MAX_ROWS).map((group) => ({
+    ...sidesOf(group),
+    left: verdictOf(hasBooked(group.players, 'large side')),
+    right: verdictOf(hasBooked(group.players, 'small side')),
   }));
   return {
     says: isAsPromised
-      ? say`While the wall stood, only the side of four could book, so no group booked twice. Here is how that came about.`
+      ? say`Look back: while the wall stood, only the side of four could book. How did that come about?`
       : [summary],
     panels: [
       {
@@ -109,12 +115,12 @@ function wallSlides(group: GroupFacts, large: Support, small: Support, wins: rea
       panels: [
         {
           title: say`The side of four`,
-          picture: fanOf(large, left, CONFIRMED, say`new leader`),
+          picture: fanOf(large, left, CONFIRMED, { role: say`new leader` }),
           verdict: { says: say`With the leader, ${shareOf(large.supporters)}: booked`, tone: 'good' },
         },
         {
           title: say`The side of three`,
-          picture: fanOf(small, right, CONFIRMED, say`old leader`),
+          picture: fanOf(small, right, CONFIRMED, { role: say`old leader`, isOutdated: true }),
           verdict: { says: say`With the leader, ${shareOf(small.supporters)}: not booked`, tone: 'bad' },
         },
       ],

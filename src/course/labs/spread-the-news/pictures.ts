@@ -53,7 +53,10 @@ export const pictures: Pictures<LabTypes> = {
         picture: {
           kind: 'spread',
           reached: treeOf(hearers),
-          missed: { label: say`Not told: ${missed.length}`, actors: missed.map(actorOf) },
+          missed: {
+            label: missed.some(hasNews) ? say`Had to ask: ${missed.length}` : say`Not told: ${missed.length}`,
+            actors: missed.map(actorOf),
+          },
         },
       },
     ];

@@ -28,7 +28,7 @@ function spreadSlide({ players, hearers, missed }: NewsFacts): Slide {
       : say`The news had reached ${hearers.length} of ${players.length} nodes when the round was ended.`,
     panels: [
       {
-        title: say`Who told whom first`,
+        title: say`Looking back: before anybody asked`,
         verdict: leftOut && { says: say`To be sure of a miss, we left ${who(leftOut.id)} out` },
         picture: { kind: 'spread', reached, missed: neverTold(missed) },
       },

@@ -31,7 +31,7 @@ export interface NoteFacts extends Facts {
   readonly example: Example | undefined;
 }
 
-export const readingOf = ({ reported }: PlayerView<LabTypes>, writer: NodeId) =>
+export const readingOf = ({ reported }: Pick<PlayerView<LabTypes>, 'reported'>, writer: NodeId) =>
   reported.readings?.find(({ note }) => note.by === writer);
 
 function pairOf(one: PlayerView<LabTypes>, other: PlayerView<LabTypes>): NotePair | null {

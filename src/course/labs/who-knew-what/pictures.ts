@@ -11,7 +11,7 @@ import type { Actor, Panel, StagePicture, Thing, Tone, VectorsPicture, Slide } f
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import type { VectorTime } from '../what-came-first/vector.ts';
 import { readingOf } from './facts.ts';
-import { countsOf, type Cue, CUES, type LabTypes, neighboursOf, type Note, type Reading } from './notes.ts';
+import { countsOf, type Cue, CUES, type LabTypes, neighboursOf, type Note, type Reading, vectorText } from './notes.ts';
 
 type Rows = VectorsPicture['rows'];
 type Labelled = readonly [label: Words, counts: readonly number[]];
@@ -77,24 +77,6 @@ const READING = ruleOf(
   mergedRows([say`Ben, before`, [2, 1, 1]], [say`Cleo’s note`, [1, 0, 2]], [say`Ben, after`, [2, 1, 2]]),
   say`Keep the larger number of each column`,
 );
-const COMPARING = ruleOf(
-  say`Ada wrote first`,
-  rowsCounting(0, [
-    [say`Ada’s note`, [1, 0, 0]],
-    [say`Ben’s note: had heard`, [1, 1, 0]],
-    [say`Cleo’s note: hadn’t`, [0, 0, 1]],
-  ]),
-  say`Look in the first writer’s column`,
-);
-
-/** The rule that the class needs for each step. */
-const RULES: { readonly [cue in Cue]: Panel } = {
-  write: WRITING,
-  read: READING,
-  'write again': WRITING,
-  'read again': READING,
-  compare: COMPARING,
-};
 
 export const briefing: readonly Slide[] = [
   {
@@ -118,7 +100,7 @@ export const briefing: readonly Slide[] = [
 ];
 
 /** The reading that a node has done in the present step. */
-export function latestReadingOf(self: PlayerView<LabTypes>): Reading | undefined {
+export function latestReadingOf(self: Omit<PlayerView<LabTypes>, 'secret'>): Reading | undefined {
   const { next, previous } = neighboursOf(self);
   if (self.reported.cue === 'read') return readingOf(self, previous);
   return self.reported.cue === 'read again' ? readingOf(self, next) : undefined;
@@ -150,9 +132,15 @@ function ownRows(self: PlayerView<LabTypes>): Rows {
     : [plainRow(labelled(label, vector))];
 }
 
-const actorOf = ({ id, reported: { cue, finished } }: Omit<PlayerView<LabTypes>, 'secret'>): Actor => ({
-  id,
-  holds: cue && finished?.includes(cue) ? [{ sign: 'yes', text: say`done` }] : [],
+/** A reader is done once it has its new vector, even while its student reads the feedback. */
+const isDone = (player: Omit<PlayerView<LabTypes>, 'secret'>, cue = player.reported.cue): boolean =>
+  cue !== undefined &&
+  (player.reported.finished?.includes(cue) === true ||
+    (player.reported.cue === cue && latestReadingOf(player) !== undefined));
+
+const actorOf = (player: Omit<PlayerView<LabTypes>, 'secret'>): Actor => ({
+  id: player.id,
+  holds: isDone(player) ? [{ sign: 'yes', text: say`done` }] : [],
 });
 
 /** A group, and the notes that are going around it. */
@@ -161,11 +149,28 @@ function circleOf(players: PlayerGroup<LabTypes>, cue: Cue): StagePicture {
   const arrows = players.flatMap((writer) => {
     const note = writer.reported.written?.[isFirstLap ? 0 : 1];
     return note
-      ? { from: writer.id, to: neighboursOf(writer)[isFirstLap ? 'next' : 'previous'], carries: noteThing(note) }
+      ? {
+          from: writer.id,
+          to: neighboursOf(writer)[isFirstLap ? 'next' : 'previous'],
+          carries: { text: [vectorText(countsOf(writer.group, note.vector))] },
+        }
       : [];
   });
   const actors = players.map(actorOf);
   return { kind: 'stage', rows: [actors.slice(0, 1), actors.slice(1)], arrows };
+}
+
+/** One node's first note, and another's second. Each phone has such a pair of its own. */
+function comparisonIn([one, other]: PlayerGroup<LabTypes>): Panel {
+  const rows = rowsCounting(one.indexInGroup, [
+    [say`${who(one.id)}’s first note`, countsOf(one.group, one.reported.written?.[0]?.vector ?? {})],
+    [say`${who(other.id)}’s second note`, countsOf(one.group, other.reported.written?.[1]?.vector ?? {})],
+  ]);
+  return {
+    title: say`Your phone has two notes like these`,
+    picture: vectorsOf(one.group, rows),
+    verdict: { says: say`Does the lower vector count the blue note? Then its writer had heard` },
+  };
 }
 
 export const pictures: Pictures<LabTypes> = {
@@ -188,13 +193,20 @@ export const pictures: Pictures<LabTypes> = {
     const shown = groups.find(hasAllMembers) ?? groups[0];
     const players = groups.flat();
     const cue = CUES.findLast((each) => players.filter(({ reported }) => reported.cue === each).length > 1) ?? 'write';
-    const doneCount = players.filter(({ reported }) => reported.finished?.includes(cue)).length;
+    const doneCount = players.filter((player) => isDone(player, cue)).length;
+    if (cue === 'compare') return [comparisonIn(shown)];
+    const { group } = shown[0];
+    const rows = shown.map(({ id, reported }) => plainRow([say`${who(id)}`, countsOf(group, reported.vector ?? {})]));
     return [
-      RULES[cue],
       {
-        title: say`One of your groups`,
+        title: say`One group’s notes, with their vectors`,
         picture: circleOf(shown, cue),
         verdict: { says: say`Done in the class: ${doneCount} of ${players.length}` },
+      },
+      {
+        title: say`Their vectors now`,
+        picture: vectorsOf(group, rows),
+        verdict: (cue === 'write' || cue === 'write again' ? WRITING : READING).verdict,
       },
     ];
   },

@@ -11,18 +11,18 @@ function timeSlide({ earlier, informed, uninformed }: Example): Slide {
   const spanOf = (thing: Thing, from: number) => ({ thing, from, to: from + 1 });
   const laterLane = (note: Note, knew: Thing) => ({
     actor: { id: note.by, holds: [knew] },
-    spans: [spanOf({ text: say`later note` }, 1.9)],
+    spans: [spanOf({ text: say`first note` }, 0), spanOf({ text: say`second note` }, 1.9)],
   });
   return {
-    says: say`Two nodes wrote later than ${who(earlier.by)}, but only ${who(informed.by)} had heard of ${who(earlier.by)}’s note. So the times don’t tell.`,
+    says: say`${who(informed.by)} and ${who(uninformed.by)} both wrote again after the blue note, but only one had got it. Later doesn’t mean informed.`,
     panels: [
       {
-        title: say`Three of the notes in one of your groups`,
+        title: say`Only the blue note’s arrow is drawn`,
         picture: {
           kind: 'time',
           until: 3,
           lanes: [
-            { actor: { id: earlier.by }, spans: [spanOf({ text: say`early note`, tone: 'blue' }, 0)] },
+            { actor: { id: earlier.by }, spans: [spanOf({ text: say`first note`, tone: 'blue' }, 0)] },
             laterLane(informed, { sign: 'yes', text: say`had heard`, tone: 'blue' }),
             laterLane(uninformed, { sign: 'no', text: say`had no idea` }),
           ],
@@ -43,15 +43,15 @@ function timeSlide({ earlier, informed, uninformed }: Example): Slide {
 
 function comparisonSlides({ group, earlier, informed, uninformed }: Example): Slide[] {
   const [writer, reader, third] = [who(earlier.by), who(informed.by), who(uninformed.by)];
-  const first = [say`${writer}’s early note`, countsOf(group, earlier.vector)] as const;
-  const second = ({ by, vector }: Note) => [say`${who(by)}’s later note`, countsOf(group, vector)] as const;
+  const first = [say`${writer}’s first note`, countsOf(group, earlier.vector)] as const;
+  const second = ({ by, vector }: Note) => [say`${who(by)}’s second note`, countsOf(group, vector)] as const;
   const compared = (later: Note, says: Words): Panel => ({
     picture: { ...vectorsOf(group, comparedRows(first, second(later))), isCompared: true },
     verdict: { says },
   });
   return [
     {
-      says: say`The vectors do tell. Look in ${writer}’s column: ${reader} counts the early note, and ${third} doesn’t.`,
+      says: say`The vectors do tell. Look in ${writer}’s column: ${reader} counts the blue note, and ${third} doesn’t.`,
       panels: [
         {
           picture: vectorsOf(

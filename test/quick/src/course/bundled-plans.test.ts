@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labNamed, TEAM_LABS } from '#src/course/contents.ts';
+import { labNamed, LABS } from '#src/course/contents.ts';
 import { BUNDLED_PLANS, COURSE, LESSONS, TOPIC_OF } from '#src/course/bundled-plans.ts';
 import { resultTextOf } from '#src/lesson/plan/own-question.ts';
 import { minutesOf } from '#src/lesson/plan/plan.ts';
@@ -12,9 +12,12 @@ import { testNodeId } from '../../../support/node-ids.ts';
 /** `long/browser/bundled-plans.test.ts` plays each of them to its end in real tabs. */
 
 test('PLAN-3 every lab belongs to a topic, and is in the course', () => {
-  const names = TEAM_LABS.map(({ name }) => name);
+  const names = LABS.map(({ name }) => name);
   expect([...TOPIC_OF.keys()].sort()).toEqual(names.toSorted());
-  expect(COURSE.steps.flatMap((item) => ('lab' in item && !item.settings ? item.lab : []))).toEqual(names);
+  expect(COURSE.steps.flatMap((item) => ('lab' in item && !item.settings ? item.lab : []))).toEqual(
+    LABS.flatMap(({ name, variantOf }) => (variantOf ? [] : name)),
+  );
+  for (const puzzle of ['what-came-first', 'the-shared-board']) expect(COURSE.steps).toContainEqual({ puzzle });
 });
 
 test('the course plays a round with ballots before the puzzle on Paxos', () => {

@@ -1,4 +1,3 @@
-import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { faultsOf } from '#src/room/faults.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
@@ -7,7 +6,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { MAX_EDITS_PER_AUTHOR } from '#src/course/class-labs/edits.ts';
 import { MAX_CONSOLE_EDITS } from '#src/course/class-labs/list-facts.ts';
-import { type Crdts, fieldKey } from '#src/lesson/lab-kit/class-play.ts';
+import { type Crdts, fieldKey, firstOffered } from '#src/lesson/lab-kit/class-play.ts';
 import type { Attendee } from '#src/lesson/lead/presence.ts';
 import { NO_SIDES, sidesFor, withLatecomers } from '#src/lesson/lead/sides.ts';
 import type { BoardAction } from '#src/protocols/merge/edit.ts';
@@ -99,7 +98,18 @@ test('a page offers a few things, and one more to a student who is unplugged', (
 test('if half of a side taps at once, the slides tell those losses from the wall’s', () => {
   const mesh = splitClass(7, (rank) => (rank < 2 ? 0 : 1_000));
   const slides = mesh.conclude(OWN_CRDT).slides.slice(0, 3);
-  expect(slides.flatMap((slide) => [mesh.text(slide.says), ...read(mesh, slide)])).toMatchInlineSnapshot();
+  expect(slides.flatMap((slide) => [mesh.text(slide.says), ...read(mesh, slide)])).toMatchInlineSnapshot(`
+    [
+      "The wall fell. Pink’s list had the later time, so it replaced the blue one. 3 things are gone.",
+      "Blue list: replaced: -thing 2, -thing 4, -thing 5",
+      "Pink list: kept: thing 1, thing 3, thing 6",
+      "Even before that, you had lost 1 thing. If neighbours save at once, or a clock is off, one list replaces the other, too.",
+      "Lost within the blue side: -thing 0",
+      "Lost within the pink side: ",
+      "Your nodes also stored each thing as its own value. Merged that way, the same edits lost nothing.",
+      "Kept: 7 of 7 things: thing 0, thing 1, thing 2, thing 3, thing 4, thing 6, thing 5",
+    ]
+  `);
 });
 
 test('SIDES-5 a console can’t flood the picture, nor make a result that the server refuses', () => {
@@ -190,7 +200,7 @@ test.for([oneList, sidesDisagree, wrongClock])(
     for (const _step of lab.classPlay.steps.slice(1)) mesh.next();
     const { outcome, slides } = mesh.conclude(OWN_CRDT);
     expect([outcome, slides.at(-1)!.idea!.name]).toEqual([null, lab.concept().name]);
-    expect(mesh.text(slides[0]!.says)).toMatch(/^(Nobody wrote|You didn’t)/);
+    expect(mesh.text(slides[0]!.says)).toMatch(/^No (things|two)/);
     expect(
       slides
         .slice(1)
@@ -199,3 +209,12 @@ test.for([oneList, sidesDisagree, wrongClock])(
     ).toEqual([]);
   },
 );
+
+test('a captain that a console has named before the wall takes no side’s turn away', () => {
+  const mesh = new TwoSidedClass(4).open(sidesDisagree);
+  mesh.write(0, { do: 'set', key: fieldKey(mesh.round, 'captain'), value: 'me' });
+  mesh.runFor(1_000);
+  mesh.next();
+  for (const rank of [2, 3]) mesh.write(rank, firstOffered(mesh.offers(rank), ''));
+  expect(mesh.text(mesh.conclude(OWN_CRDT).slides[0]!.says)).toContain('2 captains');
+});

@@ -249,8 +249,9 @@ const hasClassEnded = ({ teacher }: VirtualClass) => teacher.controls?.hasClassE
 
 /** What a window shows of the lesson. */
 export function positionOf({ shows: { plan, activity, service, exercise, roomState } }: TeacherWindow): string {
+  const isPaced = activity?.briefingSlide ?? activity?.liveSlide;
   const doing = activity
-    ? `${activity.name}, round ${activity.round}, ${activity.phase} ${activity.unfolding?.index ?? ''}`
+    ? `${activity.name}, round ${activity.round}, ${activity.phase} ${activity.unfolding?.index ?? (isPaced ? labOf(roomState.lesson)?.step : '')}`
     : `${service ?? exercise?.kind}`;
   return `class ${roomState.lesson.classNumber}, step ${plan?.itemIndex}, ${doing.trim()}, ${roomState.lesson.back} back`;
 }

@@ -10,6 +10,7 @@ import { Random } from '#src/node/runtime/random.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { labOf } from '#src/room/lesson.ts';
+import type { BoardAction } from '#src/protocols/merge/edit.ts';
 
 /** How long a student takes over a lab's choice. */
 const CHOOSING_MS = [500, 2_500] as const;
@@ -44,8 +45,7 @@ export class StudentPage extends NodeUser implements PhoneUser {
         record(event);
         if (event.type !== 'annotation') return;
         const isOwnChoice = event.kind === 'chose' && event.detail['choice'] !== null && !event.detail['isByNode'];
-        const lab = labOf(this.node.roomConnection.roomState.lesson);
-        if (lab && (isOwnChoice || event.kind === 'edit')) this.moves.push(lab.lab);
+        if (isOwnChoice) this.moves.push(event.protocol);
       },
     });
     const own = random.fork(`choices ${seat}`);
@@ -56,6 +56,12 @@ export class StudentPage extends NodeUser implements PhoneUser {
       timers.after(randomPauseMs(CHOOSING_MS, own), choose);
     };
     choose();
+  }
+
+  override edit(action: BoardAction): void {
+    super.edit(action);
+    const lab = labOf(this.node.roomConnection.roomState.lesson);
+    if (lab) this.moves.push(lab.lab);
   }
 
   // Only a student with a habit does these by themselves. Here, the test does them to the whole page.

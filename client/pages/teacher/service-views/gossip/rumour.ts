@@ -59,12 +59,14 @@ export function rumourPanel({ informed }: RumourSpread, nodes: readonly MomentNo
       ? []
       : [{ id, state: state === 'asleep' || state === 'crashed' || state === 'unplugged' ? state : undefined }],
   );
-  const reached = informed.map(({ id, hops, from }) => ({
+  const reached = informed.map(({ id, hops, from, wasPulled }) => ({
     actor: { id, tone: 'blue' } as const,
     hops,
     toldBy: from ?? undefined,
+    hasAsked: wasPulled,
   }));
   return {
+    title: informed.some(({ wasPulled }) => wasPulled) ? say`A dashed arrow: it had to ask` : undefined,
     picture: {
       kind: 'spread',
       reached,
@@ -117,12 +119,11 @@ export function spreadInLab(
     const { rumour, heardInRound, heardFrom, callCount: callsSoFar } = detail;
     if (typeof rumour === 'string' && Number.isInteger(heardInRound) && !informedById.has(id)) {
       const source = parseNodeId(String(heardFrom)) ?? null;
-      // A node may report any number, and a badge has room for two digits.
       informedById.set(id, {
         id,
         at,
         from: source,
-        hops: Number(heardInRound) % 100,
+        hops: Number(heardInRound),
         wasPulled: false,
         isAboutToPush: true,
       });

@@ -84,7 +84,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, observerSyncSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 44, signaling.SIGNALING_VERSION, '47b8eba3059e84bd'] as const),
+    ...(['signaling', 45, signaling.SIGNALING_VERSION, 'a1443ce5bf794304'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
