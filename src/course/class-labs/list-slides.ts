@@ -79,7 +79,7 @@ export function eachThingSlides({ things, winner, crdts }: ListFacts): Slide[] {
   const libraries = keepers.flatMap((engine) => (engine === 'crdt' ? [] : LIBRARY_NAMES[engine]));
   const note =
     libraries.length > 0
-      ? say`We gave your edits to the ${[libraries.length > 1 ? 'libraries' : 'library']} ${[listed(libraries)]}: nothing was lost there either`
+      ? say`Real apps use libraries for this. Given your edits, ${[listed(libraries)]} lost nothing`
       : undefined;
   // The sides alternate, so a list that is cut short shows both.
   const rankOf = (thing: MergedThing) => things.filter(({ side }) => side === thing.side).indexOf(thing);

@@ -99,18 +99,29 @@ function convergenceSlides(facts: ListFacts): Slide[] {
     ),
     verdict: { says },
   });
-  const bothWays = (whole: Words, each: Words) => [
-    copies(WAYS.whole, later, withFate(facts.things, 'kept'), whole),
-    copies(WAYS.each, [...earlier, ...later], facts.things, each),
-  ];
+  const whole = (says: Words) => copies(WAYS.whole, later, withFate(facts.things, 'kept'), says);
+  const swapped = SIDES.map((side) =>
+    listOf(say`A ${[side]} node`, earlier[0]?.tone === side ? later : earlier, { note: say`got ${[side]} first` }),
+  );
   return [
     {
-      says: say`Blue and pink nodes get the same edits in different orders. In both ways of storing, their copies end up the same.`,
-      panels: bothWays(say`The same, with things lost`, say`The same, with all things`),
+      says: say`Both ways keep one promise: with the same edits, in any order, all copies are the same. Such data is called a ‘CRDT’.`,
+      panels: [
+        whole(say`The same, with things lost`),
+        copies(WAYS.each, [...earlier, ...later], facts.things, say`The same, with all things`),
+      ],
     },
     {
-      says: say`Same edits, same copies: data with that promise is called a ‘CRDT’. So even ‘last write wins’ is a CRDT.`,
-      panels: bothWays(say`Last write wins: a CRDT that forgets`, say`A CRDT that keeps all additions`),
+      says: say`So even ‘last write wins’ is a CRDT. It loses things, but on every node alike. Not every rule manages that.`,
+      panels: [
+        { ...whole(say`Copies agree: a CRDT`), title: say`The list with the later time wins` },
+        {
+          isImagined: true,
+          title: say`the last list to arrive wins`,
+          picture: listsOf(swapped),
+          verdict: { says: say`Copies differ: not a CRDT`, tone: 'bad' },
+        },
+      ],
     },
   ];
 }
@@ -134,7 +145,7 @@ const TWO_WAYS_SLIDE: Slide = {
 };
 
 const SAME_THING_SLIDE: Slide = {
-  says: say`Even a box for each thing can lose an edit. If both sides overwrite the same box, the library Yjs keeps only one.`,
+  says: say`Even a box for each thing can lose an edit. If both sides overwrite the same box, Yjs lets the higher node id win.`,
   panels: [
     {
       isImagined: true,
@@ -143,8 +154,8 @@ const SAME_THING_SLIDE: Slide = {
         kind: 'places',
         places: [
           [
-            { things: gone(madeUp('blue', 'big tent')), note: say`Blue writes` },
-            { things: madeUp('pink', 'old tent'), note: say`Pink writes` },
+            { things: gone(madeUp('blue', 'big tent')), note: say`Node 3 writes` },
+            { things: madeUp('pink', 'old tent'), note: say`Node 8 writes` },
           ],
         ],
       },

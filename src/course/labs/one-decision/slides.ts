@@ -76,7 +76,7 @@ function slidesBeforeWall(group: GroupFacts, old: Election): Slide[] {
     electionSlide(
       group,
       election,
-      say`Each election begins a new ‘term’. A node has one vote in it, and ${who(election.leader)} got a majority.`,
+      say`Back to the start. In each election, called a ‘term’, a node has one vote. ${who(election.leader)} got a majority.`,
     );
   const first = group.elections.findLast(({ term }) => term < old.term);
   if (!first?.wasUnplugged || !hasMajority(first)) return [opening(old), overlapSlide(group)];

@@ -29,7 +29,12 @@ function spreadSlide({ players, hearers, missed }: NewsFacts): Slide {
     panels: [
       {
         title: say`Looking back: before anybody asked`,
-        verdict: leftOut && { says: say`To be sure of a miss, we left ${who(leftOut.id)} out` },
+        verdict: leftOut && {
+          says:
+            missed.length > 1
+              ? say`We left ${who(leftOut.id)} out. Chance did the rest`
+              : say`To be sure of a miss, we left ${who(leftOut.id)} out`,
+        },
         picture: { kind: 'spread', reached, missed: neverTold(missed) },
       },
     ],

@@ -39,8 +39,8 @@ function roleOf(self: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): Rol
       return asReader(`${nameOf(later.by)} wrote the later note. Had that node heard of the earlier one?`);
     const reason =
       compare(earlier.vector, later.vector) === 'before'
-        ? 'It had: the later vector counts that note.'
-        : 'It hadn’t: the later vector has a 0 in that writer’s column.';
+        ? 'It had: no column of the later vector is smaller.'
+        : 'It hadn’t: the later vector is smaller in that writer’s column.';
     return asReader(`${feedbackOn(hasComparedRight)} ${reason}`);
   }
   if (opened)

@@ -53,10 +53,6 @@ const mergedRows = (own: Labelled, note: Labelled, result: Labelled): Rows => [
   { ...plainRow(result), isResult: true },
 ];
 
-/** Marks a writer's first note in each vector that counts it. */
-export const rowsCounting = (writerColumn: number, vectors: readonly Labelled[]): Rows =>
-  vectors.map((vector) => markedRow(vector, 'blue', (count, column) => column === writerColumn && count > 0));
-
 const stranger = (name: string): Actor => ({ id: name, sign: 'person', role: [name] });
 
 /** A rule, with made-up numbers that nobody can copy. */
@@ -114,9 +110,7 @@ function ownRows(self: PlayerView<LabTypes>): Rows {
       labelled(say`Earlier, by ${who(compared[0].by)}`, compared[0].vector),
       labelled(say`Later, by ${who(compared[1].by)}`, compared[1].vector),
     ] as const;
-    return hasComparedRight === undefined
-      ? notes.map(plainRow)
-      : rowsCounting(self.group.indexOf(compared[0].by), notes);
+    return hasComparedRight === undefined ? notes.map(plainRow) : comparedRows(...notes);
   }
   const inputs = (own: VectorTime, note: Note) =>
     [labelled(say`You knew of`, own), labelled(say`The note`, note.vector)] as const;
@@ -160,16 +154,33 @@ function circleOf(players: PlayerGroup<LabTypes>, cue: Cue): StagePicture {
   return { kind: 'stage', rows: [actors.slice(0, 1), actors.slice(1)], arrows };
 }
 
+/** A node's vector, with a mark on each count that it has raised in the present step. */
+function rowWithChanges(player: PlayerView<LabTypes>): Rows[number] {
+  const {
+    id,
+    group,
+    indexInGroup,
+    reported: { cue, vector = {}, written = [] },
+  } = player;
+  const before = countsOf(group, latestReadingOf(player)?.before ?? vector);
+  const hasWritten = (cue === 'write' && written.length === 1) || (cue === 'write again' && written.length === 2);
+  return markedRow(
+    [who(id), countsOf(group, vector)],
+    'pink',
+    (count, column) => count > before[column]! || (hasWritten && column === indexInGroup),
+  );
+}
+
 /** One node's first note, and another's second. Each phone has such a pair of its own. */
 function comparisonIn([one, other]: PlayerGroup<LabTypes>): Panel {
-  const rows = rowsCounting(one.indexInGroup, [
-    [say`${who(one.id)}’s first note`, countsOf(one.group, one.reported.written?.[0]?.vector ?? {})],
-    [say`${who(other.id)}’s second note`, countsOf(one.group, other.reported.written?.[1]?.vector ?? {})],
-  ]);
+  const rows = comparedRows(
+    [say`Earlier, by ${who(one.id)}`, countsOf(one.group, one.reported.written?.[0]?.vector ?? {})],
+    [say`Later, by ${who(other.id)}`, countsOf(one.group, other.reported.written?.[1]?.vector ?? {})],
+  );
   return {
     title: say`Your phone has two notes like these`,
-    picture: vectorsOf(one.group, rows),
-    verdict: { says: say`Does the lower vector count the blue note? Then its writer had heard` },
+    picture: { ...vectorsOf(one.group, rows), isCompared: true },
+    verdict: { says: say`If no column of the later note is smaller, its writer had heard` },
   };
 }
 
@@ -196,17 +207,18 @@ export const pictures: Pictures<LabTypes> = {
     const doneCount = players.filter((player) => isDone(player, cue)).length;
     if (cue === 'compare') return [comparisonIn(shown)];
     const { group } = shown[0];
-    const rows = shown.map(({ id, reported }) => plainRow([say`${who(id)}`, countsOf(group, reported.vector ?? {})]));
+    const isWriting = cue === 'write' || cue === 'write again';
+    const rows = shown.map(rowWithChanges);
     return [
       {
-        title: say`One group’s notes, with their vectors`,
+        title: isWriting ? say`One group’s notes, not yet read` : say`The notes, with their vectors`,
         picture: circleOf(shown, cue),
         verdict: { says: say`Done in the class: ${doneCount} of ${players.length}` },
       },
       {
-        title: say`Their vectors now`,
+        title: say`Their vectors. Pink has just changed`,
         picture: vectorsOf(group, rows),
-        verdict: (cue === 'write' || cue === 'write again' ? WRITING : READING).verdict,
+        verdict: (isWriting ? WRITING : READING).verdict,
       },
     ];
   },

@@ -4,7 +4,7 @@ import type { Panel, Slide, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { answersOf, type Example, type NoteFacts } from './facts.ts';
 import { countsOf, type LabTypes, type Note } from './notes.ts';
-import { comparedRows, noteThing, rowsCounting, vectorsOf } from './pictures.ts';
+import { comparedRows, noteThing, vectorsOf } from './pictures.ts';
 
 /** It only draws the way of the earlier note. Its times are the script's steps. */
 function timeSlide({ earlier, informed, uninformed }: Example): Slide {
@@ -51,22 +51,11 @@ function comparisonSlides({ group, earlier, informed, uninformed }: Example): Sl
   });
   return [
     {
-      says: say`The vectors do tell. Look in ${writer}’s column: ${reader} counts the blue note, and ${third} doesn’t.`,
-      panels: [
-        {
-          picture: vectorsOf(
-            group,
-            rowsCounting(group.indexOf(earlier.by), [first, second(informed), second(uninformed)]),
-          ),
-        },
-      ],
+      says: say`The vectors show it. ${reader}’s is smaller in no column, so ${reader} knew all that ${writer} knew.`,
+      panels: [compared(informed, say`${reader} had heard of that note`)],
     },
     {
-      says: say`You don’t even need the times. ${reader}’s vector is never smaller, so ${reader} knew all that ${writer} knew.`,
-      panels: [compared(informed, say`Never smaller: it knew of the other note`)],
-    },
-    {
-      says: say`Here each vector is larger somewhere, so neither writer knew of the other note. Such notes are ‘concurrent’.`,
+      says: say`${third}’s is smaller in one column, and larger in others. So neither knew of the other’s note: they’re ‘concurrent’.`,
       panels: [compared(uninformed, say`Concurrent, although one was written later`)],
     },
   ];
