@@ -16,7 +16,7 @@ const SAVED_LAST = 'The later list';
 const CONCEPT: Concept = {
   name: 'a CRDT',
   definition:
-    'a ‘conflict-free replicated data type’. Copies that got the same edits are the same, in whatever order those came. It needn’t keep every edit',
+    'a ‘conflict-free replicated data type’. Copies that got the same edits, in any order, are the same. It needn’t keep every edit, so both ways are CRDTs',
   usedIn: 'JupyterLab uses the CRDT library Yjs, so that several people can edit one notebook.',
   linkTitle: 'About CRDTs',
   href: 'https://crdt.tech/',
@@ -85,45 +85,27 @@ function placesSlide({ earlier, later, isImagined }: Meeting): Slide {
   };
 }
 
-function convergenceSlides(facts: ListFacts): Slide[] {
+function convergenceSlide(facts: ListFacts): Slide {
   const { earlier, later, isImagined } = meetingOf(facts);
   const copies = (title: Words, things: readonly Thing[], { length }: readonly MergedThing[], says: Words): Panel => ({
     title,
     isImagined,
     picture: listsOf(
-      SIDES.map((side) => ({
-        ...listOf(say`A ${[side]} node`, things, { note: say`got ${[side]} first` }),
+      [say`One node`, say`Any other`].map((holder) => ({
+        ...listOf(holder, things),
         moreCount: isImagined ? 0 : length - things.length,
       })),
       'equal',
     ),
     verdict: { says },
   });
-  const whole = (says: Words) => copies(WAYS.whole, later, withFate(facts.things, 'kept'), says);
-  const swapped = SIDES.map((side) =>
-    listOf(say`A ${[side]} node`, earlier[0]?.tone === side ? later : earlier, { note: say`got ${[side]} first` }),
-  );
-  return [
-    {
-      says: say`Both ways keep one promise: with the same edits, in any order, all copies are the same. Such data is called a ‘CRDT’.`,
-      panels: [
-        whole(say`The same, with things lost`),
-        copies(WAYS.each, [...earlier, ...later], facts.things, say`The same, with all things`),
-      ],
-    },
-    {
-      says: say`So even ‘last write wins’ is a CRDT. It loses things, but on every node alike. Not every rule manages that.`,
-      panels: [
-        { ...whole(say`Copies agree: a CRDT`), title: say`The list with the later time wins` },
-        {
-          isImagined: true,
-          title: say`the last list to arrive wins`,
-          picture: listsOf(swapped),
-          verdict: { says: say`Copies differ: not a CRDT`, tone: 'bad' },
-        },
-      ],
-    },
-  ];
+  return {
+    says: say`Yet both ways keep one promise: nodes that got the same edits, in any order, have the same list.`,
+    panels: [
+      copies(WAYS.whole, later, withFate(facts.things, 'kept'), say`All agree, but things are lost`),
+      copies(WAYS.each, [...earlier, ...later], facts.things, say`All agree, and nothing is lost`),
+    ],
+  };
 }
 
 const SAMPLE: Thing[] = [{ text: say`tent` }, { text: say`map` }, { text: say`rope` }];
@@ -145,7 +127,7 @@ const TWO_WAYS_SLIDE: Slide = {
 };
 
 const SAME_THING_SLIDE: Slide = {
-  says: say`Even a box for each thing can lose an edit. If both sides overwrite the same box, Yjs lets the higher node id win.`,
+  says: say`Even a box for each thing can lose an edit. If both sides overwrite the same box, every node picks the same winner.`,
   panels: [
     {
       isImagined: true,
@@ -154,8 +136,8 @@ const SAME_THING_SLIDE: Slide = {
         kind: 'places',
         places: [
           [
-            { things: gone(madeUp('blue', 'big tent')), note: say`Node 3 writes` },
-            { things: madeUp('pink', 'old tent'), note: say`Node 8 writes` },
+            { things: gone(madeUp('blue', 'big tent')), note: say`Blue writes` },
+            { things: madeUp('pink', 'small tent'), note: say`Pink writes` },
           ],
         ],
       },
@@ -202,7 +184,7 @@ const classPlay: ClassPlay<ListFacts> = {
     ...lastWriteSlides(facts, timeOf),
     ...eachThingSlides(facts),
     placesSlide(meetingOf(facts)),
-    ...convergenceSlides(facts),
+    convergenceSlide(facts),
     SAME_THING_SLIDE,
     ideaSlide(CONCEPT, NOTEBOOK),
   ],

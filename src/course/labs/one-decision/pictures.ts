@@ -96,6 +96,16 @@ function liveRow(players: PlayerGroup<LabTypes>): SeatRow {
     : { ...row, wallBefore: undefined };
 }
 
+/** Explains only what the rows show at present. */
+function keyTo(rows: readonly SeatRow[], isBooking: boolean): Words {
+  if (rows.some(({ actors }) => actors.some((actor) => actor.leads && actor.isOutdated)))
+    return say`Grey crown: the old leader hasn’t heard of the new one yet.`;
+  if (isBooking) return say`A booking needs the OK of ${MAJORITY} of all ${GROUP_SIZE}.`;
+  return rows.some(({ wallBefore }) => wallBefore)
+    ? say`Those who can’t hear their leader sit on the left.`
+    : say`Voters take their candidate’s colour. After a tie, you vote again.`;
+}
+
 function ofNode(self: PlayerView<LabTypes>): StagePicture {
   const { id, reported } = self;
   const { term = 0, leader, candidates = [], voters = [], booking, storedBy = [], bookedBy, move } = reported;
@@ -157,14 +167,12 @@ export const pictures: Pictures<LabTypes> = {
   },
   ofNode,
   ofClass(groups) {
-    const key =
-      largeSideOf(groups[0]).length > 0
-        ? say`Grey crown: the old leader hasn’t heard of the new one yet.`
-        : say`Voters take their candidate’s colour. After a tie, you vote again.`;
+    const rows = groups.slice(0, MAX_ROWS).map(liveRow);
+    const key = keyTo(rows, isTimeToBook(groups[0]));
     const rowsText =
       groups.length > MAX_ROWS ? say`${MAX_ROWS} of ${groups.length} groups.` : say`Each row is a group.`;
     const title = groups.length > 1 ? say`${rowsText} ${key}` : key;
-    return [{ title, picture: { kind: 'seats', rows: groups.slice(0, MAX_ROWS).map(liveRow) } }];
+    return [{ title, picture: { kind: 'seats', rows } }];
   },
 };
 

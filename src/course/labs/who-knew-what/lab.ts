@@ -39,7 +39,7 @@ function roleOf(self: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): Rol
       return asReader(`${nameOf(later.by)} wrote the later note. Had that node heard of the earlier one?`);
     const reason =
       compare(earlier.vector, later.vector) === 'before'
-        ? 'It had: no column of the later vector is smaller.'
+        ? 'It had: the later vector is equal or larger everywhere.'
         : 'It hadn’t: the later vector is smaller in that writer’s column.';
     return asReader(`${feedbackOn(hasComparedRight)} ${reason}`);
   }

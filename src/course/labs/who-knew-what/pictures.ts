@@ -7,11 +7,11 @@ import {
   type PlayerView,
 } from '../../../lesson/lab-kit/lab.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import type { Actor, Panel, StagePicture, Thing, Tone, VectorsPicture, Slide } from '../../../room/slides/slide.ts';
+import type { Actor, Panel, StagePicture, Thing, VectorsPicture, Slide } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import type { VectorTime } from '../what-came-first/vector.ts';
 import { readingOf } from './facts.ts';
-import { countsOf, type Cue, CUES, type LabTypes, neighboursOf, type Note, type Reading, vectorText } from './notes.ts';
+import { countsOf, type Cue, CUES, type LabTypes, neighboursOf, type Note, type Reading } from './notes.ts';
 
 type Rows = VectorsPicture['rows'];
 type Labelled = readonly [label: Words, counts: readonly number[]];
@@ -33,19 +33,15 @@ const plainRow = ([label, counts]: Labelled): Rows[number] => ({
   entries: counts.map((count) => ({ count })),
 });
 
-const markedRow = (
-  [label, counts]: Labelled,
-  tone: Tone,
-  isMarked: (count: number, column: number) => boolean,
-): Rows[number] => ({
+const markedWhereLarger = ([label, counts]: Labelled, [, others]: Labelled): Rows[number] => ({
   label,
-  entries: counts.map((count, column) => ({ count, tone: isMarked(count, column) ? tone : undefined })),
+  entries: counts.map((count, column) => ({ count, tone: count > others[column]! ? 'pink' : undefined })),
 });
 
-/** Marks the larger number of each column. */
+/** Marks the larger number of each column. A mark never means anything else. */
 export const comparedRows = (upper: Labelled, lower: Labelled): Rows => [
-  markedRow(upper, 'pink', (count, column) => count > lower[1][column]!),
-  markedRow(lower, 'pink', (count, column) => count > upper[1][column]!),
+  markedWhereLarger(upper, lower),
+  markedWhereLarger(lower, upper),
 ];
 
 const mergedRows = (own: Labelled, note: Labelled, result: Labelled): Rows => [
@@ -86,7 +82,7 @@ export const briefing: readonly Slide[] = [
     ],
   },
   {
-    says: say`When you write a note, you know of one more by yourself. The note carries a copy of your new vector.`,
+    says: say`When you write a note, you count it, too. The note carries a copy of your new vector.`,
     panels: [WRITING],
   },
   {
@@ -102,28 +98,32 @@ export function latestReadingOf(self: Omit<PlayerView<LabTypes>, 'secret'>): Rea
   return self.reported.cue === 'read again' ? readingOf(self, next) : undefined;
 }
 
-function ownRows(self: PlayerView<LabTypes>): Rows {
-  const { vector = {}, opened, compared, hasComparedRight } = self.reported;
+/** What a node is merging, or has merged in the present step. Otherwise it's just the node's vector. */
+function readingRows(self: PlayerView<LabTypes>, beforeLabel: Words, nowLabel: Words): Rows {
+  const { vector = {}, opened } = self.reported;
   const labelled = (label: Words, time: VectorTime): Labelled => [label, countsOf(self.group, time)];
-  if (compared) {
-    const notes = [
-      labelled(say`Earlier, by ${who(compared[0].by)}`, compared[0].vector),
-      labelled(say`Later, by ${who(compared[1].by)}`, compared[1].vector),
-    ] as const;
-    return hasComparedRight === undefined ? notes.map(plainRow) : comparedRows(...notes);
-  }
   const inputs = (own: VectorTime, note: Note) =>
-    [labelled(say`You knew of`, own), labelled(say`The note`, note.vector)] as const;
-  const label = say`You know of`;
+    [labelled(beforeLabel, own), labelled(say`The note`, note.vector)] as const;
   if (opened)
     return [
       ...inputs(vector, opened).map(plainRow),
-      { label, entries: self.group.map(() => ({ count: null })), isResult: true },
+      { label: nowLabel, entries: self.group.map(() => ({ count: null })), isResult: true },
     ];
   const reading = latestReadingOf(self);
   return reading
-    ? mergedRows(...inputs(reading.before, reading.note), labelled(label, reading.after))
-    : [plainRow(labelled(label, vector))];
+    ? mergedRows(...inputs(reading.before, reading.note), labelled(nowLabel, reading.after))
+    : [plainRow(labelled(nowLabel, vector))];
+}
+
+function ownRows(self: PlayerView<LabTypes>): Rows {
+  const { compared, hasComparedRight } = self.reported;
+  if (!compared) return readingRows(self, say`You knew of`, say`You know of`);
+  const [earlier, later] = compared;
+  const notes = [
+    [say`Earlier, by ${who(earlier.by)}`, countsOf(self.group, earlier.vector)],
+    [say`Later, by ${who(later.by)}`, countsOf(self.group, later.vector)],
+  ] as const;
+  return hasComparedRight === undefined ? notes.map(plainRow) : comparedRows(...notes);
 }
 
 /** A reader is done once it has its new vector, even while its student reads the feedback. */
@@ -137,38 +137,35 @@ const actorOf = (player: Omit<PlayerView<LabTypes>, 'secret'>): Actor => ({
   holds: isDone(player) ? [{ sign: 'yes', text: say`done` }] : [],
 });
 
-/** A group, and the notes that are going around it. */
+const isWriting = (cue: Cue) => cue === 'write' || cue === 'write again';
+const isFirstLap = (cue: Cue) => cue === 'write' || cue === 'read';
+const noteOf = ({ reported }: PlayerView<LabTypes>, cue: Cue) => reported.written?.[isFirstLap(cue) ? 0 : 1];
+
+/** A group, and the notes that are going around it. The one that its first node writes or reads is blue. */
 function circleOf(players: PlayerGroup<LabTypes>, cue: Cue): StagePicture {
-  const isFirstLap = cue === 'write' || cue === 'read';
-  const arrows = players.flatMap((writer) => {
-    const note = writer.reported.written?.[isFirstLap ? 0 : 1];
-    return note
-      ? {
-          from: writer.id,
-          to: neighboursOf(writer)[isFirstLap ? 'next' : 'previous'],
-          carries: { text: [vectorText(countsOf(writer.group, note.vector))] },
-        }
-      : [];
+  const arrows = players.flatMap((writer): StagePicture['arrows'] => {
+    const note = noteOf(writer, cue);
+    if (!note) return [];
+    const to = neighboursOf(writer)[isFirstLap(cue) ? 'next' : 'previous'];
+    const isFollowed = (isWriting(cue) ? writer.id : to) === players[0].id;
+    return [{ from: writer.id, to, carries: { ...noteThing(note), tone: isFollowed ? 'blue' : undefined } }];
   });
   const actors = players.map(actorOf);
   return { kind: 'stage', rows: [actors.slice(0, 1), actors.slice(1)], arrows };
 }
 
-/** A node's vector, with a mark on each count that it has raised in the present step. */
-function rowWithChanges(player: PlayerView<LabTypes>): Rows[number] {
-  const {
-    id,
-    group,
-    indexInGroup,
-    reported: { cue, vector = {}, written = [] },
-  } = player;
-  const before = countsOf(group, latestReadingOf(player)?.before ?? vector);
-  const hasWritten = (cue === 'write' && written.length === 1) || (cue === 'write again' && written.length === 2);
-  return markedRow(
-    [who(id), countsOf(group, vector)],
-    'pink',
-    (count, column) => count > before[column]! || (hasWritten && column === indexInGroup),
-  );
+/** One node's present step, drawn like the briefing's rule for it. Nobody can follow three nodes' vectors at once. */
+function stepOf(player: PlayerView<LabTypes>, cue: Cue): Panel {
+  const { id, group, indexInGroup } = player;
+  const note = isWriting(cue) ? noteOf(player, cue) : undefined;
+  const now = countsOf(group, note?.vector ?? {});
+  const before = now.map((count, column) => (column === indexInGroup ? Math.max(0, count - 1) : count));
+  const rows = note ? comparedRows([say`Before`, before], [say`Now`, now]) : readingRows(player, say`Before`, say`Now`);
+  return {
+    title: rows.length > 1 ? say`${who(id)} ${[note ? 'writes' : 'reads']} the blue note` : say`${who(id)}’s vector`,
+    picture: vectorsOf(group, rows),
+    verdict: (isWriting(cue) ? WRITING : READING).verdict,
+  };
 }
 
 /** One node's first note, and another's second. Each phone has such a pair of its own. */
@@ -180,7 +177,7 @@ function comparisonIn([one, other]: PlayerGroup<LabTypes>): Panel {
   return {
     title: say`Your phone has two notes like these`,
     picture: { ...vectorsOf(one.group, rows), isCompared: true },
-    verdict: { says: say`If no column of the later note is smaller, its writer had heard` },
+    verdict: { says: say`Equal or larger in every column? Then the later writer had heard` },
   };
 }
 
@@ -206,20 +203,13 @@ export const pictures: Pictures<LabTypes> = {
     const cue = CUES.findLast((each) => players.filter(({ reported }) => reported.cue === each).length > 1) ?? 'write';
     const doneCount = players.filter((player) => isDone(player, cue)).length;
     if (cue === 'compare') return [comparisonIn(shown)];
-    const { group } = shown[0];
-    const isWriting = cue === 'write' || cue === 'write again';
-    const rows = shown.map(rowWithChanges);
     return [
       {
-        title: isWriting ? say`One group’s notes, not yet read` : say`The notes, with their vectors`,
+        title: say`One group’s notes`,
         picture: circleOf(shown, cue),
         verdict: { says: say`Done in the class: ${doneCount} of ${players.length}` },
       },
-      {
-        title: say`Their vectors. Pink has just changed`,
-        picture: vectorsOf(group, rows),
-        verdict: (isWriting ? WRITING : READING).verdict,
-      },
+      stepOf(shown[0], cue),
     ];
   },
 };

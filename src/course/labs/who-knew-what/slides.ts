@@ -51,11 +51,11 @@ function comparisonSlides({ group, earlier, informed, uninformed }: Example): Sl
   });
   return [
     {
-      says: say`The vectors show it. ${reader}’s is smaller in no column, so ${reader} knew all that ${writer} knew.`,
+      says: say`The vectors show it. ${reader} had counted ${writer}’s note: ${reader}’s vector is equal or larger in every column.`,
       panels: [compared(informed, say`${reader} had heard of that note`)],
     },
     {
-      says: say`${third}’s is smaller in one column, and larger in others. So neither knew of the other’s note: they’re ‘concurrent’.`,
+      says: say`Here each vector is larger somewhere: neither ${writer} nor ${third} had counted the other’s note. That’s ‘concurrent’.`,
       panels: [compared(uninformed, say`Concurrent, although one was written later`)],
     },
   ];
