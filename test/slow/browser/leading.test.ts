@@ -3,7 +3,7 @@ import { TEAM_LABS } from '#src/course/contents.ts';
 import twoGenerals from '#src/course/labs/two-generals/lab.ts';
 import { sample } from '../../support/matrix.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
-import { lessonOf, openLabOf, playToTheEnd } from '../../support/tabs/played-lab.ts';
+import { lessonOf, openLabOf, playToTheEnd, startRound } from '../../support/tabs/played-lab.ts';
 import { ServerLine } from '../../support/tabs/server-line.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -108,7 +108,8 @@ test.each(LAB_BATCHES)(
     const [phone] = (await classroom.join(1)) as [Student];
     for (const { name } of labs) {
       await open(name);
-      for (const _phase of ['ask', 'answers']) await next();
+      await next();
+      await startRound(teacher);
       await teacher.callConsole('endRound', []);
       const { result, isCounted } = (await lessonOf(teacher))!;
       expect(isCounted, name).toBe(false);
