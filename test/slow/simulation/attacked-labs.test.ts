@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { CHAPTERS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playAfterAttack } from '../../support/attacks/attacked-lab.ts';
 import { sample } from '../../support/matrix.ts';
 
-test.each(CHAPTERS.flatMap(({ labs }) => labs))(
+test.each(TEAM_LABS)(
   '$name: a player’s extreme messages make no node throw or look hostile (LAB-29), and the round after its removal comes to its result',
   async ({ name, load }) => {
     const lab = withSystemModels((await load()).default);

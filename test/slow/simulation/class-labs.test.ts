@@ -246,3 +246,16 @@ if (PLAYED.length === CLASSES.length)
       ]),
     );
   });
+
+test('a phone shows the slides of ‘One list, two sides’ in letters of 13 pixels or more', () => {
+  const mesh = new TwoSidedClass(28, 1).open(oneList);
+  const random = new Random('phone');
+  for (const _turn of oneList.classPlay.steps.slice(1)) {
+    mesh.next();
+    takeTurns(mesh, random, (rank) => mesh.add(rank, `thing ${rank}`));
+  }
+  const cast = mesh.ranks.map((rank) => ({ id: mesh.id(rank), name: `Student${rank}` }));
+  const { slides } = mesh.conclude();
+  const tooWide = slides.filter(({ panels }) => layOutForPhone(panels, { cast }).width > FRAMES.questionOnPhone.width);
+  expect(tooWide.map(({ says }) => mesh.text(says))).toEqual([]);
+});

@@ -137,7 +137,10 @@ test.for(await labsWithSlides())(
   },
 );
 
-test.for(CHAPTERS[0]!.labs)('a phone shows the slides of $name in letters of 13 pixels or more', async ({ load }) => {
+/** `class-labs.test.ts` asks the same of the merge. */
+const FIRST_TEAM_LABS = CHAPTERS[0]!.labs.filter(({ isClassLab }) => !isClassLab);
+
+test.for(FIRST_TEAM_LABS)('a phone shows the slides of $name in letters of 13 pixels or more', async ({ load }) => {
   const { players, teams } = tellRound((await load()).default, { nodes: 28, seed: 1 });
   const cast = castOf(players, false);
   const tooWide = teams[0]!.slides.filter(
