@@ -1,6 +1,6 @@
 import { getContext, setContext } from 'svelte';
 import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
-import { isHidden, PLACEHOLDER, type Hidden, type AuthoredText } from '#src/room/hidden.ts';
+import { isHidden, PLACEHOLDER, type Hidden, type AuthoredText, hiddenPhrasesIn } from '#src/room/hidden.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 
 /**
@@ -45,9 +45,6 @@ export function hiddenWordsAttributes(
   const indexes = new Set(phrases.map((phrase) => hidden.words.indexOf(phrase)));
   return { 'data-by': author, 'data-words': PLACEHOLDER, 'data-hidden': [...indexes].join(' ') };
 }
-
-export const hiddenPhrasesIn = ({ words }: Hidden, author: NodeId, text: string): AuthoredText[] =>
-  words.filter((phrase) => phrase.by === author && text.includes(phrase.text));
 
 /** The attributes of a text that is shown or hidden as a whole, such as a list item or a rumour. */
 export function wordsAttributes(hidden: Hidden, author: NodeId, text: string): WordsAttributes {

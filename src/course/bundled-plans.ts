@@ -33,7 +33,7 @@ const WHO_KNEW_WHAT: Item = {
 const ONE_LIST_TWO_SIDES: Item = {
   lab: 'one-list-two-sides',
   notes:
-    'Press Next when most have written. Before the wall, invite somebody to unplug, write and come back. Arranged: the sides take turns, and the smaller one saves last, or the longer list would seem to win. Your page replays the class’s edits in Yjs, Automerge and Loro.',
+    'Press Next when most have written. Before the wall, invite somebody to unplug, write and come back. Arranged: the sides take turns, and pink, which saves last, is the smaller one from five nodes on, or the longer list would seem to win. Your page replays the class’s edits in Yjs, Automerge and Loro.',
 };
 
 const ONE_DECISION: Item = {

@@ -23,9 +23,12 @@ export interface Hidden {
 /** Stands in the place of something hidden. */
 export const PLACEHOLDER = '(hidden)';
 
+export const hiddenPhrasesIn = ({ words }: Hidden, author: NodeId, text: string): AuthoredText[] =>
+  words.filter((phrase) => phrase.by === author && text.includes(phrase.text));
+
 /** For something that is shown or hidden as a whole, such as a list's item or a message. */
-export function isHidden({ authors, words }: Hidden, author: NodeId, text: string): boolean {
-  return authors.includes(author) || words.some((phrase) => phrase.by === author && text.includes(phrase.text));
+export function isHidden(hidden: Hidden, author: NodeId, text: string): boolean {
+  return hidden.authors.includes(author) || hiddenPhrasesIn(hidden, author, text).length > 0;
 }
 
 export function shownWords(hidden: Hidden, author: NodeId, text: string): string {

@@ -81,6 +81,8 @@ export function writersPanel(
   const listOf = (title: Words, lostIds: ReadonlySet<EditId>) => {
     const losers = new Set(edits.flatMap((edit) => (lostIds.has(editIdOf(edit)) ? edit.author.node : [])));
     const things = [...sides].map(([id, side]) => ({ text: who(id), tone: side ?? undefined, isGone: losers.has(id) }));
+    // A lecture's list is cut short.
+    things.sort((a, b) => Number(b.isGone) - Number(a.isGone));
     return { title, things, moreCount: 0, note: say`Writers who lost an edit: ${losers.size} of ${sides.size}` };
   };
   return {

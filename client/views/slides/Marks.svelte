@@ -65,6 +65,7 @@
       text-anchor={mark.anchor}
       fill={COLOURS[mark.ink]}
       data-by={mark.quote?.by ?? mark.nameOf}
+      data-hidden={mark.quote?.hiddenIndexes?.join(' ')}
       data-words={mark.quote?.text}>{mark.text}</text
     >
   {:else if mark.kind === 'face'}

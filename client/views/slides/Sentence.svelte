@@ -8,5 +8,6 @@
 
 {#each words as part, i (i)}{#if typeof part === 'string'}{part}{:else if isQuote(part)}‘<bdi
       data-by={part.by}
+      data-hidden={part.hiddenIndexes?.join(' ')}
       data-words={part.text}>{shortQuote(part)}</bdi
     >’{:else}<bdi data-by={part.node}>{shortName(cast, part.node)}</bdi>{/if}{/each}

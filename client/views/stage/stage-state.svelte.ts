@@ -49,11 +49,12 @@ export class Cover {
   #detour = $state<{ readonly stepKey: string; readonly view: Detour } | null>(null);
   readonly #activity: () => TeacherActivityView | null;
   readonly #planSlide: () => string | null;
-  /** Changes with each round and phase of the open lab or question, a class lab's step, or the plan's slide. */
+  /** Changes with each round and phase of the open lab or question, a class lab's step, or a briefing's or plan's slide. */
   readonly #phaseKey = $derived.by(() => {
     const activity = this.#activity();
     const classStep = activity?.classRound && activity.steps.findIndex(({ isDone }) => !isDone);
-    return activity ? `${activity.round} ${activity.phase} ${classStep}` : this.#planSlide();
+    const briefing = JSON.stringify(activity?.briefingSlide?.says);
+    return activity ? `${activity.round} ${activity.phase} ${classStep} ${briefing}` : this.#planSlide();
   });
   /** A result is explained in steps, which `unfolding.index` counts. This key changes with each step, too. */
   readonly #stepKey = $derived.by(() => `${this.#phaseKey} ${this.#activity()?.unfolding?.index}`);

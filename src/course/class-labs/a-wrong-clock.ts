@@ -4,8 +4,8 @@ import { NO_TEAM_PLAY } from '../../lesson/lab-kit/no-team-play.ts';
 import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
 import type { Side } from '../../room/activity/class-round.ts';
 import type { Actor, Panel, Slide, Thing, TimePicture } from '../../room/slides/slide.ts';
-import { say, who } from '../../room/slides/words.ts';
-import { analyseList, type ListFacts, type MergedThing, wonByClock } from './list-facts.ts';
+import { say, who, type Words } from '../../room/slides/words.ts';
+import { analyseList, type ListFacts, type MergedThing, wonByClock, editsBehindWall } from './list-facts.ts';
 import { durationText, eachThingSlides, lastWriteSlides, tellOneOfList } from './list-slides.ts';
 import { turnOf } from './list-steps.ts';
 import { listOf, listsOf, madeUp } from './pictures.ts';
@@ -51,13 +51,15 @@ function savesOf(first: Save, second: Save): TimePicture {
 }
 
 function clockSlides({ winner, rival }: ListFacts, timeOf: TimeFormat): Slide[] {
-  if (!winner || !rival || !wonByClock(winner, rival))
-    return [
-      {
-        says: say`No wrong clock decided your round. For that, both sides have to write, a few seconds apart.`,
-        panels: [],
-      },
-    ];
+  const onlySaying = (says: Words) => [{ says, panels: [] }];
+  if (!winner || !rival) return onlySaying(say`No wrong clock decided your round. For that, both sides have to write.`);
+  // A page that was reloaded may not know when a sleeping phone really wrote.
+  if (!wonByClock(winner, rival))
+    return onlySaying(
+      winner.side === 'blue'
+        ? say`Blue’s turn came first, but its clocks were ${FAST_MINUTES} minutes fast, and nodes only compare the timestamps.`
+        : say`No wrong clock decided your round. For that, it has to be further ahead than the two saves are apart.`,
+    );
   const saveOf = ({ by, side, wallClockMs }: MergedThing) => ({
     actor: { id: by },
     side: side!,
@@ -107,6 +109,7 @@ const classPlay: ClassPlay<ListFacts> = {
       says: say`Pink side: add a thing. You really are the last to write.`,
     }),
   ],
+  comparedEdits: editsBehindWall,
   analyse: (round, seen, crdts) => analyseList(round, seen, crdts, ({ side }) => ANSWERS[side!]),
   tell: (facts, timeOf) => [
     ...lastWriteSlides(facts, timeOf),

@@ -2,7 +2,7 @@ import {
   type ClassFacts,
   type ClassSeen,
   type ComparedCrdt,
-  type Crdts,
+  type MergedCrdts,
   fieldKey,
   sideOf,
 } from '../../lesson/lab-kit/class-play.ts';
@@ -51,7 +51,7 @@ function isOfDispute(round: ClassRound, { action }: Edit): boolean {
 }
 
 /** The edits of the given thing, from its first addition on, and those of the captain. */
-const disputeEdits = (round: ClassRound, edits: readonly Edit[]) =>
+export const disputeEdits = (round: ClassRound, edits: readonly Edit[]) =>
   withinQuotas(edits.filter((edit) => isOfDispute(round, edit)));
 
 const authorsOf = (edits: readonly Edit[]) => [...new Set(edits.map(({ author }) => author.node))];
@@ -79,7 +79,7 @@ export function disputeOf(round: ClassRound, edits: readonly Edit[]): Dispute {
   };
 }
 
-export function* analyseDispute(round: ClassRound, seen: ClassSeen, crdts: Crdts): Generator<void, DisputeFacts> {
+export function* analyseDispute(round: ClassRound, seen: ClassSeen, crdts: MergedCrdts): Generator<void, DisputeFacts> {
   const edits = disputeEdits(round, seen.edits);
   const decisionOf = (engine: MergeEngine) => {
     // The captain is taken from the edit's author and not from its value, which could be any text.
@@ -96,7 +96,7 @@ export function* analyseDispute(round: ClassRound, seen: ClassSeen, crdts: Crdts
   // No write of a set or a register builds on another, so the other items' edits aren't needed.
   const withoutQuota = new Set(seen.edits.filter((edit) => isOfDispute(round, edit)));
   const lww = yield* lastWriteWinsOf(seen.records.filter(({ edit }) => withoutQuota.has(edit)));
-  const decisions: Decision[] = [{ engine: 'lww', ...decisionOf(lww) }, ...(yield* readEach(crdts, edits, decisionOf))];
+  const decisions: Decision[] = [{ engine: 'lww', ...decisionOf(lww) }, ...readEach(crdts, decisionOf)];
   const dispute = disputeOf(round, seen.edits);
   const libraries = decisions.filter(isLibrary);
   const choosingCount = libraries.filter(({ captains }) => captains.length === 1).length;

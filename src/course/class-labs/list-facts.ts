@@ -2,7 +2,7 @@ import {
   type ClassFacts,
   type ClassSeen,
   type ComparedCrdt,
-  type Crdts,
+  type MergedCrdts,
   fieldKey,
   sideOf,
 } from '../../lesson/lab-kit/class-play.ts';
@@ -89,15 +89,17 @@ export function keptBeforeWall(round: ClassRound, seen: ClassSeen): ReadonlySet<
   return editsIn(phone.engine, 'list', key);
 }
 
+export const editsBehindWall = (round: ClassRound, edits: readonly Edit[]) => thingEdits(round, 'apart', edits);
+
 /** @param answerOf the answer to the lab's question that these two writes show, if any */
 export function* analyseList(
   round: ClassRound,
   seen: ClassSeen,
-  engines: Crdts,
+  merged: MergedCrdts,
   answerOf: (winner: MergedThing, rival: MergedThing) => string | null,
 ): Generator<void, ListFacts> {
   const things = yield* mergedThingsOf(round, seen);
-  const crdts = yield* readEach(engines, thingEdits(round, 'apart', seen.edits), (engine) => ({
+  const crdts = readEach(merged, (engine) => ({
     keptCount: editsIn(engine, 'list', fieldKey(round, 'apart')).size,
   }));
   // With the lab's own buttons, the thing with the latest timestamp is always kept.
@@ -120,7 +122,7 @@ export function* analyseList(
 
 function* mergedThingsOf(round: ClassRound, seen: ClassSeen): Generator<void, MergedThing[]> {
   const key = fieldKey(round, 'apart');
-  const edits = thingEdits(round, 'apart', seen.edits);
+  const edits = editsBehindWall(round, seen.edits);
   const records = seen.records.filter(({ edit }) => isOfList(key, edit));
   const sideOfEdit = ({ author }: Edit) => sideOf(round, author.node);
   const mergedList = editsIn(yield* lastWriteWinsOf(records), 'list', key);

@@ -6,7 +6,18 @@ import type { Slide, Thing } from '../../room/slides/slide.ts';
 import { quote, say, who, type Words } from '../../room/slides/words.ts';
 import { type ListFacts, type MergedThing, withFate, wonByClock } from './list-facts.ts';
 import { LIBRARY_NAMES } from './merging.ts';
-import { countOfThings, listOf, listsOf, pillOf, SIDE_NAMES, SIDES, unpluggedList, WAYS } from './pictures.ts';
+import {
+  countOfThings,
+  listOf,
+  listsOf,
+  pillOf,
+  SIDE_NAMES,
+  SIDES,
+  unpluggedList,
+  WAYS,
+  gone,
+  madeUp,
+} from './pictures.ts';
 
 /** Tells what became of a list when the wall fell. */
 
@@ -16,16 +27,20 @@ export function durationText(ms: Milliseconds): Words {
   return [seconds < 120 ? counted(seconds, 'second') : counted(Math.round(seconds / 60), 'minute')];
 }
 
-export const fatedPill = (thing: MergedThing): Thing => pillOf(thing, thing.side, thing.fate !== 'kept');
+const fatedPill = (thing: MergedThing): Thing => pillOf(thing, thing.side, thing.fate !== 'kept');
 
 const isCutOff = ({ side, wasUnplugged }: MergedThing) => side === null || wasUnplugged;
+
+const onSide = (things: readonly MergedThing[], side: Side) =>
+  things.filter((thing) => thing.side === side && !isCutOff(thing));
 
 function headlineOf({ things, winner, rival, summary }: ListFacts): Words {
   if (things.length === 0) return [summary];
   if (!winner)
     return say`Somebody has changed the list from a console, so the wall alone doesn’t explain what is left.`;
   const { length } = withFate(things, 'lost');
-  const loss = say`${countOfThings(length)} ${[length === 1 ? 'is' : 'are']} gone.`;
+  const noun = withFate(things, 'overwritten').length > 0 ? 'more thing' : 'thing';
+  const loss = say`${[counted(length, noun)]} ${[length === 1 ? 'is' : 'are']} gone.`;
   if (length === 0) return say`The wall fell, and the merge lost nothing: only one list had anything new.`;
   if (!rival || isCutOff(winner) || isCutOff(rival))
     return say`The wall fell. ${who(winner.by)}’s list had the latest time, so it replaced all others. ${loss}`;
@@ -35,12 +50,51 @@ function headlineOf({ things, winner, rival, summary }: ListFacts): Words {
     : say`The wall fell. ${winners}’s list had the later time, so it replaced the ${losers} one. ${loss}`;
 }
 
-/** The lists that met, and then any things that had been overwritten before. */
+const AT_ONCE_SLIDE: Slide = {
+  says: say`How? Each of you saves the whole list. If yours lacks a neighbour’s thing, and has the later time, that thing is gone.`,
+  panels: [
+    {
+      isImagined: true,
+      title: say`two neighbours add at once`,
+      picture: {
+        kind: 'places',
+        places: [
+          [
+            { things: [...madeUp('blue', 'tent'), ...gone(madeUp('blue', 'map'))], note: say`One adds ‘map’` },
+            { things: madeUp('blue', 'tent', 'torch'), note: say`A blink later: ‘torch’` },
+          ],
+        ],
+      },
+      verdict: { says: say`The later one hadn’t got ‘map’ yet`, tone: 'bad' },
+    },
+  ],
+};
+
+/** Each side's things as the class has just seen them, with those struck out that the side itself had overwritten. */
+function ownLossSlides({ things, winner }: ListFacts): Slide[] {
+  const { length } = withFate(things, 'overwritten');
+  if (!winner || length === 0) return [];
+  const lists = SIDES.map((side) => {
+    const pills = onSide(things, side).map((thing) => pillOf(thing, side, thing.fate === 'overwritten'));
+    const [lost, left] = [pills.filter(({ isGone }) => isGone), pills.filter(({ isGone }) => !isGone)];
+    return listOf(say`Added on the ${[side]} side`, [...lost, ...left], {
+      tone: side,
+      note: say`Still on its list: ${left.length} of ${pills.length}`,
+    });
+  });
+  return [
+    {
+      says: say`Even before the wall fell, you had lost ${countOfThings(length)}: neighbours had saved over each other’s lists.`,
+      panels: [{ title: WAYS.whole, picture: listsOf(lists, 'wall') }],
+    },
+    AT_ONCE_SLIDE,
+  ];
+}
+
+/** In the order in which it happened: any losses within a side, and then the lists that met. */
 export function lastWriteSlides(facts: ListFacts, timeOf: TimeFormat): Slide[] {
   const { things, winner, rival } = facts;
   const met = things.filter(({ fate }) => !winner || fate !== 'overwritten');
-  const onSide = (some: readonly MergedThing[], side: Side) =>
-    some.filter((thing) => thing.side === side && !isCutOff(thing));
   const isClose = winner !== undefined && rival !== undefined && winner.wallClockMs - rival.wallClockMs < 1_000;
   const lists = SIDES.map((side) => {
     const theirs = onSide(met, side);
@@ -57,19 +111,7 @@ export function lastWriteSlides(facts: ListFacts, timeOf: TimeFormat): Slide[] {
     [...lists, ...unpluggedList(met.filter(isCutOff).map(fatedPill))],
     winner && rival && !isCutOff(winner) ? arrow : undefined,
   );
-  const merge = { says: headlineOf(facts), panels: [{ title: WAYS.whole, picture }] };
-  const overwritten = things.filter((thing) => !met.includes(thing));
-  if (overwritten.length === 0) return [merge];
-  const ownLosses = SIDES.map((side) =>
-    listOf(say`Lost within the ${[side]} side`, onSide(overwritten, side).map(fatedPill), { tone: side }),
-  );
-  return [
-    merge,
-    {
-      says: say`Even before that, you had lost ${countOfThings(overwritten.length)}. If neighbours save at once, or a clock is off, one list replaces the other, too.`,
-      panels: [{ title: WAYS.whole, picture: listsOf(ownLosses, 'wall') }],
-    },
-  ];
+  return [...ownLossSlides(facts), { says: headlineOf(facts), panels: [{ title: WAYS.whole, picture }] }];
 }
 
 /** The same edits, merged thing by thing. There's no slide if a console has made that untrue. */

@@ -1,14 +1,11 @@
 import type { EditRecord } from '../../protocols/merge/comparison/ledger.ts';
-import { READER_REPLICA, Replay } from '../../protocols/merge/comparison/replay.ts';
-import type { Edit } from '../../protocols/merge/edit.ts';
+import { READER_REPLICA } from '../../protocols/merge/comparison/replay.ts';
 import { type MergeEngine } from '../../protocols/merge/engine.ts';
-import { BoardEngine, type EngineFactory } from '../../protocols/merge/engines.ts';
+import { BoardEngine } from '../../protocols/merge/engines.ts';
 import { LastWriteWins } from '../../protocols/merge/last-write-wins.ts';
+import type { MergedCrdts } from '../../lesson/lab-kit/class-play.ts';
 
-/**
- * Merges a round's edits on the teacher's page. Last write wins gets the operations that the authors signed, as on every
- * phone. No phone runs all the libraries, so the edits are replayed in those. The generators pause after each edit.
- */
+/** Reads on the teacher's page what last write wins and the CRDTs have made of a round's edits. */
 
 export const LIBRARY_NAMES = { yjs: 'Yjs', automerge: 'Automerge', loro: 'Loro' };
 
@@ -17,7 +14,7 @@ export function newPhoneEngine(): BoardEngine {
   return new BoardEngine(new LastWriteWins('lww', { self: READER_REPLICA, wallClock: () => 0 }), () => 0);
 }
 
-/** The engine of a phone that has received these edits. */
+/** The engine of a phone that has received these edits. It pauses after each. */
 export function* lastWriteWinsOf(records: readonly EditRecord[]): Generator<void, MergeEngine> {
   const phone = newPhoneEngine();
   for (const record of records) {
@@ -27,28 +24,10 @@ export function* lastWriteWinsOf(records: readonly EditRecord[]): Generator<void
   return phone.engine;
 }
 
-/** Gives the edits to each engine, and reads it. An engine that throws is left out. */
-export function* readEach<Name, Reading>(
-  engines: ReadonlyMap<Name, EngineFactory>,
-  edits: readonly Edit[],
-  read: (engine: MergeEngine) => Reading,
-): Generator<void, ({ readonly engine: Name } & Reading)[]> {
-  const readings = [];
-  for (const [engine, createEngine] of engines) {
-    const replay = yield* replayed(createEngine, edits);
-    const merged = replay.read();
+/** An engine that has thrown is left out. */
+export function readEach<Reading>(crdts: MergedCrdts, read: (engine: MergeEngine) => Reading) {
+  return [...crdts].flatMap(([engine, merged]) => {
     const reading = read(merged.engine);
-    if (merged.failure === null) readings.push({ engine, ...reading });
-    replay.dispose();
-  }
-  return readings;
-}
-
-function* replayed(createEngine: EngineFactory, edits: readonly Edit[]): Generator<void, Replay> {
-  const replay = new Replay(createEngine);
-  for (const edit of edits) {
-    replay.add(edit);
-    yield;
-  }
-  return replay;
+    return merged.failure === null ? [{ engine, ...reading }] : [];
+  });
 }

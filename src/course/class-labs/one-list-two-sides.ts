@@ -4,10 +4,10 @@ import { NO_TEAM_PLAY } from '../../lesson/lab-kit/no-team-play.ts';
 import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
 import type { Panel, Slide, Thing } from '../../room/slides/slide.ts';
 import { say, type Words } from '../../room/slides/words.ts';
-import { analyseList, type ListFacts, type MergedThing, wonByClock, withFate } from './list-facts.ts';
+import { analyseList, type ListFacts, type MergedThing, wonByClock, withFate, editsBehindWall } from './list-facts.ts';
 import { eachThingSlides, lastWriteSlides, tellOneOfList } from './list-slides.ts';
 import { TOGETHER, turnOf } from './list-steps.ts';
-import { listOf, listsOf, madeUp, pillOf, SIDES, WAYS } from './pictures.ts';
+import { listOf, listsOf, madeUp, pillOf, SIDES, WAYS, gone } from './pictures.ts';
 
 /** The lab ‘One list, two sides’. Both sides of a wall add to a list, and the same edits are merged in two ways. */
 
@@ -16,7 +16,7 @@ const SAVED_LAST = 'The later list';
 const CONCEPT: Concept = {
   name: 'a CRDT',
   definition:
-    'a ‘conflict-free replicated data type’. Copies that got the same edits, in any order, are the same. It needn’t keep every edit, so both ways are CRDTs',
+    'a ‘conflict-free replicated data type’. A fixed rule settles each clash, so copies that got the same edits, in any order, are the same. It needn’t keep every edit: both ways are CRDTs',
   usedIn: 'JupyterLab uses the CRDT library Yjs, so that several people can edit one notebook.',
   linkTitle: 'About CRDTs',
   href: 'https://crdt.tech/',
@@ -52,8 +52,6 @@ function meetingOf({ things, winner, rival }: ListFacts): Meeting {
       .map((thing) => pillOf(thing, thing.side));
   return { earlier: sampleLike(rival), later: sampleLike(winner), isImagined: false };
 }
-
-const gone = (things: readonly Thing[]) => things.map((thing) => ({ ...thing, isGone: true }));
 
 function placesSlide({ earlier, later, isImagined }: Meeting): Slide {
   return {
@@ -127,7 +125,7 @@ const TWO_WAYS_SLIDE: Slide = {
 };
 
 const SAME_THING_SLIDE: Slide = {
-  says: say`Even a box for each thing can lose an edit. If both sides overwrite the same box, every node picks the same winner.`,
+  says: say`Even a box for each thing can lose an edit, if both sides write to the same box. In this one, the later time wins.`,
   panels: [
     {
       isImagined: true,
@@ -136,8 +134,8 @@ const SAME_THING_SLIDE: Slide = {
         kind: 'places',
         places: [
           [
-            { things: gone(madeUp('blue', 'big tent')), note: say`Blue writes` },
-            { things: madeUp('pink', 'small tent'), note: say`Pink writes` },
+            { things: gone(madeUp('blue', 'big tent')), note: say`Blue, at 10:01` },
+            { things: madeUp('pink', 'small tent'), note: say`Pink, at 10:02` },
           ],
         ],
       },
@@ -178,6 +176,7 @@ const classPlay: ClassPlay<ListFacts> = {
       says: say`Pink side: add a thing. Your nodes have heard nothing of the blue things.`,
     }),
   ],
+  comparedEdits: editsBehindWall,
   analyse: (round, seen, crdts) =>
     analyseList(round, seen, crdts, (winner, rival) => (wonByClock(winner, rival) ? null : SAVED_LAST)),
   tell: (facts, timeOf) => [

@@ -26,6 +26,8 @@ export const pillOf = (phrase: AuthoredText, side: Side | null = null, isGone = 
 export const madeUp = (tone: Side, ...texts: readonly string[]): Thing[] =>
   texts.map((text) => ({ text: [text], tone }));
 
+export const gone = (things: readonly Thing[]): Thing[] => things.map((thing) => ({ ...thing, isGone: true }));
+
 export const listOf = (title: Words, things: readonly Thing[], rest: Pick<List, 'tone' | 'note'> = {}): List => ({
   title,
   things: things.slice(0, MAX_LISTED_THINGS),

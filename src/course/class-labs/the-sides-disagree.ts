@@ -17,6 +17,7 @@ import {
   type DisputeFacts,
   disputeOf,
   isLibrary,
+  disputeEdits,
 } from './dispute-facts.ts';
 import { offerToAdd, phraseOf, thingEdits } from './edits.ts';
 import { LIBRARY_NAMES } from './merging.ts';
@@ -223,6 +224,7 @@ const classPlay: ClassPlay<DisputeFacts> = {
     'wall',
   ),
   steps: [COLLECT, DISAGREE],
+  comparedEdits: disputeEdits,
   analyse: analyseDispute,
   tell: (facts) => [...captainSlides(facts), ...thingSlides(facts), ideaSlide(CONCEPT, APP)],
   tellOne,

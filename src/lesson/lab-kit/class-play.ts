@@ -1,7 +1,7 @@
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { EditRecord } from '../../protocols/merge/comparison/ledger.ts';
 import type { BoardAction, Edit, EditId } from '../../protocols/merge/edit.ts';
-import type { EngineFactory } from '../../protocols/merge/engines.ts';
+import type { MergeResult } from '../../protocols/merge/comparison/replay.ts';
 import type { ClassRound, Side } from '../../room/activity/class-round.ts';
 import type { AuthoredText } from '../../room/hidden.ts';
 import type { Panel, Slide } from '../../room/slides/slide.ts';
@@ -16,8 +16,10 @@ export interface ClassPlay<F extends ClassFacts = ClassFacts> {
   /** Shown with the question. */
   readonly setUp: Panel['picture'];
   readonly steps: readonly ClassStep[];
+  /** The edits that each CRDT gets for `analyse`, in causal order. A console mustn't be able to make them many. */
+  comparedEdits(round: ClassRound, edits: readonly Edit[]): Edit[];
   /** Merging takes a while in a large class, so this pauses after each edit. */
-  analyse(round: ClassRound, seen: ClassSeen, crdts: Crdts): Generator<void, F>;
+  analyse(round: ClassRound, seen: ClassSeen, crdts: MergedCrdts): Generator<void, F>;
   /** It ends with an `ideaSlide`. */
   tell(facts: F, timeOf: TimeFormat): Slide[];
   tellOne(facts: F, id: NodeId): Words;
@@ -36,7 +38,7 @@ export interface ClassStep {
   /** The text of the button that leads to this step. */
   readonly label: string;
   readonly wall: ClassRound['wall'];
-  /** The things of which the first that isn't hidden becomes the round's `given`, when this step begins. */
+  /** The things of which the first that isn't hidden is the round's `given`, from this step on. */
   readonly gives?: (round: ClassRound, seen: ClassSeen) => readonly AuthoredText[];
   /** What the projector shows. */
   readonly slide: (round: ClassRound, seen: ClassSeen) => Slide;
@@ -86,8 +88,8 @@ export interface ClassSeen {
 /** `crdt` is our own, and the others are libraries. */
 export const COMPARED_CRDTS = ['crdt', 'yjs', 'automerge', 'loro'] as const;
 export type ComparedCrdt = (typeof COMPARED_CRDTS)[number];
-/** Those that the page could download. */
-export type Crdts = ReadonlyMap<ComparedCrdt, EngineFactory>;
+/** Those that the page could download, after they have got a round's edits. */
+export type MergedCrdts = ReadonlyMap<ComparedCrdt, MergeResult>;
 
 /** Formats a time as '10:42:07' or, if `isExact`, as '10:42:07.310'. */
 export type TimeFormat = (wallClockMs: Milliseconds, isExact: boolean) => string;

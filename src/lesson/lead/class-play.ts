@@ -14,11 +14,14 @@ import { sidesFor, withLatecomers } from './sides.ts';
 
 /** What the lead does from the first step of a class lab (`../lab-kit/class-play.ts`) to its result. */
 
-/** How long healed sides get to exchange their edits. The outcome doesn't depend on that, so it's then shown anyway. */
+/**
+ * The same edits give every node the same board. So the result only waits for the healed sides to exchange theirs if
+ * that could bring more to light, and then for this long at most.
+ */
 const CONVERGE_TIMEOUT_MS: Milliseconds = 6_000;
 
 /** An edit that was made just before the heal takes this long to be reported. */
-const LAST_EDITS_MS: Milliseconds = 400;
+const LAST_EDITS_MS: Milliseconds = 800;
 
 /** How long a page that has just been reloaded may take to fetch the edits again. */
 const ALL_EDITS_TIMEOUT_MS: Milliseconds = 15_000;
@@ -65,17 +68,21 @@ export function goToStep(
   { activity, round, steps }: Omit<RunningClassLab, 'step'>,
   index: number,
 ): Transition {
-  const { room, board, attendance } = state;
+  const { room, attendance } = state;
   const step = steps[index];
   const wall = step?.wall ?? null;
   const sides = wall && !round.wall ? sidesFor(attendance.nodes, round.sides) : round.sides;
-  const things = (board && step?.gives?.(round, board.countedIn(round))) ?? [];
-  const given = things.find(({ by, text }) => !isHidden(room.choices.hidden, by, text)) ?? round.given;
+  const given = step?.gives ? thingToGive(state, round, step) : round.given;
   return moveOn(
     state,
     { ...activity, step: index, classRound: { ...round, wall, sides, given } },
     step && index > 0 ? {} : { heals: room.heals + 1 },
   );
+}
+
+function thingToGive({ room, board }: LeadState, round: ClassRound, step: ClassStep): ClassRound['given'] {
+  const things = (board && step.gives?.(round, board.countedIn(round))) ?? [];
+  return things.find(({ by, text }) => !isHidden(room.choices.hidden, by, text)) ?? null;
 }
 
 /** Does what needs no button. */
@@ -89,6 +96,8 @@ export function continueClassRound(state: LeadState, running: RunningClassLab): 
   if (sides !== round.sides) return moveOn(state, { ...activity, classRound: { ...round, sides } });
   if (board === null) return transition(state);
   if (step === undefined) return concludeOnceMerged(state, round, board);
+  if (round.given && isHidden(room.choices.hidden, round.given.by, round.given.text))
+    return moveOn(state, { ...activity, classRound: { ...round, given: thingToGive(state, round, step) } });
   // A partition that the teacher makes just before the lab's own counts as that.
   const wall = steps[activity.step + 1]?.wall;
   const drawnSides = wall && !round.wall && teachersSidesOf(state);
@@ -98,8 +107,9 @@ export function continueClassRound(state: LeadState, running: RunningClassLab): 
 }
 
 function teachersSidesOf({ room, attendance }: LeadState): ClassRound['sides'] | null {
-  if (teacherRulesOf(room).length === 0) return null;
-  const rules = new LinkRules({ version: room.version, rules: teacherRulesOf(room) });
+  const teacherRules = teacherRulesOf(room);
+  if (teacherRules.length === 0) return null;
+  const rules = new LinkRules({ version: room.version, rules: teacherRules });
   const [blue, pink, third] = sidesOf(
     attendance.nodes.map(({ id }) => id),
     (a, b) => rules.isCut(a, b),
@@ -122,7 +132,7 @@ function isStillMerging(round: ClassRound, board: BoardReports, waitedMs: Millis
   const dueAgoMs = waitedMs - LAST_EDITS_MS;
   return (
     dueAgoMs < 0 ||
-    (waitedMs < CONVERGE_TIMEOUT_MS && !board.haveMerged(round, dueAgoMs)) ||
+    (waitedMs < CONVERGE_TIMEOUT_MS && board.mayLackEdits(round) && !board.haveMerged(round, dueAgoMs)) ||
     (waitedMs < ALL_EDITS_TIMEOUT_MS && !board.hasAllEdits(round, dueAgoMs))
   );
 }

@@ -116,9 +116,11 @@ export function openLabItem(state: LeadState, item: LabToOpen, planIndex: number
   return askLabQuestion(state, lab, { settings: { ...defaultSettings(lab), ...settings }, classRound }, planIndex);
 }
 
-/** A class lab that follows another keeps its task and its sides. */
+/** A class lab that follows another keeps its task and its sides, even after a look at the free board. */
 function newClassRound({ room }: LeadState, { task, isInSeries }: LabToOpen): ClassRound {
-  const before = labOf(room.lesson)?.classRound;
+  const { activity } = room.lesson;
+  const last = activity?.kind === 'free play' ? room.previous?.activity : activity;
+  const before = last?.kind === 'lab' ? last.classRound : null;
   return {
     number: 0,
     edition: room.choices.boardEdition,

@@ -9,11 +9,15 @@ type Sides = ClassRound['sides'];
 
 export const NO_SIDES: Sides = { blue: [], pink: [] };
 
-/** Everybody stays on the side that they had in the lab before, unless one side has nobody left who is awake. */
+/** A side is too small if it has less than this share of those who are awake. */
+const MIN_SIDE_SHARE = 0.2;
+
+/** Everybody stays on the side that they had in the lab before, unless one side has become too small. */
 export function sidesFor(nodes: readonly Attendee[], before: Sides): Sides {
   const stillHere = (side: readonly NodeId[]) => side.filter((id) => nodes.some((node) => node.id === id));
-  const canStay = Object.values(before).every((side) =>
-    nodes.some((node) => isAttending(node) && side.includes(node.id)),
+  const awake = nodes.filter(isAttending);
+  const canStay = Object.values(before).every(
+    (side) => awake.filter(({ id }) => side.includes(id)).length >= MIN_SIDE_SHARE * awake.length,
   );
   return withLatecomers(nodes, canStay ? { blue: stillHere(before.blue), pink: stillHere(before.pink) } : NO_SIDES);
 }
@@ -25,9 +29,9 @@ export function sidesFor(nodes: readonly Attendee[], before: Sides): Sides {
 export function withLatecomers(nodes: readonly Attendee[], sides: Sides): Sides {
   const countOn = (side: readonly NodeId[]) => nodes.filter(({ id }) => side.includes(id)).length;
   return nodes
-    .toSorted((a, b) => +isAttending(b) - +isAttending(a))
+    .filter(({ id }) => sideOf({ sides }, id) === null)
+    .sort((a, b) => +isAttending(b) - +isAttending(a))
     .reduce((before, { id }) => {
-      if (sideOf({ sides: before }, id) !== null) return before;
       const side = 4 * countOn(before.pink) + 1 < 3 * countOn(before.blue) ? 'pink' : 'blue';
       return before[side].length < MAX_SIDE_SIZE ? { ...before, [side]: [...before[side], id] } : before;
     }, sides);

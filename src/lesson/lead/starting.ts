@@ -8,7 +8,7 @@ import { Random } from '../../node/runtime/random.ts';
 import { shuffled } from '../../node/runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { castGroups, simulatedNeededFor } from './casting.ts';
-import { areStudentsArriving, areSimulatedArriving, readyNodes } from './presence.ts';
+import { areStudentsArriving, areSimulatedArriving, readyNodes, isAttending } from './presence.ts';
 import { labQuestion } from './question.ts';
 import { addSimulated, moveOn } from './class.ts';
 import { nextActivityId, nextEdition, replaceActivity } from './opening.ts';
@@ -35,6 +35,9 @@ export const WAIT_FOR_TEAM_LINKS_MS: Milliseconds = 20_000;
  */
 const MAX_ADD_ATTEMPTS = 3;
 
+/** A class lab needs one on each side. Those who are asleep can join in later. */
+const MIN_WRITERS = 2;
+
 /** @param isStartOver whether the previous round has lost a node that it needed */
 export function withStartingTask(state: LeadState, isStartOver: boolean): LeadState {
   return {
@@ -50,8 +53,9 @@ export function continueStarting(state: LeadState, lab: AnyLab): Transition {
   const waitsForStudents = now - task.startedAt < WAIT_FOR_ARRIVALS_MS && areStudentsArriving(attendance, now);
   if (waitsForStudents || areSimulatedArriving(attendance, now)) return transition(state);
 
-  if (lab.classPlay) return beginClassRound({ ...state, task: null }, activity, lab.classPlay);
-  const simulatedNeeded = simulatedNeededFor(lab, activity, attendance, task.isStartOver);
+  const simulatedNeeded = lab.classPlay
+    ? MIN_WRITERS - attendance.nodes.filter(isAttending).length
+    : simulatedNeededFor(lab, activity, attendance, task.isStartOver);
   // `spareCount` is how many more simulated students could join.
   if (simulatedNeeded > 0 && attendance.simulated.spareCount > 0 && task.addAttempts < MAX_ADD_ATTEMPTS)
     return addSimulated(
@@ -59,6 +63,7 @@ export function continueStarting(state: LeadState, lab: AnyLab): Transition {
       simulatedNeeded,
       /* areForAbsent */ true,
     );
+  if (lab.classPlay) return beginClassRound({ ...state, task: null }, activity, lab.classPlay);
 
   const random = new Random(`${state.seed} ${activity.number}`);
   const teams = castGroups(lab, activity, attendance, random.fork('cast'));

@@ -39,6 +39,7 @@ export interface BoardReports {
   countedIn(round: ClassRound): ClassSeen;
   /** Whether the nodes have got the edits that two of them had `dueAgoMs` ago. */
   haveMerged(round: ClassRound, dueAgoMs: Milliseconds): boolean;
+  mayLackEdits(round: ClassRound): boolean;
   /** Whether this page has them, too. */
   hasAllEdits(round: ClassRound, dueAgoMs: Milliseconds): boolean;
   /** Whether somebody who is awake may have edits that no other node has yet. */

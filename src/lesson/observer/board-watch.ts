@@ -19,6 +19,7 @@ import {
 import type { BoardReports, RoundOutcome } from '../lead/state.ts';
 import { classSeenIn, withEditsWhere } from './live-class.ts';
 import { checkedSlides } from './round-end.ts';
+import { type Crdts, KeptReplays } from './kept-replays.ts';
 
 /** The sides count as merged although this share of the awake nodes, or at least one, still lacks edits. */
 const STRAGGLER_SHARE = 0.1;
@@ -46,14 +47,20 @@ export interface BoardEnvironment {
 /** Reads the shared board for the lead of a class lab. It's only loaded for such a lab, as it needs the merge engines. */
 export class BoardWatch implements BoardReports {
   readonly #page: BoardEnvironment;
+  readonly #replays = new KeptReplays();
+  /** The work that is using the replays, if any is. */
+  #replaying: Promise<unknown> | null = null;
 
   constructor(page: BoardEnvironment) {
     this.#page = page;
   }
 
-  /** Resolves when the CRDT libraries have loaded, or failed to. A result goes without those that are missing. */
-  loadLibraries(): Promise<unknown> {
-    return Promise.all(COMPARED_CRDTS.map((name) => this.#page.engines.load(name)));
+  /** Gives the CRDTs the edits so far, so that little is left to do when the wall falls. */
+  async workAhead(play: ClassPlay, round: ClassRound): Promise<void> {
+    if (this.#replaying) return;
+    await this.#withReplays((crdts) =>
+      this.#replays.merge(crdts, play.comparedEdits(round, this.#boardOf(round).edits)),
+    );
   }
 
   /**
@@ -86,13 +93,16 @@ export class BoardWatch implements BoardReports {
     });
   }
 
+  /** Whether any awake node may have an edit that wouldn't count yet. */
+  mayLackEdits(round: ClassRound): boolean {
+    const board = this.#boardOf(round);
+    return this.hasLoneEdits(round) || this.#awakeIds().some((id) => !board.hasHeardFrom(id) || board.isAhead(id));
+  }
+
   /** Merges the round's edits in each engine, and tells what each has kept. */
   async conclude(play: ClassPlay, round: ClassRound): Promise<RoundOutcome> {
     const [seen, nodes] = [this.countedIn(round), this.#page.nodes()];
-    await this.loadLibraries();
-    const { engines, timeOf } = this.#page;
-    const crdts = new Map(COMPARED_CRDTS.flatMap((name) => (engines.get(name) ? [[name, engines.get(name)!]] : [])));
-    const facts = await this.#page.runInSlices(play.analyse(round, seen, crdts));
+    const facts = await this.#withReplays((crdts) => this.#analyse(play, round, seen, crdts));
     const cast = [...new Set(facts.authors)].slice(-MAX_ROOM_CAPACITY).map((id) => {
       const { name = this.#page.formerNameOf(id) ?? 'Somebody', face } = nodes.find((node) => node.id === id) ?? {};
       return { id, name, ...(face && { face }) };
@@ -101,7 +111,7 @@ export class BoardWatch implements BoardReports {
       ...NO_RESULT,
       result: facts.summary,
       outcome: facts.outcome,
-      slides: checkedSlides(play.tell(facts, timeOf)),
+      slides: checkedSlides(play.tell(facts, this.#page.timeOf)),
       cast,
       own: Object.fromEntries(nodes.map(({ id }) => [id, play.tellOne(facts, id)])),
       isDisturbed: false,
@@ -126,6 +136,24 @@ export class BoardWatch implements BoardReports {
     this.#boardOf(round).log.dropForked();
     const seen = classSeenIn(this.#page.traceIndex(), round, this.#page.nodes(), this.#page.trueTime());
     return withEditsWhere(seen, (edit) => seen.isCounted(edit));
+  }
+
+  *#analyse(play: ClassPlay, round: ClassRound, seen: ClassSeen, crdts: Crdts) {
+    return yield* play.analyse(round, seen, yield* this.#replays.merge(crdts, play.comparedEdits(round, seen.edits)));
+  }
+
+  /** Runs one piece of work at a time. It goes without any library that can't be downloaded. */
+  async #withReplays<Result>(work: (crdts: Crdts) => Generator<void, Result>): Promise<Result> {
+    while (this.#replaying) await this.#replaying;
+    const result = this.#loadCrdts().then((crdts) => this.#page.runInSlices(work(crdts)));
+    this.#replaying = Promise.allSettled([result]).then(() => (this.#replaying = null));
+    return result;
+  }
+
+  async #loadCrdts(): Promise<Crdts> {
+    const { engines } = this.#page;
+    await Promise.all(COMPARED_CRDTS.map((name) => engines.load(name)));
+    return new Map(COMPARED_CRDTS.flatMap((name) => (engines.get(name) ? [[name, engines.get(name)!]] : [])));
   }
 
   #boardOf({ edition }: ClassRound) {

@@ -242,6 +242,7 @@ export function playedRound(view: TeacherActivityView, lab: AnyLab, at: Millisec
   const settingTexts = Object.entries(lab.settings as SettingsByName).map(
     ([setting, { label, values: allowed }]) => [label, settingValueText(view.settings[setting]!, allowed)] as const,
   );
+  if (view.classRound) settingTexts.push(['Task', view.classRound.task]);
   return { ...storedFields, at, settingTexts };
 }
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../node/vocabulary.ts';
-import { type Hidden, shownName, shownWords } from '../hidden.ts';
+import { type Hidden, shownName, isHidden, PLACEHOLDER, hiddenPhrasesIn } from '../hidden.ts';
 import { type Cast, nameIn, isQuote } from './words.ts';
 
 /**
@@ -34,7 +34,11 @@ export function withShownNames<Round extends { readonly cast: Cast }>(hidden: Hi
 /** Replaces each hidden quotation in a sentence, a picture or a list of slides. */
 export function withShownQuotes<Value>(hidden: Hidden, value: Value): Value {
   if (typeof value !== 'object' || value === null || hidden.words.length + hidden.authors.length === 0) return value;
-  if (isQuote(value)) return { ...value, text: shownWords(hidden, value.by, value.text) };
+  if (isQuote(value)) {
+    if (!isHidden(hidden, value.by, value.text)) return value;
+    const hiddenIndexes = hiddenPhrasesIn(hidden, value.by, value.text).map((phrase) => hidden.words.indexOf(phrase));
+    return { ...value, text: PLACEHOLDER, hiddenIndexes };
+  }
   return cachedCopy(value, hidden, () => mapValues(value, (each) => withShownQuotes(hidden, each)));
 }
 

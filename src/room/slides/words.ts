@@ -6,7 +6,12 @@ import type { AuthoredText } from '../hidden.ts';
  * A sentence that holds ids instead of names. Pages look the names up when they draw it, so hiding a student can neither
  * miss their name nor change another word. It's a list, because a student could type any placeholder into a text.
  */
-export type Words = (string | { node: NodeId } | AuthoredText)[];
+export type Words = (string | { node: NodeId } | Quote)[];
+
+export interface Quote extends AuthoredText {
+  /** Only in a page's view: the indexes in `Hidden.words` of the phrases for which `text` is the placeholder. */
+  readonly hiddenIndexes?: readonly number[];
+}
 
 /** A player, as they were called when their round ended. They may have left since. */
 export interface CastMember {
@@ -22,7 +27,7 @@ export const who = (node: NodeId): Words => [{ node }];
 /** A student's own words, from an edit that they have signed. */
 export const quote = ({ by, text }: AuthoredText): Words => [{ by, text }];
 
-export const isQuote = (part: unknown): part is AuthoredText =>
+export const isQuote = (part: unknown): part is Quote =>
   typeof part === 'object' && part !== null && 'by' in part && 'text' in part;
 
 /** For example say`${who(id)} waited for ${3} seconds.` A string doesn't compile, because a student may have written it. */

@@ -3,6 +3,7 @@ import { FIRST_LESSON } from '#src/course/bundled-plans.ts';
 import { expectItsPoint, teachFirstLesson } from '../../support/virtual/first-lesson.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import { CLASS_LABS } from '#src/lesson/plan/plan.ts';
+import { fatesOn } from '../../support/merge/listed-things.ts';
 
 const LAB_NAMES = FIRST_LESSON.steps.flatMap((item) => ('lab' in item ? item.lab : []));
 
@@ -19,7 +20,9 @@ test.for([2, 3, 7, 13, 28])(
   async (size) => {
     const room = await classOf(size);
     await teachFirstLesson(room);
-    for (const { content } of room.students) {
+    const things = fatesOn(room.teacher.shows.rounds.find(({ name }) => CLASS_LABS.includes(name))!.slides!);
+    for (const { id, content } of room.students) {
+      expect(things.map(({ by }) => by)).toContain(id);
       expect([...new Set(content.moves)]).toEqual(LAB_NAMES);
       expect(content.moves.length).toBeGreaterThanOrEqual(8);
     }

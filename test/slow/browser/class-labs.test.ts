@@ -208,7 +208,7 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
     const download = projector.waitForEvent('download');
     await press(projector, TEACHER.saveLesson);
     const saved = await readFile(await (await download).path(), 'utf8');
-    for (const text of ['basil', 'tofu', 'thyme']) expect(saved).toContain(text);
+    for (const text of [TASK, 'basil', 'tofu', 'thyme']) expect(saved).toContain(text);
     expect(saved).not.toContain('leeks');
   });
 

@@ -11,7 +11,7 @@ import type { Student } from '../../support/virtual/virtual-class.ts';
 import { fieldKey, sideOf } from '#src/lesson/lab-kit/class-play.ts';
 import { LONE_EDITS_TIMEOUT_MS } from '#src/lesson/lead/class-play.ts';
 import { labOf } from '#src/room/lesson.ts';
-import { fatesOn, listsOn, quotesIn } from '../../support/merge/listed-things.ts';
+import { fatesOn, listsOn, quotesIn, mergeSlideOf } from '../../support/merge/listed-things.ts';
 
 /** One student lies to the teacher's page during ‘One list, two sides’. */
 
@@ -119,9 +119,19 @@ describe('SIDES-10 the class is told what became of the honest edits', () => {
   });
 
   test('if a student drops a thing from the console, and nobody else is said to have saved last', async () => {
-    const { mallory, liar, heal } = await splitClass();
+    const { teacher, mallory, liar, heal } = await splitClass();
     await mallory.act(() => void liar.edit({ do: 'drop', key: LIST, position: 0 }));
     expect((await heal()).slides[0]!.says).toEqual([expect.stringContaining('from a console')]);
+    expect(teacher.shows.activity!.result).toContain('kept 1 of 4 things');
+  });
+
+  test('if the last thing is added at the moment of the heal', async () => {
+    const { teacher, near, heal } = await splitClass();
+    await teacher.offers('class step');
+    await near[0]!.act(({ netsplit }) => void netsplit.board.insert(LIST, 99, 'just in time'));
+    const { fates, tookMs } = await heal();
+    expect(fates).toEqual(USUAL_FATES.toReversed());
+    expect(tookMs).toBeLessThan(2_000);
   });
 
   test('WATCHED-3 if the last writer has left, and the projector was reloaded', async () => {
@@ -140,7 +150,7 @@ describe('SIDES-10 the class is told what became of the honest edits', () => {
     await mallory.act(({ netsplit }) => netsplit.unplug());
     await room.pass(1_000);
     await mallory.act(() => void liar.edit(TENT));
-    const [, , unplugged] = listsOn((await heal()).slides[0]);
+    const [, , unplugged] = listsOn(mergeSlideOf((await heal()).slides));
     expect(quotesIn(unplugged!)).toEqual([{ by: mallory.id, text: 'tent', isGone: false }]);
   });
 });

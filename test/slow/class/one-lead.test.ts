@@ -145,6 +145,42 @@ test('SIDES-1 the wall falls with its lab, and ‘Start again’ begins on empty
   expect(room.server.roomState.choices.boardEdition).toBe(1);
 });
 
+test('the teacher’s own task outlasts the free board, and the things outlast ‘Back’ at every step', async () => {
+  const task = 'What do we cook?';
+  const { room, teacher } = await classAt([{ watch: 'board', task }], 4);
+  for (const kind of ['free board', 'class labs'] as const) await teacher.click(kind);
+  await teacher.startRound();
+  for (const _step of ['together', 'blue', 'pink']) {
+    for (const key of ['PageUp', 'PageDown'] as const) {
+      await room.pass(3_000);
+      await teacher.press(key);
+    }
+    await teacher.next('class step');
+  }
+  expect(fatesOn((await teacher.reaches('result')).slides!)).toHaveLength(4);
+  expect(teacher.shows.rounds[0]!.settingTexts).toEqual([['Task', task]]);
+});
+
+test('if the teacher hides the thing that the sides disagree about, they get another', async () => {
+  const { room, teacher } = await classAt([{ lab: 'the-sides-disagree' }], 4);
+  const given = () => labIn(room)!.classRound!.given;
+  await teacher.startRound();
+  await room.pass(5_000);
+  await teacher.next('class step');
+  const rude = await room.until('a thing', given);
+  await teacher.order(({ choose }) => choose({ hidden: { authors: [], names: [], words: [rude] } }));
+  await room.until('another thing', () => given() !== null && given()!.text !== rude.text, 2_000);
+});
+
+test('a class lab makes its point although all phones but one have locked during its question', async () => {
+  const { room, teacher, students } = await classAt([{ watch: 'board' }], 4);
+  await room.pass(5_000);
+  for (const student of students.slice(1)) student.sleep();
+  await room.pass(20_000);
+  await teacher.startRound();
+  expect((await teacher.playClassSteps(8_000)).outcome).toBe('The later list');
+});
+
 test('SIDES-2 the saved lesson keeps each round as it was, whatever is written later', async () => {
   const { teacher, students, room } = await classOnBoard();
   const shown = [];

@@ -11,7 +11,7 @@ import { fieldKey, sideOf } from '#src/lesson/lab-kit/class-play.ts';
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Slide } from '#src/room/slides/slide.ts';
-import { fatesOn, keptByLibraries, listsOn, quotesIn } from '../../support/merge/listed-things.ts';
+import { fatesOn, keptByLibraries, listsOn, quotesIn, mergeSlideOf } from '../../support/merge/listed-things.ts';
 import { TwoSidedClass } from '../../support/merge/two-sided-class.ts';
 import oneList from '#src/course/class-labs/one-list-two-sides.ts';
 import sidesDisagree from '#src/course/class-labs/the-sides-disagree.ts';
@@ -57,8 +57,8 @@ function takeTurns(mesh: TwoSidedClass, random: Random, act: (rank: number) => v
   }
 }
 
-function checkList(mesh: TwoSidedClass): void {
-  const { slides, ownOf, outcome } = mesh.conclude();
+function checkList(mesh: TwoSidedClass, lab: AnyLab): void {
+  const { slides, ownOf, outcome, summary } = mesh.conclude();
   expectToFit(mesh, slides);
   const key = fieldKey(mesh.round, 'apart');
   const all = [...mesh.made.keys()].filter(({ action }) => action.key === key);
@@ -83,8 +83,8 @@ function checkList(mesh: TwoSidedClass): void {
     expect([listIn('lww'), listIn('crdt').length]).toEqual([kept.map(itemOf), all.length]);
   }
 
-  const headline = mesh.text(slides[0]!.says);
-  const loss = `${things(lost.length)} ${lost.length === 1 ? 'is' : 'are'} gone.`;
+  const headline = mesh.text(mergeSlideOf(slides).says);
+  const loss = `${lost.length}${overwritten.length > 0 ? ' more' : ''} ${lost.length === 1 ? 'thing is' : 'things are'} gone.`;
   const sideOfEdit = ({ author }: Edit) => sideOf(mesh.round, author.node);
   const rival = winner && latestOf(all.filter((edit) => sideOfEdit(edit) !== sideOfEdit(winner)));
   if (winner === undefined)
@@ -101,6 +101,7 @@ function checkList(mesh: TwoSidedClass): void {
       `the wall fell. ${placeOf(winner)}${cause} replaced the ${placeOf(rival)} one. ${loss}`,
     );
   }
+  if (winner) expect(summary).toContain(`kept ${kept.length} of ${things(all.length)}.`);
   if (!rival) expect(outcome).toBeNull();
   told.add(/No things|lost nothing|all others|saved first|later time/.exec(headline)![0]);
 
@@ -108,7 +109,7 @@ function checkList(mesh: TwoSidedClass): void {
   expect(new Set(fatesOn(slides))).toEqual(
     new Set(all.map((edit) => ({ by: edit.author.node, text: itemOf(edit), fate: fateOf(edit) }))),
   );
-  for (const list of listsOn(slides[0])) {
+  for (const list of listsOn(mergeSlideOf(slides))) {
     const own = onSide(list.tone ?? null).filter((edit) => !overwritten.includes(edit));
     expect(
       quotesIn(list)
@@ -120,7 +121,7 @@ function checkList(mesh: TwoSidedClass): void {
     expect(mesh.text(list.title).endsWith('kept')).toBe(list.tone !== undefined && own.includes(winner!));
   }
   if (overwritten.length > 0)
-    expect(mesh.text(slides[1]!.says)).toContain(`you had lost ${things(overwritten.length)}.`);
+    expect(mesh.text(slides[0]!.says)).toContain(`you had lost ${things(overwritten.length)}:`);
   for (const { picture, isImagined } of slides.flatMap(({ panels }) => panels)) {
     if (picture.kind !== 'places' || picture.places.length > 1 || isImagined) continue;
     for (const { text, isGone } of picture.places.flat().flatMap((value) => value.things))
@@ -132,6 +133,15 @@ function checkList(mesh: TwoSidedClass): void {
     if (seconds >= 120) return `${minutes} minutes`;
     return seconds === 0 ? 'a moment' : `${seconds} second${seconds > 1 ? 's' : ''}`;
   };
+  if (lab === wrongClock && winner && rival && lost.includes(rival) && atOf(rival) > atOf(winner) + 1_000) {
+    const skewMs = winner.wallClockMs - atOf(winner) - (rival.wallClockMs - atOf(rival));
+    expect(slides.map(({ says }) => mesh.text(says))).toContain(
+      `${nameOf(winner)} saved ${span(atOf(rival) - atOf(winner))} before ${nameOf(rival)}, but with a clock that was ${span(skewMs)} ahead.`,
+    );
+    told.add('lost to a clock');
+  }
+  for (const id of mesh.ranks.map((rank) => mesh.id(rank)))
+    expect(ownOf(id).includes('too late')).toBe(all.every(({ author }) => author.node !== id));
   for (const edit of all) {
     const ownResult = ownOf(edit.author.node);
     expect(ownResult).toContain(`Your ‘${itemOf(edit)}’ is ${kept.includes(edit) ? 'still there' : 'gone'}`);
@@ -146,7 +156,8 @@ function checkList(mesh: TwoSidedClass): void {
       );
   }
   for (const library of ['yjs', 'automerge', 'loro'] as const)
-    expect(mergedBy(library, all).list).toHaveLength(keptByLibraries(slides) ?? 0);
+    expect(mergedBy(library, all).list).toHaveLength(all.length);
+  expect(keptByLibraries(slides) ?? 0).toBe(all.length);
 }
 
 function checkDispute(mesh: TwoSidedClass, before: ReadonlySet<Edit>): void {
@@ -223,7 +234,7 @@ test.each(PLAYED)('class %i, of %i students', (seed, size) => {
       if (index > 0) mesh.next();
       addThings();
     }
-    checkList(mesh);
+    checkList(mesh, lab);
   };
 
   playList(oneList);
@@ -240,7 +251,7 @@ if (PLAYED.length === CLASSES.length)
   test('these classes have brought about every kind of sentence', () => {
     expect([...told]).toEqual(
       expect.arrayContaining([
-        ...['lost nothing', 'all others', 'saved first', 'later time'],
+        ...['lost nothing', 'all others', 'saved first', 'later time', 'lost to a clock'],
         ...['two captains', 'no two captains', 'a disputed thing', 'no disputed thing'],
         ...['kept', 'overwritten', 'lost', 'kept unplugged', 'lost unplugged'],
       ]),

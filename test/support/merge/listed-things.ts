@@ -12,12 +12,21 @@ export const quotesIn = (...lists: ListsPicture['lists']) =>
     things.flatMap(({ text = [], isGone = false }) => text.filter(isQuote).map((words) => ({ ...words, isGone }))),
   );
 
+const tellsOwnLosses = (slide: Slide | undefined) =>
+  textOf(slide?.says ?? [], String).startsWith('Even before the wall');
+
+/** The slide on which the sides' lists meet. */
+export const mergeSlideOf = (slides: readonly Slide[]): Slide => slides[tellsOwnLosses(slides[0]) ? 2 : 0]!;
+
 /** What last write wins is shown to have done to each thing. */
-export function fatesOn([merge, next]: readonly Slide[]) {
-  const ownLosses = listsOn(next).filter(({ title }) => textOf(title, String).startsWith('Lost within'));
+export function fatesOn(slides: readonly Slide[]) {
+  const ownLosses = tellsOwnLosses(slides[0]) ? quotesIn(...listsOn(slides[0])).filter(({ isGone }) => isGone) : [];
   return [
-    ...quotesIn(...listsOn(merge)).map(({ isGone, ...words }) => ({ ...words, fate: isGone ? 'lost' : 'kept' })),
-    ...quotesIn(...ownLosses).map(({ by, text }) => ({ by, text, fate: 'overwritten' })),
+    ...quotesIn(...listsOn(mergeSlideOf(slides))).map(({ isGone, ...words }) => ({
+      ...words,
+      fate: isGone ? 'lost' : 'kept',
+    })),
+    ...ownLosses.map(({ by, text }) => ({ by, text, fate: 'overwritten' })),
   ];
 }
 

@@ -13,7 +13,6 @@ import {
   type ClassSeen,
   type ClassStep,
   COMPARED_CRDTS,
-  type Crdts,
   DEFAULT_TASK,
   type Offers,
   type OwnCopy,
@@ -26,6 +25,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import type { ClassRound } from '#src/room/activity/class-round.ts';
 import { type Slide, wordsSchema } from '#src/room/slides/slide.ts';
 import { textOf } from '#src/room/slides/words.ts';
+import { type Crdts, KeptReplays } from '#src/lesson/observer/kept-replays.ts';
 
 const CRDTS = new Map(COMPARED_CRDTS.map((name) => [name, EVERY_ENGINE[name]]));
 
@@ -126,9 +126,18 @@ export class TwoSidedClass extends RankedClass<Board> {
     this.#unplugged.clear();
     this.#applyFaults();
     while (this.ranks.some((rank) => this.editsOf(rank).length < this.made.size)) this.runFor(500);
-    const facts = runToEnd(this.#play.analyse(this.round, this.seen(), crdts));
+    const seen = this.seen();
+    const [replays, edits] = [new KeptReplays(), this.#play.comparedEdits(this.round, seen.edits)];
+    // The teacher's page has replayed some of the edits before.
+    runToEnd(replays.merge(crdts, edits.slice(0, edits.length / 2)));
+    const facts = runToEnd(this.#play.analyse(this.round, seen, runToEnd(replays.merge(crdts, edits))));
     const ownOf = (id: NodeId) => this.text(v.parse(wordsSchema, this.#play.tellOne(facts, id)));
-    return { outcome: facts.outcome, slides: checkedSlides(this.#play.tell(facts, timeOfDay)), ownOf };
+    return {
+      outcome: facts.outcome,
+      summary: facts.summary,
+      slides: checkedSlides(this.#play.tell(facts, timeOfDay)),
+      ownOf,
+    };
   }
 
   seen(): ClassSeen {

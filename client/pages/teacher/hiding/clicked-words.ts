@@ -1,6 +1,5 @@
-import { PLACEHOLDER, type Hidden, type AuthoredText } from '#src/room/hidden.ts';
+import { PLACEHOLDER, type Hidden, type AuthoredText, hiddenPhrasesIn } from '#src/room/hidden.ts';
 import { parseNodeId, type NodeId } from '#src/node/vocabulary.ts';
-import { hiddenPhrasesIn } from '../../../views/hidden-words.ts';
 
 /**
  * Reads whose words an element shows. Pages mark all that students wrote with `data-by` (the author's id) and

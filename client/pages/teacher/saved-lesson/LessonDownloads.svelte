@@ -25,10 +25,12 @@
   <p class="small muted">Questions, answers, results and plots, to keep or to hand out.</p>
   <p class="flex-row wrap">
     <SaveLesson {snapshot} {classSnapshot} />
-    <Button
-      look="plain"
-      onclick={() => saveFile(csvFile(measurementRows(rounds)), fileName(roomCode, new Date(), 'csv'))}>Figures</Button
-    >
+    {#if rounds.some(({ measures }) => measures.length > 0)}
+      <Button
+        look="plain"
+        onclick={() => saveFile(csvFile(measurementRows(rounds)), fileName(roomCode, new Date(), 'csv'))}
+        >Figures</Button
+      >{/if}
   </p>
 </section>
 

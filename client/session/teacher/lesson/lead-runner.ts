@@ -137,8 +137,8 @@ export class LeadRunner {
     const watch = this.#boardWatch;
     if (watch === null) void this.#loadBoardWatch();
     if (watch === null || watch === 'loading') return null;
-    // The CRDT libraries will be needed when the wall falls.
-    if (round.wall) void watch.loadLibraries();
+    const play = this.#labWatch.openLab?.lab.classPlay;
+    if (play && round.wall) watch.workAhead(play, round).catch(reportError);
     return watch;
   }
 

@@ -1,7 +1,7 @@
 import type { Face } from '#src/node/faces.ts';
 import type { Actor, Sign, Tone } from '#src/room/slides/slide.ts';
 import type { Box, Point } from '../../mesh/layout/geometry.ts';
-import type { AuthoredText } from '#src/room/hidden.ts';
+import type { Quote } from '#src/room/slides/words.ts';
 
 /** What a layout makes of a picture, and all that `Marks.svelte` can draw. Units are pixels of a 1280×720 projector. */
 
@@ -30,7 +30,7 @@ export type Mark =
       /** The student whose name this is. */
       readonly nameOf?: string | undefined;
       /** The student's words that this shows, perhaps shortened. */
-      readonly quote?: AuthoredText | undefined;
+      readonly quote?: Quote | undefined;
     } & Point)
   | ({
       readonly kind: 'face';

@@ -1,5 +1,5 @@
 import type { Actor, Thing } from '#src/room/slides/slide.ts';
-import { type Cast, nameIn, textOf, type Words, isQuote } from '#src/room/slides/words.ts';
+import { type Cast, nameIn, textOf, type Words, isQuote, type Quote } from '#src/room/slides/words.ts';
 import type { Box, Point } from '../../mesh/layout/geometry.ts';
 import { fitText, textWidthPx } from '../../mesh/layout/name-position.ts';
 import type { DrawnSign, Ink, Mark, Paint } from './marks.ts';
@@ -49,7 +49,7 @@ interface TextOptions {
   readonly fontPx?: number;
   readonly anchor?: 'start' | 'middle';
   readonly nameOf?: string | undefined;
-  readonly quote?: AuthoredText;
+  readonly quote?: Quote;
 }
 
 export function textPiece(

@@ -1,7 +1,7 @@
 import type { PlacesPicture } from '#src/room/slides/slide.ts';
 import type { Cast } from '#src/room/slides/words.ts';
 import { arrowPaths } from '../../marks/arrow.ts';
-import { widthOf } from '../../mesh/layout/geometry.ts';
+import { widthOf, heightOf, type Box, type Point } from '../../mesh/layout/geometry.ts';
 import {
   column,
   framed,
@@ -15,46 +15,68 @@ import {
 } from './pieces.ts';
 import { grown, type Setting, type Sheet } from './sheet.ts';
 
-/** Lays out open boxes, with the values that were written to each above it. Only the last value gets in. */
+/** Lays out open boxes, with arrows from the values that were written to them. Only a box's last value gets in. */
 
 type Value = PlacesPicture['places'][number][number];
 
 /** A single thing with this much room is drawn larger. */
 const WIDE_PLACE = { minPx: 400, scale: 1.6 };
 const ARROW_HEAD_PX = 18;
+const ROW_ARROW_PX = 40;
 
 export function drawPlaces(sheet: Sheet, { places }: PlacesPicture, { cast }: Setting): void {
+  const written = places.filter((values) => values.length > 0);
+  if (written.length === 1) drawOnePlace(sheet, written[0]!, cast);
+  else drawRows(sheet, written, cast);
+}
+
+/** The values stand side by side above their box. */
+function drawOnePlace(sheet: Sheet, values: readonly Value[], cast: Cast): void {
   const { box } = sheet;
-  const placePx = widthOf(box) / places.length;
-  places.forEach((values, placeIndex) => {
-    const kept = values.at(-1);
-    if (!kept) return;
-    const [left, valuePx] = [box.left + placeIndex * placePx, placePx / values.length];
-    const scale =
-      valuePx >= WIDE_PLACE.minPx && values.every(({ things }) => things.length === 1) ? WIDE_PLACE.scale : 1;
-    const pieceOf = (value: Value) => enlarged(valuePiece(value, cast, valuePx / scale - 3 * GAP_PX), scale);
-    const inside = pieceOf({ things: kept.things });
-    const x = left + placePx / 2;
-    const walls = grown(sheet.put(inside, { x, y: box.bottom - 2 * GAP_PX - inside.height / 2 }), GAP_PX);
-    const d = `M${walls.left} ${walls.top - GAP_PX}V${walls.bottom}H${walls.right}V${walls.top - GAP_PX}`;
-    sheet.lines.push({ kind: 'path', d, stroke: 'text', strokeWidth: 5 });
+  const [kept, valuePx, x] = [values.at(-1)!, widthOf(box) / values.length, box.left + widthOf(box) / 2];
+  const scale = valuePx >= WIDE_PLACE.minPx && values.every(({ things }) => things.length === 1) ? WIDE_PLACE.scale : 1;
+  const pieceOf = (value: Value) => enlarged(valuePiece(value, cast, valuePx / scale - 3 * GAP_PX), scale);
+  const inside = pieceOf({ things: kept.things });
+  const walls = drawBox(sheet, inside, { x, y: box.bottom - 2 * GAP_PX - inside.height / 2 });
+  values.forEach((value, i) => {
+    const [piece, valueX] = [pieceOf(value), box.left + (i + 0.5) * valuePx];
+    const { bottom } = sheet.put(piece, { x: valueX, y: box.top + GAP_PX + piece.height / 2 });
+    const to = {
+      x: x + (Math.sign(valueX - x) * inside.width) / 4,
+      y: walls.top - (value === kept ? GAP_PX : THING_PX / 2 + GAP_PX),
+    };
+    drawWrite(sheet, value, { x: valueX, y: bottom + GAP_PX }, to, value === kept);
+  });
+}
+
+/** Side by side, several boxes would be too narrow for a word. So each gets a row, with its values on the left. */
+function drawRows(sheet: Sheet, places: PlacesPicture['places'], cast: Cast): void {
+  const { box } = sheet;
+  const [rowPx, valuePx] = [heightOf(box) / places.length, (widthOf(box) - ROW_ARROW_PX) / 2];
+  const pieceOf = (value: Value) => valuePiece(value, cast, valuePx - 3 * GAP_PX);
+  places.forEach((values, row) => {
+    const [kept, y] = [values.at(-1)!, box.top + (row + 0.5) * rowPx];
+    const walls = drawBox(sheet, pieceOf({ things: kept.things }), { x: box.right - valuePx / 2, y });
     values.forEach((value, i) => {
-      const piece = pieceOf(value);
-      const valueX = left + (i + 0.5) * valuePx;
-      const from = {
-        x: valueX,
-        y: sheet.put(piece, { x: valueX, y: box.top + GAP_PX + piece.height / 2 }).bottom + GAP_PX,
-      };
-      const to = {
-        x: x + (Math.sign(valueX - x) * inside.width) / 4,
-        y: walls.top - (value === kept ? GAP_PX : THING_PX / 2 + GAP_PX),
-      };
-      const ink = value.things[0]?.tone ?? 'text';
-      sheet.lines.push({ kind: 'path', d: `M${from.x} ${from.y}L${to.x} ${to.y}`, stroke: ink, strokeWidth: 4 });
-      if (value === kept) sheet.lines.push({ kind: 'path', d: arrowPaths(from, to, ARROW_HEAD_PX).head, fill: ink });
-      else sheet.put(roundSign('no', 'paper', { fill: 'bad' }), to);
+      const valueY = box.top + (row + (i + 0.5) / values.length) * rowPx;
+      const { right } = sheet.put(pieceOf(value), { x: box.left + valuePx / 2, y: valueY });
+      drawWrite(sheet, value, { x: right + GAP_PX, y: valueY }, { x: walls.left - GAP_PX, y: valueY }, value === kept);
     });
   });
+}
+
+function drawBox(sheet: Sheet, inside: Piece, at: Point): Box {
+  const walls = grown(sheet.put(inside, at), GAP_PX);
+  const d = `M${walls.left} ${walls.top - GAP_PX}V${walls.bottom}H${walls.right}V${walls.top - GAP_PX}`;
+  sheet.lines.push({ kind: 'path', d, stroke: 'text', strokeWidth: 5 });
+  return walls;
+}
+
+function drawWrite(sheet: Sheet, { things }: Value, from: Point, to: Point, isKept: boolean): void {
+  const ink = things[0]?.tone ?? 'text';
+  sheet.lines.push({ kind: 'path', d: `M${from.x} ${from.y}L${to.x} ${to.y}`, stroke: ink, strokeWidth: 4 });
+  if (isKept) sheet.lines.push({ kind: 'path', d: arrowPaths(from, to, ARROW_HEAD_PX).head, fill: ink });
+  else sheet.put(roundSign('no', 'paper', { fill: 'bad' }), to);
 }
 
 /** Several things that are one value share a frame. */

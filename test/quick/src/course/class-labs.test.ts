@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { faultsOf } from '#src/room/faults.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
 import { INITIAL_ROOM_STATE, type RoomState } from '#src/room/room-state.ts';
@@ -6,7 +6,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { MAX_EDITS_PER_AUTHOR } from '#src/course/class-labs/edits.ts';
 import { MAX_CONSOLE_EDITS } from '#src/course/class-labs/list-facts.ts';
-import { type Crdts, fieldKey, firstOffered } from '#src/lesson/lab-kit/class-play.ts';
+import { fieldKey, firstOffered } from '#src/lesson/lab-kit/class-play.ts';
 import type { Attendee } from '#src/lesson/lead/presence.ts';
 import { NO_SIDES, sidesFor, withLatecomers } from '#src/lesson/lead/sides.ts';
 import type { BoardAction } from '#src/protocols/merge/edit.ts';
@@ -18,6 +18,8 @@ import { fatesOn, listsOn, quotesIn } from '../../../support/merge/listed-things
 import oneList from '#src/course/class-labs/one-list-two-sides.ts';
 import sidesDisagree from '#src/course/class-labs/the-sides-disagree.ts';
 import wrongClock from '#src/course/class-labs/a-wrong-clock.ts';
+import { runToEnd } from '#client/platform/time/slices.ts';
+import { type Crdts, KeptReplays } from '#src/lesson/observer/kept-replays.ts';
 
 const [a, b, c, d, e] = [1, 2, 3, 4, 5].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId, NodeId];
 const here = (...ids: NodeId[]): Attendee[] => ids.map((id) => ({ id, isSimulated: false, availability: 'ready' }));
@@ -77,7 +79,9 @@ describe('SIDES-1 the wall', () => {
     ]);
   });
 
-  test('parts the class anew if one side has left, or is asleep', () => {
+  test('parts the class anew if one side has left, is asleep, or is far too small', () => {
+    const many = [6, 7, 8, 9, 10, 11].map(testNodeId);
+    expect(sidesFor(here(a, ...many), { blue: many, pink: [a] }).pink).toHaveLength(3);
     expect(sidesFor(here(a, c), SIDES)).toEqual({ blue: [a], pink: [c] });
     expect(sidesFor(here(a, b, c).with(1, { id: b, isSimulated: false, availability: 'suspended' }), SIDES)).toEqual({
       blue: [a, b],
@@ -97,19 +101,33 @@ test('a page offers a few things, and one more to a student who is unplugged', (
 
 test('if half of a side taps at once, the slides tell those losses from the wall’s', () => {
   const mesh = splitClass(7, (rank) => (rank < 2 ? 0 : 1_000));
-  const slides = mesh.conclude(OWN_CRDT).slides.slice(0, 3);
+  const slides = mesh.conclude(OWN_CRDT).slides.slice(0, 4);
   expect(slides.flatMap((slide) => [mesh.text(slide.says), ...read(mesh, slide)])).toMatchInlineSnapshot(`
     [
-      "The wall fell. Pink’s list had the later time, so it replaced the blue one. 3 things are gone.",
+      "Even before the wall fell, you had lost 1 thing: neighbours had saved over each other’s lists.",
+      "Added on the blue side: -thing 0, thing 2, thing 4, thing 5",
+      "Added on the pink side: thing 1, thing 3, thing 6",
+      "How? Each of you saves the whole list. If yours lacks a neighbour’s thing, and has the later time, that thing is gone.",
+      "The wall fell. Pink’s list had the later time, so it replaced the blue one. 3 more things are gone.",
       "Blue list: replaced: -thing 2, -thing 4, -thing 5",
       "Pink list: kept: thing 1, thing 3, thing 6",
-      "Even before that, you had lost 1 thing. If neighbours save at once, or a clock is off, one list replaces the other, too.",
-      "Lost within the blue side: -thing 0",
-      "Lost within the pink side: ",
       "Your nodes also stored each thing as its own value. Merged that way, the same edits lost nothing.",
       "Kept: 7 of 7 things: thing 0, thing 1, thing 2, thing 3, thing 4, thing 6, thing 5",
     ]
   `);
+});
+
+test('edits are replayed once, unless one of them turns out not to count', () => {
+  const mesh = splitClass();
+  const [{ edits }, replays, createEngine] = [mesh.seen(), new KeptReplays(), vi.fn(LIGHT_ENGINES.crdt)];
+  const lengthAfter = (count: number) => {
+    const merged = runToEnd(replays.merge(new Map([['crdt', createEngine]]), edits.slice(0, count)));
+    return merged.get('crdt')!.engine.value().list.get(fieldKey(mesh.round, 'apart'))!.length;
+  };
+  expect([2, 4, 4].map(lengthAfter)).toEqual([2, 4, 4]);
+  // One for each author, and one to read.
+  expect(createEngine).toHaveBeenCalledTimes(5);
+  expect(lengthAfter(3)).toBe(3);
 });
 
 test('SIDES-5 a console can’t flood the picture, nor make a result that the server refuses', () => {
@@ -122,6 +140,13 @@ test('SIDES-5 a console can’t flood the picture, nor make a result that the se
     MAX_EDITS_PER_AUTHOR,
     MAX_THING_LENGTH,
   ]);
+});
+
+test('before the wall, nothing is compared while all are plugged in, even if they write at once', () => {
+  const mesh = new TwoSidedClass(3).open(oneList);
+  for (const rank of mesh.ranks) mesh.add(rank, 'tent');
+  mesh.runFor(1_000);
+  expect(read(mesh)).toEqual(['Added so far: tent, tent, tent']);
 });
 
 test('before the wall, the projector shows what became of the things of those who were unplugged', () => {

@@ -26,7 +26,9 @@
       // This page may have missed some of the votes that a leader has got.
       const votes = say`${[receivedCount > supporters.length ? 'known ' : '']}${[supporters.length === 1 ? 'vote' : 'votes']} for ${who(id)}`;
       const text =
-        receivedCount < supporters.length ? say`${votes}: ${receivedCount} arrived` : say`${votes} in term ${term}`;
+        receivedCount < supporters.length
+          ? say`${votes} in term ${term}: ${receivedCount} arrived`
+          : say`${votes} in term ${term}`;
       return {
         of: { sign: isElected ? 'yes' : 'hand', text, tone: i === 0 ? 'blue' : 'pink' } as const,
         groups: supporters.map((voter) => [voter]),

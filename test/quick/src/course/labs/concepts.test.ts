@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TEAM_LABS } from '#src/course/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { ddiaChapter } from '#src/lesson/lab-kit/sources.ts';
 
@@ -16,7 +16,7 @@ test('a chapter is cited with its number in both editions', () => {
   );
 });
 
-test.each(TEAM_LABS)('the links of $name are named after what they open', async ({ load }) => {
+test.each(LABS)('the links of $name are named after what they open', async ({ load }) => {
   const lab: AnyLab = (await load()).default;
   for (const variant of [{}, ...Object.values(lab.variants)]) {
     const { linkTitle, href, citation = '' } = lab.concept!({ ...defaultSettings(lab), ...variant });
