@@ -107,14 +107,18 @@ async function film(teacher: Teacher): Promise<Uint8Array> {
 /** Each frame draws only what changes, so the file stays small. */
 function encode(frames: readonly Frame[]): Uint8Array {
   const pictures = frames.map(({ png }) => new Uint8Array(PNG.sync.read(png).data));
-  const palette = gifenc.quantize(new Uint8Array(Buffer.concat(pictures)), COLORS);
+  const allPictures = new Uint8Array(Buffer.concat(pictures));
+  const palette = gifenc.quantize(allPictures, COLORS);
+  // Each call rounds similar colours in a way of its own, so one call for each frame would flicker.
+  const allPixels: Uint8Array = gifenc.applyPalette(allPictures, palette);
+  const frameSize = LOOP.width * LOOP.height;
   const unchanged = { transparent: true, transparentIndex: COLORS, dispose: 1 };
   const gif = gifenc.GIFEncoder();
   let shown: Uint8Array | undefined;
-  for (const [i, picture] of pictures.entries()) {
-    const pixels: Uint8Array = gifenc.applyPalette(picture, palette);
+  for (const [i, { ms }] of frames.entries()) {
+    const pixels = allPixels.subarray(i * frameSize, (i + 1) * frameSize);
     const changed = pixels.map((color, at) => (color === shown?.[at] ? COLORS : color));
-    gif.writeFrame(changed, LOOP.width, LOOP.height, { ...unchanged, palette, delay: frames[i]!.ms });
+    gif.writeFrame(changed, LOOP.width, LOOP.height, { ...unchanged, palette, delay: ms });
     shown = pixels;
   }
   gif.finish();

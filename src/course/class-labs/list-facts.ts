@@ -24,6 +24,7 @@ import type { ClassRound, Side } from '../../room/activity/class-round.ts';
 import type { AuthoredText } from '../../room/hidden.ts';
 import { phraseOf, thingEdits } from './edits.ts';
 import { lastWriteWinsOf, newPhoneEngine, readEach } from './merging.ts';
+import { SIDES } from './pictures.ts';
 
 /** What became of the things that two sides have added to one list. */
 
@@ -31,6 +32,8 @@ export interface MergedThing extends AuthoredText {
   /** Null for a latecomer who wrote from the console, before they had a side. */
   readonly side: Side | null;
   readonly wasUnplugged: boolean;
+  /** Whether another thing of its side was added concurrently. */
+  readonly wasAddedAtOnce: boolean;
   /** When it was written, by its author's clock. */
   readonly wallClockMs: Milliseconds;
   /** When it was really written. */
@@ -146,12 +149,19 @@ function* mergedThingsOf(round: ClassRound, seen: ClassSeen): Generator<void, Me
       ? 'lost'
       : 'overwritten';
   };
+  const editsBySide = new Map<Side | null, Edit[]>(
+    SIDES.map((side) => [side, edits.filter((edit) => sideOfEdit(edit) === side && !seen.wasUnplugged(edit))]),
+  );
   return edits
     .toSorted((a, b) => compareTimestamps({ edit: a, hybridTime: null }, { edit: b, hybridTime: null }))
     .map((edit) => ({
       ...phraseOf(edit),
       side: sideOfEdit(edit),
       wasUnplugged: seen.wasUnplugged(edit),
+      wasAddedAtOnce:
+        editsBySide
+          .get(sideOfEdit(edit))
+          ?.some((other) => !hasSeenEdit(edit.seen, other) && !hasSeenEdit(other.seen, edit)) ?? false,
       wallClockMs: edit.wallClockMs,
       at: seen.madeAt(edit),
       fate: fateOf(edit),

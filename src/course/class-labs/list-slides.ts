@@ -50,7 +50,7 @@ function headlineOf({ things, winner, rival, summary }: ListFacts): Words {
     : say`The wall fell. ${winners}’s list had the later time, so it replaced the ${losers} one. ${loss}`;
 }
 
-const AT_ONCE_SLIDE: Slide = {
+const atOnceSlide = (side: Side): Slide => ({
   says: say`How? Each of you saves the whole list. If yours lacks a neighbour’s thing, and has the later time, that thing is gone.`,
   panels: [
     {
@@ -60,34 +60,42 @@ const AT_ONCE_SLIDE: Slide = {
         kind: 'places',
         places: [
           [
-            { things: [...madeUp('blue', 'tent'), ...gone(madeUp('blue', 'map'))], note: say`One adds ‘map’` },
-            { things: madeUp('blue', 'tent', 'torch'), note: say`A blink later: ‘torch’` },
+            { things: [...madeUp(side, 'tent'), ...gone(madeUp(side, 'map'))], note: say`One adds ‘map’` },
+            { things: madeUp(side, 'tent', 'torch'), note: say`A blink later: ‘torch’` },
           ],
         ],
       },
       verdict: { says: say`The later one hadn’t got ‘map’ yet`, tone: 'bad' },
     },
   ],
-};
+});
+
+function ownLossText(lost: readonly MergedThing[]): Words {
+  if (lost.length === 0) return say`No saves overlapped: none lost`;
+  const cause = lost.some(({ wasAddedAtOnce }) => wasAddedAtOnce)
+    ? say`Some added at the same moment`
+    : say`Times were out of order`;
+  return say`${cause}: ${lost.length} lost`;
+}
 
 /** Each side's things as the class has just seen them, with those struck out that the side itself had overwritten. */
 function ownLossSlides({ things, winner }: ListFacts): Slide[] {
-  const { length } = withFate(things, 'overwritten');
-  if (!winner || length === 0) return [];
+  const overwritten = withFate(things, 'overwritten');
+  if (!winner || overwritten.length === 0) return [];
   const lists = SIDES.map((side) => {
     const pills = onSide(things, side).map((thing) => pillOf(thing, side, thing.fate === 'overwritten'));
     const [lost, left] = [pills.filter(({ isGone }) => isGone), pills.filter(({ isGone }) => !isGone)];
     return listOf(say`Added on the ${[side]} side`, [...lost, ...left], {
       tone: side,
-      note: say`Still on its list: ${left.length} of ${pills.length}`,
+      note: ownLossText(onSide(overwritten, side)),
     });
   });
   return [
     {
-      says: say`Even before the wall fell, you had lost ${countOfThings(length)}: neighbours had saved over each other’s lists.`,
+      says: say`Even before the wall fell, you had lost ${countOfThings(overwritten.length)}: neighbours had saved over each other’s lists.`,
       panels: [{ title: WAYS.whole, picture: listsOf(lists, 'wall') }],
     },
-    AT_ONCE_SLIDE,
+    atOnceSlide(overwritten[0]!.side!),
   ];
 }
 
@@ -120,9 +128,7 @@ export function eachThingSlides({ things, winner, crdts }: ListFacts): Slide[] {
   if (!winner || !keepers.includes('crdt')) return [];
   const libraries = keepers.flatMap((engine) => (engine === 'crdt' ? [] : LIBRARY_NAMES[engine]));
   const note =
-    libraries.length > 0
-      ? say`Real apps use libraries for this. Given your edits, ${[listed(libraries)]} lost nothing`
-      : undefined;
+    libraries.length > 0 ? say`Code that real apps use (${[listed(libraries)]}) kept them all, too` : undefined;
   // The sides alternate, so a list that is cut short shows both.
   const rankOf = (thing: MergedThing) => things.filter(({ side }) => side === thing.side).indexOf(thing);
   const pills = things

@@ -98,10 +98,10 @@ function convergenceSlide(facts: ListFacts): Slide {
     verdict: { says },
   });
   return {
-    says: say`Yet both ways keep one promise: nodes that got the same edits, in any order, have the same list.`,
+    says: say`Yet both ways keep the promise of a ‘CRDT’: nodes that got the same edits, in any order, have the same list.`,
     panels: [
-      copies(WAYS.whole, later, withFate(facts.things, 'kept'), say`All agree, but things are lost`),
-      copies(WAYS.each, [...earlier, ...later], facts.things, say`All agree, and nothing is lost`),
+      copies(WAYS.whole, later, withFate(facts.things, 'kept'), say`A CRDT, although things are lost`),
+      copies(WAYS.each, [...earlier, ...later], facts.things, say`A CRDT that suits a list better`),
     ],
   };
 }

@@ -29,8 +29,8 @@ export const rehearsal: Soak = async ({ plan: wanted, tell }) => {
     tell(`\n${rehearsed.sleeperCount} were asleep at some time.`);
     // A page that hangs wouldn't answer.
     if (report.failure === null) {
-      const { longestStillMs, resultDelaysMs } = await times.jsonValue();
-      tell(`In a round, the projector stood still for ${inSeconds(longestStillMs)} at most.`);
+      const { longestStillsMs, resultDelaysMs } = await times.jsonValue();
+      tell(`Round by round, the projector stood still for ${longestStillsMs.map(inSeconds).join(', ')} at most.`);
       tell(`The results came ${resultDelaysMs.map(Math.round).join(', ')} ms after their last steps.`);
     }
   } finally {

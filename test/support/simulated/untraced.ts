@@ -75,7 +75,7 @@ const RULES: { readonly [lab: string]: (round: Round, panel: Panel) => readonly 
       [/[Tt]erm N$/, ([won], [id = leader]) => countWith(id, votesIn(won)) >= 4],
       [/N of N votes/, are(countWith(leader, votesIn(term)), 7)],
       [/^N of N: .* to elect/, (numbers, about) => are(about.length, 7)(numbers)],
-      [/^With the leader, N of N/, are(countWith(leader, confirmations), 7)],
+      [/N of N agree/, are(countWith(leader, confirmations), 7)],
     ];
   },
   'two-generals': ({ settings, playerOf }, panel) => [

@@ -23,7 +23,7 @@ import {
   type Member,
   smallSideOf,
 } from './facts.ts';
-import { labels, pictures } from './pictures.ts';
+import { labels, pictures, briefing } from './pictures.ts';
 import { GROUP_SIZE, type LabTypes, MAJORITY, raftByHand } from './raft.ts';
 import { concept, tell, tellOne } from './slides.ts';
 
@@ -125,6 +125,7 @@ export default {
     question: 'Which side will be able to book the bus?',
     answers: [markedRight(ANSWERS.large), ANSWERS.small, ANSWERS.both, ANSWERS.neither],
   }),
+  briefing,
   groups: () => [GROUP_SIZE],
   seatsEverybody: true,
   canFinish,
@@ -147,12 +148,12 @@ export default {
     },
     { label: 'Pull your leader’s plug, and elect another', cue: () => 'unplug', until: hasReplacedLeader },
     {
-      label: 'The plugs are back in, but a wall splits each group',
+      label: 'All are plugged in again, but a wall cuts four off from their leader',
       cue: sideFor,
       until: (group) =>
         group.every(({ reported }) => reported.side) && settledLeaderOf(largeSideOf(group)) !== undefined,
     },
-    { label: 'Leaders, book the bus. It takes 4 of 7 to confirm', cue: () => 'book', until: haveBothSidesTried },
+    { label: 'Leaders, book the bus. It takes an OK from 4 of 7', cue: () => 'book', until: haveBothSidesTried },
     {
       label: 'The wall falls, so the old leader will hear of the new one',
       cue: () => 'heal',

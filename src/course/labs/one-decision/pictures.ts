@@ -7,7 +7,7 @@ import {
 } from '../../../lesson/lab-kit/lab.ts';
 import { atMost } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import type { Actor, SeatsPicture, Sign, StagePicture, Thing } from '../../../room/slides/slide.ts';
+import type { Actor, SeatsPicture, Sign, StagePicture, Thing, Slide } from '../../../room/slides/slide.ts';
 import { say, type Words } from '../../../room/slides/words.ts';
 import {
   groupFactsOf,
@@ -20,6 +20,7 @@ import {
   type Support,
 } from './facts.ts';
 import { GROUP_SIZE, type LabTypes, MAJORITY } from './raft.ts';
+import { counted } from '../../../lesson/lab-kit/wording.ts';
 
 type SeatRow = SeatsPicture['rows'][number];
 
@@ -69,10 +70,11 @@ function liveRow(players: PlayerGroup<LabTypes>): SeatRow {
   const rivals = players.filter(({ id, reported }) => reported.term === term && reported.votedFor === id);
   const toneOf = (id: NodeId | null | undefined) =>
     (['blue', 'pink'] as const)[rivals.findIndex((rival) => rival.id === id)];
-  const [left, right] = rivals.map(({ id, reported: { voters = [] } }): Thing => {
-    // A vote is reported by both of its ends, and either may be first.
+  const [left, right] = rivals.map((rival): Thing => {
+    const [{ id }, { voters = [] }] = [rival, rival.reported];
+    // A vote is reported by both of its ends, and either may be first. The deciding one only counts once it's there.
     const given = players.filter(({ reported }) => reported.term === term && reported.votedFor === id);
-    const length = Math.max(given.length, voters.length);
+    const length = Math.max(Math.min(given.length, isCandidate(rival) ? MAJORITY - 1 : GROUP_SIZE), voters.length);
     return { text: length === 1 ? say`1 vote` : say`${length} votes`, tone: toneOf(id) };
   });
   const latestLeadersTerm = Math.max(...players.filter(leads).map(({ reported }) => reported.term ?? 0));
@@ -89,7 +91,7 @@ function liveRow(players: PlayerGroup<LabTypes>): SeatRow {
 
   const { large, small } = groupFactsOf(players);
   const progressOf = (support: Support | undefined): Thing | undefined =>
-    support && { sign: 'bus', text: shareOf(support.supporters), tone: hasMajority(support) ? 'good' : undefined };
+    support && (hasMajority(support) ? BOOKED : { text: [counted(support.supporters.length, 'OK')] });
   const row = { ...walledRow(players, seated(players, drawn)), left: progressOf(large) };
   return players.some(({ reported }) => reported.cue !== 'heal')
     ? { ...row, right: progressOf(small) }
@@ -99,10 +101,10 @@ function liveRow(players: PlayerGroup<LabTypes>): SeatRow {
 /** Explains only what the rows show at present. */
 function keyTo(rows: readonly SeatRow[], isBooking: boolean): Words {
   if (rows.some(({ actors }) => actors.some((actor) => actor.leads && actor.isOutdated)))
-    return say`Grey crown: the old leader hasn’t heard of the new one yet.`;
+    return say`Grey crown: it has been replaced, but doesn’t know.`;
   if (isBooking) return say`A booking needs the OK of ${MAJORITY} of all ${GROUP_SIZE}.`;
   return rows.some(({ wallBefore }) => wallBefore)
-    ? say`Those who can’t hear their leader sit on the left.`
+    ? say`The four now sit on the left, and elect another.`
     : say`Voters take their candidate’s colour. After a tie, you vote again.`;
 }
 
@@ -136,17 +138,51 @@ function ofNode(self: PlayerView<LabTypes>): StagePicture {
   );
 }
 
-/** Nodes that aren't in the class, with a wall after a bare majority of them. */
+const VOTERS = (['blue', 'blue', 'blue', 'pink', 'pink'] as const).map(
+  (tone, seat) => ({ id: `voter ${seat}`, sign: 'person', tone }) as const,
+);
+
+/** One election, drawn with the signs that the live picture then uses for several at once. */
+export const briefing: readonly Slide[] = [
+  {
+    says: say`If all of you tried to book, you’d get in each other’s way. So before any wall comes, you elect one leader.`,
+    panels: [
+      {
+        isImagined: true,
+        title: say`two candidates raise a hand`,
+        picture: {
+          kind: 'stage',
+          rows: [
+            [
+              { id: 'blue', sign: 'person', tone: 'blue', leads: true, role: say`4 votes` },
+              { id: 'pink', sign: 'person', tone: 'pink', isCandidate: true, role: say`3 votes` },
+            ],
+            VOTERS,
+          ],
+          arrows: VOTERS.map(({ id, tone }) => ({ from: id, to: tone, carries: { sign: 'yes', tone } })),
+        },
+        verdict: { says: say`Each votes for itself, too. 4 of 7 win` },
+      },
+    ],
+  },
+];
+
+const OLD_LEADER_SEAT = 5;
+
+/** Nodes that aren't in the class. A wall parts a bare majority of them from their old leader. */
 export function splitStrangers(
   sign: Sign,
-
-  leaderSeat: number,
+  newLeaderSeat: number | null,
   [large, small]: readonly [Words, Words],
 ): StagePicture {
   const ids = Array.from({ length: GROUP_SIZE }, (_, seat) => `seat ${seat}`);
+  const actorAt = (id: string, seat: number): Actor =>
+    seat === OLD_LEADER_SEAT
+      ? { id, sign, leads: true, isOutdated: newLeaderSeat !== null }
+      : { id, sign, leads: seat === newLeaderSeat };
   return {
     kind: 'stage',
-    rows: [ids.map((id, seat) => ({ id, sign, leads: seat === leaderSeat }))],
+    rows: [ids.map(actorAt)],
     arrows: [],
     wallBefore: ids[MAJORITY],
     hulls: [
@@ -157,7 +193,7 @@ export function splitStrangers(
 }
 
 export const pictures: Pictures<LabTypes> = {
-  setUp: () => splitStrangers('person', 5, [say`four`, say`three`]),
+  setUp: () => splitStrangers('person', null, [say`four`, say`three`]),
   topRowCount: 0,
   actorOf,
   carriedBy(message) {

@@ -49,7 +49,7 @@ export const pictures: Pictures<LabTypes> = {
     const { players, hearers, missed } = analyse({ groups });
     return [
       {
-        title: say`Told: ${hearers.length} of ${players.length}. Blue nodes have the news. Arrows show who told them first.`,
+        title: say`Blue nodes have the news: ${hearers.length + missed.filter(hasNews).length} of ${players.length}. Arrows show who told them first.`,
         picture: {
           kind: 'spread',
           reached: treeOf(hearers),

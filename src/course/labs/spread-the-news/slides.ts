@@ -32,8 +32,8 @@ function spreadSlide({ players, hearers, missed }: NewsFacts): Slide {
         verdict: leftOut && {
           says:
             missed.length > 1
-              ? say`We left ${who(leftOut.id)} out. Chance did the rest`
-              : say`To be sure of a miss, we left ${who(leftOut.id)} out`,
+              ? say`The lab left ${who(leftOut.id)} out. Chance did the rest`
+              : say`To be sure of a miss, the lab left ${who(leftOut.id)} out`,
         },
         picture: { kind: 'spread', reached, missed: neverTold(missed) },
       },

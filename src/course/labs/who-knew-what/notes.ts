@@ -17,19 +17,25 @@ import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import { compare, merge, tick, type VectorTime } from '../what-came-first/vector.ts';
 
 export const GROUP_SIZE = 3;
-const CITIES = ['Oslo', 'Rome', 'Paris', 'Riga'] as const;
+/** By seat. No two notes of a group name the same city, or one would look like the other, passed on. */
+const CITIES = [
+  ['Oslo', 'Rome', 'Paris', 'Riga'],
+  ['Bern', 'Cork', 'Porto', 'Graz'],
+  ['Lyon', 'Pisa', 'York', 'Bonn'],
+] as const;
 
 /** More than the two notes that each node writes, so that a wrong merge in a student's code can still be reported. */
 const MAX_COUNT = 9;
 
 const WRITE_WITHIN_MS: Milliseconds = 10_000;
-const THINK_WITHIN_MS: Milliseconds = 20_000;
+/** With the feedback, even the quickest student waits less than 20 seconds for the slowest. */
+const THINK_WITHIN_MS: Milliseconds = 16_000;
 /** The last student to tap needs time to read whether they were right. */
 const FEEDBACK_MS: Milliseconds = 3_000;
 
 const vector = byNodeId(integerBetween(0, MAX_COUNT), GROUP_SIZE);
 /** A note without a city is empty: its student hadn't picked one. */
-const noteSchema = v.object({ by: nodeIdSchema, city: v.nullable(v.picklist(CITIES)), vector });
+const noteSchema = v.object({ by: nodeIdSchema, city: v.nullable(v.picklist(CITIES.flat())), vector });
 export type Note = v.InferOutput<typeof noteSchema>;
 
 /** A node's vector before and after it read a note. `isRight` is about its student's answer, and null without one. */
@@ -114,7 +120,8 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       host.report({ written, vector: note.vector });
       send(note);
     };
-    host.choose('city', CITIES, onChoice, { withinMs: WRITE_WITHIN_MS, otherwise: () => null });
+    const cities = CITIES[group.indexOf(self)]!.filter((city) => city !== persisted.written?.[0]?.city);
+    host.choose('city', cities, onChoice, { withinMs: WRITE_WITHIN_MS, otherwise: () => null });
   }
 
   /** A note only counts as known once it's read. The node keeps the right vector, whichever its student picks. */

@@ -28,7 +28,7 @@ export const vectorsOf = (writers: readonly NodeId[], rows: Rows): VectorsPictur
   rows,
 });
 
-const plainRow = ([label, counts]: Labelled): Rows[number] => ({
+export const plainRow = ([label, counts]: Labelled): Rows[number] => ({
   label,
   entries: counts.map((count) => ({ count })),
 });
@@ -38,11 +38,17 @@ const markedWhereLarger = ([label, counts]: Labelled, [, others]: Labelled): Row
   entries: counts.map((count, column) => ({ count, tone: count > others[column]! ? 'pink' : undefined })),
 });
 
-/** Marks the larger number of each column. A mark never means anything else. */
-export const comparedRows = (upper: Labelled, lower: Labelled): Rows => [
+/** Marks the larger number of each column. Pink never means anything else. */
+const comparedRows = (upper: Labelled, lower: Labelled): Rows => [
   markedWhereLarger(upper, lower),
   markedWhereLarger(lower, upper),
 ];
+
+/** Marks the counts that include the slides' blue note, which is the first of the writer in this column. */
+export const rowCountingBlueNote = ([label, counts]: Labelled, writersColumn: number): Rows[number] => ({
+  label,
+  entries: counts.map((count, column) => ({ count, tone: column === writersColumn && count > 0 ? 'blue' : undefined })),
+});
 
 const mergedRows = (own: Labelled, note: Labelled, result: Labelled): Rows => [
   ...comparedRows(own, note),
@@ -62,7 +68,7 @@ const ruleOf = (title: Words, rows: Rows, says: Words): Panel => ({
 const WRITING = ruleOf(
   say`Ben writes a note`,
   comparedRows([say`Ben, before`, [2, 0, 1]], [say`Ben, after`, [2, 1, 1]]),
-  say`Add 1 in your own column`,
+  say`To write, add 1 in your own column`,
 );
 const READING = ruleOf(
   say`Ben reads Cleo’s note`,
@@ -86,7 +92,7 @@ export const briefing: readonly Slide[] = [
     panels: [WRITING],
   },
   {
-    says: say`When you read a note, you learn all that its writer knew. Don’t add up: you would count the same notes twice.`,
+    says: say`When you read a note, you hear of all notes that its writer knew of. Don’t add up: you would count some twice.`,
     panels: [READING],
   },
 ];
@@ -126,10 +132,11 @@ function ownRows(self: PlayerView<LabTypes>): Rows {
   return hasComparedRight === undefined ? notes.map(plainRow) : comparedRows(...notes);
 }
 
-/** A reader is done once it has its new vector, even while its student reads the feedback. */
+/** A reader is done once it has its answer, even while its student reads the feedback. */
 const isDone = (player: Omit<PlayerView<LabTypes>, 'secret'>, cue = player.reported.cue): boolean =>
   cue !== undefined &&
   (player.reported.finished?.includes(cue) === true ||
+    player.reported.hasComparedRight !== undefined ||
     (player.reported.cue === cue && latestReadingOf(player) !== undefined));
 
 const actorOf = (player: Omit<PlayerView<LabTypes>, 'secret'>): Actor => ({
@@ -141,14 +148,14 @@ const isWriting = (cue: Cue) => cue === 'write' || cue === 'write again';
 const isFirstLap = (cue: Cue) => cue === 'write' || cue === 'read';
 const noteOf = ({ reported }: PlayerView<LabTypes>, cue: Cue) => reported.written?.[isFirstLap(cue) ? 0 : 1];
 
-/** A group, and the notes that are going around it. The one that its first node writes or reads is blue. */
+/** A group, and the one note that its first node writes or reads. */
 function circleOf(players: PlayerGroup<LabTypes>, cue: Cue): StagePicture {
   const arrows = players.flatMap((writer): StagePicture['arrows'] => {
     const note = noteOf(writer, cue);
     if (!note) return [];
     const to = neighboursOf(writer)[isFirstLap(cue) ? 'next' : 'previous'];
     const isFollowed = (isWriting(cue) ? writer.id : to) === players[0].id;
-    return [{ from: writer.id, to, carries: { ...noteThing(note), tone: isFollowed ? 'blue' : undefined } }];
+    return isFollowed ? [{ from: writer.id, to, carries: noteThing(note) }] : [];
   });
   const actors = players.map(actorOf);
   return { kind: 'stage', rows: [actors.slice(0, 1), actors.slice(1)], arrows };
@@ -161,21 +168,24 @@ function stepOf(player: PlayerView<LabTypes>, cue: Cue): Panel {
   const now = countsOf(group, note?.vector ?? {});
   const before = now.map((count, column) => (column === indexInGroup ? Math.max(0, count - 1) : count));
   const rows = note ? comparedRows([say`Before`, before], [say`Now`, now]) : readingRows(player, say`Before`, say`Now`);
+  const which = isFirstLap(cue) ? say`first note` : say`second note`;
+  const sender = neighboursOf(player)[isFirstLap(cue) ? 'previous' : 'next'];
+  const doing = note ? say`It writes its ${which}` : say`It reads ${who(sender)}’s ${which}`;
   return {
-    title: rows.length > 1 ? say`${who(id)} ${[note ? 'writes' : 'reads']} the blue note` : say`${who(id)}’s vector`,
+    title: rows.length > 1 ? doing : say`${who(id)} hasn’t ${[isWriting(cue) ? 'written' : 'read']} yet`,
     picture: vectorsOf(group, rows),
     verdict: (isWriting(cue) ? WRITING : READING).verdict,
   };
 }
 
 /** One node's first note, and another's second. Each phone has such a pair of its own. */
-function comparisonIn([one, other]: PlayerGroup<LabTypes>): Panel {
-  const rows = comparedRows(
-    [say`Earlier, by ${who(one.id)}`, countsOf(one.group, one.reported.written?.[0]?.vector ?? {})],
-    [say`Later, by ${who(other.id)}`, countsOf(one.group, other.reported.written?.[1]?.vector ?? {})],
-  );
+function comparisonIn([one, other]: PlayerGroup<LabTypes>, progress: Words): Panel {
+  const rows = [
+    plainRow([say`Earlier, by ${who(one.id)}`, countsOf(one.group, one.reported.written?.[0]?.vector ?? {})]),
+    plainRow([say`Later, by ${who(other.id)}`, countsOf(one.group, other.reported.written?.[1]?.vector ?? {})]),
+  ];
   return {
-    title: say`Your phone has two notes like these`,
+    title: say`Your phone has two notes like these. ${progress}`,
     picture: { ...vectorsOf(one.group, rows), isCompared: true },
     verdict: { says: say`Equal or larger in every column? Then the later writer had heard` },
   };
@@ -202,12 +212,13 @@ export const pictures: Pictures<LabTypes> = {
     const players = groups.flat();
     const cue = CUES.findLast((each) => players.filter(({ reported }) => reported.cue === each).length > 1) ?? 'write';
     const doneCount = players.filter((player) => isDone(player, cue)).length;
-    if (cue === 'compare') return [comparisonIn(shown)];
+    const progress = say`Done in the class: ${doneCount} of ${players.length}`;
+    if (cue === 'compare') return [comparisonIn(shown, progress)];
     return [
       {
-        title: say`One group’s notes`,
+        title: say`All do this. Let’s follow ${who(shown[0].id)}`,
         picture: circleOf(shown, cue),
-        verdict: { says: say`Done in the class: ${doneCount} of ${players.length}` },
+        verdict: { says: progress },
       },
       stepOf(shown[0], cue),
     ];

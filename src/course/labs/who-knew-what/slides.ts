@@ -4,36 +4,38 @@ import type { Panel, Slide, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { answersOf, type Example, type NoteFacts } from './facts.ts';
 import { countsOf, type LabTypes, type Note } from './notes.ts';
-import { comparedRows, noteThing, vectorsOf } from './pictures.ts';
+import { noteThing, vectorsOf, rowCountingBlueNote, plainRow } from './pictures.ts';
 
-/** It only draws the way of the earlier note. Its times are the script's steps. */
-function timeSlide({ earlier, informed, uninformed }: Example): Slide {
+/** It only draws the notes that the two later writers had read. Its times are the script's steps. */
+function timeSlide({ earlier, informed, uninformed, readInstead }: Example): Slide {
   const spanOf = (thing: Thing, from: number) => ({ thing, from, to: from + 1 });
+  const secondNote = spanOf({ text: say`second note` }, 1.9);
   const laterLane = (note: Note, knew: Thing) => ({
     actor: { id: note.by, holds: [knew] },
-    spans: [spanOf({ text: say`first note` }, 0), spanOf({ text: say`second note` }, 1.9)],
+    spans: [spanOf({ text: say`first note` }, 0), secondNote],
   });
+  const firstLap = { at: 1.02, arrivesAt: 1.8 };
   return {
     says: say`${who(informed.by)} and ${who(uninformed.by)} both wrote again after the blue note, but only one had got it. Later doesn’t mean informed.`,
     panels: [
       {
-        title: say`Only the blue note’s arrow is drawn`,
+        title: say`Before any second note was read`,
         picture: {
           kind: 'time',
           until: 3,
           lanes: [
-            { actor: { id: earlier.by }, spans: [spanOf({ text: say`first note`, tone: 'blue' }, 0)] },
+            { actor: { id: earlier.by }, spans: [spanOf({ text: say`first note`, tone: 'blue' }, 0), secondNote] },
             laterLane(informed, { sign: 'yes', text: say`had heard`, tone: 'blue' }),
-            laterLane(uninformed, { sign: 'no', text: say`had no idea` }),
+            laterLane(uninformed, { sign: 'no', text: say`not yet` }),
           ],
           arrows: [
             {
               from: earlier.by,
               to: informed.by,
               carries: { ...noteThing(earlier), tone: 'blue' },
-              at: 1.02,
-              arrivesAt: 1.8,
+              ...firstLap,
             },
+            { from: informed.by, to: uninformed.by, carries: noteThing(readInstead), ...firstLap },
           ],
         },
       },
@@ -45,18 +47,18 @@ function comparisonSlides({ group, earlier, informed, uninformed }: Example): Sl
   const [writer, reader, third] = [who(earlier.by), who(informed.by), who(uninformed.by)];
   const first = [say`${writer}’s first note`, countsOf(group, earlier.vector)] as const;
   const second = ({ by, vector }: Note) => [say`${who(by)}’s second note`, countsOf(group, vector)] as const;
-  const compared = (later: Note, says: Words): Panel => ({
-    picture: { ...vectorsOf(group, comparedRows(first, second(later))), isCompared: true },
-    verdict: { says },
-  });
+  const compared = (later: Note, says: Words): Panel => {
+    const rows = [first, second(later)].map((row) => rowCountingBlueNote(row, group.indexOf(earlier.by)));
+    return { picture: { ...vectorsOf(group, rows), isCompared: true }, verdict: { says } };
+  };
   return [
     {
-      says: say`The vectors show it. ${reader} had counted ${writer}’s note: ${reader}’s vector is equal or larger in every column.`,
+      says: say`The vectors show it. ${reader} had counted the blue note: ${reader}’s vector is equal or larger in every column.`,
       panels: [compared(informed, say`${reader} had heard of that note`)],
     },
     {
-      says: say`Here each vector is larger somewhere: neither ${writer} nor ${third} had counted the other’s note. That’s ‘concurrent’.`,
-      panels: [compared(uninformed, say`Concurrent, although one was written later`)],
+      says: say`${third} hadn’t counted the blue note. Each of these two vectors is larger somewhere: the notes are ‘concurrent’.`,
+      panels: [compared(uninformed, say`Each was written without knowing of the other`)],
     },
   ];
 }
@@ -71,7 +73,7 @@ const DEVICES: Panel = {
       { id: 'laptop', sign: 'storage', role: say`Laptop` },
       { id: 'phone', sign: 'storage', role: say`Phone` },
     ],
-    rows: comparedRows([say`One copy`, [4, 3]], [say`The other`, [3, 5]]),
+    rows: [plainRow([say`One copy`, [4, 3]]), plainRow([say`The other`, [3, 5]])],
     isCompared: true,
   },
   verdict: { says: say`Concurrent: keep both copies` },

@@ -102,6 +102,10 @@ test('a page offers a few things, and one more to a student who is unplugged', (
 test('if half of a side taps at once, the slides tell those losses from the wall’s', () => {
   const mesh = splitClass(7, (rank) => (rank < 2 ? 0 : 1_000));
   const slides = mesh.conclude(OWN_CRDT).slides.slice(0, 4);
+  expect(listsOn(slides[0]).map(({ note }) => mesh.text(note))).toEqual([
+    'Some added at the same moment: 1 lost',
+    'No saves overlapped: none lost',
+  ]);
   expect(slides.flatMap((slide) => [mesh.text(slide.says), ...read(mesh, slide)])).toMatchInlineSnapshot(`
     [
       "Even before the wall fell, you had lost 1 thing: neighbours had saved over each other’s lists.",
