@@ -39,7 +39,7 @@ const ONE_LIST_TWO_SIDES: Item = {
 const ONE_DECISION: Item = {
   lab: 'one-decision',
   notes:
-    'Terms and votes follow Raft, and its log holds one booking. Arranged: timeouts go by seat and not by chance, so two nodes stand at once, but only one after a tie or behind the wall. The wall puts the leader and any sleepers on the side of three. In etcd, a leader also steps down by itself if it hears from no majority.',
+    'Terms and votes follow Raft, and its log holds one booking. Arranged: timeouts go by seat and not by chance, so two nodes stand at once, but only one after a tie or behind the wall. The wall puts the leader and any sleepers on the side of three. Could a new leader book a second bus? No: every majority has a node that stored the first booking, and it only votes for a candidate whose log is as up to date as its own. In etcd, a leader also steps down by itself if it hears from no majority.',
 };
 
 export const FIRST_LESSON: Plan = {

@@ -43,7 +43,7 @@ export const TOGETHER: ClassStep = {
       says: [round.task],
       panels: [
         {
-          title: say`A practice list, without a wall`,
+          title: isCompared ? say`A practice list, without a wall` : say`Practice, with a box for each thing`,
           picture: listsOf([...lists, ...unpluggedList(pillsOf(away))]),
           verdict: { says: writersText(seen.awake, edits) },
         },

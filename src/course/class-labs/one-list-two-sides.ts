@@ -98,7 +98,7 @@ function convergenceSlide(facts: ListFacts): Slide {
     verdict: { says },
   });
   return {
-    says: say`Yet both ways keep the promise of a ‘CRDT’: nodes that got the same edits, in any order, have the same list.`,
+    says: say`Yet in both ways, nodes that got the same edits, in any order, have the same list. Such data is called a ‘CRDT’.`,
     panels: [
       copies(WAYS.whole, later, withFate(facts.things, 'kept'), say`A CRDT, although things are lost`),
       copies(WAYS.each, [...earlier, ...later], facts.things, say`A CRDT that suits a list better`),

@@ -12,6 +12,7 @@ import {
   THING_PX,
   thingPiece,
   enlarged,
+  textPiece,
 } from './pieces.ts';
 import { grown, type Setting, type Sheet } from './sheet.ts';
 
@@ -38,6 +39,9 @@ function drawOnePlace(sheet: Sheet, values: readonly Value[], cast: Cast): void 
   const pieceOf = (value: Value) => enlarged(valuePiece(value, cast, valuePx / scale - 3 * GAP_PX), scale);
   const inside = pieceOf({ things: kept.things });
   const walls = drawBox(sheet, inside, { x, y: box.bottom - 2 * GAP_PX - inside.height / 2 });
+  const owner = textPiece('at each node', { ink: 'muted' });
+  if (values.length > 1 && walls.right + owner.width + 3 * GAP_PX < box.right)
+    sheet.put(owner, { x: walls.right + 2 * GAP_PX + owner.width / 2, y: walls.bottom - owner.height });
   values.forEach((value, i) => {
     const [piece, valueX] = [pieceOf(value), box.left + (i + 0.5) * valuePx];
     const { bottom } = sheet.put(piece, { x: valueX, y: box.top + GAP_PX + piece.height / 2 });

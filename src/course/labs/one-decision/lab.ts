@@ -148,7 +148,7 @@ export default {
     },
     { label: 'Pull your leader’s plug, and elect another', cue: () => 'unplug', until: hasReplacedLeader },
     {
-      label: 'All are plugged in again, but a wall cuts four off from their leader',
+      label: 'A wall cuts four off from their leader, so they elect another',
       cue: sideFor,
       until: (group) =>
         group.every(({ reported }) => reported.side) && settledLeaderOf(largeSideOf(group)) !== undefined,

@@ -71,7 +71,8 @@ function liveRow(players: PlayerGroup<LabTypes>): SeatRow {
   const toneOf = (id: NodeId | null | undefined) =>
     (['blue', 'pink'] as const)[rivals.findIndex((rival) => rival.id === id)];
   const [left, right] = rivals.map((rival): Thing => {
-    const [{ id }, { voters = [] }] = [rival, rival.reported];
+    const { id } = rival;
+    const { voters = [] } = rival.reported;
     // A vote is reported by both of its ends, and either may be first. The deciding one only counts once it's there.
     const given = players.filter(({ reported }) => reported.term === term && reported.votedFor === id);
     const length = Math.max(Math.min(given.length, isCandidate(rival) ? MAJORITY - 1 : GROUP_SIZE), voters.length);
@@ -104,7 +105,7 @@ function keyTo(rows: readonly SeatRow[], isBooking: boolean): Words {
     return say`Grey crown: it has been replaced, but doesn’t know.`;
   if (isBooking) return say`A booking needs the OK of ${MAJORITY} of all ${GROUP_SIZE}.`;
   return rows.some(({ wallBefore }) => wallBefore)
-    ? say`The four now sit on the left, and elect another.`
+    ? say`All plugs are back in, and the four sit on the left.`
     : say`Voters take their candidate’s colour. After a tie, you vote again.`;
 }
 
@@ -161,7 +162,7 @@ export const briefing: readonly Slide[] = [
           ],
           arrows: VOTERS.map(({ id, tone }) => ({ from: id, to: tone, carries: { sign: 'yes', tone } })),
         },
-        verdict: { says: say`Each votes for itself, too. 4 of 7 win` },
+        verdict: { says: say`A candidate’s own vote counts, too` },
       },
     ],
   },

@@ -170,37 +170,6 @@ function overlapSlide({ players }: GroupFacts): Slide {
   };
 }
 
-/** Raft's election restriction: a node doesn't vote for a candidate whose log is behind its own. */
-function secondBusSlide(group: GroupFacts, { leader }: Support): Slide {
-  const voters = sidesOf(group)
-    .actors.slice(0, MAJORITY)
-    .filter(({ id }) => id !== leader);
-  const knows = (id: string) => id === voters.at(-1)!.id;
-  const picture: StagePicture = {
-    kind: 'stage',
-    rows: [
-      [{ id: leader, isCandidate: true, thinks: say`No bus yet` }],
-      voters.map(({ id }) => ({ id, thinks: knows(id) ? say`We have a bus!` : undefined })),
-    ],
-    arrows: voters.map(({ id }) => ({
-      from: id,
-      to: leader,
-      carries: knows(id) ? { sign: 'no', text: say`no vote`, tone: 'bad' } : VOTE,
-    })),
-  };
-  return {
-    says: say`Could a new leader book a second bus? No: four said OK to the first, so any four include one of them.`,
-    panels: [
-      {
-        isImagined: true,
-        title: say`you had booked before the wall`,
-        picture,
-        verdict: { says: say`Only a node that knows can win`, tone: 'good' },
-      },
-    ],
-  };
-}
-
 /** Empty unless both sides had a leader that tried to book, and all went by the rules. */
 function slidesAbout(group: GroupFacts): Slide[] {
   const { elections, large, small } = group;
@@ -211,7 +180,6 @@ function slidesAbout(group: GroupFacts): Slide[] {
     ...slidesBeforeWall(group, old),
     ...wallSlides(group, large, small, [old, latest]),
     ...healingSlides(group, old, latest),
-    secondBusSlide(group, large),
   ];
 }
 

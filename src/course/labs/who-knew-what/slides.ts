@@ -19,7 +19,7 @@ function timeSlide({ earlier, informed, uninformed, readInstead }: Example): Sli
     says: say`${who(informed.by)} and ${who(uninformed.by)} both wrote again after the blue note, but only one had got it. Later doesn’t mean informed.`,
     panels: [
       {
-        title: say`Before any second note was read`,
+        title: say`These two notes travelled at the same time`,
         picture: {
           kind: 'time',
           until: 3,
