@@ -20,7 +20,6 @@ import {
   type Support,
 } from './facts.ts';
 import { GROUP_SIZE, type LabTypes, MAJORITY } from './raft.ts';
-import { counted } from '../../../lesson/lab-kit/wording.ts';
 
 type SeatRow = SeatsPicture['rows'][number];
 
@@ -92,7 +91,7 @@ function liveRow(players: PlayerGroup<LabTypes>): SeatRow {
 
   const { large, small } = groupFactsOf(players);
   const progressOf = (support: Support | undefined): Thing | undefined =>
-    support && (hasMajority(support) ? BOOKED : { text: [counted(support.supporters.length, 'OK')] });
+    support && (hasMajority(support) ? BOOKED : { text: say`OK: ${support.supporters.length}` });
   const row = { ...walledRow(players, seated(players, drawn)), left: progressOf(large) };
   return players.some(({ reported }) => reported.cue !== 'heal')
     ? { ...row, right: progressOf(small) }
