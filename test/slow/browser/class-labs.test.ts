@@ -11,7 +11,7 @@ import { press, button } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, HIDING, STUDENT, TEACHER, LAB } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
-import { DEFAULT_TASK, isClassLabKey, sideOf, fieldKey } from '#src/lesson/lab-kit/class-play.ts';
+import { isClassLabKey, sideOf, fieldKey } from '#src/lesson/lab-kit/class-play.ts';
 import type { Side } from '#src/room/activity/class-round.ts';
 import { classRoundOn, clickThrough, draws, misfitsOn, slideOn } from '../../support/tabs/class-labs.ts';
 import { startRound } from '../../support/tabs/played-lab.ts';
@@ -236,7 +236,7 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
     expect(Object.values(round.sides)).toContainEqual([pupils[0]!.id]);
     const { page } = pupils.find(({ id }) => sideOf(round, id) === 'blue')!;
     await sees(page, 'own-side-blue');
-    await page.getByRole('textbox', { name: DEFAULT_TASK }).fill('tent');
+    await page.getByRole('textbox', { name: TASK }).fill('tent');
     await press(page, BOARD.add);
     await says('tent');
     await draws(await classroom.replay(projector), 'blue side: ‘tent’');
