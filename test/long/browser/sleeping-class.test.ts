@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { UNREADABLE_RESULT } from '#client/session/loading/guarded-lab.ts';
-import { TEAM_LABS } from '#src/course/contents.ts';
+import { labNamed, TEAM_LABS } from '#src/course/contents.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
-import { Classroom } from '../../support/tabs/classroom.ts';
+import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf, openLabOf, playToTheEnd, startRound } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -18,6 +18,7 @@ const LAB_MS = 300_000;
 describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one who falls asleep in the middle', () => {
   let classroom: Classroom;
   let teacher: Teacher;
+  let classmates: Student[];
   const phones = new Map<NodeId, Phone>();
 
   const untilAsleep = (count: number) =>
@@ -31,6 +32,18 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
       { what: `${count} sleepers`, deadlineMs: 60_000 },
     );
 
+  /**
+   * Opening a lab may found Raft, whose first members are the few that answer first. If those all fall asleep within two
+   * seconds, no majority is left, however many others are awake. A real class reads the question meanwhile.
+   */
+  async function untilAllAreMembers(): Promise<void> {
+    for (const student of [...classmates, ...[...phones.values()].map((phone) => phone.student)])
+      await student.until(
+        'a vote in Raft',
+        ({ election }) => election.state().leader !== null && election.state().role !== 'learner',
+      );
+  }
+
   beforeAll(async () => {
     classroom = await Classroom.open({ isInsecure: true });
     teacher = new Teacher(await classroom.teach());
@@ -40,7 +53,7 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
       await phone.student.is('joined');
       phones.set((await phone.student.call('self')).id!, phone);
     }
-    await teacher.classmates(SIMULATED);
+    classmates = await teacher.classmates(SIMULATED);
   });
   afterAll(() => classroom?.close());
 
@@ -51,6 +64,7 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
     await untilAsleep(0);
     await teacher.callConsole('open', [name]);
     await teacher.callConsole('next', []);
+    if ((await labNamed(name))!.uses?.tree) await untilAllAreMembers();
     for (const [, phone] of sleepers) await phone.freeze();
     await untilAsleep(sleepers.length);
     await startRound(teacher);

@@ -129,6 +129,8 @@ describe('in a class of five', () => {
       const rest = students.filter((_, i) => ids[i] !== leader);
       const victim = students[ids.indexOf(leader)]!;
       await victim.call('crash');
+      // The new leader at once begins a configuration without the victim, which has to elect a leader again.
+      await new ElectingTabs(rest).voting();
       await tabs.agree(rest);
       expect(await get(rest[0]!, 'raft')).toMatchObject({ ok: true, value: name });
       await victim.call('restart');
