@@ -34,17 +34,19 @@ const CONCEPT: Concept = {
   href: 'https://automerge.org/docs/reference/documents/conflicts/',
 };
 
-const ENGINE_NAMES = { lww: 'Last write wins', crdt: 'Netsplit’s own CRDT', ...LIBRARY_NAMES };
+const ENGINE_NAMES = { lww: 'Last write wins', crdt: 'Our own library', ...LIBRARY_NAMES };
+
+const ADD_WINS = say`Adding wins: blue hadn’t seen pink’s edit`;
 
 /** How each engine resolves a concurrent removal and addition of a thing, and two writes of the captain. */
 const RULES = {
-  lww: { thing: say`The later time wins`, captain: say`The later time wins` },
-  crdt: { thing: say`Adding wins`, captain: say`All stay, until somebody chooses` },
-  yjs: { thing: say`Adding wins`, captain: say`An arbitrary pick, the same on every phone` },
-  automerge: { thing: say`Adding wins`, captain: say`It picks one, and also stores the rest` },
+  lww: { thing: say`The later timestamp wins`, captain: say`The later timestamp wins` },
+  crdt: { thing: ADD_WINS, captain: say`All stay, until somebody chooses` },
+  yjs: { thing: ADD_WINS, captain: say`It keeps an arbitrary one, the same on every phone` },
+  automerge: { thing: ADD_WINS, captain: say`It keeps all. An app shows one, or lets you choose` },
   loro: {
-    thing: say`The edit with the longer past wins. Ids break ties`,
-    captain: say`The edit with the longer past wins. Ids break ties`,
+    thing: say`Either can win, but the same on every phone`,
+    captain: say`It keeps one, too, by a rule of its own`,
   },
 };
 
@@ -250,8 +252,8 @@ function tellOne(
 const [ADA, BEN] = [madeUp('blue', 'Captain Ada'), madeUp('pink', 'Captain Ben')];
 const APP: Panel = {
   isImagined: true,
-  title: say`an app uses Automerge`,
-  picture: listsOf([listOf(say`Every copy shows`, ADA), listOf(say`The app can offer`, [...ADA, ...BEN])]),
+  title: say`an app asks for all captains`,
+  picture: listsOf([listOf(say`Yjs has one`, ADA), listOf(say`Automerge has both`, [...ADA, ...BEN])]),
 };
 
 const classPlay: ClassPlay<DisputeFacts> = {

@@ -177,7 +177,7 @@ function checkDispute(mesh: TwoSidedClass, before: ReadonlySet<Edit>): void {
       hasThing: latestOf(all.filter(isOfThing))?.action.do === 'add',
       captains: named.length > 0 ? [latestOf(named)!.author.node] : [],
     },
-    'Netsplit’s own CRDT': {
+    'Our own library': {
       hasThing: unreplaced(additions, doing('remove')).length > 0,
       captains: unreplaced(named, named).map(({ author }) => author.node),
     },

@@ -51,7 +51,7 @@ export const pictures: Pictures<LabTypes> = {
   legend: [
     { sign: 'letter', text: say`a message` },
     { ...IN_DOUBT, text: say`said yes, and waits` },
-    { sign: 'yes', text: say`knows the outcome` },
+    { sign: 'yes', text: say`has stopped waiting` },
   ],
   actorOf: ({ id, indexInGroup, isUp, reported }) => {
     if (indexInGroup === 0) return coordinator(id, isUp);

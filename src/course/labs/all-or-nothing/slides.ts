@@ -136,8 +136,11 @@ function tellEnd(facts: CommitFacts, parts: Parts): Slide {
     tone: payerCount === count ? 'good' : 'bad',
   };
   const panels = [{ picture: stageOf(facts, row, informed, arrows, isBack), verdict }];
-  if (backedOut.includes(witness))
-    return { says: say`${name} got tired of waiting, and backed out. That broke ‘all or nothing’.`, panels };
+  if (backedOut.includes(witness)) {
+    const haveOthersPaid = parts.neighbours.some(({ reported }) => reported.didCommit);
+    const others = haveOthersPaid ? say` Others waited, heard ‘pay!’ in the end, and paid.` : [];
+    return { says: say`${name} got tired of waiting, and backed out.${others} That broke ‘all or nothing’.`, panels };
+  }
   if (!witness.reported.didCommit)
     return {
       says: say`${who(leader)} came back, but had forgotten its decision. So it told the others not to pay.`,

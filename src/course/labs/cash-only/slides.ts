@@ -33,7 +33,7 @@ function cascade(facts: ShopFacts): Slide[] {
       panels: [shop(facts, [WORKS, WORKS], [STUCK])],
     },
     {
-      says: say`The next card blocked the second till. Now all customers depended on the last one, until a third card came.`,
+      says: say`The next card blocked the second till. Now all customers depended on the last one.`,
       panels: [shop(facts, [WORKS], [STUCK, STUCK])],
     },
     {

@@ -84,11 +84,12 @@ export const pictures: Pictures<LabTypes> = {
   },
   // Messages on the projector would give the present fault away, so it only shows the one before.
   ofClass([players, ...otherTeams]) {
-    const last = players.findLast(({ reported }) => reported.lastFallacy)?.reported.lastFallacy;
+    const { lastFallacy: last, revealedCount = 1 } =
+      players.findLast(({ reported }) => reported.lastFallacy)?.reported ?? {};
     const key =
       otherTeams.length > 0
-        ? say`In blue: the last fault revealed to ${who(players[0].id)}’s team`
-        : say`In blue: the last fault revealed to you`;
+        ? say`In blue: what fault ${revealedCount} was in ${who(players[0].id)}’s team`
+        : say`In blue: what fault ${revealedCount} was`;
     return [
       {
         title: last ? key : say`The network has another fault each time you fetch. Which of these?`,

@@ -199,8 +199,8 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
       host.report({ guessCount, rightGuessCount });
       host.report({ revealedCount, lastFallacy: fallacy, currentGuess: null, itemCount: 0 });
       if (fallacy === 'bandwidth') host.report({ lowBandwidthSeconds: seconds });
-      // After a reload, this customer no longer knows how long the list took.
-      if (fallacy !== 'latency' || seconds === 0) return answer({});
+      // After a reload, this customer no longer knows how long the list took. And the second shop's links aren't slow.
+      if (fallacy !== 'latency' || seconds === 0 || shopIndex === 1) return answer({});
       host.report({ highLatencySeconds: seconds, arrivalsMs });
       // The links keep this round's fault until everyone has answered, so the comparison has the same latency.
       compareBatches(() => answer({}));

@@ -3,7 +3,7 @@ import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { ChartPicture, Panel, Slide } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import type { Fetch, LatencyFacts } from './facts.ts';
-import { ITEM_COUNT, type LabTypes } from './fallacies.ts';
+import { ITEM_COUNT, LATENCY_MS, type LabTypes } from './fallacies.ts';
 import { FIRST_REQUESTS, request, roundTrips, THE_REST, allEight } from './pictures.ts';
 
 const rounded = (seconds: number, digits: number) => Number(seconds.toFixed(digits));
@@ -28,7 +28,7 @@ export function tell({ shop, typical }: LatencyFacts): Slide[] {
   const tripSeconds = rounded(oneByOneSeconds / ITEM_COUNT, 3);
   const oneByOne: Panel = {
     picture: roundTrips(shop, { id, holds: [THE_REST] }, FIRST_REQUESTS, say`≈ ${tripSeconds} s`),
-    title: say`Each wait: two trips, plus the devices’ own time`,
+    title: say`Each wait: 2 × ${LATENCY_MS / 1_000} s, plus the devices’ own time`,
     verdict: { says: say`${ITEM_COUNT} round trips: ${rounded(oneByOneSeconds, 1)} s`, tone: 'bad' },
   };
   const atOnce: Panel = {

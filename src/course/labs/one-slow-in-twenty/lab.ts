@@ -32,7 +32,7 @@ function question(settings: LabTypes['settings'], size: number): Question {
 }
 
 const STEERED_STEP: ScriptStep<LabTypes> = {
-  label: 'Part two: pick one request to answer slowly',
+  label: 'A second game: pick a request to be slow in',
   until: ([asker]) => asker.reported.slowExtraCount !== undefined,
 };
 
@@ -72,7 +72,7 @@ export default {
   },
   script: ({ extraRequests }) => [
     {
-      label: `Part one: one of you asks everyone, ${TOTAL_REQUESTS} times`,
+      label: `One of you asks everyone, ${TOTAL_REQUESTS} times`,
       until: ([asker]) => asker.reported.requestCount === TOTAL_REQUESTS,
     },
     ...(extraRequests > 0 ? [STEERED_STEP] : []),

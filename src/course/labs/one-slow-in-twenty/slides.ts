@@ -1,7 +1,7 @@
 import { type Concept, type PlayerView, sumOf } from '../../../lesson/lab-kit/lab.ts';
 import { atMost, ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import type { Actor, Arrow, ChartPicture, Panel, Slide } from '../../../room/slides/slide.ts';
+import type { Actor, Arrow, ChartPicture, Panel, Slide, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { type LabTypes, SLOW_MS, SLOW_THRESHOLD_MS, TOTAL_REQUESTS } from './ask-all.ts';
 import { type MeasuredRequest, roundedPercent, type TailFacts, waitChance } from './facts.ts';
@@ -142,22 +142,34 @@ function atScale({ players: [asker], settings }: TailFacts): Panel {
 function pauses({ players: [asker, ...repliers], settings }: TailFacts): Slide[] {
   const { slowExtraCount, skipsLast } = asker.reported;
   if (slowExtraCount === undefined) return [];
+  const requestThing = (number: number, slowCount: number): Thing =>
+    skipsLast && slowCount === 1
+      ? { text: say`slow in request ${number}, but not waited for`, tone: 'good' }
+      : { text: say`slow in request ${number}`, tone: slowCount > 0 ? 'bad' : undefined };
   const tallyIf = (requestOf: (replier: PlayerView<LabTypes>) => number | undefined): Panel['picture'] => ({
     kind: 'tally',
     rows: Array.from({ length: settings.extraRequests }, (_, i) => {
       const groups = repliers.filter((replier) => requestOf(replier) === i + 1).map(({ id }) => [id]);
-      return { of: { text: say`slow in request ${i + 1}`, tone: groups.length > 0 ? 'bad' : undefined }, groups };
+      return { of: requestThing(i + 1, groups.length), groups };
     }),
   });
+  const picked: Panel = {
+    title: say`What you picked`,
+    picture: tallyIf(({ reported }) => reported.pausesAt),
+    verdict: { says: say`You held up ${slowExtraCount} of ${settings.extraRequests} requests` },
+  };
+  if (skipsLast)
+    return [
+      {
+        says: say`A second game: each of you picked a request to be slow in. ${who(asker.id)} chose to do without one reply, but still needed all others.`,
+        panels: [picked],
+      },
+    ];
   return [
     {
-      says: say`In part two, each had to be slow once. If every reply is needed, it’s best that all are slow at the same time.`,
+      says: say`A second game: each of you picked a request to be slow in. It’s best if all pick the same one.`,
       panels: [
-        {
-          title: skipsLast ? say`Your asker chose to skip the last reply` : say`What you picked`,
-          picture: tallyIf(({ reported }) => reported.pausesAt),
-          verdict: { says: say`You held up ${slowExtraCount} of ${settings.extraRequests} requests` },
-        },
+        picked,
         {
           isImagined: true,
           title: say`all pick the same`,

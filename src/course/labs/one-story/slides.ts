@@ -15,7 +15,7 @@ const DOT_COUNT = 20;
 const TITLES = {
   text: say`Whole text`,
   paragraph: say`By paragraph`,
-  letter: say`By letter`,
+  letter: say`Insert only`,
 };
 
 function lossPanel(players: PlayerGroup<LabTypes>, ...units: WriteUnit[]): Panel {
@@ -59,15 +59,15 @@ export function tell({ players, loss }: TypingFacts): Slide[] {
       panels: [saves],
     },
     {
-      says: say`${who(loss.rival)}’s save was the later one, so it replaced the whole text, ${who(loss.by)}’s words included.`,
+      says: say`${who(loss.rival)}’s save was the later one, so it replaced the whole text, and erased ${who(loss.by)}’s words.`,
       panels: [saves, merged],
     },
     {
-      says: say`Why not save just one paragraph? With smaller pieces, or finer ‘granularity’, fewer edits collide.`,
+      says: say`Why not save just one paragraph? Then only edits in the same paragraph collide. A piece’s size is its ‘granularity’.`,
       panels: [lossPanel(players, 'text', 'paragraph')],
     },
     {
-      says: say`Or replace nothing, and only insert the new letters between their neighbours. A ‘CRDT’ for text does that.`,
+      says: say`Or replace nothing, and only insert each person’s new letters. Your phones did that, too, with a ‘CRDT’ for text.`,
       panels: [
         insertions,
         afterMerge([box(say`The story`, [OLD_TEXT, rivalEdit, words])], { says: say`Both are kept`, tone: 'good' }),

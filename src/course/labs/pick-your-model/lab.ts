@@ -43,7 +43,7 @@ const FAILURE_TEXTS: { readonly [name in Assumptions['failures']]: string } = {
 const RULES: { readonly [name in Assumptions['algorithm']]: string } = {
   'Naive election': 'Whoever hears no leader in time takes over.',
   'Bully election': 'In the bully election, a node takes the lead if no higher id replies in time.',
-  Raft: 'In Raft, each node has one vote, and a majority wins. If that takes too long, they hold a new election, with a winner of its own.',
+  Raft: 'With ‘Raft’, servers elect a leader. Each has one vote, and a majority wins. If that takes too long, they hold a new election.',
   Paxos:
     'In Paxos, a majority chooses a value, and its nodes must remember it. Assume that random waits end every tie.',
   'Two-phase commit': 'In two-phase commit, one coordinator decides, and all who voted yes keep asking it.',

@@ -25,7 +25,11 @@ export function promises({ algorithm }: Assumptions, ofSafety: Thing[] = [], ofL
   return {
     kind: 'lists',
     lists: [
-      { title: say`Safety`, things: [{ text: [bad] }, ...ofSafety], moreCount: 0 },
+      {
+        title: algorithm === 'Raft' ? say`Safety, per election` : say`Safety`,
+        things: [{ text: [bad] }, ...ofSafety],
+        moreCount: 0,
+      },
       { title: say`Liveness`, things: [{ text: [good] }, ...ofLiveness], moreCount: 0 },
     ],
   };

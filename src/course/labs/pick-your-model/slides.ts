@@ -51,24 +51,35 @@ function momentSlides({ rows, moments, arrows }: Timeline): Slide[] {
   });
 }
 
-/** A candidate gives up at `givesUpAt`, of 10, and its request arrives after that. */
-const lateRequest = (candidate: string, voter: string, givesUpAt: number): Panel['picture'] => ({
-  kind: 'time',
-  until: 10,
-  lanes: [
-    {
-      actor: server(candidate),
-      spans: [
-        { from: 0, to: givesUpAt, thing: { text: say`waits for votes` } },
-        { from: givesUpAt, to: 10, thing: { text: say`starts over`, tone: 'bad' } },
-      ],
-    },
-    { actor: server(voter), spans: [], events: [{ at: givesUpAt + 2, thing: { text: say`too late` } }] },
-  ],
-  arrows: [
-    { from: candidate, to: voter, carries: { sign: 'hand', text: [VOTE_REQUEST] }, at: 0.2, arrivesAt: givesUpAt + 2 },
-  ],
-});
+/** A candidate gives up at each of these times, of 10, and each of its requests arrives after that. */
+function lateRequests(candidate: string, voter: string, givesUpAt: readonly number[]): Panel['picture'] {
+  const elections = givesUpAt.map((to, i) => ({ from: givesUpAt[i - 1] ?? 0, to, arrivesAt: to + 1 }));
+  const waits = elections.map(({ from, to }, i) => ({
+    from,
+    to,
+    thing: { text: i === 0 ? say`waits` : say`starts over, and waits longer` },
+  }));
+  const lastTry: Thing = { text: elections.length === 1 ? say`starts over` : say`and so on`, tone: 'bad' };
+  return {
+    kind: 'time',
+    until: 10,
+    lanes: [
+      { actor: server(candidate), spans: [...waits, { from: givesUpAt.at(-1) ?? 0, to: 10, thing: lastTry }] },
+      {
+        actor: server(voter),
+        spans: [],
+        events: elections.map(({ arrivesAt }) => ({ at: arrivesAt, thing: { text: say`too late` } })),
+      },
+    ],
+    arrows: elections.map(({ from, arrivesAt }) => ({
+      from: candidate,
+      to: voter,
+      carries: { sign: 'hand', text: [VOTE_REQUEST] },
+      at: from + 0.2,
+      arrivesAt,
+    })),
+  };
+}
 
 const ONE_VOTE: Slide = {
   says: say`But an election never has two winners. Each would need 2 of the 3 votes, and a node only has one.`,
@@ -101,17 +112,20 @@ function electionSlides({ rows, arrows }: Timeline): Slide[] | null {
     {
       says: say`The simulator held messages up on purpose. ${[candidate]} asked for votes, gave up waiting, and started over.`,
       panels: [
-        { title: say`One of those runs. Only one of the voters is drawn`, picture: lateRequest(candidate, voter, 4) },
+        {
+          title: say`One of those runs. Only one of the voters is drawn`,
+          picture: lateRequests(candidate, voter, [5]),
+        },
       ],
     },
     {
-      says: say`Why not wait longer? Messages may be later still. And you can’t wait for ever: a voter may have crashed.`,
+      says: say`Why not wait longer? Messages may be later still, every time. Then there is never a leader.`,
       panels: [
         {
           isImagined: true,
-          title: say`it waits longer`,
-          picture: lateRequest(candidate, voter, 7),
-          verdict: { says: say`However long it waits, that may be too short`, tone: 'bad' },
+          title: say`it waits longer each time`,
+          picture: lateRequests(candidate, voter, [2.5, 7.5]),
+          verdict: { says: say`Nor can it wait for ever: the missing vote may never come`, tone: 'bad' },
         },
       ],
     },

@@ -14,27 +14,28 @@ const neverTold = (missed: NewsFacts['missed']): SpreadPicture['missed'] => ({
   actors: missed.map(({ id }) => ({ id })),
 });
 
-function spreadSlide({ players, hearers, missed }: NewsFacts): Slide {
+function arrangedMissText(missed: NewsFacts['missed']): Words | undefined {
+  const leftOut = missed.find(({ secret }) => secret.isLeftOut);
+  return leftOut && say`To be sure of a miss, we let nobody tell ${who(leftOut.id)}`;
+}
+
+function spreadSlide({ players, hearers, missed }: NewsFacts, { isOnlySlide = false } = {}): Slide {
   const reached = treeOf(hearers);
   if (missed.length === 0)
     return {
       says: say`This time, telling reached all ${players.length} nodes. That was luck.`,
       panels: [{ picture: { kind: 'spread', reached } }],
     };
-  const leftOut = missed.find(({ secret }) => secret.isLeftOut);
+  // If chance has missed others, too, the arranged miss can wait for the slide on asking.
+  const arrangedMiss = missed.length === 1 || isOnlySlide ? arrangedMissText(missed) : undefined;
   return {
     says: hasDiedOut(players)
-      ? say`The news reached ${hearers.length} of ${players.length} nodes, and then it died out.`
+      ? say`By telling alone, the news reached ${hearers.length} of ${players.length} nodes, and then it died out.`
       : say`The news had reached ${hearers.length} of ${players.length} nodes when the round was ended.`,
     panels: [
       {
         title: say`Part one: who told whom first`,
-        verdict: leftOut && {
-          says:
-            missed.length > 1
-              ? say`Bad luck. Only ${who(leftOut.id)}’s miss was arranged`
-              : say`To be sure of a miss, we let nobody tell ${who(leftOut.id)}`,
-        },
+        verdict: arrangedMiss && { says: arrangedMiss },
         picture: { kind: 'spread', reached, missed: neverTold(missed) },
       },
     ],
@@ -91,12 +92,13 @@ function askingSlide({ players, missed }: NewsFacts): Slide | null {
   }
   const shown = pairs.slice(0, MAX_ASKERS_SHOWN);
   if (shown.length === 0) return null;
+  const example = shown.length < missed.length ? say`For example` : undefined;
   const knowingCount = players.filter(hasNews).length;
   return {
     says: say`So in part two, nodes also asked for news. The more nodes know, the likelier a neighbour has it.`,
     panels: [
       {
-        title: shown.length < missed.length ? say`For example` : undefined,
+        title: (missed.length > 1 && arrangedMissText(missed)) || example,
         picture: {
           kind: 'stage',
           rows: [
@@ -162,7 +164,7 @@ const SERVERS: Panel = {
 
 export function tell(facts: NewsFacts): Slide[] {
   const asking = askingSlide(facts);
-  if (!asking) return [spreadSlide(facts)];
+  if (!asking) return [spreadSlide(facts, { isOnlySlide: true })];
   return [
     spreadSlide(facts),
     ...oldNewsSlides(facts),

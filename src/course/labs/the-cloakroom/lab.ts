@@ -86,7 +86,7 @@ export default {
       until: (players) => players.every(({ reported }) => reported.initialCount !== undefined),
     },
     {
-      label: 'One of you goes home',
+      label: 'In each team, one goes home',
       until: (players) => players.every(({ reported }) => reported.movedCount !== undefined),
     },
     {

@@ -102,11 +102,11 @@ function ringObjection(ring: Ring, leaver: NodeId): Slide[] {
   const coats = coatsOf(ring, leaver);
   return [
     {
-      says: say`Must so many move? No. Scatter coats and people on a ring, and give each coat to the next person clockwise.`,
+      says: say`Must so many move? No. Give coats and people random places on a ring. The next person clockwise keeps a coat.`,
       panels: [
         imagined(
           ringPanel(ring, leaver, 'blue'),
-          say`Small dots are coats. By this rule, ${who(leaver)} gets ${inWords(coats)}`,
+          say`Small dots are coats. By chance, ${who(leaver)}’s stretch has ${inWords(coats)}`,
         ),
       ],
     },
@@ -115,7 +115,7 @@ function ringObjection(ring: Ring, leaver: NodeId): Slide[] {
       panels: [
         imagined(
           ringPanel(withoutNode(ring, leaver), successor, 'blue', coats),
-          say`All other coats stay where they are`,
+          say`Moved: ${inWords(coats)}, and none of them needlessly`,
         ),
       ],
     },
@@ -139,7 +139,7 @@ function remainderSlides(facts: CloakroomFacts, leaver: NodeId, imagine: Imagine
       panels: [dividedBy(group.length, [keeperOf(from, coatWith(ticket)), keeperOf(to), { id: leaver }])],
     },
     {
-      says: say`With ${group.length - 1} of you, its remainder changed, as most did. Moving coats to their new keepers is rebalancing.`,
+      says: say`With ${group.length - 1} of you, its remainder changed. Only one number in ${group.length} keeps its remainder, so most coats moved: ‘rebalancing’.`,
       panels: [
         dividedBy(group.length - 1, [keeperOf(from), keeperOf(to), { id: leaver, holds: [GONE] }], {
           from,

@@ -55,7 +55,8 @@ export function tell({ players, buyers, settings }: SeatFacts): Slide[] {
       says: say`${who(first.id)} and ${who(second.id)} were cut off from each other, so each saw a free seat, and booked it.`,
       panels: [
         {
-          title: otherCount > 0 ? say`The other buyers hadn’t heard of a booking yet, either` : undefined,
+          verdict:
+            otherCount > 0 ? { says: say`Others did the same, before news of a booking had reached them` } : undefined,
           picture: stage(
             holders.map((holder) => ({ ...holder, thinks: say`It’s free!` })),
             second.id,
@@ -78,11 +79,11 @@ export function tell({ players, buyers, settings }: SeatFacts): Slide[] {
 }
 
 const CURE_SLIDE: Slide = {
-  says: say`One cure: each node backs one buyer, and a ‘yes’ takes more than half of all nodes. Two buyers can’t both get that.`,
+  says: say`One cure: each phone votes for one buyer, and a ‘yes’ takes more than half of all votes. Two buyers can’t both get that.`,
   panels: [
     {
       isImagined: true,
-      title: say`seven nodes are split, and both buyers ask first`,
+      title: say`a team of seven is split, and both buyers ask first`,
       picture: {
         kind: 'stage',
         rows: [
@@ -95,8 +96,8 @@ const CURE_SLIDE: Slide = {
         ],
         wallBefore: 'far',
         arrows: [
-          { from: 'most', to: 'near', carries: { text: say`agreed` } },
-          { from: 'few', to: 'far', carries: { text: say`too few` } },
+          { from: 'most', to: 'near', carries: { text: say`5 votes` } },
+          { from: 'few', to: 'far', carries: { text: say`2 votes` } },
         ],
       },
     },
@@ -121,6 +122,12 @@ function raftSlide(
   // A node that found a way around the wall would contradict the slide.
   const cutOff = shown.filter(({ id }) => apart === 'everybody' || sideWith(true).includes(id));
   if (cutOff.some(({ reported: { raftWaitMs = 0 } }) => raftWaitMs < SPLIT_LINGERS_MS)) return [];
+  // The majority may have had to elect a leader first, and then it has waited just as long.
+  const waitOf = ({ reported }: PlayerView<LabTypes>) => Math.round((reported.raftWaitMs ?? 0) / 1_000);
+  const wasMajorityQuicker = shown.every(
+    (player) => cutOff.includes(player) || cutOff.every((other) => waitOf(player) < waitOf(other)),
+  );
+  const price = wasMajorityQuicker ? say`those who were cut off waited until the wall fell` : say`asking takes time`;
   const sides: StagePicture = {
     ...stage(actors),
     hulls: [
@@ -130,12 +137,12 @@ function raftSlide(
   };
   const panel: Panel = {
     title: say`The same taps, but a majority decided`,
-    picture: apart === 'everybody' ? stage(actors) : sides,
+    picture: apart === 'everybody' || !wasMajorityQuicker ? stage(actors) : sides,
     verdict: { says: say`Sold once: to the first whom a majority confirmed`, tone: 'good' },
   };
   return [
     {
-      says: say`Your nodes tried that cure, too, in the background. Its price: those who were cut off waited until the wall fell.`,
+      says: say`Your phones also asked a majority about each tap. That sold the seat once, but ${price}.`,
       panels: [panel],
     },
   ];

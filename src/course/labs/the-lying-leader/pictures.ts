@@ -10,7 +10,7 @@ export const voteThing = ({ phase, dish }: Pick<Vote, 'phase' | 'dish'>): Thing 
   phase === 'propose' ? dishThing(dish) : { sign: phase === 'prepare' ? 'hand' : 'yes', ...dishThing(dish) };
 
 /** A new leader's first message has the signed votes for whatever was prepared. */
-export const VOTES_SO_FAR: Thing = { sign: 'yes', text: say`the votes so far` };
+export const SIGNED_VOTES: Thing = { sign: 'yes', text: say`signed votes` };
 
 export const pictures: Pictures<LabTypes> = {
   setUp({ leader }) {
@@ -49,7 +49,7 @@ export const pictures: Pictures<LabTypes> = {
       const body = bodyIfType(message, phase);
       if (body) return voteThing({ phase, dish: dishOf(body.order) });
     }
-    if (message.type === 'lead') return VOTES_SO_FAR;
+    if (message.type === 'lead') return SIGNED_VOTES;
     return message.type === 'change' ? { sign: 'wait', text: say`Too slow!` } : null;
   },
 };

@@ -5,7 +5,7 @@ import { say, who, type Words } from '../../../room/slides/words.ts';
 import { type GroupFacts, onMenu, type PbftFacts, type Vote } from './facts.ts';
 import { honestReplicas, listOf } from './lists.ts';
 import { GROUP_SIZE, type LabTypes, LIARS_DISH, type Lie } from './messages.ts';
-import { dishThing, VOTES_SO_FAR, voteThing } from './pictures.ts';
+import { dishThing, SIGNED_VOTES, voteThing } from './pictures.ts';
 
 const QUORUM = GROUP_SIZE - 1;
 
@@ -84,7 +84,25 @@ function handOverPicture(group: GroupFacts, newLeader: string, dish: string): St
   return {
     kind: 'stage',
     rows: [[replacedLiarOf(group), member(newLeader)], followers.map(member)],
-    arrows: followers.map((to) => ({ from: newLeader, to, carries: VOTES_SO_FAR })),
+    arrows: followers.map((to) => ({ from: newLeader, to, carries: SIGNED_VOTES })),
+  };
+}
+
+/** The leader's proposal is also its vote, so each of the others has only seen one of its two. */
+function stuckSlide(group: GroupFacts): Slide {
+  const stories = sortedStories(group);
+  const { from: liar, to: confidant } = stories.at(-1)!;
+  const counters = stories.map(({ to }): Actor => ({
+    id: to,
+    holds: [
+      to === confidant
+        ? { text: say`two for each: stuck`, tone: 'bad' }
+        : { text: say`three for ${[LIARS_DISH]}`, tone: 'pink' },
+    ],
+  }));
+  return {
+    says: say`But each member only got one of ${who(liar)}’s two votes. So they counted differently, and ${who(confidant)} was stuck.`,
+    panels: [{ picture: { ...fanOf(liarOf(group), stories), rows: [[liarOf(group)], counters] } }],
   };
 }
 
@@ -102,9 +120,16 @@ function twoStoriesSlides(group: GroupFacts): Slide[] {
       panels: [votesPanel(group)],
     },
     overlapSlide(group),
+    stuckSlide(group),
     {
-      says: say`${liar} kept lying, so the others made ${who(newLeader)} their leader. It passed on the votes, and all three listed ${[secondDish]}.`,
-      panels: [{ picture: handOverPicture(group, newLeader, secondDish), verdict: SAME_LISTS }],
+      says: say`${liar} held up everybody’s orders, so they replaced it. The new leader gathered the three votes for ${[secondDish]}, and showed them to all.`,
+      panels: [
+        {
+          title: say`Votes are signed, so nobody can forge them`,
+          picture: handOverPicture(group, newLeader, secondDish),
+          verdict: SAME_LISTS,
+        },
+      ],
     },
   ];
 }

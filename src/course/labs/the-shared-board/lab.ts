@@ -55,7 +55,7 @@ export default {
   },
   variants: { 'You’re all cut off from each other': { apart: 'everybody' } },
   question: ({ apart }) => ({
-    setup: `You all edit one board: your team’s list of snacks, its score and its captain’s name. ${apart === 'two sides' ? 'The class is split, and both sides' : 'You’re all cut off from each other, and'} keep writing. Then the copies are merged.`,
+    setup: `You all edit one board, with your team’s list of snacks and its score. ${apart === 'two sides' ? 'The class is split, and both sides' : 'You’re all cut off from each other, and'} keep writing. Then the copies are merged.`,
     question: 'Which way of merging loses some of your snacks or goals?',
     answers: [markedRight(ANSWERS.newest), 'Keeping all versions', 'Merging edit by edit', ANSWERS.none],
   }),

@@ -1,7 +1,7 @@
 import { afterMerge, box, boxes, pill, struckOut, whileCutOff } from '../../../lesson/lab-kit/board-pictures.ts';
 import type { Concept, PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
-import type { Panel, Slide, Thing } from '../../../room/slides/slide.ts';
+import type { Panel, Slide, Thing, Tone } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import type { Addition, SharingFacts } from './facts.ts';
 import type { LabTypes } from './sharing.ts';
@@ -13,7 +13,7 @@ export function tell({ board: { lww, siblings, crdt }, example }: SharingFacts):
   const { lost, kept } = example;
   const [blue, pink] = [pill(lost.snack, 'blue'), pill(kept.snack, 'pink')];
   const apart = whileCutOff([listOf(lost, blue, say`older`), listOf(kept, pink, say`newest`)]);
-  const newest = afterMerge([box(say`The newest list`, [struckOut(blue), pink])], {
+  const newest = afterMerge([box(say`Only ${who(kept.id)}’s list is kept`, [pink])], {
     says: say`${who(lost.id)}’s snack is lost`,
     tone: 'bad',
   });
@@ -22,6 +22,7 @@ export function tell({ board: { lww, siblings, crdt }, example }: SharingFacts):
     picture: boxes([box(say`One version`, [blue]), box(say`Another version`, [pink])]),
     verdict: { says: say`Nothing lost, but no single list` },
   };
+  const editOf = ({ id, snack }: Addition, tone: Tone) => box(say`${who(id)}’s edit: add`, [pill(snack, tone)]);
   const edits = afterMerge([box(say`One list with every edit`, [blue, pink])], {
     says: say`Both snacks are kept`,
     tone: 'good',
@@ -52,8 +53,8 @@ export function tell({ board: { lww, siblings, crdt }, example }: SharingFacts):
       panels: [apart, versions],
     },
     {
-      says: say`A CRDT for lists resolves the conflict edit by edit, so both snacks end up in one list.`,
-      panels: [apart, edits],
+      says: say`Or exchange the edits, not the lists. If the result is the same in whatever order they arrive, that’s a ‘CRDT’.`,
+      panels: [whileCutOff([editOf(lost, 'blue'), editOf(kept, 'pink')]), edits],
     },
     ideaSlide(concept(), allRules),
   ];

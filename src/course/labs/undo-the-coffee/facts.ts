@@ -35,14 +35,21 @@ export interface SagaFacts extends Facts {
 
 export function analyse({ groups, settings, historyOf, learner }: Seen<LabTypes>): SagaFacts {
   const stepCountOf = (team: PlayerGroup<LabTypes>) => countInState(team, settings.refused ? 'undone' : 'done');
+  const arrivedIn = (team: PlayerGroup<LabTypes>) =>
+    historyOf(team).messages.filter(({ arrivesAt }) => arrivesAt !== null);
+  // A slow phone's last messages may not be in the trace yet, and the slides would lack their arrows.
+  const undoCountOf = (team: PlayerGroup<LabTypes>) =>
+    new Set(arrivedIn(team).flatMap(({ type, to }) => (type === 'undo' ? to : []))).size;
+  const isBetter = (a: PlayerGroup<LabTypes>, b: PlayerGroup<LabTypes>) =>
+    (stepCountOf(a) - stepCountOf(b) || undoCountOf(a) - undoCountOf(b)) > 0;
   const team =
     groups.find((group) => group.some(({ id }) => id === learner)) ??
-    groups.reduce((best, group) => (stepCountOf(group) > stepCountOf(best) ? group : best));
+    groups.reduce((best, group) => (isBetter(group, best) ? group : best));
   const afterFailure = groups.some(isHalfDone) ? ANSWERS.kept : ANSWERS.compensated;
   return {
     settings,
     team,
-    arrived: historyOf(team).messages.filter(({ arrivesAt }) => arrivesAt !== null),
+    arrived: arrivedIn(team),
     // Every round shows its first step at once, because the steps are committed one at a time.
     outcome: settings.refused ? afterFailure : ANSWERS.atOnce,
     summary: summaryOf(groups),

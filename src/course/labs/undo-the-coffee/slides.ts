@@ -35,10 +35,10 @@ const halfwaySlide = (facts: SagaFacts, doneCount: number): Slide => ({
 function objection({ team }: SagaFacts): Slide {
   const actors = team.map(({ id }, step): Actor => ({
     ...workerOf(id, step),
-    ...(step === 0 ? { state: 'crashed' } : { holds: [{ sign: 'lock', text: say`locked` }] }),
+    ...(step === 0 ? { state: 'crashed' } : { holds: [{ sign: 'lock', text: say`reserved` }] }),
   }));
   return {
-    says: say`Why not commit all four together? Then each holds a lock until the end, and one crash can block them all.`,
+    says: say`Why not save all four steps together? Then each must keep its part reserved until the desk decides, and the desk may crash.`,
     panels: [
       {
         picture: { kind: 'stage', rows: [actors], arrows: [] },

@@ -33,7 +33,7 @@ function counterSlides(asker: NodeId, answerer: NodeId): Slide[] {
   const asks = lane(asker, 1.5, { text: say`asks: 8`, tone: QUESTION.tone });
   const behind = { at: 0.8, thing: { text: say`counter: 2` } };
   const question = { from: asker, to: answerer, carries: { ...QUESTION, text: say`8` }, at: 1.5 };
-  const receives = { at: 4, thing: { text: say`jumps past 8: 9` } };
+  const receives = { at: 4, thing: { text: say`gets 8, jumps to 9` } };
   const answers = { at: 6.8, thing: { text: say`answers: 10`, tone: ANSWER.tone } };
   const answered: TimePicture = {
     kind: 'time',
@@ -63,13 +63,13 @@ function counterSlides(asker: NodeId, answerer: NodeId): Slide[] {
       ],
     },
     {
-      says: say`Is the lower number always a cause? No: the note has the lower one, but the question knew nothing of it.`,
+      says: say`Is the lower number always a cause? No. Say ${who(answerer)} writes a note: 3 is below 8, but ${who(asker)} never saw it.`,
       panels: [
         {
           picture: unrelated,
           isImagined: true,
           title: say`${who(answerer)} writes before the question arrives`,
-          verdict: { says: say`No chain of messages links the two: they are ‘concurrent’` },
+          verdict: { says: say`Neither could influence the other: that’s called ‘concurrent’` },
         },
       ],
     },
@@ -102,6 +102,17 @@ export function tell({ players, reversal, outcome }: OrderFacts): Slide[] {
     picture: exchange(asker, answerer, say`before`, say`after`),
     verdict: { says: say`The true order, whatever the clocks say`, tone: 'good' },
   };
+  const otherWay: Slide = {
+    says: say`And the answers that ${who(asker)} gave? Its fast clock only made them look later, so they stayed in order.`,
+    panels: [
+      {
+        isImagined: true,
+        title: say`they swap roles`,
+        picture: exchange(answerer, asker, stamp(answer.wallClockMs), stamp(question.wallClockMs)),
+        verdict: { says: say`The answer has the later timestamp`, tone: 'good' },
+      },
+    ],
+  };
   const flags = reversedAnswers(players, 'wallClockReversals');
   return [
     {
@@ -115,6 +126,7 @@ export function tell({ players, reversal, outcome }: OrderFacts): Slide[] {
       says: say`Each stamped by its own clock, and ${who(asker)}’s was ahead. Such a gap between clocks is clock skew.`,
       panels: [byWallClock],
     },
+    ...(outcome === ANSWERS.toFast ? [otherWay] : []),
     {
       says: say`A message proves the order without a clock: it’s sent before it arrives. That’s happens-before.`,
       panels: [byMessage],

@@ -35,9 +35,9 @@ function comparisonSlides(example: Example): Slide[] {
   });
   return [
     {
-      says: say`${reader} wrote its 1st note before it read ${writer}’s. Notes that don’t know of each other are ‘concurrent’.`,
+      says: say`${reader} wrote its 1st note before it read ${writer}’s. Neither note knows of the other: that’s ‘concurrent’, whichever was earlier.`,
       panels: [
-        { picture: timelineOf(example, false), verdict: { says: say`It doesn’t matter which was earlier` } },
+        { picture: timelineOf(example, false), verdict: { says: say`The blue note hadn’t arrived yet` } },
         comparedWith(say`${reader}’s 1st`, uninformed, say`Each lacks the other: concurrent`),
       ],
     },
@@ -45,7 +45,7 @@ function comparisonSlides(example: Example): Slide[] {
       says: say`${reader} wrote its 2nd note after it read ${writer}’s. The vector shows that: it counts the blue note.`,
       panels: [
         { picture: timelineOf(example, true), verdict: { says: say`Written after reading the blue note` } },
-        comparedWith(say`${reader}’s 2nd`, informed, say`Equal or larger everywhere: it had heard`),
+        comparedWith(say`${reader}’s 2nd`, informed, say`It counts all that the blue note counts`),
       ],
     },
   ];

@@ -1,4 +1,4 @@
-import { ITEM_COUNT } from '#src/course/labs/eight-fallacies/fallacies.ts';
+import { ITEM_COUNT, LATENCY_MS } from '#src/course/labs/eight-fallacies/fallacies.ts';
 import type { Panel } from '#src/room/slides/slide.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { are, type Round, tenths, type Traced } from './rules.ts';
@@ -22,6 +22,7 @@ export default {
       [/^≈ N s$/, are(thousandths(total / ITEM_COUNT))],
       [/^N s$/, are(thousandths(singleCallSeconds))],
       [/^N more$/, are(ITEM_COUNT - arrowsIn(panel).length / 2)],
+      [/^Each wait: N × N s/, are(2, LATENCY_MS / 1_000)],
       [/all N items/, are(ITEM_COUNT)],
     ];
   },

@@ -15,6 +15,7 @@ export default {
       [/^Moved needlessly/, are(moved - coatCountIn(ofLeaver))],
       [/^Stayed/, are(10 * size - moved)],
       [/went to N of you/, are(new Set(ofLeaver.map(({ to }) => to)).size)],
+      [/N of you, its remainder changed/, are(divisor, size)],
       [/N of you, its remainder/, are(divisor)],
       [/^remainder N/, ([remainder], [id]) => playerOf(id)!.indexInGroup === remainder],
       [/^coat N/, ([ticket], [id]) => playerOf(id)!.reported.tickets.includes(ticket)],

@@ -5,7 +5,7 @@ import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
 import { NOTHING_IMAGINED, slidesOf } from '#src/lesson/lab-kit/telling.ts';
 import type { Slide } from '#src/room/slides/slide.ts';
-import { actorsIn } from '#src/room/slides/view.ts';
+import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { nameIn, textOf } from '#src/room/slides/words.ts';
 import { castOf, labsWithSlides, tellRound } from '../../../../support/simulated/told-rounds.ts';
 
@@ -70,6 +70,33 @@ test('SLIDE-4 no herd is told of if a slow network has kept the waiting nodes fr
   };
   expect(sentencesOf(slides)).toContain('a whole herd');
   expect(sentencesOf(slidesOf(lab, { ...seen, historyOf }, NOTHING_IMAGINED)!)).not.toContain('a whole herd');
+});
+
+test('the slides don’t say that only the minority waited, if the majority waited just as long', async () => {
+  const lab = (await labNamed('the-last-seat'))!;
+  const { seen, slides } = firstTeamOf(lab);
+  const groups = seen.groups.map((group) =>
+    group.map((player) => ({ ...player, reported: { ...player.reported, raftWaitMs: 9_000 } })),
+  );
+  expect(sentencesOf(slides)).toContain('those who were cut off waited');
+  expect(sentencesOf(slidesOf(lab, { ...seen, groups: groups as never }, NOTHING_IMAGINED)!)).toContain(
+    'asking takes time',
+  );
+});
+
+test('if one café’s last messages aren’t in the trace, the slides show another one’s', async () => {
+  const lab = (await labNamed('undo-the-coffee'))!;
+  const { seen } = firstTeamOf(lab, {}, 8);
+  for (const [late] of seen.groups) {
+    const historyOf: typeof seen.historyOf = (group) => {
+      const history = seen.historyOf(group);
+      return { ...history, messages: history.messages.filter(({ type }) => type !== 'undo' || group[0] !== late) };
+    };
+    const arrows = slidesOf(lab, { ...seen, historyOf }, NOTHING_IMAGINED)!.flatMap(({ panels }) =>
+      panels.flatMap(arrowsIn),
+    );
+    expect(JSON.stringify(arrows)).toContain('undo');
+  }
 });
 
 test('without signatures, three generals are never marked as sure to agree, and obeying the commander splits them', async () => {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings, linkRulesBetween } from '#src/lesson/lab-kit/lab.ts';
+import eightFallacies from '#src/course/labs/eight-fallacies/lab.ts';
 import sleepingHolder from '#src/course/labs/sleeping-holder/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
@@ -13,6 +14,18 @@ test('a moment that nobody reported doesn’t stretch the picture back to 1970',
     storyOf(([{ id }]) => ({ shownNodes: [id], messages: [], moments: [[id, at, 'It woke up.']] }));
   expect(withMomentAt(1_000)).not.toBeNull();
   expect(withMomentAt(null as never)).toBeNull();
+});
+
+test('a customer who had to ask the second shop isn’t timed, because that shop’s links aren’t slow', () => {
+  const links: typeof eightFallacies.links = ([shop, , ...customers]) =>
+    customers.flatMap(({ id }) => linkRulesBetween(shop.id, id, { blackhole: true }));
+  const { groups } = playRound({ ...eightFallacies, links }, defaultSettings(eightFallacies), 1, {
+    nodes: 3,
+    reportLossShare: 0,
+  });
+  const { reported } = groups[0]![2]!;
+  expect(reported).toMatchObject({ hasSwitchedShop: true, revealedCount: 3 });
+  expect(reported).not.toHaveProperty('highLatencySeconds');
 });
 
 test('if the sleeper has left, the headline doesn’t say that it wrote', () => {
