@@ -16,6 +16,12 @@ import { CountedConnection } from './counted-connection.ts';
 /** After delivering packets for this long, the network yields, so the thread can run timers, handle clicks and draw. */
 const SLICE_MS: Milliseconds = 8;
 
+/**
+ * A packet that has waited this long shows that the thread is overloaded. Late heartbeats get their senders suspected,
+ * and the news of that is more load, so the class wouldn't recover if everything were delivered.
+ */
+export const MAX_WAIT_MS: Milliseconds = 500;
+
 /** Names one end of a connection: `memory <random id of its thread's network> <number>`. */
 type EndAddress = string;
 
@@ -28,6 +34,13 @@ type Packet = { readonly from: EndAddress; readonly to: EndAddress } & (
   /** An acknowledgement: the receiver has got this many bytes, so they no longer count as the sender's backlog. */
   | { readonly type: 'taken'; readonly lane: ConnectionLane; readonly byteCount: number }
 );
+
+type DataPacket = Extract<Packet, { readonly type: 'data' }>;
+
+interface QueuedPacket {
+  readonly packet: Packet;
+  readonly queuedAt: Milliseconds;
+}
 
 /** The calls between the page's network and its worker's. */
 interface OtherThread {
@@ -51,8 +64,9 @@ export class InPageNetwork {
   #endCount = 0;
   #otherThread: Caller<OtherThread> | null = null;
   /** These packets overtake the others, as datagrams do on a real link, so bulk data doesn't hold up heartbeats. */
-  readonly #urgentPackets: Packet[] = [];
-  readonly #orderedPackets: Packet[] = [];
+  readonly #urgentPackets: QueuedPacket[] = [];
+  readonly #orderedPackets: QueuedPacket[] = [];
+  #wasOrderedTurn = false;
   /** Packets for the other thread. They're posted together after each round of deliveries. */
   readonly #outgoing: Packet[] = [];
   #isDeliveryScheduled = false;
@@ -117,7 +131,7 @@ export class InPageNetwork {
   #send(packet: Packet): void {
     if (!this.#isInThisThread(packet.to)) this.#outgoing.push(packet);
     else if (packet.type === 'taken') return this.#ends.get(packet.to)?.(packet);
-    else (isUrgent(packet) ? this.#urgentPackets : this.#orderedPackets).push(packet);
+    else (isUrgent(packet) ? this.#urgentPackets : this.#orderedPackets).push({ packet, queuedAt: performance.now() });
     this.#deliverSoon();
   }
 
@@ -131,9 +145,13 @@ export class InPageNetwork {
     try {
       const sliceEndsAt = performance.now() + SLICE_MS;
       do {
-        const packet = this.#urgentPackets.shift() ?? this.#orderedPackets.shift();
-        if (packet === undefined) break;
-        this.#ends.get(packet.to)?.(packet);
+        const next = this.#takeNext();
+        if (next === undefined) break;
+        const { packet } = next;
+        // An overdue datagram is dropped, as a router with a full queue would. It no longer counts as backlog.
+        if (packet.type === 'data' && packet.lane === 'datagram' && isOverdue(next))
+          this.#send(acknowledgementOf(packet));
+        else this.#ends.get(packet.to)?.(packet);
       } while (performance.now() < sliceEndsAt);
     } finally {
       // One tab's error mustn't stop the others' packets.
@@ -143,7 +161,26 @@ export class InPageNetwork {
       if (this.#urgentPackets.length + this.#orderedPackets.length > 0) this.#deliverSoon();
     }
   }
+
+  /** Overdue ordered packets get every second turn, so that a flood of datagrams stops no stream. None passes an older one. */
+  #takeNext(): QueuedPacket | undefined {
+    const isOrderedTurn =
+      !this.#wasOrderedTurn && isOverdue(this.#orderedPackets[0]) && !isOverdue(this.#urgentPackets[0]);
+    this.#wasOrderedTurn = isOrderedTurn;
+    return isOrderedTurn ? this.#orderedPackets.shift() : (this.#urgentPackets.shift() ?? this.#orderedPackets.shift());
+  }
 }
+
+const isOverdue = (queued: QueuedPacket | undefined): boolean =>
+  queued !== undefined && performance.now() - queued.queuedAt > MAX_WAIT_MS;
+
+const acknowledgementOf = ({ from, to, lane, bytes }: DataPacket): Packet => ({
+  type: 'taken',
+  from: to,
+  to: from,
+  lane,
+  byteCount: bytes.length,
+});
 
 const isUrgent = (packet: Packet): boolean =>
   packet.type === 'open' || (packet.type === 'data' && packet.lane === 'datagram');
@@ -185,11 +222,9 @@ class MemoryConnection extends CountedConnection implements Connection {
         return this.#end('closed-there');
       case 'taken':
         return this.acknowledge(packet.lane, packet.byteCount);
-      case 'data': {
-        const { from, lane, bytes } = packet;
-        this.#post({ type: 'taken', from: this.#address, to: from, lane, byteCount: bytes.length });
-        this.#listener.message(lane, bytes);
-      }
+      case 'data':
+        this.#post(acknowledgementOf(packet));
+        this.#listener.message(packet.lane, packet.bytes);
     }
   }
 

@@ -1,6 +1,6 @@
 import { setImmediate as nextTask } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { InPageNetwork } from '#client/platform/in-page/in-page-network.ts';
+import { InPageNetwork, MAX_WAIT_MS } from '#client/platform/in-page/in-page-network.ts';
 import {
   type Connection,
   MAX_DATAGRAM_BACKLOG_BYTES,
@@ -165,4 +165,33 @@ test('nothing arrives within a send, and slow receivers leave the thread time fo
   const arrived = [heard.length];
   while (arrived.length < 4) arrived.push(await nextTask().then(() => heard.length));
   expect(arrived).toEqual([0, 2, 4, 6]);
+});
+
+describe('INPAGE-3 on a thread that takes 10 ms for each message', () => {
+  async function connectedSlowly(onMessage = () => {}) {
+    let now = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
+    onTestFinished(() => clock.mockRestore());
+    return connected(networksOn(1), () => ((now += 10), onMessage()));
+  }
+
+  test('datagrams that have waited too long are dropped, and leave room for new ones', async () => {
+    const { caller, heard } = await connectedSlowly();
+    let sentCount = 0;
+    while (caller.sendDatagram(new Uint8Array(MAX_DATAGRAM_BACKLOG_BYTES / 512)) === 'sent') sentCount++;
+    for (let i = 0; i < sentCount; i++) await nextTask();
+    expect(heard).toHaveLength(1 + MAX_WAIT_MS / 10);
+    for (let i = 0; i < sentCount; i++)
+      expect(caller.sendDatagram(new Uint8Array(MAX_DATAGRAM_BACKLOG_BYTES / 512))).toBe('sent');
+  });
+
+  test('the stream gets through, although each datagram causes another', async () => {
+    let isFlooding = true;
+    const { caller, heard } = await connectedSlowly(() => isFlooding && caller.sendDatagram(new Uint8Array(1)));
+    caller.sendDatagram(new Uint8Array(1));
+    caller.sendStream([new Uint8Array(1)]);
+    for (let i = 0; i < MAX_WAIT_MS / 5; i++) await nextTask();
+    isFlooding = false;
+    expect(heard).toContain('stream 1');
+  });
 });
