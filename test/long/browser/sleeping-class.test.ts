@@ -65,8 +65,10 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
     await teacher.callConsole('open', [name]);
     await teacher.callConsole('next', []);
     if ((await labNamed(name))!.uses?.tree) await untilAllAreMembers();
-    for (const [, phone] of sleepers) await phone.freeze();
+    // A page that is frozen before it could say that it's hidden looks like one that was closed.
+    for (const [, phone] of sleepers) await phone.hide();
     await untilAsleep(sleepers.length);
+    for (const [, phone] of sleepers) await phone.freeze();
     await startRound(teacher);
 
     const { groups } = await openLabOf(teacher);
