@@ -162,7 +162,10 @@ export class InPageNetwork {
     }
   }
 
-  /** Overdue ordered packets get every second turn, so that a flood of datagrams stops no stream. None passes an older one. */
+  /**
+   * Overdue ordered packets get every second turn, so that a flood of datagrams stops no stream. They wait for overdue
+   * urgent ones, which may be their connection's opening.
+   */
   #takeNext(): QueuedPacket | undefined {
     const isOrderedTurn =
       !this.#wasOrderedTurn && isOverdue(this.#orderedPackets[0]) && !isOverdue(this.#urgentPackets[0]);
