@@ -231,8 +231,8 @@ export function tellOne(_facts: PbftFacts, self: PlayerView<LabTypes>): Words | 
 export const concept = (): Concept => ({
   name: 'Byzantine fault tolerance',
   definition:
-    'honest members agree although some lie. This way of voting works if fewer than a third lie (here: one of four), and more than two thirds must agree (three of four)',
-  usedIn: 'Blockchains that run Tendermint vote on each block in this way.',
+    'honest members never decide differently if fewer than a third lie (here: one of four), and more than two thirds (three) must vote for a dish, and then confirm it',
+  usedIn: 'Blockchains that run Tendermint vote on each block in two such rounds.',
   linkTitle: 'Castro and Liskov, Practical Byzantine Fault Tolerance, 1999',
   href: 'https://pmg.csail.mit.edu/papers/osdi99.pdf',
   citation: 'PBFT: Castro and Liskov, 1999',

@@ -41,7 +41,7 @@ export function tell({ board: { lww, siblings, crdt }, example }: SharingFacts):
       panels: [allRules],
     },
     {
-      says: say`${who(lost.id)} added ${[lost.snack]}, and ${who(kept.id)} added ${[kept.snack]}. Two versions of one list are a conflict.`,
+      says: say`${who(lost.id)} added ${[lost.snack]}, and ${who(kept.id)} added ${[kept.snack]}. Neither knew of the other’s edit: that’s a conflict.`,
       panels: [apart],
     },
     {

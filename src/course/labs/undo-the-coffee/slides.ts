@@ -44,7 +44,7 @@ function objection({ team }: SagaFacts): Slide {
         picture: { kind: 'stage', rows: [actors], arrows: [] },
         isImagined: true,
         title: say`all wait for the desk’s decision`,
-        verdict: { says: say`Other orders have to wait, too`, tone: 'bad' },
+        verdict: { says: say`Orders that need these parts wait, too`, tone: 'bad' },
       },
     ],
   };
@@ -56,8 +56,8 @@ function howUndone({ conductor, undoing }: LabTypes['settings'], requestCount: n
   if (requestCount > 0 && undoing === 'fails at first')
     return say`Each ‘undo’ failed at first, and was sent again: a compensation must be retried until it works.`;
   return conductor
-    ? say`What is saved can’t be erased. So the desk saw to a compensation for each step, the last one first.`
-    : say`What is saved can’t be erased. So ‘undo’ went back along the chain, and each step got a compensation.`;
+    ? say`What is saved can’t be rolled back. So the desk saw to a compensation for each saved step, the last one first.`
+    : say`What is saved can’t be rolled back. So ‘undo’ went back along the chain, and each saved step got a compensation.`;
 }
 
 function failedSlides(facts: SagaFacts, { id, indexInGroup: step }: PlayerView<LabTypes>): Slide[] {
