@@ -138,7 +138,7 @@ function tellEnd(facts: CommitFacts, parts: Parts): Slide {
   const panels = [{ picture: stageOf(facts, row, informed, arrows, isBack), verdict }];
   if (backedOut.includes(witness)) {
     const haveOthersPaid = parts.neighbours.some(({ reported }) => reported.didCommit);
-    const others = haveOthersPaid ? say` Others waited, heard ‘pay!’ in the end, and paid.` : [];
+    const others = haveOthersPaid ? say` Others waited, and paid later.` : [];
     return { says: say`${name} got tired of waiting, and backed out.${others} That broke ‘all or nothing’.`, panels };
   }
   if (!witness.reported.didCommit)

@@ -161,7 +161,7 @@ function pauses({ players: [asker, ...repliers], settings }: TailFacts): Slide[]
   if (skipsLast)
     return [
       {
-        says: say`A second game: each of you picked a request to be slow in. ${who(asker.id)} chose to do without one reply, but still needed all others.`,
+        says: say`A second game: each picked a request to be slow in. ${who(asker.id)} chose to do without one reply, but not two.`,
         panels: [picked],
       },
     ];

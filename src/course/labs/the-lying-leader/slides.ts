@@ -122,7 +122,7 @@ function twoStoriesSlides(group: GroupFacts): Slide[] {
     overlapSlide(group),
     stuckSlide(group),
     {
-      says: say`${liar} held up everybody’s orders, so they replaced it. The new leader gathered the three votes for ${[secondDish]}, and showed them to all.`,
+      says: say`${liar} held up all orders, so they replaced it. The new leader showed everybody the three votes for ${[secondDish]}.`,
       panels: [
         {
           title: say`Votes are signed, so nobody can forge them`,
