@@ -1,6 +1,7 @@
-import { onlyAddsRules, passesAlso, playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
+import { onlyAddsRules, passesAlso, type PlayOptions, playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
 import {
   type TryStepsOptions,
+  findingOf,
   findViolation,
   type RaftFinding,
   trySteps,
@@ -51,9 +52,9 @@ export async function gradeRaft(request: GradeRaftRequest, listener: GradingList
     currentRun = { step, seed, playedCount: step === currentRun.step ? currentRun.playedCount + 1 : 1 };
     sandbox.beginRun();
   };
-  const playRun = (step: number, seed: number) => {
+  const playRun = (step: number, seed: number, options: PlayOptions = {}) => {
     onRun(step, seed);
-    return playRaftRun(RAFT_STEPS[step - 1]!, raft, seed, { secret });
+    return playRaftRun(RAFT_STEPS[step - 1]!, raft, seed, { secret, ...options });
   };
 
   /**
@@ -63,20 +64,16 @@ export async function gradeRaft(request: GradeRaftRequest, listener: GradingList
   const explain = (step: number, finding: RaftFinding | null): Pick<StepResult, 'finding' | 'printedLines'> => {
     if (finding === null) return { finding, printedLines: [] };
     sandbox.isTracing = true;
-    const traced = findViolation({
-      raft,
-      secret,
-      onRun,
-      step,
-      seeds: [finding.seed],
-      currentSourceLine: sandbox.currentSourceLine,
-    });
-    const { group: cluster, nameOf } = playRun(step, finding.seed);
+    const run = playRun(step, finding.seed, { currentSourceLine: sandbox.currentSourceLine });
     sandbox.isTracing = false;
+    const { group: cluster, nameOf } = run;
     const { printedLines } = sandbox;
     const withNames = ([id, line]: (typeof printedLines)[number]) =>
       cluster.ids.reduce((text, member) => text.replaceAll(member, nameOf(member)), `${nameOf(id)}: ${line}`);
-    return { finding: traced ?? finding, printedLines: printedLines.slice(-MAX_PRINTED_LINES).map(withNames) };
+    return {
+      finding: findingOf(run, finding.seed) ?? finding,
+      printedLines: printedLines.slice(-MAX_PRINTED_LINES).map(withNames),
+    };
   };
 
   /** If a step only adds rules to the one before, the earlier runs are checked against them, which saves playing. */

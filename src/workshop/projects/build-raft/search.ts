@@ -25,6 +25,9 @@ export interface RaftFinding {
 /** After a rule was broken, this many more runs are played, in search of a shorter example. */
 const EXTRA_RUNS = 12;
 
+/** An example with no more facts than this can be read at a glance, so nobody has to wait for a shorter one. */
+const SHORT_EXAMPLE_FACTS = 15;
+
 interface RaftSearchOptions {
   readonly step: number;
   readonly raft: Raft;
@@ -63,12 +66,17 @@ export function findViolation({
         shortest = { run, seed };
       extraRunsLeft -= 1;
     }
-    if (extraRunsLeft === 0) break;
+    if (extraRunsLeft === 0 || (shortest && counterexampleLength(shortest.run) <= SHORT_EXAMPLE_FACTS)) break;
   }
   if (shortest === null) return null;
   const { seed } = shortest;
-  const run = currentSourceLine ? playRun(seed, { currentSourceLine }) : shortest.run;
-  const { rule, message, moments } = run.brokenRule!;
+  return findingOf(currentSourceLine ? playRun(seed, { currentSourceLine }) : shortest.run, seed);
+}
+
+/** Null if the run kept all rules. */
+export function findingOf(run: RaftRun, seed: number): RaftFinding | null {
+  if (run.brokenRule === null) return null;
+  const { rule, message, moments } = run.brokenRule;
   // Each moment is a pair: a recorded event (fact) that shows the violation, and its caption.
   const lines = moments.toSorted(([a], [b]) => a.at - b.at).map(([{ line }]) => line);
   return { rule, says: message, counterexample: counterexampleOf(run), lines, seed };
