@@ -176,12 +176,15 @@ export function actorPiece(actor: Actor, cast: Cast, radius: number): Piece {
   const signInk = lies ? 'paper' : (tone ?? 'text');
   const inner = !member?.face && signPiece(sign ?? 'person', signInk, 1.15 * radius);
   const body = isMachine
-    ? framed(signPiece(sign, 'text', 1.4 * radius), disc, radius / 4, { fill: 'paper', stroke: 'text' })
+    ? framed(signPiece(sign, state ? 'faint' : 'text', 1.4 * radius), disc, radius / 4, {
+        fill: 'paper',
+        stroke: 'text',
+      })
     : disc;
   const badgeSign = lies ? 'mask' : isCandidate && 'hand';
   const badge = badgeSign
     ? roundSign(badgeSign, 'text', { fill: 'paper', stroke: 'text' }, 0.9 * radius)
-    : isMachine && member && facePiece({ id, state }, cast, 0.42 * radius);
+    : isMachine && (member || state) && facePiece({ id, state }, cast, 0.42 * radius);
   return {
     ...body,
     at: ({ x, y }) => [
