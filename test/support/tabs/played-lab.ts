@@ -49,13 +49,15 @@ interface Playing {
   readonly startOver?: () => Promise<void>;
   readonly deadlineMs?: number;
   readonly everyMs?: number;
+  /** It's called each time that the round is found to be still running. */
+  readonly meanwhile?: () => Promise<void>;
 }
 
 /** Every student takes the first choice on offer until there's a result. */
 export async function playToTheEnd(
   teacher: Teacher,
   students: readonly Student[],
-  { startOver, deadlineMs = PLAYED_MS, everyMs = 500 }: Playing = {},
+  { startOver, deadlineMs = PLAYED_MS, everyMs = 500, meanwhile }: Playing = {},
 ): Promise<LessonState> {
   const playAlong = () =>
     Promise.all(
@@ -70,14 +72,23 @@ export async function playToTheEnd(
   const isOver = async () => {
     const now = await lessonOf(teacher);
     if (now?.canEnd === false) await startOver?.();
+    if (now?.phase === 'play') await meanwhile?.();
     return now?.phase === 'result' && now;
   };
   const limits = { what: 'result', deadlineMs, everyMs };
   return until(isOver, limits, () => lessonOf(teacher)).finally(() => clearInterval(playing));
 }
 
+/** It's called at each screen before a round. */
+type AtScreen = () => Promise<void>;
+
 /** Opens a lab, has every student answer its question, and starts to play. */
-export async function startLab(teacher: Teacher, students: readonly Student[], name: string): Promise<void> {
+export async function startLab(
+  teacher: Teacher,
+  students: readonly Student[],
+  name: string,
+  atScreen?: AtScreen,
+): Promise<void> {
   await teacher.callConsole('open', [name]);
   for (const student of students)
     await student.until('the question', (net) => {
@@ -88,13 +99,15 @@ export async function startLab(teacher: Teacher, students: readonly Student[], n
     what: 'all answers',
     deadlineMs: PLAYED_MS,
   });
-  await startRound(teacher);
+  await startRound(teacher, atScreen);
 }
 
 /** Goes on from the lab's question or its votes, and through its briefing. */
-export async function startRound(teacher: Teacher): Promise<void> {
-  do await teacher.callConsole('next', []);
-  while ((await lessonOf(teacher))!.phase === 'answers');
+export async function startRound(teacher: Teacher, atScreen?: AtScreen): Promise<void> {
+  do {
+    await atScreen?.();
+    await teacher.callConsole('next', []);
+  } while ((await lessonOf(teacher))!.phase === 'answers');
 }
 
 /** From the question to the result. */

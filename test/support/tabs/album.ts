@@ -1,0 +1,43 @@
+import { mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { REPOSITORY } from '../repository.ts';
+import { until } from '../until.ts';
+import { lessonOf } from './played-lab.ts';
+import type { Teacher } from './teacher.ts';
+
+/** A slide's messages have travelled by then. */
+const SETTLES_MS = 700;
+
+/** What the projector showed of a real round, in `test-results/albums/LAB/`, for somebody who doesn't know the lab. */
+export class Album {
+  readonly #teacher: Teacher;
+  readonly #folder: string;
+  #count = 0;
+
+  constructor(teacher: Teacher, lab: string) {
+    this.#teacher = teacher;
+    this.#folder = join(REPOSITORY, 'test-results', 'albums', lab);
+    rmSync(this.#folder, { recursive: true, force: true });
+    mkdirSync(this.#folder, { recursive: true });
+  }
+
+  /** Adds the present screen. Its file is named after its place in the album, and the lab's phase. */
+  async add(): Promise<void> {
+    const { page } = this.#teacher;
+    // This puts the teacher's tools away.
+    await page.keyboard.press('Escape');
+    await page.waitForTimeout(SETTLES_MS);
+    const name = `${String(this.#count++).padStart(2, '0')}-${(await lessonOf(this.#teacher))!.phase}.png`;
+    await page.screenshot({ path: join(this.#folder, name) });
+  }
+
+  /** Goes through the result's slides, and adds each. */
+  async addResult(): Promise<void> {
+    const momentOf = async () => (await lessonOf(this.#teacher))!.moment!;
+    for (let index = 0; index < (await momentOf()).count; index++) {
+      if (index > 0) await this.#teacher.callConsole('next', []);
+      await until(async () => (await momentOf()).index === index, { what: `slide ${index}` });
+      await this.add();
+    }
+  }
+}
