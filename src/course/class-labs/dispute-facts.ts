@@ -6,7 +6,7 @@ import {
   fieldKey,
   sideOf,
 } from '../../lesson/lab-kit/class-play.ts';
-import type { NodeId } from '../../node/vocabulary.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { type BoardAction, type Edit, editIdOf, hasSeenEdit } from '../../protocols/merge/edit.ts';
 import { editsIn, type MergeEngine } from '../../protocols/merge/engine.ts';
 import { type ClassRound, MAX_THING_LENGTH } from '../../room/activity/class-round.ts';
@@ -35,6 +35,8 @@ export interface Decision {
 export interface DisputeFacts extends ClassFacts, Dispute {
   readonly round: ClassRound;
   readonly decisions: readonly Decision[];
+  /** The highest timestamp with which each node has named a captain, by its own clock. */
+  readonly namedAt: ReadonlyMap<NodeId, Milliseconds>;
 }
 
 export const ANSWERS = { both: 'Both names', one: 'Only one name', depends: 'Libraries differ' };
@@ -101,8 +103,12 @@ export function* analyseDispute(round: ClassRound, seen: ClassSeen, crdts: Merge
   const libraries = decisions.filter(isLibrary);
   const choosingCount = libraries.filter(({ captains }) => captains.length === 1).length;
   const hasConflict = dispute.captains.length > 1;
+  const namings = [...withoutQuota].filter(({ action }) => action.do === 'set');
   return {
     ...dispute,
+    namedAt: new Map(
+      namings.toSorted((a, b) => a.wallClockMs - b.wallClockMs).map((edit) => [edit.author.node, edit.wallClockMs]),
+    ),
     round,
     decisions,
     authors: authorsOf(edits),

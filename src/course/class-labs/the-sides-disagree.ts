@@ -1,4 +1,4 @@
-import { type ClassPlay, type ClassStep, fieldKey, sideOf } from '../../lesson/lab-kit/class-play.ts';
+import { type ClassPlay, type ClassStep, fieldKey, sideOf, type TimeFormat } from '../../lesson/lab-kit/class-play.ts';
 import { type AnyLab, type Concept, markedRight } from '../../lesson/lab-kit/lab.ts';
 import { NO_TEAM_PLAY } from '../../lesson/lab-kit/no-team-play.ts';
 import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
@@ -23,7 +23,7 @@ import { offerToAdd, phraseOf, thingEdits } from './edits.ts';
 import { LIBRARY_NAMES } from './merging.ts';
 import { listOf, listsOf, madeUp, ownSlideOf, pillOf, SIDE_NAMES, SIDES, writersText } from './pictures.ts';
 
-/** The lab ‘The sides disagree’. Two sides make edits that contradict each other, and five CRDTs decide. */
+/** The lab ‘The sides disagree’. Two sides make edits that contradict each other, and three libraries decide. */
 
 const CONCEPT: Concept = {
   name: 'conflict resolution',
@@ -34,25 +34,20 @@ const CONCEPT: Concept = {
   href: 'https://automerge.org/docs/reference/documents/conflicts/',
 };
 
-const ENGINE_NAMES = { lww: 'Last write wins', crdt: 'Our own library', ...LIBRARY_NAMES };
+const ENGINE_NAMES = { lww: 'Last write wins', crdt: 'Netsplit’s CRDT', ...LIBRARY_NAMES };
 
-const ADD_WINS = say`Adding wins: blue hadn’t seen pink’s edit`;
+const ADD_WINS = say`Removing can’t erase what it hasn’t seen: pink’s edit`;
 
 /** How each engine resolves a concurrent removal and addition of a thing, and two writes of the captain. */
 const RULES = {
   lww: { thing: say`The later timestamp wins`, captain: say`The later timestamp wins` },
   crdt: { thing: ADD_WINS, captain: say`All stay, until somebody chooses` },
-  yjs: { thing: ADD_WINS, captain: say`It keeps an arbitrary one, the same on every phone` },
-  automerge: { thing: ADD_WINS, captain: say`It keeps all. An app shows one, or lets you choose` },
+  yjs: { thing: ADD_WINS, captain: say`It keeps just one` },
+  automerge: { thing: ADD_WINS, captain: say`It keeps all, so that an app can let you choose` },
   loro: {
-    thing: say`Either can win, but the same on every phone`,
-    captain: say`It keeps one, too, by a rule of its own`,
+    thing: say`As with the captain, it picks one edit in its own way`,
+    captain: say`Just one, too, but it picks in its own way`,
   },
-};
-
-const MORALS = {
-  captain: say`Different rules, but under each of them all phones agree`,
-  thing: say`No rule can please both sides: one wish is dropped`,
 };
 
 const bagOf = (round: ClassRound, edits: readonly Edit[]) =>
@@ -143,29 +138,17 @@ const namesOf = (decisions: readonly Decision[]): Words => [
   listed(decisions.map(({ engine }) => ENGINE_NAMES[engine])),
 ];
 
-/** The libraries side by side, and then Netsplit's own two engines. */
-function comparisonSlides(
-  { decisions }: DisputeFacts,
-  subject: 'thing' | 'captain',
-  says: (some: readonly Decision[]) => Words,
-  pillsOf: (decision: Decision) => Thing[],
-): Slide[] {
-  const slideOf = (title: Words, some: readonly Decision[]): Slide[] => {
-    const lists = some.map((decision) =>
+/** The libraries, or the engines that phones run if no library could be loaded. */
+const librariesOf = (decisions: readonly Decision[]) =>
+  decisions.some(isLibrary) ? decisions.filter(isLibrary) : decisions;
+
+/** A box for each engine, with what it holds after the merge, and its rule. */
+const boxesOf = (decisions: readonly Decision[], subject: 'thing' | 'captain', pillsOf: (one: Decision) => Thing[]) =>
+  listsOf(
+    decisions.map((decision) =>
       listOf([ENGINE_NAMES[decision.engine]], pillsOf(decision), { note: RULES[decision.engine][subject] }),
-    );
-    return some.length > 0
-      ? [{ says: says(some), panels: [{ title, picture: listsOf(lists), verdict: { says: MORALS[subject] } }] }]
-      : [];
-  };
-  return [
-    ...slideOf(say`Your edits, merged by the libraries that real apps use`, decisions.filter(isLibrary)),
-    ...slideOf(
-      say`The same edits, under the two rules that your phones ran`,
-      decisions.filter((decision) => !isLibrary(decision)),
     ),
-  ];
-}
+  );
 
 /** Such as ‘Yjs and Loro kept it. Automerge dropped it.’ */
 function whoDid(
@@ -180,20 +163,53 @@ function whoDid(
   return others.length === 0 ? first : say`${first} ${second}`;
 }
 
-function captainSlides(facts: DisputeFacts): Slide[] {
-  const { round, captains, summary } = facts;
+/** With a slow clock, last write wins can keep a captain who had been replaced. */
+const mergedCaptainsOf = ({ round, captains }: DisputeFacts, decision: Decision, textOf: (id: NodeId) => Words = who) =>
+  [...new Set([...captains, ...decision.captains])]
+    .map((id) => ({ text: textOf(id), tone: sideOf(round, id) ?? undefined, isGone: !decision.captains.includes(id) }))
+    .sort((a, b) => +a.isGone - +b.isGone);
+
+function captainSlides(facts: DisputeFacts, timeOf: TimeFormat): Slide[] {
+  const { captains, decisions, namedAt, summary } = facts;
   if (captains.length < 2) return [{ says: [summary], panels: [] }];
-  return comparisonSlides(
-    facts,
-    'captain',
-    (some) =>
-      say`The sides met with ${captains.length} captains. ${whoDid(some, (each) => each.captains.length > 1, captains.length > 2 ? say`kept all` : say`kept both`, say`kept only one`)}`,
-    // With a slow clock, last write wins can keep a captain who had been replaced.
-    (decision) =>
-      [...new Set([...captains, ...decision.captains])]
-        .map((id) => ({ text: who(id), tone: sideOf(round, id) ?? undefined, isGone: !decision.captains.includes(id) }))
-        .sort((a, b) => +a.isGone - +b.isGone),
+  const whoKeptAll = (some: readonly Decision[]) =>
+    whoDid(
+      some,
+      (each) => each.captains.length > 1,
+      captains.length > 2 ? say`kept all` : say`kept both`,
+      say`kept only one`,
+    );
+  const libraries = librariesOf(decisions);
+  const ofLibraries: Slide = {
+    says: say`The sides met with ${captains.length} captains. ${whoKeptAll(libraries)}`,
+    panels: [
+      {
+        title: libraries.every(isLibrary) ? say`Your edits, merged by libraries that real apps use` : undefined,
+        picture: boxesOf(libraries, 'captain', (decision) => mergedCaptainsOf(facts, decision)),
+        verdict: { says: say`Who wins is arbitrary. What matters is that all phones agree` },
+      },
+    ],
+  };
+  const stamps = [...new Set([...captains, ...decisions.flatMap((each) => each.captains)])].map(
+    (id) => namedAt.get(id) ?? 0,
   );
+  const areSecondsAlike = new Set(stamps.map((stamp) => timeOf(stamp, false))).size < stamps.length;
+  const stamped = (id: NodeId) => say`${who(id)} at ${[timeOf(namedAt.get(id) ?? 0, areSecondsAlike)]}`;
+  const objection: Slide = {
+    says: say`Why not just keep the later captain? That’s one more rule, and it has to trust the phones’ clocks.`,
+    panels: [
+      {
+        title: say`The same edits, with their timestamps`,
+        picture: boxesOf(
+          decisions.filter(({ engine }) => engine === 'lww'),
+          'captain',
+          (decision) => mergedCaptainsOf(facts, decision, stamped),
+        ),
+        verdict: { says: say`Later isn’t better: it wasn’t meant to correct the other` },
+      },
+    ],
+  };
+  return [ofLibraries, objection];
 }
 
 /** The conflict, before any rule has resolved it. */
@@ -211,34 +227,45 @@ function conflictSlides(facts: DisputeFacts): Slide[] {
         {
           title: say`Each side’s last captain`,
           picture: listsOf(lists, 'wall'),
-          verdict: { says: say`Even an arbitrary pick will do, if every phone makes the same` },
+          verdict: { says: say`When the wall falls, every phone must settle it in the same way` },
         },
       ],
     },
   ];
 }
 
-function thingSlides(facts: DisputeFacts): Slide[] {
-  const {
-    round: { given },
-    removers,
-    adders,
-  } = facts;
-  if (!given || removers.length === 0 || adders.length === 0) return [];
-  return comparisonSlides(
-    facts,
-    'thing',
-    (some) =>
-      say`Blue also removed a thing, while pink insisted on it. ${whoDid(some, ({ hasThing }) => hasThing, say`kept it`, say`dropped it`)}`,
-    ({ hasThing }) => [pillOf(given, hasThing ? 'pink' : 'blue', !hasThing)],
-  );
+function thingSlides({ round: { given }, removers, adders, decisions }: DisputeFacts): Slide[] {
+  const [[remover], [adder]] = [removers, adders];
+  if (!given || !remover || !adder) return [];
+  const sides = [
+    listOf(say`Blue side`, [pillOf(given, 'blue', true)], { tone: 'blue', note: say`${who(remover)} removed it` }),
+    listOf(say`Pink side`, [pillOf(given, 'pink')], { tone: 'pink', note: say`${who(adder)} wrote it down once more` }),
+  ];
+  const libraries = librariesOf(decisions);
+  return [
+    {
+      says: say`On the packing list, there was a conflict: blue removed a thing, while pink insisted on it.`,
+      panels: [{ picture: listsOf(sides, 'wall'), verdict: { says: say`Is it on the list once the wall falls?` } }],
+    },
+    {
+      says: say`Each library follows a fixed rule. ${whoDid(libraries, ({ hasThing }) => hasThing, say`kept it`, say`dropped it`)}`,
+      panels: [
+        {
+          picture: boxesOf(libraries, 'thing', ({ hasThing }) => [
+            pillOf(given, hasThing ? 'pink' : 'blue', !hasThing),
+          ]),
+          verdict: { says: say`No rule can please both sides: one wish is dropped` },
+        },
+      ],
+    },
+  ];
 }
 
 function tellOne(
   { round: { given }, captains, candidates, removers, adders, decisions }: DisputeFacts,
   id: NodeId,
 ): Words {
-  const libraries = decisions.some(isLibrary) ? decisions.filter(isLibrary) : decisions;
+  const libraries = librariesOf(decisions);
   if (captains.includes(id))
     return say`You wanted to be captain. ${whoDid(libraries, (each) => each.captains.includes(id), say`kept your name`, say`dropped your name`)}`;
   if (!given || ![...removers, ...adders].includes(id))
@@ -256,6 +283,16 @@ const APP: Panel = {
   picture: listsOf([listOf(say`Yjs has one`, ADA), listOf(say`Automerge has both`, [...ADA, ...BEN])]),
 };
 
+/** The round's own captains, if it had a conflict. Made-up ones could have another winner than the class has seen. */
+function ideaPanel(facts: DisputeFacts): Panel {
+  const shown = facts.decisions.filter(({ engine }) => engine === 'yjs' || engine === 'automerge');
+  if (facts.captains.length < 2 || shown.length < 2) return APP;
+  return {
+    title: say`Two rules for your captains`,
+    picture: listsOf(shown.map((each) => listOf([ENGINE_NAMES[each.engine]], mergedCaptainsOf(facts, each)))),
+  };
+}
+
 const classPlay: ClassPlay<DisputeFacts> = {
   setUp: listsOf(
     [listOf(say`Blue side`, ADA, { tone: 'blue' }), listOf(say`Pink side`, BEN, { tone: 'pink' })],
@@ -264,7 +301,12 @@ const classPlay: ClassPlay<DisputeFacts> = {
   steps: [COLLECT, DISAGREE],
   comparedEdits: disputeEdits,
   analyse: analyseDispute,
-  tell: (facts) => [...conflictSlides(facts), ...captainSlides(facts), ...thingSlides(facts), ideaSlide(CONCEPT, APP)],
+  tell: (facts, timeOf) => [
+    ...conflictSlides(facts),
+    ...captainSlides(facts, timeOf),
+    ...thingSlides(facts),
+    ideaSlide(CONCEPT, ideaPanel(facts)),
+  ],
   tellOne,
 };
 
@@ -275,7 +317,7 @@ export default {
   classPlay,
   question: () => ({
     setup:
-      'Every phone has a copy of the trip’s plan. Behind a wall, each side names another captain in it. Then the wall falls, and ready-made code, a ‘CRDT library’, merges the copies.',
+      'Every phone has a copy of the trip’s plan: a packing list, and a captain. Behind a wall, each side names another captain. Then ready-made code, a ‘CRDT library’, merges the copies.',
     question: 'Which names can you still get out of it?',
     answers: [ANSWERS.both, ANSWERS.one, 'Neither', markedRight(ANSWERS.depends)],
   }),

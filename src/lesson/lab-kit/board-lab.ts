@@ -39,8 +39,10 @@ export const linkRulesFor = (group: AnyGroup, faults: FaultPattern): LinkRule[] 
   );
 
 /** The faults begin when everybody has the setup edits, and end when everybody has written. */
+export const isWriting = (group: AnyGroup): boolean => hasBegun(group) && !haveAllWritten(group);
+
 export const faultsWhileWriting = (group: AnyGroup, faults: FaultPattern): LinkRule[] =>
-  hasBegun(group) && !haveAllWritten(group) ? linkRulesFor(group, faults) : [];
+  isWriting(group) ? linkRulesFor(group, faults) : [];
 
 /** The steps of a lab on the board. By default, the writing step's `progress` is the share of nodes that are done. */
 export const boardScript = <T extends LabTypes>(

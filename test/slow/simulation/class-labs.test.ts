@@ -171,15 +171,10 @@ function checkDispute(mesh: TwoSidedClass, before: ReadonlySet<Edit>): void {
   const named = doing('set');
   const unreplaced = (some: readonly Edit[], by: readonly Edit[]) =>
     some.filter((edit) => !by.some((other) => other !== edit && hasSeenEdit(other.seen, edit)));
-  const additions = all.filter(({ action }) => action.do === 'add');
   const expected = {
     'Last write wins': {
       hasThing: latestOf(all.filter(isOfThing))?.action.do === 'add',
       captains: named.length > 0 ? [latestOf(named)!.author.node] : [],
-    },
-    'Our own library': {
-      hasThing: unreplaced(additions, doing('remove')).length > 0,
-      captains: unreplaced(named, named).map(({ author }) => author.node),
     },
     Yjs: mergedBy('yjs', all),
     Automerge: mergedBy('automerge', all),
@@ -193,26 +188,31 @@ function checkDispute(mesh: TwoSidedClass, before: ReadonlySet<Edit>): void {
     .add(hasTwoCaptains ? 'two captains' : 'no two captains')
     .add(isDisputed ? 'a disputed thing' : 'no disputed thing');
   for (const [name, { hasThing, captains }] of Object.entries(expected)) {
+    const isLibrary = Object.values(LIBRARY_NAMES).includes(name);
     const verbIn = (text: string) =>
       text
         .split(/\. ?/)
         .find((sentence) => sentence.includes(name))
         ?.replace(/.*(kept|dropped)/, '$1');
-    const shown = slides.flatMap((slide) =>
+    const shownOn = (slide: Slide) =>
       listsOn(slide)
         .filter(({ title }) => mesh.text(title) === name)
         .map((list) => ({
           says: verbIn(mesh.text(slide.says)),
           has: list.things.flatMap(({ text, isGone }) => (isGone ? [] : mesh.text(text))).sort(),
-        })),
-    );
+        }));
+    const stamp = name === 'Last write wins' ? ` at ${timeOfDay(latestOf(named)?.wallClockMs ?? 0)}` : '';
     const ofCaptains = {
-      says: ['kept only one', 'kept both'][captains.length - 1] ?? 'kept all',
-      has: captains.map((id) => mesh.nameOf(id as NodeId)).sort(),
+      says: isLibrary ? (['kept only one', 'kept both'][captains.length - 1] ?? 'kept all') : undefined,
+      has: captains.map((id) => `${mesh.nameOf(id as NodeId)}${stamp}`).sort(),
     };
     const ofThing = hasThing ? { says: 'kept it', has: [`‘${thing}’`] } : { says: 'dropped it', has: [] };
-    expect(shown, name).toEqual([...(hasTwoCaptains ? [ofCaptains] : []), ...(isDisputed ? [ofThing] : [])]);
-    if (Object.values(LIBRARY_NAMES).includes(name))
+    expect(slides.slice(0, -1).flatMap(shownOn), name).toEqual([
+      ...(hasTwoCaptains ? [ofCaptains] : []),
+      ...(isDisputed && isLibrary ? [ofThing] : []),
+    ]);
+    for (const { has } of shownOn(slides.at(-1)!)) expect(has, name).toEqual(ofCaptains.has);
+    if (isLibrary)
       for (const { author } of unreplaced(named, named))
         expect(verbIn(ownOf(author.node))).toBe(`${captains.includes(author.node) ? 'kept' : 'dropped'} your name`);
   }

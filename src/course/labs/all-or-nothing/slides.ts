@@ -138,7 +138,8 @@ function tellEnd(facts: CommitFacts, parts: Parts): Slide {
   const panels = [{ picture: stageOf(facts, row, informed, arrows, isBack), verdict }];
   if (backedOut.includes(witness)) {
     const haveOthersPaid = parts.neighbours.some(({ reported }) => reported.didCommit);
-    const others = haveOthersPaid ? say` Others waited, and paid later.` : [];
+    const likewise = backedOut.length > 1 ? say` It wasn’t the only one.` : [];
+    const others = haveOthersPaid ? say` Others waited, and paid later.` : likewise;
     return { says: say`${name} got tired of waiting, and backed out.${others} That broke ‘all or nothing’.`, panels };
   }
   if (!witness.reported.didCommit)

@@ -17,19 +17,26 @@ function staircase({ id, oneByOneSeconds, arrivalsMs }: Fetch): Slide {
     notes: [{ x: ITEM_COUNT, y: oneByOneSeconds, thing: { text: say`last item: ${rounded(oneByOneSeconds, 1)} s` } }],
   };
   return {
-    says: say`One of the faults was our question: each message took time. ${who(id)} needed ${rounded(oneByOneSeconds, 1)} seconds for the ${ITEM_COUNT} items.`,
+    says: say`In one fetch, each message took time, as in our question. ${who(id)} needed ${rounded(oneByOneSeconds, 1)} seconds for the ${ITEM_COUNT} items.`,
     panels: [{ picture }],
   };
 }
 
 export function tell({ shop, typical }: LatencyFacts): Slide[] {
   if (!typical || typical.singleCallSeconds >= typical.oneByOneSeconds) return [];
-  const { id, oneByOneSeconds, singleCallSeconds } = typical;
-  const tripSeconds = rounded(oneByOneSeconds / ITEM_COUNT, 3);
+  const { id, singleCallSeconds } = typical;
+  const tripSeconds = (2 * LATENCY_MS) / 1_000;
+  const leastSeconds = rounded(ITEM_COUNT * tripSeconds, 1);
   const oneByOne: Panel = {
-    picture: roundTrips(shop, { id, holds: [THE_REST] }, FIRST_REQUESTS, say`≈ ${tripSeconds} s`),
-    title: say`Each wait: 2 × ${LATENCY_MS / 1_000} s, plus the devices’ own time`,
-    verdict: { says: say`${ITEM_COUNT} round trips: ${rounded(oneByOneSeconds, 1)} s`, tone: 'bad' },
+    picture: roundTrips(shop, { id, holds: [THE_REST] }, FIRST_REQUESTS, say`${tripSeconds} s`),
+    title: say`Each way takes ${LATENCY_MS / 1_000} s at least`,
+    verdict: { says: say`${ITEM_COUNT} × ${tripSeconds} s = ${leastSeconds} s at least` },
+  };
+  const wider: Panel = {
+    ...oneByOne,
+    isImagined: true,
+    title: say`the link has endless bandwidth`,
+    verdict: { says: say`The same trips: still ${leastSeconds} s at least`, tone: 'bad' },
   };
   const atOnce: Panel = {
     picture: roundTrips(
@@ -43,11 +50,15 @@ export function tell({ shop, typical }: LatencyFacts): Slide[] {
   return [
     staircase(typical),
     {
-      says: say`A message’s travel time is its latency. ${who(id)} waited for it twice per item: there, and back.`,
+      says: say`A message’s travel time is its latency. ${who(id)} waited for it twice per item. Real links and devices added the rest.`,
       panels: [oneByOne],
     },
     {
-      says: say`Wouldn’t a wider link (more ‘bandwidth’) help? Hardly. What helped was to ask for all ${ITEM_COUNT} items at once.`,
+      says: say`Wouldn’t a wider link (more ‘bandwidth’) help? It carries more at once, but a small message arrives hardly sooner.`,
+      panels: [wider],
+    },
+    {
+      says: say`Fewer round trips do help. ${who(id)} also asked for all ${ITEM_COUNT} items at once.`,
       panels: [atOnce],
     },
     {

@@ -161,13 +161,13 @@ function pauses({ players: [asker, ...repliers], settings }: TailFacts): Slide[]
   if (skipsLast)
     return [
       {
-        says: say`A second game: each picked a request to be slow in. ${who(asker.id)} chose to do without one reply, but not two.`,
-        panels: [picked],
+        says: say`Then each of you was slow on purpose, in a request of your choice. ${who(asker.id)} didn’t wait for the very last reply.`,
+        panels: [{ ...picked, title: say`So it took two slow replies to hold a request up` }],
       },
     ];
   return [
     {
-      says: say`A second game: each of you picked a request to be slow in. It’s best if all pick the same one.`,
+      says: say`Then each of you was slow on purpose, in a request of your choice. It hurts least if all pick the same one.`,
       panels: [
         picked,
         {

@@ -82,7 +82,7 @@ function lateRequests(candidate: string, voter: string, givesUpAt: readonly numb
 }
 
 const ONE_VOTE: Slide = {
-  says: say`But an election never has two winners. Each would need 2 of the 3 votes, and a node only has one.`,
+  says: say`Why never two winners of one election? Each would need 2 of the 3 votes, and a node only has one.`,
   panels: [
     {
       isImagined: true,
@@ -103,34 +103,82 @@ const ONE_VOTE: Slide = {
   ],
 };
 
-/** Null unless the run is one of Raft in which a request for a vote came too late. */
-function electionSlides({ rows, arrows }: Timeline): Slide[] | null {
-  const request = arrows.find(({ label }) => label === VOTE_REQUEST);
-  if (!request) return null;
-  const [candidate, voter] = [rows[request.from]!.name, rows[request.to]!.name];
-  return [
+const WAIT_LONGER: Slide = {
+  says: say`Why not wait longer? Messages may be later still, every time. Then there is never a leader.`,
+  panels: [
     {
-      says: say`The simulator held messages up on purpose. ${[candidate]} asked for votes, gave up waiting, and started over.`,
+      isImagined: true,
+      title: say`a candidate waits longer each time`,
+      picture: lateRequests('Candidate', 'Voter', [2.5, 7.5]),
+    },
+  ],
+};
+
+const tied = (name: string): Actor => ({
+  ...server(name),
+  holds: [{ text: say`1 vote` }, { sign: 'wait', text: say`waits` }],
+});
+
+const WAIT_FOR_EVER: Slide = {
+  says: say`And why not wait for ever? A voter that has crashed is just as silent as a slow one, and its vote may never come.`,
+  panels: [
+    {
+      isImagined: true,
+      title: say`two stand, and the only other voter has crashed for good`,
+      picture: {
+        kind: 'stage',
+        rows: [[tied('Candidate'), tied('Rival')], [{ ...server('Voter, crashed'), state: 'crashed' }]],
+        arrows: [],
+      },
+      verdict: { says: say`So it has to give up at some time, which may be too early`, tone: 'bad' },
+    },
+  ],
+};
+
+/** A follower gives up on its leader, whose message is still on its way. */
+const lateHeartbeat = (leader: string, follower: string): Panel['picture'] => ({
+  kind: 'time',
+  until: 10,
+  lanes: [
+    { actor: { ...server(leader), leads: true }, spans: [] },
+    {
+      actor: server(follower),
+      spans: [
+        { from: 0, to: 4, thing: { text: say`waits` } },
+        { from: 4, to: 10, thing: { text: say`wants a new election`, tone: 'bad' } },
+      ],
+    },
+  ],
+  arrows: [{ from: leader, to: follower, carries: { sign: 'heart', text: say`I’m alive` }, at: 0.5, arrivesAt: 8 }],
+});
+
+/** Null unless a request for a vote came too late in this run of Raft, or a leader's message did. */
+function lateMessageSlide({ rows, arrows }: Timeline): Slide | null {
+  const late = arrows.find(({ emphasis }) => emphasis === 'wrong');
+  if (!late) return null;
+  const [sender, receiver] = [rows[late.from]!, rows[late.to]!];
+  if (late.label === VOTE_REQUEST)
+    return {
+      says: say`The simulator held messages up on purpose. ${[sender.name]} asked for votes, gave up waiting, and started over.`,
       panels: [
         {
           title: say`One of those runs. Only one of the voters is drawn`,
-          picture: lateRequests(candidate, voter, [5]),
+          picture: lateRequests(sender.name, receiver.name, [5]),
         },
       ],
-    },
-    {
-      says: say`Why not wait longer? Messages may be later still, every time. Then there is never a leader.`,
-      panels: [
-        {
-          isImagined: true,
-          title: say`it waits longer each time`,
-          picture: lateRequests(candidate, voter, [2.5, 7.5]),
-          verdict: { says: say`Nor can it wait for ever: the missing vote may never come`, tone: 'bad' },
-        },
-      ],
-    },
-    ONE_VOTE,
-  ];
+    };
+  const hasGivenUp = receiver.states.some(({ value, from }) => value === 'no leader' && from > late.sentAt);
+  if (!serverAt(sender, late.sentAt).leads || !hasGivenUp) return null;
+  return {
+    says: say`The simulator held messages up on purpose. ${[receiver.name]} didn’t hear from its leader in time, and gave up on it.`,
+    panels: [{ title: ONE_RUN, picture: lateHeartbeat(sender.name, receiver.name) }],
+  };
+}
+
+/** Why Raft stays safe while messages are late, but may never finish. Null if that isn't what the run shows. */
+function electionSlides(run: Timeline, assumptions: Assumptions): Slide[] | null {
+  const lateMessage = assumptions.algorithm === 'Raft' && isSafe(assumptions) ? lateMessageSlide(run) : null;
+  return lateMessage && [ONE_VOTE, lateMessage, WAIT_LONGER, WAIT_FOR_EVER];
 }
 
 /** What theory says, which no number of runs can. */
@@ -170,11 +218,19 @@ function otherModelSlides(assumptions: Assumptions): Slide[] {
 }
 
 export function tell({ players, settings, run, summary }: ModelFacts): Slide[] {
-  const cause = (run && electionSlides(run)) ?? [...(run ? momentSlides(run) : []), ...otherModelSlides(settings)];
+  const cause = (run && electionSlides(run, settings)) ?? [
+    ...(run ? momentSlides(run) : []),
+    ...otherModelSlides(settings),
+  ];
   return [
     {
       says: [summary],
-      panels: [{ title: say`Short runs, made hard on purpose`, picture: promisesKept(players, settings) }],
+      panels: [
+        {
+          title: say`Short runs, full of the trouble that the question allows`,
+          picture: promisesKept(players, settings),
+        },
+      ],
     },
     ...cause,
     ideaSlide(concept(settings), guarantees(settings, say`we could try every possible run`)),
@@ -193,7 +249,7 @@ export function concept(assumptions: Assumptions): Concept {
     return {
       name: 'safety without liveness',
       definition:
-        'if messages may take any time and one node may crash, every safe, deterministic way to agree can go on for ever without a decision. That’s the FLP theorem',
+        'it isn’t just Raft. If messages may take any time and one node may crash, no safe, deterministic way to agree is sure to finish: the FLP theorem',
       usedIn: 'Real networks are mostly quick, so the database etcd, which runs Raft, rarely lacks a leader for long.',
       linkTitle: 'Fischer, Lynch and Paterson, Impossibility of Distributed Consensus with One Faulty Process, 1985',
       href: 'https://groups.csail.mit.edu/tds/papers/Lynch/jacm85.pdf',

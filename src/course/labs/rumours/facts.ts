@@ -7,6 +7,7 @@ import {
   type PlayerView,
   type Question,
   type Seen,
+  sumOf,
 } from '../../../lesson/lab-kit/lab.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { type LabTypes, SPREAD_ROUNDS } from './gossip.ts';
@@ -53,6 +54,19 @@ export function expectedCost({ way, loss }: Settings, size: number, roundCost: (
     remainingCost[informedAtStart] = (roundCost(informedAtStart) + laterCost) / (1 - chances[informedAtStart]!);
   }
   return remainingCost[1]!;
+}
+
+/** By round, from 0 to `lastRound`: the probability that all are informed by then, if they only tell and nothing is lost. */
+export function doneChancesOf(size: number, lastRound: number): number[] {
+  const pushChance = (informed: number) => (size - informed) / (size - 1);
+  const counts = Array.from({ length: size + 1 }, (_, informed) => informed);
+  const afterOneRound = counts.map((informed) => chancesAfter(informed, [informed, size], pushChance));
+  let chances = counts.map((informed) => Number(informed === 1));
+  return Array.from({ length: lastRound + 1 }, () => {
+    const doneChance = chances[size]!;
+    chances = counts.map((after) => sumOf(chances.map((chance, before) => chance * afterOneRound[before]![after]!)));
+    return doneChance;
+  });
 }
 
 /** By number of nodes: the probability that exactly so many are informed in the end, if calls go to random nodes. */
@@ -108,7 +122,7 @@ export function question(settings: Settings, size: number): Question {
  * The limits between the question's answers, in rounds. `quick` is what doubling takes, and one more with 'compare'.
  * `slow` is three more than the average with 'tell', so it rarely takes that long.
  */
-const answerBoundsOf = ({ way, loss }: Settings, size: number) => ({
+export const answerBoundsOf = ({ way, loss }: Settings, size: number) => ({
   quick: doublingRounds(size) + (way === 'compare' ? 1 : 0),
   slow: Math.floor(expectedCost({ way: 'tell', loss }, size, () => 1)) + 3,
 });

@@ -20,7 +20,7 @@ export const pictures: Pictures<LabTypes> = {
   topRowCount: 0,
   legend: [
     { ...RUMOUR, text: say`the rumour` },
-    { ...ANY_NEWS, text: say`a call for news, if the rules allow it` },
+    { ...ANY_NEWS, text: say`asks for it (in one variant only)` },
   ],
   actorOf: ({ id, reported }) => (reported.rumour ? informed(id) : { id }),
   carriedBy({ type }) {

@@ -3,7 +3,9 @@ import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { Actor, Arrow, Panel, Slide } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import {
+  answerBoundsOf,
   type Call,
+  doneChancesOf,
   hasDiedOut,
   heardInRound,
   lastNewRound,
@@ -77,7 +79,9 @@ function causeSlides(facts: RumourFacts): Slide[] {
   const isToStranger = (call: Call) =>
     call === calls.find(({ from, to }) => [from, to].includes(call.from) && [from, to].includes(call.to));
   const allWasted = calls.filter(({ fate }) => fate === 'wasted');
-  const wasted = allWasted.find(isToStranger) ?? allWasted[0];
+  const isOldNews = ({ to, round }: Call) => players.some((each) => each.id === to && heardInRound(each) < round);
+  const wasted =
+    allWasted.find((call) => isToStranger(call) && isOldNews(call)) ?? allWasted.find(isToStranger) ?? allWasted[0];
   if (!wasted) return [];
   return settings.way === 'tell twice'
     ? slideOf(
@@ -103,6 +107,28 @@ const DOUBLING: Panel = {
     })),
   },
 };
+
+/** Why the marked answer is the likely one, whatever chance has made of this round. */
+function oddsSlide(settings: Settings, size: number): Slide {
+  const { quick, slow } = answerBoundsOf(settings, size);
+  const percents = doneChancesOf(size, slow + 1).map((chance) => 100 * chance);
+  const noteAt = (round: number) => {
+    const percent = Math.round(percents[round]!);
+    const share = percent === 0 ? say`hardly any` : say`${percent}%`;
+    return { x: round, y: percents[round]!, thing: { text: say`by round ${round}: ${share}`, tone: 'blue' as const } };
+  };
+  const picture: Panel['picture'] = {
+    kind: 'chart',
+    x: { label: say`round`, max: slow + 1, unit: '' },
+    y: { label: say`games that are over, in theory`, max: 100, unit: '%' },
+    series: [{ as: 'theory', tone: 'blue', points: percents.map((percent, round) => [round, percent]) }],
+    notes: [noteAt(slow - 1), noteAt(quick)],
+  };
+  return {
+    says: say`So being done by round ${quick} takes luck. Most games of ${size} are over between round ${quick + 1} and round ${slow - 1}.`,
+    panels: [{ isImagined: true, title: say`you played very often`, picture }],
+  };
+}
 
 /** A power of two, so that a tree is complete. */
 export const CROWD = 1_024;
@@ -160,6 +186,7 @@ export function tell(facts: RumourFacts): Slide[] {
     spreadSlide(facts),
     ...(settings.loss === 0 && settings.way !== 'tell twice' ? [doubling] : []),
     ...causeSlides(facts),
+    ...(settings.way === 'tell' && settings.loss === 0 ? [oddsSlide(settings, players[0].group.length)] : []),
     crowd,
     ideaSlide(concept(settings), crowd.panels[0]),
   ];

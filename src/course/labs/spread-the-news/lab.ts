@@ -42,8 +42,8 @@ export default {
   variants: {},
   question: () => ({
     setup:
-      'Your phone is a node, and knows a random few: its neighbours. One node has news: the trip is on! When a node first hears it, it tells two neighbours, and then stops.',
-    question: 'In a large class, how many will hear it this way?',
+      'Your phone is a node, and has a list of a random few: its neighbours. One node has news: the trip is on! When a node first hears it, it tells two neighbours, and then stops.',
+    question: 'In a large class, how many will hear it by telling alone?',
     answers: [ANSWERS.few, markedRight(ANSWERS.most), ANSWERS.all],
   }),
   playsOverOverlay: true,

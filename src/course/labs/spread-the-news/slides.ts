@@ -1,7 +1,7 @@
 import { type Concept, type PlayerView, sumOf } from '../../../lesson/lab-kit/lab.ts';
 import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import type { Actor, Panel, Slide, SpreadPicture, StagePicture, Thing } from '../../../room/slides/slide.ts';
+import type { Actor, Panel, Slide, SpreadPicture, StagePicture } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { hasDiedOut, hasNews, type NewsFacts, type Hearer } from './facts.ts';
 import { ANY_NEWS, informed, NEWS, treeOf } from './pictures.ts';
@@ -14,28 +14,30 @@ const neverTold = (missed: NewsFacts['missed']): SpreadPicture['missed'] => ({
   actors: missed.map(({ id }) => ({ id })),
 });
 
-function arrangedMissText(missed: NewsFacts['missed']): Words | undefined {
+/** The lab leaves one node off everybody's list, and says so. */
+function whyMissed({ players, missed }: Pick<NewsFacts, 'players' | 'missed'>): Pick<Panel, 'title' | 'verdict'> {
   const leftOut = missed.find(({ secret }) => secret.isLeftOut);
-  return leftOut && say`To be sure of a miss, we let nobody tell ${who(leftOut.id)}`;
+  if (!leftOut) return {};
+  const newcomer = say`${who(leftOut.id)} played a newcomer, on nobody’s list`;
+  return missed.length === 1 || !hasDiedOut(players)
+    ? { title: newcomer }
+    : { title: newcomer, verdict: { says: say`The random picks didn’t reach ${missed.length - 1} more` } };
 }
 
-function spreadSlide({ players, hearers, missed }: NewsFacts, { isOnlySlide = false } = {}): Slide {
+function spreadSlide({ players, hearers, missed }: NewsFacts): Slide {
   const reached = treeOf(hearers);
   if (missed.length === 0)
     return {
       says: say`This time, telling reached all ${players.length} nodes. That was luck.`,
       panels: [{ picture: { kind: 'spread', reached } }],
     };
-  // If chance has missed others, too, the arranged miss can wait for the slide on asking.
-  const arrangedMiss = missed.length === 1 || isOnlySlide ? arrangedMissText(missed) : undefined;
   return {
     says: hasDiedOut(players)
-      ? say`By telling alone, the news reached ${hearers.length} of ${players.length} nodes, and then it died out.`
+      ? say`By telling alone, the news reached ${hearers.length} of ${players.length} nodes, and then it died out. Arrows show who told whom first.`
       : say`The news had reached ${hearers.length} of ${players.length} nodes when the round was ended.`,
     panels: [
       {
-        title: say`Part one: who told whom first`,
-        verdict: arrangedMiss && { says: arrangedMiss },
+        ...whyMissed({ players, missed }),
         picture: { kind: 'spread', reached, missed: neverTold(missed) },
       },
     ],
@@ -57,8 +59,8 @@ function oldNewsSlides({ hearers, missed }: NewsFacts): Slide[] {
     kind: 'stage',
     rows: [
       [
-        { ...informed(first), role: say`told first` },
-        { ...informed(second), role: say`told later` },
+        { ...informed(first), role: say`tells first` },
+        { ...informed(second), role: say`tells later` },
       ],
       [{ ...informed(example.id), thinks: say`I know already!` }],
     ],
@@ -92,13 +94,12 @@ function askingSlide({ players, missed }: NewsFacts): Slide | null {
   }
   const shown = pairs.slice(0, MAX_ASKERS_SHOWN);
   if (shown.length === 0) return null;
-  const example = shown.length < missed.length ? say`For example` : undefined;
   const knowingCount = players.filter(hasNews).length;
   return {
-    says: say`So in part two, nodes also asked for news. The more nodes know, the likelier a neighbour has it.`,
+    says: say`The cure: nodes also ask their neighbours for news. The more nodes know, the likelier a neighbour has it.`,
     panels: [
       {
-        title: (missed.length > 1 && arrangedMissText(missed)) || example,
+        title: shown.length < missed.length ? say`Some of your questions and answers` : say`Your questions and answers`,
         picture: {
           kind: 'stage',
           rows: [
@@ -148,23 +149,23 @@ function oneSenderSlides({ players, hearers }: NewsFacts): Slide[] {
 }
 
 const server = (id: string, role: Words): Actor => ({ id, sign: 'server', role });
-const JOINED: Thing = { ...NEWS, text: say`A is new` };
 const SERVERS: Panel = {
   isImagined: true,
   title: say`the nodes are servers`,
   picture: {
     kind: 'stage',
-    rows: [[server('a', say`Server A`), server('c', say`Server C`)], [server('b', say`Server B`)]],
+    rows: [[server('a', say`Tells`), server('c', say`Asks`)], [server('b', say`Answers`)]],
     arrows: [
-      { from: 'a', to: 'b', carries: JOINED },
-      { from: 'b', to: 'c', carries: JOINED },
+      { from: 'a', to: 'b', carries: NEWS },
+      { from: 'c', to: 'b', carries: ANY_NEWS },
+      { from: 'b', to: 'c', carries: NEWS },
     ],
   },
 };
 
 export function tell(facts: NewsFacts): Slide[] {
   const asking = askingSlide(facts);
-  if (!asking) return [spreadSlide(facts, { isOnlySlide: true })];
+  if (!asking) return [spreadSlide(facts)];
   return [
     spreadSlide(facts),
     ...oldNewsSlides(facts),
@@ -176,7 +177,7 @@ export function tell(facts: NewsFacts): Slide[] {
 
 export function tellOne({ hearers }: NewsFacts, { id, secret, reported }: PlayerView<LabTypes>): Words {
   if (secret.isLeftOut && !reported.heard)
-    return say`Nobody could tell you: the lab had left you off everybody’s list.`;
+    return say`You played a newcomer: the lab had left you off everybody’s list.`;
   if (!reported.heard)
     return reported.answeredBy ? say`Your node only got the news by asking.` : say`The news didn’t reach you.`;
   const [first, second] = hearers.filter(({ toldBy }) => toldBy === id);

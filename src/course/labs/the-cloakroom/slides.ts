@@ -7,6 +7,7 @@ import {
   type PlayerGroup,
   type PlayerView,
 } from '../../../lesson/lab-kit/lab.ts';
+import { box, boxes } from '../../../lesson/lab-kit/board-pictures.ts';
 import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import {
@@ -38,6 +39,9 @@ import { GONE, coatWith, pileOf } from './pictures.ts';
 const MAX_LABELLED_PLACES = 8;
 /** A slide has no room for the ring of a larger group. */
 const MAX_RING_PLAYERS = MAX_RING_POINTS / Math.max(COATS_EACH, PLACES_EACH);
+
+/** So many coats have room on a slide with their remainders. */
+const MAX_REMAINDERS = 8;
 
 const inWords = (coats: readonly number[]): Words => [coatsText(coats.length)];
 
@@ -106,7 +110,7 @@ function ringObjection(ring: Ring, leaver: NodeId): Slide[] {
       panels: [
         imagined(
           ringPanel(ring, leaver, 'blue'),
-          say`Small dots are coats. By chance, ${who(leaver)}’s stretch has ${inWords(coats)}`,
+          say`Small dots are coats. Beside a name is how many it keeps, such as ${who(leaver)}’s ${inWords(coats)}`,
         ),
       ],
     },
@@ -120,6 +124,31 @@ function ringObjection(ring: Ring, leaver: NodeId): Slide[] {
       ],
     },
   ];
+}
+
+/** What the new divisor made of the lowest numbers: of one that kept its remainder, and of some that didn't. */
+function remaindersSlide(players: PlayerGroup<LabTypes>): Slide {
+  const size = players[0].group.length;
+  const tickets = players
+    .flatMap(({ reported }) => reported.tickets ?? [])
+    .filter(Number.isInteger)
+    .sort((a, b) => a - b);
+  const isKept = (ticket: number) => ticket % size === ticket % (size - 1);
+  const thingsOf = (some: readonly number[], tone?: Tone): Thing[] =>
+    some.map((ticket) => ({ text: say`coat ${ticket}: ${ticket % size} → ${ticket % (size - 1)}`, tone }));
+  const changed = tickets.filter((ticket) => !isKept(ticket)).slice(0, Math.min(size, MAX_REMAINDERS) - 1);
+  return {
+    says: say`A number only keeps its remainder by luck, about one time in ${size}. So most coats moved. That’s called ‘rebalancing’.`,
+    panels: [
+      {
+        title: say`Some of your coats, with their old and new remainders`,
+        picture: boxes([
+          box(say`Another remainder`, thingsOf(changed, 'bad')),
+          box(say`The same remainder`, thingsOf(tickets.filter(isKept).slice(0, 1))),
+        ]),
+      },
+    ],
+  };
 }
 
 function remainderSlides(facts: CloakroomFacts, leaver: NodeId, imagine: Imagine<LabTypes>): Slide[] {
@@ -139,7 +168,7 @@ function remainderSlides(facts: CloakroomFacts, leaver: NodeId, imagine: Imagine
       panels: [dividedBy(group.length, [keeperOf(from, coatWith(ticket)), keeperOf(to), { id: leaver }])],
     },
     {
-      says: say`With ${group.length - 1} of you, its remainder changed. Only one number in ${group.length} keeps its remainder, so most coats moved: ‘rebalancing’.`,
+      says: say`With ${group.length - 1} of you, its remainder changed. So it had to move, although ${who(from)} was still there.`,
       panels: [
         dividedBy(group.length - 1, [keeperOf(from), keeperOf(to), { id: leaver, holds: [GONE] }], {
           from,
@@ -148,6 +177,7 @@ function remainderSlides(facts: CloakroomFacts, leaver: NodeId, imagine: Imagine
         }),
       ],
     },
+    remaindersSlide(facts.players),
     ...(clock ? ringObjection(ringOf(clock), leaver) : []),
     ideaSlide(concept(facts.settings), pilesPanel(facts)),
   ];

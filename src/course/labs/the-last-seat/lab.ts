@@ -73,7 +73,7 @@ export default {
   settings: { apart: settingWithDefault('Who is cut off', ['a third of you', 'everybody'], 'a third of you') },
   variants: { 'You’re all cut off from each other': { apart: 'everybody' } },
   question: ({ apart }) => ({
-    setup: `${apart === 'everybody' ? 'You’re all cut off from each other' : 'A third of you are cut off'}, and you all try to book the last seat. A phone books it if its own board says that it’s free. Then the boards merge, keep every edit, and agree.`,
+    setup: `${apart === 'everybody' ? 'You’re all cut off from each other' : 'A third of you are cut off'}, and you all try to book the last seat. A phone books it if its own copy of the bookings, its board, says that it’s free. Then the boards merge, keep every edit, and agree.`,
     question: 'How many of you have booked the seat?',
     answers: [ANSWERS.nobody, ANSWERS.one, markedRight(ANSWERS.several)],
   }),

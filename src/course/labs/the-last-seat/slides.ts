@@ -2,14 +2,13 @@ import { countText } from '../../../lesson/lab-kit/board-lab.ts';
 import { afterMerge, box, pill, struckOut } from '../../../lesson/lab-kit/board-pictures.ts';
 import type { Concept, PlayerGroup, PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { ideaSlide, timesText } from '../../../lesson/lab-kit/telling.ts';
-import type { NodeId } from '../../../node/vocabulary.ts';
-import type { Actor, Panel, Slide, StagePicture, Thing } from '../../../room/slides/slide.ts';
+import type { Actor, Panel, Slide, StagePicture, Thing, Tone } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { type LabTypes, SPLIT_LINGERS_MS } from './booking.ts';
 import { bookingCountOf, ownersOf, type SeatFacts, isCutOff } from './facts.ts';
 import { answer, SEAT, seatsLeftText } from './pictures.ts';
 
-const stage = (actors: Actor[], wallBefore?: NodeId): StagePicture => ({
+const stage = (actors: Actor[], wallBefore?: string): StagePicture => ({
   kind: 'stage',
   rows: [actors],
   arrows: [],
@@ -56,7 +55,9 @@ export function tell({ players, buyers, settings }: SeatFacts): Slide[] {
       panels: [
         {
           verdict:
-            otherCount > 0 ? { says: say`Others did the same, before news of a booking had reached them` } : undefined,
+            bookingCount < players.length
+              ? { says: say`Not drawn: those who heard of a booking in time, and didn’t book` }
+              : undefined,
           picture: stage(
             holders.map((holder) => ({ ...holder, thinks: say`It’s free!` })),
             second.id,
@@ -64,6 +65,7 @@ export function tell({ players, buyers, settings }: SeatFacts): Slide[] {
         },
       ],
     },
+    ...sameSideSlides(players, buyers, settings),
     {
       says: say`The merged boards agree, but they break a rule that must always hold, an invariant: one booking per seat.`,
       panels: [merged],
@@ -78,26 +80,59 @@ export function tell({ players, buyers, settings }: SeatFacts): Slide[] {
   ];
 }
 
+/** It doesn't take a wall: two who tap within the time that a message takes both get the seat. */
+function sameSideSlides(
+  players: PlayerGroup<LabTypes>,
+  buyers: readonly PlayerView<LabTypes>[],
+  { apart }: LabTypes['settings'],
+): Slide[] {
+  const third = players.find((player) => player.reported.gotSeatFromBoard && !buyers.includes(player));
+  const sideOf = ({ indexInGroup, group }: PlayerView<LabTypes>) => isCutOff(indexInGroup, group.length);
+  const neighbour = third && buyers.find((buyer) => sideOf(buyer) === sideOf(third));
+  if (!third || !neighbour || apart === 'everybody') return [];
+  const pair = [neighbour, third];
+  const carries = pill('I’ve booked');
+  return [
+    {
+      says: say`No wall stood between ${who(neighbour.id)} and ${who(third.id)}. But each booked before the other’s news had arrived.`,
+      panels: [
+        {
+          picture: {
+            ...stage(pair.map(({ id }) => ({ id, holds: [SEAT] }))),
+            arrows: [
+              { from: neighbour.id, to: third.id, carries, fate: 'flying' },
+              { from: third.id, to: neighbour.id, carries, fate: 'flying' },
+            ],
+          },
+          verdict: { says: say`News takes time, so every further buyer saw a free seat, too` },
+        },
+      ],
+    },
+  ];
+}
+
+const voter = (id: string, tone: Tone): Actor => ({ id, sign: 'person', tone });
+
 const CURE_SLIDE: Slide = {
   says: say`One cure: each phone votes for one buyer, and a ‘yes’ takes more than half of all votes. Two buyers can’t both get that.`,
   panels: [
     {
       isImagined: true,
-      title: say`a team of seven is split, and both buyers ask first`,
+      title: say`five phones are split, and two buyers ask for votes`,
       picture: {
-        kind: 'stage',
-        rows: [
+        ...stage(
           [
-            { id: 'most', sign: 'people', role: say`Five of seven` },
-            { id: 'near', sign: 'person', role: say`A buyer`, holds: [SEAT] },
-            { id: 'far', sign: 'person', role: say`A buyer`, holds: [{ sign: 'wait', text: say`must wait` }] },
-            { id: 'few', sign: 'people', role: say`Two of seven` },
+            voter('a', 'blue'),
+            voter('b', 'blue'),
+            { ...voter('near', 'blue'), role: say`Buyer`, holds: [SEAT] },
+            { ...voter('far', 'pink'), role: say`Buyer`, holds: [{ sign: 'wait', text: say`waits` }] },
+            voter('c', 'pink'),
           ],
-        ],
-        wallBefore: 'far',
-        arrows: [
-          { from: 'most', to: 'near', carries: { text: say`5 votes` } },
-          { from: 'few', to: 'far', carries: { text: say`2 votes` } },
+          'far',
+        ),
+        hulls: [
+          { around: ['a', 'b', 'near'], label: say`3 of 5 votes: enough`, tone: 'blue' },
+          { around: ['far', 'c'], label: say`2 of 5: too few`, tone: 'pink' },
         ],
       },
     },
@@ -112,11 +147,6 @@ function raftSlide(
   const [owner, ...furtherOwners] = ownersOf(players);
   if (!owner || furtherOwners.length > 0) return [];
   const shown = players.filter((player) => player.id === owner || buyers.includes(player));
-  const actors = shown.map(({ id, reported }) => ({
-    id,
-    role: reported.raftWaitMs === undefined ? undefined : say`waited ${[waitText(reported.raftWaitMs)]}`,
-    holds: [answer(id === owner)],
-  }));
   const sideWith = (isMinority: boolean) =>
     shown.flatMap(({ id, indexInGroup, group }) => (isCutOff(indexInGroup, group.length) === isMinority ? id : []));
   // A node that found a way around the wall would contradict the slide.
@@ -128,6 +158,11 @@ function raftSlide(
     (player) => cutOff.includes(player) || cutOff.every((other) => waitOf(player) < waitOf(other)),
   );
   const price = wasMajorityQuicker ? say`those who were cut off waited until the wall fell` : say`asking takes time`;
+  const actors = shown.map(({ id, reported: { raftWaitMs } }) => ({
+    id,
+    role: wasMajorityQuicker && raftWaitMs !== undefined ? say`waited ${[waitText(raftWaitMs)]}` : undefined,
+    holds: [answer(id === owner)],
+  }));
   const sides: StagePicture = {
     ...stage(actors),
     hulls: [
@@ -142,7 +177,7 @@ function raftSlide(
   };
   return [
     {
-      says: say`Your phones also asked a majority about each tap. That sold the seat once, but ${price}.`,
+      says: say`To compare, each tap also asked a majority. That sold the seat once, but ${price}.`,
       panels: [panel],
     },
   ];

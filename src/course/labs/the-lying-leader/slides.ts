@@ -1,5 +1,7 @@
+import { box, boxes } from '../../../lesson/lab-kit/board-pictures.ts';
 import { type Concept, type PlayerView, youOrYourNode } from '../../../lesson/lab-kit/lab.ts';
 import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
+import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, Panel, Slide, StagePicture } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { type GroupFacts, onMenu, type PbftFacts, type Vote } from './facts.ts';
@@ -47,7 +49,7 @@ function votesPicture(group: GroupFacts, trueVoteCount: number): StagePicture {
 
 const votesPanel = (group: GroupFacts): Panel => ({
   picture: votesPicture(group, QUORUM - 1),
-  verdict: { says: say`Only ${[LIARS_DISH]} had enough votes` },
+  verdict: { says: say`Only ${[LIARS_DISH]} got three votes` },
 });
 
 /** No simulator can play this, because it can't happen. */
@@ -88,27 +90,44 @@ function handOverPicture(group: GroupFacts, newLeader: string, dish: string): St
   };
 }
 
-/** The leader's proposal is also its vote, so each of the others has only seen one of its two. */
+/** What a member has counted: its own vote, those that reached it, and the leader's proposal, which is also a vote. */
+function countOf(group: GroupFacts, story: Vote): Pick<Vote, 'from' | 'dish'>[] {
+  const voteBy = (id: NodeId) =>
+    group.secondVotes.find(({ phase, from, to }) => phase === 'prepare' && from === id && to === story.to);
+  const honestVotes = sortedStories(group).flatMap(({ to, dish }) =>
+    to === story.to ? { from: to, dish } : (voteBy(to) ?? []),
+  );
+  return [story, ...honestVotes];
+}
+
+/** Only two members see a quorum of prepares, so there can be no quorum of commits. */
 function stuckSlide(group: GroupFacts): Slide {
   const stories = sortedStories(group);
-  const { from: liar, to: confidant } = stories.at(-1)!;
-  const counters = stories.map(({ to }): Actor => ({
-    id: to,
-    holds: [
-      to === confidant
-        ? { text: say`two for each: stuck`, tone: 'bad' }
-        : { text: say`three for ${[LIARS_DISH]}`, tone: 'pink' },
-    ],
+  const { from: liar, to: confidant, dish: trueDish } = stories.at(-1)!;
+  const lists = stories.map((story) => ({
+    ...box(
+      say`${who(story.to)} counted`,
+      countOf(group, story).map(({ from, dish }) => ({ ...dishThing(dish), text: say`${who(from)}: ${[dish]}` })),
+      story.to === confidant ? say`A tie` : say`Three: confirms ${[LIARS_DISH]}`,
+    ),
+    tone: story.to === confidant ? undefined : ('pink' as const),
   }));
   return {
-    says: say`But each member only got one of ${who(liar)}’s two votes. So they counted differently, and ${who(confidant)} was stuck.`,
-    panels: [{ picture: { ...fanOf(liarOf(group), stories), rows: [[liarOf(group)], counters] } }],
+    says: say`But a liar can still hold things up. ${who(liar)} had only sent ${who(confidant)} its vote for ${[trueDish]}, so ${who(confidant)} saw a tie.`,
+    panels: [
+      {
+        picture: boxes(lists),
+        verdict: { says: say`${who(confidant)} couldn’t confirm the winner, so the group was stuck`, tone: 'bad' },
+      },
+    ],
   };
 }
 
 function twoStoriesSlides(group: GroupFacts): Slide[] {
   const { players, newLeader, secondDish, stories } = group;
   if (stories.length === 0 || !newLeader || secondDish !== LIARS_DISH) return [];
+  const hasAnybodyMissedAVote = stories.some((story) => countOf(group, story).length < GROUP_SIZE);
+  if (hasAnybodyMissedAVote) return [];
   const liar = who(players[0].id);
   return [
     {
@@ -116,16 +135,16 @@ function twoStoriesSlides(group: GroupFacts): Slide[] {
       panels: [{ picture: fanOf(liarOf(group), sortedStories(group)) }],
     },
     {
-      says: say`So the others compared. Each voted for what it had heard, and told everybody. A dish needs three votes.`,
+      says: say`So the others compared. Each voted for what it had heard, and told everybody. The leader’s word is a vote, too.`,
       panels: [votesPanel(group)],
     },
     overlapSlide(group),
     stuckSlide(group),
     {
-      says: say`${liar} held up all orders, so they replaced it. The new leader showed everybody the three votes for ${[secondDish]}.`,
+      says: say`If the group is stuck for too long, the next member leads. ${who(newLeader)} showed everybody the three votes for ${[secondDish]}.`,
       panels: [
         {
-          title: say`Votes are signed, so nobody can forge them`,
+          title: say`Votes are signed, so all could check that ${liar} had voted for ${[secondDish]}`,
           picture: handOverPicture(group, newLeader, secondDish),
           verdict: SAME_LISTS,
         },

@@ -31,8 +31,8 @@ export function tell({ board: { lww, siblings, crdt }, example }: SharingFacts):
     title: say`Two snacks, three ways to merge`,
     picture: boxes([
       box(say`Newest list`, [struckOut(blue), pink]),
-      box(say`All versions`, [blue, pink], say`in two lists`),
-      box(say`Edit by edit`, [blue, pink], say`in one list`),
+      box(say`All versions`, [blue, pink], say`each in its own version`),
+      box(say`Edit by edit`, [blue, pink], say`both in one list`),
     ]),
   };
   return [

@@ -29,7 +29,7 @@ function exchange(asker: NodeId, answerer: NodeId, asked: Words, answered: Words
 }
 
 /** The numbers are made up, so that the asker's counter is ahead, as its clock was. */
-function counterSlides(asker: NodeId, answerer: NodeId): Slide[] {
+function counterSlide(asker: NodeId, answerer: NodeId): Slide {
   const asks = lane(asker, 1.5, { text: say`asks: 8`, tone: QUESTION.tone });
   const behind = { at: 0.8, thing: { text: say`counter: 2` } };
   const question = { from: asker, to: answerer, carries: { ...QUESTION, text: say`8` }, at: 1.5 };
@@ -44,37 +44,39 @@ function counterSlides(asker: NodeId, answerer: NodeId): Slide[] {
       { from: answerer, to: asker, carries: { ...ANSWER, text: say`10` }, at: answers.at, arrivesAt: 9.3 },
     ],
   };
-  const writes = { at: 4, thing: { text: say`writes a note: 3` } };
-  const unrelated: TimePicture = {
-    ...answered,
-    lanes: [asks, { actor: { id: answerer }, spans: [], events: [behind, writes] }],
-    arrows: [{ ...question, arrivesAt: 8.5 }],
+  return {
+    says: say`A counter can keep that order, a ‘Lamport clock’: add 1 for each step, and jump past any number that you receive.`,
+    panels: [
+      {
+        picture: answered,
+        isImagined: true,
+        title: say`${who(asker)}’s counter is ahead, as its clock was`,
+        verdict: { says: say`A cause always has the lower number (but not every lower number is a cause)` },
+      },
+    ],
   };
-  return [
-    {
-      says: say`So stamp a counter instead, a ‘Lamport clock’: add 1 for each step, and jump past any number that you receive.`,
-      panels: [
-        {
-          picture: answered,
-          isImagined: true,
-          title: say`${who(asker)}’s counter is ahead, as its clock was`,
-          verdict: { says: say`An answer always has the higher number`, tone: 'good' },
-        },
-      ],
-    },
-    {
-      says: say`Is the lower number always a cause? No. Say ${who(answerer)} writes a note: 3 is below 8, but ${who(asker)} never saw it.`,
-      panels: [
-        {
-          picture: unrelated,
-          isImagined: true,
-          title: say`${who(answerer)} writes before the question arrives`,
-          verdict: { says: say`Neither could influence the other: that’s called ‘concurrent’` },
-        },
-      ],
-    },
-  ];
 }
+
+/** Happens-before is about what could have been a cause, and not about time. */
+const concurrentSlide = (asker: NodeId, other: NodeId): Slide => ({
+  says: say`Happens-before means ‘could have caused’, which is more than ‘earlier’. The question can’t have caused this note.`,
+  panels: [
+    {
+      isImagined: true,
+      title: say`${who(other)} writes a note while the question is still on its way`,
+      picture: {
+        kind: 'time',
+        until: 10,
+        lanes: [
+          lane(asker, 1.5, { text: say`asks`, tone: QUESTION.tone }),
+          lane(other, 4, { text: say`writes a note` }),
+        ],
+        arrows: [{ from: asker, to: other, carries: QUESTION, at: 1.5, arrivesAt: 8.5 }],
+      },
+      verdict: { says: say`If neither step could have caused the other, they’re ‘concurrent’` },
+    },
+  ],
+});
 
 export function tell({ players, reversal, outcome }: OrderFacts): Slide[] {
   if (!reversal) return [];
@@ -131,7 +133,8 @@ export function tell({ players, reversal, outcome }: OrderFacts): Slide[] {
       says: say`A message proves the order without a clock: it’s sent before it arrives. That’s happens-before.`,
       panels: [byMessage],
     },
-    ...counterSlides(asker, answerer),
+    concurrentSlide(asker, answerer),
+    counterSlide(asker, answerer),
     ideaSlide(concept(), byMessage),
   ];
 }

@@ -57,7 +57,7 @@ function stepDownPanel(facts: BeliefFacts, news: NonNullable<BeliefFacts['news']
   const told = { from: news.from, to: facts.players[0].id, carries: voteCount(news.deadVoteCount) };
   return {
     ...triangle(facts, { leads: false }, told, ...arrows),
-    verdict: { says: say`Alive, but no longer the leader` },
+    verdict: { says: say`The majority decides, even against a living leader` },
   };
 }
 
@@ -66,7 +66,7 @@ function stepDownSlide(facts: BeliefFacts, deaf: Side): Slide {
   const { id, group } = facts.players[0];
   if (facts.news)
     return {
-      says: say`${who(id)} could still hear them, and stepped down. The majority’s vote counts, even against a healthy leader.`,
+      says: say`Every follower tells the leader the count. ${who(facts.news.from)} was first, and ${who(id)} stepped down, although it was healthy.`,
       panels: [stepDownPanel(facts, facts.news)],
     };
   const outvoted = stepDownPanel(facts, { from: deaf.id, deadVoteCount: majorityOf(group.length) });

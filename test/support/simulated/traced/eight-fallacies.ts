@@ -15,14 +15,15 @@ const thousandths = (value: number) => Number(value.toFixed(3));
 export default {
   numbers: (round, panel) => {
     const { highLatencySeconds: total = NaN, singleCallSeconds = NaN } = customerIn(panel, round)?.reported ?? {};
+    const tripSeconds = (2 * LATENCY_MS) / 1_000;
+    const least = tenths(ITEM_COUNT * tripSeconds);
     return [
       [/needed N seconds for the N items/, are(tenths(total), ITEM_COUNT)],
       [/^last item: N s$/, are(tenths(total))],
-      [/^N round trips: N s$/, are(ITEM_COUNT, tenths(total))],
-      [/^≈ N s$/, are(thousandths(total / ITEM_COUNT))],
-      [/^N s$/, are(thousandths(singleCallSeconds))],
+      [/^N × N s = N s at least$/, (numbers) => are(ITEM_COUNT, tripSeconds, least)(numbers) && total >= least],
+      [/^N s$/, are(arrowsIn(panel).length > 2 ? tripSeconds : thousandths(singleCallSeconds))],
       [/^N more$/, are(ITEM_COUNT - arrowsIn(panel).length / 2)],
-      [/^Each wait: N × N s/, are(2, LATENCY_MS / 1_000)],
+      [/^Each way takes N s/, are(LATENCY_MS / 1_000)],
       [/all N items/, are(ITEM_COUNT)],
     ];
   },

@@ -16,6 +16,10 @@ export default {
       [/^kept in N/, ([count]) => count === total('runCount') && keptCounts.includes(count)],
       [/^(broken|still waiting) in N/, ([count]) => keptCounts.includes(total('runCount') - count)],
       [/Node N asked for votes/, ([node]) => run!.moments[0]!.says.startsWith(`Node ${node} `)],
+      [
+        /Node N didn’t hear/,
+        ([node]) => run!.moments.some(({ says }) => says.startsWith(`Node ${node} hears no leader`)),
+      ],
       [/N/, (_numbers, _about, text) => texts.includes(text)],
     ];
   },

@@ -24,6 +24,7 @@ export default {
     return [
       [/reached N of N nodes/, are(told.size, players.length)],
       [/^Never told: N/, are(players.length - told.size)],
+      [/didn’t reach N more/, are(players.length - told.size - 1)],
       [/^N of N messages went/, are(wayCount - (told.size - 1), wayCount)],
       [/^After asking, N of N/, are(told.size + answered.size, players.length)],
     ];

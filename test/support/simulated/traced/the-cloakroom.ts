@@ -15,7 +15,12 @@ export default {
       [/^Moved needlessly/, are(moved - coatCountIn(ofLeaver))],
       [/^Stayed/, are(10 * size - moved)],
       [/went to N of you/, are(new Set(ofLeaver.map(({ to }) => to)).size)],
-      [/N of you, its remainder changed/, are(divisor, size)],
+      [/one time in N/, are(size)],
+      [
+        /^coat N: N → N$/,
+        ([ticket, before, after]) =>
+          players[before!]!.reported.tickets.includes(ticket) && after === ticket % (size - 1),
+      ],
       [/N of you, its remainder/, are(divisor)],
       [/^remainder N/, ([remainder], [id]) => playerOf(id)!.indexInGroup === remainder],
       [/^coat N/, ([ticket], [id]) => playerOf(id)!.reported.tickets.includes(ticket)],

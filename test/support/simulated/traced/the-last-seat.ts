@@ -11,6 +11,9 @@ export default {
       [/^waited N second/, ([seconds], [id]) => seconds === Math.round(playerOf(id)!.reported.raftWaitMs / 1_000)],
     ];
   },
+  // The board's own messages carry a booking. That it came too late follows from the receiver's having got the seat.
+  asSent: ({ from, to, fate }, { playerOf }) =>
+    fate === 'flying' && [from, to].every((id) => playerOf(id)!.reported.gotSeatFromBoard) ? null : [],
   wrongParts: (panel, { playerOf }) =>
     actorsIn(panel).flatMap(({ id, holds }) => {
       const reported = playerOf(id)?.reported;
