@@ -29,7 +29,7 @@ const CONCEPT: Concept = {
   name: 'conflict resolution',
   definition:
     'if two edits contradict each other, and neither knew of the other, a CRDT follows a fixed rule. That makes all copies the same, but it can’t know what you meant',
-  usedIn: 'Automerge shows one value, and lets an app ask for the others, so that a person can choose.',
+  usedIn: 'With Automerge, an app can ask for all conflicting values, so that a person can choose.',
   linkTitle: 'Conflicts in Automerge',
   href: 'https://automerge.org/docs/reference/documents/conflicts/',
 };
@@ -38,15 +38,17 @@ const ENGINE_NAMES = { lww: 'Last write wins', crdt: 'Netsplit’s CRDT', ...LIB
 
 const ADD_WINS = say`Removing can’t erase what it hasn’t seen: pink’s edit`;
 
+const TIE_BREAK = say`A built-in tie-break picks one, without a clock`;
+
 /** How each engine resolves a concurrent removal and addition of a thing, and two writes of the captain. */
 const RULES = {
   lww: { thing: say`The later timestamp wins`, captain: say`The later timestamp wins` },
   crdt: { thing: ADD_WINS, captain: say`All stay, until somebody chooses` },
-  yjs: { thing: ADD_WINS, captain: say`It keeps just one` },
+  yjs: { thing: ADD_WINS, captain: TIE_BREAK },
   automerge: { thing: ADD_WINS, captain: say`It keeps all, so that an app can let you choose` },
   loro: {
-    thing: say`As with the captain, it picks one edit in its own way`,
-    captain: say`Just one, too, but it picks in its own way`,
+    thing: say`Its tie-break picks one of the two edits`,
+    captain: TIE_BREAK,
   },
 };
 
@@ -186,7 +188,7 @@ function captainSlides(facts: DisputeFacts, timeOf: TimeFormat): Slide[] {
       {
         title: libraries.every(isLibrary) ? say`Your edits, merged by libraries that real apps use` : undefined,
         picture: boxesOf(libraries, 'captain', (decision) => mergedCaptainsOf(facts, decision)),
-        verdict: { says: say`Who wins is arbitrary. What matters is that all phones agree` },
+        verdict: { says: say`Any tie-break will do, if every phone uses the same` },
       },
     ],
   };
@@ -205,7 +207,6 @@ function captainSlides(facts: DisputeFacts, timeOf: TimeFormat): Slide[] {
           'captain',
           (decision) => mergedCaptainsOf(facts, decision, stamped),
         ),
-        verdict: { says: say`Later isn’t better: it wasn’t meant to correct the other` },
       },
     ],
   };

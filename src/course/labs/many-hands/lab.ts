@@ -47,7 +47,7 @@ const isUndisturbed = (players: PlayerGroup<LabTypes>) =>
   hasAllMembers(players) && players.length > 2 && players.every(({ downAt }) => downAt === null);
 
 const SETUPS: { readonly [gives in Settings['gives']]: string } = {
-  'equal shares': `Each gets ${BOXES_PER_NODE} boxes. Nobody may help it until it has counted two of them.`,
+  'equal shares': `Each gets ${BOXES_PER_NODE} boxes. The others may choose to help the slow one, but only once it has counted two.`,
   'one at a time': 'Each gets a new box whenever it’s free.',
   'the last ones twice': 'A free phone gets a new box, or else a copy of the oldest unfinished one.',
 };

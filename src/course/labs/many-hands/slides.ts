@@ -163,16 +163,15 @@ export function tell(facts: CountFacts, imagine: Imagine<LabTypes>): Slide[] {
   const causes = count ? CAUSES[settings.gives](facts, count, imagine) : [];
   if (!count || causes.length === 0) return [];
   const link = count.seconds < SLOW_BOX_SECONDS ? say`although` : say`because`;
-  const ending =
-    count.fast.copiedBox === undefined
-      ? say` This time, nobody helped it.`
-      : say` ${who(count.fast.id)} took over its last box.`;
-  const help = settings.gives === 'equal shares' ? ending : [];
+  const isShared = settings.gives === 'equal shares';
+  const wasHelpedLate = isShared && count.fast.copiedBox !== undefined;
+  const help = wasHelpedLate ? say` ${who(count.fast.id)} took over its last box.` : [];
   const says = say`This team took ${count.seconds} seconds for ${totalBoxesOf(players)} boxes, ${link} ${who(count.slow.id)}’s phone was slow.${help}`;
   const panel = { ...timeline(facts, count), title: say`One of the quick phones, and the slow one` };
-  const wasHelpedLate = settings.gives === 'equal shares' && count.fast.copiedBox !== undefined;
+  const unhelped = say`Help with its last box was your choice, and your team didn’t give it`;
+  const firstPanel = isShared && !wasHelpedLate ? { ...panel, verdict: { says: unhelped } } : panel;
   const lastPanel = wasHelpedLate ? { ...panel, title: say`Here, help only came for the last box` } : panel;
-  return [{ says, panels: [panel] }, ...causes, ideaSlide(concept(settings), lastPanel)];
+  return [{ says, panels: [firstPanel] }, ...causes, ideaSlide(concept(settings), lastPanel)];
 }
 
 function feedback({ count }: CountFacts, { conclusion, wantsCopies }: Partial<LabTypes['reported']>): Words {

@@ -32,7 +32,7 @@ function question(settings: LabTypes['settings'], size: number): Question {
 }
 
 const STEERED_STEP: ScriptStep<LabTypes> = {
-  label: 'A second game: pick a request to be slow in',
+  label: 'That was chance. Now be slow on purpose: pick a request',
   until: ([asker]) => asker.reported.slowExtraCount !== undefined,
 };
 

@@ -161,13 +161,13 @@ function pauses({ players: [asker, ...repliers], settings }: TailFacts): Slide[]
   if (skipsLast)
     return [
       {
-        says: say`Then each of you was slow on purpose, in a request of your choice. ${who(asker.id)} didn’t wait for the very last reply.`,
-        panels: [{ ...picked, title: say`So it took two slow replies to hold a request up` }],
+        says: say`One cure: don’t wait for the very last reply. ${who(asker.id)} tried that, while each of you was slow once, on purpose.`,
+        panels: [{ ...picked, title: say`It copes with one slow reply per request, but not with a crowd of them` }],
       },
     ];
   return [
     {
-      says: say`Then each of you was slow on purpose, in a request of your choice. It hurts least if all pick the same one.`,
+      says: say`One cure: all pause at the same time. In the end, each of you picked one request to be slow in.`,
       panels: [
         picked,
         {

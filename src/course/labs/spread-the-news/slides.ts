@@ -19,9 +19,12 @@ function whyMissed({ players, missed }: Pick<NewsFacts, 'players' | 'missed'>): 
   const leftOut = missed.find(({ secret }) => secret.isLeftOut);
   if (!leftOut) return {};
   const newcomer = say`${who(leftOut.id)} played a newcomer, on nobody’s list`;
-  return missed.length === 1 || !hasDiedOut(players)
-    ? { title: newcomer }
-    : { title: newcomer, verdict: { says: say`The random picks didn’t reach ${missed.length - 1} more` } };
+  if (!hasDiedOut(players)) return { title: newcomer };
+  const says =
+    missed.length === 1
+      ? say`In a large class, picks miss others, too`
+      : say`The random picks didn’t reach ${missed.length - 1} more`;
+  return { title: newcomer, verdict: { says } };
 }
 
 function spreadSlide({ players, hearers, missed }: NewsFacts): Slide {

@@ -100,7 +100,7 @@ function countOf(group: GroupFacts, story: Vote): Pick<Vote, 'from' | 'dish'>[] 
   return [story, ...honestVotes];
 }
 
-/** Only two members see a quorum of prepares, so there can be no quorum of commits. */
+/** Only two members see a quorum of prepares. So there is no quorum of commits, and all time out. */
 function stuckSlide(group: GroupFacts): Slide {
   const stories = sortedStories(group);
   const { from: liar, to: confidant, dish: trueDish } = stories.at(-1)!;
@@ -108,7 +108,7 @@ function stuckSlide(group: GroupFacts): Slide {
     ...box(
       say`${who(story.to)} counted`,
       countOf(group, story).map(({ from, dish }) => ({ ...dishThing(dish), text: say`${who(from)}: ${[dish]}` })),
-      story.to === confidant ? say`A tie` : say`Three: confirms ${[LIARS_DISH]}`,
+      story.to === confidant ? say`A tie` : say`Three for ${[LIARS_DISH]}`,
     ),
     tone: story.to === confidant ? undefined : ('pink' as const),
   }));
@@ -117,7 +117,7 @@ function stuckSlide(group: GroupFacts): Slide {
     panels: [
       {
         picture: boxes(lists),
-        verdict: { says: say`${who(confidant)} couldn’t confirm the winner, so the group was stuck`, tone: 'bad' },
+        verdict: { says: say`${who(confidant)} couldn’t tell which dish had won, and had to wait`, tone: 'bad' },
       },
     ],
   };
@@ -141,7 +141,7 @@ function twoStoriesSlides(group: GroupFacts): Slide[] {
     overlapSlide(group),
     stuckSlide(group),
     {
-      says: say`If the group is stuck for too long, the next member leads. ${who(newLeader)} showed everybody the three votes for ${[secondDish]}.`,
+      says: say`If members wait too long, they replace the leader. ${who(newLeader)} showed everybody the three votes for ${[secondDish]}.`,
       panels: [
         {
           title: say`Votes are signed, so all could check that ${liar} had voted for ${[secondDish]}`,
