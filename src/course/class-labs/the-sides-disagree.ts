@@ -38,7 +38,7 @@ const ENGINE_NAMES = { lww: 'Last write wins', crdt: 'Netsplit’s CRDT', ...LIB
 
 const ADD_WINS = say`Removing can’t erase what it hasn’t seen: pink’s edit`;
 
-const TIE_BREAK = say`A built-in tie-break picks one, without a clock`;
+const TIE_BREAK = say`A built-in tie-break picks one, without the phones’ clocks`;
 
 /** How each engine resolves a concurrent removal and addition of a thing, and two writes of the captain. */
 const RULES = {
@@ -188,7 +188,7 @@ function captainSlides(facts: DisputeFacts, timeOf: TimeFormat): Slide[] {
       {
         title: libraries.every(isLibrary) ? say`Your edits, merged by libraries that real apps use` : undefined,
         picture: boxesOf(libraries, 'captain', (decision) => mergedCaptainsOf(facts, decision)),
-        verdict: { says: say`Any tie-break will do, if every phone uses the same` },
+        verdict: { says: say`Any tie-break will do, if it picks the same one on every phone` },
       },
     ],
   };

@@ -50,7 +50,7 @@ export function tell({ shop, typical }: LatencyFacts): Slide[] {
   return [
     staircase(typical),
     {
-      says: say`A message’s travel time is its latency. ${who(id)} waited for it twice per item. Real links and devices added the rest.`,
+      says: say`A message’s travel time is its latency. ${who(id)} waited for it twice per item. With real links and devices, it all took a bit longer.`,
       panels: [oneByOne],
     },
     {

@@ -162,7 +162,7 @@ function pauses({ players: [asker, ...repliers], settings }: TailFacts): Slide[]
     return [
       {
         says: say`One cure: don’t wait for the very last reply. ${who(asker.id)} tried that, while each of you was slow once, on purpose.`,
-        panels: [{ ...picked, title: say`It copes with one slow reply per request, but not with a crowd of them` }],
+        panels: [{ ...picked, title: say`It copes with one slow reply per request, but not with two or more` }],
       },
     ];
   return [

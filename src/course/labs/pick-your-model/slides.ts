@@ -178,7 +178,8 @@ function lateMessageSlide({ rows, arrows }: Timeline): Slide | null {
 /** Why Raft stays safe while messages are late, but may never finish. Null if that isn't what the run shows. */
 function electionSlides(run: Timeline, assumptions: Assumptions): Slide[] | null {
   const lateMessage = assumptions.algorithm === 'Raft' && isSafe(assumptions) ? lateMessageSlide(run) : null;
-  return lateMessage && [ONE_VOTE, lateMessage, WAIT_LONGER, WAIT_FOR_EVER];
+  const mayStayCrashed = assumptions.failures === 'stop';
+  return lateMessage && [ONE_VOTE, lateMessage, WAIT_LONGER, ...(mayStayCrashed ? [WAIT_FOR_EVER] : [])];
 }
 
 /** What theory says, which no number of runs can. */
@@ -248,8 +249,7 @@ export function concept(assumptions: Assumptions): Concept {
   if (['Raft', 'Paxos'].includes(algorithm) && delays === 'not bounded' && isSafe(assumptions))
     return {
       name: 'safety without liveness',
-      definition:
-        'it isn’t just Raft. If messages may take any time and one node may crash, no safe, deterministic way to agree is sure to finish: the FLP theorem',
+      definition: `it isn’t just ${algorithm}. If messages may take any time and one node may crash, no safe, deterministic way to agree is sure to finish: the FLP theorem`,
       usedIn: 'Real networks are mostly quick, so the database etcd, which runs Raft, rarely lacks a leader for long.',
       linkTitle: 'Fischer, Lynch and Paterson, Impossibility of Distributed Consensus with One Faulty Process, 1985',
       href: 'https://groups.csail.mit.edu/tds/papers/Lynch/jacm85.pdf',

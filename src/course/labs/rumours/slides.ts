@@ -108,10 +108,11 @@ const DOUBLING: Panel = {
   },
 };
 
-/** Why the marked answer is the likely one, whatever chance has made of this round. */
-function oddsSlide(settings: Settings, size: number): Slide {
+/** Why the marked answer is the likely one, whatever chance has made of this round. A tiny group needs no luck. */
+function oddsSlides(settings: Settings, size: number): Slide[] {
   const { quick, slow } = answerBoundsOf(settings, size);
   const percents = doneChancesOf(size, slow + 1).map((chance) => 100 * chance);
+  if (percents[quick]! >= 50) return [];
   const noteAt = (round: number) => {
     const percent = Math.round(percents[round]!);
     const share = percent === 0 ? say`hardly any` : say`${percent}%`;
@@ -124,10 +125,12 @@ function oddsSlide(settings: Settings, size: number): Slide {
     series: [{ as: 'theory', tone: 'blue', points: percents.map((percent, round) => [round, percent]) }],
     notes: [noteAt(slow - 1), noteAt(quick)],
   };
-  return {
-    says: say`So being done by round ${quick} takes luck. Most games of ${size} are over between round ${quick + 1} and round ${slow - 1}.`,
-    panels: [{ isImagined: true, title: say`you played very often`, picture }],
-  };
+  return [
+    {
+      says: say`So being done by round ${quick} takes luck. Most games of ${size} are over between round ${quick + 1} and round ${slow - 1}.`,
+      panels: [{ isImagined: true, title: say`you played very often`, picture }],
+    },
+  ];
 }
 
 /** A power of two, so that a tree is complete. */
@@ -186,7 +189,7 @@ export function tell(facts: RumourFacts): Slide[] {
     spreadSlide(facts),
     ...(settings.loss === 0 && settings.way !== 'tell twice' ? [doubling] : []),
     ...causeSlides(facts),
-    ...(settings.way === 'tell' && settings.loss === 0 ? [oddsSlide(settings, players[0].group.length)] : []),
+    ...(settings.way === 'tell' && settings.loss === 0 ? oddsSlides(settings, players[0].group.length) : []),
     crowd,
     ideaSlide(concept(settings), crowd.panels[0]),
   ];

@@ -26,6 +26,10 @@ export function tell({ players, buyers, settings }: SeatFacts): Slide[] {
   const others: Actor[] =
     otherCount > 0 ? [{ id: 'others', sign: 'people', role: say`${otherCount} more`, holds: [SEAT] }] : [];
   const verdict: Panel['verdict'] = { says: say`One seat, ${bookingCount} bookings`, tone: 'bad' };
+  const notDrawn =
+    otherCount > 0
+      ? say`Not drawn: ${otherCount} more who booked, and those who heard of a booking in time`
+      : say`Not drawn: those who heard of a booking in time, and didn’t book`;
   const bookings = [...buyers.map(({ id }) => who(id)), ...others.map(({ role }) => role ?? [])].map((name): Thing => ({
     text: say`${name} booked`,
     tone: 'blue',
@@ -54,10 +58,7 @@ export function tell({ players, buyers, settings }: SeatFacts): Slide[] {
       says: say`${who(first.id)} and ${who(second.id)} were cut off from each other, so each saw a free seat, and booked it.`,
       panels: [
         {
-          verdict:
-            bookingCount < players.length
-              ? { says: say`Not drawn: those who heard of a booking in time, and didn’t book` }
-              : undefined,
+          verdict: bookingCount < players.length ? { says: notDrawn } : undefined,
           picture: stage(
             holders.map((holder) => ({ ...holder, thinks: say`It’s free!` })),
             second.id,

@@ -117,7 +117,7 @@ function stuckSlide(group: GroupFacts): Slide {
     panels: [
       {
         picture: boxes(lists),
-        verdict: { says: say`${who(confidant)} couldn’t tell which dish had won, and had to wait`, tone: 'bad' },
+        verdict: { says: say`Three members must see a dish win, and only two did. So all had to wait`, tone: 'bad' },
       },
     ],
   };

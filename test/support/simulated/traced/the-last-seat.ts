@@ -6,7 +6,7 @@ export default {
     const buyerCount = players.filter(({ reported }) => reported.gotSeatFromBoard).length;
     return [
       [/sold N times|N bookings/, are(buyerCount)],
-      [/^N more/, are(buyerCount - 2)],
+      [/^(Not drawn: )?N more/, are(buyerCount - 2)],
       [/^seats left: −N$/, are(buyerCount - 1)],
       [/^waited N second/, ([seconds], [id]) => seconds === Math.round(playerOf(id)!.reported.raftWaitMs / 1_000)],
     ];
