@@ -168,6 +168,17 @@ test.for(FIRST_TEAM_LABS)('a phone shows the slides of $name in letters of 13 pi
   expect(tooWide.map(({ says }) => textOf(says, () => 'X'))).toEqual([]);
 });
 
+test('a long title or verdict takes more lines on a phone, and doesn’t shrink the picture', () => {
+  const words = ['These words are far too many for one line of a phone, and yet none of them may be lost'];
+  const picture: StagePicture = { kind: 'stage', rows: [[{ id: 'a' }]], arrows: [] };
+  const cast = castOf(['a'], false);
+  const drawing = layOutForPhone([{ picture, title: words, verdict: { says: words, tone: 'bad' } }], { cast });
+  expect(drawing.width).toBe(layOutForPhone([{ picture }], { cast }).width);
+  expect(faultsOf(drawing)).toEqual([]);
+  const texts = drawing.marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
+  expect(texts.join(' ')).toContain(`${words[0]} ${words[0]}`);
+});
+
 /** With an odd seed, every student presses a button. */
 const WILLING_SEEDS = Array.from({ length: tries(6, 30) }, (_, i) => 2 * i + 1);
 

@@ -4,7 +4,19 @@ import { say, type Words } from '#src/room/slides/words.ts';
 import { type Box, centreOf, widthOf } from '../../mesh/layout/geometry.ts';
 import { drawChart } from './chart.ts';
 import type { Mark } from './marks.ts';
-import { framed, LINE_PX, roundSign, row, shownText, signPiece, type Size, textPiece, thingPiece } from './pieces.ts';
+import {
+  column,
+  framed,
+  LINE_PX,
+  linesOf,
+  roundSign,
+  row,
+  shownText,
+  signPiece,
+  type Size,
+  textPiece,
+  thingPiece,
+} from './pieces.ts';
 import { type Detail, grown, type Setting, Sheet } from './sheet.ts';
 import { drawRing } from './ring.ts';
 import { drawStage } from './stage.ts';
@@ -40,6 +52,8 @@ const PANEL_GAP_PX = 16;
 const EQUAL_SIGN_PX = 60;
 const PADDING_PX = 10;
 const VERDICT_PX = 44;
+/** Beside a caption that wraps, this much stays free for a verdict's sign. */
+const CAPTION_MARGIN_PX = 40;
 /** The height of all teams' stages, with their legend. */
 const TEAMS_PX = 560;
 const LEGEND: Size = { width: FRAMES.slide.width, height: 42 };
@@ -80,25 +94,28 @@ function drawPanel(panel: Panel, box: Box, detail: Detail, setting: Setting): Om
   const inner = { ...grown(box, -PADDING_PX) };
   const paint = isImagined ? ({ stroke: 'muted', isDashed: true } as const) : ({ fill: 'panel' } as const);
   frame.ground.push({ kind: 'box', box: grown(box, -1), radius: 16, ...paint });
+  const linesFor = (words: Words) => {
+    const text = shownText(words, setting.cast);
+    return setting.wrapsCaptions ? linesOf(text, widthOf(inner) - CAPTION_MARGIN_PX) : [text];
+  };
   const title = titleOf(panel);
-  if (title) {
-    const piece = textPiece(shownText(title, setting.cast), { anchor: 'start' });
+  for (const line of title ? linesFor(title) : []) {
+    const piece = textPiece(line, { anchor: 'start' });
     frame.put(piece, { x: inner.left + 4 + piece.width / 2, y: inner.top + LINE_PX / 2 - 2 });
     inner.top += LINE_PX;
   }
   if (verdict) {
     const { says, tone } = verdict;
     const sign = (tone === 'good' || tone === 'bad') && signPiece(tone === 'good' ? 'yes' : 'no', 'paper');
-    const content = row([
-      sign,
-      textPiece(shownText(says, setting.cast), { ink: 'paper', anchor: sign ? 'start' : 'middle' }),
-    ]);
-    const size = { width: Math.max(widthOf(box), content.width), height: VERDICT_PX };
+    const lines = linesFor(says).map((line) => textPiece(line, { ink: 'paper', anchor: sign ? 'start' : 'middle' }));
+    const content = row([sign, column(lines, 0)]);
+    const height = VERDICT_PX + (lines.length - 1) * LINE_PX;
+    const size = { width: Math.max(widthOf(box), content.width), height };
     frame.put(framed(content, size, 12, { fill: tone ?? 'text' }), {
       x: centreOf(box).x,
-      y: box.bottom - VERDICT_PX / 2,
+      y: box.bottom - height / 2,
     });
-    inner.bottom -= VERDICT_PX;
+    inner.bottom -= height;
   }
   const sheet = new Sheet(inner);
   if (picture.kind === 'stage') drawStage(sheet, picture, detail, setting);
@@ -161,7 +178,8 @@ const PHONE_WIDTHS = [600, FRAMES.questionOnPhone.width, 720, 900, FRAMES.slide.
 
 export function layOutForPhone(panels: readonly Panel[], setting: Setting): Drawing {
   const height = panels.length * FRAMES.slide.height * (panels.every(isLow) ? 0.6 : 1);
-  return bestOf(PHONE_WIDTHS, (width) => layOut(panels, { width, height }, setting, /* isStacked */ true));
+  const wrapping = { ...setting, wrapsCaptions: true };
+  return bestOf(PHONE_WIDTHS, (width) => layOut(panels, { width, height }, wrapping, /* isStacked */ true));
 }
 
 /** How many teams of this size stand side by side during a round, and the room that each gets. */

@@ -18,6 +18,8 @@ export interface Setting {
   readonly seenBy?: string | undefined;
   /** The picture keeps changing. Its actors then stay where they are, and a thing that finds no room is left out. */
   readonly isLive?: boolean;
+  /** A panel's title and verdict may take several lines. On a phone, one long line would shrink the whole picture. */
+  readonly wrapsCaptions?: boolean;
 }
 
 /** Points along a line. */
