@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { REPOSITORY } from '../repository.ts';
 import { until } from '../until.ts';
@@ -21,14 +21,17 @@ export class Album {
     mkdirSync(this.#folder, { recursive: true });
   }
 
-  /** Adds the present screen. Its file is named after its place in the album, and the lab's phase. */
+  /** Adds the present screen, unless its phase ends first. Its file is named after its place, and the phase. */
   async add(): Promise<void> {
     const { page } = this.#teacher;
+    const phaseOf = async () => (await lessonOf(this.#teacher))!.phase;
+    const phase = await phaseOf();
     // This puts the teacher's tools away.
     await page.keyboard.press('Escape');
     await page.waitForTimeout(SETTLES_MS);
-    const name = `${String(this.#count++).padStart(2, '0')}-${(await lessonOf(this.#teacher))!.phase}.png`;
-    await page.screenshot({ path: join(this.#folder, name) });
+    const photo = await page.screenshot();
+    if ((await phaseOf()) !== phase) return;
+    writeFileSync(join(this.#folder, `${String(this.#count++).padStart(2, '0')}-${phase}.png`), photo);
   }
 
   /** Goes through the result's slides, and adds each. */
