@@ -36,7 +36,7 @@ const CONCEPT: Concept = {
 
 const ENGINE_NAMES = { lww: 'Last write wins', crdt: 'Netsplit’s CRDT', ...LIBRARY_NAMES };
 
-const ADD_WINS = say`Removing can’t erase what it hasn’t seen: pink’s edit`;
+const ADD_WINS = say`Blue never saw pink’s new edit, so it didn’t remove that`;
 
 const TIE_BREAK = say`A built-in tie-break picks one, without the phones’ clocks`;
 

@@ -67,7 +67,7 @@ export function tell({ players, loss }: TypingFacts): Slide[] {
       panels: [lossPanel(players, 'text', 'paragraph')],
     },
     {
-      says: say`Or replace nothing, and only insert each person’s new letters. Your phones did that, too, with a ‘CRDT’ for text.`,
+      says: say`Or replace nothing, and only insert each person’s new letters. Your phones kept a second copy that way, a ‘CRDT’.`,
       panels: [
         insertions,
         afterMerge([box(say`The story`, [OLD_TEXT, rivalEdit, words])], { says: say`Both are kept`, tone: 'good' }),
