@@ -20,6 +20,7 @@ import {
   type PlayerGroups,
 } from '#src/lesson/lab-kit/lab.ts';
 import { ownPicture, teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Panel, StagePicture, Thing } from '#src/room/slides/slide.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { textOf } from '#src/room/slides/words.ts';
@@ -171,7 +172,7 @@ test.for(FIRST_TEAM_LABS)('a phone shows the slides of $name in letters of 13 pi
 test('a long title or verdict takes more lines on a phone, and doesn’t shrink the picture', () => {
   const words = ['These words are far too many for one line of a phone, and yet none of them may be lost'];
   const picture: StagePicture = { kind: 'stage', rows: [[{ id: 'a' }]], arrows: [] };
-  const cast = castOf(['a'], false);
+  const cast = castOf(['a' as NodeId], false);
   const drawing = layOutForPhone([{ picture, title: words, verdict: { says: words, tone: 'bad' } }], { cast });
   expect(drawing.width).toBe(layOutForPhone([{ picture }], { cast }).width);
   expect(faultsOf(drawing)).toEqual([]);
