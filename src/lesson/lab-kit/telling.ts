@@ -131,10 +131,18 @@ export function slidesOf(lab: AnyLab, seen: Seen<AnyLabTypes>, imagine: Imagine<
   ];
 }
 
-const asPlayedAgain = (panel: Panel): Panel => ({
+const YOUR_ROUND = 'Your round: ';
+
+/** The title of a solid panel that stands beside an imagined one. */
+export const yourRound = (title: Words): Words => say`${[YOUR_ROUND]}${title}`;
+
+/** A panel of a simulated round. Its title mustn't call that the class's own. */
+export const asPlayedAgain = (panel: Panel): Panel => ({
   ...panel,
   isImagined: true,
-  title: panel.title ?? say`you played again`,
+  title: (panel.title ?? say`you played again`).map((part) =>
+    typeof part === 'string' ? part.replace(YOUR_ROUND, '') : part,
+  ),
 });
 
 /** The slide of the lab's briefing that the class has got to, if it's at one. */

@@ -1,5 +1,5 @@
 import type { Concept, Imagine, Message, PlayerView, ScriptStep } from '../../../lesson/lab-kit/lab.ts';
-import { atMost, ideaSlide, twoWorlds, verdictOn } from '../../../lesson/lab-kit/telling.ts';
+import { atMost, ideaSlide, twoWorlds, verdictOn, yourRound } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, Arrow, Panel, Slide, StagePicture } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
@@ -102,7 +102,7 @@ function tellDoubt(facts: CommitFacts, { witness, informed }: Parts, imagine: Im
     witness.id,
     {
       picture: pictureOf(facts, waiting(witness)),
-      title: say`Your round: ${who(informed)} has paid`,
+      title: yourRound(say`${who(informed)} has paid`),
       verdict: { says: say`Here, backing out is wrong` },
     },
     seen && {

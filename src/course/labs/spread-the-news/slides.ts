@@ -1,5 +1,5 @@
 import { type Concept, type PlayerView, sumOf } from '../../../lesson/lab-kit/lab.ts';
-import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
+import { ideaSlide, yourRound } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, Panel, Slide, SpreadPicture, StagePicture } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
@@ -142,7 +142,7 @@ function oneSenderSlides({ players, hearers }: NewsFacts): Slide[] {
           verdict: { says: say`All depends on one node`, tone: 'bad' },
         },
         {
-          title: say`Your round: ${who(source)} only told two`,
+          title: yourRound(say`${who(source)} only told two`),
           picture: { kind: 'spread', reached: treeOf(hearers) },
           verdict: { says: say`The others carried on`, tone: 'good' },
         },

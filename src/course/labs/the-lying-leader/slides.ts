@@ -116,7 +116,7 @@ function stuckSlide(group: GroupFacts): Slide {
     says: say`But a liar can still hold things up. ${who(liar)} had only sent ${who(confidant)} its vote for ${[trueDish]}, so ${who(confidant)} saw a tie.`,
     panels: [
       {
-        title: say`Three must confirm that they saw a dish win, so that a new leader is sure to hear of it`,
+        title: say`Three must confirm that they saw a dish win, so that a new leader will hear of it`,
         picture: boxes(lists),
         verdict: { says: say`Only two confirmed it, and the liar didn’t. So all had to wait`, tone: 'bad' },
       },

@@ -1,5 +1,5 @@
 import type { Concept, Imagine, PlayerView } from '../../../lesson/lab-kit/lab.ts';
-import { ideaSlide, twoWorlds, verdictOn } from '../../../lesson/lab-kit/telling.ts';
+import { ideaSlide, twoWorlds, verdictOn, yourRound } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, Arrow, Panel, Slide, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
@@ -120,7 +120,7 @@ function worldsOf(group: GroupFacts, settings: Settings, imagine: Imagine<LabTyp
     const panel = panelOf(analyse(seen).examples[0]!, witness, settings);
     const change = ties === settings.ties ? say`${who(traitor)} lies` : say`they obey, and ${who(traitor)} lies`;
     const isReal = ties === settings.ties && JSON.stringify(panel) === real;
-    return isReal ? { ...panel, title: say`Your round: ${change}` } : { ...panel, title: change, isImagined: true };
+    return isReal ? { ...panel, title: yourRound(change) } : { ...panel, title: change, isImagined: true };
   };
 }
 

@@ -1,5 +1,5 @@
 import type { Concept, Imagine, PlayerView } from '../../../lesson/lab-kit/lab.ts';
-import { ideaSlide, twoWorlds } from '../../../lesson/lab-kit/telling.ts';
+import { ideaSlide, twoWorlds, yourRound } from '../../../lesson/lab-kit/telling.ts';
 import type { Panel, Slide, Tone } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { analyse, attackerCount, type GeneralsFacts, type PairFacts } from './facts.ts';
@@ -80,7 +80,7 @@ export function tell(facts: GeneralsFacts, imagine: Imagine<LabTypes>): Slide[] 
         ? say`message ${messages} is late`
         : say`message ${messages} is caught`;
     if (messages === count && !pair.rebel && attackerCount(pair.generals) === (arrives ? 2 : 1))
-      return { ...real, title: say`Your round: ${title}` };
+      return { ...real, title: yourRound(title) };
     const changed = { messages, loss, isLate: isLate && !arrives };
     const actions = arrives || isLate ? [] : [{ do: 'lose', message: messages - 1 } as const];
     const seen = imagine({ group, settings: { ...changed, loss: 0 }, actions });
