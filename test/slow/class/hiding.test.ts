@@ -1,42 +1,60 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { labNamed, whyNoWhatIf } from '#src/course/contents.ts';
-import { tries } from '../../support/tries.ts';
-import { openClass } from '../../support/virtual/open-class.ts';
+import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
+import { firstOffered } from '#src/lesson/lab-kit/class-play.ts';
+import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+import { labOf } from '#src/room/lesson.ts';
+import { sample } from '../../support/matrix.ts';
 import { labsWithSlides } from '../../support/simulated/told-rounds.ts';
+import { boardOf } from '../../support/virtual/board-cost.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+import type { Student, VirtualClass } from '../../support/virtual/virtual-class.ts';
 
-/** Hiding in whole rounds. `slow/browser/hiding.test.ts` has what pages draw of them. */
+/** Hiding in whole rounds of every lab and variant. `slow/browser/hiding.test.ts` has what pages draw of them. */
 
-const WITH_SLIDES = (await labsWithSlides()).map(({ name }) => name);
+const WITH_SLIDES = await labsWithSlides();
 
-/** CI only plays the first two. */
-const LABS = [...new Set(['traitors', 'two-cash-machines', ...WITH_SLIDES])];
+interface Variant {
+  readonly lab: string;
+  readonly variant: string;
+  readonly settings: TeacherActivityView['settings'];
+}
 
-/** A result only names a few players, so every student gets a name that will be hidden. */
-async function playedBy(lab: string, names: readonly string[]) {
-  const room = await openClass();
-  const { teacher } = room;
-  const students = await room.join(names.length);
+const VARIANTS: readonly Variant[] = WITH_SLIDES.flatMap(({ name, variants }) =>
+  Object.entries({ 'As it is': {}, ...variants }).map(([variant, settings]) => ({ lab: name, variant, settings })),
+);
+
+const PLAYED = sample(VARIANTS, { name: 'hiding', oneIn: 64, foldersOf: ({ lab }) => [`src/course/labs/${lab}`] });
+
+/** What each place is drawn from, as JSON. A result has all of its slides in there. */
+const placesOf = ({ teacher, students }: VirtualClass, others = {}) =>
+  Object.entries({
+    projector: teacher.shows.activity,
+    savedLesson: teacher.shows.rounds,
+    phones: students.map(({ shows }) => shows.activity),
+    ...others,
+  }).map(([place, data]) => ({ place, json: JSON.stringify(data) }));
+
+async function joinAs(room: VirtualClass, names: readonly string[], options = {}): Promise<Student[]> {
+  const students = await room.join(names.length, options);
   for (const [i, student] of students.entries()) await student.act(({ session }) => session.rename(names[i]!));
-  await teacher.startLab(lab);
-  await teacher.reaches('result');
+  return students;
+}
+
+async function hide(room: VirtualClass, students: readonly Student[]): Promise<void> {
+  for (const { id } of students) await room.teacher.order((orders) => orders.hide(id));
+  await room.pass(2_000);
+}
+
+/** Plays a round to its last slide, and then everybody takes another name. Returns how to look at each place. */
+async function play(room: VirtualClass, { lab, settings }: Variant) {
+  const { teacher, students } = room;
+  await teacher.startLab(lab, settings);
+  expect(await teacher.reaches('result')).toMatchObject({ settings });
   await teacher.skipResult();
   for (const [i, student] of students.entries()) await student.act(({ session }) => session.rename(`Angel ${i}`));
   await room.pass(5_000);
-  return {
-    /** What each place is drawn from, as JSON. */
-    shown: async () => {
-      const replay = whyNoWhatIf(lab) ? {} : { whatIf: await teacher.order((orders) => orders.whatIf()) };
-      const { activity: projector, rounds: savedLesson } = teacher.shows;
-      const places = { projector, savedLesson, ...replay, phones: students.map(({ shows }) => shows.activity) };
-      return Object.entries(places).map(([place, data]) => ({ place, json: JSON.stringify(data) }));
-    },
-    hide: async (index: number) => {
-      const { id } = students[index]!;
-      await teacher.order(({ hide }) => hide(id));
-      await room.pass(2_000);
-    },
-  };
+  return async () => placesOf(room, whyNoWhatIf(lab) ? {} : { whatIf: await teacher.order(({ whatIf }) => whatIf()) });
 }
 
 /** The paths of the schemas in `value`, at any depth, that accept an insult. */
@@ -47,13 +65,15 @@ function freeTextsIn(value: unknown, path = ''): string[] {
   return Object.entries(value).flatMap(([key, inner]) => (key === 'pipe' ? [] : freeTextsIn(inner, `${path}.${key}`)));
 }
 
-describe.each(LABS.slice(0, tries(2, Infinity)))('in %s', (lab) => {
+describe.for(PLAYED)('in $lab, $variant', (variant) => {
   test('HIDE-6 hidden students’ names are nowhere, neither those they played under nor their new ones', async () => {
-    const names = ['Stinker A', 'Stinker B', 'Stinker C', 'Stinker D'];
-    const { shown, hide } = await playedBy(lab, names);
+    const room = await openClass();
+    // A result only names a few players, so every student gets a name that will be hidden.
+    const students = await joinAs(room, ['Stinker A', 'Stinker B', 'Stinker C', 'Stinker D']);
+    const shown = await play(room, variant);
     for (const { place, json } of await shown()) expect(json, place).toContain('Stinker');
 
-    for (const index of names.keys()) await hide(index);
+    await hide(room, students);
 
     for (const { place, json } of await shown()) {
       expect.soft(json.match(/.{0,80}(Stinker|Angel)/)?.[0], place).toBeUndefined();
@@ -64,13 +84,60 @@ describe.each(LABS.slice(0, tries(2, Infinity)))('in %s', (lab) => {
   test('HIDE-6 hiding a student called ‘the’ changes no other word', async () => {
     // Both classes have the same seed, so they only differ in the name.
     const shownWithout = async (name: string) => {
-      const { shown, hide } = await playedBy(lab, [name, 'Ada']);
-      await hide(0);
+      const room = await openClass();
+      const [student] = await joinAs(room, [name, 'Ada']);
+      const shown = await play(room, variant);
+      await hide(room, [student!]);
       return shown();
     };
     expect(await shownWithout('the')).toEqual(await shownWithout('xyz'));
   });
 });
+
+/** These are two rounds, because a thing that is hidden while the class plays is no longer disputed. */
+const CLASS_ROUNDS = LABS.flatMap((lab) =>
+  lab.isClassLab ? (['each step', 'the result'] as const).map((moment) => ({ ...lab, moment })) : [],
+);
+
+test.for(CLASS_ROUNDS)(
+  'HIDE-1 HIDE-6 hidden students’ names and things leave $moment of $name',
+  async ({ name, load, moment }) => {
+    const room = await openClass();
+    const { teacher } = room;
+    const students = await joinAs(room, ['Stinker A', 'Stinker B', 'Stinker C', 'Stinker D'], { playsAlong: false });
+    await teacher.startLab(name);
+    await room.until('all boards', () => students.every(({ content }) => content.node.board));
+
+    async function expectHidingToClear(): Promise<void> {
+      expect(JSON.stringify(teacher.shows.activity)).toContain('snot');
+      await hide(room, students);
+      for (const { place, json } of placesOf(room))
+        expect.soft(json.match(/.{0,200}(Stinker|snot)/)?.[0], place).toBeUndefined();
+      for (const { id } of students) await teacher.order(({ unhide }) => unhide(id));
+    }
+
+    let thingCount = 0;
+    for (const { offers } of (await load()).default.classPlay!.steps) {
+      await room.pass(3_000);
+      // A step offers two buttons at most, and everybody presses both.
+      for (const student of [...students, ...students]) {
+        const edits = boardOf(student).records.map(({ edit }) => edit);
+        const own = { id: student.id, edits, isPlugged: true, classSize: students.length };
+        const round = labOf(room.server.roomState.lesson)!.classRound!;
+        const action = firstOffered(offers(round, own), `snot ${thingCount++}`);
+        if (action) await student.act(() => boardOf(student).edit(action));
+        await room.pass(1_500);
+      }
+      if (moment === 'each step') await expectHidingToClear();
+      await teacher.next('class step');
+    }
+    if (moment === 'each step') return;
+    expect((await teacher.reaches('result')).outcome).not.toBeNull();
+    await teacher.click('last slide');
+    await room.pass(2_000);
+    await expectHidingToClear();
+  },
+);
 
 /** No label prints this, so no trace has it. */
 const SETUP_EDIT_ID = /^\.messages\.begin\.body\.setupEditId$/;
@@ -90,38 +157,39 @@ const NEVER_DRAWN: { readonly [lab: string]: RegExp } = {
   'the-vanished-write': /^\.messages\.lacks\..+\.(line|text)$/,
 };
 
-test.for(WITH_SLIDES)('no message or report of %s has room for a student’s words', async (lab) => {
-  const paths = freeTextsIn((await labNamed(lab))!.protocol);
-  expect(paths.filter((path) => !NEVER_DRAWN[lab]?.test(path))).toEqual([]);
-  expect(paths.length > 0).toBe(lab in NEVER_DRAWN);
+test.for(WITH_SLIDES)('no message or report of $name has room for a student’s words', ({ name, protocol }) => {
+  const paths = freeTextsIn(protocol);
+  expect(paths.filter((path) => !NEVER_DRAWN[name]?.test(path))).toEqual([]);
+  expect(paths.length > 0).toBe(name in NEVER_DRAWN);
 });
 
-test('HIDE-6 the words that ‘One story’ quotes leave every team’s slides once their authors are hidden', async () => {
-  const room = await openClass();
-  const { teacher } = room;
-  await teacher.order(({ choose }) => choose({ fullMeshUpTo: 5, activeView: 2 }));
-  const students = await room.join(12);
-  await teacher.startLab('one-story', { writeS: 10 });
-  await room.until('the text', () => students.every(({ shows }) => shows.activity?.role?.editableTextKey));
-  for (const [i, student] of students.entries()) {
-    const key = student.shows.activity!.role!.editableTextKey!;
-    // The slides quote the longest loss, so this is longer than any suggested phrase.
-    await student.act(({ netsplit }) => netsplit.board.type(key, 0, `You stink, says number ${i}`));
-  }
-  expect((await teacher.reaches('result')).endings).toHaveLength(2);
-  await teacher.skipResult();
-  await room.pass(2_000);
-  const shown = () =>
-    [teacher.shows.activity, teacher.shows.rounds, ...students.map(({ shows }) => shows.activity)].map((view) =>
-      JSON.stringify(view),
-    );
-  for (const json of shown()) expect(json).toContain('You stink');
+const STORIES = VARIANTS.filter(({ lab }) => lab === 'one-story');
 
-  for (const { id } of students) await teacher.order(({ hide }) => hide(id));
-  await room.pass(2_000);
+test.for(STORIES)(
+  'HIDE-6 hidden authors’ words leave every team’s slides of $lab, $variant',
+  async ({ lab, settings }) => {
+    const room = await openClass();
+    const { teacher } = room;
+    await teacher.order(({ choose }) => choose({ fullMeshUpTo: 5, activeView: 2 }));
+    const students = await room.join(12);
+    await teacher.startLab(lab, { ...settings, writeS: 10 });
+    await room.until('the text', () => students.every(({ shows }) => shows.activity?.role?.editableTextKey));
+    for (const [i, student] of students.entries()) {
+      const key = student.shows.activity!.role!.editableTextKey!;
+      // The slides quote the longest loss, so this is longer than any suggested phrase.
+      await student.act(({ netsplit }) => netsplit.board.type(key, 0, `You stink, says number ${i}`));
+    }
+    expect((await teacher.reaches('result')).endings).toHaveLength(2);
+    await teacher.skipResult();
+    await room.pass(2_000);
+    const phones = Object.fromEntries(students.map(({ title, shows }) => [title, shows.activity]));
+    for (const { place, json } of placesOf(room, phones)) expect(json, place).toContain('You stink');
 
-  for (const json of shown()) expect(json.match(/.{0,200}You stink/)?.[0]).toBeUndefined();
-});
+    await hide(room, students);
+
+    for (const { place, json } of placesOf(room)) expect(json.match(/.{0,200}You stink/)?.[0], place).toBeUndefined();
+  },
+);
 
 test('HIDE-9 a made-up type of message labels no arrow', async () => {
   const room = await openClass();

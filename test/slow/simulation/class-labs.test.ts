@@ -13,6 +13,8 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Slide } from '#src/room/slides/slide.ts';
 import { fatesOn, keptByLibraries, listsOn, quotesIn, mergeSlideOf } from '../../support/merge/listed-things.ts';
 import { TwoSidedClass } from '../../support/merge/two-sided-class.ts';
+import { faultsOf } from '../../support/simulated/drawing-faults.ts';
+import { castOf, castsOf } from '../../support/simulated/told-rounds.ts';
 import oneList from '#src/course/class-labs/one-list-two-sides.ts';
 import sidesDisagree from '#src/course/class-labs/the-sides-disagree.ts';
 import wrongClock from '#src/course/class-labs/a-wrong-clock.ts';
@@ -36,13 +38,26 @@ const things = (count: number) => `${count} thing${count === 1 ? '' : 's'}`;
 
 /** SLIDE-1 */
 function expectToFit(mesh: TwoSidedClass, slides: readonly Slide[]): void {
-  const cast = mesh.ranks.map((rank) => ({ id: mesh.id(rank), name: `Student${rank}` }));
-  for (const { says, panels, idea } of slides.filter((slide) => slide.panels.length > 0))
-    for (const drawing of [
-      layOut(panels, idea ? FRAMES.idea : FRAMES.slide, { cast }),
-      layOutForPhone(panels, { cast }),
-    ])
-      expect(drawing.clashCount, mesh.text(says)).toBe(0);
+  for (const cast of castsOf(mesh.ranks.map((rank) => mesh.id(rank))))
+    for (const { says, panels, idea } of slides.filter((slide) => slide.panels.length > 0))
+      for (const drawing of [
+        layOut(panels, idea ? FRAMES.idea : FRAMES.slide, { cast }),
+        layOutForPhone(panels, { cast }),
+      ])
+        expect(faultsOf(drawing), mesh.text(says)).toEqual([]);
+}
+
+/** What the projector and each phone show while the class writes. */
+function expectStepToFit(mesh: TwoSidedClass): void {
+  expectToFit(mesh, [mesh.liveSlide()]);
+  const cast = castOf(
+    mesh.ranks.map((rank) => mesh.id(rank)),
+    true,
+  );
+  for (const rank of mesh.ranks) {
+    const { says, panels } = mesh.ownSlide(rank);
+    expect(faultsOf(layOut(panels, FRAMES.ownList, { cast, isLive: true })), mesh.text(says)).toEqual([]);
+  }
 }
 
 /** Students write in any order. Some write at the same moment, some don't write, and some unplug first. */
@@ -224,8 +239,9 @@ test.each(PLAYED)('class %i, of %i students', (seed, size) => {
   for (const rank of mesh.ranks) if (random.next() < 0.15) mesh.setSkew(rank, random.below(10_000) - 5_000);
   let written = 0;
   const addThings = () => {
+    expectStepToFit(mesh);
     takeTurns(mesh, random, (rank) => mesh.add(rank, `thing ${written++}`));
-    expectToFit(mesh, [mesh.liveSlide()]);
+    expectStepToFit(mesh);
   };
   const playList = (lab: AnyLab) => {
     mesh.open(lab);
@@ -242,6 +258,7 @@ test.each(PLAYED)('class %i, of %i students', (seed, size) => {
   const before = new Set(mesh.made.keys());
   mesh.next();
   takeTurns(mesh, random, (rank) => mesh.write(rank, mesh.offers(rank).buttons![random.below(2)]?.edit));
+  expectStepToFit(mesh);
   checkDispute(mesh, before);
   playList(wrongClock);
 });

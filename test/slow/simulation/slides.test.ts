@@ -1,36 +1,19 @@
 import { expect, test } from 'vitest';
-import { textWidthPx } from '#client/views/mesh/layout/name-position.ts';
-import type { Mark } from '#client/views/slides/layout/marks.ts';
-import {
-  type Drawing,
-  FRAMES,
-  layOut,
-  layOutForPhone,
-  teamGrid,
-  layOutLegend,
-} from '#client/views/slides/layout/panels.ts';
+import { FRAMES, layOutForPhone } from '#client/views/slides/layout/panels.ts';
 import { labNamed, CHAPTERS } from '#src/course/contents.ts';
 import { SPLIT_LINGERS_MS } from '#src/course/labs/the-last-seat/booking.ts';
-import {
-  type AnyLab,
-  type AnyLabTypes,
-  defaultSettings,
-  type ScriptStep,
-  type Seen,
-  type PlayerGroups,
-} from '#src/lesson/lab-kit/lab.ts';
-import { ownPicture, teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
+import { type AnyLab, type AnyLabTypes, defaultSettings, type ScriptStep } from '#src/lesson/lab-kit/lab.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import type { Panel, StagePicture, Thing } from '#src/room/slides/slide.ts';
+import type { Panel, StagePicture } from '#src/room/slides/slide.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { textOf } from '#src/room/slides/words.ts';
+import { faultsOf } from '../../support/simulated/drawing-faults.ts';
+import { RARE_ROUNDS } from '../../support/simulated/rare-rounds.ts';
+import { faultsOfRound } from '../../support/simulated/round-faults.ts';
 import { castOf, labsWithSlides, tellRound, type ToldClass } from '../../support/simulated/told-rounds.ts';
-import { untracedParts } from '../../support/simulated/untraced.ts';
 import { tries } from '../../support/tries.ts';
 
 /** Lays out every picture of many simulated rounds. `slow/browser/stills.test.ts` measures some with the real font. */
-
-const MIN_FONT_PX = 23;
 
 function classesOf(lab: AnyLab): ToldClass[] {
   const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
@@ -44,116 +27,28 @@ function classesOf(lab: AnyLab): ToldClass[] {
   ];
 }
 
-/** The groups with what they had reported, at some moments all through their round. */
-function momentsOf({ groups, historyOf }: Seen<AnyLabTypes>): PlayerGroups<AnyLabTypes>[] {
-  const histories = groups.map((group) => historyOf(group).reports);
-  const every = Math.ceil(histories[0]!.length / 15);
-  const times = histories[0]!.flatMap(({ at }, i) => (i % every === 0 ? at : []));
-  return times.map((time) =>
-    groups.map((group, i) =>
-      group.map((player) => ({
-        ...player,
-        reported: histories[i]!.findLast(({ id, at }) => id === player.id && at <= time)?.reported ?? {},
-      })),
-    ),
-  ) as unknown as PlayerGroups<AnyLabTypes>[];
-}
+const WITH_SLIDES = await labsWithSlides();
 
-const flat = (marks: readonly Mark[]): Mark[] =>
-  marks.flatMap((mark) => (mark.kind === 'travelling' ? flat(mark.marks) : mark));
+test.for(WITH_SLIDES)('SLIDE-1 SLIDE-2 the pictures of $name have room, and the solid ones are true', (lab) => {
+  const problems = new Map<string, string>();
+  for (const played of classesOf(lab))
+    for (const [what, faults] of faultsOfRound(lab, tellRound(lab, played)))
+      problems.set(what, `${faults.join('; ')} (${JSON.stringify(played)})`);
+  expect([...problems].map((problem) => problem.join(': ')).join('\n')).toBe('');
+});
 
-/** Besides the layout's own count, this measures the texts and faces that came of it. */
-function faultsOf({ marks, width, height, clashCount }: Drawing): string[] {
-  const boxes = flat(marks).flatMap((mark) => {
-    if (mark.kind === 'face')
-      return { name: 'a face', ...mark, fontPx: Infinity, halfWidth: mark.radius - 1, halfHeight: mark.radius - 1 };
-    if (mark.kind !== 'text') return [];
-    const halfWidth = textWidthPx(mark.text, mark.fontPx) / 2;
-    const x = mark.anchor === 'start' ? mark.x + halfWidth : mark.x;
-    return {
-      name: `‘${mark.text}’`,
-      x,
-      y: mark.y,
-      fontPx: mark.fontPx,
-      halfWidth: halfWidth - 1,
-      halfHeight: mark.fontPx / 2,
-    };
-  });
-  const faults = boxes.flatMap(({ name, x, y, fontPx, halfWidth, halfHeight }, i) => {
-    const isInside = x >= halfWidth && x + halfWidth <= width && y >= halfHeight && y + halfHeight <= height;
-    const covered = boxes
-      .slice(0, i)
-      .filter(
-        (other) =>
-          Math.abs(other.x - x) < other.halfWidth + halfWidth && Math.abs(other.y - y) < other.halfHeight + halfHeight,
-      );
-    return [
-      ...(isInside ? [] : [`${name} is cut off`]),
-      ...(fontPx < MIN_FONT_PX ? [`${name} is too small`] : []),
-      ...(/undefined|NaN|Infinity|Somebody/.test(name) ? [`${name} lacks a value`] : []),
-      ...covered.map((other) => `${name} lies on ${other.name}`),
-    ];
-  });
-  return clashCount > 0 ? [...faults, 'a piece has found no room'] : faults;
-}
+const MAX_SEEDS_TO_TRY = 100;
 
-/** A legend has room, and lacks no sign of the stage. */
-function legendFaultsOf(legend: readonly Thing[] | undefined, { rows, arrows }: StagePicture): string[] {
-  if (!legend) return [];
-  const things = [...rows.flat().flatMap(({ holds = [] }) => holds), ...arrows.map(({ carries }) => carries)];
-  const unexplained = things.filter(({ sign }) => sign && !legend.some((entry) => entry.sign === sign));
-  return [...faultsOf(layOutLegend(legend)), ...unexplained.map(({ sign }) => `‘${sign}’ isn’t explained`)];
-}
-
-test.for(await labsWithSlides())(
-  'SLIDE-1 SLIDE-2 the pictures of $name have room, and the solid ones are true',
-  (lab) => {
-    const problems = new Map<string, string>();
-    const pictures = lab.pictures!;
-    for (const played of classesOf(lab)) {
-      const { settings, groups, players, teams } = tellRound(lab, played);
-      const check = (what: string, faults: readonly string[]) => {
-        if (faults.length > 0) problems.set(what, `${faults.join('; ')} (${JSON.stringify(played)})`);
-      };
-      for (const frame of [FRAMES.question, FRAMES.questionOnPhone])
-        check('the question', faultsOf(layOut([{ picture: pictures.setUp(settings) }], frame, { cast: [] })));
-      for (const { seen, slides } of teams) {
-        expect(slides.at(-1)!.idea).toBeDefined();
-        for (const cast of [castOf(players, false), castOf(players, true)]) {
-          for (const { says, panels, seenBy, idea } of slides) {
-            const what = textOf(says, () => 'X').replace(/\d+/g, '#');
-            check(what, faultsOf(layOut(panels, idea ? FRAMES.idea : FRAMES.slide, { cast, seenBy })));
-            check(`on a phone: ${what}`, faultsOf(layOutForPhone(panels, { cast, seenBy })));
-            check(`not in the trace: ${what}`, untracedParts(lab, { says, panels, idea }, seen));
-          }
-          const group = seen.groups.at(-1)!;
-          const { messages } = seen.historyOf(group);
-          const live = (picture: Panel['picture'], size: typeof FRAMES.own) =>
-            faultsOf(
-              layOut([{ picture, title: group.length > 2 ? ['Team 1'] : undefined }], size, { cast, isLive: true }),
-            );
-          for (const atThatTime of pictures.ofClass ? momentsOf(seen) : []) {
-            check(
-              'the class',
-              faultsOf(layOut(pictures.ofClass!(atThatTime, settings), FRAMES.live, { cast, isLive: true })),
-            );
-            for (const self of pictures.ofNode ? atThatTime[0] : [])
-              check('a node', live(pictures.ofNode!(self), FRAMES.own));
-          }
-          if (!pictures.ofClass) {
-            const team = teamPicture(pictures, group, settings, messages);
-            check('a team', live(team, teamGrid(groups.length, group.length, pictures.legend !== undefined).size));
-            check('the legend', legendFaultsOf(pictures.legend, team));
-          }
-          for (const self of [group[0], group.at(-1)!]) {
-            const own = messages.filter(({ from, to }) => from === self.id || to === self.id);
-            const last = new Map(own.map((message) => [`${message.from} ${message.to}`, message]));
-            check('a node', live(ownPicture(pictures, self, settings, [...last.values()]), FRAMES.own));
-          }
-        }
-      }
+test.for(RARE_ROUNDS)(
+  'SLIDE-1 SLIDE-2 so has the rare slide of $name with $shows',
+  ({ name, shows, arranged, ...played }) => {
+    const usual = WITH_SLIDES.find((lab) => lab.name === name)!;
+    const lab = { ...usual, ...arranged?.(usual) };
+    for (let seed = played.seed; seed < played.seed + MAX_SEEDS_TO_TRY; seed++) {
+      const round = tellRound(lab, { ...played, seed });
+      if (JSON.stringify(round.teams[0]!.slides).includes(shows)) return expect(faultsOfRound(lab, round)).toEqual([]);
     }
-    expect([...problems].map((problem) => problem.join(': ')).join('\n')).toBe('');
+    expect.unreachable('No round has that slide.');
   },
 );
 

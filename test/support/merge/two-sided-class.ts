@@ -2,6 +2,7 @@ import type { Words } from '#src/room/slides/words.ts';
 import * as v from 'valibot';
 import { runToEnd } from '#client/platform/time/slices.ts';
 import { type BoardAction, type Edit, editIdOf, hasSeenEdit } from '#src/protocols/merge/edit.ts';
+import { editsIn } from '#src/protocols/merge/engine.ts';
 import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import { WatchedBoards } from '#src/protocols/board/watched.ts';
 import { copyEdits } from './copy-edits.ts';
@@ -159,6 +160,11 @@ export class TwoSidedClass extends RankedClass<Board> {
 
   liveSlide(seen = this.seen()): Slide {
     return this.current.slide(this.round, seen);
+  }
+
+  ownSlide(rank: number): Slide {
+    const { engine } = this.machine(rank).protocols.engine('lww')!;
+    return this.current.ownSlide(this.round, this.ownCopy(rank), (key) => editsIn(engine, 'list', key));
   }
 
   #applyFaults(): void {

@@ -1,14 +1,21 @@
 import * as v from 'valibot';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { teamsOf } from '#src/lesson/lab-kit/endings.ts';
-import { type AnyLab, type AnyLabTypes, defaultSettings, type PlayerGroups, sumOf } from '#src/lesson/lab-kit/lab.ts';
+import {
+  type AnyLab,
+  type AnyLabTypes,
+  defaultSettings,
+  type PlayerGroups,
+  type Seen,
+  sumOf,
+} from '#src/lesson/lab-kit/lab.ts';
 import { slidesOf } from '#src/lesson/lab-kit/telling.ts';
 import { FACES } from '#src/node/faces.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { DEFAULT_OPTIONS, isFullMesh } from '#src/room/protocol-options.ts';
 import { slidesSchema } from '#src/room/slides/slide.ts';
 import type { Cast } from '#src/room/slides/words.ts';
-import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { playRound, type RoundConditions } from '#src/simulator/rounds/lab-round.ts';
 import { imagineIn } from '#src/simulator/what-if/imagine.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 
@@ -28,17 +35,22 @@ export const castOf = (ids: readonly NodeId[], hasLongNames: boolean): Cast =>
     return { id, face, name: hasLongNames ? LONG_NAMES[i % LONG_NAMES.length]! : face };
   });
 
-export interface ToldClass {
+export const castsOf = (ids: readonly NodeId[]): Cast[] => [castOf(ids, false), castOf(ids, true)];
+
+export interface ToldClass extends Pick<RoundConditions, 'actions' | 'hasUnevenLinks'> {
   readonly changes?: object;
   readonly nodes: number;
   /** With an even one, students press any button, late or never. */
   readonly seed: number;
+  /** Changes what the teacher's page knows of a team. */
+  readonly altered?: (seen: Seen<AnyLabTypes>) => Seen<AnyLabTypes>;
 }
 
 /** Each team's slides, as the room's state would have them. */
-export function tellRound(lab: AnyLab, { changes, nodes, seed }: ToldClass) {
+export function tellRound(lab: AnyLab, { changes, nodes, seed, altered = (seen) => seen, ...conditions }: ToldClass) {
   const settings = { ...defaultSettings(lab), ...changes };
   const { groups, players, seenOf } = playRound(lab, settings, seed, {
+    ...conditions,
     nodes: Math.max(nodes, sumOf(lab.groups?.(settings).slice(0, 1) ?? [])),
     inTeams: !isFullMesh(nodes, DEFAULT_OPTIONS),
     studentsChooseByHabit: seed % 2 === 0,
@@ -48,8 +60,10 @@ export function tellRound(lab: AnyLab, { changes, nodes, seed }: ToldClass) {
     keepsTrace: true,
   });
   const teams = teamsOf(lab, groups as PlayerGroups<AnyLabTypes>).map((team) => {
-    const seen = seenOf(team);
+    const seen = altered(seenOf(team));
     return { seen, slides: v.parse(slidesSchema, slidesOf(lab, seen, imagineIn(lab))) };
   });
-  return { settings, groups, players, teams };
+  return { settings, groups, players, teams, seen: seenOf(groups as PlayerGroups<AnyLabTypes>) };
 }
+
+export type ToldRound = ReturnType<typeof tellRound>;

@@ -23,6 +23,7 @@ export default {
     const wayCount = new Set(news.map(({ from, to }) => `${from} ${to}`)).size;
     return [
       [/reached N of N nodes/, are(told.size, players.length)],
+      [/reached all N nodes/, are(told.size)],
       [/^Never told: N/, are(players.length - told.size)],
       [/didn’t reach N more/, are(players.length - told.size - 1)],
       [/^N of N messages went/, are(wayCount - (told.size - 1), wayCount)],
