@@ -64,6 +64,14 @@ test.for(FIRST_TEAM_LABS)('a phone shows the slides of $name in letters of 13 pi
   expect(tooWide.map(({ says }) => textOf(says, () => 'X'))).toEqual([]);
 });
 
+test('on a phone, words at the ends of rows of seats don’t make their picture as wide as a projector’s', () => {
+  const actors = ['a', 'b', 'c', 'd'].map((id) => ({ id, sign: 'person' as const }));
+  const rows = [{ left: { text: ['round 1'] }, actors, right: { text: ['2 know'] } }];
+  const drawing = layOutForPhone([{ picture: { kind: 'seats', rows } }], { cast: [] });
+  expect(drawing.width).toBeLessThanOrEqual(FRAMES.questionOnPhone.width);
+  expect(faultsOf(drawing)).toEqual([]);
+});
+
 test('a long title or verdict takes more lines on a phone, and doesn’t shrink the picture', () => {
   const words = ['These words are far too many for one line of a phone, and yet none of them may be lost'];
   const picture: StagePicture = { kind: 'stage', rows: [[{ id: 'a' }]], arrows: [] };

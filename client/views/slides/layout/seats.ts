@@ -7,14 +7,17 @@ import type { Detail, Setting, Sheet } from './sheet.ts';
 
 /** Room at each end of a row, for a thing. */
 const END_PX = 175;
-/** In a narrower picture, a thing's sign stands for it. */
+/** In a narrower picture, a thing's sign stands for it, if it has one. */
 const MIN_WIDTH_FOR_TEXTS_PX = 1_000;
 const WALL_PX = 24;
 
 export function drawSeats(sheet: Sheet, { rows }: SeatsPicture, detail: Detail, { cast }: Setting): void {
   const { box } = sheet;
   const isNarrow = widthOf(box) < MIN_WIDTH_FOR_TEXTS_PX;
-  const endPx = isNarrow ? THING_PX + GAP_PX : END_PX;
+  const endWidths = rows.flatMap(({ left, right }) =>
+    [left, right].map((thing) => (thing ? thingPiece(thing, cast, isNarrow).width : 0)),
+  );
+  const endPx = isNarrow ? Math.max(THING_PX, ...endWidths) + GAP_PX : END_PX;
   const rowPx = heightOf(box) / rows.length;
   // A crown takes up half a radius above its face.
   const radius = Math.min(detail.radius, (rowPx - LINE_PX - 2) / 2.5);
