@@ -170,3 +170,13 @@ test('a proposer that restarts after its rival is ready still asks its bare majo
   const asked = seen.historyOf(group).messages.filter(({ from, type }) => from === group[0].id && type === 'prepare');
   expect(new Set(asked.map(({ to }) => to)).size).toBe(3);
 });
+
+test.for([
+  ['stop', true],
+  ['come back', false],
+] as const)('if crashed nodes %s, a voter is shown as crashed for ever: %s', ([failures, isShown]) => {
+  const lab = WITH_SLIDES.find(({ name }) => name === 'pick-your-model')!;
+  const slides = JSON.stringify(tellRound(lab, { nodes: 4, seed: 107, changes: { failures } }).teams[0]!.slides);
+  expect(slides).toContain('Why not wait longer?');
+  expect(slides.includes('why not wait for ever?')).toBe(isShown);
+});

@@ -125,3 +125,9 @@ test('participants in doubt are only blocked if they can’t reach the one who k
   };
   expect([paidWhileDown('all, but one is cut off'), paidWhileDown('all')]).toEqual([1, 6]);
 });
+
+test('the odds of a quick rumour are only called poor in a group in which they are', async () => {
+  const lab = (await labNamed('rumours'))!;
+  const hasOdds = (nodes: number) => sentencesOf(firstTeamOf(lab, {}, nodes).slides).includes('takes luck');
+  expect([3, 7].map(hasOdds)).toEqual([false, true]);
+});
