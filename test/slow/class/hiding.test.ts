@@ -26,6 +26,9 @@ const VARIANTS: readonly Variant[] = WITH_SLIDES.flatMap(({ name, variants }) =>
 
 const PLAYED = sample(VARIANTS, { name: 'hiding', oneIn: 64, foldersOf: ({ lab }) => [`src/course/labs/${lab}`] });
 
+/** A phone makes its edits of a class round's `given`, and only draws it while the class plays, like any quotation. */
+const withoutGiven = (key: string, value: unknown) => (key === 'given' ? undefined : value);
+
 /** What each place is drawn from, as JSON. A result has all of its slides in there. */
 const placesOf = ({ teacher, students }: VirtualClass, others = {}) =>
   Object.entries({
@@ -33,7 +36,7 @@ const placesOf = ({ teacher, students }: VirtualClass, others = {}) =>
     savedLesson: teacher.shows.rounds,
     phones: students.map(({ shows }) => shows.activity),
     ...others,
-  }).map(([place, data]) => ({ place, json: JSON.stringify(data) }));
+  }).map(([place, data]) => ({ place, json: JSON.stringify(data, withoutGiven) }));
 
 async function joinAs(room: VirtualClass, names: readonly string[], options = {}): Promise<Student[]> {
   const students = await room.join(names.length, options);
