@@ -40,7 +40,7 @@ test.for(WITH_SLIDES)('SLIDE-1 SLIDE-2 the pictures of $name have room, and the 
 const MAX_SEEDS_TO_TRY = 100;
 
 test.for(RARE_ROUNDS)(
-  'SLIDE-1 SLIDE-2 so has the rare slide of $name with $shows',
+  'SLIDE-1 SLIDE-2 the rare slide of $name with $shows has room, and is true',
   ({ name, shows, arranged, ...played }) => {
     const usual = WITH_SLIDES.find((lab) => lab.name === name)!;
     const lab = { ...usual, ...arranged?.(usual) };
