@@ -122,7 +122,8 @@ function queueSlides(facts: LockFacts, first: Release, second: Release): Slide[]
 /** On a slow network, a node can miss a release, because it's still asking about the one before. */
 function wentAsTold({ turns, settings }: LockFacts, { nextHolder, notified }: Release): boolean {
   const waitingCount = turns.length - turns.findIndex(({ id }) => id === nextHolder);
-  return settings.watches === 'the lock' ? notified.length > waitingCount / 2 : notified.join() === nextHolder;
+  if (!notified.includes(nextHolder)) return false;
+  return settings.watches === 'the lock' ? notified.length > waitingCount / 2 : notified.length === 1;
 }
 
 function lockSlides(facts: LockFacts): Slide[] {
