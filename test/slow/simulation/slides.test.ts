@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { FRAMES, layOutForPhone } from '#client/views/slides/layout/panels.ts';
 import { labNamed, CHAPTERS } from '#src/course/contents.ts';
+import type { LockFacts } from '#src/course/labs/one-lock-for-all/facts.ts';
+import { tell as tellOfLock } from '#src/course/labs/one-lock-for-all/slides.ts';
 import { SPLIT_LINGERS_MS } from '#src/course/labs/the-last-seat/booking.ts';
 import { type AnyLab, type AnyLabTypes, defaultSettings, type ScriptStep } from '#src/lesson/lab-kit/lab.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
@@ -60,6 +62,15 @@ test.for(FIRST_TEAM_LABS)('a phone shows the slides of $name in letters of 13 pi
   const cast = castOf(players, false);
   const tooWide = teams[0]!.slides.filter(
     ({ panels, seenBy }) => layOutForPhone(panels, { cast, seenBy }).width > FRAMES.questionOnPhone.width,
+  );
+  expect(tooWide.map(({ says }) => textOf(says, () => 'X'))).toEqual([]);
+});
+
+test.for(WITH_SLIDES)('no slide of $name needs a projector’s whole width on a phone', (lab) => {
+  const { players, teams } = tellRound(lab, { nodes: 7, seed: 1 });
+  const cast = castOf(players, false);
+  const tooWide = teams[0]!.slides.filter(
+    ({ panels, seenBy }) => layOutForPhone(panels, { cast, seenBy }).width === FRAMES.slide.width,
   );
   expect(tooWide.map(({ says }) => textOf(says, () => 'X'))).toEqual([]);
 });
@@ -179,4 +190,16 @@ test.for([
   const slides = JSON.stringify(tellRound(lab, { nodes: 4, seed: 107, changes: { failures } }).teams[0]!.slides);
   expect(slides).toContain('Why not wait longer?');
   expect(slides.includes('why not wait for ever?')).toBe(isShown);
+});
+
+test('a release that woke all but the next holder isn’t shown as the example of a herd', () => {
+  const lab = WITH_SLIDES.find(({ name }) => name === 'one-lock-for-all')!;
+  const facts = lab.telling!.analyse(tellRound(lab, { nodes: 7, seed: 1 }).teams[0]!.seen) as LockFacts;
+  const reachesIdea = (told: LockFacts) => tellOfLock(told).some(({ idea }) => idea);
+  const releases = facts.releases.map((release) => ({
+    ...release,
+    notified: release.notified.filter((id) => id !== release.nextHolder),
+  }));
+  expect(reachesIdea(facts)).toBe(true);
+  expect(reachesIdea({ ...facts, releases })).toBe(false);
 });

@@ -9,6 +9,8 @@ import { QUICK, REPLY, REQUEST, SLOW } from './pictures.ts';
 
 const MAX_DRAWN_REPLIERS = 6;
 const MAX_COUNTED_TEAM = 10;
+/** One row of all requests would leave a phone's letters too small to read. */
+const REQUESTS_PER_ROW = TOTAL_REQUESTS / 2;
 /** As many nodes as in Dean and Barroso's example. */
 const MANY_NODES = 100;
 const HISTOGRAM_BINS = 10;
@@ -35,7 +37,11 @@ function answer({ players: [asker], requests, settings }: TailFacts): Slide {
     panels: [
       {
         title: say`${who(asker.id)}’s first ${requests.length} requests${showsReplies ? say`, and how many replies to each were slow` : []}`,
-        picture: { kind: 'stage', rows: [requestActors], arrows: [] },
+        picture: {
+          kind: 'stage',
+          rows: [requestActors.slice(0, REQUESTS_PER_ROW), requestActors.slice(REQUESTS_PER_ROW)],
+          arrows: [],
+        },
         verdict: hasOtherDelay
           ? { says: say`Without a slow reply, your real network or a device was slow` }
           : undefined,

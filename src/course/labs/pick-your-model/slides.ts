@@ -57,7 +57,7 @@ function lateRequests(candidate: string, voter: string, givesUpAt: readonly numb
   const waits = elections.map(({ from, to }, i) => ({
     from,
     to,
-    thing: { text: i === 0 ? say`waits` : say`starts over, and waits longer` },
+    thing: { text: i === 0 ? say`waits` : say`waits longer` },
   }));
   const lastTry: Thing = { text: elections.length === 1 ? say`starts over` : say`and so on`, tone: 'bad' };
   return {
@@ -108,7 +108,7 @@ const WAIT_LONGER: Slide = {
   panels: [
     {
       isImagined: true,
-      title: say`a candidate waits longer each time`,
+      title: say`a candidate starts over, and waits longer each time`,
       picture: lateRequests('Candidate', 'Voter', [2.5, 7.5]),
     },
   ],
