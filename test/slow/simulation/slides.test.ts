@@ -54,25 +54,25 @@ test.for(RARE_ROUNDS)(
   },
 );
 
+/** The sentences of the first team's slides whose pictures a phone lays out too wide. */
+function tooWideOnPhone(lab: AnyLab, nodes: number, isTooWide: (width: number) => boolean): string[] {
+  const { players, teams } = tellRound(lab, { nodes, seed: 1 });
+  const cast = castOf(players, false);
+  const tooWide = teams[0]!.slides.filter(({ panels, seenBy }) =>
+    isTooWide(layOutForPhone(panels, { cast, seenBy }).width),
+  );
+  return tooWide.map(({ says }) => textOf(says, () => 'X'));
+}
+
 /** `class-labs.test.ts` asks the same of the merge. */
 const FIRST_TEAM_LABS = CHAPTERS[0]!.labs.filter(({ isClassLab }) => !isClassLab);
 
 test.for(FIRST_TEAM_LABS)('a phone shows the slides of $name in letters of 13 pixels or more', async ({ load }) => {
-  const { players, teams } = tellRound((await load()).default, { nodes: 28, seed: 1 });
-  const cast = castOf(players, false);
-  const tooWide = teams[0]!.slides.filter(
-    ({ panels, seenBy }) => layOutForPhone(panels, { cast, seenBy }).width > FRAMES.questionOnPhone.width,
-  );
-  expect(tooWide.map(({ says }) => textOf(says, () => 'X'))).toEqual([]);
+  expect(tooWideOnPhone((await load()).default, 28, (width) => width > FRAMES.questionOnPhone.width)).toEqual([]);
 });
 
 test.for(WITH_SLIDES)('no slide of $name needs a projector’s whole width on a phone', (lab) => {
-  const { players, teams } = tellRound(lab, { nodes: 7, seed: 1 });
-  const cast = castOf(players, false);
-  const tooWide = teams[0]!.slides.filter(
-    ({ panels, seenBy }) => layOutForPhone(panels, { cast, seenBy }).width === FRAMES.slide.width,
-  );
-  expect(tooWide.map(({ says }) => textOf(says, () => 'X'))).toEqual([]);
+  expect(tooWideOnPhone(lab, 7, (width) => width === FRAMES.slide.width)).toEqual([]);
 });
 
 test('on a phone, words at the ends of rows of seats don’t make their picture as wide as a projector’s', () => {
