@@ -20,6 +20,20 @@ const TICKS_ASLEEP = 50;
 /** A download on a dead connection would hang for minutes. */
 const HANGS_MS = 30_000;
 
+/**
+ * The next time that a lock closes the browser's idle connections, the page at once opens as many new ones as it may.
+ * A student's page can do that by chance, while it recovers from the lock before.
+ */
+const DOWNLOAD_AT_LAST_MOMENT = `{
+  const { benchmarking } = chrome;
+  const closeConnections = () => {
+    chrome.benchmarking = benchmarking;
+    benchmarking.closeConnections();
+    for (let i = 0; i < 6; i++) fetch('/health?' + i, { method: 'HEAD' });
+  };
+  chrome.benchmarking = { closeConnections };
+}`;
+
 /** What a page notes for the test. */
 interface Diary {
   /** When its timer fired. All pages share this machine's clock. */
@@ -246,6 +260,13 @@ describe.skipIf(excuse !== null)(`an iPhone on the Wi-Fi${excuse ? ` (skipped: $
     await until(async () => (await fresh.state()).answers > 0, { what: 'an answer on the new socket' });
     expect(await phone.page.evaluate(download, HANGS_MS)).toBe(true);
     expect(await old.state()).toEqual({ isOpen: true, answers: 0 });
+  });
+
+  step('a download works afterwards, even if the page began others at the last moment before the lock', async () => {
+    await phone.page.evaluate(DOWNLOAD_AT_LAST_MOMENT);
+    await phone.lock();
+    await phone.unlock();
+    expect(await phone.page.evaluate(download, HANGS_MS)).toBe(true);
   });
 
   step('it can wake up with a new address', async () => {

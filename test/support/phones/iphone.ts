@@ -62,11 +62,13 @@ export class IPhone extends Phone {
     await this.hide();
     // The moment lasts for one round trip to the server.
     await this.page.evaluate(async () => void (await (await fetch('/health')).text()));
-    // Otherwise a later download would hang on a dead connection that Chromium has kept for reuse.
-    await this.page.evaluate(keepsConnections ? USE_ALL_CONNECTIONS : 'chrome.benchmarking.closeConnections()');
+    if (keepsConnections) await this.page.evaluate(USE_ALL_CONNECTIONS);
+    this.#lan.disconnect(this.#within);
+    // Otherwise a later download would hang on a dead connection that Chromium has kept for reuse. The page still runs,
+    // so this comes after the network has gone: from then on, it can't open another connection.
+    if (!keepsConnections) await this.page.evaluate('chrome.benchmarking.closeConnections()');
     this.#isLocked = true;
     this.#processes.freeze();
-    this.#lan.disconnect(this.#within);
     this.#lan.blackholeConnections(this.#within);
   }
 
