@@ -17,8 +17,13 @@ import type { Sandbox } from './sandbox.ts';
 /** Code that is still busy with one step after this time is stopped. */
 const STEP_TIMEOUT_MS = 3_000;
 
-/** An old phone may need this long to load the sandbox. */
-const LOAD_TIMEOUT_MS = 20_000;
+/** A busy old phone may need this long to start the sandbox, and to download the lab's files. */
+export const START_TIMEOUT_MS = 30_000;
+
+/** From then on, it may need this long to compile the code and load it. */
+export const LOAD_TIMEOUT_MS = 20_000;
+
+export const NOT_STARTED_TEXT = 'This device took too long to start it. Ask your teacher to try again.';
 
 /** The part of a `Sandbox` that a node needs. A simulated student runs in a worker, and gets a proxy for it. */
 export type CodeRunner = Pick<Sandbox, 'start' | 'stop' | 'remove'>;
@@ -109,10 +114,13 @@ export class PortTransport {
         runAsStep(() => applyStep(step.output));
       };
 
-      resetWatchdog(LOAD_TIMEOUT_MS);
+      watchdog = setTimeout(() => fail(NOT_STARTED_TEXT), START_TIMEOUT_MS);
       const portReady = Promise.all([this.#sandbox.start(), createRequest()]).then(([port, firstRequest]) => {
+        if (isDisconnected) return port;
         port.onmessage = receive;
         port.postMessage(firstRequest);
+        // Only now can a delay be the code's fault.
+        resetWatchdog(LOAD_TIMEOUT_MS);
         return port;
       });
       return (event) => {
