@@ -57,7 +57,8 @@ function tellOffset({ server, settings }: ClockFacts, asker: PlayerView<LabTypes
   return [
     {
       says: say`${who(id)} asked the server for the time, and worked out a time that was ${errorMs} ms behind.`,
-      panels: [behind],
+      // No node knows the true offset. The error is measured from the first estimate, whose delays may be uneven too.
+      panels: [{ ...behind, verdict: { says: say`${errorMs} ms behind what a quick round trip gave`, tone: 'bad' } }],
     },
     {
       says: say`To synchronise its clock, ${who(id)} had to guess the reply’s age: half of the round trip.`,
