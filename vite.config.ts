@@ -19,8 +19,6 @@ const CLIENT = join(import.meta.dirname, 'client');
 /** First the node, then what is drawn once its links are open. */
 const NODE = 'client/pages/student/main.ts';
 const PAGE = 'client/pages/student/page.ts';
-/** For other software that uses the mesh. It brings Yjs along. */
-const APPS = 'client/apps/apps.ts';
 /** Needed most when something is wrong. */
 const HELP = 'client/views/page/Help.svelte';
 const CONSOLE_HELP = 'client/session/student/console/console-help.ts';
@@ -161,7 +159,6 @@ export function shareOf(id: string, modules: Pick<Rolldown.PluginContext, 'getMo
   // Only one lab runs a checker, so the phones that play the others don't load it.
   if (/src[\\/]simulator[\\/]checkers[\\/]/.test(id)) return null;
   if (!/src[\\/]course[\\/]labs[\\/]/.test(id) && isNeededBy(ANY_LAB, id, modules)) return 'lab-kit';
-  if (isNeededBy(APPS, id, modules)) return 'documents';
   if (FOLLOWS.modules.some((root) => isNeededBy(root, id, modules))) return null;
   if ([OWN_PLAYER, SANDBOX].some((root) => isNeededBy(root, id, modules))) return 'sandbox';
   if (id.replaceAll('\\', '/').endsWith(SOURCES)) return 'sources';

@@ -23,9 +23,9 @@ const LESSON_LAYERS = [['lab-kit'], ['plan'], ['lead'], ['observer']];
 const WORKSHOP_LAYERS = [['student-code'], ['projects']];
 
 /** They only meet in `node-protocols.ts` and `consensus.ts`. The store is built on Raft, and the board and notes on gossip. */
-const PROTOCOLS = ['membership', '(gossip|board|notes)', 'epidemic', 'timesync', 'channels', '(raft|store)'];
+const PROTOCOLS = ['membership', '(gossip|board|notes)', 'epidemic', 'timesync', '(raft|store)'];
 
-const CLIENT_LAYERS = [['platform'], ['apps', 'sandbox'], ['session'], ['views', 'demo'], ['pages']];
+const CLIENT_LAYERS = [['platform'], ['sandbox'], ['session'], ['views', 'demo'], ['pages']];
 
 const SESSION_LAYERS = [
   ['connection', 'publishing'],

@@ -11,8 +11,6 @@ const LOOKS: ReadonlyMap<string, ProtocolLook> = new Map([
   ['epidemic', { name: 'rumours', color: 'var(--text)' }],
   ['election', { name: 'elections', color: 'var(--hue-amber)' }],
   ['board', { name: 'board', color: 'var(--text)' }],
-  // Carries the bytes of other programs, such as Yjs.
-  ['channels', { name: 'apps', color: 'var(--text-muted)' }],
   ['membership', { name: 'heartbeats', color: 'var(--hue-green)' }],
   // Keeps each node's partial view: its few neighbours in a large class.
   ['overlay', { name: 'views', color: 'var(--hue-olive)' }],

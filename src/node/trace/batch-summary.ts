@@ -79,15 +79,15 @@ const FNV_PRIME = 0x01000193;
 /** Whether a protocol sends all the time, whatever people do. Such messages are the first to be left out. */
 export const isRoutine = (protocol: string): boolean => ['membership', 'timesync', 'election'].includes(protocol);
 
-/** `gossip` carries broadcasts, and `channels` the messages of other programs, such as Yjs. */
-const BULK_EXTRA_LEVELS = 6;
+/** `gossip` carries broadcasts. */
+const GOSSIP_EXTRA_LEVELS = 6;
 /** Most other protocols belong to labs, whose results are drawn from their messages. */
 const DEFAULT_EXTRA_LEVELS = 8;
 
 /** For how many extra sampling levels a protocol's messages are kept. Each doubles the share that is reported. */
 export function extraLevelsOf(protocol: string): number {
   if (isRoutine(protocol)) return 0;
-  return protocol === 'gossip' || protocol === 'channels' ? BULK_EXTRA_LEVELS : DEFAULT_EXTRA_LEVELS;
+  return protocol === 'gossip' ? GOSSIP_EXTRA_LEVELS : DEFAULT_EXTRA_LEVELS;
 }
 
 /**

@@ -137,20 +137,6 @@ export const newcomers: Check = {
   },
 };
 
-/**
- * What's sent over a channel arrives at most once, whole, in order and in its own meeting, even over a link
- * that loses, duplicates and delays messages. In a meeting that lasts, all of it arrives.
- */
-export const wordsOnChannels: Check = {
-  name: 'words on channels',
-  async finds(faults, effort = 'all') {
-    const { WordsOnChannels } = await import('../../support/simulated/words-on-channels.ts');
-    const seeds = effort === 'all' ? 40 : 10;
-    for (let seed = 0; seed < seeds; seed++) if (new WordsOnChannels(seed, faults).isBroken()) return true;
-    return false;
-  },
-};
-
 /** A full mesh, and the events of each of its nodes so far. */
 async function traced<Message, P extends Protocol<Message>>(nodes: number, definition: ProtocolDefinition<Message, P>) {
   const { Cluster } = await import('#src/simulator/cluster.ts');

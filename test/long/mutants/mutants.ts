@@ -1,6 +1,5 @@
 import { CORE_MUTANTS } from './core-mutants.ts';
 import { MEMBERSHIP_MUTANTS } from './membership-mutants.ts';
-import { CHANNEL_MUTANTS } from './channel-mutants.ts';
 import { GOSSIP_MUTANTS } from './gossip-mutants.ts';
 import { LIBRARY_MUTANTS } from './library-mutants.ts';
 import { LOCK_MUTANTS } from './lock-mutants.ts';
@@ -18,7 +17,6 @@ export const MUTANTS: readonly Mutant[] = [
   ...MEMBERSHIP_MUTANTS,
   ...MERGE_MUTANTS,
   ...LIBRARY_MUTANTS,
-  ...CHANNEL_MUTANTS,
   ...RAFT_MUTANTS,
   ...LOCK_MUTANTS,
 ];

@@ -1,6 +1,5 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
-import type * as Yjs from 'yjs';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { UNREADABLE_RESULT } from '#client/session/loading/guarded-lab.ts';
 import { LOOK_WORDS } from '#client/views/marks/node-look.ts';
@@ -32,12 +31,6 @@ const GENERALS = (await labNamed('two-generals'))!;
 const QUESTION = GENERALS.question(defaultSettings(GENERALS), NODES_IN_A_LAB);
 const RIGHT_ANSWER = answerTextOf(QUESTION.answers.find((answer) => typeof answer !== 'string')!);
 const WRONG_ANSWER = answerTextOf(QUESTION.answers.find((answer) => typeof answer === 'string')!);
-
-declare global {
-  interface Window {
-    testText?: Yjs.Text;
-  }
-}
 
 describe('labs with two tabs, three simulated students and a teacher', () => {
   let classroom: Classroom;
@@ -201,37 +194,6 @@ describe('labs with two tabs, three simulated students and a teacher', () => {
     const face = (await kept.locator('image').first().getAttribute('href'))!;
     expect(await (await fetch(face)).text()).toContain('<path');
     await kept.context().close();
-  });
-
-  step('two nodes share a Yjs document, and what each typed alone is there when they meet again', async () => {
-    const pair = nodes.slice(0, TABS);
-    for (const node of pair)
-      await node.run(async (net) => {
-        const { Y, NetsplitProvider } = await net.apps();
-        const doc = new Y.Doc();
-        new NetsplitProvider('notes', doc);
-        window.testText = doc.getText('text');
-      });
-    const type = (node: Student, text: string) =>
-      node.run((_, written) => window.testText!.insert(window.testText!.length, written), text);
-    const reads = (text: string) =>
-      Promise.all(
-        pair.map((node) =>
-          node.until(
-            `‘${text}’`,
-            (_, wanted) => window.testText!.toString().split(' ').sort().join(' ').trim() === wanted,
-            text,
-          ),
-        ),
-      );
-    await type(pair[0]!, 'one ');
-    await reads('one');
-    await pair[0]!.call('unplug');
-    await pair[0]!.hasOpenLinks(0);
-    await type(pair[0]!, 'left ');
-    await type(pair[1]!, 'right ');
-    await pair[0]!.call('plug');
-    await reads('left one right');
   });
 
   step('no page has complained', async () => {

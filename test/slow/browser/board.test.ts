@@ -98,7 +98,7 @@ describe('the board as free play, by clicks alone', () => {
 
   step('a phone has downloaded no library so far, and its worker replays them when the student looks', async () => {
     const files = await second.page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-    expect(files.filter((file) => /\.wasm$|yjs|documents/.test(file))).toEqual([]);
+    expect(files.filter((file) => /\.wasm$|yjs/.test(file))).toEqual([]);
     await press(second.page, BOARD.allEngines);
     for (const engine of ['yjs', 'automerge', 'loro'] as const) await sees(row(second.page, engine), 'verdict-kept');
     await press(second.page, BOARD.sideBySide);

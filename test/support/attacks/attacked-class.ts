@@ -9,7 +9,6 @@ import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
 import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
 import { boardFingerprint } from '#src/protocols/board/fingerprint.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
-import { channels } from '#src/protocols/channels/channels.ts';
 import { addConsensus, type ConsensusProtocols } from '#src/protocols/consensus.ts';
 import { epidemic, type Epidemic } from '#src/protocols/epidemic/epidemic.ts';
 import { addNodeProtocols, type NodeProtocols } from '#src/protocols/node-protocols.ts';
@@ -71,7 +70,6 @@ export class AttackedClass {
         const protocols = addNodeProtocols(node, { classSize: () => 1, contacts: () => [], choose() {} });
         const consensus = addConsensus(node, protocols);
         const board = node.add(boardProtocolOf([...OUR_ENGINES, (world) => new YjsEngine(world)]));
-        node.add(channels);
         const rumours = node.add(epidemic);
         rumours.setOptions(gossiping(this.#rumourEdition));
         const lab = node.add(

@@ -1,6 +1,5 @@
 import * as v from 'valibot';
 import { boardProtocolOf } from '#src/protocols/board/board.ts';
-import { channels } from '#src/protocols/channels/channels.ts';
 import { gossip } from '#src/protocols/gossip/gossip.ts';
 import { membership } from '#src/protocols/membership/membership.ts';
 import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
@@ -19,7 +18,7 @@ import { testNodeId } from '../node-ids.ts';
  * fit their schema: they are what a clever student would send.
  */
 
-const definitions = [membership, gossip, timeSync, channels, boardProtocolOf([])];
+const definitions = [membership, gossip, timeSync, boardProtocolOf([])];
 const SCHEMAS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.GenericSchema>(
   [...definitions, raftProtocol(new Tree())].map(({ name, schema }) => [name, schema as v.GenericSchema]),
 );

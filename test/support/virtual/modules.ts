@@ -33,8 +33,8 @@ const REPLACED = {
   workerAddress: /\?worker&url$/,
 };
 
-/** These throw once they have arrived. Students' code needs a real sandbox, and the others are no part of a lesson. */
-const ABSENT = /\/sandbox\/(sandbox|own-player|own-raft|own-crdt)\.ts$|\/apps\/apps\.ts$|\/console-help\.ts$/;
+/** These throw once they have arrived. Students' code needs a real sandbox, and the console's help is no part of a lesson. */
+const ABSENT = /\/sandbox\/(sandbox|own-player|own-raft|own-crdt)\.ts$|\/console-help\.ts$/;
 
 export type Replaced = keyof typeof REPLACED;
 

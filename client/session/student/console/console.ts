@@ -103,8 +103,6 @@ export function consoleOf(studentNode: StudentNode) {
       answer: (text: string) => studentNode.activity?.answer(text) ?? false,
       choose: (question: string, value: Json) => studentNode.activity?.decide(question, value) ?? false,
     },
-    // Lets Yjs and automerge-repo sync over this tab's links.
-    apps: async () => (await import('../../../apps/apps.ts')).appsOf(studentNode),
     clocks: () => {
       if (!studentNode.node) return null;
       const { wallClockMs, ...others } = studentNode.node.clocks();

@@ -5,8 +5,6 @@ import { orderAnswerSchema } from '#src/room/control-plane.ts';
 import { leadRequestSchema, roomChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
 import { remoteMessageSchema } from '#src/room/remote.ts';
 import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
-import { channels } from '#src/protocols/channels/channels.ts';
-import { PART_BYTES } from '#src/protocols/channels/messages.ts';
 import { epidemic } from '#src/protocols/epidemic/epidemic.ts';
 import { gossip } from '#src/protocols/gossip/gossip.ts';
 import { MAX_PAYLOAD_BYTES } from '#src/protocols/gossip/messages.ts';
@@ -111,7 +109,6 @@ const protocols: readonly [Spoken, version: number, hash: string, limits?: reado
   [gossip, 10, 'cef98443641792f1', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],
   [timeSync, 3, 'd4f7201c66a45dc2'],
-  [channels, 2, '94346e37c3426bab', [PART_BYTES]],
   [board, 11, '34bd621aa0459d3f'],
 ];
 
