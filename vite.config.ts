@@ -5,11 +5,11 @@ import { join, relative, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
+import { zipSync } from 'fflate';
 import { defineConfig, normalizePath, type Plugin, type Rolldown } from 'vite';
 import { bundleTryProgram } from './cli/grader/download/bundle.ts';
 import { BROWSERS, sandboxed } from './client/sandbox/vite-plugin.ts';
 import { faces } from './client/views/marks/faces-plugin.ts';
-import { zipOf } from './cli/grader/download/zip.ts';
 import { PAGES, stampPlugin } from './cli/setup/build.js';
 
 /** Builds the pages into `client/dist`. `cli/vite.config.ts` builds the command, and `vite.demo.config.ts` the demo. */
@@ -222,8 +222,12 @@ function projectFolders(): Plugin {
   });
   const pack = (project: string, folder: string, program: string) => {
     const names = readdirSync(join(CLIENT, folder)).sort();
-    const texts = names.map((name) => [`${project}/${name}`, readFileSync(join(CLIENT, folder, name), 'utf8')]);
-    return zipOf({ ...Object.fromEntries(texts), [`${project}/try.mjs`]: program });
+    const files = Object.fromEntries(
+      names.map((name) => [`${project}/${name}`, readFileSync(join(CLIENT, folder, name))]),
+    );
+    files[`${project}/try.mjs`] = Buffer.from(program);
+    // A fixed date makes builds reproducible. ZIP's dates are in local time, and begin in 1980.
+    return zipSync(files, { mtime: new Date(1980, 0, 1) });
   };
   return {
     name: 'project-folders',

@@ -1,6 +1,7 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { unzipSync } from 'fflate';
 import { onTestFinished } from 'vitest';
 
 export type Files = Readonly<Record<string, string>>;
@@ -11,6 +12,12 @@ export function tempFolder(files: Files = {}): string {
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   addFiles(folder, files);
   return folder;
+}
+
+/** A folder with the files of this ZIP archive, deleted after the test. */
+export function unzippedFolder(archive: string): string {
+  const files = Object.entries(unzipSync(readFileSync(archive)));
+  return tempFolder(Object.fromEntries(files.map(([path, bytes]) => [path, Buffer.from(bytes).toString()])));
 }
 
 export function addFiles(folder: string, files: Files): void {

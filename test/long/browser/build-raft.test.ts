@@ -9,8 +9,7 @@ import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import { MODEL, withBug } from '../../support/student-code/raft-bugs.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import { startTestServer } from '../../support/server/server.ts';
-import { tempFolder } from '../../support/temp-folder.ts';
-import { filesIn } from '../../support/unzip.ts';
+import { unzippedFolder } from '../../support/temp-folder.ts';
 import { EDITOR, WHAT_IF } from '../../support/tabs/controls.ts';
 import { escaped, part, sees, words } from '../../support/tabs/parts.ts';
 import { REPOSITORY } from '../../support/repository.ts';
@@ -112,7 +111,7 @@ test('students build Raft in the page, or with the folder that it offers', async
 
   const loading = page.waitForEvent('download');
   await page.getByRole('link', { name: EDITOR.download }).click();
-  const folder = tempFolder(Object.fromEntries(filesIn(readFileSync(await (await loading).path()))));
+  const folder = unzippedFolder(await (await loading).path());
   const tryIt = (code: string) => {
     writeFileSync(join(folder, 'build-raft/raft.ts'), code);
     const began = performance.now();

@@ -14,8 +14,7 @@ import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.
 import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
-import { tempFolder } from '../../support/temp-folder.ts';
-import { filesIn } from '../../support/unzip.ts';
+import { unzippedFolder } from '../../support/temp-folder.ts';
 import { BOARD, EDITOR, STUDENT } from '../../support/tabs/controls.ts';
 import { escaped, part, sees, words } from '../../support/tabs/parts.ts';
 
@@ -95,7 +94,7 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
   step('the folder tells the same story in a terminal', async () => {
     const loading = editor.waitForEvent('download');
     await editor.getByRole('link', { name: EDITOR.download }).click();
-    const cwd = join(tempFolder(Object.fromEntries(filesIn(readFileSync(await (await loading).path())))), 'build-crdt');
+    const cwd = join(unzippedFolder(await (await loading).path()), 'build-crdt');
     const tryIt = (...options: string[]) => spawnSync('node', ['try.mjs', ...options], { cwd, encoding: 'utf8' });
     const marked = (sign: string, { title }: CrdtStep) => `${sign} .*${escaped(title)}`;
     const told = [
