@@ -365,7 +365,7 @@ export const TOPICS = namedPlans({
   crdts: {
     title: 'CRDTs',
     steps: [
-      { lab: 'the-shared-board' },
+      ONE_LIST_TWO_SIDES,
       { lab: 'count-the-goals', notes: 'Everybody has an entry of their own.' },
       { lab: 'count-the-goals', settings: { messages: 'come twice' }, notes: '‘Add 1’ isn’t idempotent. Merging is.' },
       {

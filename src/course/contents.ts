@@ -341,13 +341,6 @@ const VARIANTS_WITH_PROTOCOLS: readonly ListedLab[] = [
     service: 'clocks',
     variantOf: 'who-knew-what',
   },
-  {
-    name: 'the-shared-board',
-    title: 'The shared board',
-    teaser: 'What happens to edits made on both sides of a split?',
-    load: () => import('./labs/the-shared-board/lab.ts'),
-    variantOf: 'one-list-two-sides',
-  },
 ];
 
 export const LABS: readonly ListedLab[] = [...CHAPTERS.flatMap(({ labs }) => labs), ...VARIANTS_WITH_PROTOCOLS];

@@ -152,12 +152,6 @@ export const PUZZLES: ReadonlyMap<string, ListedPuzzle> = new Map(
       moves: 2,
       load: () => import('./labs/who-is-there/puzzle.ts'),
     },
-    'the-shared-board': {
-      lab: 'the-shared-board',
-      title: 'Nothing is lost',
-      moves: 2,
-      load: () => import('./labs/the-shared-board/puzzle.ts'),
-    },
     'six-tickets': {
       lab: 'did-it-arrive',
       title: 'Six from five',

@@ -55,7 +55,7 @@
   {@const view = BOARDS.get(state)!()}
   {#snippet board()}
     <h2>Board</h2>
-    <BoardView {view} actions={boardActions} engines={boardEngines} showsMerge />
+    <BoardView {view} actions={boardActions} engines={boardEngines} />
   {/snippet}
   {@const activity = OWN_ACTIVITIES.get('play')!}
   <StudentPage snapshot={{ ...joined, activity }} actions={studentActions} lab={board} />

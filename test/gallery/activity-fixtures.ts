@@ -120,7 +120,6 @@ const asked: StudentActivityView = {
   classStep: null,
   briefingSlide: null,
   name: twoGenerals.name,
-  usesBoard: false,
   focus: null,
   opener: null,
   round: 1,

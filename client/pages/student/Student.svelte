@@ -27,7 +27,7 @@
   const service = $derived(exercise ? null : session.snapshot.watching);
   /** An activity begins with a question: students answer it ('ask'), and then see how the class did ('answers'). */
   const isQuestionShown = $derived(activity?.phase === 'ask' || activity?.phase === 'answers');
-  const needsBoard = $derived(activity ? activity.usesBoard || activity.classRound : service === 'board');
+  const needsBoard = $derived(activity ? activity.focus !== null || activity.classRound : service === 'board');
   /** `OwnBoard` draws a class lab's round, and `OwnActivity` its question and its result. */
   const isClassPlaying = $derived(activity?.classRound && activity.phase === 'play');
   const loadBoard = () => import('./board/OwnBoard.svelte');

@@ -357,7 +357,7 @@
                       >{cover.isHidden ? 'Hide' : 'Show'} the timeline</Button
                     >
                   {/if}
-                  {#if activity.usesBoard && activity.phase === 'play' && service !== 'board'}
+                  {#if activity.focus && activity.phase === 'play' && service !== 'board'}
                     <Button onclick={() => pageState.showView('board')}>Show the boards</Button>
                   {/if}
                   {#if activity.phase === 'result'}<SaveLesson {snapshot} {classSnapshot} look="plain" />{/if}

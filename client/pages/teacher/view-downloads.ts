@@ -13,7 +13,6 @@ export function viewDownloadsFor(needs: PlanNeeds): Download[] {
     ...labsWithView.map((lab) => () => loadLabView(lab.name)),
     ...onlyIf(
       usesBoard,
-      () => import('../../views/board/ClassBoard.svelte'),
       () => import('../../views/board/TeamBoard.svelte'),
       () => import('./saved-lesson/SavedBoard.svelte'),
     ),

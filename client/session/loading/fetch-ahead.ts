@@ -1,5 +1,4 @@
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
-import { boardEnginesOf } from '#src/lesson/lab-kit/services.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import { NO_ATTACHMENTS, type Upcoming } from '#src/room/lesson.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
@@ -77,7 +76,7 @@ function needsOf(upcoming: Upcoming, labs: readonly AnyLab[]): PlanNeeds {
     hasBoardLab,
     usesElections: upcoming.services.includes('leader') || labs.some(({ uses }) => uses?.tree),
     usesSimulator: labs.some(({ uses }) => uses?.simulator),
-    engines: [...new Set(labs.flatMap((lab) => boardEnginesOf(lab) ?? []))],
+    engines: [...new Set(labs.flatMap(({ uses }) => uses?.board?.extraMergeEngines ?? []))],
   };
 }
 

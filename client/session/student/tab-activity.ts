@@ -14,7 +14,7 @@ import { type LabWithResult, OWN_QUESTION, withResult } from '#src/room/activity
 import { labOf } from '#src/room/lesson.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
-import { boardEnginesOf, type NodeServices } from '#src/lesson/lab-kit/services.ts';
+import type { NodeServices } from '#src/lesson/lab-kit/services.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Json, NodeId } from '#src/node/vocabulary.ts';
@@ -85,7 +85,9 @@ export class TabActivity {
 
   /** The merge engines that the open lab adds to the shared board. Null unless a lab that uses the board has loaded. */
   get boardEngines(): readonly BoardEngineName[] | null {
-    return this.#lab && this.#lab.name === this.#activity?.lab ? boardEnginesOf(this.#lab) : null;
+    return this.#lab && this.#lab.name === this.#activity?.lab
+      ? (this.#lab.uses?.board?.extraMergeEngines ?? null)
+      : null;
   }
 
   /**
@@ -216,8 +218,7 @@ export class TabActivity {
       isLab: activity.lab !== OWN_QUESTION,
       classRound: activity.classRound,
       classStep: this.classStep,
-      usesBoard: lab?.uses?.board === true,
-      focus: lab?.boardFocus?.(settings) ?? null,
+      focus: lab?.uses?.board?.focus(settings) ?? null,
       opener: playerView?.group[0] ?? null,
       round,
       phase,

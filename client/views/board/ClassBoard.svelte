@@ -39,8 +39,6 @@
     /** The CRDT that phones write in. The default, 'crdt', is our own implementation, and the others are libraries. */
     crdt?: BoardCrdt;
     emptyHint?: string;
-    /** True below a lab's result. Then only the comparison is shown, without a headline or the sides' boards. */
-    isLabResult?: boolean;
   }
   const props: Props = $props();
   const { classMoment, formerNameOf, traceIndex } = $derived(props.classSnapshot);
@@ -226,10 +224,7 @@
   const showsComparison = $derived(
     !boardState.isPartitioned &&
       !isEmpty &&
-      (props.isLabResult === true ||
-        isComparisonRequested ||
-        boardState.mergedAbsences.length > 0 ||
-        studentCrdtRows !== null),
+      (isComparisonRequested || boardState.mergedAbsences.length > 0 || studentCrdtRows !== null),
   );
 
   const HEADLINES = {
@@ -250,31 +245,29 @@
 </script>
 
 <section class="board" class:walled={nodesBySide.length > 0} aria-label="The class’s board">
-  {#if !(props.isLabResult && showsComparison)}
-    <div class="flex-row wrap">
-      <h2 data-testid="board-{situation}" aria-live="polite">{HEADLINES[situation]}</h2>
-      {#if !boardState.isPartitioned && !isEmpty && boardState.mergedAbsences.length === 0}
-        <Button aria-pressed={isComparisonRequested} onclick={() => (isComparisonRequested = !isComparisonRequested)}
-          >Compare the ways of merging</Button
-        >
-      {/if}
-    </div>
-    {#if lostEdits}<div>
-        <Picture panels={[writersPanel(boardState.mergedAbsences, lostEdits, colourOf)]} {cast} frame={writersFrame} />
-      </div>{/if}
-    {#if absenceRows.length > 0}<details class="rows" open={!showsComparison}>
-        <summary>Written while cut off</summary><AwayRows rows={absenceRows} />
-      </details>{/if}
-    {#if !boardState.isPartitioned && isEmpty}
-      <p class="hint muted">{props.emptyHint}</p>
-    {:else if sides === null}
-      <p class="hint muted">Reading the edits…</p>
-    {:else if !showsComparison}
-      <Sides {sides} {authorOf} />
+  <div class="flex-row wrap">
+    <h2 data-testid="board-{situation}" aria-live="polite">{HEADLINES[situation]}</h2>
+    {#if !boardState.isPartitioned && !isEmpty && boardState.mergedAbsences.length === 0}
+      <Button aria-pressed={isComparisonRequested} onclick={() => (isComparisonRequested = !isComparisonRequested)}
+        >Compare the ways of merging</Button
+      >
     {/if}
-    {#if boardState.sides.length > MAX_SIDES}
-      <p class="muted">{boardState.sides.length - MAX_SIDES} more sides don’t fit here.</p>
-    {/if}
+  </div>
+  {#if lostEdits}<div>
+      <Picture panels={[writersPanel(boardState.mergedAbsences, lostEdits, colourOf)]} {cast} frame={writersFrame} />
+    </div>{/if}
+  {#if absenceRows.length > 0}<details class="rows" open={!showsComparison}>
+      <summary>Written while cut off</summary><AwayRows rows={absenceRows} />
+    </details>{/if}
+  {#if !boardState.isPartitioned && isEmpty}
+    <p class="hint muted">{props.emptyHint}</p>
+  {:else if sides === null}
+    <p class="hint muted">Reading the edits…</p>
+  {:else if !showsComparison}
+    <Sides {sides} {authorOf} />
+  {/if}
+  {#if boardState.sides.length > MAX_SIDES}
+    <p class="muted">{boardState.sides.length - MAX_SIDES} more sides don’t fit here.</p>
   {/if}
   {#if codeByAuthor.size > 0}
     <!-- During a split, the offers are only hidden, so that the teacher's choice of CRDT outlasts the split. -->

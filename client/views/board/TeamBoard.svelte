@@ -16,8 +16,8 @@
     /** The class's nodes at the time shown (`classMoment`), and the events that they have reported (`traceIndex`). */
     classSnapshot: ClassSnapshot;
     team: readonly NodeId[];
-    /** How the lab wants its result to be shown. Null for the whole board. */
-    focus: BoardFocus | null;
+    /** How the lab wants its result to be shown. */
+    focus: BoardFocus;
   }
   const props: Props = $props();
   const { classMoment, formerNameOf } = $derived(props.classSnapshot);

@@ -25,8 +25,8 @@ export interface RoundToCompare {
   readonly edits: readonly Edit[];
   /** The team's first node, which makes the setup edits. */
   readonly opener: NodeId;
-  /** How the lab wants its result shown. If null, the whole board is compared, and not only the round's fields. */
-  readonly focus: BoardFocus | null;
+  /** How the lab wants its result shown. */
+  readonly focus: BoardFocus;
 }
 
 /** A round can end before its nodes have reported the edits of the last merge. They do so within this time. */
@@ -60,7 +60,6 @@ export function compareRound(
   referenceEngine: MergeEngine,
   options: CompareOptions,
 ): Comparison {
-  if (focus === null) return compare(mergeResults, referenceEngine, options);
   const tagOf = ({ action }: Edit) => splitKey(action.key).tag;
   const latestTaggedEdit = edits.findLast((edit) => edit.author.node === opener && tagOf(edit) !== '');
   const roundTag = latestTaggedEdit && tagOf(latestTaggedEdit);

@@ -1,4 +1,4 @@
-import type { Plan } from '#src/lesson/plan/plan.ts';
+import { type Plan, upgradedItem } from '#src/lesson/plan/plan.ts';
 import { randomHex } from '../../platform/random.ts';
 
 /** The teacher's own lesson plans, in `localStorage`. They aren't validated, as unfinished ones are saved too. */
@@ -12,11 +12,12 @@ export interface SavedPlan {
   readonly savedAt: number;
 }
 
-/** All saved plans, the most recently changed first. Entries that aren't JSON are skipped. */
+/** All saved plans, the most recently changed first. Entries that can't be read are skipped. */
 export function savedPlans(): readonly SavedPlan[] {
   const read = (key: string): SavedPlan[] => {
     try {
-      return [JSON.parse(localStorage.getItem(key)!) as SavedPlan];
+      const saved = JSON.parse(localStorage.getItem(key)!) as SavedPlan;
+      return [{ ...saved, plan: { ...saved.plan, steps: saved.plan.steps.map(upgradedItem) } }];
     } catch {
       return [];
     }

@@ -25,7 +25,6 @@ import theDuel from '../labs/the-duel/handbook.ts';
 import theLastSeat from '../labs/the-last-seat/handbook.ts';
 import theLyingLeader from '../labs/the-lying-leader/handbook.ts';
 import thePlaylist from '../labs/the-playlist/handbook.ts';
-import theSharedBoard from '../labs/the-shared-board/handbook.ts';
 import theVanishedWrite from '../labs/the-vanished-write/handbook.ts';
 import traitors from '../labs/traitors/handbook.ts';
 import twoCashMachines from '../labs/two-cash-machines/handbook.ts';
@@ -69,7 +68,6 @@ export const HANDBOOK: ReadonlyMap<string, HandbookEntry> = new Map<string, Hand
   ['the-last-seat', theLastSeat],
   ['the-lying-leader', theLyingLeader],
   ['the-playlist', thePlaylist],
-  ['the-shared-board', theSharedBoard],
   ['the-sides-disagree', theSidesDisagree],
   ['the-vanished-write', theVanishedWrite],
   ['traitors', traitors],

@@ -27,15 +27,13 @@ export const boardMessages = defineMessages({
   write: { body: {}, answer: {} },
 });
 
-export const checksumSchema = v.pipe(v.string(), v.hexadecimal());
-
 export const boardReports = {
   /** Every node has the setup edits. Only the first node reports this. */
   hasBegun: v.boolean(),
   /** This node won't write any more. Report it together with an `editsChecksum` that includes the last edit. */
   isDone: v.boolean(),
   /** Equal for nodes that have the same edits: `RoundBoard.editsChecksum`. */
-  editsChecksum: checksumSchema,
+  editsChecksum: v.pipe(v.string(), v.hexadecimal()),
 };
 
 export type BoardDisk = {
@@ -132,17 +130,6 @@ export function playOnBoard(host: BoardHost, play: BoardPlay): Required<Player<B
   };
 }
 
-/** Returns whether the edit was made. A full board refuses it, and the round has to go on all the same. */
-export function tryToEdit(board: BoardHost['board'], action: BoardAction): boolean {
-  try {
-    board.edit(action);
-    return true;
-  } catch (error) {
-    if (error instanceof EditRefused) return false;
-    throw error;
-  }
-}
-
 /** Takes a key such as 'goals #k3x9' apart. The tag is empty if it has none. */
 export function splitKey(key: string): { readonly name: string; readonly tag: string } {
   const [, name = key, tag = ''] = /^(.*)( #\w+)$/.exec(key) ?? [];
@@ -172,9 +159,13 @@ export class RoundBoard {
     return actions.map((action) => board.edit({ ...action, key: action.key + tag }).edit).at(-1)!;
   }
 
-  /** Edits one of this round's fields. Does nothing if the board is full. */
+  /** Edits one of this round's fields. A full board refuses that, and the round has to go on all the same. */
   edit(action: BoardAction): void {
-    tryToEdit(this.host.board, { ...action, key: this.keyOf(action.key) });
+    try {
+      this.host.board.edit({ ...action, key: this.keyOf(action.key) });
+    } catch (error) {
+      if (!(error instanceof EditRefused)) throw error;
+    }
   }
 
   /** Wraps a function so that it only runs if the board has had more edits since its last call. */

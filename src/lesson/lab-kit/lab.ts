@@ -536,7 +536,7 @@ export interface Role {
   readonly title: string;
   /** The student's task, and what the node knows right now. */
   readonly text: string;
-  /** In a lab with a `boardFocus`: the key of the board's text that the student may type in right now. */
+  /** In a lab on the board: the key of the board's text that the student may type in right now. */
   readonly editableTextKey?: string | undefined;
 }
 
@@ -561,7 +561,14 @@ export interface UsedServices<T extends LabTypes> {
   /** A coordination service like ZooKeeper. */
   readonly tree?: true;
   /** The shared board, which several merge engines replicate side by side. */
-  readonly board?: true;
+  readonly board?: {
+    /**
+     * The merge engines that the lab's protocol reads, beside last write wins and our CRDTs. Every phone has to
+     * download and run them.
+     */
+    readonly extraMergeEngines: readonly BoardEngineName[];
+    readonly focus: (settings: T['settings']) => BoardFocus;
+  };
   /** For a lab whose nodes each simulate whole classes. One such simulation is a run. */
   readonly simulator?: {
     /** The run whose time diagram is shown instead of the round's. Null if none is worth watching. */
@@ -623,13 +630,6 @@ export interface Lab<T extends LabTypes> {
   /** Set if the whole class plays on the shared board, in the place of teams with a protocol. */
   readonly classPlay?: ClassPlay;
   readonly uses?: UsedServices<T>;
-  /**
-   * For a lab that uses the board: the merge engines that its protocol reads, beside last write wins and our CRDTs.
-   * Every phone has to download and run them. The default is every engine that a board can run.
-   */
-  readonly extraMergeEngines?: readonly BoardEngineName[];
-  /** For a lab that uses the board. Without it, phones show the whole board, and the result compares all its fields. */
-  readonly boardFocus?: (settings: T['settings']) => BoardFocus;
   readonly settings: { readonly [K in keyof T['settings']]: Setting<T['settings'][K]> };
   /** Variants to play next: a text for the class, and the settings that change. The tests play them all. */
   readonly variants: { readonly [says: string]: Partial<T['settings']> };

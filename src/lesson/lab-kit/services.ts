@@ -1,4 +1,3 @@
-import { type BoardEngineName, BOARD_ENGINES } from '../../protocols/merge/engine.ts';
 import type { Board } from '../../protocols/board/board.ts';
 import type { TreeClient } from '../../protocols/store/client.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
@@ -27,14 +26,6 @@ export interface WithTree {
 
 export interface WithBoard {
   readonly board: Board;
-}
-
-/** The merge engines that a lab's board runs beside last write wins and our CRDTs. Null if the lab has no board. */
-export function boardEnginesOf(lab: {
-  readonly uses?: { readonly board?: true };
-  readonly extraMergeEngines?: readonly BoardEngineName[];
-}): readonly BoardEngineName[] | null {
-  return lab.uses?.board ? (lab.extraMergeEngines ?? BOARD_ENGINES) : null;
 }
 
 export interface WithSimulator<Model, Ending> {

@@ -13,9 +13,7 @@ export interface TeacherActivityView {
   /** The name of the lab's folder. */
   readonly name: string;
   readonly title: string;
-  /** Whether the lab is played on the shared board. */
-  readonly usesBoard: boolean;
-  /** For a lab on the board: the merge engines that its result compares. Null for all of them. */
+  /** For a lab that teams play on the shared board: the merge engines that its result compares. Otherwise null. */
   readonly focus: BoardFocus | null;
   /** The ids in each group (a team, a pair or the whole class), as the round began. */
   readonly players: LabWithResult['groups'];

@@ -151,8 +151,7 @@ export function leadView({
   return {
     name: lab.name,
     title: lab.title,
-    usesBoard: lab.uses?.board === true,
-    focus: lab.boardFocus?.(activity.settings) ?? null,
+    focus: lab.uses?.board?.focus(activity.settings) ?? null,
     players: activity.groups,
     variant: variantOf(lab, activity.settings),
     phase: activity.phase,

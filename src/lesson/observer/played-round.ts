@@ -8,7 +8,6 @@ import type { TeacherActivityView } from './activity-view.ts';
 export const ROUND_FIELDS = [
   ...([
     'name',
-    'usesBoard',
     'focus',
     'players',
     'title',

@@ -12,6 +12,7 @@ import {
   ITEM_KINDS,
   type ItemKind,
   CLASS_LABS,
+  upgradedItem,
 } from './plan.ts';
 import { listed } from '../lab-kit/wording.ts';
 import { MAX_TASK_LENGTH } from '../../room/activity/class-round.ts';
@@ -85,7 +86,8 @@ export async function checkedPlan(input: unknown, catalogue: Catalogue): Promise
   return { title, steps: items };
 }
 
-async function checkedItem(item: unknown, path: PlanPath, catalogue: Catalogue): Promise<Item> {
+async function checkedItem(input: unknown, path: PlanPath, catalogue: Catalogue): Promise<Item> {
+  const item = isRecord(input) ? upgradedItem(input) : input;
   const kind = isRecord(item) ? ITEM_KINDS.find((each) => each in item) : undefined;
   if (!isRecord(item) || kind === undefined)
     throw new PlanProblem(path, `A step begins with ${quotedList(ITEM_KINDS, 'or')}.`);

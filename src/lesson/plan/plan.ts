@@ -83,6 +83,15 @@ export const KIND_TITLES: { readonly [Kind in ItemKind]: string } = {
   question: 'Question',
 };
 
+/**
+ * Plans of version 1.0 may name the lab ‘the-shared-board’, or its puzzle. Such an item becomes the lab that teaches the
+ * same, and keeps its notes. The item needn't have been checked.
+ */
+export function upgradedItem<Unchecked extends object>(item: Unchecked): Unchecked | LabItem {
+  const { lab, puzzle, settings: _settings, ...others } = item as Partial<LabItem & PuzzleItem>;
+  return (lab ?? puzzle) === 'the-shared-board' ? { lab: 'one-list-two-sides', ...others } : item;
+}
+
 export const kindOf = (item: Item): ItemKind => ITEM_KINDS.find((kind) => kind in item)!;
 
 export function titleOf(item: Item, { labs, puzzles }: Catalogue): string {

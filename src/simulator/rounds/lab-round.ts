@@ -19,7 +19,7 @@ import {
   type Overrides,
 } from '../../lesson/lab-kit/lab-node.ts';
 import { uncheckedFieldsIn, detailOfReport, REPORT_KIND, type ReportedFields } from '../../lesson/lab-kit/report.ts';
-import { boardEnginesOf, type NodeServices } from '../../lesson/lab-kit/services.ts';
+import type { NodeServices } from '../../lesson/lab-kit/services.ts';
 import type { ReconfigurableRaft } from '../../protocols/raft/reconfigurable-raft.ts';
 import { addRaftStore } from '../../protocols/store/client.ts';
 import { boardProtocolOf } from '../../protocols/board/board.ts';
@@ -502,7 +502,7 @@ class SimulatedActivity {
    */
   private addBoard(node: Node): NonNullable<NodeServices['board']> {
     // Every board runs last write wins and Netsplit's own CRDTs. A lab may ask for more merge algorithms.
-    const names = new Set(['lww', 'crdt', ...(boardEnginesOf(this.lab) ?? [])] as const);
+    const names = new Set(['lww', 'crdt', ...(this.lab.uses?.board?.extraMergeEngines ?? [])] as const);
     const board = boardProtocolOf([...names].flatMap((name) => ENGINES[name] ?? []));
     if (!this.isLargeClass || this.linksOnlyTeams) return node.add(board);
     const teamOf = (id: NodeId) => this.round?.groups.find((group) => group.includes(id)) ?? [];

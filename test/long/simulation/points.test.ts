@@ -17,7 +17,6 @@ const HEAVY = new Set([
   'sleeping-holder',
   'slow-server',
   'the-last-seat',
-  'the-shared-board',
 ]);
 const HEAVY_CLASSES = 20;
 

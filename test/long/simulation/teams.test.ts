@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import board from '#src/course/labs/the-shared-board/lab.ts';
+import board from '#src/course/labs/count-the-goals/lab.ts';
+import { TOTAL_TAPS } from '#src/course/labs/count-the-goals/goals.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { measuredForTheory } from '#src/lesson/lab-kit/measure.ts';
 import { differsFromTheory } from '#src/simulator/rounds/lab-statistics.ts';
@@ -41,10 +42,9 @@ test.for(TEAM_LABS)(
   },
 );
 
-/** The first edit opens the round. */
-test('in ‘The shared board’, each team has a board of its own', () => {
+test('in count-the-goals, each team has a board of its own', () => {
   const conditions = { nodes: 16, inTeams: true, reportLossShare: 0 };
   const { groups } = playRound(board, defaultSettings(board), 1, conditions);
   expect(groups.map(({ length }) => length)).toEqual([8, 8]);
-  for (const group of groups) for (const { reported } of group) expect(reported.editCount).toBe(1 + 3 * group.length);
+  for (const group of groups) for (const { reported } of group) expect(reported.tapCount).toBe(TOTAL_TAPS);
 });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { assert, expect, onTestFinished, test, vi } from 'vitest';
-import { parse } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { importTrace } from '#client/session/replay/import-trace.ts';
 import { ReplayedActivity } from '#client/session/replay/replayed-activity.ts';
 import { planInLink } from '#client/views/plan-editor/plan-address.ts';
@@ -16,16 +16,31 @@ import { REPOSITORY } from '../../support/repository.ts';
 
 const bytesOf = (name: string) => readFileSync(join(REPOSITORY, 'test/quick/released', name));
 
-test('a plan of version 1.0 opens, with every kind of step, from a file, a link or the browser’s storage', async () => {
-  const text = bytesOf('plan-1.0.yaml').toString();
-  const plan: unknown = parse(text);
-  const stored = JSON.stringify({ id: 'ab', plan, savedAt: 1 });
+async function expectToOpen(text: string, plan: unknown): Promise<void> {
+  const written: unknown = parse(text);
+  const stored = JSON.stringify({ id: 'ab', plan: written, savedAt: 1 });
   vi.stubGlobal('localStorage', { 'netsplit.plan.ab': stored, getItem: () => stored });
   onTestFinished(() => void vi.unstubAllGlobals());
 
   expect(await planInFile(text, CATALOGUE)).toEqual({ plan });
-  expect(await planInLink(`plan=${encodeURIComponent(JSON.stringify(plan))}`)).toEqual({ plan });
-  expect(savedPlans()).toMatchObject([{ plan }]);
+  expect(await planInLink(`plan=${encodeURIComponent(JSON.stringify(written))}`)).toEqual({ plan });
+  expect(savedPlans()).toEqual([{ id: 'ab', plan, savedAt: 1 }]);
+}
+
+test('a plan of version 1.0 opens, with every kind of step, from a file, a link or the browser’s storage', async () => {
+  const text = bytesOf('plan-1.0.yaml').toString();
+  await expectToOpen(text, parse(text));
+});
+
+test('a step that names the-shared-board, as a lab or a puzzle, opens one-list-two-sides with its notes', async () => {
+  const steps = [
+    { lab: 'the-shared-board', settings: { apart: 'everybody' }, notes: 'Ask first.' },
+    { puzzle: 'the-shared-board' },
+  ];
+  await expectToOpen(stringify({ title: 'Week 9', steps }), {
+    title: 'Week 9',
+    steps: [{ lab: 'one-list-two-sides', notes: 'Ask first.' }, { lab: 'one-list-two-sides' }],
+  });
 });
 
 test('a recording of version 1.0 opens, with its labs’ results and its board', async () => {

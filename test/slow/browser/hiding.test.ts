@@ -168,11 +168,12 @@ describe('the teacher stays in charge of the projector', () => {
   });
 
   step('HIDE-6 hiding a student after a round clears its result and the saved lesson', async () => {
-    await startLab(teacher, [kind, rude], 'the-shared-board');
-    await rude.until('the round’s board', async ({ board }) => !('note' in (await board.state('crdt'))));
-    await rude.run(({ board }) => board.type('note', 0, 'Boring lab'));
-    // If the lab has put them on different sides by now, the words only come after its split.
-    await expect.poll(() => note(kind).inputValue(), { timeout: 60_000 }).toContain('Boring lab');
+    await startLab(teacher, [kind, rude], 'one-story');
+    const storyKey = await rude.until('the round’s story', async ({ board }) =>
+      Object.keys(await board.state('crdt')).find((key) => key.startsWith('story')),
+    );
+    await rude.run(({ board }, key) => board.type(key, 0, 'Boring lab '), storyKey);
+    await expect.poll(async () => JSON.stringify(await enginesOf(kind)), { timeout: 60_000 }).toContain('Boring lab');
     await teacher.callConsole('endRound', []);
     await press(projector, TEACHER.labPanel);
     await press(projector, LAB.details);

@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
@@ -140,18 +141,14 @@ describe('two tabs, some classmates and a teacher', () => {
     await haveCuts(false);
   });
 
-  step('VIEW-3 after the shared board’s round, everybody can write on, and every engine shows it', async () => {
-    await startLab(teacher, students, 'the-shared-board');
-    await words(left, BOARD.addField).waitFor();
-    // The comparison would give the answer away.
-    expect(await left.getByRole('heading', { name: BOARD.howMerged }).count()).toBe(0);
-    const { result } = await playToTheEnd(teacher, students);
-    await skipResult(teacher);
-    await sees(left, 'result-of-class', result!);
+  step('a student adds a field to the free board, and every engine shows it', async () => {
+    await teacher.callConsole('choose', [{ watching: 'board' }]);
+    // There's only something to merge once two have written.
+    await right.getByRole('textbox', { name: DEFAULT_KEYS.text }).fill('Hello ');
     await words(left, BOARD.addField).click();
     await write(left, 'colour', 'green', BOARD.write);
     for (const page of [left, right]) {
-      // The comparison is only drawn once it's in sight, and the slides stand above it.
+      // The comparison is only drawn once it's in sight.
       await page.getByRole('heading', { name: BOARD.howMerged }).evaluate((heading) => heading.scrollIntoView());
       await press(page, BOARD.allEngines);
       const shown = words(field(page, 'colour').getByRole('article'), 'green');
@@ -172,6 +169,19 @@ describe('two tabs, some classmates and a teacher', () => {
     await words(pane(field(left, key), BOARD.lastWriteWins), 'we won at half time').waitFor();
   });
 
+  step('after a round on the board, and not before, a phone compares the merges', async () => {
+    await teacher.callConsole('choose', [{ watching: null }]);
+    await startLab(teacher, students, 'count-the-goals');
+    const comparison = left.getByRole('heading', { name: BOARD.howRoundMerged });
+    const { result } = await playToTheEnd(teacher, students);
+    await sees(left, 'untold');
+    // It would give the answer away.
+    expect(await comparison.count()).toBe(0);
+    await skipResult(teacher);
+    await sees(left, 'result-of-class', result!);
+    await comparison.waitFor();
+  });
+
   step('no page has complained', async () => {
     expect(nodes.flatMap(({ errors }) => errors)).toEqual([]);
   });
@@ -183,8 +193,8 @@ describe('two tabs, some classmates and a teacher', () => {
       await link.waitFor();
       await teacher.callConsole('close', []);
       await left.getByRole('heading', { name: STUDENT.clocks }).waitFor();
-      await left.getByRole('heading', { name: labTitle('the-shared-board') }).waitFor();
-      expect(await link.getAttribute('href')).toMatch(/\/write\/the-shared-board$/);
+      await left.getByRole('heading', { name: labTitle('count-the-goals') }).waitFor();
+      expect(await link.getAttribute('href')).toMatch(/\/write\/count-the-goals$/);
 
       await classroom.server.kill();
       await sees(left, 'editor-needs-server');

@@ -283,11 +283,11 @@ describe('phones that sleep', () => {
   });
 });
 
-test('the shared board’s round says that the teacher has cut in, and its details show what was lost', async () => {
+test('a round on the board says that the teacher has cut in, and its details show what was lost', async () => {
   const room = await openClass();
   const { teacher } = room;
   const ids = (await room.join(4)).map(({ id }) => id);
-  await teacher.startLab('the-shared-board');
+  await teacher.startLab('count-the-goals');
   await teacher.order(({ partition }) => partition([ids.slice(0, 2), ids.slice(2)]));
   await teacher.order(({ heal }) => heal());
   await draw(teacher);
@@ -297,13 +297,13 @@ test('the shared board’s round says that the teacher has cut in, and its detai
   await draw(teacher);
   await press(page, LAB.details);
   await words(page, result!).first().waitFor();
-  const field = 'snacks';
-  const paneOf = (engine: string) =>
-    page.getByRole('region', { name: field }).getByRole('article', { name: engine, exact: true });
-  await sees(paneOf(BOARD.lastWriteWins), 'verdict-lost');
-  await paneOf(BOARD.ourCrdts).locator('.parts').waitFor();
-  expect(await paneOf(BOARD.ourCrdts).locator('del').count()).toBe(0);
-  expect(await savedLesson()).toMatch(/aria-label="snacks"[^]*<del /);
+  const rowOf = (engine: string) =>
+    page.getByRole('region', { name: BOARD.goals }).getByRole('article', { name: engine, exact: true });
+  const [lww, counter] = teacher.shows.activity!.focus!.comparedEngines.map(({ name }) => rowOf(name!));
+  await sees(lww!, 'verdict-lost');
+  await counter!.locator('.parts').waitFor();
+  expect(await counter!.locator('del').count()).toBe(0);
+  expect(await savedLesson()).toMatch(/aria-label="goals"[^]*<del /);
 });
 
 test('the projector says who has pulled a plug, below the mesh, a rumour, a class lab and the free board', async () => {

@@ -153,7 +153,6 @@ const NEVER_DRAWN: { readonly [lab: string]: RegExp } = {
   'mend-the-typo': SETUP_EDIT_ID,
   'the-playlist': SETUP_EDIT_ID,
   'the-last-seat': SETUP_EDIT_ID,
-  'the-shared-board': SETUP_EDIT_ID,
   // Its lost words are only drawn as a quotation, which the test below hides.
   'one-story': /\.(setupEditId|exampleLoss\..+\.text)$/,
   // Slides take captains from reports, which only have fixed names.

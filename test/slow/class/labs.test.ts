@@ -11,7 +11,7 @@ test('a class sees what last write wins has lost, while the teacher cuts and hea
   const { teacher } = room;
   const students = await room.join(4);
   const ids = students.map(({ id }) => id);
-  await teacher.startLab('the-shared-board');
+  await teacher.startLab('count-the-goals');
   await room.until('the first step', () => teacher.shows.activity!.steps[0]!.isDone);
   await teacher.order(({ partition }) => partition([ids.slice(0, 2), ids.slice(2)]));
   await room.pass(1_000);

@@ -95,7 +95,7 @@ test('nothing keeps a class alive once the next one has run', async () => {
   async function aLesson(): Promise<WeakRef<object>> {
     const room = await VirtualClass.open('memory');
     await room.join(2);
-    await room.teacher.startLab('the-shared-board');
+    await room.teacher.startLab('count-the-goals');
     await room.pass(3_000);
     room.world.end();
     return new WeakRef(room.world);

@@ -34,7 +34,7 @@ const SEEDS = [...new Set([...Array.from({ length: tries(8, 60) }, (_, nth) => n
 /** Returns the round of each team. */
 function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<RoundConditions> = {}) {
   const settings = { ...defaultSettings(lab), ...variant };
-  const focus = lab.boardFocus!(settings);
+  const focus = lab.uses!.board!.focus(settings);
   const boards = new WatchedBoards();
   const starts = vi.spyOn(Board.prototype, 'start');
   const { groups, stuckStep } = playRound(lab, settings, seed, {

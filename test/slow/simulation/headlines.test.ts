@@ -121,10 +121,6 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
     [/Waterloo plays (\d+) times.* plays once/, ([plays]) => ({ yjs: plays!, movable: 1 })],
     [/inside the other/, () => ({ unreachable: 2 })],
   ],
-  'the-shared-board': [
-    [/‘The last write wins’ lost (\d+)/, ([lww]) => ({ lww: lww! })],
-    [/The other ways of merging lost none/, () => ({ siblings: 0, crdt: 0, yjs: 0 })],
-  ],
   'the-vanished-write': [
     [/(\d+) of \d+ writes are lost/, ([lost]) => ({ lost: lost! })],
     [/^None of your/, () => ({ lost: 0 })],

@@ -7,7 +7,7 @@ import { SENDERS_FAULTS } from '#src/lesson/observer/offenders.ts';
 import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
 import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
-import { boardFingerprint } from '#src/protocols/board/fingerprint.ts';
+import { FIELD_KINDS } from '#src/protocols/merge/edit.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import { addConsensus, type ConsensusProtocols } from '#src/protocols/consensus.ts';
 import { epidemic, type Epidemic } from '#src/protocols/epidemic/epidemic.ts';
@@ -141,7 +141,9 @@ export class AttackedClass {
     for (const member of honest) this.#write(member, () => writers.add(member.id));
     const all = (holds: (tab: Tab, id: NodeId) => boolean) => honest.every(({ protocols, id }) => holds(protocols, id));
     const marksOf = ({ board }: Tab) =>
-      board.engineNames.map((name) => boardFingerprint(board.engine(name)!.engine.value()));
+      board.engineNames.map((name) =>
+        JSON.stringify(FIELD_KINDS.map((kind) => [...board.engine(name)!.engine.value()[kind]])),
+      );
     const itemsOf = ({ board }: Tab) => board.engine('crdt')!.engine.value().set.get('probes') ?? [];
     const checks = {
       'everybody is believed alive': () =>

@@ -213,6 +213,7 @@ export const BOARD = {
   crdtOfPhones: 'The CRDT that phones write in',
   wipe: 'Wipe it',
   restore: 'Restore',
+  goals: 'goals',
   fieldKey: 'Field',
   fieldValue: 'a name, a colour …',
   textKind: 'Text',
@@ -220,6 +221,7 @@ export const BOARD = {
   undo: 'Undo',
   addField: 'Add another field',
   howMerged: 'How the edits that I have were merged',
+  howRoundMerged: 'How my board was merged',
   seeMerge: 'See how it has merged',
   allEngines: 'All ways of merging',
   sideBySide: 'Side by side',
@@ -248,7 +250,6 @@ export const BOARD = {
   costsOf: (engine: string) => new RegExp(`^${escaped(engine)} \\d+ \\d+`),
   crdtOf: (name: string) => `${name}’s CRDT`,
   showOffer: (title: string) => `Show ${title}`,
-  ourCrdts: 'Our CRDTs',
   typeAtEnd: 'Type at the end',
   siblings: 'Siblings',
 };

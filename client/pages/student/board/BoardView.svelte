@@ -25,11 +25,10 @@
     actions: BoardActions;
     /** Downloads the engines' code on demand. */
     engines: EngineLoader;
-    showsMerge: boolean;
     /** Content to show below the fields. */
     children?: Snippet;
   }
-  const { view, actions, engines, showsMerge, children }: Props = $props();
+  const { view, actions, engines, children }: Props = $props();
   /** `comparer` compares the engines' results. It's null until two people have written. */
   const { fields, comparer } = $derived(view);
   /** The keys (names) that fields of more than one kind use, such as a text and a counter. */
@@ -55,7 +54,7 @@
 
 <div class="board">
   <div class="stack" role="group" aria-label="Write on the board">
-    <p class="onward" hidden={!showsMerge}>
+    <p class="onward">
       <Button look="plain" disabled={comparer === null} onclick={() => void showMerge()}>See how it has merged ↓</Button
       >
     </p>
@@ -81,7 +80,7 @@
     </details>
     {@render children?.()}
   </div>
-  <div class="stack merged" hidden={!showsMerge} bind:this={mergeSection}>
+  <div class="stack merged" bind:this={mergeSection}>
     {#each view.engineProblems as sentence (sentence)}<p class="small muted" role="status">{sentence}</p>{/each}
     <h2>How the edits that I have were merged</h2>
     <div class="stack" {@attach inSight((isSeen) => (isMergeInSight = isSeen))}>
@@ -131,10 +130,5 @@
   /* This page's sections have margins, but the board already has some. */
   .board .merged :global(section) {
     padding: 0;
-  }
-
-  .board > .merged[hidden],
-  .onward[hidden] {
-    display: none;
   }
 </style>

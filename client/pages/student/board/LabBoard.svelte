@@ -1,12 +1,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
   import type { StudentActivityView } from '../../../session/student/snapshot/activity-view.ts';
   import LazyComponent from '../../../ui/LazyComponent.svelte';
   import Field from './Field.svelte';
   import type { BoardActions, OpenBoard } from './view-model.ts';
 
   /**
-   * The shared board during a lab that compares only certain fields and merge engines (its `focus`). While the round
+   * The shared board during a lab, which compares only certain fields and merge engines (its `focus`). While the round
    * runs, it shows the one text that the student's role types in. Afterwards, it compares how the engines merged it.
    */
   interface Props {
@@ -14,9 +15,9 @@
     view: OpenBoard;
     actions: BoardActions;
     activity: StudentActivityView;
-    showsMerge: boolean;
+    focus: BoardFocus;
   }
-  const { view, actions, activity, showsMerge }: Props = $props();
+  const { view, actions, activity, focus: latestFocus }: Props = $props();
   /** Goes up with each wipe of the board. */
   const { edition } = $derived(view);
   /** `opener` is the node that writes the group's starting text. It's null before the round, and for spectators. */
@@ -29,8 +30,10 @@
   const round = $derived(activity.round);
   const focus = $derived.by(() => {
     void round;
-    return untrack(() => activity.focus);
+    return untrack(() => latestFocus);
   });
+  /** The comparison would give the answer away before the projector has told it. */
+  const showsMerge = $derived(phase === 'result' && activity.slides?.length !== 0);
   const edits = $derived(showsMerge ? view.edits() : []);
 
   const loadComparison = () => import('../../../views/board/comparison/RoundComparison.svelte');

@@ -20,8 +20,6 @@
   const { state: board } = $derived(session);
   const { snapshot, actions } = $derived(props);
   const { activity } = $derived(snapshot);
-  /** During a lab, the comparison of merges would give the answer away before the projector has told it. */
-  const showsMerge = $derived(!activity || (activity.phase === 'result' && activity.slides?.length !== 0));
   setHidden(() => session.hidden);
 
   onMount(() => {
@@ -42,10 +40,9 @@
     boardActions={session}
   />
 {:else if board.status === 'open' && activity?.focus}
-  <!-- A lab with a `focus` compares only certain fields and merge engines. -->
-  <LabBoard view={board} actions={session} {activity} {showsMerge} />
+  <LabBoard view={board} actions={session} {activity} focus={activity.focus} />
 {:else if board.status === 'open'}
-  <BoardView view={board} actions={session} engines={session.comparisons} {showsMerge}
+  <BoardView view={board} actions={session} engines={session.comparisons}
     ><OfferCrdt studentNode={props.studentNode} /></BoardView
   >
 {/if}

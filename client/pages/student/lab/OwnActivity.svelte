@@ -41,9 +41,7 @@
   /** More buttons than this need the picture's room. */
   const MAX_CHOICES_BELOW_PICTURE = 7;
   /** The board itself is below this section, and a picture would push it off a phone's screen. */
-  const isBoardShown = $derived(
-    activity.usesBoard && (!activity.focus || activity.role?.editableTextKey !== undefined),
-  );
+  const isBoardShown = $derived(activity.role?.editableTextKey !== undefined);
 </script>
 
 {#snippet aboutOwnCode()}

@@ -30,7 +30,6 @@
     openVariant: ((settings: TeacherActivityView['variants'][number]['settings']) => unknown) | null;
   }
   const { activity, cover, classSnapshot, openVariant }: Props = $props();
-  const loadBoard = () => import('../../../views/board/ClassBoard.svelte');
   const loadTeamBoard = () => import('../../../views/board/TeamBoard.svelte');
   const faces = $derived(new Set(activity.setupPicture ? activity.cast.flatMap(({ face }) => face ?? []) : []));
   /** For a round that has no slides, such as one that ended too early. */
@@ -47,14 +46,12 @@
 
 <!-- For a lab on the shared text board. `players` has each team's ids, and `focus` the merge algorithms to compare. -->
 {#snippet sharedBoards(teamIndex: number)}
-  {#if activity.focus || activity.players.length > 1}
+  {#if activity.focus}
     <LazyComponent
       what="the boards"
       from={loadTeamBoard}
       props={{ classSnapshot, team: activity.players[teamIndex] ?? [], focus: activity.focus }}
     />
-  {:else}
-    <LazyComponent what="the boards" from={loadBoard} props={{ classSnapshot, edition: null, isLabResult: true }} />
   {/if}
 {/snippet}
 
@@ -87,7 +84,7 @@
   <Result
     {activity}
     roundOf={(teamIndex) => classRoundOf(activity, teamIndex)}
-    boards={activity.usesBoard ? sharedBoards : undefined}
+    boards={activity.focus ? sharedBoards : undefined}
     bind:isWhatIfOpen={() => cover.detour === 'what if', (isOpen) => cover.openDetour(isOpen ? 'what if' : 'details')}
   >
     {#if activity.table}

@@ -19,7 +19,7 @@
 
   // The components that draw the shared text board are loaded as soon as a round has used it, because the server may be
   // gone when the lesson is saved.
-  const hasBoards = $derived(snapshot.rounds.some(({ usesBoard }) => usesBoard));
+  const hasBoards = $derived(snapshot.rounds.some(({ focus }) => focus !== null));
   const boardImport = $derived(hasBoards ? import('./SavedBoard.svelte').catch(() => null) : null);
   // A derived value is lazy, so this effect reads the import to start it.
   $effect(() => void boardImport);
@@ -39,7 +39,7 @@
 </script>
 
 {#snippet boards(round: PlayedRound)}
-  {#if round.usesBoard && SavedBoard}<SavedBoard {classSnapshot} {round} />{/if}
+  {#if round.focus && SavedBoard}<SavedBoard {classSnapshot} {round} focus={round.focus} />{/if}
 {/snippet}
 
 <Button {look} onclick={() => void save()}>Save the lesson</Button>

@@ -4,18 +4,16 @@
 
   /** An engine is one way to merge the edits of the shared text board, such as last write wins or a CRDT. */
   const engines = new PageEngines();
-  const DEFAULT_ENGINES = ['lww', 'siblings', 'crdt', 'yjs'] as const;
-
-  /** A lab's `focus` names the engines that its result compares. */
-  const enginesOf = ({ focus }: PlayedRound) => focus?.comparedEngines.map(({ engine }) => engine) ?? DEFAULT_ENGINES;
 
   /** Loads the engines that these rounds compare. One that can't be loaded is left out of the saved lesson. */
   export async function loadEngines(rounds: readonly PlayedRound[]): Promise<void> {
-    await Promise.all(rounds.flatMap(enginesOf).map((name) => engines.load(name, { retriesAfterFailure: true })));
+    const compared = rounds.flatMap(({ focus }) => focus?.comparedEngines ?? []);
+    await Promise.all(compared.map(({ engine }) => engines.load(engine, { retriesAfterFailure: true })));
   }
 </script>
 
 <script lang="ts">
+  import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
   import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
   import { replayFor } from '#src/protocols/merge/comparison/aligned-replay.ts';
   import { replay } from '#src/protocols/merge/comparison/replay.ts';
@@ -26,7 +24,12 @@
   import { compareRound, editsOfTeam, withoutInitialAuthor } from '../../../views/board/round-board.ts';
 
   /** Shows, in a saved lesson, what each engine made of one team's edits in a round. It has nothing to click. */
-  const { classSnapshot, round }: { classSnapshot: ClassSnapshot; round: PlayedRound } = $props();
+  interface Props {
+    classSnapshot: ClassSnapshot;
+    round: PlayedRound;
+    focus: BoardFocus;
+  }
+  const { classSnapshot, round, focus }: Props = $props();
 
   const comparison = $derived.by(() => {
     const { traceIndex } = classSnapshot;
@@ -34,7 +37,7 @@
     const team = round.players[round.endings[0]?.team ?? 0] ?? [];
     const edits = editsOfTeam(boardsOf(traceIndex), team, round.at);
     if (edits.length === 0) return null;
-    const replays = enginesOf(round).flatMap((name) => {
+    const replays = focus.comparedEngines.flatMap(({ engine: name }) => {
       const createEngine = engines.get(name);
       return createEngine ? replayFor(createEngine, name) : [];
     });
@@ -43,7 +46,7 @@
     const referenceEngine = replay(LIGHT_ENGINES.crdt, edits).read().engine;
     const merged = replays.map((engineReplay) => engineReplay.read());
     // The opener makes the edits that set up the board, which are drawn without an author. Folding would shorten texts.
-    const roundComparison = compareRound({ edits, opener: team[0]!, focus: round.focus }, merged, referenceEngine, {
+    const roundComparison = compareRound({ edits, opener: team[0]!, focus }, merged, referenceEngine, {
       shouldFold: false,
     });
     for (const engineReplay of replays) engineReplay.dispose();
@@ -54,10 +57,5 @@
 </script>
 
 {#if comparison}
-  <Results
-    {comparison}
-    authorOf={withoutInitialAuthor(authorOf)}
-    large={false}
-    labRows={round.focus?.comparedEngines}
-  />
+  <Results {comparison} authorOf={withoutInitialAuthor(authorOf)} large={false} labRows={focus.comparedEngines} />
 {/if}

@@ -1,5 +1,2 @@
-/**
- * The names of the shared board's fields that every student's page shows, even on an empty board, by the kind of field.
- * The lab ‘the-shared-board’ writes to the last three.
- */
+/** The names of the shared board's fields that every student's page shows, even on an empty board, by kind of field. */
 export const DEFAULT_KEYS = { text: 'note', list: 'snacks', counter: 'goals', value: 'captain' } as const;

@@ -14,7 +14,6 @@ import type { ClassRound } from '#src/room/activity/class-round.ts';
 export interface StudentActivityView extends Pick<
   TeacherActivityView,
   | 'name'
-  | 'usesBoard'
   | 'focus' // The ways of merging that the result compares, in a lab on the board (the class's shared document).
   | 'round'
   | 'phase'

@@ -24,7 +24,7 @@ import { concept, tell, tellOne } from './slides.ts';
 /**
  * Describes the lab ‘Count the goals’ (`goals.ts`), in which students tap to raise a shared score. With slow messages,
  * last write wins (LWW) loses updates. With duplicated messages, ‘add 1’ counts too many. A grow-only counter
- * (G-Counter) survives both. The score is on the board, the class's replicated document. `boardFocus` chooses the ways
+ * (G-Counter) survives both. The score is on the board, the class's replicated document. `focus` chooses the ways
  * to merge (engines) that the result compares, each in a row with a verdict.
  */
 
@@ -47,26 +47,29 @@ export default {
   name: 'count-the-goals',
   title: 'Count the goals',
   protocol: goals,
-  uses: { board: true },
-  extraMergeEngines: ['yjs'],
-  // `setupEditCount` is the one edit that creates the counter, and isn't a tap.
-  boardFocus: (settings) =>
-    hasDuplicates(settings)
-      ? { comparedEngines: [COUNTER_ROW], setupEditCount: 1 }
-      : {
-          comparedEngines: [
-            {
-              engine: 'lww',
-              name: 'One number',
-              verdictLabels: { lost: 'Taps were lost' },
-              verdictExplanations: {
-                lost: 'Each colour is one person’s taps. Those that are struck out were overwritten by somebody who hadn’t got them yet.',
-              },
+  uses: {
+    board: {
+      extraMergeEngines: ['yjs'],
+      // `setupEditCount` is the one edit that creates the counter, and isn't a tap.
+      focus: (settings) =>
+        hasDuplicates(settings)
+          ? { comparedEngines: [COUNTER_ROW], setupEditCount: 1 }
+          : {
+              comparedEngines: [
+                {
+                  engine: 'lww',
+                  name: 'One number',
+                  verdictLabels: { lost: 'Taps were lost' },
+                  verdictExplanations: {
+                    lost: 'Each colour is one person’s taps. Those that are struck out were overwritten by somebody who hadn’t got them yet.',
+                  },
+                },
+                COUNTER_ROW,
+              ],
+              setupEditCount: 1,
             },
-            COUNTER_ROW,
-          ],
-          setupEditCount: 1,
-        },
+    },
+  },
   settings: { messages: settingWithDefault('Messages', ['are slow', 'come twice'], 'are slow') },
   variants: { 'You send ‘add 1’, and messages come twice': { messages: 'come twice' } },
   question: (settings) => {

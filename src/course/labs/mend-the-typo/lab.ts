@@ -18,7 +18,7 @@ import { concept, tell, tellOne } from './slides.ts';
  * Describes the lab ‘Mend the typo’ (`mending.ts`), on what CRDTs don't promise. Cut off from each other, students all
  * fix the same typo, or each add a pair of words to a list. A pair is torn if the merge interleaves other words.
  *
- * The lab is played on the board, the class's replicated document, and `boardFocus` chooses which of the board's ways
+ * The lab is played on the board, the class's replicated document, and `focus` chooses which of the board's ways
  * to merge (engines) the result compares. Each engine gets a verdict, such as `kept` or `repeated`.
  */
 
@@ -33,37 +33,40 @@ export default {
   name: 'mend-the-typo',
   title: 'Mend the typo',
   protocol: mending,
-  uses: { board: true },
-  extraMergeEngines: ['automerge'],
-  boardFocus: (settings) => ({
-    comparedEngines: isTypoTask(settings)
-      ? [
-          {
-            engine: 'crdt',
-            name: 'A CRDT for text',
-            verdictExplanations: {
-              repeated: 'Each colour is somebody’s l. It keeps them all, and can’t know that you meant the same.',
-            },
-          },
-          {
-            engine: 'lww',
-            verdictLabels: { kept: 'Keeps one version' },
-            verdictExplanations: { kept: 'Only the latest version stays, and everybody’s version was the same.' },
-          },
-        ]
-      : [
-          { engine: 'automerge' },
-          {
-            engine: 'crdt',
-            name: 'Fugue, our CRDT',
-            verdictExplanations: {
-              kept: 'It ties a new item to the one that it was put in front of, so a pair stays together.',
-            },
-          },
-        ],
-    // The edit that creates the text or the list, and isn't a student's.
-    setupEditCount: 1,
-  }),
+  uses: {
+    board: {
+      extraMergeEngines: ['automerge'],
+      focus: (settings) => ({
+        comparedEngines: isTypoTask(settings)
+          ? [
+              {
+                engine: 'crdt',
+                name: 'A CRDT for text',
+                verdictExplanations: {
+                  repeated: 'Each colour is somebody’s l. It keeps them all, and can’t know that you meant the same.',
+                },
+              },
+              {
+                engine: 'lww',
+                verdictLabels: { kept: 'Keeps one version' },
+                verdictExplanations: { kept: 'Only the latest version stays, and everybody’s version was the same.' },
+              },
+            ]
+          : [
+              { engine: 'automerge' },
+              {
+                engine: 'crdt',
+                name: 'Fugue, our CRDT',
+                verdictExplanations: {
+                  kept: 'It ties a new item to the one that it was put in front of, so a pair stays together.',
+                },
+              },
+            ],
+        // The edit that creates the text or the list, and isn't a student's.
+        setupEditCount: 1,
+      }),
+    },
+  },
   settings: { task: settingWithDefault('What you all do', ['mend a typo', 'add to a list'], 'mend a typo') },
   variants: { 'Everybody adds to the top of a list': { task: 'add to a list' } },
   question: (settings) =>

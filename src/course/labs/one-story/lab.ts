@@ -26,19 +26,22 @@ export default {
   name: 'one-story',
   title: 'One story',
   protocol: typing,
-  uses: { board: true },
-  // Last write wins and our own CRDT, which every board runs, are enough.
-  extraMergeEngines: [],
-  boardFocus: () => ({
-    // The result has a row for each merge engine. An empty text leaves out the usual explanation of a verdict.
-    comparedEngines: [
-      { engine: 'lww', name: UNIT_NAMES.text, verdictExplanations: { lost: '', kept: '' } },
-      { engine: 'lww-paragraph', name: UNIT_NAMES.paragraph, verdictExplanations: { lost: '', kept: '' } },
-      { engine: 'crdt', name: UNIT_NAMES.letter, verdictExplanations: { kept: '' } },
-    ],
-    // The edit that creates the text, and isn't a student's.
-    setupEditCount: 1,
-  }),
+  uses: {
+    board: {
+      // Last write wins and our own CRDT, which every board runs, are enough.
+      extraMergeEngines: [],
+      focus: () => ({
+        // The result has a row for each merge engine. An empty text leaves out the usual explanation of a verdict.
+        comparedEngines: [
+          { engine: 'lww', name: UNIT_NAMES.text, verdictExplanations: { lost: '', kept: '' } },
+          { engine: 'lww-paragraph', name: UNIT_NAMES.paragraph, verdictExplanations: { lost: '', kept: '' } },
+          { engine: 'crdt', name: UNIT_NAMES.letter, verdictExplanations: { kept: '' } },
+        ],
+        // The edit that creates the text, and isn't a student's.
+        setupEditCount: 1,
+      }),
+    },
+  },
   settings: {
     delayS: settingWithDefault('Seconds that a message takes', [1, 5], 1),
     writeS: settingWithDefault('Seconds to write', [10, 25, 60], 25),

@@ -50,26 +50,30 @@ export default {
   name: 'the-last-seat',
   title: 'The last seat',
   protocol: booking,
-  uses: { board: true, tree: true },
-  // Nodes only merge the board in the two ways that are built in, and load no library for it.
-  extraMergeEngines: [],
-  /** The result compares our CRDT with last write wins. A verdict (`kept`, `lost`) is what a merge did to edits. */
-  boardFocus: () => ({
-    comparedEngines: [
-      {
-        engine: 'crdt',
-        name: 'Seats left, CRDT',
-        verdictLabels: { kept: 'Keeps them all' },
-        verdictExplanations: { kept: 'It can’t take a ‘yes’ back.' },
-      },
-      {
-        engine: 'lww',
-        verdictExplanations: { lost: 'It hides a booking that it has confirmed.' },
-      },
-    ],
-    // One edit puts the seat on the board before anybody books.
-    setupEditCount: 1,
-  }),
+  uses: {
+    board: {
+      // Nodes only merge the board in the two ways that are built in, and load no library for it.
+      extraMergeEngines: [],
+      /** The result compares our CRDT with last write wins. A verdict (`kept`, `lost`) is what a merge did to edits. */
+      focus: () => ({
+        comparedEngines: [
+          {
+            engine: 'crdt',
+            name: 'Seats left, CRDT',
+            verdictLabels: { kept: 'Keeps them all' },
+            verdictExplanations: { kept: 'It can’t take a ‘yes’ back.' },
+          },
+          {
+            engine: 'lww',
+            verdictExplanations: { lost: 'It hides a booking that it has confirmed.' },
+          },
+        ],
+        // One edit puts the seat on the board before anybody books.
+        setupEditCount: 1,
+      }),
+    },
+    tree: true,
+  },
   settings: { apart: settingWithDefault('Who is cut off', ['a third of you', 'everybody'], 'a third of you') },
   variants: { 'You’re all cut off from each other': { apart: 'everybody' } },
   question: ({ apart }) => ({

@@ -28,36 +28,39 @@ export default {
   name: 'the-playlist',
   title: 'The playlist',
   protocol: moves,
-  uses: { board: true },
-  // Every node runs Yjs, and also our own CRDT, whose list can move an item. `movableCopies` counts the song in ours.
-  extraMergeEngines: ['yjs'],
-  /** The result compares these engines' merges, with this lab's own words for some verdicts, such as `doubled`. */
-  boardFocus: (settings) =>
-    movesSong(settings)
-      ? {
-          comparedEngines: [
-            {
-              engine: 'yjs',
-              verdictLabels: { doubled: 'Made copies' },
-              verdictExplanations: {
-                doubled:
-                  'This library for merging can’t move an item, so each of you deleted the song and inserted a copy.',
-              },
+  uses: {
+    board: {
+      // Every node runs Yjs, and also our own CRDT, whose list can move an item. `movableCopies` counts the song in ours.
+      extraMergeEngines: ['yjs'],
+      /** The result compares these engines' merges, with this lab's own words for some verdicts, such as `doubled`. */
+      focus: (settings) =>
+        movesSong(settings)
+          ? {
+              comparedEngines: [
+                {
+                  engine: 'yjs',
+                  verdictLabels: { doubled: 'Made copies' },
+                  verdictExplanations: {
+                    doubled:
+                      'This library for merging can’t move an item, so each of you deleted the song and inserted a copy.',
+                  },
+                },
+                {
+                  engine: 'loro',
+                  verdictExplanations: {
+                    chosen:
+                      'This library can move an item, which then has one place. Moves to other places are struck out.',
+                  },
+                },
+              ],
+              setupEditCount: SONGS.length,
+            }
+          : {
+              comparedEngines: [{ engine: 'yjs', verdictExplanations: { kept: 'Only one side changed it.' } }],
+              setupEditCount: FOLDERS.length,
             },
-            {
-              engine: 'loro',
-              verdictExplanations: {
-                chosen:
-                  'This library can move an item, which then has one place. Moves to other places are struck out.',
-              },
-            },
-          ],
-          setupEditCount: SONGS.length,
-        }
-      : {
-          comparedEngines: [{ engine: 'yjs', verdictExplanations: { kept: 'Only one side changed it.' } }],
-          setupEditCount: FOLDERS.length,
-        },
+    },
+  },
   settings: { moved: settingWithDefault('What you move', ['a song', 'folders'], 'a song') },
   variants: { 'Two folders are moved into each other': { moved: 'folders' } },
   question: (settings) =>

@@ -57,9 +57,6 @@ export function boardCopy(
       refreshEngines();
       return [...edits.values()].map((edit) => ({ edit }));
     },
-    get engineNames() {
-      return refreshEngines().map(({ name }) => name);
-    },
     engine(name: string) {
       const engineCopy = refreshEngines().find((engine) => engine.name === name);
       const toMap = (fields: [string, unknown][]) => new Map(fields);

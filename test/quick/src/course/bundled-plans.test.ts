@@ -18,7 +18,7 @@ test('PLAN-3 every lab belongs to a topic, and is in the course', () => {
   expect(COURSE.steps.flatMap((item) => ('lab' in item && !item.settings ? item.lab : []))).toEqual(
     LABS.flatMap(({ name, variantOf }) => (variantOf ? [] : name)),
   );
-  for (const puzzle of ['what-came-first', 'the-shared-board']) expect(COURSE.steps).toContainEqual({ puzzle });
+  expect(COURSE.steps).toContainEqual({ puzzle: 'what-came-first' });
 });
 
 test('the course plays a round with ballots before the puzzle on Paxos', () => {

@@ -30,7 +30,7 @@ test('a commit ends if the coordinator reloads, with the lab’s protocol and wi
   expect(stuckIn(solved, 4)).toEqual([]);
 });
 
-test.each(['the-shared-board', 'eight-fallacies'])(
+test.each(['the-playlist', 'eight-fallacies'])(
   '%s ends if a node reloads right after it has sent or received one of the first messages',
   async (name) => {
     const lab = (await labToSimulate(name))!;

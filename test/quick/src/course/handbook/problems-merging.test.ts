@@ -55,23 +55,6 @@ test('BOOK-3 the-sides-disagree: three kinds of set resolve one history differen
   expect(answers).toEqual([survivors(hasSeen), survivors(isLater), survivors(() => true)].map(setText));
 });
 
-test('BOOK-3 the-shared-board: a union of siblings undoes a removal, and a three-way merge keeps it', () => {
-  const { given, answers } = problemOf('the-shared-board');
-  const versions = vectorsIn(given).map((vector, i) => ({ name: `V${i + 1}`, vector, items: setsIn(given)[i]! }));
-  type Version = (typeof versions)[number];
-  const precedes = (a: Version, b: Version) => a !== b && a.vector.every((count, i) => count <= b.vector[i]!);
-  const siblings = versions.filter((version) => !versions.some((other) => precedes(version, other)));
-  const ancestor = versions.findLast((version) => siblings.every((sibling) => precedes(version, sibling)))!;
-  const union = siblings.flatMap(({ items }) => items);
-  const removed = ancestor.items.filter((item) => siblings.some(({ items }) => !items.includes(item)));
-
-  expect(answers).toEqual([
-    siblings.map(({ name }) => name).join(' and '),
-    setText(union),
-    setText(union.filter((item) => !removed.includes(item))),
-  ]);
-});
-
 test('BOOK-3 count-the-goals: a PN-Counter survives a duplicate, but not amnesia', () => {
   const { given, questions, answers } = problemOf('count-the-goals');
   const vectors = vectorsIn(given);
