@@ -48,7 +48,6 @@ function projectsOf(tier: Tier): TestProjectInlineConfiguration[] {
       name: `${tier}/${name}`,
       include: [testsIn(folder)],
       testTimeout: TEST_TIMEOUT_MS[tier],
-      env: { NETSPLIT_TIER: tier },
       ...options,
     },
   });
@@ -78,17 +77,18 @@ function projectsOf(tier: Tier): TestProjectInlineConfiguration[] {
 }
 
 const { filter, options } = parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true });
-const isAll = options.mode === 'all';
+/** The long run has every tier, and plays all cases of the tests that CI only samples: see `test/support/sample.ts`. */
+const playsAll = options.mode === 'long';
 // An editor lists every test, and runs those that are clicked.
 const isChosen = filter.length > 0 || options.project !== undefined || process.env['VITEST_VSCODE'] !== undefined;
-const tiers = isAll || isChosen ? TIERS : [TIERS.find((tier) => tier === options.mode) ?? 'quick'];
+const tiers: readonly Tier[] = playsAll || isChosen ? TIERS : [options.mode === 'slow' ? 'slow' : 'quick'];
 const limitMinutes = Number(process.env['NETSPLIT_TEST_MINUTES'] ?? MAX_RUN_MINUTES[tiers.at(-1)!]);
 
 export default defineConfig({
   plugins: [misprints, sandboxed()],
   test: {
     projects: tiers.flatMap(projectsOf),
-    env: isAll ? { NETSPLIT_TEST_ALL: 'yes' } : {},
+    env: playsAll ? { NETSPLIT_TEST_ALL: 'yes' } : {},
     reporters: ['default', new Tally(limitMinutes)],
     globalSetup: 'test/tools/leave-nothing-behind.ts',
     setupFiles: WITH_MUTANT ? ['test/long/mutants/setup.ts'] : [],

@@ -1,4 +1,4 @@
-# Runs all three tiers of tests with many more seeds, which takes too long for every change.
+# Runs all three tiers of tests with every case and many more seeds, which takes too long for every change.
 name: Campaigns
 
 on:
@@ -32,7 +32,7 @@ jobs:
       - name: Install WebKit, and a display for it
         run: sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
       - run: npm ci
-      - run: npm test -- --mode all --shard ${{ matrix.shard }}/4
+      - run: npm run test:long -- --shard ${{ matrix.shard }}/4
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

@@ -1,4 +1,5 @@
-/** How often to run a random test: a few times in `npm test`, many times in `npm run test:all`. */
-export function tries(few: number, many: number): number {
-  return process.env['NETSPLIT_TEST_ALL'] === undefined ? few : many;
-}
+/** True in `npm run test:long` and `npm run test:lab`, which play every case and many seeds. */
+export const PLAYS_ALL = process.env['NETSPLIT_TEST_ALL'] !== undefined;
+
+/** How often to run a random test: a few times in CI, and many times if all is played. */
+export const tries = (few: number, many: number): number => (PLAYS_ALL ? many : few);

@@ -23,7 +23,7 @@ function playTurn(mesh: TwoSidedClass, random: Random): void {
 }
 
 test.for([7, 28])(
-  '‘One list, two sides’ makes its point in 95 of 100 classes of %i',
+  'one-list-two-sides makes its point in 95 of 100 classes of %i',
   { timeout: 900_000 },
   async (size, { annotate }) => {
     let pointCount = 0;

@@ -24,7 +24,7 @@ function lyingAtOnce(lies: readonly Lie[], everyMs: number): typeof pbft {
 }
 
 test.each([...LIES.map((lie) => [lie]), [...LIES]])(
-  'a leader that tells %s splits nobody, and every order is served',
+  'the-lying-leader: a leader that tells %s splits nobody, and every order is served',
   (...lies) => {
     for (let seed = 1; seed <= 3; seed++) {
       const { groups, stuckStep } = playRound({ ...lab, protocol: lyingAtOnce(lies, 700) }, { leader: 'lies' }, seed, {

@@ -36,7 +36,7 @@ const endings = function* (assumed: Assumptions, runs: number) {
   for (let run = 1; run <= runs; run++) yield runOf(assumed, run);
 };
 
-describe.each(ALGORITHMS)('%s', (algorithm) => {
+describe.each(ALGORITHMS)('pick-your-model with %s', (algorithm) => {
   const cells = ALL.filter((assumed) => assumed.algorithm === algorithm);
 
   test('MODEL-6 what theory calls safe is never broken, and what it calls live always ends', () => {

@@ -184,7 +184,7 @@ describe('a class', () => {
     }
   });
 
-  step('after a flood of rumours and cuts, the class recovers when the tab is removed', async () => {
+  step('after a flood of gossip and cuts, the class recovers when the tab is removed', async () => {
     const ids = await idsOf([ada, ben]);
     const { rumourEdition: edition } = (await teacher.observe()).choices;
     const flood = Array.from({ length: 100 }, (_, i) => {

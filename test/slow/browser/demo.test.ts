@@ -10,7 +10,7 @@ import { HANDBOOK } from '#src/course/handbook/entries.ts';
 import { COURSE } from '#src/course/bundled-plans.ts';
 import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import firstPuzzle from '#src/course/labs/did-it-arrive/puzzle.ts';
-import { sample } from '../../support/matrix.ts';
+import { PLAYS_ALL } from '../../support/tries.ts';
 import { launch, type AnyBrowser, type Tab } from '../../support/tabs/both-browsers.ts';
 import { launchBrowser, launchPersistent } from '../../support/browsers/browser.ts';
 import { guideOf, learnLab, playAlong } from '../../support/tabs/taught-plan.ts';
@@ -81,11 +81,7 @@ const whole = (tab: Tab, nodes: number) => until(() => isWhole(tab, nodes), { wh
 
 const start = `document.querySelector('button.main').click()`;
 
-const ENGINES = sample(['Chromium', 'Firefox'] as const, {
-  name: 'demo, engines',
-  oneIn: 2,
-  foldersOf: () => ['client/demo', 'client/platform', 'signaling/in-page'],
-});
+const ENGINES = PLAYS_ALL ? (['Chromium', 'Firefox'] as const) : (['Chromium'] as const);
 
 describe.each(ENGINES)('a class without a server in %s', (name) => {
   let browser: AnyBrowser;
@@ -264,14 +260,8 @@ test('every link works, and so do the addresses that the guide gives for a serve
   expect(deadEnds).toEqual([]);
 });
 
-/** Each of these starts a browser and a class or two. */
-const RETURNS = sample(['learner', 'back', 'offline'] as const, {
-  name: 'demo, returns',
-  oneIn: 3,
-  foldersOf: () => ['client/demo', 'client/pages/learn', 'client/pages/lobby', 'signaling/in-page'],
-});
-
-if (RETURNS.includes('learner'))
+// It takes too long for CI.
+if (PLAYS_ALL)
   test('a learner on a phone predicts and plays a lab, and the map knows it after the browser was closed', async () => {
     const profile = await mkdtemp(join(tmpdir(), 'netsplit-learner-'));
     const onPhone = async () => {
@@ -316,36 +306,34 @@ if (RETURNS.includes('learner'))
     await sees(second, 'course-progress', 0, COURSE.steps.length);
   });
 
-if (RETURNS.includes('back'))
-  test('after ‘Back’, it starts again', async () => {
-    // Outside tests, browsers keep the page that you leave, and show it again as it was.
-    const browser = await launchBrowser({ isWhole: true, without: ['--disable-back-forward-cache'] });
-    onTestFinished(() => browser.close());
-    const page = await (await browser.newContext()).newPage();
-    await page.goto(address);
-    for (const _time of ['first', 'second']) {
-      await page.getByRole('button', { name: LOBBY.startDemo }).click();
-      await whole(page, CLASS);
-      // `goBack` waits for a load that a kept page never has. The timer lets the script answer before its page goes.
-      await page.evaluate('void setTimeout(() => history.back())');
-      await until(async () => page.url() === address, { what: 'the first page' });
-    }
-  });
-
-if (RETURNS.includes('offline'))
-  test('after the first class, it works without a network', async () => {
-    const browser = await launchBrowser();
-    onTestFinished(() => browser.close());
-    const context = await browser.newContext();
-    const page = await context.newPage();
-    await page.goto(address);
+test('after ‘Back’, it starts again', async () => {
+  // Outside tests, browsers keep the page that you leave, and show it again as it was.
+  const browser = await launchBrowser({ isWhole: true, without: ['--disable-back-forward-cache'] });
+  onTestFinished(() => browser.close());
+  const page = await (await browser.newContext()).newPage();
+  await page.goto(address);
+  for (const _time of ['first', 'second']) {
     await page.getByRole('button', { name: LOBBY.startDemo }).click();
     await whole(page, CLASS);
-    await page.evaluate('navigator.serviceWorker.ready.then(() => 1)');
-    host.closeAllConnections();
-    await new Promise((resolve) => host.close(resolve));
-    await page.reload();
-    await whole(page, CLASS);
-    await page.goto(address);
-    await page.getByRole('button', { name: LOBBY.startDemo }).waitFor();
-  });
+    // `goBack` waits for a load that a kept page never has. The timer lets the script answer before its page goes.
+    await page.evaluate('void setTimeout(() => history.back())');
+    await until(async () => page.url() === address, { what: 'the first page' });
+  }
+});
+
+test('after the first class, it works without a network', async () => {
+  const browser = await launchBrowser();
+  onTestFinished(() => browser.close());
+  const context = await browser.newContext();
+  const page = await context.newPage();
+  await page.goto(address);
+  await page.getByRole('button', { name: LOBBY.startDemo }).click();
+  await whole(page, CLASS);
+  await page.evaluate('navigator.serviceWorker.ready.then(() => 1)');
+  host.closeAllConnections();
+  await new Promise((resolve) => host.close(resolve));
+  await page.reload();
+  await whole(page, CLASS);
+  await page.goto(address);
+  await page.getByRole('button', { name: LOBBY.startDemo }).waitFor();
+});

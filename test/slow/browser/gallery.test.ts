@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { MAX_LINES } from '#client/views/stage/raft-checks/election-problems.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import { saveEvidence } from '../../support/evidence.ts';
-import { sample } from '../../support/matrix.ts';
+import { sample } from '../../support/sample.ts';
 import { findFaults, listenForErrors } from '../../gallery/faults.ts';
 import { listScenes, openScene, type Scene, SIZES, THEMES } from '../../gallery/scenes.ts';
 import type { ServedPage } from '../../support/browsers/served-page.ts';
@@ -17,21 +17,14 @@ const WALK_LIMIT_MS = 600_000;
 
 const SENTENCES = join(import.meta.dirname, 'gallery-sentences.txt');
 
-const [PHONE, ...LARGER] = SIZES;
+const [PHONE] = SIZES;
 
-/** The phone's walk also reads the pages' sentences, so it's never left out. */
-const WALKED_SIZES = [
-  PHONE,
-  ...sample(LARGER, {
-    name: 'gallery, sizes',
-    oneIn: Infinity,
-    foldersOf: () => ['client/ui', 'client/views', 'client/pages', 'test/gallery'],
-  }),
-];
-
-/** Looking for faults takes most of a walk's time. A longer sentence can cause one, wherever the product makes it. */
+/** Looking for faults takes most of a walk's time. So CI inspects one of every four scenes, and each page at every size. */
 const inspectedOf = (scenes: readonly Scene[]) =>
-  sample(scenes, { name: 'gallery, scenes', oneIn: 4, foldersOf: () => ['src', 'client', 'test/gallery'] });
+  sample(
+    scenes.flatMap((scene, index) => SIZES.map((size) => ({ scene, size, stretch: Math.floor(index / 4) }))),
+    ({ scene, size, stretch }) => [stretch, `${scene.state.split('/')[0]} at ${size.width}`],
+  );
 
 /** Runs in the page. It gives what each part with a test id says, without the numbers, of which some are times. */
 const readParts = () =>
@@ -57,7 +50,7 @@ describe('the pages in every state', () => {
 
   // Layout doesn't depend on the theme, so each size is checked in one theme. They run side by side, because a
   // page mostly waits for its own frames.
-  for (const size of WALKED_SIZES)
+  for (const size of SIZES)
     it.concurrent(
       `nothing is clipped, overlapping, unnamed, too small or logged as an error at ${size.width}×${size.height}`,
       async ({ expect }) => {
@@ -72,10 +65,11 @@ describe('the pages in every state', () => {
         const found: string[] = [];
         const sentences = new Set<string>();
         const scenes = await listScenes(page, gallery.url);
-        const inspected = inspectedOf(scenes);
+        const inspected = inspectedOf(scenes).flatMap((one) => (one.size === size ? one.scene : []));
         // Only positions are measured, so nothing has to be painted.
         await page.evaluate(() => (document.documentElement.style.opacity = '0'));
-        for (const scene of scenes) {
+        // The phone's walk also reads the pages' sentences, so it opens every scene.
+        for (const scene of size === PHONE ? scenes : inspected) {
           await openScene(page, scene);
           const faults = inspected.includes(scene) ? await findFaults(page) : [];
           const problems = [...faults, ...errors.take()];

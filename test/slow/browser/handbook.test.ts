@@ -14,7 +14,7 @@ import { PUZZLES } from '#src/course/puzzles.ts';
 import { minutesOf } from '#src/lesson/plan/plan.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
 import { findBarriers, listenForErrors } from '../../gallery/faults.ts';
-import { sample } from '../../support/matrix.ts';
+import { sample } from '../../support/sample.ts';
 import { REPOSITORY } from '../../support/repository.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { HANDBOOK_PAGE, ROOM, TEACHER } from '../../support/tabs/controls.ts';
@@ -74,7 +74,13 @@ test.for(['', TERM_PAGE])('BOOK-2 /handbook/%s has no dead link and no barrier',
   expect([...(await faultsOf(page)), ...errors.take()]).toEqual([]);
 });
 
-test.for(sample(LABS, { name: 'handbook', oneIn: 10 }))(
+test.for(
+  sample(LABS, ({ isClassLab = false, variantOf, whyNoWhatIf }) => [
+    isClassLab,
+    variantOf !== undefined,
+    whyNoWhatIf !== undefined,
+  ]),
+)(
   'BOOK-2 BOOK-5 the page of $name has its slides, no dead link and no barrier, and prints on two pages',
   async ({ name }) => {
     const { page, errors } = await open(name);

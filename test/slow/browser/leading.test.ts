@@ -1,7 +1,8 @@
 import { beforeEach, expect, test } from 'vitest';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import twoGenerals from '#src/course/labs/two-generals/lab.ts';
-import { sample } from '../../support/matrix.ts';
+import { sample } from '../../support/sample.ts';
+import { servicesOf, SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
 import { lessonOf, openLabOf, playToTheEnd, startRound } from '../../support/tabs/played-lab.ts';
 import { ServerLine } from '../../support/tabs/server-line.ts';
@@ -90,23 +91,18 @@ test('LEAD-3 ‘Back’ only shows the question, and ‘Ask again’ asks it ane
 /** The server takes 60 changes at once from one page, and a lab takes four. On an idle machine, this test is that fast. */
 const LABS_AT_ONCE = 12;
 
-const ENDED_LABS = sample(TEAM_LABS, {
-  name: 'real pages of labs',
-  oneIn: 5,
-  foldersOf: ({ name }) => [`src/course/labs/${name}`],
-});
+const ENDED_LABS = sample(SIMULATED_LABS, (lab) => [servicesOf(lab), lab.groups !== undefined]).map(({ name }) => name);
 
-const LAB_BATCHES = Array.from({ length: Math.ceil(ENDED_LABS.length / LABS_AT_ONCE) }, (_, nth) => ({
-  from: nth * LABS_AT_ONCE + 1,
-  labs: ENDED_LABS.slice(nth * LABS_AT_ONCE, (nth + 1) * LABS_AT_ONCE),
-}));
+const LAB_BATCHES = Array.from({ length: Math.ceil(ENDED_LABS.length / LABS_AT_ONCE) }, (_, nth) =>
+  ENDED_LABS.slice(nth * LABS_AT_ONCE, (nth + 1) * LABS_AT_ONCE),
+);
 
-test.each(LAB_BATCHES)(
-  'LAB-14 no real page throws if a round is ended as soon as it has begun (from lab $from)',
+test.for(LAB_BATCHES.map((labs) => [labs.join(', '), labs] as const))(
+  'LAB-14 no real page throws if a round is ended as soon as it has begun (%s)',
   { timeout: 300_000 },
-  async ({ labs }) => {
+  async ([, labs]) => {
     const [phone] = (await classroom.join(1)) as [Student];
-    for (const { name } of labs) {
+    for (const name of labs) {
       await open(name);
       await next();
       await startRound(teacher);

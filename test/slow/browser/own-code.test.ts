@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { sample } from '../../support/matrix.ts';
+import { PLAYS_ALL } from '../../support/tries.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import {
   lessonOf,
@@ -16,13 +16,6 @@ import { sees } from '../../support/tabs/parts.ts';
 
 /** With six tabs, everybody plays even in labs with only one group. */
 const STUDENTS = 6;
-
-/** A round with a sandbox in each tab takes half a minute. */
-const PLAYED = sample(['all-or-nothing', 'the-lying-leader'] as const, {
-  name: 'own code in class',
-  oneIn: 2,
-  foldersOf: (lab) => [`src/course/labs/${lab}`, 'client/sandbox', 'src/workshop/student-code', 'src/lesson/lab-kit'],
-});
 
 describe('students’ own code in a class', () => {
   let classroom: Classroom;
@@ -66,15 +59,16 @@ describe('students’ own code in a class', () => {
     await sees(teacher.page, 'authors');
   }
 
-  if (PLAYED.includes('all-or-nothing'))
+  // A round with a sandbox in each tab takes half a minute, so CI only plays the one with a reload.
+  if (PLAYS_ALL)
     test('WRITE-5 two students’ own code plays all-or-nothing with the others', async () => {
       await write(students.slice(0, 2), 'all-or-nothing', ['/**', '// mine\n/**']);
       await expectTwoAuthors(await playLab(teacher, students, 'all-or-nothing'));
       await teacher.callConsole('close', []);
     });
 
-  if (PLAYED.includes('the-lying-leader'))
-    test('LAB-20 students’ code and the lab’s own protocol accept each other’s signatures', async () => {
+  if (PLAYS_ALL)
+    test('LAB-20 in the-lying-leader, students’ code and the lab’s own protocol accept each other’s signatures', async () => {
       // Groups have four, so at least one has both kinds of node.
       await write(students.slice(0, 3), 'the-lying-leader', ['/**', '// mine\n/**']);
       const { authors, broken } = await playLab(teacher, students, 'the-lying-leader');

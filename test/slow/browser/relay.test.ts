@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { relaySentence } from '#client/views/words/relay-words.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { sample } from '../../support/matrix.ts';
+import { PLAYS_ALL } from '../../support/tries.ts';
 import { firefox, firefoxTabIn } from '../../support/tabs/both-browsers.ts';
 import { fullMesh, idsOf, openLinks, Student, studentIn } from '../../support/tabs/classroom.ts';
 import { type Capture, Lan, whyNoLan } from '../../support/browsers/lan.ts';
@@ -23,17 +23,11 @@ const LAPTOPS = [
   ['Firefox', 1],
 ] as const;
 
-const NETWORKS = sample(
-  [
-    { title: 'a network that blocks everything but the port of the pages', blocked: [0, 1, 2, 3] },
-    { title: 'the same for half of the class', blocked: [2, 3] },
-  ],
-  {
-    name: 'relay, networks',
-    oneIn: 2,
-    foldersOf: () => ['client/platform/webrtc', 'signaling/relay', 'signaling/stun'],
-  },
-);
+/** The first has both relayed and direct links. */
+const NETWORKS = [
+  { title: 'a network that blocks everything but the port of the pages for half of the class', blocked: [2, 3] },
+  ...(PLAYS_ALL ? [{ title: 'the same for the whole class', blocked: [0, 1, 2, 3] }] : []),
+];
 
 describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${excuse})` : ''}`, ({ blocked }) => {
   const lan = new Lan();

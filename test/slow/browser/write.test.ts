@@ -2,10 +2,10 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import ticketLab from '#src/course/labs/did-it-arrive/lab.ts';
-import { sample } from '../../support/matrix.ts';
 import { launch, type AnyBrowser, type Tab } from '../../support/tabs/both-browsers.ts';
 import { startTestServer, type TestServer } from '../../support/server/server.ts';
-import { tries } from '../../support/tries.ts';
+import { sample } from '../../support/sample.ts';
+import { PLAYS_ALL } from '../../support/tries.ts';
 import { until } from '../../support/until.ts';
 import { ATTACKS, escapes } from '../../support/student-code/hostile-protocols.ts';
 import { changed, EXERCISES } from '../../support/student-code/exercises.ts';
@@ -20,15 +20,11 @@ interface Found {
 /** In messages: short enough for a student to follow. */
 const SHORT = 700;
 
-const foldersOf = () => ['client/sandbox', 'client/pages/write', 'src/workshop/student-code', 'signaling/http'];
-const ENGINES = sample(['Chromium', 'Firefox'] as const, { name: 'sandbox, engines', oneIn: 2, foldersOf });
+/** `own-code.test.ts` and `build-crdt.test.ts` have the sandbox in Chromium. */
+const ENGINES = PLAYS_ALL ? (['Chromium', 'Firefox'] as const) : (['Firefox'] as const);
 
-/** `simulation/exercises.test.ts` has them without a browser. */
-const WRITTEN = sample(EXERCISES.slice(0, tries(1, Infinity)), {
-  name: 'sandbox, exercises',
-  oneIn: Infinity,
-  foldersOf: ({ lab }) => [...foldersOf(), `src/course/labs/${lab}`, 'src/simulator/search'],
-});
+/** CI plays exercises without a browser, in `simulation/exercises.test.ts`. */
+const WRITTEN = PLAYS_ALL ? EXERCISES : [];
 
 describe.each(ENGINES)('students’ code in %s', (name) => {
   let server: TestServer;
@@ -118,7 +114,7 @@ describe.each(ENGINES)('students’ code in %s', (name) => {
       protocol = (await tab.evaluate('netsplit.write.source()')) as string;
     });
 
-    test.each(sample(ATTACKS, { name: 'sandbox, attacks', oneIn: 3, foldersOf }))(
+    test.each(sample(ATTACKS, ({ stops }) => [String(stops)]))(
       'WRITE-4 $name fails',
       async ({ code, stops, mayPass = false }) => {
         heard = [];

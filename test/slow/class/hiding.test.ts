@@ -2,29 +2,16 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { firstOffered } from '#src/lesson/lab-kit/class-play.ts';
-import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import { labOf } from '#src/room/lesson.ts';
-import { sample } from '../../support/matrix.ts';
-import { labsWithSlides } from '../../support/simulated/told-rounds.ts';
+import { sample } from '../../support/sample.ts';
+import { LAB_VARIANTS, SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { boardOf } from '../../support/virtual/board-cost.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, VirtualClass } from '../../support/virtual/virtual-class.ts';
 
 /** Hiding in whole rounds of every lab and variant. `slow/browser/hiding.test.ts` has what pages draw of them. */
 
-const WITH_SLIDES = await labsWithSlides();
-
-interface Variant {
-  readonly lab: string;
-  readonly variant: string;
-  readonly settings: TeacherActivityView['settings'];
-}
-
-const VARIANTS: readonly Variant[] = WITH_SLIDES.flatMap(({ name, variants }) =>
-  Object.entries({ 'As it is': {}, ...variants }).map(([variant, settings]) => ({ lab: name, variant, settings })),
-);
-
-const PLAYED = sample(VARIANTS, { name: 'hiding', oneIn: 64, foldersOf: ({ lab }) => [`src/course/labs/${lab}`] });
+const PLAYED = sample(LAB_VARIANTS, ({ lab, variant }) => [lab.uses?.board !== undefined, variant === 'As it is']);
 
 /** A phone makes its edits of a class round's `given`, and only draws it while the class plays, like any quotation. */
 const withoutGiven = (key: string, value: unknown) => (key === 'given' ? undefined : value);
@@ -50,7 +37,7 @@ async function hide(room: VirtualClass, students: readonly Student[]): Promise<v
 }
 
 /** Plays a round to its last slide, and then everybody takes another name. Returns how to look at each place. */
-async function play(room: VirtualClass, { lab, settings }: Variant) {
+async function play(room: VirtualClass, { name: lab, settings }: (typeof LAB_VARIANTS)[number]) {
   const { teacher, students } = room;
   await teacher.startLab(lab, settings);
   expect(await teacher.reaches('result')).toMatchObject({ settings });
@@ -68,7 +55,7 @@ function freeTextsIn(value: unknown, path = ''): string[] {
   return Object.entries(value).flatMap(([key, inner]) => (key === 'pipe' ? [] : freeTextsIn(inner, `${path}.${key}`)));
 }
 
-describe.for(PLAYED)('in $lab, $variant', (variant) => {
+describe.for(PLAYED)('in $name, $variant', (variant) => {
   test('HIDE-6 hidden students’ names are nowhere, neither those they played under nor their new ones', async () => {
     const room = await openClass();
     // A result only names a few players, so every student gets a name that will be hidden.
@@ -159,22 +146,22 @@ const NEVER_DRAWN: { readonly [lab: string]: RegExp } = {
   'the-vanished-write': /^\.messages\.lacks\..+\.(line|text)$/,
 };
 
-test.for(WITH_SLIDES)('no message or report of $name has room for a student’s words', ({ name, protocol }) => {
+test.for(SIMULATED_LABS)('no message or report of $name has room for a student’s words', ({ name, protocol }) => {
   const paths = freeTextsIn(protocol);
   expect(paths.filter((path) => !NEVER_DRAWN[name]?.test(path))).toEqual([]);
   expect(paths.length > 0).toBe(name in NEVER_DRAWN);
 });
 
-const STORIES = VARIANTS.filter(({ lab }) => lab === 'one-story');
+const STORIES = LAB_VARIANTS.filter(({ name }) => name === 'one-story');
 
 test.for(STORIES)(
-  'HIDE-6 hidden authors’ words leave every team’s slides of $lab, $variant',
-  async ({ lab, settings }) => {
+  'HIDE-6 hidden authors’ words leave every team’s slides of $name, $variant',
+  async ({ name, settings }) => {
     const room = await openClass();
     const { teacher } = room;
     await teacher.order(({ choose }) => choose({ fullMeshUpTo: 5, activeView: 2 }));
     const students = await room.join(12);
-    await teacher.startLab(lab, { ...settings, writeS: 10 });
+    await teacher.startLab(name, { ...settings, writeS: 10 });
     await room.until('the text', () => students.every(({ shows }) => shows.activity?.role?.editableTextKey));
     for (const [i, student] of students.entries()) {
       const key = student.shows.activity!.role!.editableTextKey!;

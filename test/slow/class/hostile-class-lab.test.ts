@@ -62,7 +62,7 @@ async function splitClass(beforeWall: (liar: Board) => void = () => {}) {
 
 const USUAL_FATES = ['lost', 'lost', 'kept', 'kept'];
 
-describe('SIDES-10 the class is told what became of the honest edits', () => {
+describe('SIDES-10 in one-list-two-sides, the class is told what became of the honest edits', () => {
   test('if a student only reports an edit, and claims to have seen through the wall', async () => {
     const { mallory, liar, near, far, heal } = await splitClass();
     const seen = JSON.stringify([...near, ...far].map(({ id }) => [id, 1, 50]));

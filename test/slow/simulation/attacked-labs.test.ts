@@ -1,27 +1,17 @@
 import { expect, test } from 'vitest';
-import { TEAM_LABS } from '#src/course/contents.ts';
-import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playAfterAttack } from '../../support/attacks/attacked-lab.ts';
-import { sample } from '../../support/matrix.ts';
+import { sample } from '../../support/sample.ts';
+import { LAB_VARIANTS } from '../../support/simulated/lab-variants.ts';
 
-test.each(TEAM_LABS)(
-  '$name: a player’s extreme messages make no node throw or look hostile (LAB-29), and the round after its removal comes to its result',
-  async ({ name, load }) => {
-    const lab = withSystemModels((await load()).default);
-    // The first two often have roles of their own.
-    const attacks = [{}, ...Object.values(lab.variants)].flatMap((variant) =>
-      [0, 1, -1].map((place) => ({ variant, place })),
-    );
-    for (const { variant, place } of sample(attacks, {
-      name: `attacks on ${name}`,
-      oneIn: 12,
-      foldersOf: () => [`src/course/labs/${name}`],
-    })) {
-      const { stuckStep, groups, offences } = playAfterAttack(lab, { ...defaultSettings(lab), ...variant }, place);
-      expect(offences, `${JSON.stringify(variant)}, place ${place}`).toEqual([]);
-      expect(stuckStep, `${JSON.stringify(variant)}, place ${place}`).toBeNull();
-      expect(groups).not.toEqual([]);
-    }
+/** The attacker's place in its group. The first two often have roles of their own. */
+const ATTACKS = LAB_VARIANTS.flatMap((variant) => [0, 1, -1].map((place) => ({ ...variant, place })));
+
+test.for(sample(ATTACKS, ({ name, variant, place }) => [`${name}, ${variant}`, place]))(
+  'LAB-29 $name, $variant: extreme messages from place $place make no node throw or look hostile, and the round after the removal comes to its result',
+  ({ lab, settings, place }) => {
+    const { stuckStep, groups, offences } = playAfterAttack(lab, settings, place);
+    expect(offences).toEqual([]);
+    expect(stuckStep).toBeNull();
+    expect(groups).not.toEqual([]);
   },
 );

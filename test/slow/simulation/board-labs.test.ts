@@ -104,7 +104,7 @@ const lettersOf = (edits: readonly Edit[]) =>
 const timesIn = (list: unknown, item: string) => (list as string[]).filter((each) => each === item).length;
 
 describe.each(SEEDS)('with seed %i', (seed) => {
-  test('one number has the taps of one chain of writes, and the entries have all 30', () => {
+  test('count-the-goals: one number has the taps of one chain of writes, and the entries have all 30', () => {
     const { reported, picture, edits, mergeCase } = play(goals, {}, seed)[0]!;
     const chain = survivors(edits).length;
     expect(reported).toMatchObject({ tapCount: 30, lwwScore: chain, crdtScore: BARE.yjs(mergeCase, 'counter') });
@@ -114,7 +114,7 @@ describe.each(SEEDS)('with seed %i', (seed) => {
     ]);
   });
 
-  test('a story keeps one chain of writes for each value', () => {
+  test('one-story: a story keeps one chain of writes for each value', () => {
     const { all, reported, picture, edits } = play(oneStory, { writeS: 60 }, seed, { isBrief: false })[0]!;
     const lostOf = (writes: readonly Edit[]) => lettersOf(lostWrites(writes, edits));
     const paragraphOf = ({ author }: Edit) => all[0].group.indexOf(author.node) >> 1;
@@ -131,7 +131,7 @@ describe.each(SEEDS)('with seed %i', (seed) => {
     expect(sumOf(all.map((each) => each.reported['ownLostInLww']))).toBe(lost[0]);
   });
 
-  test('every library keeps an l from each who mended the typo', () => {
+  test('mend-the-typo: every library keeps an l from each who mended the typo', () => {
     const { all, reported, picture, mergeCase } = play(typo, {}, seed)[0]!;
     const word = `Hel${'l'.repeat(all.length)}o`;
     expect(Object.values(BARE).map((bare) => bare(mergeCase, 'text'))).toEqual([word, word, word]);
@@ -139,7 +139,7 @@ describe.each(SEEDS)('with seed %i', (seed) => {
     expect(picture.map(({ shown }) => shown.join(''))).toEqual([word, 'Hello']);
   });
 
-  test('a node without Automerge knows its order for a list, even if somebody stopped after one word', () => {
+  test('mend-the-typo: a node without Automerge knows its order for a list, even if somebody stopped after one word', () => {
     const actions = [{ do: 'leave', place: -1 }] as const;
     const { all, reported, picture, opening, edits, mergeCase } = play(typo, { task: 'add to a list' }, seed, {
       actions,
@@ -155,7 +155,7 @@ describe.each(SEEDS)('with seed %i', (seed) => {
     expect(newestFirst([...opening, ...uneven])).toEqual(BARE.automerge(mergeCaseOf(opening, uneven), 'list'));
   });
 
-  test('the song plays once for each move in Yjs, and once in Loro', () => {
+  test('the-playlist: the song plays once for each move in Yjs, and once in Loro', () => {
     const { all, reported, picture, mergeCase } = play(playlist, {}, seed)[0]!;
     const bare = [BARE.yjs, BARE.loro].map((library) => timesIn(library(mergeCase, 'list'), 'Waterloo'));
     expect(bare).toEqual([all.length, 1]);
@@ -163,7 +163,7 @@ describe.each(SEEDS)('with seed %i', (seed) => {
     expect(picture.map(({ shown }) => timesIn(shown, 'Waterloo'))).toEqual(bare);
   });
 
-  test('each booking takes a seat in every library, Raft sells one, and only those who were cut off wait', () => {
+  test('the-last-seat: each booking takes a seat in every library, Raft sells one, and only those who were cut off wait', () => {
     const { all, reported, picture, mergeCase } = play(seat, {}, seed)[0]!;
     expect(reported['bookingCount']).toBeGreaterThanOrEqual(2);
     const left = 1 - reported['bookingCount'];

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { type Edit, hasSeenEdit } from '#src/protocols/merge/edit.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { shuffled } from '#src/node/runtime/shuffled.ts';
-import { sample } from '../../support/matrix.ts';
+import { sample } from '../../support/sample.ts';
+import { PLAYS_ALL } from '../../support/tries.ts';
 import { lastWriteWins, latestOf, mergedBy } from '../../support/merge/library-oracle.ts';
 import { timeOfDay } from '#client/platform/time-words.ts';
 import { FRAMES, layOut, layOutForPhone } from '#client/views/slides/layout/panels.ts';
@@ -23,12 +24,6 @@ import wrongClock from '#src/course/class-labs/a-wrong-clock.ts';
 
 const SIZES = [2, 4, 5, 9, 4, 6, 3, 12];
 const CLASSES = [...Array.from({ length: 48 }, (_, seed) => [seed, SIZES[seed % SIZES.length]!]), [48, 28], [49, 28]];
-
-const PLAYED = sample(CLASSES, {
-  name: 'classes on the board',
-  oneIn: 4,
-  foldersOf: () => ['src/course/class-labs', 'src/protocols/merge', 'src/protocols/board'],
-});
 
 /** The kinds of sentence that the classes have brought about. */
 const told = new Set<string>();
@@ -233,37 +228,40 @@ function checkDispute(mesh: TwoSidedClass, before: ReadonlySet<Edit>): void {
   }
 }
 
-test.each(PLAYED)('class %i, of %i students', (seed, size) => {
-  const random = new Random(`class ${seed}`);
-  const mesh = new TwoSidedClass(size!, seed);
-  for (const rank of mesh.ranks) if (random.next() < 0.15) mesh.setSkew(rank, random.below(10_000) - 5_000);
-  let written = 0;
-  const addThings = () => {
-    expectStepToFit(mesh);
-    takeTurns(mesh, random, (rank) => mesh.add(rank, `thing ${written++}`));
-    expectStepToFit(mesh);
-  };
-  const playList = (lab: AnyLab) => {
-    mesh.open(lab);
-    for (const index of lab.classPlay!.steps.keys()) {
-      if (index > 0) mesh.next();
-      addThings();
-    }
-    checkList(mesh, lab);
-  };
+test.each(sample(CLASSES, ([, size]) => [size!]))(
+  'one-list-two-sides, the-sides-disagree and a-wrong-clock in class %i, of %i students',
+  (seed, size) => {
+    const random = new Random(`class ${seed}`);
+    const mesh = new TwoSidedClass(size!, seed);
+    for (const rank of mesh.ranks) if (random.next() < 0.15) mesh.setSkew(rank, random.below(10_000) - 5_000);
+    let written = 0;
+    const addThings = () => {
+      expectStepToFit(mesh);
+      takeTurns(mesh, random, (rank) => mesh.add(rank, `thing ${written++}`));
+      expectStepToFit(mesh);
+    };
+    const playList = (lab: AnyLab) => {
+      mesh.open(lab);
+      for (const index of lab.classPlay!.steps.keys()) {
+        if (index > 0) mesh.next();
+        addThings();
+      }
+      checkList(mesh, lab);
+    };
 
-  playList(oneList);
-  mesh.open(sidesDisagree);
-  addThings();
-  const before = new Set(mesh.made.keys());
-  mesh.next();
-  takeTurns(mesh, random, (rank) => mesh.write(rank, mesh.offers(rank).buttons![random.below(2)]?.edit));
-  expectStepToFit(mesh);
-  checkDispute(mesh, before);
-  playList(wrongClock);
-});
+    playList(oneList);
+    mesh.open(sidesDisagree);
+    addThings();
+    const before = new Set(mesh.made.keys());
+    mesh.next();
+    takeTurns(mesh, random, (rank) => mesh.write(rank, mesh.offers(rank).buttons![random.below(2)]?.edit));
+    expectStepToFit(mesh);
+    checkDispute(mesh, before);
+    playList(wrongClock);
+  },
+);
 
-if (PLAYED.length === CLASSES.length)
+if (PLAYS_ALL)
   test('these classes have brought about every kind of sentence', () => {
     expect([...told]).toEqual(
       expect.arrayContaining([

@@ -1,10 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
-import { TEAM_LABS } from '#src/course/contents.ts';
-import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { sample } from '../../support/matrix.ts';
+import { sample } from '../../support/sample.ts';
 import { endEverywhere, type Plan } from '../../support/simulated/ended-rounds.ts';
+import { LAB_VARIANTS } from '../../support/simulated/lab-variants.ts';
 
-/** `test/quick/client/views/round/ended-rounds.test.ts` has a sample of these. */
+/** `test/quick/client/views/round/ended-rounds.test.ts` only has a calm class. Each of these has its own seed. */
 const CLASSES: readonly Omit<Plan, 'variant'>[] = [
   { nodes: 7, seed: 1, endsPerStep: 7 },
   { nodes: 4, seed: 2, endsPerStep: 3 },
@@ -19,24 +18,14 @@ const CLASSES: readonly Omit<Plan, 'variant'>[] = [
 const total = { endings: 0, pictures: 0 };
 afterAll(() => console.table(total));
 
-test.for(TEAM_LABS)(
-  'LAB-14 no page throws or shows a hole, whenever a round of $name ends, and whoever has left',
-  async ({ name, load }) => {
-    const lab = withSystemModels((await load()).default);
-    const problems: string[] = [];
-    const plans = ['As it is', ...Object.keys(lab.variants)].flatMap((variant) =>
-      CLASSES.map((plan) => ({ ...plan, variant })),
-    );
-    for (const plan of sample(plans, {
-      name: `ends of ${name}`,
-      oneIn: 12,
-      foldersOf: () => [`src/course/labs/${name}`],
-    })) {
-      const found = await endEverywhere(name, plan);
-      problems.push(...found.problems);
-      total.endings += found.endings;
-      total.pictures += found.pictures;
-    }
+const ROUNDS = LAB_VARIANTS.flatMap(({ name, variant }) => CLASSES.map((plan) => ({ name, variant, ...plan })));
+
+test.for(sample(ROUNDS, ({ name, variant, seed }) => [name, variant === 'As it is', seed]))(
+  'LAB-14 $name, $variant, class $seed: no page throws or shows a hole, whenever the round ends, and whoever has left',
+  async ({ name, ...plan }) => {
+    const { problems, endings, pictures } = await endEverywhere(name, plan);
+    total.endings += endings;
+    total.pictures += pictures;
     expect(problems).toEqual([]);
   },
 );

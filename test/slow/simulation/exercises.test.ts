@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { sample } from '../../support/matrix.ts';
 import { EXERCISES } from '../../support/student-code/exercises.ts';
 import { RANDOM_CLASSES, searchOn } from '../../support/student-code/try-it.ts';
+import { tries } from '../../support/tries.ts';
 
 /** Against false marks, in both directions. `test/long/simulation/try-it.test.ts` has every lab and every mistake. */
 
-const PLAYED = sample(EXERCISES, { name: 'exercises', oneIn: 5, foldersOf: ({ lab }) => [`src/course/labs/${lab}`] });
+const PLAYED = EXERCISES.slice(0, tries(1, Infinity));
 
 test.for(PLAYED)('WRITE-3 WRITE-7 $lab: its solution passes', async ({ lab, begin, solution }) => {
   const { gamble, aim } = await searchOn({ lab, begin, changes: solution });

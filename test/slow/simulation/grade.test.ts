@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { GradescopeResults } from '#cli/grader/report/gradescope.ts';
 import { LAB_CODE_FORMAT } from '#client/sandbox/own-code.ts';
-import { sample } from '../../support/matrix.ts';
+import { PLAYS_ALL } from '../../support/tries.ts';
 import { COUNTER_AND_SET } from '../../support/student-code/crdts.ts';
 import { MODEL, NEVER_BACKS_UP, ONLY_ELECTS, withBug } from '../../support/student-code/raft-bugs.ts';
 import { grade, gradeCommand, NODE, rowsOf, tryProgram } from '../../support/student-code/grading.ts';
@@ -13,19 +13,6 @@ import { tempFolder } from '../../support/temp-folder.ts';
 import { REPOSITORY } from '../../support/repository.ts';
 
 /** What students can't do to the grader. `grade-class.test.ts` grades a whole class with all runs. */
-
-/** Each of these takes a quarter of a minute or more, so CI only plays them when the grader has changed. */
-const PLAYED = sample(['exercise and process', 'exercise and checks', 'broken exercises', 'jobs'] as const, {
-  name: 'long gradings',
-  oneIn: Infinity,
-  foldersOf: () => [
-    'cli/grader',
-    'client/sandbox',
-    'src/workshop/projects',
-    'src/workshop/student-code',
-    'src/simulator/search',
-  ],
-});
 
 const FEW_RUNS = ['--runs', '2'];
 const EMPTY = 'export default () => ({});';
@@ -72,12 +59,11 @@ describe('GRADER-1 a student’s code reaches nothing of the grader', () => {
     expect(row('mallory')).toMatchObject({ passed: '0', rule: 'a new leader within five seconds' });
   });
 
-  if (PLAYED.includes('exercise and process'))
-    test('an exercise can’t reach the grader’s process', async () => {
-      const code = { 'saga.ts': WRONG_SAGA + LEAKS.lab(SIGNAL_THE_GRADER) };
-      const { row } = await grade(tempFolder({ 'mallory.json': saved(code) }));
-      expect(row('mallory')).toMatchObject({ passed: '0', why: expect.stringContaining('It waits for ever') });
-    });
+  test('an exercise can’t reach the grader’s process', async () => {
+    const code = { 'saga.ts': WRONG_SAGA + LEAKS.lab(SIGNAL_THE_GRADER) };
+    const { row } = await grade(tempFolder({ 'mallory.json': saved(code) }));
+    expect(row('mallory')).toMatchObject({ passed: '0', why: expect.stringContaining('It waits for ever') });
+  });
 
   test('an empty Raft can’t forge its marks', async () => {
     const forged = LEAKS.raft(forging('{ ...this, mark: 1, problem: null, finding: null }')) + EMPTY;
@@ -85,22 +71,21 @@ describe('GRADER-1 a student’s code reaches nothing of the grader', () => {
     expect(row('mallory')).toMatchObject({ passed: '0', marks: ['0%', '0%', '0%', '0%'] });
   });
 
-  if (PLAYED.includes('exercise and checks'))
-    test('an exercise can’t change its checks', async () => {
-      const lab = readFileSync(join(REPOSITORY, 'src/course/labs/undo-the-coffee/lab.ts'), 'utf8');
-      const withoutChecks = `${lab.replace('export default', 'const lab =')}
+  test('an exercise can’t change its checks', async () => {
+    const lab = readFileSync(join(REPOSITORY, 'src/course/labs/undo-the-coffee/lab.ts'), 'utf8');
+    const withoutChecks = `${lab.replace('export default', 'const lab =')}
       export default { ...lab, measures: {}, script: () => [] };`;
-      const hidesVerdict = `const { stringify } = JSON;
+    const hidesVerdict = `const { stringify } = JSON;
       JSON.stringify = (data, ...rest) => stringify(data?.shortest ? { shortest: null } : data, ...rest);`;
-      const { rows } = await grade(
-        tempFolder({
-          'own-lab.json': saved({ 'saga.ts': WRONG_SAGA, 'lab.ts': withoutChecks }),
-          'own-verdict.json': saved({ 'saga.ts': WRONG_SAGA + hidesVerdict }),
-        }),
-      );
-      const failed = { passed: '0', why: expect.stringContaining('It waits for ever') };
-      expect(rows).toMatchObject([failed, failed]);
-    });
+    const { rows } = await grade(
+      tempFolder({
+        'own-lab.json': saved({ 'saga.ts': WRONG_SAGA, 'lab.ts': withoutChecks }),
+        'own-verdict.json': saved({ 'saga.ts': WRONG_SAGA + hidesVerdict }),
+      }),
+    );
+    const failed = { passed: '0', why: expect.stringContaining('It waits for ever') };
+    expect(rows).toMatchObject([failed, failed]);
+  });
 });
 
 describe('GRADER-5 one submission’s trouble is one line of the table', () => {
@@ -181,7 +166,8 @@ describe('GRADER-5 one submission’s trouble is one line of the table', () => {
     ]);
   });
 
-  if (PLAYED.includes('broken exercises'))
+  // It takes too long for CI.
+  if (PLAYS_ALL)
     test('exercises that are wrong, broken, or for another task', async () => {
       const { rows } = await grade(
         tempFolder({
@@ -238,24 +224,23 @@ describe('GRADER-6 what a student writes stays text', () => {
   });
 });
 
-if (PLAYED.includes('jobs'))
-  test('GRADER-4 npm run grade gives the same marks with any number of jobs, and with any Node.js', async () => {
-    // How deep it can recurse decides its timeouts, so a limit that differed would change its runs.
-    const probes = also(`let depth = 0;
+test('GRADER-4 npm run grade gives the same marks with any number of jobs, and with any Node.js', async () => {
+  // How deep it can recurse decides its timeouts, so a limit that differed would change its runs.
+  const probes = also(`let depth = 0;
     const deeper = () => { depth += 1; deeper(); };
     try { deeper(); } catch {}
     for (let i = depth % 7; i > 0; i--) host.random();`).replace(' && termAt(onMajority) === currentTerm', '');
-    const folder = tempFolder({ 'conflict.ts': withBug('a conflict isn’t removed'), 'probes.ts': probes });
-    const out = join(tempFolder(), 'marks.csv');
-    const options = ['--out', out, '--secret', 'test', '--runs', '12', '--jobs', '2'];
-    execFileSync('npm', ['run', 'grade', '--', folder, ...options], { cwd: REPOSITORY });
-    const { rows, printed } = await grade(folder, ['--runs', '12', '--jobs', '1']);
-    const first = rowsOf(readFileSync(out, 'utf8'));
-    expect(rows).toEqual(first.map((row) => ({ ...row, seconds: expect.any(Number) })));
-    // Marks of 0% or 100% would be the same for many different runs.
-    for (const { marks } of rows) expect(marks.join(' ')).toMatch(/ [1-9]\d?%/);
-    expect(printed).toMatch(/█+░+ \d+%, 1 of 2 graded/);
-  });
+  const folder = tempFolder({ 'conflict.ts': withBug('a conflict isn’t removed'), 'probes.ts': probes });
+  const out = join(tempFolder(), 'marks.csv');
+  const options = ['--out', out, '--secret', 'test', '--runs', '12', '--jobs', '2'];
+  execFileSync('npm', ['run', 'grade', '--', folder, ...options], { cwd: REPOSITORY });
+  const { rows, printed } = await grade(folder, ['--runs', '12', '--jobs', '1']);
+  const first = rowsOf(readFileSync(out, 'utf8'));
+  expect(rows).toEqual(first.map((row) => ({ ...row, seconds: expect.any(Number) })));
+  // Marks of 0% or 100% would be the same for many different runs.
+  for (const { marks } of rows) expect(marks.join(' ')).toMatch(/ [1-9]\d?%/);
+  expect(printed).toMatch(/█+░+ \d+%, 1 of 2 graded/);
+});
 
 describe('GRADER-9 --gradescope', () => {
   function resultsFor(path: string, ...options: string[]) {

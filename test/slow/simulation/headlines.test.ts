@@ -187,7 +187,7 @@ function played(lab: AnyLab, way: Way, step: number): AnyLab {
 /** Headlines are rounded. */
 const isSame = (said: number, { value, isShare }: Measurement) => Math.abs(said - value) <= (isShare ? 0.0051 : 0.51);
 
-/** CI plays a sample that has every variant, and `npm run test:all` plays every combination. */
+/** CI plays a sample that has every variant, and the long run plays every combination. */
 const EVERY = tries(17, 1);
 
 test.each(TEAM_LABS)('the headline and the table of $name count the same', async ({ name, load }) => {

@@ -4,7 +4,6 @@ import { pickRandom } from '#src/lesson/lab-kit/lab.ts';
 import { MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
 import { labOf } from '#src/room/lesson.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import { sample } from '../../support/matrix.ts';
 import {
   labNamed,
   LedClass,
@@ -12,10 +11,11 @@ import {
   type ModelStudent,
   NOTICED_AFTER_MS,
 } from '../../support/simulated/led-class.ts';
+import { tries } from '../../support/tries.ts';
 
 /** Lessons in which phones sleep, pages reload, students come late and the server dies, all by chance. */
 
-const BATCHES = 8;
+const BATCHES = tries(2, 8);
 const LESSONS_PER_BATCH = 250;
 
 /** What the class is promised, from the moment when the teacher's page can know. */
@@ -123,9 +123,7 @@ function teach(seed: number, seen: Seen): void {
 
 const batches = Array.from({ length: BATCHES }, (_, batch) => batch * LESSONS_PER_BATCH);
 
-const foldersOf = () => ['src/lesson/lead', 'src/lesson/lab-kit', 'src/room/activity'];
-
-test.each(sample(batches, { name: 'model lessons', oneIn: 4, foldersOf }))(
+test.each(batches)(
   'LEAD-3 to 8 each round ends, once, and none waits long for somebody absent (from seed %i)',
   (from) => {
     const seen: Seen = new Set();

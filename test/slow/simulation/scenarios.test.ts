@@ -2,10 +2,8 @@ import * as automerge from '@automerge/automerge';
 import { expect, test } from 'vitest';
 import { SIMULATIONS, WITH_AUTOMERGE } from '#src/course/simulations.ts';
 import { campaign, type FailedSeed } from '#src/simulator/scenarios/campaign.ts';
-import { TEAM_LABS } from '#src/course/contents.ts';
-import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import { compareWithTheory } from '#src/simulator/rounds/lab-statistics.ts';
+import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { tries } from '../../support/tries.ts';
 
 /** The first of these seeds runs twice, to check that the seed determines everything. */
@@ -17,13 +15,10 @@ test.each([...SIMULATIONS, WITH_AUTOMERGE.from(automerge)])('scenario $name hold
 });
 
 /** The first two seeds are classes in which somebody reloads or has played before. `slow/src/course/labs/choices.test.ts` has others. */
-test.each(TEAM_LABS)('LAB-1 the lab $name measures what theory says, and ends', async ({ load }) => {
-  const lab: AnyLab = withSystemModels((await load()).default);
-  // In CI, `headlines.test.ts` plays the variants.
-  const variants = Object.fromEntries(Object.entries(lab.variants).slice(0, tries(0, Infinity)));
+test.for(SIMULATED_LABS)('LAB-1 the lab $name measures what theory says in every variant, and ends', (lab) => {
   // A round of `pick-your-model` is 200 simulated classes.
   const seeds = tries(lab.uses?.simulator ? 1 : 2, 200);
-  const { measures, problems } = compareWithTheory({ ...lab, variants }, { nodes: 8, firstSeed: 2, seeds });
+  const { measures, problems } = compareWithTheory(lab, { nodes: 8, firstSeed: 2, seeds });
   expect(problems).toEqual([]);
   expect(measures.filter(({ differsFromTheory }) => differsFromTheory)).toEqual([]);
 });

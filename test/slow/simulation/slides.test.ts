@@ -12,7 +12,8 @@ import { textOf } from '#src/room/slides/words.ts';
 import { faultsOf } from '../../support/simulated/drawing-faults.ts';
 import { RARE_ROUNDS } from '../../support/simulated/rare-rounds.ts';
 import { faultsOfRound } from '../../support/simulated/round-faults.ts';
-import { castOf, labsWithSlides, tellRound, type ToldClass } from '../../support/simulated/told-rounds.ts';
+import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
+import { castOf, tellRound, type ToldClass } from '../../support/simulated/told-rounds.ts';
 import { tries } from '../../support/tries.ts';
 
 /** Lays out every picture of many simulated rounds. `slow/browser/stills.test.ts` measures some with the real font. */
@@ -29,9 +30,7 @@ function classesOf(lab: AnyLab): ToldClass[] {
   ];
 }
 
-const WITH_SLIDES = await labsWithSlides();
-
-test.for(WITH_SLIDES)('SLIDE-1 SLIDE-2 the pictures of $name have room, and the solid ones are true', (lab) => {
+test.for(SIMULATED_LABS)('SLIDE-1 SLIDE-2 the pictures of $name have room, and the solid ones are true', (lab) => {
   const problems = new Map<string, string>();
   for (const played of classesOf(lab))
     for (const [what, faults] of faultsOfRound(lab, tellRound(lab, played)))
@@ -44,7 +43,7 @@ const MAX_SEEDS_TO_TRY = 100;
 test.for(RARE_ROUNDS)(
   'SLIDE-1 SLIDE-2 the rare slide of $name with $shows has room, and is true',
   ({ name, shows, arranged, ...played }) => {
-    const usual = WITH_SLIDES.find((lab) => lab.name === name)!;
+    const usual = SIMULATED_LABS.find((lab) => lab.name === name)!;
     const lab = { ...usual, ...arranged?.(usual) };
     for (let seed = played.seed; seed < played.seed + MAX_SEEDS_TO_TRY; seed++) {
       const round = tellRound(lab, { ...played, seed });
@@ -71,7 +70,7 @@ test.for(FIRST_TEAM_LABS)('a phone shows the slides of $name in letters of 13 pi
   expect(tooWideOnPhone((await load()).default, 28, (width) => width > FRAMES.questionOnPhone.width)).toEqual([]);
 });
 
-test.for(WITH_SLIDES)('no slide of $name needs a projector’s whole width on a phone', (lab) => {
+test.for(SIMULATED_LABS)('no slide of $name needs a projector’s whole width on a phone', (lab) => {
   expect(tooWideOnPhone(lab, 7, (width) => width === FRAMES.slide.width)).toEqual([]);
 });
 
@@ -103,7 +102,7 @@ async function solidPanelsOf(name: string, seed: number, changes = {}): Promise<
 }
 
 test.for(WILLING_SEEDS)(
-  '‘Traitors’ shows a group of each size, whose traitor passes on the opposite (seed %i)',
+  'traitors shows a group of each size, whose traitor passes on the opposite (seed %i)',
   async (seed) => {
     const stages = (await solidPanelsOf('traitors', seed)).filter(({ picture }) => picture.kind === 'stage');
     expect(new Set(stages.map((panel) => actorsIn(panel).length))).toEqual(new Set([3, 4]));
@@ -133,7 +132,7 @@ test('in every team, whoever is cut off waits for Raft, although that runs on th
 const RACE = { asks: 'a majority' };
 
 test.for(WILLING_SEEDS)(
-  'in the duel, two majorities share one acceptor, which refuses a proposer, and that one gives up its colour (seed %i)',
+  'in the-duel, two majorities share one acceptor, which refuses a proposer, and that one gives up its colour (seed %i)',
   async (seed) => {
     const panels = await solidPanelsOf('the-duel', seed, RACE);
     expect(panels.flatMap(arrowsIn).filter(({ fate }) => fate === 'refused')).toHaveLength(1);
@@ -186,14 +185,14 @@ test.for([
   ['stop', true],
   ['come back', false],
 ] as const)('if crashed nodes %s, a voter is shown as crashed for ever: %s', ([failures, isShown]) => {
-  const lab = WITH_SLIDES.find(({ name }) => name === 'pick-your-model')!;
+  const lab = SIMULATED_LABS.find(({ name }) => name === 'pick-your-model')!;
   const slides = JSON.stringify(tellRound(lab, { nodes: 4, seed: 107, changes: { failures } }).teams[0]!.slides);
   expect(slides).toContain('Why not wait longer?');
   expect(slides.includes('why not wait for ever?')).toBe(isShown);
 });
 
 test('a release that woke all but the next holder isn’t shown as the example of a herd', () => {
-  const lab = WITH_SLIDES.find(({ name }) => name === 'one-lock-for-all')!;
+  const lab = SIMULATED_LABS.find(({ name }) => name === 'one-lock-for-all')!;
   const facts = lab.telling!.analyse(tellRound(lab, { nodes: 7, seed: 1 }).teams[0]!.seen) as LockFacts;
   const reachesIdea = (told: LockFacts) => tellOfLock(told).some(({ idea }) => idea);
   const releases = facts.releases.map((release) => ({

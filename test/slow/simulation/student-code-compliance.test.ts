@@ -6,7 +6,7 @@ import { Random } from '#src/node/runtime/random.ts';
 import { type Place, PLACES } from '../../support/student-code/places.ts';
 import { REFUSED_RAFTS, UNUSUAL } from '../../support/student-code/unusual-rafts.ts';
 
-/** One suite for the three transports. `long/simulation/same-verdicts.test.ts` has every solution that we know. */
+/** One suite for the three transports. `same-verdicts.test.ts` has every solution that we know. */
 
 // In a live class, the code's chance is the browser's.
 beforeEach(() => void vi.spyOn(Math, 'random').mockImplementation(new Random('compliance').next));

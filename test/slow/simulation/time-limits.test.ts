@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { TEAM_LABS } from '#src/course/contents.ts';
 import {
   type AnyLab,
   defaultSettings,
@@ -9,7 +8,7 @@ import {
 } from '#src/lesson/lab-kit/lab.ts';
 import { ownResultsOf } from '#src/lesson/lab-kit/telling.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
-import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
+import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 
 const CLASS = { nodes: 7, reportLossShare: 0, isBrief: true };
 
@@ -22,9 +21,7 @@ const SETTINGS_THAT_RACE: { readonly [lab: string]: object } = { 'two-generals':
 
 type LimitOf = (question: string, usualMs: number) => number;
 
-const labs = (
-  await Promise.all(TEAM_LABS.map(async ({ load }) => withSystemModels((await load()).default) as AnyLab))
-).filter(({ choices }) => choices);
+const labs = SIMULATED_LABS.filter(({ choices }) => choices);
 
 /** The lab for students who leave every choice with a time limit to their nodes. */
 function withIdleStudents(lab: AnyLab, limitOf: LimitOf): AnyLab {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sample } from '../matrix.ts';
+import { sample } from '../sample.ts';
 import { AttackedClass, POSITIONS, type Position } from './attacked-class.ts';
 import type { Extreme } from './extremes.ts';
 
@@ -8,32 +8,19 @@ interface Campaign {
   readonly groupOf: (extreme: Extreme) => string;
   /** How many of the four honest nodes hear the lies. */
   readonly victims: number;
-  /** One of this many groups is played, unless the whole matrix is due. */
-  readonly oneIn: number;
 }
 
-/** The folders of the protocols that aren't named as their service is. */
-const FOLDERS = new Map([
-  ['election', ['src/protocols/raft', 'src/protocols/store']],
-  ['kv', ['src/protocols/store']],
-  ['lock', ['src/protocols/store']],
-  ['self-fencing', ['src/protocols/membership']],
-  ['overlay', ['src/protocols/membership']],
-  ['lab', ['src/course/labs/one-lock-for-all']],
-]);
-
 /** Adds tests for every protocol of a tab, and the groups of its extreme messages. */
-export function testRecovery({ groupOf, victims, oneIn }: Campaign): void {
+export function testRecovery({ groupOf, victims }: Campaign): void {
   const { liars, ids } = new AttackedClass('a follower');
   for (const liar of liars) {
     const protocol = liar.definition.name;
     // Only the store treats its nodes differently.
     const positions: readonly Position[] = protocol === 'election' ? POSITIONS : ['a follower'];
-    const groups = [...new Set(liar.extremes(ids).map(groupOf))];
-    const cases = groups.flatMap((group) => positions.map((position) => [group, position] as const));
-    const folders = FOLDERS.get(protocol) ?? [`src/protocols/${protocol}`];
+    const typeByGroup = new Map(liar.extremes(ids).map((extreme) => [groupOf(extreme), extreme.type]));
+    const cases = [...typeByGroup.keys()].flatMap((group) => positions.map((position) => [group, position] as const));
 
-    test.for(sample(cases, { name: `${protocol} to ${victims}`, oneIn, foldersOf: () => folders }))(
+    test.for(sample(cases, ([group, position]) => [typeByGroup.get(group)!, position]))(
       `a class recovers from ${protocol} (%s), sent by a node that is %s`,
       ([group, position]) => {
         const room = new AttackedClass(position);

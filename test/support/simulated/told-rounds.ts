@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { TEAM_LABS } from '#src/course/contents.ts';
 import { teamsOf } from '#src/lesson/lab-kit/endings.ts';
 import {
   type AnyLab,
@@ -17,14 +16,8 @@ import { slidesSchema } from '#src/room/slides/slide.ts';
 import type { Cast } from '#src/room/slides/words.ts';
 import { playRound, type RoundConditions } from '#src/simulator/rounds/lab-round.ts';
 import { imagineIn } from '#src/simulator/what-if/imagine.ts';
-import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 
-/** Simulated rounds of the labs that tell their facts as slides. */
-
-export async function labsWithSlides(): Promise<AnyLab[]> {
-  const labs = await Promise.all(TEAM_LABS.map(async ({ load }) => withSystemModels((await load()).default)));
-  return labs.filter(({ telling }) => telling);
-}
+/** Simulated rounds of the labs, told as slides. */
 
 /** As long as names may be. */
 const LONG_NAMES = ['Maximiliane Wollenweber', 'W'.repeat(24), 'Oluwadamilola Adebayo-Ng', '山田'.repeat(12)];

@@ -1,4 +1,4 @@
 import { testRecovery } from '../../../support/attacks/recovery.ts';
 
 // `slow/simulation/recovery-from-lies.test.ts` gives each field a class of its own.
-testRecovery({ groupOf: () => 'every message', victims: 2, oneIn: 1 });
+testRecovery({ groupOf: () => 'every message', victims: 2 });

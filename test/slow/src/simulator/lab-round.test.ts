@@ -18,11 +18,11 @@ function stuckIn(lab: AnyLab, nodes: number): readonly string[] {
   );
 }
 
-test('an order goes on if the front desk reloads', async () => {
+test('undo-the-coffee: an order goes on if the front desk reloads', async () => {
   expect(stuckIn((await labToSimulate('undo-the-coffee'))!, 4)).toEqual([]);
 });
 
-test('a commit ends if the coordinator reloads, with the lab’s protocol and with the sample solution', async () => {
+test('all-or-nothing: a commit ends if the coordinator reloads, with the lab’s protocol and with the sample solution', async () => {
   const name = 'all-or-nothing';
   const { solution } = EXERCISES.find(({ lab }) => lab === name)!;
   const solved = compileLab((await labToSimulate(name))!, changed(Object.fromEntries(await sourcesOf(name)), solution));
@@ -46,7 +46,7 @@ test.each(['the-playlist', 'eight-fallacies'])(
   },
 );
 
-test('BOARD-27 a lab on the board ends if a node reloads just when it has said that it has the opening', async () => {
+test('BOARD-27 one-story ends if a node reloads just when it has said that it has the opening', async () => {
   const lab = (await labToSimulate('one-story'))!;
   const calm = { nodes: 2, reportLossShare: 0, isBrief: true };
   const stuck = Array.from({ length: tries(32, 96) }, (_, seed) => seed).filter((seed) => {

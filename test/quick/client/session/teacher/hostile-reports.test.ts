@@ -19,7 +19,7 @@ import { type LabWithResult, BLANK_LAB, withResult } from '#src/room/activity/ac
 import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
-import { labsWithSlides } from '../../../../support/simulated/told-rounds.ts';
+import { SIMULATED_LABS } from '../../../../support/simulated/lab-variants.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { tries } from '../../../../support/tries.ts';
 import type { ReportedFields } from '#src/lesson/lab-kit/report.ts';
@@ -91,26 +91,23 @@ test.each(TEAM_LABS)('$name has a result, whatever a node reports', async ({ nam
   expect(problemsOf(activity)).toEqual([]);
 });
 
-test.each(await labsWithSlides())(
-  'the live pictures of $name keep a node that the lab can’t read',
-  async ({ name }) => {
-    const lab = (await fetchLab(name))!;
-    const pictures = lab.pictures!;
-    const { groups, activity } = await play(name, { nodes: Math.max(4, lab.groups?.(defaultSettings(lab))[0] ?? 0) });
-    const unreadable = new Proxy({}, { get: () => expect.unreachable('the lab can’t read this') });
-    const [first, ...others] = groups[0]!;
-    const liar = { ...first, reported: unreadable };
-    const message = Object.setPrototypeOf({ from: liar.id, to: others[0]!.id, fate: undefined }, unreadable);
+test.each(SIMULATED_LABS)('the live pictures of $name keep a node that the lab can’t read', async ({ name }) => {
+  const lab = (await fetchLab(name))!;
+  const pictures = lab.pictures!;
+  const { groups, activity } = await play(name, { nodes: Math.max(4, lab.groups?.(defaultSettings(lab))[0] ?? 0) });
+  const unreadable = new Proxy({}, { get: () => expect.unreachable('the lab can’t read this') });
+  const [first, ...others] = groups[0]!;
+  const liar = { ...first, reported: unreadable };
+  const message = Object.setPrototypeOf({ from: liar.id, to: others[0]!.id, fate: undefined }, unreadable);
 
-    const drawn = [
-      teamPicture(pictures, [liar, ...others], activity.settings, [message]),
-      ownPicture(pictures, liar, activity.settings, [message]),
-    ];
+  const drawn = [
+    teamPicture(pictures, [liar, ...others], activity.settings, [message]),
+    ownPicture(pictures, liar, activity.settings, [message]),
+  ];
 
-    for (const picture of drawn) expect(actorsIn({ picture }).map(({ id }) => id)).toContain(liar.id);
-    expect(() => pictures.ofClass?.([[liar, ...others]], activity.settings)).not.toThrow();
-  },
-);
+  for (const picture of drawn) expect(actorsIn({ picture }).map(({ id }) => id)).toContain(liar.id);
+  expect(() => pictures.ofClass?.([[liar, ...others]], activity.settings)).not.toThrow();
+});
 
 test('a node that says that it heard the rumour from itself doesn’t freeze the page', async () => {
   const forgeReport = (reported: ReportedFields, self: string) => ({ ...reported, heardInRound: 59, heardFrom: self });

@@ -7,7 +7,8 @@ import { NOTHING_IMAGINED, slidesOf } from '#src/lesson/lab-kit/telling.ts';
 import type { Slide } from '#src/room/slides/slide.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { nameIn, textOf } from '#src/room/slides/words.ts';
-import { castOf, labsWithSlides, tellRound } from '../../../../support/simulated/told-rounds.ts';
+import { SIMULATED_LABS } from '../../../../support/simulated/lab-variants.ts';
+import { castOf, tellRound } from '../../../../support/simulated/told-rounds.ts';
 
 const sentencesOf = (slides: readonly Slide[]) => slides.map(({ says }) => textOf(says, () => 'X')).join('\n');
 
@@ -19,7 +20,7 @@ const pressing = (lab: AnyLab, question: string, choice: unknown): AnyLab => ({
   choices: { ...lab.choices, [question]: { ...lab.choices![question]!, simulatedChoice: () => choice } },
 });
 
-test.for(await labsWithSlides())('what a screen reader gets of a round of $name', (lab) => {
+test.for(SIMULATED_LABS)('what a screen reader gets of a round of $name', (lab) => {
   const { players, teams } = tellRound(lab, { nodes: 7, seed: 1 });
   const cast = castOf(players, false);
   const texts = teams[0]!.slides.map(({ says, panels }) =>

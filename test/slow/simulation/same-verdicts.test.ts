@@ -14,7 +14,7 @@ import { checkStep } from '#src/workshop/projects/build-crdt/search.ts';
 import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
 import { type TryStepsOptions, findViolation } from '#src/workshop/projects/build-raft/search.ts';
 import { CounterexampleSearch } from '#src/simulator/search/search.ts';
-import { sample } from '../../support/matrix.ts';
+import { sample } from '../../support/sample.ts';
 import { RIGHT, TIMES_AS_TEXT, UNFIT, WRONG } from '../../support/student-code/crdts.ts';
 import { changed, EXERCISES } from '../../support/student-code/exercises.ts';
 import { PLACES } from '../../support/student-code/places.ts';
@@ -36,7 +36,8 @@ import { RIGHT_RAFTS } from '../../support/student-code/unusual-rafts.ts';
 const RAFT_RUNS = 20;
 const CLASSES = 6;
 
-const some = <Case>(cases: readonly Case[]) => sample(cases, { name: 'verdicts', oneIn: 60 });
+/** Each case starts a sandbox, so CI only plays the first of most lists. */
+const firstOf = <Case>(cases: readonly Case[]) => sample(cases, () => ['any']);
 
 describe('CONTRACT-4 Raft', () => {
   /** Only a real sandbox stops these, and here the page's checks run in the test's own process. */
@@ -52,7 +53,7 @@ describe('CONTRACT-4 Raft', () => {
       loadStudentRaft('raft.ts', code).then(({ raft, sandbox }) => ({ raft, onRun: () => sandbox.beginRun() })),
     );
 
-  test.each(some(Object.entries(RIGHT_RAFTS)))(
+  test.each(firstOf(Object.entries(RIGHT_RAFTS)))(
     'CONTRACT-2 one that %s passes both, and runs a class',
     async (_name, code) => {
       expect([await inPage(code), await inGrader(code)]).toEqual([null, null]);
@@ -68,9 +69,12 @@ describe('CONTRACT-4 Raft', () => {
     ...Object.entries(IN_SMALL_BATCHES).map(([name, code]) => [withCommitBeyondRequest(code), name] as const),
     [ONLY_ELECTS, 'it only elects'],
   ]);
-  test.each(some([...namesByCode].map(([code, name]) => [name, code] as const)))('wrong: %s', async (_name, code) => {
-    expect(await inGrader(code)).toEqual(await inPage(code));
-  });
+  test.each(firstOf([...namesByCode].map(([code, name]) => [name, code] as const)))(
+    'wrong: %s',
+    async (_name, code) => {
+      expect(await inGrader(code)).toEqual(await inPage(code));
+    },
+  );
 });
 
 describe('CONTRACT-4 CRDTs', () => {
@@ -83,7 +87,7 @@ describe('CONTRACT-4 CRDTs', () => {
     ...unfit.map(([name, code]) => ({ name, step: 1, code })),
     { name: 'times as text', step: 3, code: TIMES_AS_TEXT },
   ];
-  test.each(some(solutions))('$name', async ({ name, step, code }) => {
+  test.each(firstOf(solutions))('$name', async ({ name, step, code }) => {
     const results: StepResult[] = [];
     const { requiredStep } = CRDT_STEPS[step - 1]!;
     await gradeCrdt(
@@ -114,17 +118,20 @@ describe('CONTRACT-4 labs', () => {
       Object.entries(mistakes).map(([name, changes]) => ({ lab, name, changes })),
     ),
   ];
-  test.each(some(solutions))('$lab: $name', async ({ lab: name, begin, changes }) => {
-    const sources = Object.fromEntries(await sourcesOf(name));
-    const code = changed(begin ? await starterCodeOf(name, sources, begin) : sources, changes);
-    const verdictOf = (search: CounterexampleSearch) => {
-      for (let run = 0; run < CLASSES; run++) search.playRandom(run);
-      return { measures: search.measures, properties: search.properties, found: search.shortest(() => null) };
-    };
-    const [inPage, inGrader] = [withSystemModels(builtInLab(name, sources)), (await labToSimulate(name))!];
-    const { lab, sandbox } = await loadStudentLab(inGrader, code);
-    expect(verdictOf(new CounterexampleSearch(lab, inGrader, () => sandbox.beginRun()))).toEqual(
-      verdictOf(new CounterexampleSearch(compileLab(inPage, code), inPage)),
-    );
-  });
+  test.each(sample(solutions, ({ begin }) => [begin ?? 'built-in']))(
+    '$lab: $name',
+    async ({ lab: name, begin, changes }) => {
+      const sources = Object.fromEntries(await sourcesOf(name));
+      const code = changed(begin ? await starterCodeOf(name, sources, begin) : sources, changes);
+      const verdictOf = (search: CounterexampleSearch) => {
+        for (let run = 0; run < CLASSES; run++) search.playRandom(run);
+        return { measures: search.measures, properties: search.properties, found: search.shortest(() => null) };
+      };
+      const [inPage, inGrader] = [withSystemModels(builtInLab(name, sources)), (await labToSimulate(name))!];
+      const { lab, sandbox } = await loadStudentLab(inGrader, code);
+      expect(verdictOf(new CounterexampleSearch(lab, inGrader, () => sandbox.beginRun()))).toEqual(
+        verdictOf(new CounterexampleSearch(compileLab(inPage, code), inPage)),
+      );
+    },
+  );
 });
