@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
-import { REMOTE, TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { LAB, REMOTE, TEACHER, WATCH } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 import { lessonOf, startRound } from '../../support/tabs/played-lab.ts';
 import { button, press } from '../../support/tabs/press.ts';
@@ -14,7 +14,10 @@ const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile:
 
 const NOTES = 'Wait for a rumour.';
 const INSULT = 'Teachers smell';
-const PLAN = { title: 'A plan', steps: [{ watch: 'gossip', notes: NOTES }, { lab: 'rumours' }, { watch: 'board' }] };
+const PLAN = {
+  title: 'A plan',
+  steps: [{ watch: 'clocks' }, { watch: 'gossip', notes: NOTES }, { lab: 'rumours' }, { watch: 'board' }],
+};
 
 describe('a teacher leads from their phone, until the server dies', () => {
   let classroom: Classroom;
@@ -59,9 +62,19 @@ describe('a teacher leads from their phone, until the server dies', () => {
     expect(new URL(remote.url()).hash).toBe('');
     const placeBefore = await next().boundingBox();
     await next().tap();
+    await sees(remote, 'plan-step', 1, 4);
+    await next().tap();
     await words(remote.getByRole('region', { name: REMOTE.notes }), NOTES).waitFor();
-    await sees(teacher.page, 'plan-step', 1, 3);
+    await sees(teacher.page, 'plan-step', 2, 4);
     expect(await next().boundingBox()).toEqual(placeBefore);
+  });
+
+  step('‘Back’ takes the projector a screen back, and ‘Next’ returns to where the class is', async () => {
+    await button(remote, LAB.back).tap();
+    for (const page of [remote, teacher.page]) await sees(page, 'looking-back');
+    await next().tap();
+    for (const page of [remote, teacher.page]) await part(page, 'looking-back').waitFor({ state: 'detached' });
+    await sees(teacher.page, 'plan-step', 2, 4);
   });
 
   step('it hides words that are on the projector', async () => {
@@ -82,7 +95,7 @@ describe('a teacher leads from their phone, until the server dies', () => {
     // The phone may hear of it before the window has drawn the new link.
     await until(async () => (await offeredLink()) !== revokedLink, { what: 'a new link' });
     await remote.goto(await offeredLink());
-    await sees(remote, 'plan-step', 1, 3);
+    await sees(remote, 'plan-step', 2, 4);
     await secondWindow.close();
   });
 

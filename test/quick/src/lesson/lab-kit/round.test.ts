@@ -43,6 +43,18 @@ test('a node whose page was reloaded has been down, though nobody was told', () 
   expect(roundState.playerView(A)).toMatchObject({ downAt: 5, upAt: 5, isUp: true });
 });
 
+test('a student’s changed answer replaces the first, in whichever order the two arrive', () => {
+  const student = new TracedIncarnation(A);
+  const events = ['Yes', 'No'].map((text, nth) =>
+    student.did(nth + 1, { type: 'annotation', protocol: lab.name, kind: 'answered', detail: { round: 2, text } }),
+  );
+  for (const arrived of [events, events.toReversed()]) {
+    const roundState = roundStateOf();
+    for (const event of arrived) roundState.add(event);
+    expect(roundState.answers(['Yes', 'No'])).toEqual(new Map([[A, 'No']]));
+  }
+});
+
 test('a page that was reloaded in a later step waits until it has heard from everybody', () => {
   const roundState = roundStateOf();
   const quick = { ...lab, script: () => [{ label: 'Nothing happens', until: () => true }] };
