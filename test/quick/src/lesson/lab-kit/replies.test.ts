@@ -25,3 +25,25 @@ test.each([
   room.runFor(5_000);
   expect(room.machine(COORDINATOR).protocols['host'].disk.get('1/commit')).toBe(commits);
 });
+
+test('in all-or-nothing, a request from a node of another team never reaches the player', () => {
+  const room = new RankedClass<LabNode>({ nodes: 4, protocols: (node) => node.add(protocolDefinitionOf(lab)) });
+  const assign = (rank: number, team: readonly number[]) => {
+    const group = team.map((member) => room.id(member));
+    room.step(rank, (node) => node.assign({ number: 1, group, gone: [], secret: {}, settings: defaultSettings(lab) }));
+  };
+  assign(BEN, [COORDINATOR, BEN, CLEO]);
+  // Only for Cleo is the outsider one of the team.
+  assign(CLEO, [OUTSIDER, BEN, CLEO]);
+  assign(OUTSIDER, [OUTSIDER, BEN, CLEO]);
+
+  room.step(OUTSIDER, (node) => node.choose('begin', true));
+  room.runFor(200);
+
+  const isAskedToVote = (rank: number) =>
+    room
+      .machine(rank)
+      .protocols.pendingChoices()
+      .some(({ question }) => question === 'vote');
+  expect([BEN, CLEO].map(isAskedToVote)).toEqual([false, true]);
+});
