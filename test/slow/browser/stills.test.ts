@@ -3,13 +3,12 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { labElectorates } from '#client/pages/teacher/service-views/leader/electorate.ts';
 import { beliefAt } from '#client/pages/teacher/service-views/leader/leaderships.ts';
-import { CHAPTERS, whyNoWhatIf } from '#src/course/contents.ts';
+import { whyNoWhatIf } from '#src/course/contents.ts';
 import { serveGallery } from '../../gallery/serve.ts';
 import { packStill, unpackStill } from '../../gallery/still.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import type { ServedPage } from '../../support/browsers/served-page.ts';
-import { sample } from '../../support/sample.ts';
-import { servicesOf, SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
+import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { castOf } from '../../support/simulated/told-rounds.ts';
 import { faultsOn } from '../../support/tabs/camera.ts';
 import { BOARD, LAB, TEACHER, WATCH, WHAT_IF } from '../../support/tabs/controls.ts';
@@ -68,15 +67,7 @@ const measureSlide = () =>
     return { minPx: Math.min(...sizes), lines: Math.round(lines), heading: heading?.textContent };
   });
 
-const FIRST_LESSON_LABS = CHAPTERS[0]!.labs.map(({ name }) => name);
-
-/** Each lab of the first lesson is a kind of its own. `simulation/slides.test.ts` lays out every lab's slides without a browser. */
-const DRAWN_LABS = sample([...SIMULATED_LABS, oneList], (lab) => [
-  FIRST_LESSON_LABS.indexOf(lab.name),
-  servicesOf(lab),
-]);
-
-test.for(DRAWN_LABS)(
+test.for([...SIMULATED_LABS, oneList])(
   'SLIDE-1 $name fits both projectors from its question to its idea, with long names',
   async (lab) => {
     const room = await openClass();

@@ -12,7 +12,6 @@ import { MAX_FUTILE_REPAIRS } from '#src/protocols/gossip/repair-budget.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { add } from '../../../../support/merge/actions.ts';
 import { DELAY_MS, RankedClass } from '../../../../support/simulated/ranked-class.ts';
-import { PLAYS_ALL } from '../../../../support/tries.ts';
 
 /** Longer than a push takes through any of these classes, and shorter than the wait for a digest. */
 const PUSH_MS = 200;
@@ -79,7 +78,7 @@ describe('BOARD-22 an edit reaches each node about once', () => {
     expect(writers.copies / (24 * 11)).toBeLessThan(1.05);
   });
 
-  test.each(PLAYS_ALL ? [28, 60] : [28])('in a lecture of %i, while its author goes on typing', (nodes) => {
+  test.each([28, 60])('in a lecture of %i, while its author goes on typing', (nodes) => {
     const writers = Writers.lecture(nodes);
     for (let round = 0; round < 2; round++) writers.allWrite();
     writers.copies = 0;
