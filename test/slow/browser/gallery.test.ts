@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { MAX_LINES } from '#client/views/stage/raft-checks/election-problems.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import { saveEvidence } from '../../support/evidence.ts';
 import { sample } from '../../support/sample.ts';
@@ -19,11 +20,17 @@ const SENTENCES = join(import.meta.dirname, 'gallery-sentences.txt');
 
 const [PHONE] = SIZES;
 
-/** Looking for faults takes most of a walk's time. So CI inspects one of every four scenes, and each page at every size. */
+/** About a quarter of the number of scenes. */
+const BUCKETS = 55;
+
+/** It depends on the scene's name alone, so a new scene doesn't move the others. */
+const bucketOf = ({ name }: Scene): number => new Random(name).below(BUCKETS);
+
+/** Looking for faults takes most of a walk's time. So CI inspects a scene of each bucket, and each page at every size. */
 const inspectedOf = (scenes: readonly Scene[]) =>
   sample(
-    scenes.flatMap((scene, index) => SIZES.map((size) => ({ scene, size, stretch: Math.floor(index / 4) }))),
-    ({ scene, size, stretch }) => [stretch, `${scene.state.split('/')[0]} at ${size.width}`],
+    scenes.flatMap((scene) => SIZES.map((size) => ({ scene, size }))),
+    ({ scene, size }) => [bucketOf(scene), `${scene.state.split('/')[0]} at ${size.width}`],
   );
 
 /** Runs in the page. It gives what each part with a test id says, without the numbers, of which some are times. */
