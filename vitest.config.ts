@@ -93,6 +93,8 @@ export default defineConfig({
     globalSetup: 'test/tools/leave-nothing-behind.ts',
     setupFiles: WITH_MUTANT ? ['test/long/mutants/setup.ts'] : [],
     hookTimeout: 60_000,
+    // Simulations make many short-lived objects. With more room for those, the garbage collector runs less often.
+    execArgv: ['--max-semi-space-size=64'],
     // Unless told it leaves one core to whoever watches, which of two is half.
     maxWorkers: availableParallelism(),
     maxConcurrency: availableParallelism(),

@@ -89,8 +89,9 @@ test.for([...SIMULATED_LABS, oneList])(
       ];
     };
     const check = async () => {
-      await draw(teacher);
-      for (const size of [LARGE, SMALL]) {
+      // Slides are drawn from the snapshot alone, and copying the trace would take longer than checking them.
+      await draw({ still: () => teacher.still({ hasTrace: false }) });
+      for (const size of page.viewportSize()!.width === SMALL.width ? [SMALL, LARGE] : [LARGE, SMALL]) {
         await page.setViewportSize(size);
         await until(
           async () => (await faults()).length === 0,
@@ -116,6 +117,7 @@ test.for([...SIMULATED_LABS, oneList])(
       if (index > 0) await teacher.next('unfold');
       await check();
     }
+    await page.setViewportSize(SMALL);
   },
 );
 

@@ -380,13 +380,13 @@ export class TeacherWindow extends Tab<TeacherPage> {
     return this.content.session.classSnapshot;
   }
 
-  still(): string {
+  still({ hasTrace = true } = {}): string {
     const { classMoment, traceIndex } = this.classSnapshot;
     return packStill({
       of: 'teacher',
       snapshot: this.shows,
       classMoment,
-      events: traceIndex.between(-Infinity, Infinity),
+      events: hasTrace ? traceIndex.between(-Infinity, Infinity) : [],
       boardTexts: this.content.boards.editions.flatMap(({ edition, log }) => recordedTextsOf(edition, log.content)),
     });
   }
