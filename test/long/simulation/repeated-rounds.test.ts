@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { TEAM_LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
 import { roundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import { reproduceRound, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../support/simulated/record-round.ts';
@@ -12,7 +13,7 @@ const MIN_REPEATED = 8;
 
 test.each(TEAM_LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }) => {
   const lab = withSystemModels((await load()).default);
-  const rounds = Object.values({ 'As it is': {}, ...lab.variants });
+  const rounds = Object.values({ [DEFAULT_VARIANT]: {}, ...lab.variants });
   const repeated = Array.from({ length: ROUNDS }, (_, seed) => {
     const settings = { ...defaultSettings(lab), ...rounds[seed % rounds.length] };
     return reproduceRound(lab, recordRound(lab, settings, seed)!);

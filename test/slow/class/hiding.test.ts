@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { firstOffered } from '#src/lesson/lab-kit/class-play.ts';
 import { labOf } from '#src/room/lesson.ts';
+import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
 import { sample } from '../../support/sample.ts';
 import { LAB_VARIANTS, SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { boardOf } from '../../support/virtual/board-cost.ts';
@@ -11,7 +12,7 @@ import type { Student, VirtualClass } from '../../support/virtual/virtual-class.
 
 /** Hiding in whole rounds of every lab and variant. `slow/browser/hiding.test.ts` has what pages draw of them. */
 
-const PLAYED = sample(LAB_VARIANTS, ({ lab, variant }) => [lab.uses?.board !== undefined, variant === 'As it is']);
+const PLAYED = sample(LAB_VARIANTS, ({ lab, variant }) => [lab.uses?.board !== undefined, variant === DEFAULT_VARIANT]);
 
 /** A phone makes its edits of a class round's `given`, and only draws it while the class plays, like any quotation. */
 const withoutGiven = (key: string, value: unknown) => (key === 'given' ? undefined : value);

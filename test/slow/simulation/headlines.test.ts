@@ -12,6 +12,7 @@ import {
 } from '#src/lesson/lab-kit/lab.ts';
 import { type LabWithResult, type Measurement, BLANK_LAB } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
 import { tries } from '../../support/tries.ts';
 
 /** A class's headline and its table count the same nodes, whoever decided, left or wrote the code. */
@@ -192,7 +193,7 @@ const EVERY = tries(17, 1);
 
 test.each(TEAM_LABS)('the headline and the table of $name count the same', async ({ name, load }) => {
   const lab: AnyLab = withSystemModels((await load()).default);
-  const cases = Object.entries({ 'As it is': {}, ...lab.variants }).flatMap(([variant, some]) =>
+  const cases = Object.entries({ [DEFAULT_VARIANT]: {}, ...lab.variants }).flatMap(([variant, some]) =>
     SIZES.flatMap((size) => WAYS.map((way) => ({ variant, some, size, way }))),
   );
   const problems: string[] = [];

@@ -1,6 +1,7 @@
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
 
 /** Every lab that teams play, ready for the simulator. */
 export const SIMULATED_LABS: AnyLab[] = await Promise.all(
@@ -9,7 +10,7 @@ export const SIMULATED_LABS: AnyLab[] = await Promise.all(
 
 /** Each of them as it is, and in each of its variants. */
 export const LAB_VARIANTS = SIMULATED_LABS.flatMap((lab) =>
-  Object.entries({ 'As it is': {}, ...lab.variants }).map(([variant, changes]) => ({
+  Object.entries({ [DEFAULT_VARIANT]: {}, ...lab.variants }).map(([variant, changes]) => ({
     lab,
     name: lab.name,
     variant,

@@ -4,13 +4,14 @@ import { sourcesOf } from '#client/sandbox/sources.ts';
 import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
 import { tries } from '../../../support/tries.ts';
 import { changed, EXERCISES } from '../../../support/student-code/exercises.ts';
 
 /** Classes whose first node reloads at a random moment of the round, and the steps that never ended. */
 function stuckIn(lab: AnyLab, nodes: number): readonly string[] {
   const conditions = { nodes, reportLossShare: 0, actions: [{ do: 'crash', place: 0 }] } as const;
-  return Object.entries({ 'As it is': {}, ...lab.variants }).flatMap(([round, some]) =>
+  return Object.entries({ [DEFAULT_VARIANT]: {}, ...lab.variants }).flatMap(([round, some]) =>
     Array.from({ length: tries(4, 12) }, (_, seed) => seed).flatMap((seed) => {
       const { stuckStep } = playRound(lab, { ...defaultSettings(lab), ...some }, seed, conditions);
       return stuckStep === null ? [] : `${round}, seed ${seed}: ${stuckStep}`;
