@@ -1,7 +1,8 @@
 import type { LinkRule } from '../node/network/link-rule.ts';
 import type { NodeId } from '../node/vocabulary.ts';
 import { type Activity, type LabActivity, type LabResult, lastSlideOf } from './activity/activity.ts';
-import { labOf, NO_ATTACHMENTS, NO_LESSON } from './lesson.ts';
+import type { LiveClass } from './live/live-class.ts';
+import { labOf, liveOf, NO_ATTACHMENTS, NO_LESSON } from './lesson.ts';
 import type { RoomState, RoomUpdate } from './room-state.ts';
 
 /** Which part of the room's state a student's tab gets, and how little of that has to be sent after a change. */
@@ -20,7 +21,9 @@ export function roomStateFor(id: NodeId, roomState: RoomState, role: 'node' | 'o
   const { lesson, rules, result, recorded, code, upcoming } = roomState;
   const ownOf = (all: readonly LinkRule[]) => all.filter(({ from, to }) => from === id || to === id);
   const isOfClass = role === 'observer' || belongsToClass(id, roomState);
-  const activity = isOfClass || !showsResult(lesson.activity) ? lesson.activity : null;
+  const live = role === 'node' ? liveOf(lesson) : null;
+  const shown = isOfClass || !showsResult(lesson.activity) ? lesson.activity : null;
+  const activity = live ? liveFor(id, live) : shown;
   const lab = labOf({ ...lesson, activity });
   const links = lab && role === 'node' ? ownOf(lab.links) : (lab?.links ?? []);
   return {
@@ -42,6 +45,13 @@ function belongsToClass(id: NodeId, { lesson: { nodes, activity } }: RoomState):
 
 export function showsResult(activity: Activity | null): boolean {
   return activity?.kind === 'lab' && activity.phase === 'result';
+}
+
+/** A node only knows its own links, and whether the teacher has unplugged it. */
+function liveFor(id: NodeId, live: LiveClass): LiveClass {
+  const links = live.links.filter(({ ends }) => ends.includes(id));
+  const unplugged = live.unplugged.filter((each) => each === id);
+  return { ...live, lens: 'gossip', hasHealed: false, seats: [], cuts: [], slow: [], otherCuts: [], unplugged, links };
 }
 
 function labFor(id: NodeId, lab: LabActivity): LabActivity {

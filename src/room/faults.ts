@@ -1,7 +1,7 @@
 import { type LinkRule, partition } from '../node/network/link-rule.ts';
 import type { NodeId } from '../node/vocabulary.ts';
 import type { RoomState, Wall } from './room-state.ts';
-import { labOf } from './lesson.ts';
+import { labOf, liveOf } from './lesson.ts';
 
 /**
  * Each fault is stored with whoever made it: the teacher's in `rules`, `wall` and `conditions`, the activity's in the
@@ -9,7 +9,7 @@ import { labOf } from './lesson.ts';
  * page shows, so looking at something never changes a fault.
  */
 
-/** The teacher's and a class lab's faults, as one node applies them. A team lab's `links` come on top. */
+/** The faults of the teacher, a class lab and the live class's plugs, as one node applies them. A team lab's `links` come on top. */
 export function faultsOf(
   { rules, wall, conditions, lesson }: RoomState,
   self: NodeId,
@@ -21,6 +21,9 @@ export function faultsOf(
     ]);
   const behindWall = [...new Set(wall?.groups.flat())].filter((other) => separates(wall!, self, other));
   const teacherRules = wall ? [...rules, ...rulesAgainst(behindWall, wall.style)] : rules;
+  const ownCondition = { ...conditions.find(({ id }) => id === self), id: self };
+  if (liveOf(lesson)?.unplugged.includes(self))
+    return { rules: teacherRules, conditions: [{ ...ownCondition, unplugged: true }] };
   const round = labOf(lesson)?.classRound;
   if (!round?.wall) return { rules: teacherRules, conditions };
 
@@ -30,7 +33,7 @@ export function faultsOf(
   const wallOffsetMs = round.sides.blue.includes(self) ? round.wall.blueAheadMs : 0;
   return {
     rules: [...teacherRules, ...rulesAgainst(otherSides, 'cut')],
-    conditions: [{ ...conditions.find(({ id }) => id === self), id: self, ...(wallOffsetMs > 0 && { wallOffsetMs }) }],
+    conditions: [{ ...ownCondition, ...(wallOffsetMs > 0 && { wallOffsetMs }) }],
   };
 }
 

@@ -1,5 +1,6 @@
 import type { Json, Milliseconds, NodeId } from '../node/vocabulary.ts';
 import type { Activity, LabActivity, LabResult, SharedCode } from './activity/activity.ts';
+import type { LiveClass } from './live/live-class.ts';
 import type { Service, SomeOptions } from './protocol-options.ts';
 
 /**
@@ -85,6 +86,8 @@ export const NO_ATTACHMENTS: Attachments = {
 
 /** The open lab or question, if there is one. */
 export const labOf = ({ activity }: Lesson): LabActivity | null => (activity?.kind === 'lab' ? activity : null);
+
+export const liveOf = ({ activity }: Lesson): LiveClass | null => (activity?.kind === 'live' ? activity : null);
 
 /** The service that the class plays with, freely or in a class lab, if there is one. */
 export function serviceOf(activity: Activity | null): Service | null {

@@ -1,6 +1,7 @@
 import type { NodeId } from '../node/vocabulary.ts';
 import type { Founding } from './founding.ts';
 import type { Hidden } from './hidden.ts';
+import type { LiveClass } from './live/live-class.ts';
 
 /**
  * The options that a teacher sets for the protocols. They're part of the room's state, so all nodes share them. The
@@ -98,6 +99,8 @@ export interface NodeOptions extends ProtocolOptions {
   readonly teams?: readonly (readonly NodeId[])[];
   /** A round counts on the links that are open now, so the node closes none of them. */
   readonly keepsLinks?: boolean;
+  /** Set in the live class. The node's only team is then itself and its neighbours in the grid. */
+  readonly live?: LiveClass | null;
 }
 
 /** A change of some options. Those that it leaves out keep their values. */

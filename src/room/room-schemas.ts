@@ -14,7 +14,8 @@ import {
 import type { Attachments, Lesson, LessonChange } from './lesson.ts';
 import { foundingSchema } from './founding.ts';
 import type { FaultNamed } from '../node/network/fault.ts';
-import { linkRuleSchema, MAX_RULES, versionedRulesSchema } from '../node/network/link-rule.ts';
+import { MAX_RULES } from '../node/network/link-rule.ts';
+import { linkRuleSchema, versionedRulesSchema } from '../node/network/link-rule-schema.ts';
 import { nodeConditionSchema } from '../node/network/node-condition.ts';
 import { protocolOptionsSchema, someOptionsSchema } from './protocol-options-schema.ts';
 import { SERVICES } from './protocol-options.ts';

@@ -22,6 +22,10 @@ export interface WritingTab {
   write(key: string): number;
   /** Appends to the text. */
   type(letters: string): void;
+  /** Appends to the list, in Yjs and in Automerge. */
+  addThing(): void;
+  /** How many things Automerge has. Null until it's loaded. */
+  thingCount(): number | null;
   /** Every entry that has arrived so far, including its own, with the time of arrival. */
   arrivals(): readonly Arrival[];
   /** Messages sent so far that carry entries, without those that only keep the tabs connected. */
@@ -36,6 +40,8 @@ export interface Arrival {
 declare global {
   interface Window {
     writingTab?: WritingTab;
+    /** Only the baseline has it. */
+    loadList?: () => Promise<void>;
   }
 }
 
@@ -57,6 +63,8 @@ export interface Side {
   readonly isLoaded: () => boolean;
   /** Resolves once all of these show a text, and have loaded everything for it. Ours gives the teacher's page. */
   readonly showText: (browser: Browser, pages: readonly Page[], crdt: BoardCrdt) => Promise<Page | null>;
+  /** Has all of these load Yjs and Automerge, for a list. Ours opens the live class, without a throttle. */
+  readonly showList: (browser: Browser, pages: readonly Page[]) => Promise<unknown>;
 }
 
 /**
@@ -90,6 +98,7 @@ export async function besideYWebrtc<Run>(
           linked,
           isLoaded: () => true,
           showText: async () => null,
+          showList: (_, pages) => Promise.all(pages.map((each) => each.evaluate(() => window.loadList!()))),
         }),
       );
       const made = await fetch(`${server.origin}/rooms`, { method: 'POST' });
@@ -102,13 +111,19 @@ export async function besideYWebrtc<Run>(
           await Promise.all(pages.map((page) => holds(page, isReady, undefined, LIMIT)));
         return teacher.page;
       };
-      ours.push(await measure({ url, prepare: writeThroughConsole, linked, isLoaded: hasFetchedAhead, showText }));
+      const showList: Side['showList'] = async (browser) => {
+        const teacher = await Teacher.in(browser, `${url}/teach#${key}`);
+        await teacher.callConsole('open', ['live']);
+        await teacher.callConsole('live', [{ hopMs: 0 }]);
+      };
+      const shows = { showText, showList };
+      ours.push(await measure({ url, prepare: writeThroughConsole, linked, isLoaded: hasFetchedAhead, ...shows }));
       const nobody = {
         url: `${page.url}empty.html`,
         prepare: null,
         linked: async () => {},
         isLoaded: () => true,
-        showText,
+        ...shows,
       };
       if (withEmpty) empty.push(await measure(nobody));
     }
@@ -187,6 +202,8 @@ function writeThroughConsole(): void {
   window.writingTab = {
     links: () => window.netsplit?.peers().filter(({ link }) => link === 'open').length ?? 0,
     type: (letters) => void window.netsplit!.board.type('note', 100_000, letters),
+    addThing: () => void window.netsplit!.live.add(),
+    thingCount: () => window.netsplit!.live.state().replicas.automerge?.length ?? null,
     write: (key) => window.netsplit!.broadcast({ key, chat }).sentAt,
     arrivals: () =>
       window.netsplit!.delivered().map(({ payload, receivedAt }) => ({

@@ -5,6 +5,7 @@ import { launchBrowser } from '../support/browsers/browser.ts';
 import { holds } from '../support/until.ts';
 import { besideYWebrtc, LIMIT, openClass, type Side } from './beside-y-webrtc.ts';
 import { compare, type Row } from './section.ts';
+import { netSpent, rememberConnections, type Spent, spentBy } from './spent.ts';
 
 /**
  * What one edit costs a phone that only reads, compared with Yjs over y-webrtc. Both pages show their text, and ours is
@@ -26,17 +27,6 @@ const IDLE_MS = 10_000;
 
 /** The projector hears of the last edits, and records them, within this time. */
 const SETTLE_MS = 3_000;
-
-interface Spent {
-  readonly processorMs: number;
-  readonly bytes: number;
-}
-
-declare global {
-  interface Window {
-    connections?: RTCPeerConnection[];
-  }
-}
 
 export async function run(): Promise<Row[]> {
   const rows: Row[] = [];
@@ -82,59 +72,11 @@ async function measure(side: Side, crdt: BoardCrdt): Promise<Record<'phone' | 't
     await arrived(edits);
     await delay(SETTLE_MS);
     const idle = await spentBy(measured, () => delay(IDLE_MS));
-    const forEachEdit = (nth: number): Spent => {
-      const net = (cost: keyof Spent) =>
-        (busy.byPage[nth]![cost] - (idle.byPage[nth]![cost] * busy.lastedMs) / idle.lastedMs) / edits;
-      return { processorMs: net('processorMs'), bytes: net('bytes') };
-    };
+    const forEachEdit = (nth: number) => netSpent(busy, idle, nth, edits);
     return { phone: forEachEdit(0), typist: forEachEdit(1), projector: forEachEdit(2) };
   } finally {
     await browser.close();
   }
-}
-
-/** Of each page's whole process, so WebRTC's threads count. Bytes include SCTP and DTLS. */
-async function spentBy(pages: readonly Page[], meanwhile: () => Promise<unknown>) {
-  const clocks = await Promise.all(pages.map(processorClockOf));
-  const readClocks = () => Promise.all(clocks.map((read) => read()));
-  const readBytes = () => Promise.all(pages.map((page) => page.evaluate(receivedBytes)));
-  // Counting the bytes takes time, too, so it's outside.
-  const [bytesBefore, msBefore, startedAt] = [await readBytes(), await readClocks(), performance.now()];
-  await meanwhile();
-  const [lastedMs, msAfter, bytesAfter] = [performance.now() - startedAt, await readClocks(), await readBytes()];
-  const byPage = pages.map((_, nth): Spent => ({
-    processorMs: msAfter[nth]! - msBefore[nth]!,
-    bytes: bytesAfter[nth]! - bytesBefore[nth]!,
-  }));
-  return { lastedMs, byPage };
-}
-
-async function processorClockOf(page: Page): Promise<() => Promise<number>> {
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Performance.enable');
-  return async () =>
-    1_000 * (await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ProcessTime')!.value;
-}
-
-/** Runs in the page, before its own code. */
-function rememberConnections(): void {
-  window.connections = [];
-  window.RTCPeerConnection = class extends RTCPeerConnection {
-    constructor(configuration?: RTCConfiguration) {
-      super(configuration);
-      window.connections!.push(this);
-    }
-  };
-}
-
-/** Runs in the page. */
-async function receivedBytes(): Promise<number> {
-  let sum = 0;
-  for (const connection of (window.connections ?? []).filter(({ connectionState }) => connectionState === 'connected'))
-    (await connection.getStats()).forEach((stats: RTCTransportStats) => {
-      if (stats.type === 'transport') sum += stats.bytesReceived ?? 0;
-    });
-  return sum;
 }
 
 /** Runs in the page. @param turn where in each period this typist comes, from 0 to 1 */

@@ -14,11 +14,15 @@ export interface Row {
 }
 
 /**
- * Limits for the ratio, because machines differ. `within` is how far it may be from 1. `under` limits our own
+ * Limits for the ratio, because machines differ. `within` is how far it may be from 1. `under` and `over` limit our own
  * value instead, for anything that a person waits for: there, only the machine in front of them counts.
  */
 export type Bar =
-  { readonly atLeast: number } | { readonly atMost: number } | { readonly within: number } | { readonly under: number };
+  | { readonly atLeast: number }
+  | { readonly atMost: number }
+  | { readonly within: number }
+  | { readonly under: number }
+  | { readonly over: number };
 
 /** What a file `*.bench.ts` exports. */
 export interface Section {
@@ -59,6 +63,7 @@ export function compare(
 function keeps(value: number, ratio: number, bar: Bar | null): boolean {
   if (bar === null) return true;
   if ('under' in bar) return value < bar.under;
+  if ('over' in bar) return value > bar.over;
   if ('within' in bar) return Math.abs(ratio - 1) <= bar.within;
   return 'atLeast' in bar ? ratio >= bar.atLeast : ratio <= bar.atMost;
 }

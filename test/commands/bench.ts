@@ -96,6 +96,7 @@ function number(value: number): string {
 
 function barText(bar: Bar, unit: string): string {
   if ('under' in bar) return `< ${number(bar.under)} ${unit}`;
+  if ('over' in bar) return `> ${number(bar.over)} ${unit}`;
   if ('within' in bar) return `1 ± ${bar.within}`;
   return 'atLeast' in bar ? `≥ ${bar.atLeast}` : `≤ ${bar.atMost}`;
 }

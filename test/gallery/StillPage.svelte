@@ -1,5 +1,6 @@
 <script lang="ts">
   import OwnActivity from '#client/pages/student/lab/OwnActivity.svelte';
+  import OwnLive from '#client/pages/student/live/OwnLive.svelte';
   import StudentPage from '#client/pages/student/StudentPage.svelte';
   import OwnServiceView from '#client/pages/student/service-views/OwnServiceView.svelte';
   import TeacherPage from '#client/pages/teacher/TeacherPage.svelte';
@@ -39,6 +40,8 @@
   {#snippet lab()}
     {#if snapshot.activity}
       <OwnActivity activity={snapshot.activity} actions={studentActions} server={snapshot.server} />
+    {:else if snapshot.live}
+      <OwnLive view={snapshot.live} {snapshot} actions={studentActions} />
     {:else}
       <OwnServiceView {snapshot} actions={studentActions} />
     {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { CHAPTERS, variantLabsOf } from '#src/course/contents.ts';
-  import { type LabPage, matchingTerms } from '#src/course/handbook/page.ts';
+  import { type LabPage, LIVE_PAGE, matchingTerms } from '#src/course/handbook/page.ts';
   import { TERM_PAGE } from '#src/course/handbook/term.ts';
   import { site } from '../../route.ts';
   import { FRAMES } from '../../views/slides/layout/panels.ts';
@@ -31,7 +31,9 @@
   <p>
     In a lab, each student’s phone is a node. The class votes on a question, plays a round, and gets slides that explain
     what it has just done. You only press Next. Here is a page to prepare each lab from, and
-    <a href={site.handbook(TERM_PAGE)}>a term of twelve weeks</a> that puts them in order.
+    <a href={site.handbook(TERM_PAGE)}>a term of twelve weeks</a> that puts them in order. In
+    <a href={site.handbook(LIVE_PAGE)}>the live class</a>, there’s no script: you and your students break one running
+    system.
   </p>
   <div class="stack on-screen" role="search">
     <label for="query"><b>What do you want to teach?</b></label>

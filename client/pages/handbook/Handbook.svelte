@@ -1,12 +1,13 @@
 <script lang="ts">
   import { LABS } from '#src/course/contents.ts';
-  import { loadAllPages } from '#src/course/handbook/page.ts';
+  import { LIVE_PAGE, loadAllPages } from '#src/course/handbook/page.ts';
   import { TERM_PAGE } from '#src/course/handbook/term.ts';
   import { site } from '../../route.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import PageHeader from '../../views/page/PageHeader.svelte';
   import Contents from './Contents.svelte';
   import LabPage from './LabPage.svelte';
+  import LivePage from './LivePage.svelte';
   import Term from './Term.svelte';
 
   /** The frame around each page of the handbook. `name` is from the address, and empty for the front page. */
@@ -19,6 +20,7 @@
 <main class="handbook">
   <nav class="links on-screen" aria-label="The handbook">
     <a href={site.home}>Home</a>
+    <a href={site.handbook(LIVE_PAGE)}>The live class</a>
     <a href={site.handbook()}>All labs</a>
     <a href={site.handbook(TERM_PAGE)}>Twelve weeks</a>
   </nav>
@@ -28,6 +30,8 @@
     <Boundary what="this page">
       {#if 'default' in loaded}
         <LabPage lab={loaded.default} />
+      {:else if name === LIVE_PAGE}
+        <LivePage pages={loaded} />
       {:else if name === TERM_PAGE}
         <Term pages={loaded} />
       {:else}

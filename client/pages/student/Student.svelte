@@ -23,6 +23,7 @@
 
   const activity = $derived(session.snapshot.activity);
   const exercise = $derived(session.snapshot.exercise);
+  const live = $derived(session.snapshot.live);
   /** The service that the teacher has put on the students' pages, if any. */
   const service = $derived(exercise ? null : session.snapshot.watching);
   /** An activity begins with a question: students answer it ('ask'), and then see how the class did ('answers'). */
@@ -48,6 +49,12 @@
         props={{ activity, actions: session, server: session.snapshot.server }}
       />
     {/if}
+  {:else if live}
+    <LazyComponent
+      what="the live class"
+      from={() => import('./live/OwnLive.svelte')}
+      props={{ view: live, snapshot: session.snapshot, actions: session }}
+    />
   {:else if exercise}
     <LazyComponent what="the exercise" from={() => import('../../views/Exercise.svelte')} props={{ exercise }} />
   {:else if service}

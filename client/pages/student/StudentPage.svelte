@@ -25,24 +25,6 @@
   );
   /** Whether this tab is out of the room because another tab has taken over its node. */
   const isSuperseded = $derived(snapshot.phase.status === 'out' && snapshot.phase.code === 'superseded');
-
-  const SHORTCUTS = [
-    { key: 'P', action: 'pull the plug, or put it back' },
-    { key: 'L', action: 'what the class does together, and back to your node' },
-    { key: '?', action: 'this help' },
-    { key: 'Esc', action: 'close it, or leave a field as it was' },
-  ];
-  /** The states of a node whose symbols the help explains. */
-  const LEGEND_STATES = [
-    'joined',
-    'joining',
-    'suspected',
-    'dead',
-    'isolated',
-    'unplugged',
-    'paused',
-    'crashed',
-  ] as const;
 </script>
 
 <svelte:window onkeydown={(event) => pageState.onKeydown(event)} />
@@ -58,14 +40,8 @@
   {#if pageState.helpOpen}
     <LazyComponent
       what="the help"
-      from={() => import('../../views/page/Help.svelte')}
-      props={{
-        keys: SHORTCUTS,
-        looks: LEGEND_STATES,
-        intro:
-          'This tab is a node. It talks straight to the other tabs of your class, and shows what it knows of them: not the truth, only what has reached it.',
-        onclose: () => (pageState.helpOpen = false),
-      }}
+      from={() => import('./StudentHelp.svelte')}
+      props={{ onclose: () => (pageState.helpOpen = false) }}
     />
   {/if}
 {:else}

@@ -59,8 +59,9 @@
   });
   /** Null while the class does nothing together. */
   const labPartTitle = $derived.by(() => {
-    const { activity, exercise, watching: service } = snapshot;
+    const { activity, live, exercise, watching: service } = snapshot;
     if (activity) return 'Lab';
+    if (live) return 'Live';
     return exercise ? 'Exercise' : service && SERVICE_TITLES[service];
   });
   /** Changes with the activity's phase, the exercise or the service. Each change brings up the part 'lab'. */

@@ -45,8 +45,8 @@ export class StudentPageState {
 
   /** Switches between the parts 'lab' and 'me', if the class is doing something together. */
   toggleLab(): void {
-    const { activity, exercise, watching: service } = this.#snapshot();
-    if (!(activity ?? exercise ?? service)) return;
+    const { activity, live, exercise, watching: service } = this.#snapshot();
+    if (!(activity ?? live ?? exercise ?? service)) return;
     this.part = this.part === 'lab' ? 'me' : 'lab';
   }
 

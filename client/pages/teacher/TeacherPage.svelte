@@ -63,7 +63,7 @@
     () => props.snapshot,
   );
   pageState.start();
-  const { activity, plan } = $derived(snapshot);
+  const { activity, live, plan } = $derived(snapshot);
   /** The students' names and words that the teacher has hidden. `setHidden` puts them in Svelte's context. */
   const { hidden } = $derived(snapshot.roomState.choices);
   setHidden(() => hidden);
@@ -72,6 +72,7 @@
   /** The puzzle or the example of merging edits that is open. Another view hides it on this page. */
   const exercise = $derived(pageState.view ? null : snapshot.exercise);
   const loadExercise = () => import('../../views/Exercise.svelte');
+  const loadLiveClass = () => import('./live/LiveClass.svelte');
   const loadPlanPanel = () => import('./plan/PlanPanel.svelte');
   const offline = $derived(snapshot.server !== 'connected');
   const hasWrongKey = $derived(snapshot.phase.status === 'refused' && snapshot.phase.code === 'wrong-key');
@@ -128,6 +129,7 @@
       key: key.toUpperCase(),
       action: `look at ${title}, or at the picture`,
     })),
+    { key: 'G, K, M, E', action: 'in the live class: the lenses Gossip, Clocks, Merge and Leader' },
     { key: 'A', action: 'who wrote these words, and hide them; ← and → go to other words' },
     { key: 'D', action: 'in free play: draw all links, or only the faulty ones' },
     { key: 'V', action: 'select: nodes, links; drag a node and it stays there' },
@@ -198,6 +200,16 @@
   {#if exercise}<LazyComponent what="this step" from={loadExercise} props={{ exercise }} />{/if}
 {/snippet}
 
+{#snippet liveView()}
+  {#if live}
+    <LazyComponent
+      what="the live class"
+      from={loadLiveClass}
+      props={{ view: live, snapshot, actions, nameOf, areToolsFadedOut }}
+    />
+  {/if}
+{/snippet}
+
 {#snippet serviceView()}
   {#if service}
     <LazyComponent
@@ -245,7 +257,7 @@
     explanation="Another tab or computer was leading it, and may still reconnect. If it doesn’t, this tab takes over. You needn’t do anything."
   />
 {:else if snapshot.phase.status === 'inside'}
-  <div class="room-layout" class:presenting={isPresenting} class:tools-away={areToolsFadedOut}>
+  <div class="room-layout" class:presenting={isPresenting} class:tools-away={areToolsFadedOut} class:live>
     <div class="header tool">
       <PageHeader
         code={snapshot.code}
@@ -269,7 +281,7 @@
             >{snapshot.nodes.length - asleepCount} here, {asleepCount} asleep</span
           >{/if}
         {#snippet navigation()}
-          {#if snapshot.nodes.length > 0}
+          {#if snapshot.nodes.length > 0 && !live}
             <Choice
               label="What the stage shows"
               options={VIEW_OPTIONS}
@@ -299,10 +311,20 @@
           {toolbar}
           hasDiagram={!isPresenting || activity === null || cover.isHidden}
           view={pageState.view === null ? null : view}
-          cover={cover.isShown ? slide : exercise ? exerciseView : !hasNodes ? emptyRoom : service ? serviceView : null}
+          cover={live
+            ? liveView
+            : cover.isShown
+              ? slide
+              : exercise
+                ? exerciseView
+                : !hasNodes
+                  ? emptyRoom
+                  : service
+                    ? serviceView
+                    : null}
         />
       </Boundary>
-      {#if (!service && !exercise) || activity || pageState.panel !== 'lab' || pageState.selection.current.kind !== 'nothing'}
+      {#if (!service && !exercise && !live) || activity || pageState.panel !== 'lab' || pageState.selection.current.kind !== 'nothing'}
         <aside class="tool">
           {#if pageState.selection.current.kind !== 'nothing'}
             <Boundary what="the selection">
@@ -487,6 +509,15 @@
 
   .tools-away:has(:global(.slide)) aside {
     top: 57px;
+  }
+
+  /* The live class's faces are clicked, so they mustn't move when the tools come. Its bar has what the header offers. */
+  .live.presenting .header {
+    display: none;
+  }
+
+  .live.presenting {
+    grid-template-rows: auto minmax(0, 1fr);
   }
 
   .sleepers {

@@ -4,6 +4,7 @@
 
 import { LABS } from '#src/course/contents.ts';
 import { SERVICE_TITLES, SERVICES, type Service } from '#src/room/protocol-options.ts';
+import { LENSES } from '#src/room/live/live-class.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { moveOfKind, type Press } from '#src/lesson/lead/press.ts';
 import { currentItemOf } from '#src/lesson/plan/plan.ts';
@@ -17,6 +18,7 @@ import { NetworkTools, type Tool, TOOLS } from './network/network-tools.svelte.t
 import { Presenter } from './presenting/presenter.svelte.ts';
 import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
 
+const LENS_KEYS = { gossip: 'g', clocks: 'k', merge: 'm', leader: 'e' };
 const SERVICE_KEYS = { gossip: 'g', clocks: 'k', leader: 'e', board: 'm' };
 
 /** What the stage can show in place of the picture of the mesh, each with its keyboard shortcut. */
@@ -56,8 +58,8 @@ export class TeacherPageState extends StageState {
   readonly #isWide = new MediaQuery('min-width: 900px');
   /** A lab or a lesson plan runs, so the stage takes the whole width, and the teacher's tools may fade out. */
   readonly isPresenting = $derived.by(() => {
-    const { activity, roomState } = this.#snapshot();
-    const isRunning = activity !== null || currentItemOf(roomState) !== null;
+    const { activity, live, roomState } = this.#snapshot();
+    const isRunning = activity !== null || live !== null || currentItemOf(roomState) !== null;
     return (isRunning || this.cover.isShown) && this.#isWide.current && !this.presenter.areToolsPinned;
   });
   /** Whether the teacher's tools have faded out. They stay while one of them is in use. */
@@ -133,8 +135,11 @@ export class TeacherPageState extends StageState {
     // The stage switches to each new item of the plan, whatever the teacher was looking at.
     $effect(() => {
       if (itemIndex === -1) this.panel = 'plan';
-      else if (itemIndex !== undefined) untrack(() => this.#clearStageForPlanItem(followedService));
+      else if (itemIndex !== undefined) untrack(() => this.#clearStage(followedService));
     });
+    // The live class has tools of its own.
+    const isLive = $derived(this.#snapshot().live !== null);
+    $effect(() => void (isLive && untrack(() => this.#clearStage(null))));
     // Speaker's notes that were opened for one plan mustn't stay open on the projector for the next.
     const hasPlan = $derived(itemIndex !== undefined);
     $effect(() => {
@@ -184,7 +189,7 @@ export class TeacherPageState extends StageState {
     void this.#actions().press(move);
   }
 
-  #clearStageForPlanItem(service: Service | null): void {
+  #clearStage(service: Service | null): void {
     this.view = service;
     this.qrOpen = false;
     this.resetTools();
@@ -237,6 +242,7 @@ export class TeacherPageState extends StageState {
     if (this.qrOpen && event.key.toLowerCase() === 'q') this.qrOpen = false;
     const key = shortcut(event);
     if (key === null) return;
+    if (this.#snapshot().live && this.#handleLiveKey(key)) return event.preventDefault();
     const tool = TOOLS.find((each) => each.key === key.toUpperCase())?.tool;
     const view = VIEWS.find((each) => each.key === key);
     if (tool !== undefined) this.pickTool(isConnected ? tool : 'select');
@@ -253,6 +259,14 @@ export class TeacherPageState extends StageState {
     else if (key === 'Escape') this.#escape();
     else return;
     event.preventDefault();
+  }
+
+  /** The keys of the other views and tools do nothing in the live class. Returns false for those that work everywhere. */
+  #handleLiveKey(key: string): boolean {
+    const lens = LENSES.find((name) => LENS_KEYS[name] === key);
+    if (lens) this.press({ do: 'change live class', change: { do: 'set', settings: { lens } } });
+    else if (key === 'h') this.press({ do: 'change live class', change: { do: 'heal' } });
+    return /^[a-z]$/.test(key) && !'acpq'.includes(key);
   }
 
   /** Handles a key of the lesson's bar. Returns whether it has done so. */

@@ -268,6 +268,11 @@ export class Observer {
     return teams.every((team) => team.every((a) => team.every((b) => isOpen(a, b))));
   }
 
+  /** Whether one node's last report says that its link to the other is cut, whoever has cut it. */
+  reportsCut(from: NodeId, to: NodeId): boolean {
+    return this.#linkReport(from, to)?.link === 'cut';
+  }
+
   /** The listener gets every event, and replaces any earlier listener. */
   setEventListener(listener: (event: TraceEvent) => void): void {
     this.#eventListener = listener;

@@ -21,6 +21,8 @@ import { firstOffered, type Offers } from '#src/lesson/lab-kit/class-play.ts';
 export interface StudentScreen {
   /** The demonstration that the page shows, such as gossip. Null if there is none, or a lab or an exercise hides it. */
   readonly watching: Service | null;
+  /** Null unless the live class is on. `offers` are the things to add, and the neighbours are those with an open link. */
+  readonly live: { readonly offers: readonly string[]; readonly neighbourIds: readonly NodeId[] } | null;
   /** The open question, which `round` identifies. `right` lists its right answers, if the node knows any. */
   readonly question: {
     readonly round: number;
@@ -61,6 +63,8 @@ export interface PhoneUser {
   edit(action: BoardAction): void;
   startRumour(text: string): void;
   sendNote(text: string, to: NodeId): void;
+  addThing(name: string): void;
+  setCut(id: NodeId, isCut: boolean): void;
   pullPlug(id: NodeId): void;
   sleep(): void;
   wake(): void;
@@ -88,6 +92,10 @@ export const PAUSES_MS = {
   /** Long enough for a rumour to reach everybody, and for a real student to start the next. */
   betweenRumours: [25_000, 35_000],
   betweenNotes: [2_000, 5_000],
+  /** For the whole class. Most things have crossed it before the next one comes. */
+  betweenThings: [2_500, 5_000],
+  betweenCuts: [30_000, 50_000],
+  beforeMending: [10_000, 15_000],
   betweenPulls: [20_000, 40_000],
   awake: [25_000, 120_000],
   /** Shorter than the 45 seconds after which the server gives up on a silent tab. */
@@ -156,7 +164,7 @@ export function startStudentRoutines(
 
 /** Starts the routines in which one student at a time acts for the whole class. Returns a function that stops them. */
 export function startTakingTurns(students: () => readonly PhoneUser[], random: Random, timers: Timers): Cancel {
-  const cancels = [gossiping, passingNotes, pullingPlugs].map((routine, nth) =>
+  const cancels = [gossiping, passingNotes, pullingPlugs, addingThings, cuttingLinks].map((routine, nth) =>
     runRoutine(routine(students, random.fork(`class ${nth}`)), timers),
   );
   return () => cancels.forEach((cancel) => cancel());
@@ -340,6 +348,34 @@ function* passingNotes(students: () => readonly PhoneUser[], random: Random): Ro
   }
 }
 
+const isLinkedLive = ({ live }: StudentScreen) => live !== null && live.neighbourIds.length > 0;
+
+function* addingThings(students: () => readonly PhoneUser[], random: Random): Routine {
+  for (;;) {
+    const { student, screen } = yield* until(() => pickStudent(students(), isLinkedLive, random));
+    student.addThing(oneOf(screen.live!.offers, random));
+    yield randomPauseMs(PAUSES_MS.betweenThings, random);
+  }
+}
+
+/** Cuts one link between simulated students at a time, and mends it again. It's never a node's last one. */
+function* cuttingLinks(students: () => readonly PhoneUser[], random: Random): Routine {
+  const hasSpareLink = (screen: StudentScreen | null) => (screen?.live?.neighbourIds.length ?? 0) > 1;
+  for (;;) {
+    yield* until(() => pickStudent(students(), hasSpareLink, random));
+    yield randomPauseMs(PAUSES_MS.betweenCuts, random);
+    const cutter = pickStudent(students(), hasSpareLink, random);
+    const other = students().find(
+      (each) => cutter?.screen.live!.neighbourIds.includes(each.id) && hasSpareLink(each.screen()),
+    );
+    if (!cutter || !other) continue;
+    cutter.student.setCut(other.id, true);
+    yield randomPauseMs(PAUSES_MS.beforeMending, random);
+    yield* until(() => cutter.student.screen() !== null || !students().includes(cutter.student));
+    cutter.student.setCut(other.id, false);
+  }
+}
+
 /**
  * Pulls the plug of another simulated student, preferably the leader's. It waits until no plug is out, because only a
  * few may be out at once, and those are left to real students.
@@ -351,7 +387,9 @@ function* pullingPlugs(students: () => readonly PhoneUser[], random: Random): Ro
     yield randomPauseMs(PAUSES_MS.betweenPulls, random);
     const puller = pickStudent(students(), mayPull, random);
     if (puller === null) continue;
-    const victims = students().filter((each) => each !== puller.student && each.screen() !== null);
+    const isOffered = ({ id }: PhoneUser) =>
+      id === puller.screen.leader || (puller.screen.live?.neighbourIds.includes(id) ?? true);
+    const victims = students().filter((each) => each !== puller.student && each.screen() !== null && isOffered(each));
     const victim = victims.find(({ id }) => id === puller.screen.leader) ?? shuffled(victims, random.next)[0];
     if (victim) puller.student.pullPlug(victim.id);
   }

@@ -23,12 +23,14 @@ export abstract class NodeUser {
     // document that the class shares.
     const { roomConnection, teacherOrders, lifecycle, choices, activity, board, rumour, loadedConsensus } = this.node;
     if (roomConnection.phase.status !== 'inside' || lifecycle.state !== 'up') return null;
+    const { live } = this.node;
     const { roomState, mesh } = roomConnection;
     const { rules } = teacherOrders.roomState;
     const otherNodes = () => mesh.members().filter(({ role }) => role === 'node');
     const [round, step] = [labOf(roomState.lesson)?.classRound, activity?.classStep];
     return {
       watching: choices.watching ?? null,
+      live: choices.live && live ? { offers: live.list.offers, neighbourIds: this.node.transport.neighbours() } : null,
       question: activity?.openQuestion() ?? null,
       boardEdition: round ? null : (board?.edition ?? null),
       classStep:
@@ -54,7 +56,7 @@ export abstract class NodeUser {
         return rules.some(({ from, cut, loss }) => from === mesh.self && (cut === true || loss === 1));
       },
       get leader() {
-        return loadedConsensus?.elections.state().leader ?? null;
+        return (choices.live ? live?.leader : loadedConsensus?.elections.state().leader) ?? null;
       },
       get otherNodeIds() {
         return otherNodes().map(({ id }) => id);
@@ -95,6 +97,14 @@ export abstract class NodeUser {
 
   sendNote(text: string, to: NodeId): void {
     this.node.sendNote(text, to);
+  }
+
+  addThing(name: string): void {
+    this.node.live?.list.tap(name);
+  }
+
+  setCut(id: NodeId, isCut: boolean): void {
+    this.node.studentFaults.setCut(id, isCut);
   }
 
   pullPlug(id: NodeId): void {

@@ -7,6 +7,7 @@ import type { ReconfigurableRaft } from '#src/protocols/raft/reconfigurable-raft
 import type { CodeProblem } from '../../sandbox/requests.ts';
 import type { BoardTab, TabBoard } from './board/tab-board.ts';
 import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
+import type { TabLive } from './live/tab-live.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { ActivityTab, TabActivity } from './tab-activity.ts';
 import { labOf } from '#src/room/lesson.ts';
@@ -18,14 +19,15 @@ interface ProtocolTab extends ActivityTab, Pick<BoardTab, 'choices' | 'activity'
 
 /**
  * The protocols that a tab only downloads when they're needed, to keep its first download small: the document that the
- * class shares (`board`), Raft and its store (`elections`), the spreading of rumours (`epidemic`), and the open lab or
- * question (`activity`). `choices` are the options that the teacher has set for the room.
+ * class shares (`board`), Raft and its store (`elections`), the spreading of rumours (`epidemic`), the open lab or
+ * question (`activity`), and the live class (`live`). `choices` are the options that the teacher has set for the room.
  */
 export class OptionalProtocols {
   readonly board: LazyProtocol<TabBoard>;
   readonly elections: LazyProtocol<typeof addConsensus>;
   readonly epidemic: LazyProtocol<typeof epidemic>;
   readonly activity: LazyProtocol<TabActivity>;
+  readonly live: LazyProtocol<TabLive>;
   #tab: ProtocolTab;
   /** The Raft that this incarnation runs. `code` is a student's implementation, or null for the built-in one. */
   #raft: { readonly node: Node; readonly code: string | null; end: () => void } | null = null;
@@ -80,6 +82,18 @@ export class OptionalProtocols {
       },
       (activity) => activity.onNodeStart(),
     );
+    this.live = new LazyProtocol(
+      tab,
+      async () => {
+        const [{ TabLive }, tabBoard] = await Promise.all([
+          import('./live/tab-live.ts'),
+          this.board.fetch(),
+          tab.roomConnection.identityHolder.loadMacs(),
+        ]);
+        return new TabLive(tab, tabBoard);
+      },
+      (live, node) => live.addTo(node),
+    );
   }
 
   get currentEpidemic(): Epidemic | null {
@@ -88,8 +102,8 @@ export class OptionalProtocols {
 
   /** A new incarnation starts with everything that has been loaded. */
   addTo(node: Node, protocols: NodeProtocols): void {
-    const { board, elections, epidemic, activity } = this;
-    for (const protocol of [board, elections, epidemic, activity]) protocol.addTo(node, protocols);
+    const { board, elections, epidemic, activity, live } = this;
+    for (const protocol of [board, elections, epidemic, activity, live]) protocol.addTo(node, protocols);
   }
 
   /** Loads a protocol that neighbours are using, or that the node's disk has data of. */
@@ -104,10 +118,12 @@ export class OptionalProtocols {
    * the demonstration that the teacher has put on the phones.
    */
   applyOptions(choices: NodeOptions): void {
-    const { election, raft, watching } = choices;
+    const { election, raft, watching, live } = choices;
     if (watching === 'gossip') this.epidemic.loadInBackground();
     const epidemic = this.currentEpidemic;
     if (epidemic) this.#tab.node?.dispatch(() => epidemic.setOptions(choices));
+    if (live) this.live.loadInBackground();
+    this.live.loaded?.applyOptions();
     if (watching === 'board') {
       this.board.loadInBackground();
       // A class lab goes in steps that the class waits for, so each is drawn at once.

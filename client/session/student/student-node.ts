@@ -21,6 +21,7 @@ import { trueTime } from '../../platform/time/true-time.ts';
 import { byName } from '#src/room/identity/by-name.ts';
 import type { Device } from '../connection/device.ts';
 import type { TabBoard } from './board/tab-board.ts';
+import type { TabLive } from './live/tab-live.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
 import { OptionalProtocols } from './optional-protocols.ts';
 import { viewPeer, type PeerView } from './snapshot/peer-view.ts';
@@ -255,6 +256,15 @@ export class StudentNode {
   /** Runs the lab or question that the teacher has opened. Null until its code has loaded. */
   get activity(): TabActivity | null {
     return this.#optionalProtocols.activity.loaded;
+  }
+
+  /** Runs the live class's list and election. Null until that code has loaded. */
+  get live(): TabLive | null {
+    return this.#optionalProtocols.live.loaded;
+  }
+
+  fetchLive(): Promise<TabLive> {
+    return this.#optionalProtocols.live.fetch();
   }
 
   /** Runs the board, a document that the whole class edits. Null until this tab has loaded its code. */

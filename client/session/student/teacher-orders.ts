@@ -1,5 +1,6 @@
 import { faultsOf } from '#src/room/faults.ts';
-import { labOf, serviceOf } from '#src/room/lesson.ts';
+import { labOf, liveOf, serviceOf } from '#src/room/lesson.ts';
+import { hopsOf } from '#src/room/live/hops.ts';
 import type { OrderRefusal } from '#src/room/order-refusals.ts';
 import { type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { NodeOrder, NodeCondition } from '#src/node/network/node-condition.ts';
@@ -67,17 +68,21 @@ export class TeacherOrders {
     const { transport, lifecycle } = this.#tab;
     const roomState = { ...sharedState, ...faultsOf(sharedState, transport.self) };
     const { version, rules, lesson, title, at } = roomState;
-    const lab = labOf(lesson);
+    const [lab, live] = [labOf(lesson), liveOf(lesson)];
     // The transport refuses a state that isn't newer than the one it has.
     if (!transport.apply({ ...roomState, rules: [...rules, ...(lab?.links ?? [])] })) return;
     const isNoticeable = title !== this.roomState.title || at !== this.roomState.at;
     this.roomState = roomState;
+    const hops = live && hopsOf(live, transport.self);
+    const labTeams = lab && !lab.playsOverOverlay ? [...lab.groups, ...lab.teams] : [];
     this.options = {
       ...roomState.choices,
       watching: serviceOf(lesson.activity),
-      teams: lab && !lab.playsOverOverlay ? [...lab.groups, ...lab.teams] : [],
+      live,
+      teams: hops ? [[transport.self, ...hops.keys()]] : labTeams,
       keepsLinks: lab?.phase === 'play' && lab.playsOverOverlay,
     };
+    transport.restrictTo(hops);
     const { wallOffsetMs = 0, driftPpm = 0 } = this.condition;
     lifecycle.wallClock.setOffset(wallOffsetMs);
     if (driftPpm !== lifecycle.wallClock.driftPpm) lifecycle.drift(driftPpm);

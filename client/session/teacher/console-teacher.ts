@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { CHAPTERS } from '#src/course/contents.ts';
-import { flagField, type LinkRule } from '#src/node/network/link-rule.ts';
+import type { LinkRule } from '#src/node/network/link-rule.ts';
+import { flagField } from '#src/node/network/link-rule-schema.ts';
 import type { RoomChange } from '#src/room/room-state.ts';
 import {
   type NodeOrder,
@@ -9,7 +10,9 @@ import {
   nodeConditionSchema,
 } from '#src/node/network/node-condition.ts';
 import { teacherRulesOf } from '#src/room/faults.ts';
-import { serviceOf } from '#src/room/lesson.ts';
+import { liveOf, serviceOf } from '#src/room/lesson.ts';
+import type { LiveClass } from '#src/room/live/live-class.ts';
+import { rowsOf } from '#src/room/live/seating.ts';
 import { type Service, SERVICES, type SomeOptions } from '#src/room/protocol-options.ts';
 import { planOf } from '#src/lesson/plan/plan.ts';
 import { hideAuthor, showAuthor } from '#src/room/hiding.ts';
@@ -61,6 +64,16 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
     if (serviceOf(activity) === service) return;
     if (service === null) return lesson.perform('close');
     await lesson.perform(service === 'board' ? { do: 'open free board' } : { do: 'open', item: { watch: service } });
+  }
+
+  /** Returns the live class, or null if it isn't on. With settings, it changes those first, and returns a promise. */
+  function live(): LiveAsJson;
+  function live(settings: Partial<Pick<LiveClass, 'lens' | 'hopMs'>>): Promise<LiveAsJson>;
+  function live(settings?: Partial<Pick<LiveClass, 'lens' | 'hopMs'>>): LiveAsJson | Promise<LiveAsJson> {
+    if (settings === undefined) return liveAsJson(liveOf(observer.roomState.lesson));
+    return lessonLoaded
+      .then((lesson) => lesson.perform({ do: 'change live class', change: { do: 'set', settings } }))
+      .then(() => live());
   }
 
   return {
@@ -145,9 +158,12 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
       /** Resolves once the question is asked, and the simulated students that the lab needs are here. */
       open: async (name: string, settings: { readonly [setting: string]: Json } = {}) => {
         const lesson = await lessonLoaded;
-        await lesson.perform({ do: 'open', item: { lab: name, settings } });
+        await lesson.perform(
+          name === 'live' ? { do: 'open live class' } : { do: 'open', item: { lab: name, settings } },
+        );
         await lesson.simulatedSettled();
       },
+      live,
       /** Returns the plan (the lesson's list of labs and questions) and the position in it. An argument sets a plan. */
       plan: async (input?: unknown) => {
         const lesson = await lessonLoaded;
@@ -248,6 +264,19 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
         };
       },
     },
+  };
+}
+
+type LiveAsJson = ReturnType<typeof liveAsJson>;
+
+function liveAsJson(live: LiveClass | null) {
+  if (live === null) return null;
+  const { seats, links, hopMs, lens } = live;
+  return {
+    seats: rowsOf(seats.length).map((row) => row.map((seat) => seats[seat]!.id)),
+    links: links.flatMap(({ ends, state }) => (state === 'open' ? [ends] : [])),
+    hopMs,
+    lens,
   };
 }
 

@@ -10,6 +10,7 @@ import type { ServerStatus, JoinPhase } from '../connection/room-connection.ts';
 import type { SimulatedSettings } from '../simulated/settings.ts';
 import type { Controls, Press } from '#src/lesson/lead/press.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
 import type { Plan } from '#src/lesson/plan/plan.ts';
 import type { Exercise } from '#src/room/activity/activity.ts';
 import type { Service } from '#src/room/protocol-options.ts';
@@ -28,9 +29,11 @@ export interface Screen {
   /** The service of free play or, in a class lab, the board. */
   readonly service: Service | null;
   readonly exercise: Exercise | null;
+  /** Null also while the live class's code is loading. */
+  readonly live: LiveView | null;
 }
 
-export const NO_SCREEN: Screen = { activity: null, service: null, exercise: null };
+export const NO_SCREEN: Screen = { activity: null, service: null, exercise: null, live: null };
 
 /** Which page leads the lesson. `silent` is another page that doesn't answer, and `awaited` one that may be reconnecting. */
 export type LeadPlace = 'here' | 'elsewhere' | 'silent' | 'awaited' | 'unknown';

@@ -10,6 +10,7 @@ const LOOKS: ReadonlyMap<string, ProtocolLook> = new Map([
   ['gossip', { name: 'broadcasts', color: 'var(--hue-blue)' }],
   ['epidemic', { name: 'rumours', color: 'var(--text)' }],
   ['election', { name: 'elections', color: 'var(--hue-amber)' }],
+  ['grid-raft', { name: 'the live class’s election', color: 'var(--hue-amber)' }],
   ['board', { name: 'board', color: 'var(--text)' }],
   ['membership', { name: 'heartbeats', color: 'var(--hue-green)' }],
   // Keeps each node's partial view: its few neighbours in a large class.

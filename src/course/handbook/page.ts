@@ -5,6 +5,9 @@ import { LABS } from '../contents.ts';
 import { HANDBOOK } from './entries.ts';
 import { questionOf } from './sample-question.ts';
 
+/** The name of the live class's page in the handbook. */
+export const LIVE_PAGE = 'live';
+
 /** A lab's page: its entry, and all that can be read from the lab itself. */
 export function pageOf(lab: AnyLab) {
   const { name, title, explanation } = lab;

@@ -1,6 +1,6 @@
 import type { Activity } from '../../room/activity/activity.ts';
 import { showsResult } from '../../room/audience.ts';
-import { labOf, type LessonChange } from '../../room/lesson.ts';
+import { labOf, liveOf, type LessonChange } from '../../room/lesson.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { areStudentsArriving, classMembers, isAttending, withPresence } from './presence.ts';
 import { type LeadState, type Observation, type Transition, transition, write } from './state.ts';
@@ -55,7 +55,8 @@ export function withObservation(before: LeadState, { presence, ...observed }: Ob
   const remembered = isWaking
     ? { ...before.attendance, absentSince: new Map(), simulatedSince: now }
     : before.attendance;
-  const attendance = withPresence(remembered, presence, labOf(room.lesson)?.groups.flat() ?? [], now);
+  const players = labOf(room.lesson)?.groups.flat() ?? liveOf(room.lesson)?.seats.map(({ id }) => id) ?? [];
+  const attendance = withPresence(remembered, presence, players, now);
   const { task } = before;
   const state: LeadState = {
     ...before,

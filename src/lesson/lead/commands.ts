@@ -13,6 +13,7 @@ import {
   withoutFaults,
   nextEdition,
 } from './opening.ts';
+import { changeLiveClass, openLiveClass } from './live.ts';
 import { beginEnding, sendOrders, withDefaultChoices } from './playing.ts';
 import type { Command } from './press.ts';
 import { answerCountsOf, shownSolution } from './question.ts';
@@ -31,6 +32,11 @@ export function runCommand(state: LeadState, command: Command): Transition {
       return write(state, { back: command.screens });
     case 'open':
       return openItem(state, command.item, null);
+    case 'open live class':
+      return activity?.kind === 'live' ? write(state, { back: 0 }) : openLiveClass(state);
+    case 'change live class':
+      if (activity?.kind !== 'live') return failure(state, 'no-lab: The live class isn’t open.');
+      return changeLiveClass(state, activity, command.change);
     case 'open free board':
       return replaceActivity(state, { kind: 'free play', id: nextActivityId(state), service: 'board' });
     case 'enter item': {

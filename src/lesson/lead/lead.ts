@@ -1,5 +1,6 @@
-import { labOf } from '../../room/lesson.ts';
+import { labOf, liveOf } from '../../room/lesson.ts';
 import { admitNewcomers, hasClassEnded, withObservation } from './class.ts';
+import { continueLiveClass } from './live.ts';
 import { onPress, withPosition } from './next-and-back.ts';
 import { giveUpSlowDownload, onLabLoaded } from './opening.ts';
 import { continuePlaying, onConcluded, sendOrders, withOrderAnswer } from './playing.ts';
@@ -57,6 +58,8 @@ function onTick(state: LeadState): Transition {
 function continueActivity(state: LeadState): Transition {
   const { room, openLab, task } = state;
   const [classLab, lab] = [runningClassLabOf(state), labOf(room.lesson)];
+  const live = liveOf(room.lesson);
+  if (live) return continueLiveClass(state, live);
   if (classLab) return continueClassRound(state, classLab);
   if (lab === null || openLab === null) return transition(state);
   if (task?.kind === 'starting') return continueStarting(state, openLab.lab);

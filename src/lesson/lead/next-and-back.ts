@@ -2,15 +2,18 @@ import { currentItemOf, type Item, planOf, titleOf, CLASS_LABS } from '../plan/p
 import { type LabActivity, lastSlideOf } from '../../room/activity/activity.ts';
 import { isSameJson } from '../../room/audience.ts';
 import { labOf } from '../../room/lesson.ts';
+import { LENS_TITLES, LENSES, type LiveClass } from '../../room/live/live-class.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { hasClassEnded, isAwaitingClass } from './class.ts';
 import { runCommand } from './commands.ts';
+import { isBroken } from './live.ts';
 import { availabilityOf } from './presence.ts';
 import {
   type Choice,
   type Command,
   type Controls,
   type Guard,
+  type LiveChange,
   type Move,
   type MoveKind,
   moveOfKind,
@@ -30,6 +33,7 @@ import { runningClassLabOf } from './class-play.ts';
  *     a lab         close the vote and show it ─► (its briefing) ─► start the round ─► (it ends by itself, or is cut short) ─► each slide of its result
  *     a question    close the vote and show it ─► show the solution
  *     a class lab   the same, but each step of its round takes a press, and so does healing its wall
+ *     the live class   under each lens: split the class ─► heal it ─► the next lens
  *     an example    merge its edits
  *     a puzzle, or free play, has no steps
  *
@@ -86,12 +90,24 @@ function nextInActivity(state: LeadState): Move | null {
   switch (activity?.kind) {
     case 'lab':
       return nextInLab(state, activity);
+    case 'live':
+      return nextInLiveClass(activity);
     case 'exercise':
       return activity.exercise.kind === 'example' ? move('merge', 'Merge', { do: 'merge example' }) : null;
     case 'free play':
     case undefined:
       return null;
   }
+}
+
+/** It only looks at the teacher's own faults, so no student changes what the next press will do. */
+function nextInLiveClass(live: LiveClass): Move | null {
+  const changing = (kind: MoveKind, label: string, change: LiveChange) =>
+    move(kind, label, { do: 'change live class', change });
+  if (isBroken(live)) return changing('heal', 'Heal', { do: 'heal' });
+  if (!live.hasHealed && live.seats.length > 1) return changing('split', 'Split the class', { do: 'split' });
+  const lens = LENSES[LENSES.indexOf(live.lens) + 1];
+  return lens ? changing('lens', LENS_TITLES[lens], { do: 'set', settings: { lens } }) : null;
 }
 
 function nextInLab(
@@ -131,7 +147,8 @@ function nextInLab(
   }
 }
 
-function nextActivity({ room, catalogue }: LeadState): Move | null {
+function nextActivity(state: LeadState): Move | null {
+  const { room, catalogue } = state;
   const { activity, planIndex } = room.lesson;
   const plan = planOf(room);
   if (activity?.kind === 'lab' && activity.classRound?.isInSeries) {
@@ -141,8 +158,10 @@ function nextActivity({ room, catalogue }: LeadState): Move | null {
   }
   if (plan !== null && planIndex < plan.steps.length) {
     const label = itemLabel(plan.steps[planIndex + 1], catalogue);
-    return move('step', label, { do: 'enter item', index: planIndex + 1 }, activity ? 'pause' : 'none');
+    const guard = activity?.kind === 'live' ? guardOfLeaving(state) : activity ? 'pause' : 'none';
+    return move('step', label, { do: 'enter item', index: planIndex + 1 }, guard);
   }
+  if (activity?.kind === 'live') return move('step', 'Finish', { do: 'close' }, guardOfLeaving(state));
   if (activity?.kind !== 'lab') return null;
   const course = catalogue.labs.filter(({ variantOf }) => variantOf === undefined);
   const current = catalogue.labs.find(({ name }) => name === activity.lab)?.variantOf ?? activity.lab;
@@ -171,6 +190,7 @@ function moreMoves(state: LeadState): Move[] {
   if (activity === null) return offered;
   if (activity.kind === 'free play' && activity.service === 'board')
     offered.push(leaving('class labs', 'The board’s labs', { do: 'open', item: { watch: 'board' } }));
+  if (activity.kind === 'live') return [...offered, leaving('close', 'Close', { do: 'close' })];
   if (activity.kind !== 'lab') return [...offered, leaving('close', 'Take it away', { do: 'close' })];
 
   const { phase, solution, slide } = activity;
@@ -189,7 +209,7 @@ function moreMoves(state: LeadState): Move[] {
 function guardOfLeaving({ room: { lesson } }: LeadState): Guard {
   const { activity } = lesson;
   if (activity?.kind === 'lab') return activity.phase === 'play' ? 'twice' : 'pause';
-  return 'none';
+  return activity?.kind === 'live' ? 'twice' : 'none';
 }
 
 function move(kind: MoveKind, label: string, command: Command, guard: Guard = 'pause'): Move {
@@ -201,7 +221,9 @@ export function onPress(before: LeadState, { move: pressed, seen }: Press): Tran
   const state = { ...before, problem: null };
   const { now, position, unconfirmed } = state;
   const chosen = typeof pressed === 'string' ? moveOnOffer(state, pressed) : moveOfChoice(state, pressed);
-  if (chosen === null || (seen !== null && seen !== position.key)) return transition(state);
+  // A tool of the live class names what it wants, so it means the same on any screen.
+  const isTool = typeof pressed !== 'string' && pressed.do === 'change live class';
+  if (chosen === null || (seen !== null && seen !== position.key && !isTool)) return transition(state);
   const { kind, command } = chosen;
   const guard = seen === null ? 'none' : chosen.guard;
   if (guard !== 'none' && now - position.since < PAUSE_MS) return transition(state);
@@ -216,7 +238,7 @@ function moveOnOffer(state: LeadState, kind: 'next' | MoveKind): Move | null {
 }
 
 function moveOfChoice(state: LeadState, command: Choice) {
-  const keepsActivity = command.do === 'set task' || command.do === 'use plan' || command.do === 'revise plan';
+  const keepsActivity = ['set task', 'change live class', 'use plan', 'revise plan'].includes(command.do);
   return { kind: null, command, guard: keepsActivity ? 'none' : guardOfLeaving(state) };
 }
 
@@ -227,7 +249,10 @@ const CONSEQUENCES: { readonly [Name in Command['do']]?: string } = {
   'new class': 'clear this class’s results',
 };
 
-const promptOf = (command: Command) => `Press again to ${CONSEQUENCES[command.do] ?? 'leave without a result'}`;
+function promptOf({ room }: LeadState, command: Command): string {
+  const leaving = room.lesson.activity?.kind === 'live' ? 'end the live class' : 'leave without a result';
+  return `Press again to ${CONSEQUENCES[command.do] ?? leaving}`;
+}
 
 export function controlsOf(state: LeadState): Controls {
   const { now, position, unconfirmed, problem } = state;
@@ -236,7 +261,7 @@ export function controlsOf(state: LeadState): Controls {
   const offered = moves(state);
   const confirmation = unconfirmed && {
     isForNext: unconfirmed.kind === offered.next?.kind,
-    prompt: promptOf(unconfirmed.command),
+    prompt: promptOf(state, unconfirmed.command),
   };
   return { ...offered, position: position.key, hasClassEnded: hasClassEnded(state), isPausing, confirmation, problem };
 }
@@ -260,6 +285,9 @@ function positionOf(state: LeadState): string {
           activity.slide,
           (activity.classRound !== null || activity.phase === 'answers') && activity.step,
         ]
-      : [activity?.kind === 'exercise' && activity.exercise.kind];
+      : [
+          activity?.kind === 'exercise' && activity.exercise.kind,
+          ...(activity?.kind === 'live' ? [activity.lens, isBroken(activity), activity.hasHealed] : []),
+        ];
   return [classNumber, planIndex, activity?.id, ...within, back, hasClassEnded(state)].join(' ');
 }

@@ -2,7 +2,7 @@ import { type AnyLab, defaultSettings, sumOf } from '../lab-kit/lab.ts';
 import { ownQuestion } from '../plan/own-question.ts';
 import { type Item, CLASS_LABS } from '../plan/plan.ts';
 import type { Activity, LabActivity } from '../../room/activity/activity.ts';
-import { type ActivityRecord, labOf, type LessonChange, NO_ATTACHMENTS, NO_LESSON } from '../../room/lesson.ts';
+import { type ActivityRecord, labOf, type LessonChange, liveOf, NO_ATTACHMENTS, NO_LESSON } from '../../room/lesson.ts';
 import { MAX_EDITION } from '../../room/protocol-options.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { MIN_NODES } from './casting.ts';
@@ -38,9 +38,11 @@ export function replaceActivity(
   planIndex: number | null = null,
   others: LessonChange = {},
 ): Transition {
-  const { lesson, heals, previous } = state.room;
+  const { lesson, heals, previous, choices } = state.room;
   // The teacher may have split the class on purpose before putting a service on the phones, or taking it away.
   const keepsFaults = planIndex === null && (activity === null || activity.kind === 'free play');
+  // The live class's list only has the operations of its own engines, so no other activity can use that board.
+  const wipe = liveOf(lesson) && { choices: { boardEdition: nextEdition(choices.boardEdition) } };
   return write(
     { ...state, opening: null, task: null, playing: null, startOvers: null },
     {
@@ -57,6 +59,7 @@ export function replaceActivity(
       // The class that is here now mustn't get to see an earlier one's result.
       previous: hasClassEnded(state) ? null : (recordToKeep(state) ?? previous),
       ...(!keepsFaults && { heals: heals + 1 }),
+      ...wipe,
       ...others,
     },
   );
@@ -71,6 +74,8 @@ export const withoutFaults = (lab: LabActivity): LabActivity => ({
 /** Its faults end with it. Votes that haven't been shown yet are counted now, so they can still be looked at. */
 function recordToKeep({ room, openLab }: LeadState): ActivityRecord | null {
   const [record, lab] = [recordOf(room), labOf(room.lesson)];
+  // The live class's list goes with it, so there's nothing to look back at.
+  if (liveOf(room.lesson)) return null;
   if (record === null || lab === null) return record;
   const answers = lab.phase === 'ask' && openLab ? answerCountsOf(openLab.reports, lab) : {};
   const counted = Object.keys(answers).length > 0 ? ({ phase: 'answers', answers } as const) : {};

@@ -22,6 +22,8 @@ export interface Attendee {
   readonly id: NodeId;
   readonly isSimulated: boolean;
   readonly availability: Availability;
+  /** It's unplugged, or has crashed. A sleeper stays as it last was. */
+  readonly isDown?: boolean;
 }
 
 export interface Presence {
@@ -40,6 +42,10 @@ export interface Presence {
   };
   /** Whether all links within each of these teams are open. */
   readonly areLinked: (teams: readonly (readonly NodeId[])[]) => boolean;
+  /** How many students the teacher has removed from the room. */
+  readonly removedCount: number;
+  /** Whether one node has last reported that its link to the other is cut. */
+  readonly reportsCut: (from: NodeId, to: NodeId) => boolean;
 }
 
 /** The latest presence, and what is remembered of earlier ones. */
@@ -55,6 +61,8 @@ export const NO_ATTENDANCE: Attendance = {
   hasServer: false,
   simulated: { count: 0, pendingCount: 0, spareCount: 0 },
   areLinked: () => false,
+  removedCount: 0,
+  reportsCut: () => false,
   absentSince: new Map(),
   simulatedSince: 0,
 };
@@ -71,7 +79,7 @@ export const MAX_ARRIVING_MS: Milliseconds = 20_000;
 /** Simulated students are linked after a few seconds, but take much longer on a busy machine. */
 export const MAX_SIMULATED_ARRIVING_MS: Milliseconds = 30_000;
 
-/** @param players the nodes of the current round. Their absence is timed even after they've left the room */
+/** @param players the nodes of the current round, or of the live class. Their absence is timed even after they've left the room */
 export function withPresence(
   before: Attendance,
   presence: Presence,

@@ -1,12 +1,23 @@
 import type { NodeId } from '../../node/vocabulary.ts';
+import type { LiveClass, Wire } from '../../room/live/live-class.ts';
 import type { Item, Plan } from '../plan/plan.ts';
 
 /** What pages send to the lead, and what they get back to draw. `next-and-back.ts` decides both. */
+
+/** What the teacher's tools do to the live class. */
+export type LiveChange =
+  | { readonly do: 'set'; readonly settings: Partial<Pick<LiveClass, 'lens' | 'hopMs'>> }
+  | { readonly do: 'wires'; readonly fault: 'cuts' | 'slow'; readonly wires: readonly Wire[]; readonly isOn: boolean }
+  | { readonly do: 'plug'; readonly id: NodeId; readonly isIn: boolean }
+  /** `split` builds a wall down the middle, and `heal` also undoes what students have broken. */
+  | { readonly do: 'split' | 'heal' | 'new list' | 'new election' };
 
 /** Something that the teacher picks from a list or types, so it isn't among the moves on offer. */
 export type Choice =
   /** Opens a lab, a question or the like by hand. The plan stays where it is. The board opens with its labs. */
   | { readonly do: 'open'; readonly item: Item }
+  | { readonly do: 'open live class' }
+  | { readonly do: 'change live class'; readonly change: LiveChange }
   /** Opens the board for free play. */
   | { readonly do: 'open free board' }
   /** Opens an item of the plan. An index beyond its last item ends it. */
@@ -63,6 +74,9 @@ export type MoveKind =
   | 'class labs'
   | 'free board'
   | 'merge'
+  | 'split'
+  | 'heal'
+  | 'lens'
   | 'step'
   | 'close'
   | 'new class'

@@ -55,6 +55,8 @@ function titleOfActivity({ room, catalogue }: LeadState): string | null {
       return planOf(room)?.title ?? null;
     case 'lab':
       return (activity.solution ? activity.question?.text : activity.question?.title) ?? null;
+    case 'live':
+      return 'The live class';
     case 'free play':
       return SERVICE_TITLES[activity.service];
     case 'exercise': {

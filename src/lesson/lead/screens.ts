@@ -47,6 +47,7 @@ function earlierScreensOf(record: ActivityRecord): ActivityRecord[] {
       const { kind, name } = activity.exercise;
       return kind === 'merged example' ? [as({ ...activity, exercise: { kind: 'example', name } })] : [];
     }
+    case 'live':
     case 'free play':
       return [];
   }

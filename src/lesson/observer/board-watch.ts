@@ -17,7 +17,7 @@ import {
   type TimeFormat,
 } from '../lab-kit/class-play.ts';
 import type { BoardReports, RoundOutcome } from '../lead/state.ts';
-import { classSeenIn, withEditsWhere } from './live-class.ts';
+import { classSeenIn, withEditsWhere } from './class-lab-board.ts';
 import { checkedSlides } from './round-end.ts';
 import { type Crdts, KeptReplays } from './kept-replays.ts';
 

@@ -28,7 +28,7 @@ import { ownResultsOf, briefingSlideOf } from '../lab-kit/telling.ts';
 import type { TraceIndex } from '../../node/trace/trace-index.ts';
 import { teamNameOf } from '../lab-kit/team-name.ts';
 import { type PlayedRound, ROUND_FIELDS, type RoundResult } from './played-round.ts';
-import { classSeenIn, liveSlideOf, withEditsWhere } from './live-class.ts';
+import { classSeenIn, liveSlideOf, withEditsWhere } from './class-lab-board.ts';
 
 /**
  * Works out what the teacher's page shows of the activity (the open lab or question), and a round's result and charts.

@@ -1,36 +1,17 @@
-import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { MAX_FRAME_BYTES } from '../wire/lane.ts';
 import { MAX_ROOM_CAPACITY } from '../wire/signaling-limits.ts';
-import { nodeIdSchema } from '../wire/signaling-messages.ts';
 
 /**
  * Link rules: the faults that a teacher injects into one direction of a link, such as latency, loss or a bandwidth
- * limit. This file validates, normalises and combines them. `shaper.ts` applies them to frames (encoded messages).
+ * limit. This file normalises and combines them, and `link-rule-schema.ts` checks them. `shaper.ts` applies them to frames (encoded messages).
  */
-
-// Builders of schemas for a fault's fields. `field` is the name that the error message shows.
-
-export const flagField = (field: string) => v.optional(v.boolean(`${field} must be true or false`));
-
-export const numberInRange = (errorText: string, min: number, max: number) =>
-  v.pipe(v.number(errorText), v.minValue(min, errorText), v.maxValue(max, errorText));
-
-export const numberField = (field: string, min: number, max: number) =>
-  v.optional(numberInRange(`${field} must be a number from ${min} to ${max}`, min, max));
-
-export const probabilityField = (field: string) => numberField(field, 0, 1);
-
-export function integerInRange(field: string, min: number, max: number) {
-  const errorText = `${field} must be a whole number from ${min} to ${max}`;
-  return v.pipe(v.number(errorText), v.integer(errorText), v.minValue(min, errorText), v.maxValue(max, errorText));
-}
 
 /** The longest latency. To a class, a slower link looks the same as one that drops everything (a blackhole). */
 export const MAX_LATENCY_MS: Milliseconds = 60_000;
 
 /** For each latency distribution, the largest `jitterMs` as a multiple of `latencyMs`. */
-const MAX_JITTER = {
+export const MAX_JITTER = {
   /** With more, frames would arrive before they were sent. */
   uniform: 1,
   /** Beyond this, too many draws would fall below 0. */
@@ -51,72 +32,41 @@ export const MAX_QUEUE_MS: Milliseconds = 60_000;
 /** At a few frames a second, a longer burst of losses would look like a cut link. */
 export const MAX_LOSS_BURST = 1_000;
 
-/**
- * `loss`, `duplicate`, `reorder` and `corrupt` are probabilities for each frame. Unknown fields are rejected, because
- * otherwise a misspelt fault would silently not happen.
- */
-const fieldsSchema = v.strictObject({
-  from: nodeIdSchema,
-  to: nodeIdSchema,
+/** The faults of one direction of a link. `loss`, `duplicate`, `reorder` and `corrupt` are probabilities for each frame. */
+export type LinkFaults = {
   /** Nothing gets through, and the sender knows it. */
-  cut: flagField('cut'),
+  cut?: boolean | undefined;
   /** The link stays open, but everything vanishes. */
-  blackhole: flagField('blackhole'),
+  blackhole?: boolean | undefined;
   /** The mean delay. `jitterMs` is its spread, and `latencyShape` its distribution. */
-  latencyMs: numberField('latencyMs', 0, MAX_LATENCY_MS),
-  jitterMs: numberField('jitterMs', 0, MAX_LATENCY_MS * MAX_JITTER['long-tailed']),
-  latencyShape: v.optional(v.picklist(['uniform', 'normal', 'long-tailed'])),
-  loss: probabilityField('loss'),
+  latencyMs?: Milliseconds | undefined;
+  jitterMs?: Milliseconds | undefined;
+  latencyShape?: keyof typeof MAX_JITTER | undefined;
+  loss?: number | undefined;
   /** The mean number of frames that are lost in a row. Without it, losses are independent. */
-  lossBurst: numberField('lossBurst', 1, MAX_LOSS_BURST),
-  duplicate: probabilityField('duplicate'),
+  lossBurst?: number | undefined;
+  duplicate?: number | undefined;
   /** The share of frames that are held back for `reorderMs`, so that later ones overtake them. */
-  reorder: probabilityField('reorder'),
-  reorderMs: numberField('reorderMs', 1, MAX_LATENCY_MS),
+  reorder?: number | undefined;
+  reorderMs?: Milliseconds | undefined;
   /** The share of frames that arrive with flipped bits. */
-  corrupt: probabilityField('corrupt'),
+  corrupt?: number | undefined;
   /** A bandwidth limit: a token bucket of `burstBytes`, behind a queue of `queueBytes`. */
-  bytesPerSecond: numberField('bytesPerSecond', MIN_BYTES_PER_SECOND, MAX_BYTES_PER_SECOND),
-  queueBytes: numberField('queueBytes', 0, MAX_QUEUE_BYTES),
-  burstBytes: numberField('burstBytes', 0, MAX_QUEUE_BYTES),
-});
+  bytesPerSecond?: number | undefined;
+  queueBytes?: number | undefined;
+  burstBytes?: number | undefined;
+};
 
-/** The faults of a `LinkRule`, without the nodes that it applies to. */
-export type LinkFaults = Omit<v.InferOutput<typeof fieldsSchema>, 'from' | 'to'>;
+export type LinkRule = LinkFaults & { from: NodeId; to: NodeId };
 
-function maxJitterMs({ latencyMs = 0, latencyShape = 'uniform' }: LinkFaults): Milliseconds {
+export function maxJitterMs({ latencyMs = 0, latencyShape = 'uniform' }: LinkFaults): Milliseconds {
   return latencyMs * MAX_JITTER[latencyShape];
 }
 
 /** Bursts are at least one frame apart, so a high `loss` is only possible with a long `lossBurst`. */
-function burstFits({ loss = 0, lossBurst }: LinkFaults): boolean {
+export function burstFits({ loss = 0, lossBurst }: LinkFaults): boolean {
   return lossBurst === undefined || (loss < 1 && loss / (1 - loss) <= lossBurst);
 }
-
-function queueEmptiesInTime({ bytesPerSecond, queueBytes = 0, burstBytes = 0 }: LinkFaults): boolean {
-  if (bytesPerSecond === undefined) return true;
-  return Math.max(queueBytes, burstBytes) * 1000 <= bytesPerSecond * MAX_QUEUE_MS;
-}
-
-export const linkRuleSchema = v.pipe(
-  fieldsSchema,
-  v.check(({ from, to }) => from !== to, 'a link leads from one node to another'),
-  v.check(
-    (rule) => (rule.jitterMs ?? 0) <= maxJitterMs(rule),
-    'jitterMs may be latencyMs at most, a third of it for normal, three times it for long-tailed',
-  ),
-  v.check((rule) => burstFits(rule), 'lossBurst needs loss / (1 - loss) or more, and a loss below 1'),
-  v.check(
-    ({ bytesPerSecond, queueBytes, burstBytes }) =>
-      bytesPerSecond !== undefined || (queueBytes === undefined && burstBytes === undefined),
-    'queueBytes and burstBytes need bytesPerSecond',
-  ),
-  v.check(
-    (rule) => queueEmptiesInTime(rule),
-    `queueBytes and burstBytes may be what bytesPerSecond carries in ${MAX_QUEUE_MS / 1000} s at most`,
-  ),
-);
-export type LinkRule = v.InferOutput<typeof linkRuleSchema>;
 
 /**
  * The rules that partition the network. Two nodes keep their link if they share a group. A node in two groups is a
@@ -140,10 +90,6 @@ export function partition(groups: readonly (readonly NodeId[])[], style: 'cut' |
 export const MAX_RULES = 2 * MAX_ROOM_CAPACITY * (MAX_ROOM_CAPACITY - 1);
 
 /** All link rules of a room. A higher version replaces a lower one as a whole. */
-export const versionedRulesSchema = v.object({
-  version: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
-  rules: v.pipe(v.array(linkRuleSchema), v.maxLength(MAX_RULES, `a room takes ${MAX_RULES} rules at most`)),
-});
 export interface VersionedRules {
   readonly version: number;
   readonly rules: readonly LinkRule[];

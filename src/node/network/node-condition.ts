@@ -3,7 +3,7 @@ import type { Milliseconds } from '../vocabulary.ts';
 import { MAX_PAUSE_MS } from '../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 import type { FaultNamed } from './fault.ts';
-import { numberField, flagField, probabilityField, numberInRange } from './link-rule.ts';
+import { numberField, flagField, probabilityField, numberInRange } from './link-rule-schema.ts';
 
 /**
  * What a teacher can do to a single node. A condition is a fault that lasts until it's changed, such as a wrong clock.

@@ -38,6 +38,8 @@ export class RuledTransport implements Transport {
   readonly #neighbourById = new Map<NodeId, Neighbour>();
   readonly #reader: SlowReader;
   #condition: Partial<NodeCondition> = {};
+  /** See `restrictTo`. */
+  #hops: ReadonlyMap<NodeId, Milliseconds> | null = null;
   #listener: TransportListener | null = null;
 
   constructor(inner: Transport, timing: Timing, random: RandomSource) {
@@ -74,17 +76,10 @@ export class RuledTransport implements Transport {
     this.#listener = listener;
     this.#inner.start({
       receive: (from, bytes, lane) => this.#onArrival(from, bytes, lane),
-      up: (neighbour) => {
-        this.#open(neighbour);
-        this.#listener?.up(neighbour);
-      },
-      down: (neighbour, reason) => {
-        this.#getOrAddNeighbour(neighbour).sender = null;
-        this.#reader.forget(neighbour);
-        this.#listener?.down(neighbour, reason);
-      },
+      up: (neighbour) => void (this.#isAllowed(neighbour) && this.#up(neighbour)),
+      down: (neighbour, reason) => void (this.#isAllowed(neighbour) && this.#down(neighbour, reason)),
     });
-    for (const neighbour of this.#inner.neighbours()) this.#open(neighbour);
+    for (const neighbour of this.neighbours()) this.#open(neighbour);
   }
 
   stop(): void {
@@ -94,7 +89,19 @@ export class RuledTransport implements Transport {
   }
 
   neighbours(): readonly NodeId[] {
-    return this.#inner.neighbours();
+    return this.#inner.neighbours().filter((id) => this.#isAllowed(id));
+  }
+
+  /**
+   * From now on, only these nodes count as neighbours, and stream frames to each are held back for so long. Other
+   * connections stay open, and carry nothing. Datagrams aren't held back, because the failure detector and time sync
+   * use them. Null lifts both.
+   */
+  restrictTo(hops: ReadonlyMap<NodeId, Milliseconds> | null): void {
+    const before = this.neighbours();
+    this.#hops = hops;
+    for (const id of before) if (!this.#isAllowed(id)) this.#down(id, 'unwanted');
+    for (const id of this.neighbours()) if (!before.includes(id)) this.#up(id);
   }
 
   /**
@@ -121,7 +128,7 @@ export class RuledTransport implements Transport {
       counts.unsent++;
       return 'sent';
     }
-    const outcome = shaper === null ? sender.sendNow(frame, lane) : sender.shape(shaper, frame, lane);
+    const outcome = sender.send(shaper, frame, lane, this.#hops?.get(to) ?? 0);
     if (outcome === 'overflow') counts.overflowed++;
     return outcome;
   }
@@ -139,7 +146,7 @@ export class RuledTransport implements Transport {
   #onArrival(from: NodeId, bytes: Uint8Array, lane: Lane): void {
     const neighbour = this.#getOrAddNeighbour(from);
     const { counts } = neighbour;
-    const refusal = this.#refusalOf(neighbour, bytes);
+    const refusal = this.#isAllowed(from) ? this.#refusalOf(neighbour, bytes) : 'cut';
     if (refusal !== null) counts.refused[refusal]++;
     else if (happensByChance(this.#condition.receiveOmission, this.#receiveOmissions)) counts.unheard++;
     else if (!this.#reader.add(from, bytes.subarray(LABEL_BYTES), lane)) counts.unread++;
@@ -155,6 +162,21 @@ export class RuledTransport implements Transport {
     const now = this.#timing.now();
     if (label < inVersion && now - inSince > GRACE_MS) return 'outdated';
     return rateLimit?.take(now, bytes.length - LABEL_BYTES) === null ? 'too-fast' : null;
+  }
+
+  #isAllowed(id: NodeId): boolean {
+    return this.#hops?.has(id) ?? true;
+  }
+
+  #up(id: NodeId): void {
+    this.#open(id);
+    this.#listener?.up(id);
+  }
+
+  #down(id: NodeId, reason: string): void {
+    this.#getOrAddNeighbour(id).sender = null;
+    this.#reader.forget(id);
+    this.#listener?.down(id, reason);
   }
 
   #open(id: NodeId): void {
@@ -258,6 +280,8 @@ class LinkSender {
   #waitingBytes = 0;
   /** Stream frames that are due, but wait because the inner transport is full. */
   readonly #backlog: Uint8Array[] = [];
+  /** When the last stream frame is due. If hops get quicker, the next one still mustn't overtake it. */
+  #streamDueAt: Milliseconds = -Infinity;
 
   constructor(
     neighbour: Neighbour,
@@ -271,11 +295,15 @@ class LinkSender {
     this.#send = send;
   }
 
-  /** Lets the shaper decide what happens to a frame, and schedules each copy that survives. */
-  shape(shaper: Shaper, frame: Uint8Array, lane: Lane): SendOutcome {
+  /** Lets the shaper, if there is one, decide what happens to a frame, and schedules each copy that survives. */
+  send(shaper: Shaper | null, frame: Uint8Array, lane: Lane, hopMs: Milliseconds): SendOutcome {
+    const isStream = lane === 'stream';
+    const mustWait = isStream && (hopMs > 0 || this.#waitingBytes > 0);
+    if (shaper === null && !mustWait) return this.#sendNow(frame, lane);
     if (this.#waitingBytes + frame.length > MAX_QUEUE_BYTES) return 'overflow';
     const now = this.#timing.now();
-    const { copies, dropped } = shaper.shape(now, frame, lane);
+    const untouched = { copies: [{ at: now, bytes: frame, damaged: false }], dropped: null };
+    const { copies, dropped } = shaper?.shape(now, frame, lane) ?? untouched;
     const { counts } = this.#neighbour;
     if (dropped === 'lost') counts.lost++;
     if (dropped === 'blackhole') counts.swallowed++;
@@ -283,14 +311,15 @@ class LinkSender {
     for (const { at, bytes, damaged } of copies) {
       if (damaged) counts.corrupted++;
       this.#waitingBytes += bytes.length;
-      this.#timers.add(at, () => this.#onDue(bytes, lane));
+      if (isStream) this.#streamDueAt = Math.max(this.#streamDueAt, at + hopMs);
+      this.#timers.add(isStream ? this.#streamDueAt : at, () => this.#onDue(bytes, lane));
     }
     this.#timers.runDue(now);
     return dropped === 'overflow' ? 'overflow' : 'sent';
   }
 
   /** Checks again for a blackhole, because a new one also silently drops the frames that were already waiting. */
-  sendNow(frame: Uint8Array, lane: Lane): SendOutcome {
+  #sendNow(frame: Uint8Array, lane: Lane): SendOutcome {
     if (!this.#neighbour.outRule?.blackhole) return this.#send(frame, lane);
     this.#neighbour.counts.swallowed++;
     return 'sent';
@@ -306,13 +335,13 @@ class LinkSender {
       if (this.#backlog.length === 1) this.#drain();
     } else if (this.#isOpen) {
       this.#waitingBytes -= frame.length;
-      if (this.sendNow(frame, lane) === 'overflow') this.#neighbour.counts.overflowed++;
+      if (this.#sendNow(frame, lane) === 'overflow') this.#neighbour.counts.overflowed++;
     }
   }
 
   #drain(): void {
     while (this.#isOpen && this.#backlog.length > 0) {
-      if (this.sendNow(this.#backlog[0]!, 'stream') === 'overflow') {
+      if (this.#sendNow(this.#backlog[0]!, 'stream') === 'overflow') {
         this.#timers.add(this.#timing.now() + RETRY_MS, () => this.#drain());
         return;
       }

@@ -8,11 +8,13 @@ import {
   parseReplicaKey,
   replicaSchema,
   type Edit,
+  type Replica,
   type ReplicaKey,
   type VersionVector,
 } from '../merge/edit.ts';
 import type { AnnotationDetail } from '../../node/trace/state-annotations.ts';
 import type { Annotation } from '../../node/trace/trace-index.ts';
+import type { NodeId } from '../../node/vocabulary.ts';
 import { editionSchema } from './messages.ts';
 
 /**
@@ -79,6 +81,36 @@ const seenAnnotationSchema = v.object({
 });
 
 const editAnnotationSchema = v.object({ edition: editionSchema, incarnation, number: countSchema });
+
+/** A node has got a batch of one author's edits, which it didn't have before. Only the live class records that. */
+export interface Arrival extends Replica {
+  readonly edition: number;
+  readonly first: number;
+  readonly last: number;
+  /** The neighbour that has sent it. */
+  readonly from: NodeId;
+  /** It came by anti-entropy, and wasn't pushed. */
+  readonly isRepair: boolean;
+}
+
+export const ARRIVAL_KIND = 'got';
+
+const arrivalSchema = v.object({
+  edition: editionSchema,
+  node,
+  incarnation,
+  first: countSchema,
+  last: countSchema,
+  from: node,
+  isRepair: v.boolean(),
+});
+
+/** Null for other annotations, and for damaged ones. */
+export function readArrival({ protocol, kind, detail }: Annotation): Arrival | null {
+  if (protocol !== 'board' || kind !== ARRIVAL_KIND) return null;
+  const { success, output } = v.safeParse(arrivalSchema, detail);
+  return success ? output : null;
+}
 
 export const isBoardReport = ({ protocol, kind }: Annotation): boolean =>
   protocol === 'board' && (kind === 'has' || kind === 'edit');

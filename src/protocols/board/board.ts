@@ -50,7 +50,7 @@ import { EditSender } from './spreading.ts';
 import { SyncLimits } from './sync-limits.ts';
 import type { ClockOffsetOf, Ledger } from '../merge/comparison/ledger.ts';
 import { type EditLog, EditStore, type LoggedEdit, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from './log.ts';
-import { editAnnotationDetail, seenAnnotationDetail, OFFER_KIND } from './annotations.ts';
+import { type Arrival, ARRIVAL_KIND, editAnnotationDetail, seenAnnotationDetail, OFFER_KIND } from './annotations.ts';
 
 /**
  * The shared board: a document of fields, such as texts and counters, that every node replicates and edits. This
@@ -105,6 +105,10 @@ export class Board implements Protocol<BoardMessage> {
   /** If each team of a lab has its own board: this team's members. Other nodes may read the board, but not write. */
   team: readonly NodeId[] | null = null;
   ownName: () => string | undefined = () => undefined;
+  /** Whether the trace says from whom each new batch came. A class that types has too many for that. */
+  recordsArrivals = false;
+  /** Null unless `recordsArrivals` is set. */
+  latestArrival: Arrival | null = null;
   readonly self: Replica;
   private readonly host: Host<BoardMessage>;
   /** The running engines, each at the index of its factory. */
@@ -489,7 +493,7 @@ export class Board implements Protocol<BoardMessage> {
 
   private acceptPushed(decoded: DecodedBatch, newBatches: EditBatch[]): Obstacle | null {
     const { from, batch } = decoded;
-    const accepted = this.acceptBatch(decoded);
+    const accepted = this.acceptBatch(decoded, { isRepair: false });
     if (accepted === 'early' || accepted === 'invalid') return accepted;
     if (accepted !== null) newBatches.push(accepted);
     this.handleVerifiedPush(from, batch);
@@ -524,7 +528,7 @@ export class Board implements Protocol<BoardMessage> {
       for (const batch of batches) {
         const decoded = this.decodeIfNew(from, batch);
         if (decoded === 'invalid') break;
-        const accepted = decoded && this.acceptBatch(decoded);
+        const accepted = decoded && this.acceptBatch(decoded, { isRepair: true });
         if (accepted === 'invalid') break;
         if (accepted === 'early') this.syncSoon(from);
         else if (accepted !== null) repaired.push(accepted);
@@ -593,7 +597,10 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   /** Takes all of a batch or nothing. Returns this node's own copy of it, or null if it's known or doesn't fit. */
-  private acceptBatch({ from, batch: received, edits }: DecodedBatch): EditBatch | Obstacle | null {
+  private acceptBatch(
+    { from, batch: received, edits }: DecodedBatch,
+    { isRepair }: Pick<Arrival, 'isRepair'>,
+  ): EditBatch | Obstacle | null {
     if (!this.isNew(received)) return null;
     const batch = { ...headOf(received), edits: received.edits };
     const refusal = this.signed.append(batch, edits, this.isSigned);
@@ -604,6 +611,11 @@ export class Board implements Protocol<BoardMessage> {
     if (refusal === 'diverges') this.syncSoon(from);
     if (refusal !== null) return null;
     this.syncLimits.noteNew(batch);
+    if (this.recordsArrivals) {
+      const { node, incarnation, first, last } = batch;
+      this.latestArrival = { edition: this.edition, node, incarnation, first, last, from, isRepair };
+      this.host.record(ARRIVAL_KIND, { ...this.latestArrival });
+    }
     for (const record of this.log.records.slice(-edits.length))
       for (const { engine, operation } of this.applyRecord(record))
         this.refuse(from, engine, 'operation', operation!.length);

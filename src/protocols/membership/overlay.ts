@@ -23,7 +23,7 @@ export interface LinkControl {
 }
 
 /** `activeView` is the number of links that a node aims for: two in each ring. */
-export type OverlayOptions = MeshSizeOptions & Pick<NodeOptions, 'activeView' | 'teams' | 'keepsLinks'>;
+export type OverlayOptions = MeshSizeOptions & Pick<NodeOptions, 'activeView' | 'teams' | 'keepsLinks' | 'live'>;
 
 /** How many links to Raft's members a node keeps that isn't a member itself. */
 const LINKS_TO_RAFT = 2;
@@ -92,8 +92,10 @@ export class Overlay implements Protocol<never> {
     // In a large class, connecting is slow because many nodes connect at once. Trying further nodes too early would
     // make it worse. `slowdownOf` is 1 for a small class, and grows to 3.
     const connectTimeoutMs = CONNECT_TIMEOUT_MS * slowdownOf(contacts.length + 1) ** 2;
-    const isResponsive = (id: NodeId) =>
+    const hasAnswered = (id: NodeId) =>
       !this.isDead(id) && (linked.has(id) || now - (wantedLinks.get(id)?.since ?? now) < connectTimeoutMs);
+    // In the live class, the rings are spares that nobody uses, so their silence means nothing.
+    const isResponsive = options.live ? () => true : hasAnswered;
     const teammates = options.teams?.find((team) => team.includes(host.self)) ?? [];
     const raftMembers = this.raftMembers();
     const isContact = (id: NodeId) => contacts.includes(id);

@@ -2,8 +2,10 @@ import * as v from 'valibot';
 import { isJson } from '../../node/wire/schema.ts';
 import { MAX_ROOM_CAPACITY } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
-import { linkRuleSchema, MAX_RULES } from '../../node/network/link-rule.ts';
+import { MAX_RULES } from '../../node/network/link-rule.ts';
+import { linkRuleSchema } from '../../node/network/link-rule-schema.ts';
 import type { Json } from '../../node/vocabulary.ts';
+import { liveClassSchema } from '../live/live-class-schema.ts';
 import { MAX_SHORT_TEXT_LENGTH, SERVICES, MAX_EDITION } from '../protocol-options.ts';
 import { type Activity, type LabResult, type LabWithResult, PHASES } from './activity.ts';
 import { faceSchema } from '../../node/faces.ts';
@@ -102,6 +104,7 @@ const labFields = {
 
 export const activitySchema: v.GenericSchema<unknown, Activity> = v.variant('kind', [
   v.strictObject(labFields),
+  liveClassSchema,
   v.strictObject({ kind: v.literal('free play'), id, service: v.picklist(SERVICES) }),
   v.strictObject({
     kind: v.literal('exercise'),

@@ -1,5 +1,6 @@
 import type { Json, NodeId } from '../../node/vocabulary.ts';
 import type { LinkRule } from '../../node/network/link-rule.ts';
+import type { LiveClass } from '../live/live-class.ts';
 import type { Service } from '../protocol-options.ts';
 import type { Slide } from '../slides/slide.ts';
 import type { Cast, Words } from '../slides/words.ts';
@@ -10,7 +11,7 @@ import type { ClassRound } from './class-round.ts';
  * An activity is what the class is doing, and a room has one at most. It's part of the room's state, so late or
  * reloaded pages get it at once. It holds its own position and its own faults, so both end with it.
  */
-export type Activity = LabActivity | FreePlay | ExerciseActivity;
+export type Activity = LabActivity | LiveClass | FreePlay | ExerciseActivity;
 
 /** The class plays with one service, such as gossip, for as long as the teacher likes. */
 export interface FreePlay {

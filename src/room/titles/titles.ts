@@ -126,8 +126,11 @@ const PHASE_TITLES = {
 /** Null if no student can notice the change, as when the projector shows another slide. */
 export function titleOfLesson(before: RoomState, after: RoomState): string | null {
   if (after.lesson.classNumber !== before.lesson.classNumber) return 'begins a new class';
-  const noticeable = ({ lesson: { activity } }: RoomState) =>
-    activity?.kind === 'lab' ? { ...activity, slide: 0, hasActed: true } : activity;
+  const noticeable = ({ lesson: { activity } }: RoomState) => {
+    // The live class changes with every phone that falls asleep, and each node's trace has its own links anyway.
+    if (activity?.kind === 'live') return activity.id;
+    return activity?.kind === 'lab' ? { ...activity, slide: 0, hasActed: true } : activity;
+  };
   if (!isSameJson(noticeable(before), noticeable(after)))
     return titleOfActivity(after.lesson.activity, before.lesson.activity);
   if (after.heals !== before.heals) return 'heals all links';
@@ -140,6 +143,8 @@ function titleOfActivity(activity: Activity | null, before: Activity | null): st
       return before?.kind === 'lab' ? 'closes the lab' : 'clears the phones';
     case 'lab':
       return activity.classRound?.wall ? 'keeps the sides apart' : PHASE_TITLES[activity.phase];
+    case 'live':
+      return 'begins the live class';
     case 'free play':
       return `puts ‘${SERVICE_TITLES[activity.service]}’ on the phones`;
     case 'exercise':

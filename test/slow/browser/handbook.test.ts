@@ -8,7 +8,7 @@ import { parseAddress } from '#client/views/plan-editor/learn-address.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
 import { LABS, TEAM_LABS } from '#src/course/contents.ts';
 import { HANDBOOK } from '#src/course/handbook/entries.ts';
-import { loadAllPages } from '#src/course/handbook/page.ts';
+import { LIVE_PAGE, loadAllPages } from '#src/course/handbook/page.ts';
 import { TERM_PAGE } from '#src/course/handbook/term.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { minutesOf } from '#src/lesson/plan/plan.ts';
@@ -43,7 +43,7 @@ async function open(name?: string) {
 /** The server answers for any name in these places, so a status says nothing. */
 const ADDRESSES = new Set([
   site.home,
-  ...[undefined, TERM_PAGE, ...PAGES.keys()].map(site.handbook),
+  ...[undefined, LIVE_PAGE, TERM_PAGE, ...PAGES.keys()].map(site.handbook),
   ...['build-raft', 'build-crdt', ...TEAM_LABS.map(({ name }) => name)].map(site.write),
   ...[...PUZZLES.keys()].map((name) => `${site.puzzles}#${name}`),
   ...EXAMPLES.map(({ name }) => `${site.playground}#${name}`),
@@ -69,7 +69,7 @@ async function faultsOf(page: Page): Promise<string[]> {
   return faults;
 }
 
-test.for(['', TERM_PAGE])('BOOK-2 /handbook/%s has no dead link and no barrier', async (name) => {
+test.for(['', LIVE_PAGE, TERM_PAGE])('BOOK-2 /handbook/%s has no dead link and no barrier', async (name) => {
   const { page, errors } = await open(name);
   expect([...(await faultsOf(page)), ...errors.take()]).toEqual([]);
 });

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { labElectorates } from '#client/pages/teacher/service-views/leader/electorate.ts';
 import { beliefAt } from '#client/pages/teacher/service-views/leader/leaderships.ts';
 import { whyNoWhatIf } from '#src/course/contents.ts';
+import { LENSES } from '#src/room/live/live-class.ts';
 import { serveGallery } from '../../gallery/serve.ts';
 import { packStill, unpackStill } from '../../gallery/still.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
@@ -17,6 +18,7 @@ import { labTitle } from '../../support/tabs/played-lab.ts';
 import { button, press } from '../../support/tabs/press.ts';
 import { tries } from '../../support/tries.ts';
 import { until } from '../../support/until.ts';
+import { add, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, TeacherWindow } from '../../support/virtual/virtual-class.ts';
 import oneList from '#src/course/class-labs/one-list-two-sides.ts';
@@ -67,38 +69,45 @@ const measureSlide = () =>
     return { minPx: Math.min(...sizes), lines: Math.round(lines), heading: heading?.textContent };
   });
 
+async function giveLongNames(students: readonly Student[]): Promise<void> {
+  const cast = castOf(
+    students.map(({ id }) => id),
+    true,
+  );
+  for (const [i, student] of students.entries())
+    await student.act(({ session }) => session.rename(`${cast[i]!.name.slice(0, -1)}${i}`));
+}
+
+async function fitsBothProjectors(): Promise<void> {
+  const faults = async () => {
+    const { minPx, lines, heading } = await measureSlide();
+    const seen = await faultsOn(page, 'projector');
+    return [
+      ...seen,
+      ...(minPx < 23 ? [`${minPx} px below ${heading}`] : []),
+      ...(lines > 2 ? [`too long: ${heading}`] : []),
+    ];
+  };
+  for (const size of page.viewportSize()!.width === SMALL.width ? [SMALL, LARGE] : [LARGE, SMALL]) {
+    await page.setViewportSize(size);
+    await until(
+      async () => (await faults()).length === 0,
+      { what: 'a slide without a fault', deadlineMs: 8_000 },
+      faults,
+    );
+  }
+}
+
 test.for([...SIMULATED_LABS, oneList])(
   'SLIDE-1 $name fits both projectors from its question to its idea, with long names',
   async (lab) => {
     const room = await openClass();
     const { teacher } = room;
-    const students = await room.join(7);
-    const cast = castOf(
-      students.map(({ id }) => id),
-      true,
-    );
-    for (const [i, student] of students.entries())
-      await student.act(({ session }) => session.rename(`${cast[i]!.name.slice(0, -1)}${i}`));
-    const faults = async () => {
-      const { minPx, lines, heading } = await measureSlide();
-      const seen = await faultsOn(page, 'projector');
-      return [
-        ...seen,
-        ...(minPx < 23 ? [`${minPx} px below ${heading}`] : []),
-        ...(lines > 2 ? [`too long: ${heading}`] : []),
-      ];
-    };
+    await giveLongNames(await room.join(7));
     const check = async () => {
       // Slides are drawn from the snapshot alone, and copying the trace would take longer than checking them.
       await draw({ still: () => teacher.still({ hasTrace: false }) });
-      for (const size of page.viewportSize()!.width === SMALL.width ? [SMALL, LARGE] : [LARGE, SMALL]) {
-        await page.setViewportSize(size);
-        await until(
-          async () => (await faults()).length === 0,
-          { what: 'a slide without a fault', deadlineMs: 8_000 },
-          faults,
-        );
-      }
+      await fitsBothProjectors();
     };
     for (const settings of Object.values(lab.variants).slice(-tries(1, Infinity))) {
       await teacher.order(({ open }) => open(lab.name, settings));
@@ -120,6 +129,35 @@ test.for([...SIMULATED_LABS, oneList])(
     await page.setViewportSize(SMALL);
   },
 );
+
+test('each lens of a split live class fits the projector and a phone, with long names', async () => {
+  const room = await openClass();
+  const students = await room.join(7);
+  await giveLongNames(students);
+  const live = await VirtualLiveClass.open(room);
+  const leader = await live.leaderAmong();
+  const student = students.find((each) => each !== leader)!;
+  await live.change({ do: 'split' });
+  await live.isLinked();
+  for (const each of students) await add(each);
+  await room.pass(5_000);
+  for (const lens of LENSES) {
+    await live.look(lens);
+    await draw({ still: () => room.teacher.still({ hasTrace: false }) });
+    await sees(page, 'live-sentence');
+    await fitsBothProjectors();
+  }
+
+  await live.change({ do: 'heal' });
+  const { name } = (await live.leaderAmong()).shows.self;
+  await room.pass(1_000);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await draw(student);
+  await sees(page, 'own-live-sentence');
+  await sees(page, 'own-live-leader', ...(name === student.shows.self.name ? [] : [name]));
+  expect(await faultsOn(page, 'phone')).toEqual([]);
+  await page.setViewportSize(SMALL);
+});
 
 test('SLIDE-5 a phone only says whether its answer was right once the projector has told it', async () => {
   const room = await openClass();
@@ -245,16 +283,16 @@ describe('phones that sleep', () => {
     const { teacher } = room;
     const [writer, sleeper] = await room.join(3, { playsAlong: false });
     await teacher.order(({ choose }) => choose({ watching: 'board' }));
-    const add = async (thing: string) => {
+    const write = async (thing: string) => {
       await writer.act(({ netsplit }) => netsplit.board.add('snacks', thing));
       await room.pass(5_000);
       await draw(teacher);
       await words(page, thing).first().waitFor();
     };
-    await add('apples');
+    await write('apples');
     await sees(page, 'board-same');
     sleeper.sleep();
-    await add('pears');
+    await write('pears');
     await sees(page, 'board-same-awake');
     await sees(page, 'awake-and-asleep', 2, 1);
   });

@@ -288,7 +288,14 @@ export class LedClass {
     const simulated = { count, pendingCount: 0, spareCount: this.isServerUp ? 100 - count : 0 };
     const areLinked = (teams: LabActivity['teams']) => teams.flat().every((id) => this.student(id)?.isRunning);
     const openLab = reports && { lab: labNamed(labOf(room.lesson)!.lab)!, reports };
-    const presence = { nodes, simulated, areLinked, hasServer: this.isServerUp };
+    const presence = {
+      nodes,
+      simulated,
+      areLinked,
+      removedCount: 0,
+      reportsCut: () => false,
+      hasServer: this.isServerUp,
+    };
     const observation = { now, wallClockMs: now, room, presence, labs: LABS_BY_NAME, openLab, board: null };
     for (const each of [{ type: 'observed', observation } as const, event]) {
       const { state, effects } = update(page.state, each);

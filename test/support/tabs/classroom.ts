@@ -227,7 +227,7 @@ function keepConnections(): void {
 }
 
 /** Functions of the console itself. Use `run` for nested ones, such as `kv.put`. */
-type Call = Exclude<keyof NetsplitConsole, 'board' | 'election' | 'kv' | 'lock' | 'lab' | 'tree'>;
+type Call = Exclude<keyof NetsplitConsole, 'board' | 'election' | 'kv' | 'lock' | 'lab' | 'live' | 'tree'>;
 
 /** One node of the class, used as a curious student would: through its console. */
 export class Student {

@@ -138,6 +138,17 @@ export const LAB = {
   askAgain: 'Ask again',
 };
 
+/** The live class, on both kinds of page. */
+export const LIVE = {
+  start: 'Start the live class',
+  lenses: 'Lens',
+  split: 'Split',
+  anyThing: /^Add the /,
+  neighbours: 'Your neighbours',
+  cutLink: 'Cut the link',
+  unplug: (name: string) => `Unplug ${name}`,
+};
+
 /** A student's page. */
 export const STUDENT = {
   me: 'Me',

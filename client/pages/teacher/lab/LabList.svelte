@@ -69,6 +69,11 @@
 <section class="stack" aria-label="Free play">
   <p class="muted">Or play freely, while students pull plugs and cut links. The phones follow.</p>
   <p class="flex-row wrap">
+    <Button
+      look="main"
+      disabled={disabled || snapshot.nodes.length === 0}
+      onclick={() => void actions.press({ do: 'open live class' })}>Start the live class</Button
+    >
     {#each SERVICE_BUTTONS as [service, label] (service)}
       <Button
         disabled={disabled || snapshot.nodes.length === 0}

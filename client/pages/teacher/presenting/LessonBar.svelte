@@ -3,9 +3,11 @@
   import { handbookNotesAt } from '#src/course/handbook/speaker-notes.ts';
   import { nextButtonText, type Press, problemText } from '#src/lesson/lead/press.ts';
   import { currentItemOf, titleOf } from '#src/lesson/plan/plan.ts';
-  import { labOf } from '#src/room/lesson.ts';
+  import { labOf, liveOf } from '#src/room/lesson.ts';
+  import { LENS_TITLES, LENSES } from '#src/room/live/live-class.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
+  import Choice from '../../../ui/Choice.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
   import MoveButton from './MoveButton.svelte';
   import NextButton from './NextButton.svelte';
@@ -25,7 +27,7 @@
   }
   const { snapshot, actions, pageState, secondWindowUrl }: Props = $props();
   const { presenter, areToolsFadedOut, hasClassEnded } = $derived(pageState);
-  const { activity, plan: taughtPlan, nodes, controls, roomState } = $derived(snapshot);
+  const { activity, live, plan: taughtPlan, nodes, controls, roomState } = $derived(snapshot);
   const item = $derived(currentItemOf(roomState));
   const asleepCount = $derived(nodes.filter(({ state }) => state === 'asleep').length);
   const { showsSpeakerNotes } = $derived(presenter);
@@ -39,6 +41,7 @@
   const WHILE_LOOKING_BACK = { ask: 'The vote is still open.', play: 'The round runs on.', answers: '', result: '' };
   const meanwhileText = $derived.by(() => {
     const { lesson } = roomState;
+    if (liveOf(lesson)) return 'The live class goes on.';
     if (classWallOf(roomState)) return 'The class is still split.';
     return WHILE_LOOKING_BACK[labOf(lesson)?.phase ?? 'result'];
   });
@@ -48,6 +51,16 @@
   {#if showsSpeakerNotes}<p class="notes">{notes || 'This step has no notes.'}</p>{/if}
   {#if controls?.problem}<p class="alarm" role="alert">{problemText(controls.problem)}</p>{/if}
   <div class="flex-row line">
+    {#if live}
+      <div class="lenses">
+        <Choice
+          label="Lens"
+          options={LENSES.map((value) => ({ value, name: LENS_TITLES[value] }))}
+          chosen={live.activity.lens}
+          onchoose={(lens) => onpress({ do: 'change live class', change: { do: 'set', settings: { lens } } })}
+        />
+      </div>
+    {/if}
     <p class="where truncate" role="status" title={item && titleOf(item, CATALOGUE)}>
       <!-- If it's ‘Next’ that needs a second press, that button says so itself. -->
       {#if controls?.confirmation && !controls.confirmation.isForNext}
@@ -93,6 +106,13 @@
             >{showsSpeakerNotes ? 'Hide notes' : 'Show notes here'}</Button
           >
         {/if}
+        {#if live && pageState.isPresenting}
+          <Button look="plain" title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>How to join</Button>
+          <Button look="plain" onclick={() => (pageState.panel = pageState.panel === 'class' ? 'lab' : 'class')}
+            >Students</Button
+          >
+        {/if}
+        {#if live}<MoveButton kind="close" {controls} {onpress} />{/if}
         <MoveButton kind="keep class" {controls} {onpress} />
         <MoveButton kind="last slide" title="The whole picture (End)" {controls} {onpress} />
         <MoveButton kind="back" title="← or Page Up" {controls} {onpress} />
@@ -128,6 +148,15 @@
 
   .where {
     flex: 1 1 12rem;
+  }
+
+  /* The class reads which lens it's looking through. */
+  .lenses :global(button) {
+    font-size: 23px;
+  }
+
+  .lenses :global([aria-pressed='true']) {
+    font-weight: 700;
   }
 
   /* An earlier question mustn't pass for an open vote. */

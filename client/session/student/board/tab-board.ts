@@ -3,12 +3,13 @@
 
 import type { Node } from '#src/node/runtime/node.ts';
 import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
+import { appendOnly, LIST_ENGINES } from '#src/protocols/board/shared-list.ts';
 import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
 import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
 import { EditRefused } from '#src/protocols/merge/edit.ts';
-import { OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
+import { type EngineFactory, OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
-import type { BoardCrdt, ProtocolOptions } from '#src/room/protocol-options.ts';
+import type { BoardCrdt, NodeOptions } from '#src/room/protocol-options.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { coalesced } from '../../../platform/time/coalesced.ts';
 import type { Timers } from '../../../platform/time/timers.ts';
@@ -23,7 +24,7 @@ import { offeredCrdt } from './crdt-offer.ts';
 export interface BoardTab {
   readonly roomConnection: RoomConnection;
   readonly node: Node | null;
-  readonly choices: ProtocolOptions;
+  readonly choices: NodeOptions;
   /** The open lab. Its `boardEngines` are null unless it uses the board. */
   readonly activity: { readonly boardEngines: readonly BoardEngineName[] | null } | null;
   readonly nameOf: (id: NodeId) => string;
@@ -32,17 +33,20 @@ export interface BoardTab {
 
 /**
  * A tab's board, through all incarnations of its node. An engine is one way to merge the board's edits. The board runs
- * last write wins (`lww`) and the CRDT that the teacher has chosen, and also any engines that the open lab compares.
+ * last write wins (`lww`) and the CRDT that the teacher has chosen, and also any engines that the open lab compares. In
+ * the live class, it runs last write wins, Yjs and Automerge.
  *
  * Invariant: `current` is null until the board runs all these engines. An edit only carries operations for the engines
  * that its author runs, so an earlier edit would be missing from the others.
  */
 export class TabBoard {
+  /** Called whenever the board or its engines may have changed. */
+  onChange: () => void = () => {};
   readonly #tab: BoardTab;
   readonly #engines: EngineCache;
   #running: { readonly node: Node; readonly board: Board; readonly onWatched: () => void } | null = null;
-  /** The names of the engines that were wanted when the board last got its engines, joined by commas. */
-  #enginesInUse = '';
+  /** The engines that the board was last given. */
+  #enginesInUse: readonly EngineFactory[] = [];
   #isRetrying = false;
 
   constructor(tab: BoardTab) {
@@ -57,11 +61,22 @@ export class TabBoard {
 
   /** Null while the node is down, or an engine is still being downloaded. */
   get current(): Board | null {
-    return this.#enginesInUse === this.#wantedEngines.join() ? this.#board : null;
+    return this.#areEnginesSettled && this.#runsLoadedEngines ? this.running : null;
+  }
+
+  /** Like `current`, but it may still lack engines, so it's only for reading. */
+  get running(): Board | null {
+    return this.#running?.node === this.#tab.node ? this.#running.board : null;
+  }
+
+  /** Null unless this engine's last download has failed. */
+  failureOf(name: BoardEngineName) {
+    return this.#engines.failureOf(name);
   }
 
   /** The CRDT that students edit. A lab on the board always has the built-in one, `crdt`, which it's written for. */
   get crdt(): BoardCrdt {
+    if (this.#tab.choices.live) return 'yjs';
     return this.#tab.activity?.boardEngines ? 'crdt' : this.#tab.choices.boardCrdt;
   }
 
@@ -107,13 +122,14 @@ export class TabBoard {
       repeatOffer();
     };
     this.#running = { node, board, onWatched };
-    this.#enginesInUse = '';
+    board.onChange(() => this.onChange());
+    this.#enginesInUse = [];
     this.#loadEngines();
   }
 
   /** Call it when the room's options have changed. A higher `boardEdition` means that the board has been wiped. */
   applyOptions(): void {
-    const board = this.#board;
+    const board = this.running;
     const { boardEdition } = this.#tab.choices;
     if (board && board.edition < boardEdition) this.#tab.node?.dispatch(() => board.advanceToEdition(boardEdition));
     this.#loadEngines();
@@ -123,7 +139,9 @@ export class TabBoard {
   async open(): Promise<void> {
     do {
       await Promise.all(
-        this.#wantedEngines.map((name) => this.#engines.load(name, { retriesAfterFailure: name === this.crdt })),
+        this.#wantedEngines.map((name) =>
+          this.#engines.load(name, { retriesAfterFailure: this.#neededEngines.includes(name) }),
+        ),
       );
       if (this.problem !== null) throw new Error(this.problem);
       // The teacher may have chosen another CRDT meanwhile.
@@ -141,7 +159,7 @@ export class TabBoard {
     const { mesh } = roomConnection;
     if (!mesh.member(observer)?.teaches) return;
     const reply = (answer: Uint8Array) => mesh.link(observer)?.send(answer, 'stream');
-    node?.dispatch(() => this.#board?.answerObserver(observer, frame, reply));
+    node?.dispatch(() => this.running?.answerObserver(observer, frame, reply));
   }
 
   consoleOf(board: Board): BoardConsole {
@@ -150,17 +168,38 @@ export class TabBoard {
 
   readonly editAll = editAll;
 
-  get #board(): Board | null {
-    return this.#running?.node === this.#tab.node ? this.#running.board : null;
-  }
-
   get #wantedEngines(): readonly BoardEngineName[] {
     const { activity, choices } = this.#tab;
+    if (choices.live) return LIST_ENGINES.filter((name) => name !== 'automerge' || choices.live!.phonesRunAutomerge);
     return [...new Set(['lww', this.crdt, ...(activity?.boardEngines ?? []), choices.boardCrdt] as const)];
   }
 
+  get #loadedEngines(): readonly EngineFactory[] {
+    const factories = this.#wantedEngines.flatMap((name) => this.#engines.get(name) ?? []);
+    return this.#tab.choices.live ? factories.map(appendOnly) : factories;
+  }
+
+  get #runsLoadedEngines(): boolean {
+    const loaded = this.#loadedEngines;
+    return loaded.length === this.#enginesInUse.length && loaded.every((each, i) => each === this.#enginesInUse[i]);
+  }
+
+  /** The board goes without an engine that has failed to load, unless that's the CRDT that students edit. */
+  get #areEnginesSettled(): boolean {
+    return this.#wantedEngines.every(
+      (name) => this.#engines.get(name) !== undefined || (name !== this.crdt && this.#engines.failureOf(name) !== null),
+    );
+  }
+
+  /** The engines whose download is tried again after a failure. */
+  get #neededEngines(): readonly BoardEngineName[] {
+    return this.#tab.choices.live ? this.#wantedEngines : [this.crdt];
+  }
+
   #loadEngines(): void {
-    if (this.#useEngines()) return;
+    if (this.running) this.running.recordsArrivals = Boolean(this.#tab.choices.live);
+    this.#useEngines();
+    if (this.#loadedEngines.length === this.#wantedEngines.length) return;
     for (const name of this.#wantedEngines) void this.#engines.load(name);
     void this.#openWithRetries();
   }
@@ -170,21 +209,22 @@ export class TabBoard {
     if (this.#isRetrying) return;
     this.#isRetrying = true;
     await retryDownload(this.#tab.roomConnection.timers, DOWNLOAD_RETRY_MS, async () => {
-      if (!this.#engines.failureOf(this.crdt)?.isFinal) await this.open();
+      if (this.#engines.failureOf(this.crdt)?.isFinal) return;
+      await this.open();
+      if (this.#neededEngines.some((name) => this.#engines.failureOf(name)?.isFinal === false))
+        throw new Error('An engine is still missing.');
     });
     this.#isRetrying = false;
   }
 
-  /** Gives the board the wanted engines. Returns false, and changes nothing, if it has to wait for one of them. */
+  /** Gives the board those of the wanted engines that have loaded. Returns false if it has to wait for another. */
   #useEngines(): boolean {
-    const wanted = this.#wantedEngines;
-    if (this.#enginesInUse === wanted.join()) return true;
-    const isSettled = (name: BoardEngineName) =>
-      this.#engines.get(name) !== undefined || (name !== this.crdt && this.#engines.failureOf(name) !== null);
-    if (!wanted.every(isSettled)) return false;
-    this.#enginesInUse = wanted.join();
-    this.#running?.board.useEngines(wanted.flatMap((name) => this.#engines.get(name) ?? []));
-    return true;
+    if (!this.#runsLoadedEngines) {
+      this.#enginesInUse = this.#loadedEngines;
+      this.#running?.board.useEngines(this.#enginesInUse);
+    }
+    this.onChange();
+    return this.#areEnginesSettled;
   }
 }
 

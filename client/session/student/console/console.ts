@@ -68,6 +68,19 @@ export function consoleOf(studentNode: StudentNode) {
     delivered: () => [...studentNode.deliveries],
     // The document that the whole class edits.
     board: boardConsoleOf(studentNode),
+    live: {
+      // It only returns a promise if the live class's code has to load first.
+      add: (thing?: string) =>
+        studentNode.live?.list.add(thing) ?? studentNode.fetchLive().then(({ list }) => list.add(thing)),
+      state: () => ({
+        neighbours: studentNode.transport.neighbours(),
+        vector: {},
+        leader: null,
+        term: 0,
+        replicas: { lww: null, yjs: null, automerge: null },
+        ...studentNode.live?.state(),
+      }),
+    },
     election: {
       use: async (algorithm: string) => (await studentNode.consensus()).elect(algorithm),
       state: () => studentNode.loadedConsensus?.elections.state() ?? NOBODY_ELECTED,

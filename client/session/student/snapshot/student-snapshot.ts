@@ -11,6 +11,7 @@ import type { RoomInfo } from '#src/node/wire/signaling-messages.ts';
 import type { DiskProblem } from '../../../platform/storage/disk-problem.ts';
 import type { RelayPlace } from '../../connection/relay-place.ts';
 import type { ServerStatus, JoinPhase } from '../../connection/room-connection.ts';
+import type { OwnLiveView } from '../live/tab-live.ts';
 import type { StudentActivityView } from './activity-view.ts';
 import type { OtherClockView } from './other-clocks.ts';
 import type { PeerView } from './peer-view.ts';
@@ -95,6 +96,8 @@ export interface StudentSnapshot {
   readonly diskProblem: DiskProblem | null;
   /** The open lab or question. */
   readonly activity: StudentActivityView | null;
+  /** Null unless the live class is on, and its code has loaded. */
+  readonly live: OwnLiveView | null;
   /** The demonstration that the teacher has put on the phones. An open lab hides it. */
   readonly watching: Service | null;
   /** The puzzle or example that each student works on alone. An open lab hides it, and it hides the demonstration. */
@@ -120,6 +123,8 @@ export interface StudentActions {
   /** If `to` is null, the note is for everybody. */
   sendNote(text: string, to: NodeId | null): string | null;
   startRumour(text: string, when: 'now' | 'when picked'): string | null;
+  /** Adds one of the things that the live class offers. */
+  addThing(name: string): void;
   restart(keepDisk: boolean): void;
   /** Answers the open question, such as with a prediction of a lab's outcome. */
   answer(text: string): void;

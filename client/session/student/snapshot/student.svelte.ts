@@ -146,6 +146,10 @@ export class StudentSession implements StudentActions {
     return this.#studentNode.startRumour(text, when);
   }
 
+  addThing(name: string): void {
+    this.#studentNode.live?.list.tap(name);
+  }
+
   answer(text: string): void {
     this.#studentNode.activity?.answer(text);
     this.#drawAtOnce();
@@ -227,6 +231,7 @@ export class StudentSession implements StudentActions {
       withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
       relayPlace: relayPlaceOf(ice),
       activity: studentNode.activity?.view() ?? null,
+      live: studentNode.live?.view() ?? null,
       watching: openActivity?.kind === 'free play' ? openActivity.service : null,
       exercise: openActivity?.kind === 'exercise' ? openActivity.exercise : null,
       hidden: studentNode.choices.hidden,

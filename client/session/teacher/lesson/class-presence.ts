@@ -10,6 +10,7 @@ export function classPresence({ observer, simulatedStudents }: TaughtRoom): Pres
   const nodes = observer.nodes().map((node) => ({
     id: node.id,
     isSimulated: node.isSimulated,
+    isDown: !node.plugged || node.state === 'crashed',
     availability: availabilityOf(node, observer.sleepers.depthOf(node.id), isServerConnected),
   }));
   const { count, handVotes: areStaying } = simulatedStudents.settings;
@@ -23,7 +24,14 @@ export function classPresence({ observer, simulatedStudents }: TaughtRoom): Pres
         spareCount: MAX_SIMULATED_STUDENTS - count,
       }
     : { count, areStaying, pendingCount: 0, spareCount: 0 };
-  return { nodes, hasServer: isServerConnected, simulated, areLinked: (teams) => observer.areLinked(teams) };
+  return {
+    nodes,
+    hasServer: isServerConnected,
+    simulated,
+    areLinked: (teams) => observer.areLinked(teams),
+    removedCount: observer.roomConnection.mesh.banned.size,
+    reportsCut: (from, to) => observer.reportsCut(from, to),
+  };
 }
 
 /**

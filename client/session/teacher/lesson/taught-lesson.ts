@@ -4,18 +4,20 @@ import { controlsOf } from '#src/lesson/lead/next-and-back.ts';
 import type { Controls, Press } from '#src/lesson/lead/press.ts';
 import { recordOf, shownScreenOf } from '#src/lesson/lead/screens.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+import type { LiveWatch } from '#src/lesson/observer/live/live-watch.ts';
 import { checkedPlan, PlanProblem } from '#src/lesson/plan/check.ts';
 import type { Plan } from '#src/lesson/plan/plan.ts';
 import type { LeadQuestion } from '#src/room/control-plane.ts';
 import { withShownNames } from '#src/room/slides/shown-names.ts';
 import type { AuthoredText } from '#src/room/hidden.ts';
-import { serviceOf } from '#src/room/lesson.ts';
+import { liveOf, serviceOf } from '#src/room/lesson.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import type { Json, Milliseconds } from '#src/node/vocabulary.ts';
 import type { Refusal } from '#src/node/wire/signaling-messages.ts';
 import { site } from '../../../route.ts';
 import { type Download, FetchAhead, type PlanNeeds } from '../../loading/fetch-ahead.ts';
+import { retryDownload, URGENT_DOWNLOAD_RETRY_MS } from '../../loading/retry-download.ts';
 import { checkedSettings, type SimulatedSettings } from '../../simulated/settings.ts';
 import type { SimulatedConsole } from '../../simulated/simulated-students.ts';
 import { takeOverPlan } from '../chosen-plan.ts';
@@ -53,6 +55,8 @@ export class TaughtLesson {
   readonly #options: TaughtLessonOptions;
   readonly #line: LeadLine;
   readonly #fetchAhead: FetchAhead;
+  /** Follows the live class. It's downloaded when that first opens. */
+  #liveWatch: LiveWatch | 'loading' | null = null;
   /** Null unless this page leads. */
   #runner: LeadRunner | null = null;
   /** The leading page's latest answer, if that's another page. `status` is null if it has given none. */
@@ -124,6 +128,7 @@ export class TaughtLesson {
       activity: this.labWatch.viewOf(record, status?.lostPlayers),
       service: serviceOf(activity),
       exercise: activity.kind === 'exercise' ? activity.exercise : null,
+      live: activity.kind === 'live' ? (this.#followLiveClass()?.view(activity) ?? null) : null,
     };
   }
 
@@ -204,6 +209,24 @@ export class TaughtLesson {
     }
   }
 
+  /** Null unless the live class is on, and its code has loaded. */
+  #followLiveClass(): LiveWatch | null {
+    const { observer } = this.#room;
+    const live = liveOf(observer.roomState.lesson);
+    if (live === null || this.#liveWatch === 'loading') return null;
+    this.#liveWatch?.follow(live);
+    if (this.#liveWatch) return this.#liveWatch;
+    this.#liveWatch = 'loading';
+    const download = () => import('./start-live-watch.ts');
+    void retryDownload(observer.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, download).then(
+      ({ startLiveWatch }) => {
+        this.#liveWatch = startLiveWatch(observer);
+        this.#onRoomChange();
+      },
+    );
+    return null;
+  }
+
   #status(): LeadStatus | null {
     if (this.#runner === null) return this.#heard?.status ?? null;
     const { state, simulatedProblem } = this.#runner;
@@ -243,6 +266,7 @@ export class TaughtLesson {
     // A server that runs in this page can't die without it.
     if (site.connect === null) this.#fetchAhead.update();
     this.labWatch.onRoomChange();
+    this.#followLiveClass();
     if (isLeading !== (this.#runner !== null)) {
       this.#runner?.stop();
       this.#heard = null;

@@ -26,7 +26,7 @@ export type Mark =
       readonly text: string;
       readonly fontPx: number;
       readonly ink: Ink;
-      readonly anchor: 'start' | 'middle';
+      readonly anchor: 'start' | 'middle' | 'end';
       /** The student whose name this is. */
       readonly nameOf?: string | undefined;
       /** The student's words that this shows, perhaps shortened. */

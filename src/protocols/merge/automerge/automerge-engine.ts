@@ -301,7 +301,7 @@ export class AutomergeEngine extends MergeEngine {
 
   /**
    * Whether a change can be applied: it's new, is by the edit's author, only depends on changes that the author had
-   * seen, and only touches the edit's field.
+   * seen, and only touches the edit's field. One that inserts an item does nothing else.
    */
   private isApplicable({ author, action, seen }: Edit, { actor, hash, deps, ops }: DecodedChange): boolean {
     const field = documentKeyOf(action);
@@ -316,6 +316,7 @@ export class AutomergeEngine extends MergeEngine {
       deps.every(isSeen) &&
       !this.editByHash.has(hash) &&
       ops.every(isInField) &&
+      (action.do !== 'insert' || ops.every((op) => 'insert' in op && op.insert === true)) &&
       (fieldKindOf(action) !== 'text' || ops.every((op) => op.action === 'del' || insertedLetterOf(op) !== ''))
     );
   }

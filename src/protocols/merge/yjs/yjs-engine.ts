@@ -151,7 +151,7 @@ export class YjsEngine extends MergeEngine {
       const atom = this.atomsByClient.get(client)?.[clock];
       return atom !== undefined && hasSeenId(edit.seen, atom.edit);
     };
-    if (!isNextUpdate(doc, client, update, wasSeen)) return false;
+    if (!isNextUpdate(doc, client, update, wasSeen, /* mayDelete */ edit.action.do !== 'insert')) return false;
     this.withAuthorship(client, edit, () => Y.applyUpdate(doc, update));
     return true;
   }
@@ -267,13 +267,20 @@ function captureUpdate(doc: Y.Doc, change: () => void): Uint8Array | null {
  * Whether an update continues its client's previous ones, and only refers to items that its author had seen. Yjs
  * itself throws halfway through unreadable updates, and keeps impossible ones waiting for ever.
  */
-function isNextUpdate(doc: Y.Doc, client: number, update: Uint8Array, wasSeen: (id: Y.ID) => boolean): boolean {
+function isNextUpdate(
+  doc: Y.Doc,
+  client: number,
+  update: Uint8Array,
+  wasSeen: (id: Y.ID) => boolean,
+  mayDelete: boolean,
+): boolean {
   let nextClock = Y.getState(doc.store, client);
   const isKnown = (id: Y.ID) => (id.client === client ? id.clock < nextClock : wasSeen(id));
   try {
     const { structs, ds: deleteSet } = Y.decodeUpdate(update);
     // An edit that changes nothing has no update. But Yjs reads any bytes that begin with two zeros as an empty one.
     if (structs.length === 0 && deleteSet.clients.size === 0) return false;
+    if (deleteSet.clients.size > 0 && !mayDelete) return false;
     for (const struct of structs) {
       const { id, length } = struct;
       if (id.client !== client || id.clock !== nextClock || length < 1 || struct instanceof Y.Skip) return false;

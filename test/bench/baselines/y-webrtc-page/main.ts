@@ -68,9 +68,14 @@ text.observe(() => {
   });
 });
 
+let list: Awaited<ReturnType<typeof import('./list.ts').openList>> | null = null;
+window.loadList = async () => void (list = await (await import('./list.ts')).openList(doc));
+
 window.writingTab = {
   links: () => [...(provider.room?.webrtcConns.values() ?? [])].filter(({ connected }) => connected).length,
   type: (letters) => text.insert(text.length, letters),
+  addThing: () => list!.add(`thing ${list!.count()}`),
+  thingCount: () => list?.count() ?? null,
   write(key) {
     const at = trueTime();
     entries.set(key, chat);

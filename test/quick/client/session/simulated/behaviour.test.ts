@@ -42,6 +42,7 @@ class Class {
   ) {
     this.#screen = {
       watching: null,
+      live: null,
       question: null,
       boardEdition: null,
       classStep: null,
@@ -98,6 +99,8 @@ class Class {
         change({ rumourKey: `${this.acts.length}` });
       },
       sendNote: (_text, to) => act('note', to),
+      addThing: (name) => act('thing', name),
+      setCut: (other, isCut) => act(isCut ? 'cut' : 'mend', other),
       pullPlug: (victim) => {
         act('pull', victim);
         change({ isAnyPlugOut: true });
@@ -247,6 +250,17 @@ describe('ALIVE-4 on the board', () => {
     const openings = all.map((sentence) => `${sentence.split(' ', 2).join(' ')} `);
     expect(openings.filter((opening) => all.filter((sentence) => sentence.includes(opening)).length > 1)).toEqual([]);
   });
+});
+
+test('ALIVE-9 in the live class, they add one thing at a time, and mend each link before they cut the next', () => {
+  const live = { offers: ['cake', 'bike'], neighbourIds: [REAL_STUDENT, testNodeId(1), testNodeId(2)] };
+  const acts = new Class(28, { live }).run(3 * MINUTE_MS);
+  const times = only('thing', acts).map(({ atMs }) => atMs);
+  expect(times.length).toBeGreaterThan(30);
+  expect(Math.min(...times.slice(1).map((atMs, nth) => atMs - times[nth]!))).toBeGreaterThan(2_000);
+  const faults = acts.filter(({ kind }) => kind !== 'thing');
+  expect(kindsOf(faults).slice(0, 4)).toEqual(['cut', 'mend', 'cut', 'mend']);
+  expect(faults.filter(({ what }) => what === REAL_STUDENT)).toEqual([]);
 });
 
 describe('in free play', () => {

@@ -6,15 +6,14 @@ import {
   compose,
   type LinkRule,
   LinkRules,
-  linkRuleSchema,
   MAX_LATENCY_MS,
   MAX_LOSS_BURST,
   MAX_RULES,
   MIN_BYTES_PER_SECOND,
   partition,
   type LinkFaults,
-  versionedRulesSchema,
 } from '#src/node/network/link-rule.ts';
+import { linkRuleSchema, versionedRulesSchema } from '#src/node/network/link-rule-schema.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { rule } from '../../../../support/relative-error.ts';

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { describe, test } from 'vitest';
-import { linkRuleSchema, MAX_QUEUE_BYTES, type LinkRule, type LinkFaults } from '#src/node/network/link-rule.ts';
+import { MAX_QUEUE_BYTES, type LinkRule, type LinkFaults } from '#src/node/network/link-rule.ts';
+import { linkRuleSchema } from '#src/node/network/link-rule-schema.ts';
 import { MemoryNetwork, type Delay, type MemoryTransport } from '#src/node/network/memory-network.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { RuledTransport } from '#src/node/network/ruled-transport.ts';

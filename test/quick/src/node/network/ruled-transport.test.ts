@@ -64,6 +64,24 @@ describe('what becomes of frames', () => {
     expect(b.eventLog.slice(-2)).toEqual(['up at 0', '#99 at 1000']);
   });
 
+  test('RULED-11 a restricted node only has the neighbours that it’s given, and only its stream is held back', () => {
+    const rig = new Rig(3);
+    const [a, b, c] = rig.nodes;
+    a.ruled.restrictTo(new Map([[b.id, 400]]));
+    expect([a.send(b, 1), a.send(b, 2, 'datagram'), a.send(c!, 3), c!.send(a, 4)]).toEqual([
+      'sent',
+      'sent',
+      'no-link',
+      'sent',
+    ]);
+    rig.time.runFor(100);
+    a.ruled.restrictTo(null);
+    a.send(b, 5);
+    rig.time.runFor(1_000);
+    expect(a.eventLog).toEqual(['down at 0: unwanted', 'up at 100']);
+    expect(b.eventLog).toEqual(['#2 at 0', '#1 at 400', '#5 at 400']);
+  });
+
   test('what waits has a bound, and beyond it a sender hears overflow', () => {
     const rig = new Rig(2);
     const [a, b] = rig.nodes;

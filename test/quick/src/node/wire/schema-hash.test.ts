@@ -13,6 +13,7 @@ import { overlayProtocol } from '#src/protocols/membership/overlay.ts';
 import { boardProtocolOf } from '#src/protocols/board/board.ts';
 import { logPartSchema, observerSyncSchema } from '#src/protocols/board/messages.ts';
 import { MAX_PATH_LENGTH, MAX_VALUE_BYTES } from '#src/protocols/store/commands.ts';
+import { gridRaft } from '#src/protocols/raft/grid/grid-raft.ts';
 import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/protocols/store/tree.ts';
 import { timeSync } from '#src/protocols/timesync/time-sync.ts';
@@ -82,7 +83,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, observerSyncSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 47, signaling.SIGNALING_VERSION, '941c915a7cc76aa0'] as const),
+    ...(['signaling', 48, signaling.SIGNALING_VERSION, '0dcec5e34bc86fed'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
@@ -105,6 +106,7 @@ type Spoken = Pick<typeof gossip, 'name' | 'version' | 'lane'> & { readonly sche
 const protocols: readonly [Spoken, version: number, hash: string, limits?: readonly number[]][] = [
   [membership, 5, 'bf1b92b7b2b999a7'],
   [elections, 13, '0671e9d5c22c6758', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
+  [gridRaft, 1, '30125665c91a9533'],
   [epidemic, 2, 'a219c50b1a559d60'],
   [gossip, 10, 'cef98443641792f1', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],

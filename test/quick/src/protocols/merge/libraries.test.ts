@@ -46,6 +46,14 @@ describe.each([
     expect(atoms(mesh.at(1).engine, 'list')).toEqual(expect.arrayContaining(['0.4#0', '1.1#0']));
   });
 
+  test('LIST-1 an update that removes an item is refused if its edit claims to insert one', () => {
+    const mesh = two(make);
+    mesh.editAndSync(1, insert(0, 'cake'));
+    const { edit, operation } = mesh.at(0).edit(drop(0));
+    expect(mesh.at(1).engine.receive({ ...edit, action: insert(0, 'bike') }, operation!)).toBe(false);
+    expect(seen(mesh, 'list')[1]).toEqual(['cake']);
+  });
+
   test('letters are told apart, also those of two units, and erased ones are gone', () => {
     const mesh = two(make);
     for (const action of [type(0, 'h😀llo'), erase(0, 1)]) mesh.at(0).edit(action);

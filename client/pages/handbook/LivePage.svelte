@@ -1,0 +1,83 @@
+<script lang="ts">
+  import type { LabPage } from '#src/course/handbook/page.ts';
+  import { site } from '../../route.ts';
+
+  /** What to try in the live class, and what it leaves out. */
+  const { pages }: { pages: ReadonlyMap<string, LabPage> } = $props();
+
+  const LENSES = [
+    {
+      title: 'Gossip',
+      shows: 'The arrows show from which neighbour each node has got one thing.',
+      tries: [
+        'Ask how many hops a thing needs from one corner to the opposite one. Then let a student in a corner add one.',
+        'Slow a link down. The thing takes the way round it.',
+        'Split the class. The thing waits at the wall, and anti-entropy brings it across when you heal.',
+      ],
+      lab: 'rumours',
+    },
+    {
+      title: 'Clocks',
+      shows: 'Each thing carries a vector, which counts how many things of each node its author had seen.',
+      tries: [
+        'Let one student add a thing, and another only when it has reached them. The first happened before the second.',
+        'Let two in opposite corners tap at once. Their things are concurrent, without any fault.',
+        'Split the class, and leave a minute between the two sides’ things. They’re still concurrent.',
+      ],
+      lab: 'who-knew-what',
+    },
+    {
+      title: 'Merge',
+      shows:
+        'Every phone has three replicas of the list. Last write wins treats the whole list as one value. Yjs and Automerge are CRDT libraries, which merge it thing by thing.',
+      tries: [
+        'Split the class, and let both sides add things. Before you heal, ask which things will stay.',
+        'Let everybody tap at once, without a wall. Last write wins loses things all the same. Then make the hops quicker.',
+        'Let a student unplug, add a thing, and come back.',
+      ],
+      lab: 'one-list-two-sides',
+    },
+    {
+      title: 'Leader',
+      shows: 'Raft’s election runs all the while. A leader needs the votes of a quorum: more than half of the voters.',
+      tries: [
+        'Unplug the leader. Another is elected in a later term, while the old one still believes that it leads.',
+        'Draw walls until no partition has a quorum. Nobody is elected, but everybody can still add things.',
+        'Heal after the smaller side has had a few candidates. Their higher term deposes the leader, which Raft’s PreVote extension would prevent.',
+      ],
+      lab: 'two-kings',
+    },
+  ];
+</script>
+
+<svelte:head><title>The live class · Handbook · Netsplit</title></svelte:head>
+
+<div class="stack">
+  <h1>The live class</h1>
+  <p>
+    Each student’s phone is a node with a seat in a grid, and only talks to its neighbours. The nodes keep one list, and
+    elect a leader. Students add things, cut links and pull plugs, and you are the network. Press
+    <b>Start the live class</b> in your room. <b>Next</b> then splits the class, heals it, and goes on to the next of four
+    lenses, which all show the same running system.
+  </p>
+</div>
+<div class="pair">
+  {#each LENSES as { title, shows, tries, lab } (title)}
+    <section class="stack">
+      <h2>{title}</h2>
+      <p>{shows}</p>
+      <ul class="bullets">
+        {#each tries as text (text)}<li>{text}</li>{/each}
+      </ul>
+      <p>The lab <a href={site.handbook(lab)}>{pages.get(lab)!.title}</a> explains it step by step.</p>
+    </section>
+  {/each}
+</div>
+<section class="stack">
+  <h2>What a real system does differently</h2>
+  <p>
+    The grid is there so that the class can see every link, and cut enough of them. It’s a slow way to gossip: among n
+    nodes, a thing needs on the order of √n hops to reach everybody, where gossip with random peers needs on the order
+    of log n rounds. And a real Raft cluster has three or five voters, each with a connection to all others.
+  </p>
+</section>

@@ -1,0 +1,140 @@
+<script lang="ts">
+  import type { LiveChange } from '#src/lesson/lead/press.ts';
+  import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
+  import type { ObservedNode } from '#src/lesson/observer/observed.ts';
+  import type { Wire } from '#src/room/live/live-class.ts';
+  import { hasWire, wiresOf } from '#src/room/live/seating.ts';
+  import { type Cast, nameIn } from '#src/room/slides/words.ts';
+  import { distance, type Point } from '../../../views/mesh/layout/geometry.ts';
+  import { pathThrough } from '../../../views/slides/layout/arrows.ts';
+  import Marks from '../../../views/slides/Marks.svelte';
+  import { classMarks } from './class-marks.ts';
+  import { CLASS_FRAME, Grid } from './grid.ts';
+
+  /** The live class's picture. A click on a face pulls its plug, one on a link cuts or slows it, and a line across links is a wall. */
+  interface Props {
+    view: LiveView;
+    cast: Cast;
+    nodes: readonly ObservedNode[];
+    /** What a click on a link does. */
+    fault: 'cuts' | 'slow';
+    onchange: (change: LiveChange) => void;
+  }
+  const { view, cast, nodes, fault, onchange }: Props = $props();
+  const { activity } = $derived(view);
+  const { seats } = $derived(activity);
+  const grid = $derived(new Grid(seats));
+  const wires = $derived(wiresOf(seats.length));
+  const marks = $derived(classMarks(view, grid, cast, nodes));
+  const nameAt = (seat: number) => nameIn(cast, seats[seat]!.id);
+
+  /** A hand that clicks moves less than this. */
+  const MIN_STROKE_PX = 24;
+  let stroke = $state.raw<readonly Point[]>([]);
+  const isDrawing = $derived(stroke.some((point) => distance(point, stroke[0]!) > MIN_STROKE_PX));
+
+  function pointOf({ clientX, clientY, currentTarget }: PointerEvent & { currentTarget: SVGSVGElement }): Point {
+    const { left, top, width, height } = currentTarget.getBoundingClientRect();
+    const scale = Math.min(width / CLASS_FRAME.width, height / CLASS_FRAME.height);
+    return {
+      x: (clientX - left - width / 2) / scale + CLASS_FRAME.width / 2,
+      y: (clientY - top - height / 2) / scale + CLASS_FRAME.height / 2,
+    };
+  }
+
+  function extendStroke(event: PointerEvent & { currentTarget: SVGSVGElement }): void {
+    if (stroke.length === 0) return;
+    stroke = event.buttons === 0 ? [] : [...stroke, pointOf(event)];
+    // From here on, the stroke may leave the picture, and its end is no click on a face.
+    if (isDrawing) event.currentTarget.setPointerCapture(event.pointerId);
+  }
+
+  function endStroke(): void {
+    const crossed = isDrawing ? wires.filter((wire) => grid.isCrossed(wire, stroke)) : [];
+    if (crossed.length > 0) onchange({ do: 'wires', fault: 'cuts', wires: crossed, isOn: true });
+    stroke = [];
+  }
+
+  const toggleWire = (wire: Wire) =>
+    onchange({ do: 'wires', fault, wires: [wire], isOn: !hasWire(activity[fault], wire) });
+
+  /** If a click gave a face the focus, the clicker's next press would draw a ring round it, or pull its plug again. */
+  const keepFocus = (event: MouseEvent) => event.preventDefault();
+
+  function togglePlug(seat: number): void {
+    const { id } = seats[seat]!;
+    onchange({ do: 'plug', id, isIn: activity.unplugged.includes(id) });
+  }
+</script>
+
+{#snippet target(label: string, isOn: boolean, { x, y }: Point, radius: number, act: () => void)}
+  <circle
+    class="target"
+    cx={x}
+    cy={y}
+    r={radius}
+    role="button"
+    tabindex="0"
+    aria-label={label}
+    aria-pressed={isOn}
+    onclick={act}
+    onmousedown={keepFocus}
+    onkeydown={({ key }) => (key === 'Enter' || key === ' ') && act()}
+  />
+{/snippet}
+
+<svg
+  viewBox="0 0 {CLASS_FRAME.width} {CLASS_FRAME.height}"
+  role="group"
+  aria-label="The nodes and their links"
+  onpointerdown={(event) => (stroke = event.button === 0 ? [pointOf(event)] : [])}
+  onpointermove={extendStroke}
+  onpointerup={endStroke}
+  onpointercancel={() => (stroke = [])}
+>
+  <g aria-hidden="true"><Marks {marks} /></g>
+  {#each wires as wire (wire.join())}
+    {@const label = `${fault === 'cuts' ? 'Cut' : 'Slow down'} the link of ${nameAt(wire[0])} and ${nameAt(wire[1])}`}
+    {@render target(label, hasWire(activity[fault], wire), grid.middleOfWire(wire), 0.7 * grid.radius, () =>
+      toggleWire(wire),
+    )}
+  {/each}
+  {#each seats as { id, state }, seat (id)}
+    {#if state !== 'absent' || activity.unplugged.includes(id)}
+      {@render target(`Unplug ${nameAt(seat)}`, activity.unplugged.includes(id), grid.centreOf(seat), grid.radius, () =>
+        togglePlug(seat),
+      )}
+    {/if}
+  {/each}
+  {#if isDrawing}<path class="stroke" d={pathThrough(stroke)} />{/if}
+</svg>
+
+<style>
+  svg {
+    --node-color: var(--text);
+    width: 100%;
+    max-height: 100%;
+    cursor: crosshair;
+    touch-action: none;
+    user-select: none;
+  }
+
+  .target {
+    fill: transparent;
+    cursor: pointer;
+  }
+
+  .target:hover {
+    stroke: var(--focus);
+    stroke-width: 3;
+  }
+
+  .stroke {
+    fill: none;
+    stroke: var(--wall-color);
+    stroke-width: 10;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+    pointer-events: none;
+  }
+</style>

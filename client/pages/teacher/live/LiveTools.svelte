@@ -1,0 +1,72 @@
+<script lang="ts">
+  import type { LiveChange } from '#src/lesson/lead/press.ts';
+  import type { LiveClass } from '#src/room/live/live-class.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
+  import Button from '../../../ui/Button.svelte';
+  import ConfirmButton from '../../../ui/ConfirmButton.svelte';
+  import UnplugSwitch from '../network/UnplugSwitch.svelte';
+
+  /** The teacher's tools in the live class. Plugs and walls need no button, because the picture takes those. */
+  interface Props {
+    activity: LiveClass;
+    snapshot: TeacherSnapshot;
+    actions: TeacherActions;
+    /** What a click on a link does. */
+    fault: 'cuts' | 'slow';
+    onchange: (change: LiveChange) => void;
+  }
+  let { activity, snapshot, actions, fault = $bindable(), onchange }: Props = $props();
+
+  const HOP_TIMES_MS = [0, 100, 200, 400, 1_000, 2_000];
+  const hopTimesMs = $derived([...new Set([...HOP_TIMES_MS, activity.hopMs])].sort((a, b) => a - b));
+</script>
+
+<div class="flex-row wrap" role="group" aria-label="The network">
+  <Button title="Or draw a wall across the links" onclick={() => onchange({ do: 'split' })}>Split</Button>
+  <Button title="Also undoes what students have broken (H)" onclick={() => onchange({ do: 'heal' })}>Heal</Button>
+  <span class="muted">Click a face to unplug it, or a link to</span>
+  <Button aria-pressed={fault === 'cuts'} onclick={() => (fault = 'cuts')}>Cut</Button>
+  <Button aria-pressed={fault === 'slow'} onclick={() => (fault = 'slow')}>Slow</Button>
+  <label class="flex-row">
+    A hop takes
+    <select bind:value={() => activity.hopMs, (hopMs) => onchange({ do: 'set', settings: { hopMs } })}>
+      {#each hopTimesMs as ms (ms)}<option value={ms}>{ms === 0 ? 'no delay' : `${ms / 1_000} s`}</option>{/each}
+    </select>
+  </label>
+  <UnplugSwitch {snapshot} {actions} />
+  {#if activity.lens === 'leader'}
+    <ConfirmButton
+      label="Start afresh"
+      question=""
+      confirm="Forget all terms"
+      onconfirm={() => onchange({ do: 'new election' })}
+    />
+  {:else}
+    <ConfirmButton
+      label="New list"
+      question=""
+      confirm="Empty the list"
+      onconfirm={() => onchange({ do: 'new list' })}
+    />
+  {/if}
+</div>
+
+<style>
+  div {
+    justify-content: space-between;
+  }
+
+  select {
+    min-height: max(36px, var(--min-control-size));
+    font: inherit;
+  }
+
+  /* The question takes the button's place, and mustn't push the picture up. */
+  div :global(.confirm) {
+    padding-block: 0;
+  }
+
+  div :global(.confirm p) {
+    display: none;
+  }
+</style>

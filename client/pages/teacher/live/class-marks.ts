@@ -1,0 +1,203 @@
+import type { Hop, LiveView } from '#src/lesson/observer/live/live-view.ts';
+import type { ObservedNode } from '#src/lesson/observer/observed.ts';
+import type { LiveLink, Wire } from '#src/room/live/live-class.ts';
+import { endSeatsOf, hasWire, isDown, wiresOf } from '#src/room/live/seating.ts';
+import type { Cast } from '#src/room/slides/words.ts';
+import { scissorsPiece, tilePiece } from '../../../views/live/tiles.ts';
+import { arrowPaths } from '../../../views/marks/arrow.ts';
+import { distance } from '../../../views/mesh/layout/geometry.ts';
+import { pathThrough } from '../../../views/slides/layout/arrows.ts';
+import type { Mark } from '../../../views/slides/layout/marks.ts';
+import {
+  facePiece,
+  namePiece,
+  type Piece,
+  roundSign,
+  signPiece,
+  textPiece,
+} from '../../../views/slides/layout/pieces.ts';
+import { along, CLASS_FRAME, type Grid, SLEEPER_SCALE } from './grid.ts';
+
+/** Draws the live class: the same faces and links under every lens, and the lens's marks on top. */
+export function classMarks(view: LiveView, grid: Grid, cast: Cast, nodes: readonly ObservedNode[]): Mark[] {
+  const { activity, held = [], arrows = [], waiting = [] } = view;
+  const { radius } = grid;
+  const seatOf = new Map(activity.seats.map(({ id }, seat) => [id, seat]));
+  const hopsOverOpenLinks = arrows.flatMap((hop) => {
+    const { link, route } = routeOf(activity.links, hop) ?? {};
+    return link?.state === 'open' ? { ...hop, track: grid.trackOf(route!) } : [];
+  });
+  return [
+    {
+      kind: 'box',
+      box: { left: 0, top: 0, right: CLASS_FRAME.width, bottom: CLASS_FRAME.height },
+      radius: 16,
+      fill: 'panel',
+    },
+    ...regionMarks(view, grid),
+    ...linkMarks(view, grid),
+    ...hopsOverOpenLinks.flatMap(({ track, tone }): Mark[] => {
+      const headPx = Math.min(0.62 * radius, 22);
+      const [beforeEnd, end] = [track.at(-2)!, track.at(-1)!];
+      const shaft = [...track.slice(0, -1), along(end, beforeEnd, Math.min(headPx - 1, distance(end, beforeEnd)))];
+      const ink = tone ?? 'text';
+      return [
+        { kind: 'path', d: pathThrough(shaft), stroke: ink, strokeWidth: Math.min(radius / 5, 7) },
+        { kind: 'path', d: arrowPaths(beforeEnd, end, headPx).head, fill: ink },
+      ];
+    }),
+    ...faultMarks(view, grid),
+    ...activity.seats.flatMap((_, seat) => seatMarks(view, seat, grid, cast, nodes)),
+    ...hopsOverOpenLinks.flatMap(({ track, carries }) => {
+      if (!carries) return [];
+      // It lies beside its arrow, which is too short to hold it.
+      const { x, y } = along(track[0]!, track[1]!, distance(track[0]!, track[1]!) / 2);
+      const isUpright = track[0]!.x === track[1]!.x;
+      return tilePiece(carries, 0.9 * radius).at(isUpright ? { x: x + 0.8 * radius, y } : { x, y: y - 0.7 * radius });
+    }),
+    ...waiting.flatMap((hop) => {
+      const [from, next] = routeOf(activity.links, hop)?.route ?? [];
+      if (from === undefined || !hop.carries) return [];
+      const [exit, other] = [grid.exitOf(from, next!), grid.centreOf(next!)];
+      // Below a name, it needs all its room.
+      return tilePiece(hop.carries, 0.9 * radius).at(along(exit, other, (other.y > exit.y ? 0.55 : 0.2) * radius));
+    }),
+    ...activity.seats.flatMap((_, seat) => electionMarks(view, seat, grid)),
+    ...held.flatMap((thing) => {
+      const seat = seatOf.get(thing.by);
+      if (seat === undefined) return [];
+      const { x, y } = grid.centreOf(seat);
+      const size = Math.min(Math.max(1.35 * radius, 30), 56);
+      return tilePiece(thing, size).at({ x: x + 0.55 * radius + 0.4 * size, y: y - 0.25 * radius - 0.4 * size });
+    }),
+  ];
+}
+
+/** The link that a hop has taken, and its seats in that direction. */
+function routeOf(links: readonly LiveLink[], { from, to }: Hop) {
+  const link = links.find(({ ends }) => ends.includes(from) && ends.includes(to) && from !== to);
+  return link && { link, route: link.ends[0] === from ? link.route : link.route.toReversed() };
+}
+
+function regionMarks({ activity, regions = [] }: LiveView, grid: Grid): Mark[] {
+  const { width, height } = grid.cell;
+  return regions.map(({ ids, tone }) => {
+    const cells = activity.seats.flatMap(({ id }, seat) => (ids.includes(id) ? grid.middleOf(seat) : []));
+    const d = cells.map(({ x, y }) => `M${x - width / 2} ${y - height / 2}h${width}v${height}h${-width}z`).join('');
+    return { kind: 'path', d, fill: tone ?? 'muted', opacity: 0.15 };
+  });
+}
+
+/** A link that isn't open keeps a stub at each end that is plugged in. */
+function linkMarks({ activity }: LiveView, grid: Grid): Mark[] {
+  const paths = activity.links.flatMap(({ route, state }) => {
+    const track = grid.trackOf(route);
+    if (state === 'open') return pathThrough(track);
+    const ends = [
+      { seat: route[0]!, from: track[0]!, to: track[1]! },
+      { seat: route.at(-1)!, from: track.at(-1)!, to: track.at(-2)! },
+    ];
+    return ends.flatMap(({ seat, from, to }) =>
+      isDown(activity, seat) ? [] : pathThrough([from, along(from, to, 0.25 * distance(from, to))]),
+    );
+  });
+  return [{ kind: 'path', d: paths.join(''), stroke: 'faint', strokeWidth: Math.max(2, Math.min(grid.radius / 8, 5)) }];
+}
+
+function faultMarks({ activity }: LiveView, grid: Grid): Mark[] {
+  const { cuts, slow, otherCuts, links, seats } = activity;
+  const { radius, namePx } = grid;
+  const wires = wiresOf(seats.length);
+  const firstWireOf = (cut: Wire): Wire[] => {
+    if (hasWire(wires, cut)) return [cut];
+    const bridge = links.find((link) => hasWire([endSeatsOf(link)], cut));
+    return bridge ? [[bridge.route[0]!, bridge.route[1]!]] : [];
+  };
+  /** A sign on a link, with its word beside it. */
+  const named = (wire: Wire, sign: Piece, word: string): Mark[] => {
+    const { x, y } = grid.middleOfWire(wire);
+    const piece = textPiece(word, { ink: 'bad' });
+    const isUpright = grid.centreOf(wire[0]).x === x;
+    const place = isUpright ? { x: x - 0.55 * radius - piece.width / 2, y } : { x, y: y - radius - 2 };
+    return [...sign.at({ x, y }), ...(namePx > 0 ? piece.at(place) : [])];
+  };
+  const hourglass = roundSign('wait', 'paper', { fill: 'bad' }, Math.min(radius, 34));
+  return [
+    ...slow.filter((wire) => !hasWire(cuts, wire)).flatMap((wire) => named(wire, hourglass, 'slow')),
+    ...otherCuts
+      .filter((cut) => !hasWire(cuts, cut))
+      .flatMap(firstWireOf)
+      .flatMap((wire) => named(wire, scissorsPiece(Math.min(1.1 * radius, 40)), 'cut')),
+    ...cuts.map((wire): Mark => {
+      const [from, to] = grid.borderOf(wire);
+      return { kind: 'wall', from, to };
+    }),
+  ];
+}
+
+function seatMarks(
+  { activity, tones = {}, roles = {} }: LiveView,
+  seat: number,
+  grid: Grid,
+  cast: Cast,
+  nodes: readonly ObservedNode[],
+): Mark[] {
+  const { id, state } = activity.seats[seat]!;
+  const { radius, namePx, cell } = grid;
+  const centre = grid.centreOf(seat);
+  const below = { x: centre.x, y: centre.y + radius + namePx / 2 + 1 };
+  const node = nodes.find((each) => each.id === id);
+  if (isDown(activity, seat)) {
+    const fault = node?.state === 'crashed' ? 'crashed' : 'unplugged';
+    const word = namePx > 0 ? textPiece(fault, { ink: 'bad', fontPx: 23 }).at(below) : [];
+    return [...facePiece({ id, state: fault, tone: tones[id] }, cast, radius).at(centre), ...word];
+  }
+  const smallRadius = Math.round(SLEEPER_SCALE * radius);
+  if (state === 'asleep') {
+    // A bridge may pass below the face, and disappears behind the word as links do behind names.
+    const box = { left: below.x - 36, top: below.y - 12, right: below.x + 36, bottom: below.y + 13 };
+    const word: Mark[] = [
+      { kind: 'box', box, radius: 6, fill: 'panel' },
+      ...textPiece('asleep', { ink: 'muted', fontPx: 23 }).at(below),
+    ];
+    return [...facePiece({ id, state }, cast, smallRadius).at(centre), ...(namePx > 0 ? word : [])];
+  }
+  // A student who is still arriving has a seat, but no links yet.
+  if (state === 'absent') return node?.present ? facePiece({ id }, cast, smallRadius).at(centre) : [];
+  const hasSuccessor = Object.values(roles).includes('leader');
+  const label =
+    roles[id] === 'old leader'
+      ? textPiece(hasSuccessor ? 'old leader' : 'no quorum', { ink: 'bad', fontPx: 23 })
+      : // Names are measured generously, and a neighbour's is seldom as long.
+        namePiece({ id }, cast, 1.08 * cell.width)!;
+  return [...facePiece({ id, tone: tones[id] }, cast, radius).at(centre), ...(namePx > 0 ? label.at(below) : [])];
+}
+
+/** A leader wears a crown, and a candidate raises its hand. A ring that runs out is an election timeout. */
+function electionMarks(
+  { activity, roles = {}, timers = {}, markedVoters = [] }: LiveView,
+  seat: number,
+  grid: Grid,
+): Mark[] {
+  const { id } = activity.seats[seat]!;
+  const [{ x, y }, { radius }] = [grid.centreOf(seat), grid];
+  const [role, share] = [roles[id], timers[id]];
+  const signPx = Math.min(Math.max(1.5 * radius, 36), 56);
+  const badge = (sign: 'hand' | 'yes', ink: 'blue' | 'text', size: number) =>
+    roundSign(sign, 'paper', { fill: ink }, size).at({ x: x + 0.95 * radius, y: y - 0.75 * radius });
+  const marks: Mark[] = [];
+  if (share !== undefined) {
+    // An arc can't end where it begins.
+    const angle = 2 * Math.PI * Math.min(share, 0.999);
+    const end = `${x + radius * Math.sin(angle)} ${y - radius * Math.cos(angle)}`;
+    const d = `M${x} ${y - radius}A${radius} ${radius} 0 ${Number(share > 0.5)} 1 ${end}`;
+    marks.push({ kind: 'path', d, stroke: 'pink', strokeWidth: Math.min(radius / 3.5, 10) });
+  }
+  if (markedVoters.includes(id)) marks.push(...badge('yes', 'text', Math.max(0.8 * radius, 16)));
+  if (role === 'candidate') marks.push(...badge('hand', 'blue', 0.8 * signPx));
+  else if (role)
+    marks.push(
+      ...signPiece('crown', role === 'leader' ? 'crown' : 'muted', signPx).at({ x, y: y - radius - 0.12 * signPx }),
+    );
+  return marks;
+}

@@ -1,0 +1,176 @@
+import * as v from 'valibot';
+import type { NodeId } from '../../node/vocabulary.ts';
+import { MAX_ROOM_CAPACITY } from '../../node/wire/signaling-limits.ts';
+import { isSameJson } from '../../room/audience.ts';
+import { separates } from '../../room/faults.ts';
+import type { LessonChange } from '../../room/lesson.ts';
+import { liveSettingsSchema } from '../../room/live/live-class-schema.ts';
+import {
+  DEFAULT_HOP_MS,
+  type LiveClass,
+  MAX_PHONES_FOR_AUTOMERGE,
+  type Seat,
+  type Wire,
+} from '../../room/live/live-class.ts';
+import { cutsWithNewSeat, endSeatsOf, hasWire, isDown, linksOf, middleWall, wiresOf } from '../../room/live/seating.ts';
+import { electionNow, newElection } from './live-election.ts';
+import { nextActivityId, nextEdition, replaceActivity } from './opening.ts';
+import { availabilityOf, isAttending, isOverdue, MAX_ARRIVING_MS } from './presence.ts';
+import type { LiveChange } from './press.ts';
+import { failure, type LeadState, type Transition, transition, write } from './state.ts';
+
+/**
+ * What the lead does in the live class: it deals the seats, makes the teacher's faults, and keeps the links up to date.
+ * Only the teacher's page can do that, because a node can't tell a sleeping neighbour from an unplugged one.
+ */
+
+const NO_FAULTS = { cuts: [], slow: [], unplugged: [], otherCuts: [] } satisfies Partial<LiveClass>;
+
+export function openLiveClass(state: LeadState): Transition {
+  const empty: Omit<LiveClass, 'election'> = {
+    kind: 'live',
+    id: nextActivityId(state),
+    lens: 'gossip',
+    hasHealed: false,
+    hopMs: DEFAULT_HOP_MS,
+    phonesRunAutomerge: true,
+    seats: [],
+    ...NO_FAULTS,
+    // Opening it heals the network.
+    heals: state.room.heals + 1,
+    links: [],
+  };
+  return replaceActivity(
+    state,
+    upToDate(state, { ...empty, election: newElection(state, empty) }),
+    null,
+    newList(state),
+  );
+}
+
+const newList = ({ room }: LeadState): LessonChange => ({
+  choices: { boardEdition: nextEdition(room.choices.boardEdition) },
+});
+
+export function continueLiveClass(state: LeadState, live: LiveClass): Transition {
+  const { room, attendance } = state;
+  // A page that has lost all of its links knows nothing of the class, so what is linked goes on.
+  if (!attendance.hasServer && !attendance.nodes.some(isAttending)) return transition(state);
+  const activity = upToDate(state, room.heals > live.heals ? healed(live, room.heals) : live);
+  // Students who come, sleep or leave don't move the lesson.
+  return isSameJson(activity, live) ? transition(state) : write(state, { activity, changedAt: room.lesson.changedAt });
+}
+
+export function changeLiveClass(state: LeadState, live: LiveClass, change: LiveChange): Transition {
+  const writeLive = (changed: LiveClass, others?: LessonChange) =>
+    write(
+      state,
+      { activity: { ...changed, links: linksOf(changed), election: electionNow(state, changed) }, back: 0 },
+      others,
+    );
+  switch (change.do) {
+    case 'set': {
+      const { success, output, issues } = v.safeParse(v.partial(liveSettingsSchema), change.settings);
+      if (!success) return failure(state, `bad-rule: ${issues[0].message} Nothing was changed.`);
+      const { lens = live.lens, hopMs = live.hopMs } = output;
+      return writeLive({ ...live, lens, hopMs, hasHealed: live.hasHealed && lens === live.lens });
+    }
+    case 'wires': {
+      const { fault, wires, isOn } = change;
+      const isFaulty = (wire: Wire) => (hasWire(wires, wire) ? isOn : hasWire(live[fault], wire));
+      return writeLive({ ...live, [fault]: wiresOf(live.seats.length).filter(isFaulty) });
+    }
+    case 'plug': {
+      const isOut = (id: NodeId) => (id === change.id ? !change.isIn : live.unplugged.includes(id));
+      return writeLive({ ...live, unplugged: live.seats.map(({ id }) => id).filter(isOut) });
+    }
+    case 'split':
+      return writeLive({ ...live, cuts: middleWall(live.seats.length) });
+    case 'heal': {
+      const heals = state.room.heals + 1;
+      return writeLive(healed(live, heals), { heals });
+    }
+    case 'new list':
+      return writeLive(live, newList(state));
+    case 'new election':
+      return writeLive({ ...live, election: newElection(state, live, live.election) });
+  }
+}
+
+/** Whether the teacher has cut or unplugged anything. */
+export const isBroken = ({ cuts, unplugged }: LiveClass): boolean => cuts.length + unplugged.length > 0;
+
+function healed(live: LiveClass, heals: number): LiveClass {
+  const seats = live.seats.map((seat) => ({ ...seat, isDown: false, hasMissedHeal: seat.state !== 'awake' }));
+  return { ...live, ...NO_FAULTS, seats, heals, hasHealed: live.hasHealed || isBroken(live) };
+}
+
+function upToDate(state: LeadState, before: LiveClass): LiveClass {
+  const seated = withNewcomers(state, withoutVacantEnd(state, before));
+  const seats = seated.seats.map((seat) => seatNow(state, seat));
+  const isCut = cutsAmong(state, seats, seated.otherCuts);
+  const cutWires = wiresOf(seats.length).filter(isCut);
+  const bridges = linksOf({ ...seated, seats, otherCuts: cutWires }).filter(({ route }) => route.length > 2);
+  const otherCuts = [...cutWires, ...bridges.map(endSeatsOf).filter(isCut)];
+  const phoneCount = state.attendance.nodes.filter(({ availability }) => availability !== 'gone').length;
+  const phonesRunAutomerge = seated.phonesRunAutomerge && phoneCount <= MAX_PHONES_FOR_AUTOMERGE;
+  const live = { ...seated, seats, otherCuts, phonesRunAutomerge };
+  return { ...live, links: linksOf(live), election: electionNow(state, live) };
+}
+
+function seatNow({ attendance, now }: LeadState, seat: Seat): Seat {
+  const { id } = seat;
+  const isReportedDown = attendance.nodes.find((node) => node.id === id)?.isDown ?? false;
+  switch (availabilityOf(attendance, id)) {
+    case 'ready':
+    case 'stopped':
+      return { id, state: 'awake', isDown: isReportedDown, hasMissedHeal: false };
+    case 'hidden':
+    case 'suspended':
+      return { ...seat, state: 'asleep', isDown: isReportedDown && !seat.hasMissedHeal };
+    case 'arriving':
+      // After a reload of the teacher's page, the whole class looks like this for a moment.
+      return isOverdue(attendance, id, now) ? { ...seat, state: 'absent' } : seat;
+    case 'gone':
+      return { ...seat, state: 'absent' };
+  }
+}
+
+/** Returns whether a student or a link rule has cut the link between two seats. A cut outlasts a node that leaves. */
+function cutsAmong({ room, attendance }: LeadState, seats: readonly Seat[], before: readonly Wire[]) {
+  const ruledOut = new Set(room.rules.flatMap(({ from, to, cut, blackhole }) => (cut || blackhole ? from + to : [])));
+  const isCutFrom = (from: Seat, to: Seat) =>
+    ruledOut.has(from.id + to.id) || (!from.hasMissedHeal && attendance.reportsCut(from.id, to.id));
+  return (wire: Wire): boolean => {
+    const [a, b] = [seats[wire[0]]!, seats[wire[1]]!];
+    if (a.state === 'absent' || b.state === 'absent') return hasWire(before, wire);
+    return isCutFrom(a, b) || isCutFrom(b, a) || (room.wall !== null && separates(room.wall, a.id, b.id));
+  };
+}
+
+/** A page that reloads finds its seat again. One that is down stays taken, or a newcomer would mend that fault. */
+function isVacant({ attendance, now }: LeadState, live: LiveClass, seat: number): boolean {
+  const { id } = live.seats[seat]!;
+  const goneForMs = availabilityOf(attendance, id) === 'gone' ? now - (attendance.absentSince.get(id) ?? now) : 0;
+  return goneForMs >= MAX_ARRIVING_MS && !isDown(live, seat);
+}
+
+/** The grid shrinks again when its last seats are vacant. */
+function withoutVacantEnd(state: LeadState, live: LiveClass): LiveClass {
+  const count = live.seats.findLastIndex((_, seat) => !isVacant(state, live, seat)) + 1;
+  const remaining = (wires: readonly Wire[]) => wires.filter(([, later]) => later < count);
+  return { ...live, seats: live.seats.slice(0, count), cuts: remaining(live.cuts), slow: remaining(live.slow) };
+}
+
+function withNewcomers(state: LeadState, live: LiveClass): LiveClass {
+  const seats = [...live.seats];
+  let { cuts } = live;
+  for (const { id, availability } of state.attendance.nodes) {
+    if (availability === 'gone' || seats.some((seat) => seat.id === id)) continue;
+    const vacant = seats.findIndex((_, seat) => isVacant(state, { ...live, seats }, seat));
+    if (vacant === -1 && seats.length === MAX_ROOM_CAPACITY) break;
+    if (vacant === -1) cuts = cutsWithNewSeat(cuts, seats.length);
+    seats[vacant === -1 ? seats.length : vacant] = { id, state: 'absent', isDown: false, hasMissedHeal: false };
+  }
+  return { ...live, seats, cuts };
+}

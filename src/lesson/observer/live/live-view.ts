@@ -1,0 +1,112 @@
+import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
+import type { ListEngine, ReplicaSummary, Thing, ThingFate } from '../../../protocols/board/shared-list.ts';
+import type { LiveClass } from '../../../room/live/live-class.ts';
+import type { Tone } from '../../../room/slides/slide.ts';
+import { say, who, type Words } from '../../../room/slides/words.ts';
+
+/** What the projector shows of the live class, as plain data. A lens marks the seats and adds a panel, but moves no face. */
+export interface LiveView extends LensView {
+  readonly activity: LiveClass;
+}
+
+export interface LensView {
+  readonly says: Words;
+  readonly panel: SpreadPanel | VectorsPanel | SidesPanel | ReplicasPanel | ElectionPanel | null;
+  /** The colours of nodes' rings. */
+  readonly tones?: { readonly [id: NodeId]: Tone };
+  /** Each is drawn at its author's seat. */
+  readonly held?: readonly ShownThing[];
+  readonly arrows?: readonly Hop[];
+  /** Things that one node has and its neighbour lacks, at a wall. */
+  readonly waiting?: readonly Hop[];
+  readonly regions?: readonly { readonly ids: readonly NodeId[]; readonly tone: Tone }[];
+  readonly roles?: { readonly [id: NodeId]: Camp['role'] };
+  /** The share of each election timeout that is left, at the nodes that follow nobody. */
+  readonly timers?: { readonly [id: NodeId]: number };
+  /** Empty if everybody votes. */
+  readonly markedVoters?: readonly NodeId[];
+}
+
+export interface ShownThing extends Thing {
+  readonly tone?: Tone;
+  readonly fate?: ThingFate;
+}
+
+export interface Hop {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly tone: Tone;
+  /** A thing is only drawn on its arrow when it has just arrived. */
+  readonly carries?: ShownThing;
+}
+
+/** How one thing has spread among the nodes that are awake. */
+export interface SpreadPanel {
+  readonly kind: 'spread';
+  readonly thing: ShownThing;
+  readonly holderCount: number;
+  readonly nodeCount: number;
+  /** When the holders got it, after it was added, the earliest first. A page that was reloaded may not know all. */
+  readonly arrivalsMs: readonly Milliseconds[];
+  readonly elapsedMs: Milliseconds;
+}
+
+/** The vector clocks of two things. */
+export interface VectorsPanel {
+  readonly kind: 'vectors';
+  readonly things: readonly [ShownThing, ShownThing];
+  /** A few of the entries, among them those that decide the verdict. */
+  readonly rows: readonly { readonly id: NodeId; readonly counts: readonly [number, number] }[];
+  readonly otherRowCount: number;
+  readonly verdict: 'concurrent' | 'happened before';
+  /** How many nodes got each of the two first. */
+  readonly firstCounts: readonly [number, number];
+}
+
+/** The things that each of the largest partitions has. Those that no other has are in its colour. */
+export interface SidesPanel {
+  readonly kind: 'sides';
+  readonly sides: readonly {
+    readonly ids: readonly NodeId[];
+    readonly tone: Tone;
+    readonly thingCount: number;
+    readonly newest: readonly ShownThing[];
+  }[];
+}
+
+/** What each engine makes of the things that the class has. */
+export interface ReplicasPanel {
+  readonly kind: 'replicas';
+  /** Null while this page lacks the engine, or hasn't finished its replay. */
+  readonly replicas: { readonly [Engine in ListEngine]: ReplicaSummary | null };
+  readonly isAutomergeReplayed: boolean;
+  /** How many of the nodes that are linked to the class have all of these things. */
+  readonly upToDateCount: number;
+  readonly nodeCount: number;
+}
+
+export interface ElectionPanel {
+  readonly kind: 'election';
+  readonly camps: readonly Camp[];
+  /** That of the largest partition. Null until a node has reported. */
+  readonly electorate: Pick<Camp, 'voterCount' | 'quorum'> | null;
+}
+
+/** A leader with its followers, or a candidate with those who have voted for it. */
+export interface Camp {
+  readonly head: NodeId;
+  /** An `old leader` believes that it leads, but has no quorum. */
+  readonly role: 'leader' | 'old leader' | 'candidate';
+  readonly term: number;
+  /** The head is one of them. */
+  readonly ids: readonly NodeId[];
+  /** How many of them are voters. */
+  readonly count: number;
+  /** Of the configuration that is in force in its partition. */
+  readonly voterCount: number;
+  readonly quorum: number;
+  readonly tone: Tone;
+}
+
+/** Such as ‘Otter’s cake’. A thing's name comes from a fixed list. */
+export const named = ({ by, name }: Thing): Words => say`${who(by)}’s ${[name]}`;

@@ -1,0 +1,159 @@
+import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
+import { LIST_ENGINES, summaryOf } from '../../../protocols/board/shared-list.ts';
+import { type EditId, hasSeenEdit, type VersionVector } from '../../../protocols/merge/edit.ts';
+import { compareTimestamps } from '../../../protocols/merge/last-write-wins.ts';
+import { placeOf } from '../../../room/live/seating.ts';
+import { say, who, type Words } from '../../../room/slides/words.ts';
+import { counted, listed } from '../../lab-kit/wording.ts';
+import type { Addition, ClassFacts } from './class-facts.ts';
+import type { LensView, ReplicasPanel, ShownThing } from './live-view.ts';
+
+/** The lens ‘Merge’ shows each partition's list while the class is split, and otherwise what each engine has kept. */
+
+/** Two rows of a card, with a place for the count of the rest. */
+const MAX_SHOWN_THINGS = 13;
+
+const MAX_SHOWN_SIDES = 3;
+
+const SIDE_TONES = ['blue', 'pink', undefined] as const;
+
+/** This page knows when an edit was made to within this time. Only a larger error is blamed on a clock. */
+const TIMING_ERROR_MS: Milliseconds = 500;
+
+interface Side {
+  readonly ids: readonly NodeId[];
+  readonly seen: VersionVector;
+}
+
+export function mergeLens(facts: ClassFacts): LensView {
+  const [largest = { ids: [], seen: new Map() }, ...others] = facts.partitions.map((ids): Side => ({
+    ids,
+    seen: facts.seenBy(ids),
+  }));
+  // A node that is alone only matters here once it has added something.
+  const hasNews = ({ ids: [id], seen }: Side) =>
+    facts.additions.some(
+      ({ edit, thing }) => thing.by === id && hasSeenEdit(seen, edit) && !hasSeenEdit(largest.seen, edit),
+    );
+  const apart = others.filter((side) => side.ids.length > 1 || hasNews(side));
+  return apart.length > 0 ? splitView(facts, [largest, ...apart]) : mergedView(facts, largest);
+}
+
+function splitView({ activity, additions, partitions }: ClassFacts, apart: readonly Side[]): LensView {
+  const leftEdgeOf = ({ ids }: Side) =>
+    Math.min(...activity.seats.flatMap(({ id }, seat) => (ids.includes(id) ? placeOf(seat).column : [])));
+  const shown = apart.slice(0, MAX_SHOWN_SIDES).sort((a, b) => leftEdgeOf(a) - leftEdgeOf(b));
+  const sides = shown.map(({ ids, seen }, index) => {
+    const tone = SIDE_TONES[index];
+    const own = additions.filter(({ edit }) => hasSeenEdit(seen, edit));
+    const isOnlyHere = ({ edit }: Addition) =>
+      apart.every((other) => other.ids === ids || !hasSeenEdit(other.seen, edit));
+    const newest = own
+      .slice(-MAX_SHOWN_THINGS)
+      .map((each) => ({ ...each.thing, tone: isOnlyHere(each) ? tone : undefined }));
+    return { ids, tone, thingCount: own.length, newest, hasDiverged: own.some(isOnlyHere) };
+  });
+  const [, second] = apart;
+  const isOneAlone = apart.length === 2 && second!.ids.length === 1;
+  const state = isOneAlone
+    ? say`${who(second!.ids[0]!)} is cut off, and still accepts writes`
+    : say`The class is in ${partitions.length} partitions. Each still accepts writes`;
+  return {
+    says: sides.some(({ hasDiverged }) => hasDiverged)
+      ? say`${state}, so the replicas of the list diverge.`
+      : say`${state}: add a thing on each side.`,
+    panel: { kind: 'sides', sides },
+    regions: sides,
+    held: newestOfEachAuthor(sides.flatMap(({ newest }) => newest.filter(({ tone }) => tone !== undefined))),
+  };
+}
+
+function mergedView(facts: ClassFacts, { ids, seen }: Side): LensView {
+  const additions = facts.additions.filter(({ edit }) => hasSeenEdit(seen, edit));
+  const things = additions.map(({ thing }) => thing);
+  const [lww, yjs, automerge] = LIST_ENGINES.map((engine) => {
+    const replica = facts.replicaAfter(engine, seen);
+    return replica && summaryOf(things, engine, replica, MAX_SHOWN_THINGS);
+  });
+  // Whoever has an author's last edit has all of that author's.
+  const lastOfEach = [...new Map(additions.map(({ edit }) => [edit.author.node, edit])).values()];
+  const panel: ReplicasPanel = {
+    kind: 'replicas',
+    replicas: { lww: lww ?? null, yjs: yjs ?? null, automerge: automerge ?? null },
+    isAutomergeReplayed: !facts.activity.phonesRunAutomerge,
+    upToDateCount: ids.filter((id) => lastOfEach.every((edit) => facts.has(id, edit))).length,
+    nodeCount: ids.length,
+  };
+  const loss = lossOf(facts, additions, facts.replicaAfter('lww', seen) ?? new Set());
+  return {
+    says:
+      things.length === 0
+        ? say`Each node merges the same list in three ways. Add a thing, and see which of them keep it.`
+        : say`${loss}${librariesOf(panel, things.length)}`,
+    panel,
+    held: newestOfEachAuthor(lww?.newest.filter(({ fate }) => fate === 'lost') ?? []),
+  };
+}
+
+const newestOfEachAuthor = (things: readonly ShownThing[]): ShownThing[] => [
+  ...new Map(things.map((thing) => [thing.by, thing])).values(),
+];
+
+const CAUSES = {
+  partition: 'to a partition',
+  clock: 'to a wrong clock',
+  hops: 'to slow gossip',
+  away: 'to a phone’s absence',
+  unknown: 'to other writes',
+} as const;
+type Cause = keyof typeof CAUSES;
+
+/** The sentence has room for this many. */
+const MAX_NAMED_CAUSES = 2;
+
+/** It names the causes of the newest losses, which are those in sight, and counts all that have each. */
+function lossOf(facts: ClassFacts, additions: readonly Addition[], replica: ReadonlySet<EditId>): Words {
+  const kept = additions.filter(({ thing }) => replica.has(thing.id)).sort(byTimestamp);
+  const causes = additions.filter(({ thing }) => !replica.has(thing.id)).map((lost) => causeOf(facts, lost, kept));
+  if (causes.length === 0) return say`No writes were concurrent, so last write wins has lost nothing.`;
+  const lost = counted(causes.length, 'thing');
+  const countOf = (cause: Cause) => causes.filter((each) => each === cause).length;
+  const named = [...new Set(causes.toReversed())].slice(0, MAX_NAMED_CAUSES);
+  if (named.length === 1) return say`Last write wins lost ${[`${lost} ${CAUSES[named[0]!]}`]}.`;
+  const shares = named.map((cause) => `${countOf(cause)} ${CAUSES[cause]}`).join(', ');
+  const isAll = causes.every((cause) => named.includes(cause));
+  return say`Last write wins lost ${[`${lost}${isAll ? ':' : ', among them'} ${shares}`]}.`;
+}
+
+const byTimestamp = (a: Addition, b: Addition) =>
+  compareTimestamps({ edit: a.edit, hybridTime: null }, { edit: b.edit, hybridTime: null });
+
+/** Each write appends to the list that its author had. So a lost thing was beaten by the next write that has stayed. */
+function causeOf(facts: ClassFacts, lost: Addition, keptByTimestamp: readonly Addition[]): Cause {
+  const winner = firstWhere(keptByTimestamp, (kept) => byTimestamp(kept, lost) > 0)?.edit;
+  // An honest author doesn't leave out the latest write that it has seen.
+  if (winner === undefined || hasSeenEdit(winner.seen, lost.edit)) return 'unknown';
+  const wasReallyLater = facts.madeAt(lost.edit) > facts.madeAt(winner) + TIMING_ERROR_MS;
+  if (wasReallyLater || hasSeenEdit(lost.edit.seen, winner)) return 'clock';
+  return facts.gapBetween(lost.edit, winner);
+}
+
+/** A binary search, for a test that holds from some item on. */
+function firstWhere<Item>(items: readonly Item[], holds: (item: Item) => boolean): Item | undefined {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (holds(items[middle]!)) high = middle;
+    else low = middle + 1;
+  }
+  return items[low];
+}
+
+/** Only names the libraries that have every thing. The cards say what the others lack. */
+function librariesOf({ replicas: { yjs, automerge } }: ReplicasPanel, thingCount: number): Words {
+  const names = Object.entries({ Yjs: yjs, Automerge: automerge }).flatMap(([name, replica]) =>
+    replica?.counts.kept === thingCount ? name : [],
+  );
+  if (names.length === 0) return [];
+  return say` ${[listed(names)]} kept ${[thingCount === 1 ? 'it' : thingCount === 2 ? 'both' : `all ${thingCount}`]}.`;
+}

@@ -1,0 +1,38 @@
+import * as v from 'valibot';
+import type { Annotation } from '../../../node/trace/trace-index.ts';
+import { integerBetween } from '../../../node/wire/bounds.ts';
+import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
+import { MAX_VOTERS } from '../../../room/live/live-class.ts';
+
+/** How a node stands in the live class's election. It records this in its trace whenever it changes, or its timer restarts. */
+
+export const GRID_RAFT = 'grid-raft';
+export const STANDING_KIND = 'standing';
+
+const count = integerBetween(0, Number.MAX_SAFE_INTEGER);
+
+const standingSchema = v.object({
+  lineage: count,
+  epoch: count,
+  voterCount: integerBetween(0, MAX_VOTERS),
+  /** A `learner` has no vote, and only listens. */
+  role: v.picklist(['leader', 'candidate', 'follower', 'learner']),
+  term: count,
+  votedFor: v.nullable(nodeIdSchema),
+  /** The leader that it believes in. */
+  leader: v.nullable(nodeIdSchema),
+  /** The neighbour that has brought that leader's last heartbeat or, without a leader, its candidate's request. */
+  via: v.nullable(nodeIdSchema),
+  /** The length of the election timeout that has just begun. Null for a leader and a learner. */
+  timeoutMs: v.nullable(v.pipe(v.number(), v.minValue(1), v.finite())),
+});
+export type Standing = v.InferOutput<typeof standingSchema>;
+
+/** Null for other annotations, and for damaged ones. */
+export function readStanding({ protocol, kind, detail }: Annotation): Standing | null {
+  if (protocol !== GRID_RAFT || kind !== STANDING_KIND) return null;
+  const { success, output } = v.safeParse(standingSchema, detail);
+  return success ? output : null;
+}
+
+export const quorumOf = (voterCount: number): number => Math.floor(voterCount / 2) + 1;

@@ -1,0 +1,62 @@
+import * as v from 'valibot';
+import { arrayUpTo, integerBetween } from '../../node/wire/bounds.ts';
+import { MAX_ROOM_CAPACITY } from '../../node/wire/signaling-limits.ts';
+import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
+import { LENSES, LINK_STATES, MAX_HOP_MS, MAX_VOTERS, SEAT_STATES } from './live-class.ts';
+
+/** No two links cross, and such a graph has fewer than three links for each node. */
+const MAX_LINKS = 3 * MAX_ROOM_CAPACITY;
+
+const count = integerBetween(0, Number.MAX_SAFE_INTEGER);
+const seat = integerBetween(0, MAX_ROOM_CAPACITY - 1);
+const wires = arrayUpTo(v.strictTuple([seat, seat]), 2 * MAX_LINKS);
+
+const HOP_TEXT = `hopMs must be a number from 0 to ${MAX_HOP_MS}.`;
+
+/** What the teacher can set. */
+export const liveSettingsSchema = v.strictObject(
+  {
+    lens: v.picklist(LENSES, `lens must be one of ${LENSES.join(', ')}.`),
+    hopMs: v.pipe(v.number(HOP_TEXT), v.minValue(0, HOP_TEXT), v.maxValue(MAX_HOP_MS, HOP_TEXT)),
+  },
+  'The live class has the settings lens and hopMs.',
+);
+
+/** `live-class.ts` explains the fields. */
+export const liveClassSchema = v.strictObject({
+  kind: v.literal('live'),
+  id: count,
+  ...liveSettingsSchema.entries,
+  hasHealed: v.boolean(),
+  phonesRunAutomerge: v.boolean(),
+  seats: arrayUpTo(
+    v.strictObject({
+      id: nodeIdSchema,
+      state: v.picklist(SEAT_STATES),
+      isDown: v.boolean(),
+      hasMissedHeal: v.boolean(),
+    }),
+    MAX_ROOM_CAPACITY,
+  ),
+  cuts: wires,
+  slow: wires,
+  unplugged: arrayUpTo(nodeIdSchema, MAX_ROOM_CAPACITY),
+  otherCuts: wires,
+  heals: count,
+  election: v.strictObject({
+    lineage: count,
+    firstVoters: arrayUpTo(nodeIdSchema, MAX_VOTERS),
+    wantedVoters: arrayUpTo(nodeIdSchema, MAX_VOTERS),
+    timeoutMs: v.pipe(v.number(), v.finite(), v.minValue(1)),
+    removedCount: count,
+  }),
+  links: arrayUpTo(
+    v.strictObject({
+      ends: v.strictTuple([nodeIdSchema, nodeIdSchema]),
+      route: v.pipe(arrayUpTo(seat, MAX_ROOM_CAPACITY), v.minLength(2)),
+      state: v.picklist(LINK_STATES),
+      isSlow: v.boolean(),
+    }),
+    MAX_LINKS,
+  ),
+});

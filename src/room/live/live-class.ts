@@ -1,0 +1,90 @@
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+
+/**
+ * The live class, as the room's state has it. Its nodes sit in a grid, keep one list, and only talk to their neighbours.
+ * `seating.ts` says how the links follow from the seats and the faults, and the lead keeps them up to date.
+ */
+export interface LiveClass {
+  readonly kind: 'live';
+  readonly id: number;
+  /** What the projector shows of the class. */
+  readonly lens: Lens;
+  /** The teacher has broken the network and healed it under this lens, so ‘Next’ goes on to another. */
+  readonly hasHealed: boolean;
+  /** How long every link holds a message back. */
+  readonly hopMs: Milliseconds;
+  /** False in a class that is too large to download Automerge. The projector then replays the list in it. */
+  readonly phonesRunAutomerge: boolean;
+  /** A seat's index is its number, which says where it is (`placeOf`). */
+  readonly seats: readonly Seat[];
+  /** The teacher's faults. Those of wires belong to the seats, so they stay whoever comes or goes. A wall is a row of cuts. */
+  readonly cuts: readonly Wire[];
+  readonly slow: readonly Wire[];
+  readonly unplugged: readonly NodeId[];
+  /** The cuts that students have made, or the room's link rules. */
+  readonly otherCuts: readonly Wire[];
+  /** The room's count of heals when these faults were last cleared. */
+  readonly heals: number;
+  readonly election: LiveElection;
+  /** A student's tab only gets its own links, and no seats. */
+  readonly links: readonly LiveLink[];
+}
+
+export const LENSES = ['gossip', 'clocks', 'merge', 'leader'] as const;
+export type Lens = (typeof LENSES)[number];
+
+export const LENS_TITLES: { readonly [Name in Lens]: string } = {
+  gossip: 'Gossip',
+  clocks: 'Clocks',
+  merge: 'Merge',
+  leader: 'Leader',
+};
+
+/** What the nodes' Raft is told. Who votes, and who leads, is in their own logs. */
+export interface LiveElection {
+  /** It changes when the election starts afresh. */
+  readonly lineage: number;
+  readonly firstVoters: readonly NodeId[];
+  /** The leader makes these the voters, through its log. */
+  readonly wantedVoters: readonly NodeId[];
+  /** The shortest election timeout. */
+  readonly timeoutMs: Milliseconds;
+  /** How many students the teacher had removed from the room when it started. */
+  readonly removedCount: number;
+}
+
+/** Every heartbeat brings a reply from each, hop by hop. This many are a whole class, and a sample of a hall. */
+export const MAX_VOTERS = 31;
+
+/** Automerge is 1.1 MB for each phone. Above this many, one access point would take minutes to serve them all. */
+export const MAX_PHONES_FOR_AUTOMERGE = 60;
+
+/** An `absent` node has left, or isn't linked yet. */
+export const SEAT_STATES = ['awake', 'asleep', 'absent'] as const;
+
+export interface Seat {
+  readonly id: NodeId;
+  readonly state: (typeof SEAT_STATES)[number];
+  /** Its node is unplugged or has crashed, or was when it went away. */
+  readonly isDown: boolean;
+  /** The network was healed while its node was away, so the faults that it last reported no longer count. */
+  readonly hasMissedHeal: boolean;
+}
+
+/** The numbers of two seats, the lower first. The grid has a wire between any two that are side by side. */
+export type Wire = readonly [number, number];
+
+/** The teacher has `cut` a link, so its ends don't use it. One that is `down` has lost a plug, or has another cut. */
+export const LINK_STATES = ['open', 'cut', 'down'] as const;
+
+export interface LiveLink {
+  readonly ends: readonly [NodeId, NodeId];
+  /** The seats from the first end to the second. A bridge has more than two, and passes those whose nodes are away. */
+  readonly route: readonly number[];
+  readonly state: (typeof LINK_STATES)[number];
+  readonly isSlow: boolean;
+}
+
+/** An edit crosses a class of 28 in under four seconds, which eyes can follow. */
+export const DEFAULT_HOP_MS: Milliseconds = 400;
+export const MAX_HOP_MS: Milliseconds = 2_000;

@@ -1,0 +1,241 @@
+import { expect, test } from 'vitest';
+import { MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
+import { partitionsOf, wiresOf } from '#src/room/live/seating.ts';
+import { add, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+import type { Student } from '../../support/virtual/virtual-class.ts';
+
+/** The live class, with six students in two rows. `slow/class/live-monkey.test.ts` has random and larger classes. */
+
+async function sixInTwoRows() {
+  const room = await openClass();
+  await room.join(6);
+  const live = await VirtualLiveClass.open(room);
+  const [[a1, a2, a3], [b1, b2, b3]] = live.rows as [[Student, Student, Student], [Student, Student, Student]];
+  const sizes = () => partitionsOf(live.view.activity).map(({ length }) => length);
+  return { room, teacher: room.teacher, live, sizes, a1, a2, a3, b1, b2, b3 };
+}
+
+test('LIVE-2 a thing takes a hop’s time for each link, until the live class is closed', async () => {
+  const { room, teacher, live, a1, b3 } = await sixInTwoRows();
+  await teacher.order((orders) => orders.live({ hopMs: 1_000 }));
+  await expect(teacher.order((orders) => orders.live({ hopMs: -1 }))).rejects.toThrow('bad-rule: hopMs');
+  const addedAt = room.world.now;
+  const cake = await add(a1, 'cake');
+  await live.says('A1’s cake spreads by gossip: each node that gets it passes it on to its neighbours.');
+  await room.until('the far corner', () => stateOf(b3).replicas.yjs!.includes(cake));
+  expect(Math.floor((room.world.now - addedAt) / 1_000)).toBe(3);
+  expect(stateOf(b3).vector).toEqual({ [a1.id]: 1 });
+  await live.says('A1’s cake reached all 6 nodes, in 3 hops at most. No server carried it.');
+
+  await teacher.order(({ close }) => close());
+  await room.pass(500);
+  expect(stateOf(a1).neighbours).toHaveLength(5);
+  const { id } = await a1.act(({ netsplit }) => netsplit.broadcast('hello'));
+  await room.until('a quick broadcast', () => b3.content.netsplit.delivered().some((each) => each.id === id), 500);
+});
+
+test('LENS-1 the clicker splits and heals, and each lens names the partition as the cause', async () => {
+  const { room, teacher, live, a1, a3 } = await sixInTwoRows();
+  await teacher.next('split');
+  await live.isLinked();
+  const cake = await add(a1, 'cake');
+  await live.says('A1’s cake has reached 4 of 6 nodes. It waits for 2 behind a partition.');
+  expect(live.view.waiting).toHaveLength(2);
+  const bike = await add(a3, 'bike');
+  await live.look('clocks');
+  await live.says('A1’s cake and A3’s bike are concurrent: they were added on two sides of a partition.');
+  await live.look('merge');
+  await live.says('The class is in 2 partitions. Each still accepts writes, so the replicas of the list diverge.');
+
+  await teacher.next('heal');
+  await live.converges([cake, bike]);
+  await live.says('Last write wins lost 1 thing to a partition. Yjs and Automerge kept both.');
+  expect(stateOf(a1).replicas.lww).toEqual([bike]);
+  await room.until('the loss on its phone', () => JSON.stringify(a1.shows.live!.replicas.lww).includes('"lost":1'));
+  await teacher.next('lens');
+  for (const kind of ['split', 'heal', 'step'] as const) await teacher.next(kind);
+  expect(teacher.shows.live).toBeNull();
+});
+
+test('LENS-1 without a partition, a loss is blamed on slow gossip, or on the clock that has decided', async () => {
+  const { room, teacher, live, a1, b3 } = await sixInTwoRows();
+  await live.look('merge');
+  await live.converges([await add(a1), await add(b3)]);
+  await live.says('Last write wins lost 1 thing to slow gossip. Yjs and Automerge kept both.');
+
+  await live.change({ do: 'new list' });
+  await teacher.order(({ node }) => node(a1.id, { wallOffsetMs: 60_000 }));
+  await room.pass(500);
+  await live.converges([await add(a1, 'key')]);
+  await live.says('No writes were concurrent, so last write wins has lost nothing. Yjs and Automerge kept it.');
+  await add(b3, 'mug');
+  await live.says('Last write wins lost 1 thing to a wrong clock. Yjs and Automerge kept both.');
+  await live.look('clocks');
+  await live.says('A1’s key happened before B3’s mug: B3 had seen it. So all nodes get them in this order.');
+});
+
+test('LIVE-3 a sleeper and a leaver are bridged, but their plugs and cuts only after a heal', async () => {
+  const { room, live, sizes, a1, a2, a3, b1, b2, b3 } = await sixInTwoRows();
+  a2.sleep();
+  b2.sleep();
+  await live.isLinked();
+  await live.converges([await add(a1)], [a1, a3, b1, b3]);
+  for (const student of [a2, b2]) student.wake();
+  await live.isLinked();
+
+  await a2.act(({ session }) => session.unplug());
+  await b2.act(({ session }) => session.setCut(b3.id, true));
+  await live.isLinked();
+  a2.sleep();
+  await b2.close();
+  await room.pass(2 * MAX_ARRIVING_MS);
+  expect(sizes()).toEqual([2, 2]);
+  await live.change({ do: 'heal' });
+  await live.isLinked();
+  await live.converges([await add(a1)], [a1, a3, b1, b3]);
+});
+
+test('MOVE-3 two quick clicks in the picture both count, although the first has changed what ‘Next’ does', async () => {
+  const { room, teacher, live, a2, b2 } = await sixInTwoRows();
+  await teacher.act(({ session }) => {
+    for (const { id } of [a2, b2])
+      void session.press({ do: 'change live class', change: { do: 'plug', id, isIn: false } });
+  });
+  await room.pass(500);
+  expect(live.view.activity.unplugged).toEqual([a2.id, b2.id]);
+});
+
+test('LIVE-1 seats stay through reloads, and a newcomer gets a leaver’s', async () => {
+  const { room, teacher, live, a1, a2 } = await sixInTwoRows();
+  const seats = () => teacher.content.netsplit.teacher.live()!.seats.flat();
+  const before = seats();
+  const cake = await add(a1);
+  await a1.reload();
+  await teacher.reload();
+  await room.until('the lesson', () => teacher.shows.live);
+  await live.converges([cake]);
+  expect(seats()).toEqual(before);
+
+  await a2.close();
+  await room.pass(MAX_ARRIVING_MS + 2_000);
+  const [newcomer] = await room.join(1);
+  await live.converges([cake], [newcomer, a1]);
+  expect(seats()).toEqual(before.with(1, newcomer.id));
+});
+
+test('LIVE-5 without the server, the class goes on, and the teacher still splits and heals it', async () => {
+  const { room, teacher, live, a1, a3 } = await sixInTwoRows();
+  await room.killServer();
+  await teacher.next('split');
+  await live.isLinked();
+  const things = [await add(a1), await add(a3)];
+  await room.pass(5_000);
+  expect(stateOf(a1).replicas.yjs).toEqual([things[0]]);
+  await teacher.next('heal');
+  await live.converges(things);
+});
+
+test('LIST-2 a tap waits for Automerge, and a phone that can’t get it goes on without, until it can', async () => {
+  const room = await openClass();
+  const [ada, ben] = await room.join(2);
+  const live = await VirtualLiveClass.open(room);
+  await live.look('merge');
+  const late = room.scan();
+  const { page } = late;
+  const download = page.download.bind(page);
+  let fail: ((error: Error) => void) | undefined;
+  page.download = (path) =>
+    path === 'automerge.wasm' && !fail ? new Promise((_, reject) => (fail = reject)) : download(path);
+  await room.until('a list without Automerge', () => fail && stateOf(late).replicas.yjs);
+  const cake = await add(late, 'cake');
+  await room.pass(3_000);
+  expect(late.shows.live).toMatchObject({ pending: ['cake'], replicas: { automerge: 'loading' } });
+  expect(stateOf(ada).replicas.yjs).toEqual([]);
+
+  await late.act(() => fail!(new Error('no answer')));
+  await room.until('the cake', () => stateOf(ada).replicas.yjs!.includes(cake));
+  await live.says('No writes were concurrent, so last write wins has lost nothing. Yjs kept it.');
+  expect(live.view.panel).toMatchObject({ replicas: { automerge: { counts: { lost: 0, 'not given': 1 } } } });
+  await room.until('the second try', () => stateOf(late).replicas.automerge);
+  await live.converges([await add(late)], [ada, ben, late]);
+});
+
+test('LIST-1 nobody can take a thing off the list', async () => {
+  const { live, a1, a2 } = await sixInTwoRows();
+  const cake = await add(a1);
+  await live.converges([cake]);
+  await a2.act(({ node }) => {
+    // Its own engines are the plain ones, so its edit carries real deletions.
+    const board = node.board!;
+    for (const name of board.engineNames) {
+      const guarded = board.engine(name)!.engine as unknown as { inner: { inner: unknown } };
+      guarded.inner = guarded.inner.inner as never;
+    }
+    node.node!.step(() => board.edit({ do: 'drop', key: 'things', position: 0 }));
+  });
+  await live.room.until('the edit', () => stateOf(a1).vector[a2.id as never] === 1);
+  expect([stateOf(a2).replicas, stateOf(a1).replicas]).toEqual([
+    { lww: [], yjs: [], automerge: [] },
+    { lww: [cake], yjs: [cake], automerge: [cake] },
+  ]);
+});
+
+test('GRID-1 a partition is one for Raft: the larger side elects, and the old leader is drawn until it hears', async () => {
+  const { room, teacher, live } = await sixInTwoRows();
+  await live.look('leader');
+  const old = await live.leaderAmong();
+  const [oldPlace, { term }] = [live.placeOf(old.id), stateOf(old)];
+  await live.says(`${oldPlace} leads in term ${term}. Its heartbeats reach 6 of 6 voters, and 4 are a quorum.`);
+
+  const seat = live.view.activity.seats.findIndex(({ id }) => id === old.id);
+  await live.change({
+    do: 'wires',
+    fault: 'cuts',
+    wires: wiresOf(6).filter((wire) => wire.includes(seat)),
+    isOn: true,
+  });
+  const leader = await live.leaderAmong(room.students.filter((student) => student !== old));
+  const now = `${live.placeOf(leader.id)} has a quorum, and leads in term ${stateOf(leader).term}.`;
+  await live.says(`${now} ${oldPlace}, the old leader, hasn’t heard of that term.`);
+  expect(live.view.panel).toMatchObject({ camps: [{ count: 5, voterCount: 6 }, { role: 'old leader' }] });
+  await teacher.next('heal');
+  expect(await live.leaderAmong()).toBe(leader);
+});
+
+test('GRID-2 sleepers stop voting and start again without an election, so they don’t stop the larger side', async () => {
+  const { room, live } = await sixInTwoRows();
+  await live.look('leader');
+  const leader = await live.leaderAmong();
+  const leads = `${live.placeOf(leader.id)} leads in term ${stateOf(leader).term}. Its heartbeats reach`;
+  // The sleeper in the leader's column is bridged, so the leader's plug won't part the others.
+  const column = live.placeOf(leader.id)[1];
+  const isBelowOrAbove = ({ id }: Student) => live.placeOf(id)[1] === column;
+  const others = room.students.filter((student) => student !== leader);
+  const [ada, ben] = [others.find(isBelowOrAbove)!, others.find((student) => !isBelowOrAbove(student))!];
+  for (const student of [ada, ben]) student.sleep();
+  await live.says(`${leads} 4 of 4 voters, and 3 are a quorum.`);
+  await room.pass(30_000);
+  ben.wake();
+  await live.says(`${leads} 5 of 5 voters, and 3 are a quorum.`);
+  ben.sleep();
+  await live.says(`${leads} 4 of 4 voters, and 3 are a quorum.`);
+
+  await leader.act(({ session }) => session.unplug());
+  await live.leaderAmong(others.filter(({ isHidden }) => !isHidden));
+  expect(live.view.panel).toMatchObject({ electorate: { voterCount: 4, quorum: 3 } });
+});
+
+test('GRID-3 if most voters fall asleep at once, the lens says so, and the teacher starts afresh', async () => {
+  const { live, a1, a2, a3, b1, b2, b3 } = await sixInTwoRows();
+  await live.look('leader');
+  await live.leaderAmong();
+  for (const student of [a2, a3, b2, b3]) student.sleep();
+  await live.says('Nobody can be elected: 2 of the 6 voters are awake, and a quorum is 4.');
+  await live.change({ do: 'new election' });
+  const leader = await live.leaderAmong([a1, b1]);
+  for (const student of [a2, a3, b2, b3]) student.wake();
+  await live.says(
+    `${live.placeOf(leader.id)} leads in term ${stateOf(leader).term}. Its heartbeats reach 6 of 6 voters, and 4 are a quorum.`,
+  );
+});

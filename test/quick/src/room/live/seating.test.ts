@@ -1,0 +1,75 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { componentsOf } from '#src/node/network/connected-components.ts';
+import type { Seat, Wire } from '#src/room/live/live-class.ts';
+import {
+  cutsWithNewSeat,
+  hasWire,
+  linksOf,
+  middleWall,
+  partitionsOf,
+  rowsOf,
+  wiresOf,
+} from '#src/room/live/seating.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+import { tries } from '../../../../support/tries.ts';
+
+const seatsOf = (count: number, change: (seat: number) => Partial<Seat> = () => ({})): Seat[] =>
+  Array.from({ length: count }, (_, seat) => ({
+    id: testNodeId(seat),
+    state: 'awake',
+    isDown: false,
+    hasMissedHeal: false,
+    ...change(seat),
+  }));
+
+function classOf(seats: readonly Seat[], cuts: readonly Wire[] = []) {
+  const links = linksOf({ seats, cuts, slow: [], unplugged: [], otherCuts: [] });
+  return { links, partitions: partitionsOf({ seats, links }) };
+}
+
+test('LIVE-1 the grid grows, and no seat changes its place', () => {
+  expect(rowsOf(9)).toEqual([
+    [0, 1, 4],
+    [2, 3, 5],
+    [6, 7, 8],
+  ]);
+  expect(rowsOf(28).map(({ length }) => length)).toEqual([7, 7, 7, 7]);
+  expect(wiresOf(28)).toHaveLength(45);
+  for (let count = 1; count < 160; count++)
+    expect(rowsOf(count + 1).flatMap((row) => (row[0] === count ? [] : [row.filter((seat) => seat < count)]))).toEqual(
+      rowsOf(count),
+    );
+});
+
+test('LIVE-3 sleepers and leavers never partition the class, and no bridge passes a plug or a wall', () => {
+  const anySeat = fc.record({
+    state: fc.constantFrom('awake', 'awake', 'awake', 'asleep', 'absent'),
+    isDown: fc.nat(7).map((draw) => draw === 0),
+  });
+  const check = (drawn: Partial<Seat>[], hasWall: boolean) => {
+    const seats = seatsOf(drawn.length, (seat) => drawn[seat]!);
+    const cuts = hasWall ? middleWall(seats.length) : [];
+    const wholeWires = wiresOf(seats.length).filter(
+      (wire) => !hasWire(cuts, wire) && !wire.some((seat) => seats[seat]!.isDown),
+    );
+    const neighboursOf = (seat: number) => wholeWires.flatMap(([a, b]) => (a === seat ? b : b === seat ? a : []));
+    const expected = componentsOf(new Map(seats.map((_, seat) => [seat, neighboursOf(seat)])))
+      .map((component) => component.flatMap((seat) => (seats[seat]!.state === 'awake' ? seats[seat]!.id : [])).sort())
+      .filter(({ length }) => length > 0);
+    expect(new Set(classOf(seats, cuts).partitions)).toEqual(new Set(expected));
+  };
+  fc.assert(fc.property(fc.array(anySeat, { maxLength: 60, size: 'max' }), fc.boolean(), check), {
+    numRuns: tries(100, 5_000),
+  });
+});
+
+test('LIVE-4 newcomers don’t lead round a wall', () => {
+  for (const firstCount of [4, 9, 12, 17, 28]) {
+    let cuts = middleWall(firstCount);
+    for (let count = firstCount; count < 60; count++) {
+      cuts = cutsWithNewSeat(cuts, count);
+      expect(classOf(seatsOf(count + 1), cuts).partitions).toHaveLength(2);
+    }
+  }
+});

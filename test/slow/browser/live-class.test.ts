@@ -1,0 +1,157 @@
+import * as automerge from '@automerge/automerge';
+import type { Page } from 'playwright-core';
+import * as v from 'valibot';
+import { afterAll, expect, test } from 'vitest';
+import * as Y from 'yjs';
+import type { RoomCode } from '#src/node/vocabulary.ts';
+import { decodeBody, decodeFrame } from '#src/node/wire/frame.ts';
+import { LABEL_BYTES, Reassembler } from '#src/node/wire/lane.ts';
+import { boardSchema, decodeEditsOf, type WireEdit } from '#src/protocols/board/messages.ts';
+import { editIdOf } from '#src/protocols/merge/edit.ts';
+import { LENS_TITLES } from '#src/room/live/live-class.ts';
+import { Classroom, idsOf, type Student } from '../../support/tabs/classroom.ts';
+import { LIVE, STUDENT } from '../../support/tabs/controls.ts';
+import { sees } from '../../support/tabs/parts.ts';
+import { button, press } from '../../support/tabs/press.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
+
+/** The live class over real data channels. `quick/class/live-class.test.ts` has what happens, and when. */
+
+const FIELD = 'list things';
+
+let classroom: Classroom;
+afterAll(() => classroom?.close());
+
+test('LIST-3 nine students unplug the middle column, and their replicas are what the bare libraries make', async () => {
+  classroom = await Classroom.open();
+  const { page: projector } = await Teacher.of(classroom);
+  const students = await classroom.join(9, undefined, async (page) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.addInitScript(tapChannels);
+  });
+  await press(projector, LIVE.start);
+  await press(projector.getByRole('group', { name: LIVE.lenses }), LENS_TITLES.merge);
+  const allHave = (count: number, some = students) =>
+    Promise.all(
+      some.map((student) =>
+        student.until(
+          `${count} things`,
+          ({ live }, wanted) => live.state().replicas.automerge?.length === wanted,
+          count,
+        ),
+      ),
+    );
+  await allHave(0);
+  const ids = await idsOf(students);
+  const seats = await projector.evaluate(() => window.netsplit!.teacher!.live()!.seats);
+  const columnOf = (column: number) => seats.map((row) => students[ids.indexOf(row[column]!)]!);
+  const [left, middle, right] = [columnOf(0), columnOf(1), columnOf(2)];
+  const add = ({ page }: Student) => button(page, LIVE.anyThing).first().click();
+  await add(middle[1]!);
+  await allHave(1);
+
+  for (const { page } of middle) await press(page, STUDENT.unplug);
+  for (const student of middle) await student.hasOpenLinks(0);
+  for (const student of [...left, right[0]!, right[2]!]) await add(student);
+  await Promise.all([allHave(4, left), allHave(3, right), allHave(1, middle)]);
+  await sees(projector, 'live-sentence', 5);
+
+  for (const { page } of middle) await press(page, STUDENT.plugIn);
+  await allHave(6);
+  for (const student of students) {
+    const { replicas } = await student.run(({ live }) => live.state());
+    const edits = await editsOnChannels(student.page, (await student.call('self')).room as RoomCode);
+    const namesOf = (replica: readonly string[] | null) => replica!.map((id) => edits.get(id)!.action);
+    const asInserts = (names: readonly string[]) => names.map((item) => ({ item }));
+    expect(namesOf(replicas.yjs)).toMatchObject(asInserts(bareYjs(updatesIn(edits, 'yjs'))));
+    expect(namesOf(replicas.automerge)).toMatchObject(asInserts(bareAutomerge(updatesIn(edits, 'automerge'))));
+    expect(replicas.lww!.length).toBeLessThan(4);
+    await sees(projector, 'live-sentence', 6 - replicas.lww!.length, 6);
+  }
+
+  const centre = middle[1]!;
+  const hasNeighbours = (count: number) =>
+    centre.until(`${count} neighbours`, ({ live }, wanted) => live.state().neighbours.length === wanted, count);
+  const nameOf = async (student: Student) => (await student.call('self')).name;
+  await hasNeighbours(4);
+  await press(centre.page.getByRole('group', { name: LIVE.neighbours }), await nameOf(left[1]!));
+  await press(centre.page, LIVE.cutLink);
+  await hasNeighbours(3);
+  await press(projector, LIVE.unplug(await nameOf(middle[0]!)));
+  await hasNeighbours(2);
+  await press(projector, LIVE.split);
+  await hasNeighbours(1);
+  expect(students.flatMap(({ errors }) => errors)).toEqual([]);
+}, 240_000);
+
+function bareYjs(updates: readonly Uint8Array[]): string[] {
+  const doc = new Y.Doc();
+  for (const update of updates) Y.applyUpdate(doc, update);
+  return doc.getArray<string>(FIELD).toArray();
+}
+
+/** The change that makes the empty list never travels. Every replica makes the same one, as the list's own actor. */
+function bareAutomerge(changes: Uint8Array[]): string[] {
+  const actor = automerge.decodeChange(changes[0]!).ops[0]!.obj.split('@')[1]!;
+  const empty = automerge.change(automerge.init<{ [FIELD]: string[] }>({ actor }), { time: 0 }, (doc) => {
+    doc[FIELD] = [];
+  });
+  return automerge.applyChanges(automerge.clone(empty), changes)[0][FIELD].map(String);
+}
+
+const updatesIn = (edits: ReadonlyMap<string, WireEdit>, name: 'yjs' | 'automerge'): Uint8Array[] =>
+  [...edits.values()].map(({ effects }) => effects.find(({ engine }) => engine === name)!.operation!);
+
+/** The board's edits that this page has sent or received, by their ids. */
+async function editsOnChannels(page: Page, room: RoomCode): Promise<Map<string, WireEdit>> {
+  const edits = new Map<string, WireEdit>();
+  for (const chunks of await page.evaluate(() => window.tappedStreams!)) {
+    const reassembler = new Reassembler();
+    for (const chunk of chunks) {
+      const labelled = reassembler.accept(Uint8Array.from(chunk));
+      const decoded = typeof labelled === 'string' ? null : decodeFrame(labelled.subarray(LABEL_BYTES), room);
+      const body = decoded?.ok && decoded.frame.protocol === 'board' ? decodeBody(decoded.frame.body) : null;
+      const message = body?.ok ? v.parse(boardSchema, body.value) : null;
+      if (message?.type !== 'tell' && message?.type !== 'repair') continue;
+      for (const edit of message.batches.flatMap((batch) => decodeEditsOf(batch)!))
+        edits.set(editIdOf({ author: edit, number: edit.number }), edit);
+    }
+  }
+  return edits;
+}
+
+declare global {
+  interface Window {
+    /** The messages of each direction of each link's stream. */
+    tappedStreams?: number[][][];
+  }
+}
+
+/** Runs in a page before its own code. */
+function tapChannels(): void {
+  const sentOn = new WeakMap<RTCDataChannel, number[][]>();
+  const streams: number[][][] = (window.tappedStreams = []);
+  const tap = (channel: RTCDataChannel) => {
+    if (channel.negotiated) return channel;
+    const [sent, received]: [number[][], number[][]] = [[], []];
+    sentOn.set(channel, sent);
+    streams.push(sent, received);
+    channel.addEventListener('message', ({ data }) => received.push([...new Uint8Array(data as ArrayBuffer)]));
+    return channel;
+  };
+  const send = RTCDataChannel.prototype.send as (this: RTCDataChannel, data: unknown) => void;
+  RTCDataChannel.prototype.send = function (this: RTCDataChannel, data: unknown) {
+    sentOn.get(this)?.push([...(data as Uint8Array)]);
+    send.call(this, data);
+  };
+  window.RTCPeerConnection = class extends RTCPeerConnection {
+    constructor(configuration?: RTCConfiguration) {
+      super(configuration);
+      this.addEventListener('datachannel', ({ channel }) => tap(channel));
+    }
+
+    override createDataChannel(label: string, options?: RTCDataChannelInit): RTCDataChannel {
+      return tap(super.createDataChannel(label, options));
+    }
+  };
+}
