@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
+import { LIST_ENGINES } from '#src/protocols/board/shared-list.ts';
 import { partitionsOf, wiresOf } from '#src/room/live/seating.ts';
 import { add, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
@@ -40,7 +41,7 @@ test('LENS-1 the clicker splits and heals, and each lens names the partition as 
   await teacher.next('split');
   await live.isLinked();
   const cake = await add(a1, 'cake');
-  await live.says('A1’s cake has reached 4 of 6 nodes. It waits for 2 behind a partition.');
+  await live.says('A1’s cake has reached 4 of 6 nodes. It waits for 2 nodes behind a partition.');
   expect(live.view.waiting).toHaveLength(2);
   const bike = await add(a3, 'bike');
   await live.look('clocks');
@@ -51,6 +52,7 @@ test('LENS-1 the clicker splits and heals, and each lens names the partition as 
   await teacher.next('heal');
   await live.converges([cake, bike]);
   await live.says('Last write wins lost 1 thing to a partition. Yjs and Automerge kept both.');
+  expect(live.view.healedPartitions!.map(({ length }) => length)).toEqual([4, 2]);
   expect(stateOf(a1).replicas.lww).toEqual([bike]);
   await room.until('the loss on its phone', () => JSON.stringify(a1.shows.live!.replicas.lww).includes('"lost":1'));
   await teacher.next('lens');
@@ -186,7 +188,7 @@ test('GRID-1 a partition is one for Raft: the larger side elects, and the old le
   await live.look('leader');
   const old = await live.leaderAmong();
   const [oldPlace, { term }] = [live.placeOf(old.id), stateOf(old)];
-  await live.says(`${oldPlace} leads in term ${term}. Its heartbeats reach 6 of 6 voters, and 4 are a quorum.`);
+  await live.says(`${oldPlace} leads in term ${term}. Its heartbeats reach 6 of 6 voters, and a quorum is 4.`);
 
   const seat = live.view.activity.seats.findIndex(({ id }) => id === old.id);
   await live.change({
@@ -214,12 +216,12 @@ test('GRID-2 sleepers stop voting and start again without an election, so they d
   const others = room.students.filter((student) => student !== leader);
   const [ada, ben] = [others.find(isBelowOrAbove)!, others.find((student) => !isBelowOrAbove(student))!];
   for (const student of [ada, ben]) student.sleep();
-  await live.says(`${leads} 4 of 4 voters, and 3 are a quorum.`);
+  await live.says(`${leads} 4 of 4 voters, and a quorum is 3.`);
   await room.pass(30_000);
   ben.wake();
-  await live.says(`${leads} 5 of 5 voters, and 3 are a quorum.`);
+  await live.says(`${leads} 5 of 5 voters, and a quorum is 3.`);
   ben.sleep();
-  await live.says(`${leads} 4 of 4 voters, and 3 are a quorum.`);
+  await live.says(`${leads} 4 of 4 voters, and a quorum is 3.`);
 
   await leader.act(({ session }) => session.unplug());
   await live.leaderAmong(others.filter(({ isHidden }) => !isHidden));
@@ -236,6 +238,15 @@ test('GRID-3 if most voters fall asleep at once, the lens says so, and the teach
   const leader = await live.leaderAmong([a1, b1]);
   for (const student of [a2, a3, b2, b3]) student.wake();
   await live.says(
-    `${live.placeOf(leader.id)} leads in term ${stateOf(leader).term}. Its heartbeats reach 6 of 6 voters, and 4 are a quorum.`,
+    `${live.placeOf(leader.id)} leads in term ${stateOf(leader).term}. Its heartbeats reach 6 of 6 voters, and a quorum is 4.`,
+  );
+});
+
+test('a class lab’s phones run the same three engines, from its question on', async () => {
+  const room = await openClass();
+  const students = await room.join(4);
+  await room.teacher.order(({ open }) => open('one-list-two-sides'));
+  await room.until('the engines', () =>
+    students.every(({ content: { node } }) => LIST_ENGINES.every((name) => node.board?.engine(name))),
   );
 });

@@ -8,7 +8,7 @@ import { readStanding } from '#src/protocols/raft/grid/standing.ts';
 import { LENSES, MAX_VOTERS } from '#src/room/live/live-class.ts';
 import { wiresOf } from '#src/room/live/seating.ts';
 import { PLAYS_ALL, tries } from '../../support/tries.ts';
-import { add, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
+import { stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { HostileStudent } from '../../support/virtual/monkey/hostile/hostile-student.ts';
 import { MOVES } from '../../support/virtual/monkey/hostile/moves.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
@@ -55,6 +55,9 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
   const sentAt = new Map<string, Milliseconds>();
   const crossings: { readonly link: string; readonly at: Milliseconds; readonly protocol: string }[] = [];
   const leaderByTerm = new Map<string, Set<NodeId>>();
+  const candidacies = new Set<string>();
+  /** What each thing's author had when it was added. */
+  const seenBefore = new Map<string, readonly string[]>();
   function note(event: TraceEvent): void {
     if (event.type === 'send') sentAt.set(`${event.node} ${event.to} ${event.message}`, world.now);
     if (event.type === 'receive') {
@@ -62,6 +65,7 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
       if (at !== undefined) crossings.push({ link: keyOf([event.node, event.from]), at, protocol: event.protocol });
     }
     const standing = event.type === 'annotation' ? readStanding(event) : null;
+    if (standing?.role === 'candidate') candidacies.add(`${event.node} ${standing.term}`);
     if (standing?.role !== 'leader') return;
     const term = `${standing.lineage} ${standing.term}`;
     leaderByTerm.set(term, (leaderByTerm.get(term) ?? new Set<NodeId>()).add(event.node));
@@ -83,15 +87,31 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
       const [thing, { yjs }] = [things.find(({ tone }) => tone === tones[student.id]), stateOf(student).replicas];
       if (thing && yjs && thing.by !== hostile.student.id) expect(yjs).toContain(thing.id);
     }
+    if (panel?.kind === 'spread') expect(panel.holderCount).toBe(Object.keys(tones).length);
+    if (panel?.kind === 'vectors' && panel.things.every(({ id }) => seenBefore.has(id))) {
+      const [first, second] = panel.things;
+      expect(live.sentence).toContain(seenBefore.get(second.id)!.includes(first.id) ? 'happened before' : 'concurrent');
+    }
+    for (const { head, role, term, count, ids } of panel?.kind === 'election' ? panel.camps : []) {
+      if (head === hostile.student.id) continue;
+      const leaders = leaderByTerm.get(`${live.view.activity.election.lineage} ${term}`);
+      expect(role === 'candidate' ? candidacies.has(`${head} ${term}`) : leaders?.has(head)).toBe(true);
+      expect(count).toBeLessThanOrEqual(ids.length);
+    }
   }
 
-  const confirmed: string[] = [];
   const active = () =>
     honest.filter((student) => student.isLoaded && !student.isHidden && stateOf(student).replicas.automerge);
   const byStudent = (act: (student: Student) => unknown) => () => active().length > 0 && act(oneOf(active()));
   const onNeighbour = (act: (student: Student, neighbour: NodeId) => unknown) =>
     byStudent((student) => stateOf(student).neighbours.length > 0 && act(student, oneOf(stateOf(student).neighbours)));
-  const adds = byStudent(async (student) => confirmed.push(await add(student)));
+  const adds = byStudent((student) =>
+    student.act(({ netsplit }) => {
+      const { yjs } = stateOf(student).replicas;
+      const id = netsplit.live.add() as string;
+      seenBefore.set(id, yjs!);
+    }),
+  );
   const actions: readonly (() => unknown)[] = [
     ...Array<typeof adds>(6).fill(adds),
     byStudent((student) =>
@@ -108,7 +128,7 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
     () =>
       live.change({ do: 'wires', fault: oneOf(['cuts', 'slow'] as const), wires: [oneOf(wiresOf(size))], isOn: true }),
     () => live.change({ do: 'plug', id: oneOf(live.view.activity.seats).id, isIn: false }),
-    () => live.change({ do: 'set', settings: { lens: oneOf(LENSES), hopMs: oneOf([0, 400, 1_000]) } }),
+    () => live.change({ do: 'set', settings: { hopMs: oneOf([0, 400, 1_000]) } }),
     () => {
       const ids = [hostile.student.id, ...hostile.neighbours.slice(0, 3)];
       return hostile.student.act(() =>
@@ -118,7 +138,8 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
   ];
   for (const student of shuffled(honest, random.next).slice(0, Math.floor(size / 3))) student.sleep();
   for (let count = 0; count < ACTION_COUNT; count++) {
-    await watch(1_500);
+    await live.look(LENSES[count % LENSES.length]!);
+    await watch(1_000);
     await oneOf(actions)();
   }
 
@@ -134,7 +155,7 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
   );
   expect(crossings.filter((crossing) => !isDrawn(crossing)).slice(0, 5)).toEqual([]);
 
-  await live.converges(confirmed, honest);
+  await live.converges([...seenBefore.keys()], honest);
   await room.pass(5_000);
   const { replicas } = stateOf(honest[0]!);
   const { panel } = live.view;
@@ -147,7 +168,7 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
   await live.look('leader');
   const leader = await live.leaderAmong(honest);
   const voterCount = Math.min(honest.length, MAX_VOTERS);
-  const reach = `${voterCount} of ${voterCount} voters, and ${Math.floor(voterCount / 2) + 1} are a quorum`;
+  const reach = `${voterCount} of ${voterCount} voters, and a quorum is ${Math.floor(voterCount / 2) + 1}`;
   await live.says(`${live.placeOf(leader.id)} leads in term ${stateOf(leader).term}. Its heartbeats reach ${reach}.`);
   expect([...leaderByTerm].filter(([, leaders]) => leaders.size > 1)).toEqual([]);
   // A liar may break its own page.

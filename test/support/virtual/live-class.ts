@@ -1,7 +1,7 @@
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { LiveChange } from '#src/lesson/lead/press.ts';
 import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
-import { LIST_ENGINES } from '#src/protocols/board/shared-list.ts';
+import { LIST_ENGINES, type ListEngine } from '#src/protocols/board/shared-list.ts';
 import type { Lens } from '#src/room/live/live-class.ts';
 import { textOf } from '#src/room/slides/words.ts';
 import type { Student, VirtualClass } from './virtual-class.ts';
@@ -14,11 +14,11 @@ export class VirtualLiveClass {
     this.room = room;
   }
 
-  /** Resolves once every phone runs its engines, and talks to its neighbours. */
-  static async open(room: VirtualClass): Promise<VirtualLiveClass> {
+  /** Resolves once every phone runs this engine, which is its last to load, and talks to its neighbours. */
+  static async open(room: VirtualClass, engine: ListEngine = 'automerge'): Promise<VirtualLiveClass> {
     await room.teacher.order(({ open }) => open('live'));
     const live = new VirtualLiveClass(room);
-    await room.until('every engine', () => room.students.every((student) => stateOf(student).replicas.automerge));
+    await room.until('every engine', () => room.students.every((student) => stateOf(student).replicas[engine]));
     await live.isLinked();
     return live;
   }

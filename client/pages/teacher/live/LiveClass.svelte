@@ -31,6 +31,7 @@
   const networkNote = $derived.by(() => {
     const pull = roomState.pulls.findLast(({ id }) => nodes.some((node) => node.id === id && !node.plugged));
     if (pull) return `${shownName(roomState.choices.hidden, pull.by, pull.byName)} unplugged ${nameOf(pull.id)}.`;
+    if (view.healedPartitions?.length) return 'The dashed line is where the partition was.';
     const asleepCount = activity.seats.filter(({ state }) => state === 'asleep').length;
     if (asleepCount > 0)
       return `${counted(asleepCount, 'phone')} asleep: the links go round ${asleepCount === 1 ? 'it' : 'them'}.`;
@@ -40,6 +41,7 @@
     if (Object.keys(view.timers ?? {}).length > 0) return 'A pink ring is an election timeout running out.';
     if (view.markedVoters?.length) return 'Only those with a tick vote.';
     if (panel?.kind === 'election') return 'A quorum is more than half of the voters.';
+    if (panel?.kind === 'vectors') return 'A node has the colour of the thing that it got first.';
     if (panel?.kind === 'sides') return 'Grey things are on both sides.';
     if (panel?.kind !== 'replicas') return '';
     const { upToDateCount, nodeCount } = panel;

@@ -1,7 +1,7 @@
 import type { Hop, LiveView } from '#src/lesson/observer/live/live-view.ts';
 import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import type { LiveLink, Wire } from '#src/room/live/live-class.ts';
-import { endSeatsOf, hasWire, isDown, wiresOf } from '#src/room/live/seating.ts';
+import { endSeatsOf, hasWire, isDown, wire, wiresOf } from '#src/room/live/seating.ts';
 import type { Cast } from '#src/room/slides/words.ts';
 import { scissorsPiece, tilePiece } from '../../../views/live/tiles.ts';
 import { arrowPaths } from '../../../views/marks/arrow.ts';
@@ -35,6 +35,7 @@ export function classMarks(view: LiveView, grid: Grid, cast: Cast, nodes: readon
       fill: 'panel',
     },
     ...regionMarks(view, grid),
+    ...healedMarks(view, grid),
     ...linkMarks(view, grid),
     ...hopsOverOpenLinks.flatMap(({ track, tone }): Mark[] => {
       const headPx = Math.min(0.62 * radius, 22);
@@ -88,6 +89,15 @@ function regionMarks({ activity, regions = [] }: LiveView, grid: Grid): Mark[] {
   });
 }
 
+function healedMarks({ activity: { seats }, healedPartitions = [] }: LiveView, grid: Grid): Mark[] {
+  const sideOf = (seat: number) => healedPartitions.findIndex((ids) => ids.includes(seats[seat]!.id));
+  const borders = wiresOf(seats.length).filter(
+    ([a, b]) => Math.min(sideOf(a), sideOf(b)) >= 0 && sideOf(a) !== sideOf(b),
+  );
+  const d = borders.map((each) => pathThrough(grid.borderOf(each))).join('');
+  return d === '' ? [] : [{ kind: 'path', d, stroke: 'bad', strokeWidth: 5, isDashed: true }];
+}
+
 /** A link that isn't open keeps a stub at each end that is plugged in. */
 function linkMarks({ activity }: LiveView, grid: Grid): Mark[] {
   const paths = activity.links.flatMap(({ route, state }) => {
@@ -108,28 +118,32 @@ function faultMarks({ activity }: LiveView, grid: Grid): Mark[] {
   const { cuts, slow, otherCuts, links, seats } = activity;
   const { radius, namePx } = grid;
   const wires = wiresOf(seats.length);
-  const firstWireOf = (cut: Wire): Wire[] => {
+  const wireOfCut = (cut: Wire): Wire[] => {
     if (hasWire(wires, cut)) return [cut];
     const bridge = links.find((link) => hasWire([endSeatsOf(link)], cut));
-    return bridge ? [[bridge.route[0]!, bridge.route[1]!]] : [];
+    const steps = bridge?.route.slice(1).map((seat, i) => wire(bridge.route[i]!, seat)) ?? [];
+    // Bridges may share a stretch, and scissors mustn't stand on one that is open.
+    const isShared = ([a, b]: Wire) =>
+      links.some(({ state, route }) => state === 'open' && route.includes(a) && route.includes(b));
+    return steps.toSorted((a, b) => Number(isShared(a)) - Number(isShared(b))).slice(0, 1);
   };
   /** A sign on a link, with its word beside it. */
-  const named = (wire: Wire, sign: Piece, word: string): Mark[] => {
-    const { x, y } = grid.middleOfWire(wire);
+  const named = (ends: Wire, sign: Piece, word: string): Mark[] => {
+    const { x, y } = grid.middleOfWire(ends);
     const piece = textPiece(word, { ink: 'bad' });
-    const isUpright = grid.centreOf(wire[0]).x === x;
+    const isUpright = grid.centreOf(ends[0]).x === x;
     const place = isUpright ? { x: x - 0.55 * radius - piece.width / 2, y } : { x, y: y - radius - 2 };
     return [...sign.at({ x, y }), ...(namePx > 0 ? piece.at(place) : [])];
   };
   const hourglass = roundSign('wait', 'paper', { fill: 'bad' }, Math.min(radius, 34));
   return [
-    ...slow.filter((wire) => !hasWire(cuts, wire)).flatMap((wire) => named(wire, hourglass, 'slow')),
+    ...slow.filter((each) => !hasWire(cuts, each)).flatMap((each) => named(each, hourglass, 'slow')),
     ...otherCuts
       .filter((cut) => !hasWire(cuts, cut))
-      .flatMap(firstWireOf)
-      .flatMap((wire) => named(wire, scissorsPiece(Math.min(1.1 * radius, 40)), 'cut')),
-    ...cuts.map((wire): Mark => {
-      const [from, to] = grid.borderOf(wire);
+      .flatMap(wireOfCut)
+      .flatMap((each) => named(each, scissorsPiece(Math.min(1.1 * radius, 40)), 'cut')),
+    ...cuts.map((each): Mark => {
+      const [from, to] = grid.borderOf(each);
       return { kind: 'wall', from, to };
     }),
   ];

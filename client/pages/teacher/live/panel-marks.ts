@@ -179,7 +179,6 @@ function replicaMarks({ replicas, isAutomergeReplayed }: ReplicasPanel): Mark[] 
     const verdict = replica ? verdictOf(replica) : ({ text: 'not yet', ink: 'muted' } as const);
     const thingCount = Object.values(replica?.counts ?? {}).reduce((sum: number, count) => sum + count, 0);
     const newest = replica?.newest ?? [];
-    const olderCount = thingCount - newest.length;
     return [
       card(top, height, verdict.ink === 'bad' ? 'bad' : undefined),
       ...text(name, PADDING, top + 24, { fontPx: 27, anchor: 'start' }),
@@ -189,8 +188,8 @@ function replicaMarks({ replicas, isAutomergeReplayed }: ReplicasPanel): Mark[] 
         fontPx: 23,
         anchor: 'start',
       }),
-      ...(olderCount > 0
-        ? text(`+${olderCount} older`, WIDTH - PADDING, top + 51, { ink: 'muted', fontPx: 23, anchor: 'end' })
+      ...(thingCount > newest.length
+        ? text(`newest ${newest.length}`, WIDTH - PADDING, top + 51, { ink: 'muted', fontPx: 23, anchor: 'end' })
         : []),
       ...tileMarks(newest, newest.length, top + 67, height - 71),
     ];

@@ -11,6 +11,8 @@ export interface ClassFacts {
   readonly now: Milliseconds;
   /** The nodes that are awake, in groups that can reach each other, the largest first. */
   readonly partitions: readonly (readonly NodeId[])[];
+  /** Those of the last time when there were more than now. Empty if this page has seen no such time. */
+  readonly healedPartitions: readonly (readonly NodeId[])[];
   /** The edits that have added a thing, in causal order. */
   readonly additions: readonly Addition[];
   has(node: NodeId, edit: Edit): boolean;

@@ -62,8 +62,8 @@ function sentenceOf(facts: ClassFacts, { edit, thing }: Addition, holders: reado
   const unpluggedCount = missing.filter(isUnplugged).length;
   const partedCount = missing.length - unpluggedCount;
   const whom = [
-    ...(partedCount > 0 ? [`${partedCount} behind a partition`] : []),
-    ...(unpluggedCount > 0 ? [`${unpluggedCount} that ${unpluggedCount === 1 ? 'is' : 'are'} unplugged`] : []),
+    ...(partedCount > 0 ? [`${counted(partedCount, 'node')} behind a partition`] : []),
+    ...(unpluggedCount > 0 ? [counted(unpluggedCount, 'unplugged node')] : []),
   ];
   return say`${reached} It waits for ${[whom.join(', and ')]}.`;
 }

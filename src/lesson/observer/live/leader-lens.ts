@@ -112,7 +112,7 @@ function sentenceOf({ activity }: ClassFacts, electorates: readonly Electorate[]
       return say`${leads} ${who(rivals[0].head)} asks for votes in term ${rivals[0].term}, which will depose it.`;
     if (old && old.term < term) return say`${leads} ${who(old.head)}, the old leader, hasn’t heard of that term.`;
     if (hopeless) return say`${leads} ${who(hopeless.head)} asks for votes in vain: its partition is too small.`;
-    return say`${who(head)} leads in term ${term}. Its heartbeats reach ${count} of ${voterCount} voters, and ${quorum} are a quorum.`;
+    return say`${who(head)} leads in term ${term}. Its heartbeats reach ${count} of ${voterCount} voters, and a quorum is ${quorum}.`;
   }
 
   const [largest] = electorates;

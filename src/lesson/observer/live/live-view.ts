@@ -20,6 +20,8 @@ export interface LensView {
   /** Things that one node has and its neighbour lacks, at a wall. */
   readonly waiting?: readonly Hop[];
   readonly regions?: readonly { readonly ids: readonly NodeId[]; readonly tone: Tone }[];
+  /** The partitions before the last heal. Only set if the sentence blames a partition. */
+  readonly healedPartitions?: readonly (readonly NodeId[])[];
   readonly roles?: { readonly [id: NodeId]: Camp['role'] };
   /** The share of each election timeout that is left, at the nodes that follow nobody. */
   readonly timers?: { readonly [id: NodeId]: number };

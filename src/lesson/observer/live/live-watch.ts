@@ -35,7 +35,7 @@ const MAX_PERIODS = 500;
 /** A stretch of time in which the same nodes could reach each other. */
 interface Period {
   readonly since: Milliseconds;
-  readonly key: string;
+  readonly partitions: readonly (readonly NodeId[])[];
   readonly partitionOf: ReadonlyMap<NodeId, number>;
 }
 
@@ -69,10 +69,11 @@ export class LiveWatch {
     for (const reports of [this.#arrivals, this.#standings])
       for (const id of reports.keys()) if (!activity.seats.some((seat) => seat.id === id)) reports.delete(id);
     const partitions = partitionsOf(activity);
-    const key = partitions.join(' ');
-    if (key === this.#periods.at(-1)?.key) return;
+    if (partitions.join(' ') === this.#periods.at(-1)?.partitions.join(' ')) return;
     const partitionOf = new Map(partitions.flatMap((ids, index) => ids.map((id) => [id, index] as const)));
-    this.#periods = [...this.#periods, { since: this.#options.trueTime(), key, partitionOf }].slice(-MAX_PERIODS);
+    this.#periods = [...this.#periods, { since: this.#options.trueTime(), partitions, partitionOf }].slice(
+      -MAX_PERIODS,
+    );
   }
 
   view(activity: LiveClass): LiveView {
@@ -138,10 +139,12 @@ export class LiveWatch {
             each.first <= number &&
             number <= each.last,
         ) ?? null;
+    const partitions = partitionsOf(activity);
     return {
       activity,
       now: trueTime(),
-      partitions: partitionsOf(activity),
+      partitions,
+      healedPartitions: this.#periods.findLast((each) => each.partitions.length > partitions.length)?.partitions ?? [],
       additions: records.flatMap(({ edit }) => {
         const thing = thingOf(edit);
         return thing ? { edit, thing } : [];

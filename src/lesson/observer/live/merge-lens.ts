@@ -84,13 +84,14 @@ function mergedView(facts: ClassFacts, { ids, seen }: Side): LensView {
     upToDateCount: ids.filter((id) => lastOfEach.every((edit) => facts.has(id, edit))).length,
     nodeCount: ids.length,
   };
-  const loss = lossOf(facts, additions, facts.replicaAfter('lww', seen) ?? new Set());
+  const causes = causesOfLosses(facts, additions, facts.replicaAfter('lww', seen) ?? new Set());
   return {
     says:
       things.length === 0
         ? say`Each node merges the same list in three ways. Add a thing, and see which of them keep it.`
-        : say`${loss}${librariesOf(panel, things.length)}`,
+        : say`${lossOf(causes)}${librariesOf(panel, things.length)}`,
     panel,
+    ...(namedAmong(causes).includes('partition') && { healedPartitions: facts.healedPartitions }),
     held: newestOfEachAuthor(lww?.newest.filter(({ fate }) => fate === 'lost') ?? []),
   };
 }
@@ -111,14 +112,19 @@ type Cause = keyof typeof CAUSES;
 /** The sentence has room for this many. */
 const MAX_NAMED_CAUSES = 2;
 
-/** It names the causes of the newest losses, which are those in sight, and counts all that have each. */
-function lossOf(facts: ClassFacts, additions: readonly Addition[], replica: ReadonlySet<EditId>): Words {
+/** The sentence names the causes of the newest losses, which are those in sight. */
+const namedAmong = (causes: readonly Cause[]) => [...new Set(causes.toReversed())].slice(0, MAX_NAMED_CAUSES);
+
+function causesOfLosses(facts: ClassFacts, additions: readonly Addition[], replica: ReadonlySet<EditId>): Cause[] {
   const kept = additions.filter(({ thing }) => replica.has(thing.id)).sort(byTimestamp);
-  const causes = additions.filter(({ thing }) => !replica.has(thing.id)).map((lost) => causeOf(facts, lost, kept));
+  return additions.filter(({ thing }) => !replica.has(thing.id)).map((lost) => causeOf(facts, lost, kept));
+}
+
+function lossOf(causes: readonly Cause[]): Words {
   if (causes.length === 0) return say`No writes were concurrent, so last write wins has lost nothing.`;
   const lost = counted(causes.length, 'thing');
   const countOf = (cause: Cause) => causes.filter((each) => each === cause).length;
-  const named = [...new Set(causes.toReversed())].slice(0, MAX_NAMED_CAUSES);
+  const named = namedAmong(causes);
   if (named.length === 1) return say`Last write wins lost ${[`${lost} ${CAUSES[named[0]!]}`]}.`;
   const shares = named.map((cause) => `${countOf(cause)} ${CAUSES[cause]}`).join(', ');
   const isAll = causes.every((cause) => named.includes(cause));

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { MAX_PHONES_FOR_AUTOMERGE, MAX_VOTERS } from '#src/room/live/live-class.ts';
+import { add, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+
+test('LIST-2 GRID-2 in a hall, only the projector runs Automerge, and those without a vote learn the leader', async () => {
+  const room = await openClass();
+  const students = await room.join(MAX_PHONES_FOR_AUTOMERGE + 1);
+  const live = await VirtualLiveClass.open(room, 'yjs');
+  await live.look('merge');
+  for (const student of [students[0]!, students.at(-1)!]) await add(student);
+  await live.says('Last write wins lost 1 thing to slow gossip. Yjs and Automerge kept both.');
+  expect(live.view.panel).toMatchObject({ isAutomergeReplayed: true });
+  expect(students.filter((student) => stateOf(student).replicas.automerge)).toEqual([]);
+  expect(students[0]!.shows.live!.replicas.automerge).toBe('on the projector');
+
+  await live.look('leader');
+  await live.leaderAmong();
+  expect(live.view.markedVoters).toHaveLength(MAX_VOTERS);
+});
