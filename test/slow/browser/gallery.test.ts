@@ -172,9 +172,9 @@ describe('the pages in every state', () => {
     const pulls = await pulled();
     await page.getByRole('heading', { name: STUDENT.clocks }).click();
     await page.keyboard.press('?');
-    const helped = await page.getByRole('dialog', { name: PAGE.help }).isVisible();
+    await page.getByRole('dialog', { name: PAGE.help }).waitFor();
     await page.keyboard.press('Escape');
     const after = await page.getByRole('dialog').count();
-    expect({ pulls, helped, after }).toEqual({ pulls: 1, helped: true, after: 0 });
+    expect({ pulls, after }).toEqual({ pulls: 1, after: 0 });
   });
 });

@@ -1,11 +1,10 @@
-import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { Phone } from '../../support/phones/phone.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { ROOM } from '../../support/tabs/controls.ts';
 import { sees } from '../../support/tabs/parts.ts';
-import { press } from '../../support/tabs/press.ts';
+import { download } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 
@@ -65,9 +64,12 @@ describe('a phone and a laptop', () => {
   step('‘Save a report’ tells of browsers, links and sleeps, without a name, an id or an address', async () => {
     const { page } = teacher;
     await page.keyboard.press('c');
-    const [download] = await Promise.all([page.waitForEvent('download'), press(page, ROOM.saveReport)]);
-    const report = await readFile(await download.path(), 'utf8');
-    expect(report).toMatch(/\d × Chrome \d+ on /);
+    // A device that had no link to this page at its first report is only known from its next one.
+    const withBothDevices = async () => {
+      const text = await download(page, ROOM.saveReport);
+      return text.match(/\d(?= × Chrome \d+ on )/g)?.reduce((sum, count) => sum + Number(count), 0) === 2 && text;
+    };
+    const report = await until(withBothDevices, { what: 'a report about both devices', everyMs: 500 });
     expect(report).toMatch(/\d × direct/);
     expect(report).toMatch(/Sleeps\n {2}\d+ ended/);
     const { nodes } = await teacher.observe();
