@@ -76,9 +76,7 @@ function needsOf(upcoming: Upcoming, labs: readonly AnyLab[]): PlanNeeds {
     hasBoardLab,
     usesElections: upcoming.services.includes('leader') || labs.some(({ uses }) => uses?.tree),
     usesSimulator: labs.some(({ uses }) => uses?.simulator),
-    engines: [
-      ...new Set(labs.flatMap(({ uses, classPlay }) => (classPlay ? 'yjs' : (uses?.board?.extraMergeEngines ?? [])))),
-    ],
+    engines: [...new Set(labs.flatMap(({ uses }) => uses?.board?.extraMergeEngines ?? []))],
   };
 }
 

@@ -32,7 +32,6 @@ import { teamNameOf } from '#src/lesson/lab-kit/team-name.ts';
 import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
 import { fetchLab } from '../loading/guarded-lab.ts';
 import type { ClassStep } from '#src/lesson/lab-kit/class-play.ts';
-import { MAX_PHONES_FOR_AUTOMERGE } from '#src/room/live/live-class.ts';
 import { briefingSlideOf } from '#src/lesson/lab-kit/telling.ts';
 
 /** The parts of `StudentNode` that an activity needs. */
@@ -86,11 +85,9 @@ export class TabActivity {
 
   /** The merge engines that the open lab adds to the shared board. Null unless a lab that uses the board has loaded. */
   get boardEngines(): readonly BoardEngineName[] | null {
-    const [activity, lab] = [this.#activity, this.#lab];
-    if (!lab || lab.name !== activity?.lab) return null;
-    if (!lab.classPlay) return lab.uses?.board?.extraMergeEngines ?? null;
-    const phoneCount = this.#tab.roomConnection.mesh.members().filter(({ role }) => role === 'node').length + 1;
-    return phoneCount <= MAX_PHONES_FOR_AUTOMERGE ? ['yjs', 'automerge'] : ['yjs'];
+    return this.#lab && this.#lab.name === this.#activity?.lab
+      ? (this.#lab.uses?.board?.extraMergeEngines ?? null)
+      : null;
   }
 
   /**
@@ -282,8 +279,6 @@ export class TabActivity {
     const lab = await retryDownload(this.#tab.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, attempt);
     if (lab === null || this.#activity?.lab !== name) return;
     this.#lab = lab;
-    // The libraries download while the class answers the question.
-    if (lab.classPlay) void this.#fetchBoard();
     this.#runLab();
     this.#tab.changed('now');
   }

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
-import { LIST_ENGINES } from '#src/protocols/board/shared-list.ts';
 import { partitionsOf, wiresOf } from '#src/room/live/seating.ts';
 import { add, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
@@ -239,14 +238,5 @@ test('GRID-3 if most voters fall asleep at once, the lens says so, and the teach
   for (const student of [a2, a3, b2, b3]) student.wake();
   await live.says(
     `${live.placeOf(leader.id)} leads in term ${stateOf(leader).term}. Its heartbeats reach 6 of 6 voters, and a quorum is 4.`,
-  );
-});
-
-test('a class lab’s phones run the same three engines, from its question on', async () => {
-  const room = await openClass();
-  const students = await room.join(4);
-  await room.teacher.order(({ open }) => open('one-list-two-sides'));
-  await room.until('the engines', () =>
-    students.every(({ content: { node } }) => LIST_ENGINES.every((name) => node.board?.engine(name))),
   );
 });
