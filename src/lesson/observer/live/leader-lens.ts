@@ -1,5 +1,6 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
-import { quorumOf, type Standing } from '../../../protocols/raft/grid/standing.ts';
+import type { Standing } from '../../../protocols/raft/grid/standing.ts';
+import { majorityOf } from '../../../protocols/raft/roles.ts';
 import { isNodeDown } from '../../../room/live/seating.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import type { ClassFacts } from './class-facts.ts';
@@ -70,7 +71,7 @@ function electorateOf({ standingOf, now }: ClassFacts, ids: readonly NodeId[]): 
   if (most === undefined) return null;
   const { voterCount } = most[0]!;
   const presentCount = Math.min(voterCount, voices.filter(({ role }) => role !== 'learner').length);
-  return { voices, voterCount, quorum: quorumOf(voterCount), presentCount };
+  return { voices, voterCount, quorum: majorityOf(voterCount), presentCount };
 }
 
 function campsIn(

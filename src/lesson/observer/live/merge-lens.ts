@@ -1,3 +1,4 @@
+import { firstIndexWhere } from '../../../node/trace/by-time.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { LIST_ENGINES, summaryOf } from '../../../protocols/board/shared-list.ts';
 import { type EditId, hasSeenEdit, type VersionVector } from '../../../protocols/merge/edit.ts';
@@ -136,23 +137,13 @@ const byTimestamp = (a: Addition, b: Addition) =>
 
 /** Each write appends to the list that its author had. So a lost thing was beaten by the next write that has stayed. */
 function causeOf(facts: ClassFacts, lost: Addition, keptByTimestamp: readonly Addition[]): Cause {
-  const winner = firstWhere(keptByTimestamp, (kept) => byTimestamp(kept, lost) > 0)?.edit;
+  const next = firstIndexWhere(keptByTimestamp.length, (index) => byTimestamp(keptByTimestamp[index]!, lost) > 0);
+  const winner = keptByTimestamp[next]?.edit;
   // An honest author doesn't leave out the latest write that it has seen.
   if (winner === undefined || hasSeenEdit(winner.seen, lost.edit)) return 'unknown';
   const wasReallyLater = facts.madeAt(lost.edit) > facts.madeAt(winner) + TIMING_ERROR_MS;
   if (wasReallyLater || hasSeenEdit(lost.edit.seen, winner)) return 'clock';
   return facts.gapBetween(lost.edit, winner);
-}
-
-/** A binary search, for a test that holds from some item on. */
-function firstWhere<Item>(items: readonly Item[], holds: (item: Item) => boolean): Item | undefined {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (holds(items[middle]!)) high = middle;
-    else low = middle + 1;
-  }
-  return items[low];
 }
 
 /** Only names the libraries that have every thing. The cards say what the others lack. */

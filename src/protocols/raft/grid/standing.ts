@@ -34,5 +34,3 @@ export function readStanding({ protocol, kind, detail }: Annotation): Standing |
   const { success, output } = v.safeParse(standingSchema, detail);
   return success ? output : null;
 }
-
-export const quorumOf = (voterCount: number): number => Math.floor(voterCount / 2) + 1;
