@@ -42,7 +42,7 @@
     if (view.markedVoters?.length) return 'Only those with a tick vote.';
     if (panel?.kind === 'election') return 'A quorum is more than half of the voters.';
     if (panel?.kind === 'vectors') return 'A node has the colour of the thing that it got first.';
-    if (panel?.kind === 'sides') return 'Grey things are on both sides.';
+    if (panel?.kind === 'sides' && panel.sides.length === 2) return 'Grey things are on both sides.';
     if (panel?.kind !== 'replicas') return '';
     const { upToDateCount, nodeCount } = panel;
     return upToDateCount === nodeCount
