@@ -51,7 +51,11 @@ const MESHES = ['joined', 'electing', 'elected', 'alone', 'ladder', 'isolated', 
 const ACTED: readonly Scene[] = [
   ...acted('student', [...MESHES, 'partial', 'crashed', 'cut-by-students'], 'mesh', showPart(STUDENT.mesh)),
   ...acted('student', ['joined', 'crashed'], 'say', showPart(STUDENT.say)),
-  ...acted('student', ['joined', 'sixty'], 'clocks', (page) => words(page, STUDENT.otherClocks).click()),
+  ...acted('student', ['joined', 'sixty'], 'clocks', async (page) => {
+    await words(page, STUDENT.otherClocks).click();
+    // A <details> tells of its opening in a later task, and only then is its table fetched.
+    await page.locator('details[open] table').waitFor();
+  }),
   ...acted('student', ['joined'], 'help', key('?')),
   ...acted('student', ['joined'], 'renaming', (page) => page.getByRole('button', { name: STUDENT.rename }).click()),
   ...acted('student', ['joined'], 'name-taken', async (page) => {
@@ -227,13 +231,20 @@ export async function listScenes(page: Page, url: string): Promise<readonly Scen
   return [...plain.map((state) => ({ name: state, state })), ...ACTED, ...NETWORK, ...BOARD_SCENES, ...PUZZLES];
 }
 
+async function untilLoaded(page: Page): Promise<void> {
+  await part(page, 'fetching').first().waitFor({ state: 'detached' });
+  await page.locator('[aria-busy="true"]').waitFor({ state: 'detached' });
+}
+
 /** Shows a scene in a page that has the gallery open, and waits until nothing moves. */
 export async function openScene(page: Page, scene: Scene): Promise<void> {
   await page.evaluate((state) => globalThis.showInGallery(state), scene.state);
   await page.locator('main').first().waitFor({ timeout: 20_000 });
-  await part(page, 'fetching').first().waitFor({ state: 'detached' });
-  await page.locator('[aria-busy="true"]').waitFor({ state: 'detached' });
-  await scene.act?.(page);
+  await untilLoaded(page);
+  if (scene.act) {
+    await scene.act(page);
+    await untilLoaded(page);
+  }
   await page.waitForFunction(() => !document.querySelector('[data-watched="false"]'));
   await page.evaluate(async () => {
     await document.fonts.ready;
