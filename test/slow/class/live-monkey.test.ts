@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest';
+import type { ElectionPanel, ReplicasPanel, SidesPanel } from '#src/lesson/observer/live/live-view.ts';
+import { sidesOf } from '#src/node/network/connected-components.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { shuffled } from '#src/node/runtime/shuffled.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { LIST_ENGINES } from '#src/protocols/board/shared-list.ts';
 import { readStanding } from '#src/protocols/raft/grid/standing.ts';
-import { LENSES, MAX_VOTERS } from '#src/room/live/live-class.ts';
+import { liveOf } from '#src/room/lesson.ts';
+import { LENSES, type LiveClass, MAX_VOTERS } from '#src/room/live/live-class.ts';
 import { wiresOf } from '#src/room/live/seating.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import { PLAYS_ALL, tries } from '../../support/tries.ts';
 import { stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { HostileStudent } from '../../support/virtual/monkey/hostile/hostile-student.ts';
@@ -18,9 +22,21 @@ import type { Student } from '../../support/virtual/virtual-class.ts';
 
 const ACTION_COUNT = 60;
 const LOOK_EVERY_MS: Milliseconds = 100;
+const FOLLOW_EVERY_MS: Milliseconds = 10;
 
 /** The projector learns of a plug or a cut from the nodes' reports, and the nodes of a wall from the server. */
 const LAG_MS: Milliseconds = 1_500;
+
+/** The longest that the projector takes to draw a change that it knows of. */
+const DRAWING_MS: Milliseconds = 400;
+
+const CAUSE_WORDS = {
+  clock: 'wrong clock',
+  partition: 'a partition',
+  away: 'absence',
+  hops: 'slow gossip',
+  unknown: 'other writes',
+};
 
 const RUNS = (PLAYS_ALL ? [4, 28, 60] : [4, 12]).flatMap((size) =>
   Array.from({ length: tries(1, size > 4 ? 2 : 10) }, (_, run) => ({ size, run })),
@@ -41,12 +57,27 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
   const keyOf = (ends: readonly NodeId[]) => ends.toSorted().join(' and ');
   /** When each link was drawn as open. A liar can have its own drawn as down, and use them all the same. */
   const drawnAt = new Map<string, Milliseconds[]>();
-  const look = (): void => {
-    for (const { ends, state } of live.view.activity.links) {
+  /** Who could reach whom along the drawn links, at each look. */
+  const pictures: { readonly at: Milliseconds; readonly sides: readonly (readonly NodeId[])[] }[] = [];
+  const noteLinks = ({ links }: LiveClass): void => {
+    for (const { ends, state } of links) {
       if (state === 'cut' || (state === 'down' && !ends.includes(hostile.student.id))) continue;
       if (!drawnAt.has(keyOf(ends))) drawnAt.set(keyOf(ends), []);
       drawnAt.get(keyOf(ends))!.push(world.now);
     }
+  };
+  // While phones wake up together, a bridge may come and go between two frames.
+  const followLead = (before?: RoomState): void => {
+    const { roomState } = room.server;
+    if (roomState !== before) noteLinks(liveOf(roomState.lesson)!);
+    teacher.page.after(FOLLOW_EVERY_MS, () => followLead(roomState));
+  };
+  followLead();
+  const look = (): void => {
+    noteLinks(live.view.activity);
+    const open = new Set(live.view.activity.links.flatMap(({ ends, state }) => (state === 'open' ? keyOf(ends) : [])));
+    const awake = live.view.activity.seats.flatMap(({ id, state }) => (state === 'awake' ? id : []));
+    pictures.push({ at: world.now, sides: sidesOf(awake, (a, b) => !open.has(keyOf([a, b]))) });
     teacher.page.after(LOOK_EVERY_MS, look);
   };
   look();
@@ -56,8 +87,14 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
   const crossings: { readonly link: string; readonly at: Milliseconds; readonly protocol: string }[] = [];
   const leaderByTerm = new Map<string, Set<NodeId>>();
   const candidacies = new Set<string>();
-  /** What each thing's author had when it was added. */
-  const seenBefore = new Map<string, readonly string[]>();
+  /** Each is a node, a term, and whom the node has backed in it. */
+  const backers = new Set<string>();
+  const voterCounts = new Set<number>();
+  /** For each honest thing: what its author had before, and what last write wins had there afterwards. */
+  const additions = new Map<
+    string,
+    { readonly at: Milliseconds; readonly seen: readonly string[]; readonly list: readonly string[] }
+  >();
   function note(event: TraceEvent): void {
     if (event.type === 'send') sentAt.set(`${event.node} ${event.to} ${event.message}`, world.now);
     if (event.type === 'receive') {
@@ -65,6 +102,8 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
       if (at !== undefined) crossings.push({ link: keyOf([event.node, event.from]), at, protocol: event.protocol });
     }
     const standing = event.type === 'annotation' ? readStanding(event) : null;
+    if (standing) backers.add(`${event.node} ${standing.term} ${standing.leader ?? standing.votedFor}`);
+    if (standing) voterCounts.add(standing.voterCount);
     if (standing?.role === 'candidate') candidacies.add(`${event.node} ${standing.term}`);
     if (standing?.role !== 'leader') return;
     const term = `${standing.lineage} ${standing.term}`;
@@ -88,16 +127,72 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
       if (thing && yjs && thing.by !== hostile.student.id) expect(yjs).toContain(thing.id);
     }
     if (panel?.kind === 'spread') expect(panel.holderCount).toBe(Object.keys(tones).length);
-    if (panel?.kind === 'vectors' && panel.things.every(({ id }) => seenBefore.has(id))) {
+    if (panel?.kind === 'vectors' && panel.things.every(({ id }) => additions.has(id))) {
       const [first, second] = panel.things;
-      expect(live.sentence).toContain(seenBefore.get(second.id)!.includes(first.id) ? 'happened before' : 'concurrent');
+      const isOrdered = additions.get(second.id)!.seen.includes(first.id);
+      expect(live.sentence).toContain(isOrdered ? 'happened before' : 'concurrent');
     }
-    for (const { head, role, term, count, ids } of panel?.kind === 'election' ? panel.camps : []) {
-      if (head === hostile.student.id) continue;
+    if (panel?.kind === 'sides') checkSides(panel);
+    if (panel?.kind === 'replicas') checkReplicas(panel);
+    if (panel?.kind === 'election') checkElection(panel);
+  }
+
+  const numbersInSentence = () => (live.sentence.match(/\b\d+\b/g) ?? []).map(Number);
+
+  /** No side is said to have a thing that none of its nodes has. */
+  function checkSides({ sides }: SidesPanel): void {
+    if (live.sentence.includes('partitions')) expect(numbersInSentence()).toEqual([pictures.at(-1)!.sides.length]);
+    for (const { ids, newest } of sides) {
+      const replicas = ids.map((id) => stateOf(live.studentOf(id)).replicas.yjs);
+      if (ids.includes(hostile.student.id) || replicas.includes(null)) continue;
+      expect(replicas.flat()).toEqual(expect.arrayContaining(newest.map(({ id }) => id)));
+    }
+  }
+
+  /** Last write wins has one author's list, and the newest loss has the cause that the class has really had. */
+  function checkReplicas({ replicas: { lww } }: ReplicasPanel): void {
+    const { conflict } = live.view;
+    if (!lww?.newest.length || lww.newest.some(({ id }) => !additions.has(id))) return;
+    expect(live.sentence).toContain(lww.counts.lost === 0 ? 'lost nothing' : `lost ${lww.counts.lost} thing`);
+    const isShown = (list: readonly string[]) =>
+      list.length === lww.counts.kept && lww.newest.every(({ id, fate }) => list.includes(id) === (fate === 'kept'));
+    expect([...additions.values()].some(({ list }) => isShown(list))).toBe(true);
+    if (conflict === undefined) return expect(lww.counts.lost).toBe(0);
+
+    const [lost, won] = [additions.get(conflict.loser.id)!, additions.get(conflict.winner.id)!];
+    const causeBetween = (from: Milliseconds, to: Milliseconds) => {
+      const gaps = pictures
+        .filter(({ at }) => from <= at && at <= to)
+        .map(({ sides }) => {
+          const [one, other] = [conflict.loser, conflict.winner].map(({ by }) => sides.find((ids) => ids.includes(by)));
+          return !one || !other ? 'away' : one === other ? 'hops' : 'partition';
+        });
+      return (['partition', 'away'] as const).find((gap) => gaps.includes(gap)) ?? 'hops';
+    };
+    // A fault that begins or ends just as a thing is added may count or not.
+    const causes = [-DRAWING_MS, DRAWING_MS].map((margin) => causeBetween(lost.at - margin, won.at + margin));
+    expect(lost.at > won.at ? ['clock'] : causes).toContain(conflict.cause);
+    expect(live.sentence).toContain(CAUSE_WORDS[conflict.cause]);
+  }
+
+  /** A camp only has nodes that have backed its head, and the sentence has no number but the camps'. */
+  function checkElection({ camps, electorate }: ElectionPanel): void {
+    const isHonest = (id: NodeId) => id !== hostile.student.id;
+    for (const { head, role, term, count, ids, quorum, voterCount } of camps.filter(({ head }) => isHonest(head))) {
       const leaders = leaderByTerm.get(`${live.view.activity.election.lineage} ${term}`);
       expect(role === 'candidate' ? candidacies.has(`${head} ${term}`) : leaders?.has(head)).toBe(true);
+      expect(ids.filter((id) => isHonest(id) && !backers.has(`${id} ${term} ${head}`))).toEqual([]);
       expect(count).toBeLessThanOrEqual(ids.length);
+      if (size <= MAX_VOTERS && !live.view.markedVoters?.length) expect(count).toBe(Math.min(ids.length, voterCount));
+      expect(voterCounts).toContain(voterCount);
+      expect(quorum).toBe(Math.floor(voterCount / 2) + 1);
     }
+    const [first] = camps;
+    if (first && /heartbeats reach/.test(live.sentence) && first.role !== 'candidate')
+      expect(numbersInSentence()).toEqual(expect.arrayContaining([first.count, first.voterCount]));
+    const isHopeless = pictures.at(-1)!.sides.every(({ length }) => length < (electorate?.quorum ?? 0));
+    if (isHopeless && camps.every(({ quorum }) => quorum === electorate!.quorum))
+      expect(live.sentence).not.toMatch(/has a quorum, and|leads in term/);
   }
 
   const active = () =>
@@ -109,7 +204,7 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
     student.act(({ netsplit }) => {
       const { yjs } = stateOf(student).replicas;
       const id = netsplit.live.add() as string;
-      seenBefore.set(id, yjs!);
+      additions.set(id, { at: world.now, seen: yjs!, list: stateOf(student).replicas.lww! });
     }),
   );
   const actions: readonly (() => unknown)[] = [
@@ -127,6 +222,7 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
     () => live.change({ do: oneOf(['split', 'heal', 'heal'] as const) }),
     () =>
       live.change({ do: 'wires', fault: oneOf(['cuts', 'slow'] as const), wires: [oneOf(wiresOf(size))], isOn: true }),
+    () => teacher.order(({ node }) => node(oneOf(honest).id, { wallOffsetMs: oneOf([0, 20_000]) })),
     () => live.change({ do: 'plug', id: oneOf(live.view.activity.seats).id, isIn: false }),
     () => live.change({ do: 'set', settings: { hopMs: oneOf([0, 400, 1_000]) } }),
     () => {
@@ -155,7 +251,7 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with
   );
   expect(crossings.filter((crossing) => !isDrawn(crossing)).slice(0, 5)).toEqual([]);
 
-  await live.converges([...seenBefore.keys()], honest);
+  await live.converges([...additions.keys()], honest);
   await room.pass(5_000);
   const { replicas } = stateOf(honest[0]!);
   const { panel } = live.view;

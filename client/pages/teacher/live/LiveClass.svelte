@@ -31,7 +31,11 @@
   const networkNote = $derived.by(() => {
     const pull = roomState.pulls.findLast(({ id }) => nodes.some((node) => node.id === id && !node.plugged));
     if (pull) return `${shownName(roomState.choices.hidden, pull.by, pull.byName)} unplugged ${nameOf(pull.id)}.`;
-    if (view.healedPartitions?.length) return 'The dashed line is where the partition was.';
+    if (view.conflict) {
+      const { winner, partitions } = view.conflict;
+      const won = `${nameOf(winner.by) ?? 'Somebody'}’s list had the later timestamp, so it won.`;
+      return partitions.length > 0 ? `Dashed: the healed partition. ${won}` : won;
+    }
     const asleepCount = activity.seats.filter(({ state }) => state === 'asleep').length;
     if (asleepCount > 0)
       return `${counted(asleepCount, 'phone')} asleep: the links go round ${asleepCount === 1 ? 'it' : 'them'}.`;
@@ -58,7 +62,9 @@
     <Marks marks={panelMarks(view, cast)} />
   </svg>
   <div class="foot">
-    {#if areToolsFadedOut}<p class="flex-row muted"><span>{networkNote}</span><span>{lensNote}</span></p>{/if}
+    {#if areToolsFadedOut}<p class="flex-row muted">
+        <span class="truncate">{networkNote}</span><span>{lensNote}</span>
+      </p>{/if}
     <div class="tool"><LiveTools {activity} {snapshot} {actions} bind:fault {onchange} /></div>
   </div>
 </section>

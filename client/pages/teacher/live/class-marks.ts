@@ -5,11 +5,12 @@ import { endSeatsOf, hasWire, isDown, wire, wiresOf } from '#src/room/live/seati
 import type { Cast } from '#src/room/slides/words.ts';
 import { scissorsPiece, tilePiece } from '../../../views/live/tiles.ts';
 import { arrowPaths } from '../../../views/marks/arrow.ts';
-import { distance } from '../../../views/mesh/layout/geometry.ts';
+import { distance, type Point } from '../../../views/mesh/layout/geometry.ts';
 import { pathThrough } from '../../../views/slides/layout/arrows.ts';
-import type { Mark } from '../../../views/slides/layout/marks.ts';
+import type { Ink, Mark } from '../../../views/slides/layout/marks.ts';
 import {
   facePiece,
+  framed,
   namePiece,
   type Piece,
   roundSign,
@@ -64,6 +65,7 @@ export function classMarks(view: LiveView, grid: Grid, cast: Cast, nodes: readon
       return tilePiece(hop.carries, 0.9 * radius).at(along(exit, other, (other.y > exit.y ? 0.55 : 0.2) * radius));
     }),
     ...activity.seats.flatMap((_, seat) => electionMarks(view, seat, grid)),
+    ...winnerMarks(view, grid),
     ...held.flatMap((thing) => {
       const seat = seatOf.get(thing.by);
       if (seat === undefined) return [];
@@ -89,13 +91,22 @@ function regionMarks({ activity, regions = [] }: LiveView, grid: Grid): Mark[] {
   });
 }
 
-function healedMarks({ activity: { seats }, healedPartitions = [] }: LiveView, grid: Grid): Mark[] {
-  const sideOf = (seat: number) => healedPartitions.findIndex((ids) => ids.includes(seats[seat]!.id));
+function healedMarks({ activity: { seats }, conflict }: LiveView, grid: Grid): Mark[] {
+  const sideOf = (seat: number) => conflict?.partitions.findIndex((ids) => ids.includes(seats[seat]!.id)) ?? -1;
   const borders = wiresOf(seats.length).filter(
     ([a, b]) => Math.min(sideOf(a), sideOf(b)) >= 0 && sideOf(a) !== sideOf(b),
   );
   const d = borders.map((each) => pathThrough(grid.borderOf(each))).join('');
   return d === '' ? [] : [{ kind: 'path', d, stroke: 'bad', strokeWidth: 5, isDashed: true }];
+}
+
+/** A clock marks the author of the list that had the later timestamp. */
+function winnerMarks({ activity: { seats }, conflict }: LiveView, grid: Grid): Mark[] {
+  const seat = seats.findIndex(({ id }) => id === conflict?.winner.by);
+  if (seat === -1) return [];
+  const [{ x, y }, { radius }] = [grid.centreOf(seat), grid];
+  const clock = roundSign('clock', 'paper', { fill: 'text' }, Math.min(Math.max(1.1 * radius, 26), 50));
+  return clock.at({ x: x - 1.1 * radius, y: y - 0.85 * radius });
 }
 
 /** A link that isn't open keeps a stub at each end that is plugged in. */
@@ -161,19 +172,19 @@ function seatMarks(
   const centre = grid.centreOf(seat);
   const below = { x: centre.x, y: centre.y + radius + namePx / 2 + 1 };
   const node = nodes.find((each) => each.id === id);
+  // Names are measured generously, and a neighbour's is seldom as long.
+  const name = namePiece({ id }, cast, 1.08 * cell.width)!;
   if (isDown(activity, seat)) {
     const fault = node?.state === 'crashed' ? 'crashed' : 'unplugged';
-    const word = namePx > 0 ? textPiece(fault, { ink: 'bad', fontPx: 23 }).at(below) : [];
-    return [...facePiece({ id, state: fault, tone: tones[id] }, cast, radius).at(centre), ...word];
+    const face = facePiece({ id, state: fault, tone: tones[id] }, cast, radius).at(centre);
+    // Sentences name it, so the word lies across its face, and the name stays.
+    const word = wordMarks(fault, 'bad', { x: centre.x, y: centre.y + radius - 14 });
+    return namePx > 0 ? [...face, ...word, ...name.at(below)] : face;
   }
   const smallRadius = Math.round(SLEEPER_SCALE * radius);
   if (state === 'asleep') {
     // A bridge may pass below the face, and disappears behind the word as links do behind names.
-    const box = { left: below.x - 36, top: below.y - 12, right: below.x + 36, bottom: below.y + 13 };
-    const word: Mark[] = [
-      { kind: 'box', box, radius: 6, fill: 'panel' },
-      ...textPiece('asleep', { ink: 'muted', fontPx: 23 }).at(below),
-    ];
+    const word = wordMarks('asleep', 'muted', below);
     return [...facePiece({ id, state }, cast, smallRadius).at(centre), ...(namePx > 0 ? word : [])];
   }
   // A student who is still arriving has a seat, but no links yet.
@@ -182,9 +193,14 @@ function seatMarks(
   const label =
     roles[id] === 'old leader'
       ? textPiece(hasSuccessor ? 'old leader' : 'no quorum', { ink: 'bad', fontPx: 23 })
-      : // Names are measured generously, and a neighbour's is seldom as long.
-        namePiece({ id }, cast, 1.08 * cell.width)!;
+      : name;
   return [...facePiece({ id, tone: tones[id] }, cast, radius).at(centre), ...(namePx > 0 ? label.at(below) : [])];
+}
+
+/** A word that covers what is behind it. */
+function wordMarks(word: string, ink: Ink, place: Point): Mark[] {
+  const piece = textPiece(word, { ink, fontPx: 23 });
+  return framed(piece, { width: piece.width, height: 25 }, 6, { fill: 'panel' }).at(place);
 }
 
 /** A leader wears a crown, and a candidate raises its hand. A ring that runs out is an election timeout. */

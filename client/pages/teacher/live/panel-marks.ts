@@ -14,7 +14,7 @@ import type { Cast } from '#src/room/slides/words.ts';
 import { LIST_ENGINE_WORDS, tilePiece, verdictOf } from '../../../views/live/tiles.ts';
 import { pathThrough } from '../../../views/slides/layout/arrows.ts';
 import type { Ink, Mark } from '../../../views/slides/layout/marks.ts';
-import { facePiece, namePiece, signPiece, textPiece } from '../../../views/slides/layout/pieces.ts';
+import { facePiece, namePiece, type Piece, signPiece } from '../../../views/slides/layout/pieces.ts';
 import { CLASS_FRAME } from './grid.ts';
 
 /** Draws a lens's panel, which stands beside the class. */
@@ -97,53 +97,51 @@ function spreadMarks({ thing, holderCount, nodeCount, arrivalsMs, elapsedMs }: S
   ];
 }
 
-function vectorMarks({ things, rows, otherRowCount, verdict, firstCounts }: VectorsPanel, cast: Cast): Mark[] {
-  const [faceX, columnXs] = [78, [170, 292]] as const;
-  const [top, rowHeight] = [146, 54];
-  const bottom = top + rows.length * rowHeight + (otherRowCount > 0 ? 26 : 0);
+function vectorMarks({ things, rows, otherRowCount, verdict }: VectorsPanel, cast: Cast): Mark[] {
+  const columnXs = [184, 300] as const;
+  const [top, rowHeight] = [160, 56];
+  const bottom = top + rows.length * rowHeight + (otherRowCount > 0 ? 36 : 0);
   const rowY = (index: number) => top + (index + 0.5) * rowHeight;
   const columns = things.flatMap((thing, column): Mark[] => {
     const [x, ink] = [columnXs[column]!, thing.tone ?? 'text'] as const;
-    const bracket = (side: number) => `M${x + side * 26} ${top}h${side * 10}V${bottom}h${side * -10}`;
+    const bracket = (side: number) => `M${x + side * 24} ${top}h${side * 10}V${bottom}h${side * -10}`;
     return [
-      ...facePiece({ id: thing.by, tone: thing.tone }, cast, 23).at({ x: x - 24, y: top - 34 }),
-      ...tilePiece(thing, 46).at({ x: x + 22, y: top - 34 }),
+      ...tilePiece(thing, 58).at({ x, y: top - 38 }),
       { kind: 'path', d: bracket(-1) + bracket(1), stroke: ink, strokeWidth: 3 },
       ...rows.flatMap(({ counts }, index) => {
         const isAhead = counts[column]! > counts[1 - column]!;
         return text(`${counts[column]}`, x, rowY(index), { fontPx: 36, ink: isAhead ? ink : 'muted' });
       }),
-      ...(otherRowCount > 0 ? text('…', x, bottom - 22, { ink: 'muted' }) : []),
-      ...text(counted(firstCounts[column]!, 'node'), x - 4, HEIGHT - 26, { ink }),
+      ...(otherRowCount > 0 ? text('…', x, bottom - 26, { ink: 'muted' }) : []),
     ];
   });
   return [
     card(0, HEIGHT),
-    ...text('Vector clocks', WIDTH / 2, 28, { fontPx: 28 }),
-    ...text('things that each had seen', WIDTH / 2, 60, { ink: 'muted' }),
+    ...text('Vector clocks', WIDTH / 2, 30, { fontPx: 28 }),
+    ...text('count each node’s things', WIDTH / 2, 62, { ink: 'muted' }),
     ...columns,
     ...rows.flatMap(({ id, counts: [a, b] }, index) => [
-      ...text('by', PADDING + 6, rowY(index), { ink: 'muted', anchor: 'start' }),
-      ...facePiece({ id }, cast, 23).at({ x: faceX, y: rowY(index) }),
+      ...startingAt(namePiece({ id }, cast, 134)!, PADDING, rowY(index)),
       ...text(a > b ? '>' : a < b ? '<' : '=', (columnXs[0] + columnXs[1]) / 2, rowY(index), {
         fontPx: 36,
         ink: a === b ? 'muted' : 'text',
       }),
     ]),
     ...(otherRowCount > 0
-      ? text(`${otherRowCount} more`, PADDING, bottom - 12, { ink: 'muted', anchor: 'start' })
+      ? text(`${otherRowCount} more`, PADDING, bottom - 18, { ink: 'muted', anchor: 'start' })
       : []),
-    ...text(verdict === 'concurrent' ? 'Each is ahead somewhere:' : 'Blue is never ahead:', WIDTH / 2, HEIGHT - 104),
-    ...text(verdict, WIDTH / 2, HEIGHT - 73, { fontPx: 32 }),
-    { kind: 'path', d: `M${PADDING} ${HEIGHT - 49}H${WIDTH - PADDING}`, stroke: 'faint', strokeWidth: 1 },
-    ...text('first at', PADDING, HEIGHT - 26, { ink: 'muted', anchor: 'start' }),
+    ...text(verdict === 'concurrent' ? 'Each is ahead somewhere:' : 'Blue is never ahead:', WIDTH / 2, HEIGHT - 66),
+    ...text(verdict, WIDTH / 2, HEIGHT - 32, { fontPx: 32 }),
   ];
 }
+
+const startingAt = (name: Piece, x: number, y: number): Mark[] =>
+  name.at({ x: 0, y }).map((mark) => ({ ...mark, x, anchor: 'start' as const }));
 
 /** The newest things in rows, as large as they fit, after the count of the older ones. */
 function tileMarks(things: readonly ShownThing[], thingCount: number, top: number, height: number): Mark[] {
   const olderCount = thingCount - things.length;
-  const placeCount = things.length + Number(olderCount > 0);
+  const placeCount = things.length + (olderCount > 0 ? 2 : 0);
   const stepOf = (perRow: number) => (WIDTH - 2 * PADDING + 4) / perRow;
   const perRow = [4, 5, 6].find((count) => Math.ceil(placeCount / count) * stepOf(count) <= height) ?? 7;
   const step = stepOf(perRow);
@@ -151,9 +149,9 @@ function tileMarks(things: readonly ShownThing[], thingCount: number, top: numbe
     x: PADDING - 2 + ((index % perRow) + 0.5) * step,
     y: top + (Math.floor(index / perRow) + 0.5) * step,
   });
-  const count = olderCount < 100 ? `+${olderCount}` : '…';
+  const count = olderCount < 100 ? `${olderCount} older` : `+${olderCount}`;
   return [
-    ...(olderCount > 0 ? textPiece(count, { ink: 'muted', fontPx: 24 }).at(placeAt(0)) : []),
+    ...(olderCount > 0 ? text(count, placeAt(0.5).x, placeAt(0).y, { ink: 'muted', fontPx: 23 }) : []),
     ...things.flatMap((thing, index) => tilePiece(thing, step - 5).at(placeAt(placeCount - things.length + index))),
   ];
 }
@@ -178,7 +176,6 @@ function replicaMarks({ replicas, isAutomergeReplayed }: ReplicasPanel): Mark[] 
     const isReplay = engine === 'automerge' && isAutomergeReplayed;
     const verdict = replica ? verdictOf(replica) : ({ text: 'not yet', ink: 'muted' } as const);
     const thingCount = Object.values(replica?.counts ?? {}).reduce((sum: number, count) => sum + count, 0);
-    const newest = replica?.newest ?? [];
     return [
       card(top, height, verdict.ink === 'bad' ? 'bad' : undefined),
       ...text(name, PADDING, top + 24, { fontPx: 27, anchor: 'start' }),
@@ -188,10 +185,7 @@ function replicaMarks({ replicas, isAutomergeReplayed }: ReplicasPanel): Mark[] 
         fontPx: 23,
         anchor: 'start',
       }),
-      ...(thingCount > newest.length
-        ? text(`newest ${newest.length}`, WIDTH - PADDING, top + 51, { ink: 'muted', fontPx: 23, anchor: 'end' })
-        : []),
-      ...tileMarks(newest, newest.length, top + 67, height - 71),
+      ...tileMarks(replica?.newest ?? [], thingCount, top + 67, height - 71),
     ];
   });
 }
@@ -213,13 +207,12 @@ function electionMarks({ camps, electorate }: ElectionPanel, cast: Cast): Mark[]
         ? signPiece('hand', 'blue', 36)
         : signPiece('crown', role === 'leader' ? 'crown' : 'muted', 48);
     const title = role === 'old leader' && !camps.some((other) => other.role === 'leader') ? 'no quorum' : role;
-    const name = namePiece({ id: head }, cast, 200)!;
     return [
       card(cardTop, height, tone),
       ...facePiece({ id: head, tone }, cast, 40).at({ x: 64, y: top + 78 }),
       ...sign.at({ x: role === 'candidate' ? 100 : 64, y: top + (role === 'candidate' ? 36 : 28) }),
       ...text(title, 128, top + 28, { ink: tone ?? 'text', fontPx: 32, anchor: 'start' }),
-      ...name.at({ x: 0, y: top + 60 }).map((mark) => ({ ...mark, x: 128, anchor: 'start' as const })),
+      ...startingAt(namePiece({ id: head }, cast, 200)!, 128, top + 60),
       ...text(`in term ${term}`, 128, top + 90, { fontPx: 28, anchor: 'start' }),
       ...text(
         role === 'candidate' ? `${counted(count, 'vote')} of ${voterCount}` : `${count} of ${voterCount} voters`,

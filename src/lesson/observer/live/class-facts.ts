@@ -1,6 +1,6 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { ListEngine, Thing } from '../../../protocols/board/shared-list.ts';
-import type { Edit, EditId, VersionVector } from '../../../protocols/merge/edit.ts';
+import { type Edit, type EditId, hasSeenEdit, type VersionVector } from '../../../protocols/merge/edit.ts';
 import type { Standing } from '../../../protocols/raft/grid/standing.ts';
 import type { LiveClass } from '../../../room/live/live-class.ts';
 import type { Hop, ShownThing } from './live-view.ts';
@@ -11,8 +11,6 @@ export interface ClassFacts {
   readonly now: Milliseconds;
   /** The nodes that are awake, in groups that can reach each other, the largest first. */
   readonly partitions: readonly (readonly NodeId[])[];
-  /** Those of the last time when there were more than now. Empty if this page has seen no such time. */
-  readonly healedPartitions: readonly (readonly NodeId[])[];
   /** The edits that have added a thing, in causal order. */
   readonly additions: readonly Addition[];
   has(node: NodeId, edit: Edit): boolean;
@@ -31,7 +29,9 @@ export interface ClassFacts {
 }
 
 /** Only `hops`, or for some time a `partition`, or one of them was `away`. It's `unknown` if this page wasn't watching. */
-export type Gap = 'hops' | 'partition' | 'away' | 'unknown';
+export type Gap =
+  | { readonly kind: 'hops' | 'away' | 'unknown' }
+  | { readonly kind: 'partition'; readonly partitions: ClassFacts['partitions'] };
 
 export interface Addition {
   readonly edit: Edit;
@@ -54,6 +54,8 @@ const STALLED_MS: Milliseconds = 10_000;
 
 /** A thing stays on its arrow for this long. */
 const FRESH_MS: Milliseconds = 1_000;
+
+export const areConcurrent = (a: Edit, b: Edit): boolean => !hasSeenEdit(a.seen, b) && !hasSeenEdit(b.seen, a);
 
 /** The links between a node that has the edit and one that hasn't. */
 export function frontierOf(facts: ClassFacts, edit: Edit) {

@@ -2,29 +2,34 @@ import type { NodeId } from '../../../node/vocabulary.ts';
 import { vectorByNode } from '../../../protocols/board/shared-list.ts';
 import { hasSeenEdit } from '../../../protocols/merge/edit.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
-import { type Addition, type ClassFacts, hopTo, waitingAtWalls, wayBack } from './class-facts.ts';
+import { type Addition, areConcurrent, type ClassFacts, hopTo, waitingAtWalls, wayBack } from './class-facts.ts';
 import { type LensView, named, type VectorsPanel } from './live-view.ts';
 
 /** The lens ‘Clocks’ compares the vector clocks of two things, and colours each node by the one that it got first. */
 
 /** The first can't have seen the second, because they're in causal order. */
-export type Pair = readonly [Addition, Addition];
+type Pair = readonly [Addition, Addition];
 
 const MAX_ROWS = 4;
 
-/** The newest thing, and the newest of another author. In a split class, that's one from another partition if there is one. */
-export function newestPair({ additions, partitions }: ClassFacts): Pair | undefined {
-  const newest = additions.at(-1);
-  if (newest === undefined) return undefined;
-  const ownSide = partitions.find((ids) => ids.includes(newest.thing.by)) ?? [];
-  const isAcross = ({ thing, edit }: Addition) => !ownSide.includes(thing.by) && !hasSeenEdit(newest.edit.seen, edit);
-  const isByOther = ({ thing }: Addition) => thing.by !== newest.thing.by;
-  const across = partitions.length > 1 ? additions.findLast((each) => isByOther(each) && isAcross(each)) : undefined;
-  const other = across ?? additions.findLast(isByOther);
-  return other && [other, newest];
+/**
+ * The thing to compare with is a concurrent one if there is any, also if that's reported later, as when two students tap
+ * at once. In a split class, it's from another partition. Otherwise it's the one before, by another author.
+ */
+function pairWith({ additions, partitions }: ClassFacts, followed: Addition): Pair | undefined {
+  const index = additions.findIndex(({ edit }) => edit === followed.edit);
+  const isByOther = ({ thing }: Addition) => thing.by !== followed.thing.by;
+  const [earlier, later] = [additions.slice(0, index).filter(isByOther), additions.slice(index + 1).filter(isByOther)];
+  const isConcurrent = ({ edit }: Addition) => areConcurrent(edit, followed.edit);
+  const ownSide = partitions.find((ids) => ids.includes(followed.thing.by)) ?? [];
+  const concurrent = [...earlier.filter(isConcurrent).reverse(), ...later.filter(isConcurrent)];
+  const other =
+    concurrent.find(({ thing }) => !ownSide.includes(thing.by)) ?? concurrent[0] ?? earlier.at(-1) ?? later[0];
+  return other && (earlier.includes(other) ? [other, followed] : [followed, other]);
 }
 
-export function clocksLens(facts: ClassFacts, pair: Pair | undefined): LensView {
+export function clocksLens(facts: ClassFacts, followed: Addition | undefined): LensView {
+  const pair = followed && pairWith(facts, followed);
   if (pair === undefined)
     return {
       says: say`A vector clock counts how many things of each node have been seen. Two of you: add a thing.`,
@@ -51,7 +56,6 @@ export function clocksLens(facts: ClassFacts, pair: Pair | undefined): LensView 
       things,
       ...rowsOf(facts, pair),
       verdict: isOrdered ? 'happened before' : 'concurrent',
-      firstCounts: [gotFirst[0]!.length, gotFirst[1]!.length],
     },
     tones: Object.fromEntries(gotFirst.flatMap((ids, index) => ids.map((id) => [id, things[index]!.tone]))),
     held: things,
@@ -61,7 +65,7 @@ export function clocksLens(facts: ClassFacts, pair: Pair | undefined): LensView 
 }
 
 function whyConcurrent(facts: ClassFacts, [a, b]: Pair): Words {
-  return facts.gapBetween(a.edit, b.edit) === 'partition'
+  return facts.gapBetween(a.edit, b.edit).kind === 'partition'
     ? say`they were added on two sides of a partition`
     : say`each was added before the other had arrived`;
 }

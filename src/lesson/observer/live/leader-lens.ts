@@ -101,7 +101,11 @@ const rankOf = ({ role, tone }: Camp) => (role === 'candidate' ? (tone === 'blue
 
 const byImportance = (a: Camp, b: Camp) => rankOf(a) - rankOf(b) || b.count - a.count || b.term - a.term;
 
-function sentenceOf({ activity }: ClassFacts, electorates: readonly Electorate[], camps: readonly Camp[]): Words {
+function sentenceOf(
+  { activity, partitions }: ClassFacts,
+  electorates: readonly Electorate[],
+  camps: readonly Camp[],
+): Words {
   const [first] = camps;
   const old = camps.find(({ role }) => role === 'old leader');
   const rivals = camps.filter(({ role, tone }) => role === 'candidate' && tone === 'blue');
@@ -112,7 +116,10 @@ function sentenceOf({ activity }: ClassFacts, electorates: readonly Electorate[]
     if (rivals[0])
       return say`${leads} ${who(rivals[0].head)} asks for votes in term ${rivals[0].term}, which will depose it.`;
     if (old && old.term < term) return say`${leads} ${who(old.head)}, the old leader, hasn’t heard of that term.`;
-    if (hopeless) return say`${leads} ${who(hopeless.head)} asks for votes in vain: its partition is too small.`;
+    if (hopeless) {
+      const why = isNodeDown(activity, hopeless.head) ? 'it’s unplugged' : 'its partition is too small';
+      return say`${leads} ${who(hopeless.head)} asks for votes in vain: ${[why]}.`;
+    }
     return say`${who(head)} leads in term ${term}. Its heartbeats reach ${count} of ${voterCount} voters, and a quorum is ${quorum}.`;
   }
 
@@ -120,11 +127,12 @@ function sentenceOf({ activity }: ClassFacts, electorates: readonly Electorate[]
   if (largest && electorates.every(({ presentCount, quorum }) => presentCount < quorum)) {
     const { voterCount, quorum } = largest;
     const awakeCount = electorates.reduce((sum, { presentCount }) => sum + presentCount, 0);
-    const isSomebodyAway = activity.seats.some(({ state }) => state !== 'awake');
+    // A node that hasn't reported yet may be a voter.
+    const unheardCount = partitions.flat().length - electorates.flatMap(({ voices }) => voices).length;
     if (awakeCount >= quorum)
       return say`No partition has a quorum of ${quorum} of the ${voterCount} voters, so nobody can be elected.`;
-    if (isSomebodyAway)
-      return say`Nobody can be elected: ${awakeCount} of the ${voterCount} voters are awake, and a quorum is ${quorum}.`;
+    if (awakeCount + unheardCount < quorum)
+      return say`Nobody can be elected: ${awakeCount} of the ${voterCount} voters ${[awakeCount === 1 ? 'is' : 'are']} awake, and a quorum is ${quorum}.`;
   }
   if (rivals.length > 1)
     return say`${rivals.length} candidates ask for votes in term ${rivals[0]!.term}. If none gets a quorum of ${rivals[0]!.quorum}, they time out and try again.`;
@@ -132,9 +140,9 @@ function sentenceOf({ activity }: ClassFacts, electorates: readonly Electorate[]
     const { head, term, count, quorum } = rivals[0];
     return say`${who(head)} timed out, and asks for votes in term ${term}. It has ${count}, and needs a quorum of ${quorum}.`;
   }
-  if (old) {
-    const cause = isNodeDown(activity, old.head) ? 'is unplugged' : 'has lost its quorum';
-    return say`${who(old.head)}, the leader, ${[cause]}. The others hear no heartbeat, and the first to time out will ask for votes.`;
-  }
+  if (old && isNodeDown(activity, old.head))
+    return say`${who(old.head)}, the leader, is unplugged. The others hear no heartbeat, and the first to time out will ask for votes.`;
+  if (old)
+    return say`${who(old.head)}’s heartbeats reach only ${old.count} of ${old.voterCount} voters, which is no quorum. The first to time out will ask for votes.`;
   return say`The voters hear no leader’s heartbeat. The first whose election timeout runs out will ask for votes.`;
 }

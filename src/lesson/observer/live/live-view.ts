@@ -20,8 +20,8 @@ export interface LensView {
   /** Things that one node has and its neighbour lacks, at a wall. */
   readonly waiting?: readonly Hop[];
   readonly regions?: readonly { readonly ids: readonly NodeId[]; readonly tone: Tone }[];
-  /** The partitions before the last heal. Only set if the sentence blames a partition. */
-  readonly healedPartitions?: readonly (readonly NodeId[])[];
+  /** Why last write wins has lost the newest of the things that it lacks. */
+  readonly conflict?: Conflict;
   readonly roles?: { readonly [id: NodeId]: Camp['role'] };
   /** The share of each election timeout that is left, at the nodes that follow nobody. */
   readonly timers?: { readonly [id: NodeId]: number };
@@ -33,6 +33,17 @@ export interface ShownThing extends Thing {
   readonly tone?: Tone;
   readonly fate?: ThingFate;
 }
+
+/** The list that ends with `winner` had the later timestamp, so it has replaced the one that ends with `loser`. */
+export interface Conflict {
+  readonly loser: Thing;
+  readonly winner: Thing;
+  readonly cause: Cause;
+  /** Those of that time. Empty unless they're the cause. */
+  readonly partitions: readonly (readonly NodeId[])[];
+}
+
+export type Cause = 'partition' | 'clock' | 'hops' | 'away' | 'unknown';
 
 export interface Hop {
   readonly from: NodeId;
@@ -61,8 +72,6 @@ export interface VectorsPanel {
   readonly rows: readonly { readonly id: NodeId; readonly counts: readonly [number, number] }[];
   readonly otherRowCount: number;
   readonly verdict: 'concurrent' | 'happened before';
-  /** How many nodes got each of the two first. */
-  readonly firstCounts: readonly [number, number];
 }
 
 /** The things that each of the largest partitions has. Those that no other has are in its colour. */

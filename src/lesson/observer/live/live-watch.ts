@@ -6,11 +6,11 @@ import { type ListEngine, thingOf } from '../../../protocols/board/shared-list.t
 import { type Edit, hasSeenEdit } from '../../../protocols/merge/edit.ts';
 import type { EngineFactory } from '../../../protocols/merge/engines.ts';
 import { GRID_RAFT, readStanding, type Standing } from '../../../protocols/raft/grid/standing.ts';
-import type { LiveClass } from '../../../room/live/live-class.ts';
+import type { Lens, LiveClass } from '../../../room/live/live-class.ts';
 import { partitionsOf } from '../../../room/live/seating.ts';
 import { boardsOf } from '../class-boards.ts';
 import { type Addition, type ClassFacts, type Gap, isOldNews, type SeenArrival } from './class-facts.ts';
-import { clocksLens, newestPair, type Pair } from './clocks-lens.ts';
+import { clocksLens } from './clocks-lens.ts';
 import { gossipLens } from './gossip-lens.ts';
 import { leaderLens } from './leader-lens.ts';
 import { type ListReader, ReplayReader, UpdateReader } from './list-reader.ts';
@@ -52,7 +52,7 @@ export class LiveWatch {
   #list: {
     readonly records: readonly LoggedEdit[];
     readonly readers: Map<string, ListReader>;
-    shown: { readonly lens: string; readonly additions: readonly Addition[]; readonly since: Milliseconds } | null;
+    followed: { readonly lens: Lens; readonly addition: Addition; readonly since: Milliseconds } | null;
   } | null = null;
 
   constructor(options: LiveWatchOptions) {
@@ -83,11 +83,9 @@ export class LiveWatch {
   #lensView(facts: ClassFacts): LensView {
     switch (facts.activity.lens) {
       case 'gossip':
-        return gossipLens(facts, this.#shown(facts, () => facts.additions.slice(-1))[0]);
-      case 'clocks': {
-        const pair = this.#shown(facts, () => newestPair(facts) ?? []);
-        return clocksLens(facts, pair.length === 2 ? (pair as Pair) : undefined);
-      }
+        return gossipLens(facts, this.#followed(facts));
+      case 'clocks':
+        return clocksLens(facts, this.#followed(facts));
       case 'merge':
         return mergeLens(facts);
       case 'leader':
@@ -95,15 +93,17 @@ export class LiveWatch {
     }
   }
 
-  /** A lens stays with its edits until they're old news. Otherwise a busy class would never see one arrive. */
-  #shown(facts: ClassFacts, newest: () => readonly Addition[]): readonly Addition[] {
-    const [list, { lens }] = [this.#list!, facts.activity];
-    const shown = list.shown?.lens === lens ? list.shown : null;
-    if (shown?.additions.some(({ edit }) => !isOldNews(facts, edit, shown.since))) return shown.additions;
-    const additions = newest();
-    const isSame = shown !== null && additions.every(({ edit }, index) => edit === shown.additions[index]?.edit);
-    if (!isSame) list.shown = { lens, additions, since: facts.now };
-    return additions;
+  /** A lens stays with its thing until that's old news. Otherwise a busy class would never see one arrive. */
+  #followed(facts: ClassFacts): Addition | undefined {
+    const [list, { lens }, newest] = [this.#list!, facts.activity, facts.additions.at(-1)];
+    const followed = list.followed?.lens === lens ? list.followed : null;
+    if (
+      followed &&
+      (followed.addition.edit === newest?.edit || !isOldNews(facts, followed.addition.edit, followed.since))
+    )
+      return followed.addition;
+    list.followed = newest ? { lens, addition: newest, since: facts.now } : null;
+    return newest;
   }
 
   #add(event: Annotation): void {
@@ -124,7 +124,7 @@ export class LiveWatch {
     const { records } = board.log.signed.edits;
     if (this.#list?.records !== records) {
       for (const reader of this.#list?.readers.values() ?? []) reader.dispose();
-      this.#list = { records, readers: new Map(), shown: null };
+      this.#list = { records, readers: new Map(), followed: null };
     }
     const { readers } = this.#list;
     const claims = new Map(activity.seats.map(({ id }) => [id, board.claimOf(id)]));
@@ -139,12 +139,10 @@ export class LiveWatch {
             each.first <= number &&
             number <= each.last,
         ) ?? null;
-    const partitions = partitionsOf(activity);
     return {
       activity,
       now: trueTime(),
-      partitions,
-      healedPartitions: this.#periods.findLast((each) => each.partitions.length > partitions.length)?.partitions ?? [],
+      partitions: partitionsOf(activity),
       additions: records.flatMap(({ edit }) => {
         const thing = thingOf(edit);
         return thing ? { edit, thing } : [];
@@ -173,12 +171,13 @@ export class LiveWatch {
 
   #gapBetween([a, b]: readonly [NodeId, NodeId], times: readonly Milliseconds[]): Gap {
     const first = this.#periods.findLastIndex(({ since }) => since <= Math.min(...times));
-    if (first === -1) return 'unknown';
+    if (first === -1) return { kind: 'unknown' };
     const last = this.#periods.findLastIndex(({ since }) => since <= Math.max(...times));
-    const gaps = this.#periods.slice(first, last + 1).map(({ partitionOf }): Gap => {
-      if (!partitionOf.has(a) || !partitionOf.has(b)) return 'away';
-      return partitionOf.get(a) === partitionOf.get(b) ? 'hops' : 'partition';
+    const gaps = this.#periods.slice(first, last + 1).map(({ partitions, partitionOf }): Gap => {
+      if (!partitionOf.has(a) || !partitionOf.has(b)) return { kind: 'away' };
+      return partitionOf.get(a) === partitionOf.get(b) ? { kind: 'hops' } : { kind: 'partition', partitions };
     });
-    return (['partition', 'away'] as const).find((gap) => gaps.includes(gap)) ?? 'hops';
+    const latest = (kind: Gap['kind']) => gaps.findLast((gap) => gap.kind === kind);
+    return latest('partition') ?? latest('away') ?? { kind: 'hops' };
   }
 }

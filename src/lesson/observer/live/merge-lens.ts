@@ -3,16 +3,18 @@ import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { LIST_ENGINES, summaryOf } from '../../../protocols/board/shared-list.ts';
 import { type EditId, hasSeenEdit, type VersionVector } from '../../../protocols/merge/edit.ts';
 import { compareTimestamps } from '../../../protocols/merge/last-write-wins.ts';
+import type { LiveClass } from '../../../room/live/live-class.ts';
 import { placeOf } from '../../../room/live/seating.ts';
+import type { Tone } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { counted, listed } from '../../lab-kit/wording.ts';
-import type { Addition, ClassFacts } from './class-facts.ts';
-import type { LensView, ReplicasPanel, ShownThing } from './live-view.ts';
+import { type Addition, areConcurrent, type ClassFacts } from './class-facts.ts';
+import type { Cause, Conflict, LensView, ReplicasPanel, ShownThing } from './live-view.ts';
 
 /** The lens ‘Merge’ shows each partition's list while the class is split, and otherwise what each engine has kept. */
 
-/** Two rows of a card, with a place for the count of the rest. */
-const MAX_SHOWN_THINGS = 13;
+/** Two rows of a card, with room for the count of the rest. */
+const MAX_SHOWN_THINGS = 12;
 
 const MAX_SHOWN_SIDES = 3;
 
@@ -40,10 +42,14 @@ export function mergeLens(facts: ClassFacts): LensView {
   return apart.length > 0 ? splitView(facts, [largest, ...apart]) : mergedView(facts, largest);
 }
 
+/** Colours are dealt from left to right, so a side keeps its own after the heal. */
+const leftEdgeOf = ({ seats }: LiveClass, ids: readonly NodeId[]) =>
+  Math.min(...seats.flatMap(({ id }, seat) => (ids.includes(id) ? placeOf(seat).column : [])));
+
 function splitView({ activity, additions, partitions }: ClassFacts, apart: readonly Side[]): LensView {
-  const leftEdgeOf = ({ ids }: Side) =>
-    Math.min(...activity.seats.flatMap(({ id }, seat) => (ids.includes(id) ? placeOf(seat).column : [])));
-  const shown = apart.slice(0, MAX_SHOWN_SIDES).sort((a, b) => leftEdgeOf(a) - leftEdgeOf(b));
+  const shown = apart
+    .slice(0, MAX_SHOWN_SIDES)
+    .sort((a, b) => leftEdgeOf(activity, a.ids) - leftEdgeOf(activity, b.ids));
   const sides = shown.map(({ ids, seen }, index) => {
     const tone = SIDE_TONES[index];
     const own = additions.filter(({ edit }) => hasSeenEdit(seen, edit));
@@ -72,9 +78,15 @@ function splitView({ activity, additions, partitions }: ClassFacts, apart: reado
 function mergedView(facts: ClassFacts, { ids, seen }: Side): LensView {
   const additions = facts.additions.filter(({ edit }) => hasSeenEdit(seen, edit));
   const things = additions.map(({ thing }) => thing);
+  const losses = lossesAmong(facts, additions, facts.replicaAfter('lww', seen) ?? new Set());
+  const newestLoss = losses.at(-1);
+  const tones = newestLoss?.winner
+    ? rivalsOf(facts, additions, newestLoss, newestLoss.winner)
+    : new Map<EditId, Tone>();
   const [lww, yjs, automerge] = LIST_ENGINES.map((engine) => {
     const replica = facts.replicaAfter(engine, seen);
-    return replica && summaryOf(things, engine, replica, MAX_SHOWN_THINGS);
+    const summary = replica && summaryOf(things, engine, replica, MAX_SHOWN_THINGS);
+    return summary && { ...summary, newest: summary.newest.map((each) => ({ ...each, tone: tones.get(each.id) })) };
   });
   // Whoever has an author's last edit has all of that author's.
   const lastOfEach = [...new Map(additions.map(({ edit }) => [edit.author.node, edit])).values()];
@@ -85,47 +97,73 @@ function mergedView(facts: ClassFacts, { ids, seen }: Side): LensView {
     upToDateCount: ids.filter((id) => lastOfEach.every((edit) => facts.has(id, edit))).length,
     nodeCount: ids.length,
   };
-  const causes = causesOfLosses(facts, additions, facts.replicaAfter('lww', seen) ?? new Set());
+  const conflict: Conflict | undefined = newestLoss?.winner && {
+    loser: newestLoss.thing,
+    winner: newestLoss.winner.thing,
+    cause: newestLoss.cause,
+    partitions: newestLoss.partitions,
+  };
+  const marked = lww?.newest.filter(({ fate, tone }) => fate === 'lost' || tone !== undefined) ?? [];
   return {
     says:
       things.length === 0
         ? say`Each node merges the same list in three ways. Add a thing, and see which of them keep it.`
-        : say`${lossOf(causes)}${librariesOf(panel, things.length)}`,
+        : say`${lossOf(losses.map(({ cause }) => cause))}${librariesOf(panel, things.length)}`,
     panel,
-    ...(namedAmong(causes).includes('partition') && { healedPartitions: facts.healedPartitions }),
-    held: newestOfEachAuthor(lww?.newest.filter(({ fate }) => fate === 'lost') ?? []),
+    ...(conflict && { conflict }),
+    held: newestOfEachAuthor(
+      conflict ? [...marked, { ...conflict.winner, tone: tones.get(conflict.winner.id) }] : marked,
+    ),
   };
+}
+
+/** Colours the things that the loser's side and the winner's have added without hearing of the other. */
+function rivalsOf({ activity }: ClassFacts, additions: readonly Addition[], loss: Loss, winner: Addition) {
+  const sideOf = ({ thing: { by } }: Addition) => loss.partitions.find((ids) => ids.includes(by)) ?? [by];
+  const [losers, winners] = [sideOf(loss), sideOf(winner)];
+  const isLoserLeft = leftEdgeOf(activity, losers) <= leftEdgeOf(activity, winners);
+  const tones = new Map<EditId, Tone>();
+  for (const { edit, thing } of additions) {
+    if (losers.includes(thing.by) && areConcurrent(edit, winner.edit))
+      tones.set(thing.id, isLoserLeft ? 'blue' : 'pink');
+    if (winners.includes(thing.by) && areConcurrent(edit, loss.edit))
+      tones.set(thing.id, isLoserLeft ? 'pink' : 'blue');
+  }
+  return tones;
 }
 
 const newestOfEachAuthor = (things: readonly ShownThing[]): ShownThing[] => [
   ...new Map(things.map((thing) => [thing.by, thing])).values(),
 ];
 
-const CAUSES = {
+const CAUSES: { readonly [Name in Cause]: string } = {
   partition: 'to a partition',
   clock: 'to a wrong clock',
   hops: 'to slow gossip',
   away: 'to a phone’s absence',
   unknown: 'to other writes',
-} as const;
-type Cause = keyof typeof CAUSES;
+};
 
 /** The sentence has room for this many. */
 const MAX_NAMED_CAUSES = 2;
 
-/** The sentence names the causes of the newest losses, which are those in sight. */
-const namedAmong = (causes: readonly Cause[]) => [...new Set(causes.toReversed())].slice(0, MAX_NAMED_CAUSES);
+/** A thing that last write wins lacks. */
+interface Loss extends Addition, Pick<Conflict, 'cause' | 'partitions'> {
+  /** The write that has beaten it. Only a liar's edit loses to none. */
+  readonly winner?: Addition;
+}
 
-function causesOfLosses(facts: ClassFacts, additions: readonly Addition[], replica: ReadonlySet<EditId>): Cause[] {
+function lossesAmong(facts: ClassFacts, additions: readonly Addition[], replica: ReadonlySet<EditId>): Loss[] {
   const kept = additions.filter(({ thing }) => replica.has(thing.id)).sort(byTimestamp);
-  return additions.filter(({ thing }) => !replica.has(thing.id)).map((lost) => causeOf(facts, lost, kept));
+  return additions.filter(({ thing }) => !replica.has(thing.id)).map((lost) => explain(facts, lost, kept));
 }
 
 function lossOf(causes: readonly Cause[]): Words {
   if (causes.length === 0) return say`No writes were concurrent, so last write wins has lost nothing.`;
   const lost = counted(causes.length, 'thing');
   const countOf = (cause: Cause) => causes.filter((each) => each === cause).length;
-  const named = namedAmong(causes);
+  // It names the causes of the newest losses, which are those in sight.
+  const named = [...new Set(causes.toReversed())].slice(0, MAX_NAMED_CAUSES);
   if (named.length === 1) return say`Last write wins lost ${[`${lost} ${CAUSES[named[0]!]}`]}.`;
   const shares = named.map((cause) => `${countOf(cause)} ${CAUSES[cause]}`).join(', ');
   const isAll = causes.every((cause) => named.includes(cause));
@@ -136,14 +174,17 @@ const byTimestamp = (a: Addition, b: Addition) =>
   compareTimestamps({ edit: a.edit, hybridTime: null }, { edit: b.edit, hybridTime: null });
 
 /** Each write appends to the list that its author had. So a lost thing was beaten by the next write that has stayed. */
-function causeOf(facts: ClassFacts, lost: Addition, keptByTimestamp: readonly Addition[]): Cause {
+function explain(facts: ClassFacts, lost: Addition, keptByTimestamp: readonly Addition[]): Loss {
   const next = firstIndexWhere(keptByTimestamp.length, (index) => byTimestamp(keptByTimestamp[index]!, lost) > 0);
-  const winner = keptByTimestamp[next]?.edit;
+  const winner = keptByTimestamp[next];
   // An honest author doesn't leave out the latest write that it has seen.
-  if (winner === undefined || hasSeenEdit(winner.seen, lost.edit)) return 'unknown';
-  const wasReallyLater = facts.madeAt(lost.edit) > facts.madeAt(winner) + TIMING_ERROR_MS;
-  if (wasReallyLater || hasSeenEdit(lost.edit.seen, winner)) return 'clock';
-  return facts.gapBetween(lost.edit, winner);
+  if (winner === undefined || hasSeenEdit(winner.edit.seen, lost.edit))
+    return { ...lost, cause: 'unknown', partitions: [] };
+  const wasReallyLater = facts.madeAt(lost.edit) > facts.madeAt(winner.edit) + TIMING_ERROR_MS;
+  if (wasReallyLater || hasSeenEdit(lost.edit.seen, winner.edit))
+    return { ...lost, winner, cause: 'clock', partitions: [] };
+  const gap = facts.gapBetween(lost.edit, winner.edit);
+  return { ...lost, winner, cause: gap.kind, partitions: gap.kind === 'partition' ? gap.partitions : [] };
 }
 
 /** Only names the libraries that have every thing. The cards say what the others lack. */

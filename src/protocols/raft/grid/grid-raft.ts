@@ -201,9 +201,10 @@ export class GridRaft implements Protocol<GridRaftMessage> {
     });
   }
 
+  /** Raft trusts its members, so this doesn't prove a commit. But a liar has to name itself, and the projector draws it. */
   #isSigned(configuration: Configuration): boolean {
-    const { proposer } = configuration;
-    const proof = proposer && fromBase64(proposer.proof);
+    const { proposer, voters } = configuration;
+    const proof = proposer && voters.includes(proposer.id) && fromBase64(proposer.proof);
     return !!proof && this.#host.hasSigned(proposer.id, signedTextOf(configuration, proposer.term), proof);
   }
 
@@ -353,7 +354,7 @@ export class GridRaft implements Protocol<GridRaftMessage> {
   }
 }
 
-const signedTextOf = ({ lineage, epoch, voters }: Configuration, term: number): string =>
+export const signedTextOf = ({ lineage, epoch, voters }: Configuration, term: number): string =>
   ['configuration', lineage, epoch, term, ...voters].join(' ');
 
 /**
