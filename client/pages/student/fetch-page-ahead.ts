@@ -3,9 +3,9 @@ import { fetchNodeAhead } from '../../session/student/fetch-node-ahead.ts';
 import type { StudentNode } from '../../session/student/student-node.ts';
 import { exerciseViewDownloads } from '../../views/exercise-downloads.ts';
 
-/** From now on, downloads what the teacher's plan will need: first for the node, and then for its page. */
+/** From now on, downloads what the teacher's plan and the live class will need: first for the node, and then for its page. */
 export function fetchPageAhead(studentNode: StudentNode): void {
-  fetchNodeAhead(studentNode, viewDownloadsFor);
+  fetchNodeAhead(studentNode, { forPlan: viewDownloadsFor, forLiveClass: [() => import('./live/OwnLive.svelte')] });
 }
 
 /** The views that every student's page fetches ahead, even without a plan, are in `vite.config.ts`. */

@@ -45,7 +45,7 @@ async function showPage(studentNode: StudentNode): Promise<void> {
   (await import('./page.ts')).showStudent(studentNode);
 }
 
-/** Downloads what every lesson needs, and from then on what the teacher's plan needs. */
+/** Downloads what every lesson needs, and from then on what the teacher's plan and the live class need. */
 async function fetchWhatFollows(studentNode: StudentNode): Promise<void> {
   await retryDownload(studentNode.roomConnection.timers, DOWNLOAD_RETRY_MS, () => prefetch('follows'));
   (await import('./fetch-page-ahead.ts')).fetchPageAhead(studentNode);

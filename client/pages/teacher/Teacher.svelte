@@ -7,7 +7,7 @@
   import { wordsOnScreen } from './hiding/words-on-screen.ts';
   import { isSecondWindow } from './presenting/presenter.svelte.ts';
   import TeacherPage from './TeacherPage.svelte';
-  import { viewDownloadsFor } from './view-downloads.ts';
+  import { VIEW_DOWNLOADS } from './view-downloads.ts';
 
   /** Owns the teacher's session (the connections and the state), and has `TeacherPage` draw it. */
   interface Props {
@@ -19,7 +19,7 @@
   // A tab never changes its room.
   const session = untrack(() => new TeacherSession(props.code, props.key, { offersToLead: !isSecondWindow() }));
   session.wordsOnScreen = wordsOnScreen;
-  session.viewDownloadsFor = viewDownloadsFor;
+  session.viewDownloads = VIEW_DOWNLOADS;
 
   onMount(() => {
     session.start();

@@ -42,6 +42,7 @@
   import ToolBar from './network/ToolBar.svelte';
   import { SERVICE_VIEWS } from './service-views/view-loaders.ts';
   import ClassPlayTools from './lab/ClassPlayTools.svelte';
+  import { loadLiveClass } from './view-downloads.ts';
 
   /**
    * The teacher's page, which is usually on the projector. Its large area, the stage, has the mesh, another view, or a
@@ -72,7 +73,6 @@
   /** The puzzle or the example of merging edits that is open. Another view hides it on this page. */
   const exercise = $derived(pageState.view ? null : snapshot.exercise);
   const loadExercise = () => import('../../views/Exercise.svelte');
-  const loadLiveClass = () => import('./live/LiveClass.svelte');
   const loadPlanPanel = () => import('./plan/PlanPanel.svelte');
   const offline = $derived(snapshot.server !== 'connected');
   const hasWrongKey = $derived(snapshot.phase.status === 'refused' && snapshot.phase.code === 'wrong-key');

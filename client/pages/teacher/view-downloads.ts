@@ -1,11 +1,15 @@
 import { LABS } from '#src/course/contents.ts';
-import { type Download, onlyIf, type PlanNeeds } from '../../session/loading/fetch-ahead.ts';
+import { type Download, onlyIf, type PlanNeeds, type ViewDownloads } from '../../session/loading/fetch-ahead.ts';
 import { exerciseViewDownloads } from '../../views/exercise-downloads.ts';
 import { loadLabView } from './lab/lab-view.ts';
 import { SERVICE_VIEWS } from './service-views/view-loaders.ts';
 
-/** The parts of the teacher's page that a plan will need, and that the page doesn't load at first. */
-export function viewDownloadsFor(needs: PlanNeeds): Download[] {
+export const loadLiveClass = () => import('./live/LiveClass.svelte');
+
+/** The parts of the teacher's page that it doesn't load at first. */
+export const VIEW_DOWNLOADS: ViewDownloads = { forPlan: viewDownloadsFor, forLiveClass: [loadLiveClass] };
+
+function viewDownloadsFor(needs: PlanNeeds): Download[] {
   const { labs, services, usesBoard } = needs;
   const labsWithView = LABS.filter(({ name, view }) => view && labs.includes(name));
   return [

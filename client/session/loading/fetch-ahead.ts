@@ -1,6 +1,6 @@
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
-import { NO_ATTACHMENTS, type Upcoming } from '#src/room/lesson.ts';
+import type { Upcoming } from '#src/room/lesson.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { RoomConnection } from '../connection/room-connection.ts';
 import { fetchLab } from './guarded-lab.ts';
@@ -21,21 +21,31 @@ export interface PlanNeeds extends Upcoming {
   readonly engines: readonly EngineName[];
 }
 
+/** The parts of a page that are drawn, and only loaded on demand. */
+export interface ViewDownloads {
+  forPlan(needs: PlanNeeds): Download[];
+  readonly forLiveClass: readonly Download[];
+}
+
+export const NO_VIEW_DOWNLOADS: ViewDownloads = { forPlan: () => [], forLiveClass: [] };
+
 export interface FetchAheadOptions {
   /** What this page needs besides the labs, the most urgent first. */
   readonly downloadsFor: (needs: PlanNeeds) => readonly Download[];
+  /** What this page needs for the live class, which can begin at any time. It comes after the plan's files. */
+  readonly liveDownloads: () => readonly Download[];
   /** How long to wait before the first download. */
   readonly delayMs: () => Milliseconds;
 }
 
 /**
- * Downloads what the room's plan will need, so that the lesson can go on if the server dies. It takes one download at a
- * time, which leaves the network to the nodes' messages, and retries each until it works.
+ * Downloads what the room's plan and the live class will need, so that the lesson can go on if the server dies. It takes
+ * one download at a time, which leaves the network to the nodes' messages, and retries each until it works.
  */
 export class FetchAhead {
   readonly #connection: Pick<RoomConnection, 'roomState' | 'timers'>;
   readonly #options: FetchAheadOptions;
-  #upcoming = NO_ATTACHMENTS.upcoming;
+  #upcoming: Upcoming | null = null;
 
   constructor(connection: Pick<RoomConnection, 'roomState' | 'timers'>, options: FetchAheadOptions) {
     this.#connection = connection;
@@ -48,9 +58,7 @@ export class FetchAhead {
     const [before, upcoming] = [this.#upcoming, roomState.upcoming];
     if (upcoming === before || JSON.stringify(upcoming) === JSON.stringify(before)) return;
     this.#upcoming = upcoming;
-    const { labs, services, puzzles, hasExamples } = upcoming;
-    if (hasExamples || [...labs, ...services, ...puzzles].length > 0)
-      timers.after(this.#options.delayMs(), () => void this.#fetchAll(upcoming));
+    timers.after(this.#options.delayMs(), () => void this.#fetchAll(upcoming));
   }
 
   async #fetchAll(upcoming: Upcoming): Promise<void> {
@@ -64,7 +72,9 @@ export class FetchAhead {
       const lab = await retried(() => fetchLab(name));
       if (lab !== null) labs.push(lab);
     }
-    for (const download of this.#options.downloadsFor(needsOf(upcoming, labs))) await retried(download);
+    const hasPlan = upcoming.hasExamples || [...upcoming.labs, ...upcoming.services, ...upcoming.puzzles].length > 0;
+    const forPlan = hasPlan ? this.#options.downloadsFor(needsOf(upcoming, labs)) : [];
+    for (const download of [...forPlan, ...this.#options.liveDownloads()]) await retried(download);
   }
 }
 
@@ -85,13 +95,17 @@ export const onlyIf = (isNeeded: boolean, ...downloads: Download[]): Download[] 
 /** The merge engines that are libraries. Our own come with the board. */
 const LIBRARIES: readonly EngineName[] = ['yjs', 'automerge', 'loro'];
 
-export const engineDownloads = (names: readonly EngineName[]): Download[] =>
-  LIBRARIES.filter((name) => names.includes(name)).map((name) => async () => {
+export const engineDownload =
+  (name: EngineName): Download =>
+  async () => {
     const engines = new (await import('./engine-cache.ts')).EngineCache({});
     await engines.load(name);
     const failure = engines.failureOf(name);
     if (failure && !failure.isFinal) throw new Error(failure.failed);
-  });
+  };
+
+export const engineDownloads = (names: readonly EngineName[]): Download[] =>
+  LIBRARIES.filter((name) => names.includes(name)).map(engineDownload);
 
 /** A page draws each puzzle, and its simulator plays it. */
 export const puzzleDownloads = (upcoming: Upcoming): Download[] => [

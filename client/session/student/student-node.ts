@@ -439,7 +439,9 @@ export class StudentNode {
   }
 
   /** Edits the board on the teacher's order. The result is null, or a sentence that says why it failed. */
-  editBoard(actions: readonly unknown[]): string | Promise<string | null> {
+  async editBoard(actions: readonly unknown[]): Promise<string | null> {
+    // The order waits for a library that is still on its way.
+    if (!this.board) await this.tabBoard?.open().catch(() => {});
     const { node } = this;
     if (!node) return NOT_A_NODE_YET;
     if (this.board) return this.tabBoard!.editAll(node, this.board, actions);

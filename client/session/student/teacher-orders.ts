@@ -27,7 +27,7 @@ interface OrderedTab {
   updatePlug(): void;
   setOptions(choices: NodeOptions): void;
   /** The next three act as the student would: they edit the shared document, start gossip, and send a message. */
-  editBoard(actions: readonly unknown[]): string | Promise<string | null>;
+  editBoard(actions: readonly unknown[]): Promise<string | null>;
   startRumour(text: string): string | null;
   sendNote(text: string, to: NodeId): string | null;
 }

@@ -21,7 +21,7 @@ import { NO_LEAD } from './room-commands.ts';
 import { TaughtRoom } from './taught-room.ts';
 import { fieldReport } from './field-report.ts';
 import { Publisher } from '../publishing/publisher.ts';
-import type { Download, PlanNeeds } from '../loading/fetch-ahead.ts';
+import { NO_VIEW_DOWNLOADS } from '../loading/fetch-ahead.ts';
 import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
 import { relayPlaceOf } from '../connection/relay-place.ts';
 import { type ClassSnapshot, classSnapshotOf } from '../observer/class-view.svelte.ts';
@@ -39,8 +39,8 @@ export class TeacherSession implements TeacherActions {
 
   /** The students' words that the page shows now, for the teacher's phone. Whoever draws the page sets this. */
   wordsOnScreen: () => readonly AuthoredText[] = () => [];
-  /** The parts of the page that a plan will need. Whoever draws the page sets this, too. */
-  viewDownloadsFor: (needs: PlanNeeds) => Download[] = () => [];
+  /** The parts of the page that are fetched ahead. Whoever draws the page sets this, too. */
+  viewDownloads = NO_VIEW_DOWNLOADS;
 
   /** It's downloaded separately, because it brings the course's contents with it. */
   #lesson: TaughtLesson | null = null;
@@ -147,7 +147,7 @@ export class TeacherSession implements TeacherActions {
     this.#lesson = new TaughtLesson(this.#room, {
       onChange: () => this.#publisher.publishNextFrame(),
       wordsOnScreen: () => this.wordsOnScreen(),
-      viewDownloadsFor: (needs) => this.viewDownloadsFor(needs),
+      viewDownloads: () => this.viewDownloads,
     });
     if (!this.#isStopped) this.#lesson.start();
     this.#publisher.publishSoon();

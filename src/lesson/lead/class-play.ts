@@ -4,6 +4,7 @@ import { teacherRulesOf } from '../../room/faults.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { moveOn } from './class.ts';
 import { nextActivityId, replaceActivity } from './opening.ts';
+import { canPhonesRunAutomerge } from './presence.ts';
 import { type BoardReports, type LeadState, type Transition, transition } from './state.ts';
 import type { LabActivity } from '../../room/activity/activity.ts';
 import type { ClassRound } from '../../room/activity/class-round.ts';
@@ -58,6 +59,7 @@ export function beginClassRound(state: LeadState, activity: LabActivity, { steps
     edition: state.room.choices.boardEdition,
     wall: null,
     given: null,
+    phonesRunAutomerge: canPhonesRunAutomerge(state.attendance),
   };
   return goToStep(state, { activity: { ...activity, phase: 'play' }, round, steps }, 0);
 }

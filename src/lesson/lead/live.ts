@@ -5,17 +5,11 @@ import { isSameJson } from '../../room/audience.ts';
 import { separates } from '../../room/faults.ts';
 import type { LessonChange } from '../../room/lesson.ts';
 import { liveSettingsSchema } from '../../room/live/live-class-schema.ts';
-import {
-  DEFAULT_HOP_MS,
-  type LiveClass,
-  MAX_PHONES_FOR_AUTOMERGE,
-  type Seat,
-  type Wire,
-} from '../../room/live/live-class.ts';
+import { DEFAULT_HOP_MS, type LiveClass, type Seat, type Wire } from '../../room/live/live-class.ts';
 import { cutsWithNewSeat, endSeatsOf, hasWire, isDown, linksOf, middleWall, wiresOf } from '../../room/live/seating.ts';
 import { electionNow, newElection } from './live-election.ts';
 import { nextActivityId, nextEdition, replaceActivity } from './opening.ts';
-import { availabilityOf, isAttending, isOverdue, MAX_ARRIVING_MS } from './presence.ts';
+import { availabilityOf, canPhonesRunAutomerge, isAttending, isOverdue, MAX_ARRIVING_MS } from './presence.ts';
 import type { LiveChange } from './press.ts';
 import { failure, type LeadState, type Transition, transition, write } from './state.ts';
 
@@ -112,8 +106,7 @@ function upToDate(state: LeadState, before: LiveClass): LiveClass {
   const cutWires = wiresOf(seats.length).filter(isCut);
   const bridges = linksOf({ ...seated, seats, otherCuts: cutWires }).filter(({ route }) => route.length > 2);
   const otherCuts = [...cutWires, ...bridges.map(endSeatsOf).filter(isCut)];
-  const phoneCount = state.attendance.nodes.filter(({ availability }) => availability !== 'gone').length;
-  const phonesRunAutomerge = seated.phonesRunAutomerge && phoneCount <= MAX_PHONES_FOR_AUTOMERGE;
+  const phonesRunAutomerge = seated.phonesRunAutomerge && canPhonesRunAutomerge(state.attendance);
   const live = { ...seated, seats, otherCuts, phonesRunAutomerge };
   return { ...live, links: linksOf(live), election: electionNow(state, live) };
 }

@@ -7,7 +7,7 @@ import { MAX_EDITION } from '../../room/protocol-options.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { MIN_NODES } from './casting.ts';
 import { addSimulated, classSizeOf, dismissSimulated, hasClassEnded, studentsHere } from './class.ts';
-import { classMembers } from './presence.ts';
+import { canPhonesRunAutomerge, classMembers } from './presence.ts';
 import { answerCountsOf, labQuestion, teachersQuestion } from './question.ts';
 import { recordOf } from './screens.ts';
 import { andThen, failure, type LeadState, type Transition, transition, write, type LabToOpen } from './state.ts';
@@ -121,7 +121,7 @@ export function openLabItem(state: LeadState, item: LabToOpen, planIndex: number
 }
 
 /** A class lab that follows another keeps its task and its sides, even after a look at the free board. */
-function newClassRound({ room }: LeadState, { task, isInSeries }: LabToOpen): ClassRound {
+function newClassRound({ room, attendance }: LeadState, { task, isInSeries }: LabToOpen): ClassRound {
   const { activity } = room.lesson;
   const last = activity?.kind === 'free play' ? room.previous?.activity : activity;
   const before = last?.kind === 'lab' ? last.classRound : null;
@@ -132,6 +132,7 @@ function newClassRound({ room }: LeadState, { task, isInSeries }: LabToOpen): Cl
     sides: before?.sides ?? NO_SIDES,
     wall: null,
     given: null,
+    phonesRunAutomerge: canPhonesRunAutomerge(attendance),
     isInSeries: isInSeries ?? false,
   };
 }

@@ -1,4 +1,5 @@
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { MAX_PHONES_FOR_AUTOMERGE } from '../../room/live/live-class.ts';
 
 /**
  * Which nodes can take part in a lab. Only the teacher's page has this global view: the nodes have to rely on their own
@@ -130,3 +131,6 @@ export const areSimulatedArriving = (attendance: Attendance, now: Milliseconds):
 
 export const areStudentsArriving = (attendance: Attendance, now: Milliseconds): boolean =>
   classMembers(attendance, now).some(({ isSimulated, availability }) => !isSimulated && availability === 'arriving');
+
+export const canPhonesRunAutomerge = ({ nodes }: Attendance): boolean =>
+  nodes.filter(({ availability }) => availability !== 'gone').length <= MAX_PHONES_FOR_AUTOMERGE;

@@ -67,6 +67,10 @@ export const appending = (item: ThingName): BoardAction => ({
   item,
 });
 
+/** Null unless the action adds a thing. */
+export const thingNameOf = (action: BoardAction): ThingName | null =>
+  action.do === 'insert' && action.key === LIST_KEY && isThingName(action.item) ? action.item : null;
+
 export interface Thing {
   /** That of the edit that has added it. */
   readonly id: EditId;
@@ -81,8 +85,8 @@ const thingsByEdit = new WeakMap<Edit, Thing | null>();
 export function thingOf(edit: Edit): Thing | null {
   const { action, number, author } = edit;
   if (!thingsByEdit.has(edit)) {
-    const name = action.do === 'insert' && action.key === LIST_KEY ? action.item : null;
-    const isThing = isThingName(name) && number <= MAX_THINGS_PER_AUTHOR;
+    const name = thingNameOf(action);
+    const isThing = name !== null && number <= MAX_THINGS_PER_AUTHOR;
     thingsByEdit.set(edit, isThing ? { id: editIdOf(edit), name, by: author.node } : null);
   }
   return thingsByEdit.get(edit)!;

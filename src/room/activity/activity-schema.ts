@@ -66,6 +66,8 @@ const classRound = v.strictObject({
   sides: v.strictObject({ blue: side, pink: side }),
   wall: v.nullable(v.strictObject({ blueAheadMs: count('blueAheadMs', MAX_CLOCK_OFFSET_MS) })),
   given: v.nullable(v.strictObject({ by: nodeIdSchema, text })),
+  // Older recordings lack it.
+  phonesRunAutomerge: v.optional(v.boolean(), false),
   isInSeries: v.boolean(),
 });
 

@@ -27,6 +27,8 @@ export interface ClassRound {
   readonly wall: { readonly blueAheadMs: Milliseconds } | null;
   /** A student's thing that a step has picked for the class to work on. */
   readonly given: AuthoredText | null;
+  /** False in a class that is too large to download Automerge. It's settled when the round begins. */
+  readonly phonesRunAutomerge: boolean;
   /** It was opened by `watch: board`, so the board's next lab follows it. */
   readonly isInSeries: boolean;
 }

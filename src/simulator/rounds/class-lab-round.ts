@@ -57,6 +57,7 @@ export function playClassRound({ steps }: ClassPlay, nodes: number, things: read
     sides,
     wall: null,
     given: null,
+    phonesRunAutomerge: false,
     isInSeries: false,
   };
   cluster.linkAll();

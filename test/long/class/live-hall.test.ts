@@ -18,3 +18,15 @@ test('LIST-2 GRID-2 in a hall, only the projector runs Automerge, and those with
   await live.leaderAmong();
   expect(live.view.markedVoters).toHaveLength(MAX_VOTERS);
 });
+
+test('LIST-2 a class lab that began in a hall goes on without Automerge when somebody leaves', async () => {
+  const room = await openClass();
+  const [leaver, ...others] = await room.join(MAX_PHONES_FOR_AUTOMERGE + 1, { playsAlong: false });
+  await room.teacher.startLab('one-list-two-sides');
+  await leaver!.close();
+  await room.pass(5_000);
+  await room.teacher.next('class step');
+  await room.pass(1_000);
+  const engines = others.map(({ content }) => content.node.board?.engineNames.join());
+  expect(new Set(engines)).toEqual(new Set(['lww,crdt,yjs']));
+});

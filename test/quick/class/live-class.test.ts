@@ -1,7 +1,14 @@
 import { expect, test } from 'vitest';
 import { MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
+import { signedText } from '#src/node/runtime/environment.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { toBase64 } from '#src/node/wire/base64.ts';
+import { signedTextOf } from '#src/protocols/raft/grid/grid-raft.ts';
+import { GRID_RAFT } from '#src/protocols/raft/grid/standing.ts';
 import { partitionsOf, wiresOf } from '#src/room/live/seating.ts';
-import { add, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
+import { testNodeId } from '../../support/node-ids.ts';
+import { add, holdAutomerge, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
+import { HostileStudent } from '../../support/virtual/monkey/hostile/hostile-student.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student } from '../../support/virtual/virtual-class.ts';
 
@@ -51,9 +58,18 @@ test('LENS-1 the clicker splits and heals, and each lens names the partition as 
   await teacher.next('heal');
   await live.converges([cake, bike]);
   await live.says('Last write wins lost 1 thing to a partition. Yjs and Automerge kept both.');
-  expect(live.view.healedPartitions!.map(({ length }) => length)).toEqual([4, 2]);
+  expect(live.view.conflict).toMatchObject({ winner: { id: bike }, partitions: [{ length: 4 }, { length: 2 }] });
   expect(stateOf(a1).replicas.lww).toEqual([bike]);
   await room.until('the loss on its phone', () => JSON.stringify(a1.shows.live!.replicas.lww).includes('"lost":1'));
+  expect(live.view.held).toMatchObject([
+    { id: cake, fate: 'lost' },
+    { id: bike, tone: 'pink' },
+  ]);
+
+  // A later partition has cost nothing, so the picture keeps to the one that has.
+  await live.change({ do: 'plug', id: a1.id, isIn: false });
+  await live.change({ do: 'heal' });
+  expect(live.view.conflict!.partitions.map(({ length }) => length)).toEqual([4, 2]);
   await teacher.next('lens');
   for (const kind of ['split', 'heal', 'step'] as const) await teacher.next(kind);
   expect(teacher.shows.live).toBeNull();
@@ -61,8 +77,13 @@ test('LENS-1 the clicker splits and heals, and each lens names the partition as 
 
 test('LENS-1 without a partition, a loss is blamed on slow gossip, or on the clock that has decided', async () => {
   const { room, teacher, live, a1, b3 } = await sixInTwoRows();
+  await live.look('clocks');
+  await add(a1, 'cake');
+  // The lens has taken up the cake by the time that it hears of the bike.
+  await room.pass(600);
+  await add(b3, 'bike');
+  await live.says('A1’s cake and B3’s bike are concurrent: each was added before the other had arrived.');
   await live.look('merge');
-  await live.converges([await add(a1), await add(b3)]);
   await live.says('Last write wins lost 1 thing to slow gossip. Yjs and Automerge kept both.');
 
   await live.change({ do: 'new list' });
@@ -125,9 +146,14 @@ test('LIVE-1 seats stay through reloads, and a newcomer gets a leaver’s', asyn
   expect(seats()).toEqual(before.with(1, newcomer.id));
 });
 
-test('LIVE-5 without the server, the class goes on, and the teacher still splits and heals it', async () => {
-  const { room, teacher, live, a1, a3 } = await sixInTwoRows();
+test('LIVE-5 without the server, the teacher still starts the live class, splits it and heals it', async () => {
+  const room = await openClass();
+  await room.join(6);
+  await room.pass(15_000);
   await room.killServer();
+  const [{ teacher }, live] = [room, await VirtualLiveClass.open(room)];
+  const [[a1, , a3]] = live.rows as [[Student, Student, Student]];
+  await live.look('merge');
   await teacher.next('split');
   await live.isLinked();
   const things = [await add(a1), await add(a3)];
@@ -135,6 +161,7 @@ test('LIVE-5 without the server, the class goes on, and the teacher still splits
   expect(stateOf(a1).replicas.yjs).toEqual([things[0]]);
   await teacher.next('heal');
   await live.converges(things);
+  await live.says('Last write wins lost 1 thing to a partition. Yjs and Automerge kept both.');
 });
 
 test('LIST-2 a tap waits for Automerge, and a phone that can’t get it goes on without, until it can', async () => {
@@ -143,22 +170,23 @@ test('LIST-2 a tap waits for Automerge, and a phone that can’t get it goes on 
   const live = await VirtualLiveClass.open(room);
   await live.look('merge');
   const late = room.scan();
-  const { page } = late;
-  const download = page.download.bind(page);
-  let fail: ((error: Error) => void) | undefined;
-  page.download = (path) =>
-    path === 'automerge.wasm' && !fail ? new Promise((_, reject) => (fail = reject)) : download(path);
-  await room.until('a list without Automerge', () => fail && stateOf(late).replicas.yjs);
+  const automerge = holdAutomerge(late);
+  await room.until('a list without Automerge', () => late.isLoaded && stateOf(late).replicas.yjs);
   const cake = await add(late, 'cake');
   await room.pass(3_000);
   expect(late.shows.live).toMatchObject({ pending: ['cake'], replicas: { automerge: 'loading' } });
   expect(stateOf(ada).replicas.yjs).toEqual([]);
 
-  await late.act(() => fail!(new Error('no answer')));
+  await automerge.fail();
   await room.until('the cake', () => stateOf(ada).replicas.yjs!.includes(cake));
   await live.says('No writes were concurrent, so last write wins has lost nothing. Yjs kept it.');
   expect(live.view.panel).toMatchObject({ replicas: { automerge: { counts: { lost: 0, 'not given': 1 } } } });
-  await room.until('the second try', () => stateOf(late).replicas.automerge);
+  const secondTry = holdAutomerge(late);
+  await room.until('the second try', () => late.shows.live!.replicas.automerge === 'loading');
+  const bike = await add(late, 'bike');
+  await room.until('the bike', () => stateOf(ada).replicas.yjs!.includes(bike));
+  await secondTry.finish();
+  await room.until('Automerge', () => stateOf(late).replicas.automerge);
   await live.converges([await add(late)], [ada, ben, late]);
 });
 
@@ -196,6 +224,9 @@ test('GRID-1 a partition is one for Raft: the larger side elects, and the old le
     wires: wiresOf(6).filter((wire) => wire.includes(seat)),
     isOn: true,
   });
+  await live.says(
+    `${oldPlace}’s heartbeats reach only 1 of 6 voters, which is no quorum. The first to time out will ask for votes.`,
+  );
   const leader = await live.leaderAmong(room.students.filter((student) => student !== old));
   const now = `${live.placeOf(leader.id)} has a quorum, and leads in term ${stateOf(leader).term}.`;
   await live.says(`${now} ${oldPlace}, the old leader, hasn’t heard of that term.`);
@@ -239,4 +270,35 @@ test('GRID-3 if most voters fall asleep at once, the lens says so, and the teach
   await live.says(
     `${live.placeOf(leader.id)} leads in term ${stateOf(leader).term}. Its heartbeats reach 6 of 6 voters, and a quorum is 4.`,
   );
+});
+
+test('GRID-4 a liar can only announce voters among whom it is, and its removal mends that', async () => {
+  const room = await openClass();
+  const hostile = new HostileStudent(room.scan());
+  const honest = await room.join(3);
+  const { student: mallory } = hostile;
+  await mallory.isInside();
+  const live = await VirtualLiveClass.open(room);
+  await live.look('leader');
+  await live.leaderAmong();
+  const announce = (to: NodeId, voters: NodeId[]) =>
+    mallory.act(({ node: { node, choices, roomConnection } }) => {
+      const unsigned = { lineage: choices.live!.election.lineage, epoch: 100, voters, proposer: null };
+      const text = signedText(roomConnection.code, GRID_RAFT, signedTextOf(unsigned, 50));
+      const proposer = { id: mallory.id, term: 50, proof: toBase64(roomConnection.identityHolder.sign(text)) };
+      const liar = hostile.liars.find(({ definition }) => definition.name === GRID_RAFT)!;
+      node!.step(() => liar.send(to, { type: 'configuration', configuration: { ...unsigned, proposer } }));
+    });
+  const [one, other] = stateOf(mallory).neighbours as [NodeId, NodeId];
+
+  await announce(one, []);
+  await room.pass(5_000);
+  expect(live.view.panel).toMatchObject({ electorate: { voterCount: 4 } });
+  await announce(other, [mallory.id, testNodeId(1), testNodeId(2)]);
+  await live.says('Nobody can be elected: 1 of the 3 voters is awake, and a quorum is 2.');
+  expect(live.view.markedVoters).toEqual([mallory.id]);
+
+  await room.teacher.act(({ session }) => session.removeNodes([mallory.id]));
+  await live.leaderAmong(honest);
+  await room.until('three voters', () => live.sentence.endsWith('3 of 3 voters, and a quorum is 2.'));
 });

@@ -36,8 +36,14 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
   let sides: { [Name in Side]: Pupil[] };
   const step = orderedSteps();
 
-  async function arrive(): Promise<void> {
+  /** @param automergeMayCome its download of Automerge waits for this */
+  async function arrive(automergeMayCome?: Promise<void>): Promise<void> {
     const phone = await Phone.in(classroom.browser);
+    // A page waits 45 seconds for a script, in several attempts, of which only the last can still be continued.
+    if (automergeMayCome)
+      await phone.page.route('**/automerge-engine-*.js', (route) =>
+        automergeMayCome.then(() => route.continue()).catch(() => {}),
+      );
     await phone.scan(classroom.joinUrl);
     await phone.student.until('a seat', (net) => net.self().room);
     const { id, name } = await phone.student.call('self');
@@ -59,7 +65,7 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
   const input = ({ page }: Pupil) => page.getByRole('textbox', { name: TASK });
   const says = (text: string | RegExp) => words(slideOn(projector), text).first().waitFor();
   const reads = ({ page }: Pupil, text: string | RegExp) => words(page, text).first().waitFor();
-  const listOn = async ({ phone }: Pupil, engine: 'lww' | 'crdt', name: string) =>
+  const listOn = async ({ phone }: Pupil, engine: 'lww' | 'crdt' | 'yjs' | 'automerge', name: string) =>
     phone.student.run(async ({ board }, [of, key]) => (await board.state(of))[key], [
       engine,
       fieldKey(await classRoundOn(teacher), name),
@@ -123,13 +129,21 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
 
   step('SIDES-1 the key splits the class, and a latecomer gets a side without bridging the wall', async () => {
     await clickThrough(teacher, BOARD.split);
-    await arrive();
-    await sees(pupils[4]!.page, 'own-side-blue');
+    let letAutomergeCome!: () => void;
+    await arrive(new Promise((resolve) => (letAutomergeCome = resolve)));
+    const latecomer = pupils[4]!;
+    await sees(latecomer.page, 'own-side-blue');
     const round = await classRoundOn(teacher);
     const ofSide = (side: Side) => pupils.filter(({ id }) => sideOf(round, id) === side);
     sides = { blue: ofSide('blue'), pink: ofSide('pink') };
     await add(sides.blue[0]!, 'salt', sides.blue);
-    await add(pupils[4]!, 'basil', sides.blue);
+    await reads(latecomer, 'salt');
+    await input(latecomer).fill('basil');
+    await press(latecomer.page, BOARD.add);
+    await sees(latecomer.page, 'own-pending');
+    letAutomergeCome();
+    for (const reader of sides.blue) await reads(reader, 'basil');
+    await says('basil');
     expect(await button(sides.pink[0]!.page, BOARD.add).isDisabled()).toBe(true);
     await clickThrough(teacher, PINK_TURN);
     for (const [nth, pupil] of sides.pink.entries()) await add(pupil, ['chilli', 'ginger'][nth]!, sides.pink);
@@ -152,6 +166,8 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
   step('the three libraries have kept everything, and the prediction gets its verdict', async () => {
     await clickThrough(teacher, 'Go on');
     await draws(projector, /4 of 4 things.*Yjs, Automerge and Loro/);
+    for (const engine of ['yjs', 'automerge'] as const)
+      await expect.poll(() => listOn(pupils[4]!, engine, 'apart'), PATIENT).toHaveLength(4);
     await projector.keyboard.press('End');
     await says('4 said ‘All of them’');
     await sees(pupils[0]!.page, 'own-answer', BOARD.everythingStays, 'The later list');

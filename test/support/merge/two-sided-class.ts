@@ -39,6 +39,7 @@ export class TwoSidedClass extends RankedClass<Board> {
     sides: NO_SIDES,
     wall: null,
     given: null,
+    phonesRunAutomerge: false,
     isInSeries: false,
   };
   /** Every edit that was made, in the order of making, with the true facts about it. */

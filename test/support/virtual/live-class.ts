@@ -100,3 +100,20 @@ export class VirtualLiveClass {
 export const stateOf = (student: Student) => student.content.netsplit.live.state();
 
 export const add = (student: Student, thing?: string) => student.act(({ netsplit }) => netsplit.live.add(thing));
+
+/** Holds a page's next download of Automerge back, until the test says how it ends. */
+export function holdAutomerge(student: Student) {
+  const { page } = student;
+  const download = page.download.bind(page);
+  let release!: (error?: Error) => void;
+  let held: Promise<void> | null = new Promise((resolve, reject) => {
+    release = (error) => (error ? reject(error) : resolve());
+  });
+  page.download = (path) => (path === 'automerge.wasm' && held) || download(path);
+  const end = (error?: Error) =>
+    student.act(() => {
+      held = null;
+      release(error);
+    });
+  return { finish: () => end(), fail: () => end(new Error('no answer')) };
+}

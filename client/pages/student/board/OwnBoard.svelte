@@ -37,6 +37,7 @@
     {snapshot}
     {actions}
     {view}
+    isPending={session.hasPendingEdit}
     boardActions={session}
   />
 {:else if board.status === 'open' && activity?.focus}

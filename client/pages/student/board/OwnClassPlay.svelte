@@ -21,10 +21,12 @@
     actions: Pick<StudentActions, 'plug' | 'unplug'>;
     /** A snapshot of the board. Null until this node has it. */
     view: OpenBoard | null;
+    /** The student's edit waits for Yjs and Automerge. */
+    isPending: boolean;
     boardActions: Pick<BoardActions, 'edit'>;
   }
 
-  const { round, step, cast, snapshot, actions, view, boardActions }: Props = $props();
+  const { round, step, cast, snapshot, actions, view, isPending, boardActions }: Props = $props();
   const { self, peers, imposedFaults, hidden } = $derived(snapshot);
   const side = $derived(round.wall && sideOf(round, self.id));
   const own = $derived({
@@ -46,20 +48,30 @@
   let input: HTMLInputElement;
   /** Why the last edit was refused, and in which step. */
   let refusal = $state.raw<{ readonly step: ClassStep | null; readonly sentence: string | null } | null>(null);
+  /** Why a pending edit was refused. It outlasts the step, because the step's end is the usual reason. */
+  let lateRefusal = $state<string | null>(null);
+  const problem = $derived(lateRefusal ?? (refusal?.step === step ? refusal.sentence : null));
+  const canWrite = $derived(view !== null && !isPending);
 
-  function write(edit: BoardAction): boolean {
-    refusal = { step, sentence: boardActions.edit([edit], round.edition) };
+  /** @param typed goes back into the input if the edit waits in vain */
+  function write(edit: BoardAction, typed = ''): boolean {
+    const onRefusedLater = (reason: string) => {
+      lateRefusal = reason;
+      if (input?.value === '') input.value = typed;
+    };
+    lateRefusal = null;
+    refusal = { step, sentence: boardActions.edit([edit], round.edition, { onRefusedLater }) };
     return refusal.sentence === null;
   }
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    if (view === null || !add) return;
+    if (!canWrite || !add) return;
     // This ends a word that the keyboard is still composing. Before that, the input mustn't be written to.
     input.blur();
     const text = input.value.trim();
     if (text === '') input.focus();
-    else if (write(add(text))) input.value = '';
+    else if (write(add(text), text)) input.value = '';
   }
 </script>
 
@@ -77,19 +89,22 @@
     <h2><label for="thing">{round.task}</label></h2>
     <div class="flex-row">
       <input id="thing" bind:this={input} maxlength={MAX_THING_LENGTH} autocomplete="off" enterkeyhint="send" />
-      <Button look="main" type="submit" disabled={view === null || !add}>Add</Button>
+      <Button look="main" type="submit" disabled={!canWrite || !add}>Add</Button>
     </div>
   </form>
   {#if buttons.length > 0}
     <div class="answers">
       {#each buttons as { label, edit }, index (index)}
-        <Button disabled={view === null || edit === null} onclick={() => write(edit!)}
+        <Button disabled={!canWrite || edit === null} onclick={() => write(edit!)}
           ><span><Sentence words={withShownQuotes(hidden, label)} {cast} /></span></Button
         >
       {/each}
     </div>
   {/if}
-  {#if refusal?.step === step && refusal.sentence}<p class="alarm" role="alert">{refusal.sentence}</p>{/if}
+  {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
+  {#if isPending}<p data-testid="own-pending" role="status">
+      Your edit is pending, until Yjs and Automerge are here.
+    </p>{/if}
   {#if !self.plugged}
     <p role="status">
       <b

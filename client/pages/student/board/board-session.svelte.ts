@@ -5,6 +5,7 @@ import type { Board } from '#src/protocols/board/board.ts';
 import { type BoardAction, EditRefused, fieldId } from '#src/protocols/merge/edit.ts';
 import type { Atom, MergeEngine } from '#src/protocols/merge/engine.ts';
 import { isTeamText } from '../../../session/student/board/board-teams.ts';
+import { labOf } from '#src/room/lesson.ts';
 import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
 import { shownName } from '#src/room/hidden.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
@@ -12,7 +13,7 @@ import type { AuthorOf } from '../../../views/board/authors.ts';
 import { WorkerComparisons } from './comparing/worker-comparisons.svelte.ts';
 import { loadExtrasSoon } from './extras.ts';
 import { snapshotBoard } from './open-board.ts';
-import type { BoardActions, BoardState } from './view-model.ts';
+import type { BoardActions, BoardState, EditOptions } from './view-model.ts';
 import { redactedText } from './shown-board.ts';
 
 const CRASHED_TEXT = 'Your node has crashed, and its board with it. Restart it to get back what was stored.';
@@ -32,6 +33,8 @@ export class BoardSession implements BoardActions {
   state: BoardState = $state.raw({ status: 'fetching', progress: null });
   /** The names and words that the teacher had hidden when `state` was made. */
   hidden = $state.raw(NOTHING_HIDDEN);
+  /** An edit waits for a library that is being downloaded. */
+  hasPendingEdit = $state(false);
   /** Compares how several merge engines (last write wins, and CRDTs) merge the board's edits. */
   readonly comparisons = new WorkerComparisons();
 
@@ -80,13 +83,14 @@ export class BoardSession implements BoardActions {
     this.#publisher.publishNextFrame();
   }
 
-  edit(actions: readonly BoardAction[], edition: number, { isAlreadyShown = false } = {}): string | null {
-    const { lifecycle, node, board } = this.#studentNode;
-    if (!node || !board) return CRASHED_TEXT;
+  edit(actions: readonly BoardAction[], edition: number, options: EditOptions = {}): string | null {
+    const { isAlreadyShown = false, onRefusedLater = () => {} } = options;
+    const [{ lifecycle, tabBoard }, board] = [this.#studentNode, this.#board];
+    if (!board) return CRASHED_TEXT;
     if (lifecycle?.state === 'paused') return PAUSED_TEXT;
     try {
       if (edition !== board.edition) return null;
-      for (const action of actions) node.step(() => board.edit(action));
+      for (const action of actions) tabBoard!.write(action, onRefusedLater);
       return null;
     } catch (error) {
       if (error instanceof EditRefused) return error.message;
@@ -109,6 +113,12 @@ export class BoardSession implements BoardActions {
     if (isTeamText(key)) this.#startedText = { key, edition };
   }
 
+  /** A class lab's edits can wait for the libraries. Typing can't, because its positions would be out of date. */
+  get #board(): Board | null {
+    const { roomConnection, tabBoard, board } = this.#studentNode;
+    return labOf(roomConnection.roomState.lesson)?.classRound ? (tabBoard?.running ?? null) : board;
+  }
+
   /** The merge engine whose result students see and edit. `tabBoard` has loaded the board, and knows which that is. */
   get #crdt(): MergeEngine | undefined {
     const { board, tabBoard } = this.#studentNode;
@@ -125,7 +135,8 @@ export class BoardSession implements BoardActions {
   }
 
   #publishState(): void {
-    const { board } = this.#studentNode;
+    const board = this.#board;
+    this.hasPendingEdit = Boolean(this.#studentNode.tabBoard?.pending.length);
     if (board !== this.#followedBoard) this.#follow(board);
     if (!board) return void (this.state = this.#stateWithoutBoard());
     // `choices` holds the options that the teacher has set for the room.

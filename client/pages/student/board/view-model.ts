@@ -113,14 +113,20 @@ export interface OpenBoard {
   readonly engineProblems: readonly string[];
 }
 
+export interface EditOptions {
+  /** An input shows the edits. The redraw then waits, so that typing stays fast. */
+  readonly isAlreadyShown?: boolean;
+  /** In a class lab, an edit may have to wait for a library. This is told if it has waited in vain. */
+  readonly onRefusedLater?: (reason: string) => void;
+}
+
 export interface BoardActions {
   /**
    * Makes these edits in order. Returns null, or why one was refused. The edits before that one stay.
    *
    * @param edition the board that they were meant for. If it has been wiped since, they're dropped
-   * @param options `isAlreadyShown` if an input shows them. The redraw then waits, so that typing stays fast
    */
-  edit(actions: readonly BoardAction[], edition: number, options?: { readonly isAlreadyShown: boolean }): string | null;
+  edit(actions: readonly BoardAction[], edition: number, options?: EditOptions): string | null;
   currentText(key: string): string;
   /** The atom (the CRDT's unique id) of each UTF-16 code unit of `currentText(key)`. */
   currentAtoms(key: string): readonly Atom[];

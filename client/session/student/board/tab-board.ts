@@ -3,12 +3,13 @@
 
 import type { Node } from '#src/node/runtime/node.ts';
 import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
-import { appendOnly, LIST_ENGINES } from '#src/protocols/board/shared-list.ts';
+import { appendOnly } from '#src/protocols/board/shared-list.ts';
 import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
 import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
-import { EditRefused } from '#src/protocols/merge/edit.ts';
+import { type BoardAction, EditRefused } from '#src/protocols/merge/edit.ts';
 import { type EngineFactory, OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
+import { labOf } from '#src/room/lesson.ts';
 import type { BoardCrdt, NodeOptions } from '#src/room/protocol-options.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { coalesced } from '../../../platform/time/coalesced.ts';
@@ -31,12 +32,25 @@ export interface BoardTab {
   changed(): void;
 }
 
+/** An edit that waits for the engines. */
+interface PendingEdit {
+  readonly action: BoardAction;
+  /** The board, incarnation and step that it's meant for. */
+  readonly occasion: string;
+  readonly onRefused: (reason: string) => void;
+}
+
+/** They fit into a phone's row of things, and a download only takes seconds. */
+export const MAX_PENDING_EDITS = 7;
+
+const TOO_LATE_TEXT = 'That wasn’t added, because Yjs and Automerge didn’t arrive in time.';
+
 /**
  * A tab's board, through all incarnations of its node. An engine is one way to merge the board's edits. The board runs
  * last write wins (`lww`) and the CRDT that the teacher has chosen, and also any engines that the open lab compares. In
- * the live class, it runs last write wins, Yjs and Automerge.
+ * the live class and the class labs, those are Yjs and Automerge.
  *
- * Invariant: `current` is null until the board runs all these engines. An edit only carries operations for the engines
+ * Invariant: no edit is made until the board runs all these engines. An edit only carries operations for the engines
  * that its author runs, so an earlier edit would be missing from the others.
  */
 export class TabBoard {
@@ -47,12 +61,16 @@ export class TabBoard {
   #running: { readonly node: Node; readonly board: Board; readonly onWatched: () => void } | null = null;
   /** The engines that the board was last given. */
   #enginesInUse: readonly EngineFactory[] = [];
+  /** Edits don't wait for these again while their download is retried. */
+  readonly #failedEngines = new Set<BoardEngineName>();
   #isRetrying = false;
+  #pendingEdits: PendingEdit[] = [];
 
   constructor(tab: BoardTab) {
     this.#tab = tab;
     this.#engines = new EngineCache(OUR_ENGINES_BY_NAME, {
-      onChange: () => {
+      onChange: (name) => {
+        if (this.#engines.failureOf(name) !== null) this.#failedEngines.add(name);
         this.#useEngines();
         tab.changed();
       },
@@ -69,6 +87,23 @@ export class TabBoard {
     return this.#running?.node === this.#tab.node ? this.#running.board : null;
   }
 
+  get pending(): readonly BoardAction[] {
+    return this.#pendingEdits.map(({ action }) => action);
+  }
+
+  /**
+   * Makes an edit, now or as soon as the engines are there. Throws an `EditRefused` if it can't do either.
+   *
+   * @param onRefused is told if the edit has waited in vain
+   */
+  write(action: BoardAction, onRefused: PendingEdit['onRefused']): void {
+    const board = this.current;
+    if (board) return void this.#tab.node!.step(() => board.edit(action));
+    if (this.#pendingEdits.length >= MAX_PENDING_EDITS)
+      throw new EditRefused('Enough things are waiting. Try again in a moment.');
+    this.#pendingEdits.push({ action, occasion: this.#occasion, onRefused });
+  }
+
   /** Null unless this engine's last download has failed. */
   failureOf(name: BoardEngineName) {
     return this.#engines.failureOf(name);
@@ -77,7 +112,7 @@ export class TabBoard {
   /** The CRDT that students edit. A lab on the board always has the built-in one, `crdt`, which it's written for. */
   get crdt(): BoardCrdt {
     if (this.#tab.choices.live) return 'yjs';
-    return this.#tab.activity?.boardEngines ? 'crdt' : this.#tab.choices.boardCrdt;
+    return this.#lab?.classRound || this.#tab.activity?.boardEngines ? 'crdt' : this.#tab.choices.boardCrdt;
   }
 
   /** From 0 to 1. Null unless the board waits for a library that is being downloaded. */
@@ -168,10 +203,26 @@ export class TabBoard {
 
   readonly editAll = editAll;
 
+  get #lab() {
+    return labOf(this.#tab.roomConnection.roomState.lesson);
+  }
+
+  get #occasion(): string {
+    const { choices, roomConnection } = this.#tab;
+    return [choices.boardEdition, roomConnection.self.incarnation, this.#lab?.number, this.#lab?.step].join();
+  }
+
+  /** Those of the live class or a class lab. The lead decides on Automerge, so that all phones agree. */
+  get #libraries(): readonly BoardEngineName[] {
+    const wholeClass = this.#tab.choices.live ?? this.#lab?.classRound;
+    if (!wholeClass) return [];
+    return wholeClass.phonesRunAutomerge ? ['yjs', 'automerge'] : ['yjs'];
+  }
+
   get #wantedEngines(): readonly BoardEngineName[] {
     const { activity, choices } = this.#tab;
-    if (choices.live) return LIST_ENGINES.filter((name) => name !== 'automerge' || choices.live!.phonesRunAutomerge);
-    return [...new Set(['lww', this.crdt, ...(activity?.boardEngines ?? []), choices.boardCrdt] as const)];
+    const others = choices.live ? [] : [...(activity?.boardEngines ?? []), choices.boardCrdt];
+    return [...new Set(['lww', this.crdt, ...this.#libraries, ...others] as const)];
   }
 
   get #loadedEngines(): readonly EngineFactory[] {
@@ -187,13 +238,13 @@ export class TabBoard {
   /** The board goes without an engine that has failed to load, unless that's the CRDT that students edit. */
   get #areEnginesSettled(): boolean {
     return this.#wantedEngines.every(
-      (name) => this.#engines.get(name) !== undefined || (name !== this.crdt && this.#engines.failureOf(name) !== null),
+      (name) => this.#engines.get(name) !== undefined || (name !== this.crdt && this.#failedEngines.has(name)),
     );
   }
 
   /** The engines whose download is tried again after a failure. */
   get #neededEngines(): readonly BoardEngineName[] {
-    return this.#tab.choices.live ? this.#wantedEngines : [this.crdt];
+    return [this.crdt, ...this.#libraries];
   }
 
   #loadEngines(): void {
@@ -223,8 +274,21 @@ export class TabBoard {
       this.#enginesInUse = this.#loadedEngines;
       this.#running?.board.useEngines(this.#enginesInUse);
     }
+    this.#makePendingEdits();
     this.onChange();
     return this.#areEnginesSettled;
+  }
+
+  #makePendingEdits(): void {
+    for (const pending of this.#pendingEdits.splice(0)) {
+      try {
+        if (pending.occasion === this.#occasion) this.write(pending.action, pending.onRefused);
+        else pending.onRefused(TOO_LATE_TEXT);
+      } catch (error) {
+        if (!(error instanceof EditRefused)) throw error;
+        pending.onRefused(error.message);
+      }
+    }
   }
 }
 

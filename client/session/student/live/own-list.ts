@@ -15,6 +15,7 @@ import {
   type Thing,
   THING_NAMES,
   type ThingName,
+  thingNameOf,
   thingsIn,
   vectorByNode,
 } from '#src/protocols/board/shared-list.ts';
@@ -23,7 +24,7 @@ import type { NodeOptions } from '#src/room/protocol-options.ts';
 import { coalesced } from '../../../platform/time/coalesced.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
 import type { RoomConnection } from '../../connection/room-connection.ts';
-import type { TabBoard } from '../board/tab-board.ts';
+import { MAX_PENDING_EDITS, type TabBoard } from '../board/tab-board.ts';
 
 /** What a phone shows of the list. */
 export interface OwnListView {
@@ -53,29 +54,19 @@ export interface ListTab {
 
 const OFFER_COUNT = 4;
 
-/** A row of a phone has room for this many. */
-const MAX_SHOWN_THINGS = 8;
-
-/** They share that row, and the download takes seconds. */
-const MAX_PENDING_THINGS = MAX_SHOWN_THINGS - 1;
+/** A row of a phone has room for this many, the pending ones included. */
+const MAX_SHOWN_THINGS = MAX_PENDING_EDITS + 1;
 
 /** A lone thing is drawn as it arrives. In a busy class, drawing each would cost more than merging it, and nobody could read it. */
 const MIN_REDRAW_GAP_MS: Milliseconds = 1_000;
 
-/**
- * Adds the student's things to the live class's list on the board, and reads the replicas.
- *
- * An edit needs its author's update for each engine, which nobody else can make. So things wait in a queue until the
- * engines have loaded.
- */
+/** Adds the student's things to the live class's list on the board, and reads the replicas. */
 export class OwnList {
   readonly offers: ThingName[];
   readonly #tab: ListTab;
   readonly #tabBoard: TabBoard;
   /** The things that aren't on offer. A thing that is added changes places with the first of them. */
   readonly #spareThings: ThingName[];
-  /** It belongs to one list and one incarnation, because the things' ids do. */
-  #queue: { readonly key: string; readonly things: ThingName[] } = { key: '', things: [] };
   #problem: string | null = null;
 
   constructor(tab: ListTab, tabBoard: TabBoard) {
@@ -90,7 +81,6 @@ export class OwnList {
       () => Math.max(0, drawnAt + MIN_REDRAW_GAP_MS - trueTime()),
       () => {
         drawnAt = trueTime();
-        this.#flush();
         tab.changed('now');
         return false;
       },
@@ -104,14 +94,9 @@ export class OwnList {
     if (!this.#tab.choices.live) throw new EditRefused('The live class isn’t on.');
     if (board === null) throw new EditRefused('This node isn’t running, so it can’t add anything.');
     if (!isThingName(name)) throw new EditRefused(`A thing is one of ${THING_NAMES.join(', ')}.`);
-    this.#flush();
-    const pending = this.#pending;
-    const number = (board.seen.get(replicaKeyOf(board.self)) ?? 0) + pending.length + 1;
+    const number = (board.seen.get(replicaKeyOf(board.self)) ?? 0) + this.#pending.length + 1;
     if (number > MAX_THINGS_PER_AUTHOR) throw new EditRefused('You’ve added all that you can. Ask for a new list.');
-    if (pending.length >= MAX_PENDING_THINGS)
-      throw new EditRefused('Enough things are waiting. Try again in a moment.');
-    if (this.#tabBoard.current) this.#tab.node!.step(() => board.edit(appending(name)));
-    else pending.push(name);
+    this.#tabBoard.write(appending(name), (reason) => (this.#problem = reason));
     const slot = this.offers.indexOf(name);
     if (slot >= 0) {
       this.#spareThings.push(name);
@@ -124,7 +109,12 @@ export class OwnList {
   /** Like `add`, for a page: the view says what has gone wrong. */
   tap(name: string): void {
     this.#problem = null;
-    this.#noteRefusal(() => this.add(name));
+    try {
+      this.add(name);
+    } catch (error) {
+      if (!(error instanceof EditRefused)) throw error;
+      this.#problem = error.message;
+    }
     this.#tab.changed('now');
   }
 
@@ -156,7 +146,7 @@ export class OwnList {
       vector: vectorByNode(board?.seen ?? new Map()),
       replicas: Object.fromEntries(replicas) as OwnListView['replicas'],
       offers: [...this.offers],
-      pending: [...this.#pending],
+      pending: this.#pending,
       problem: this.#problem,
     };
   }
@@ -169,9 +159,7 @@ export class OwnList {
   }
 
   get #pending(): ThingName[] {
-    const key = `${this.#tab.choices.boardEdition} ${this.#tab.roomConnection.self.incarnation}`;
-    if (this.#queue.key !== key) this.#queue = { key, things: [] };
-    return this.#queue.things;
+    return this.#tabBoard.pending.flatMap((action) => thingNameOf(action) ?? []);
   }
 
   #engineOf(name: ListEngine) {
@@ -183,21 +171,5 @@ export class OwnList {
     const failure = this.#tabBoard.failureOf(name);
     if (failure === null) return 'loading';
     return failure.isFinal ? 'cannot run' : 'not fetched';
-  }
-
-  #flush(): void {
-    const board = this.#board;
-    if (board === null || this.#tabBoard.current === null) return;
-    for (const name of this.#pending.splice(0))
-      this.#noteRefusal(() => this.#tab.node!.step(() => board.edit(appending(name))));
-  }
-
-  #noteRefusal(edit: () => unknown): void {
-    try {
-      edit();
-    } catch (error) {
-      if (!(error instanceof EditRefused)) throw error;
-      this.#problem = error.message;
-    }
   }
 }

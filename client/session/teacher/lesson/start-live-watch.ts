@@ -5,7 +5,7 @@ import { EngineCache } from '../../loading/engine-cache.ts';
 import { DOWNLOAD_RETRY_MS, retryDownload } from '../../loading/retry-download.ts';
 import type { Observer } from '../../observer/observer.ts';
 
-/** Connects a `LiveWatch` to this page. This code and the libraries are only downloaded for the live class. */
+/** Connects a `LiveWatch` to this page. It's a module of its own, so that it isn't part of the page's first load. */
 export function startLiveWatch(observer: Observer): LiveWatch {
   const engines = new EngineCache(OUR_ENGINES_BY_NAME);
   for (const name of ['yjs', 'automerge'] as const)

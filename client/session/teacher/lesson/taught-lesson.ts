@@ -16,7 +16,7 @@ import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import type { Json, Milliseconds } from '#src/node/vocabulary.ts';
 import type { Refusal } from '#src/node/wire/signaling-messages.ts';
 import { site } from '../../../route.ts';
-import { type Download, FetchAhead, type PlanNeeds } from '../../loading/fetch-ahead.ts';
+import { engineDownloads, FetchAhead, type ViewDownloads } from '../../loading/fetch-ahead.ts';
 import { retryDownload, URGENT_DOWNLOAD_RETRY_MS } from '../../loading/retry-download.ts';
 import { checkedSettings, type SimulatedSettings } from '../../simulated/settings.ts';
 import type { SimulatedConsole } from '../../simulated/simulated-students.ts';
@@ -36,13 +36,14 @@ const TICK_MS: Milliseconds = 200;
 /** How often a window asks the leading page how things stand. The server takes five requests a second from a page. */
 const LOOK_EVERY_MS = { nearby: 200, throughServer: 800 } as const;
 
+const loadLiveWatch = () => import('./start-live-watch.ts');
+
 export interface TaughtLessonOptions {
   /** The teacher is waiting to see such a change. */
   readonly onChange: () => void;
   /** The students' words that this page shows now. */
   readonly wordsOnScreen: () => readonly AuthoredText[];
-  /** The parts of this page that a plan will need. */
-  readonly viewDownloadsFor: (needs: PlanNeeds) => Download[];
+  readonly viewDownloads: () => ViewDownloads;
 }
 
 /**
@@ -82,7 +83,12 @@ export class TaughtLesson {
     });
     this.#line = new LeadLine(room, (request) => this.#answerWindow(request));
     this.#fetchAhead = new FetchAhead(room.observer.roomConnection, {
-      downloadsFor: (needs) => [...leadDownloadsFor(needs), ...options.viewDownloadsFor(needs)],
+      downloadsFor: (needs) => [...leadDownloadsFor(needs), ...options.viewDownloads().forPlan(needs)],
+      liveDownloads: () => [
+        ...options.viewDownloads().forLiveClass,
+        loadLiveWatch,
+        ...engineDownloads(['yjs', 'automerge']),
+      ],
       delayMs: () => 0,
     });
   }
@@ -217,8 +223,7 @@ export class TaughtLesson {
     this.#liveWatch?.follow(live);
     if (this.#liveWatch) return this.#liveWatch;
     this.#liveWatch = 'loading';
-    const download = () => import('./start-live-watch.ts');
-    void retryDownload(observer.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, download).then(
+    void retryDownload(observer.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, loadLiveWatch).then(
       ({ startLiveWatch }) => {
         this.#liveWatch = startLiveWatch(observer);
         this.#onRoomChange();

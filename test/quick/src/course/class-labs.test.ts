@@ -32,6 +32,7 @@ function stateWith(blueAheadMs: number): RoomState {
     sides: SIDES,
     wall: { blueAheadMs },
     given: null,
+    phonesRunAutomerge: false,
     isInSeries: false,
   };
   return { ...INITIAL_ROOM_STATE, lesson: { ...NO_LESSON, activity: { ...BLANK_LAB, classRound } } };

@@ -75,7 +75,7 @@ function tabWithTeacher(trouble?: DiskProblem) {
     sendNote: () => null,
     updatePlug: () => {},
     setOptions: () => {},
-    editBoard: (actions) => (actions.length > 0 ? Promise.resolve(null) : 'Nothing to do.'),
+    editBoard: (actions) => Promise.resolve(actions.length > 0 ? null : 'Nothing to do.'),
   });
   const take = (change: Partial<RoomState>) => teacherOrders.applyRoomState({ ...INITIAL_ROOM_STATE, ...change });
   const act = (told: object) => teacherOrders.carryOut({ id: SELF, ...told } as NodeOrder);
