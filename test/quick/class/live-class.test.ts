@@ -78,13 +78,16 @@ test('LENS-1 the clicker splits and heals, and each lens names the partition as 
 test('LENS-1 without a partition, a loss is blamed on slow gossip, or on the clock that has decided', async () => {
   const { room, teacher, live, a1, b3 } = await sixInTwoRows();
   await live.look('clocks');
+  await live.converges([await add(b3, 'bell')]);
+  await room.pass(5_000);
+  await live.change({ do: 'set', settings: { hopMs: 2_000 } });
   await add(a1, 'cake');
-  // The lens has taken up the cake by the time that it hears of the bike.
-  await room.pass(600);
+  await live.says('B3’s bell happened before A1’s cake: A1 had seen it. So all nodes get them in this order.');
   await add(b3, 'bike');
-  await live.says('A1’s cake and B3’s bike are concurrent: each was added before the other had arrived.');
+  await room.pass(2_000);
+  expect(live.sentence).toBe('A1’s cake and B3’s bike are concurrent: each was added before the other had arrived.');
   await live.look('merge');
-  await live.says('Last write wins lost 1 thing to slow gossip. Yjs and Automerge kept both.');
+  await live.says('Last write wins lost 1 thing to slow gossip. Yjs and Automerge kept all 3.');
 
   await live.change({ do: 'new list' });
   await teacher.order(({ node }) => node(a1.id, { wallOffsetMs: 60_000 }));
