@@ -5,7 +5,7 @@ import type { Node } from '#src/node/runtime/node.ts';
 import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import { appendOnly } from '#src/protocols/board/shared-list.ts';
 import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
-import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
+import type { BoardEngineName, EngineName } from '#src/protocols/merge/engine.ts';
 import { type BoardAction, EditRefused } from '#src/protocols/merge/edit.ts';
 import { type EngineFactory, OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
@@ -62,7 +62,7 @@ export class TabBoard {
   /** The engines that the board was last given. */
   #enginesInUse: readonly EngineFactory[] = [];
   /** Edits don't wait for these again while their download is retried. */
-  readonly #failedEngines = new Set<BoardEngineName>();
+  readonly #failedEngines = new Set<EngineName>();
   #isRetrying = false;
   #pendingEdits: PendingEdit[] = [];
 
