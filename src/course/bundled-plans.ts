@@ -1,12 +1,12 @@
 import { CHAPTERS, variantLabsOf } from './contents.ts';
 import { PUZZLES } from './puzzles.ts';
-import type { Service } from '../room/protocol-options.ts';
+import type { Lens } from '../room/live/live-class.ts';
 import type { Plan, Item } from '../lesson/plan/plan.ts';
 
 /**
  * The lesson plans that ship with Netsplit. Each of a plan's `steps` is one item: a `lab` (an experiment that the class
- * plays), a `question`, a `puzzle`, an `example` of conflicting edits, or a service such as gossip that the class can
- * `watch` and try freely. `notes` are speaker's notes, and each lab's `settings` are described in its own folder.
+ * plays), a `question`, a `puzzle`, an `example` of conflicting edits, or a lens of the live class to
+ * `watch`. `notes` are speaker's notes, and each lab's `settings` are described in its own folder.
  */
 
 export interface BundledPlan {
@@ -241,8 +241,7 @@ export const TOPICS = namedPlans({
       SPREAD_THE_NEWS,
       {
         watch: 'gossip',
-        notes:
-          'Ask first whether everybody will hear it. Switch off ‘Nodes ask for news’, and let each tell 1, 2 and 4.',
+        notes: 'Let one student add a thing. Split the class, and ask how the next one will reach the other side.',
       },
       { lab: 'rumours' },
       { lab: 'rumours', settings: { loss: 0.5 }, notes: 'Loss only slows gossip down.' },
@@ -265,7 +264,10 @@ export const TOPICS = namedPlans({
     steps: [
       WHO_KNEW_WHAT,
       { lab: 'what-came-first', notes: 'Wall clocks can put an answer before its question.' },
-      { watch: 'clocks', notes: 'Ask for the vector of somebody’s next note before they send it.' },
+      {
+        watch: 'clocks',
+        notes: 'Let two students in opposite corners tap at once. Ask first how the two vectors will compare.',
+      },
       { lab: 'who-wants-cake' },
       { lab: 'who-wants-cake', settings: { order: 'causes first' }, notes: 'That’s causal broadcast.' },
       { puzzle: 'who-wants-cake' },
@@ -290,7 +292,7 @@ export const TOPICS = namedPlans({
         settings: { by: 'a majority', asks: 'what’s in the log' },
         notes: 'This is the time to hand out ‘Build Raft’.',
       },
-      { watch: 'leader', notes: 'Ask the leader to pull the plug. ‘Slowed down’ lets everybody follow the votes.' },
+      { watch: 'leader', notes: 'Ask the leader to pull the plug. With slower hops, everybody can follow the votes.' },
       { puzzle: 'two-kings' },
     ],
   },
@@ -424,17 +426,17 @@ export const TOPIC_OF: ReadonlyMap<string, string> = new Map(
   TOPICS.flatMap(({ plan }) => plan.steps.flatMap((item) => ('lab' in item ? [[item.lab, plan.title] as const] : []))),
 );
 
-/** By a lab’s name, the service that a learner tries freely just before that lab, in the plan of the whole course. */
-const FREE_PLAY_BEFORE = new Map<string, Service>([['rumours', 'gossip']]);
+/** By a lab’s name, the lens through which a learner tries the live class just before that lab, in the plan of the whole course. */
+const LENS_BEFORE = new Map<string, Lens>([['rumours', 'gossip']]);
 
 /** By a lab’s name, the variant that follows it in that plan, because its puzzle builds on that. */
 const VARIANT_BEFORE_PUZZLE = new Map([['the-duel', { asks: 'a majority' }]]);
 
 function courseItemsFor(lab: string): readonly Item[] {
-  const service = FREE_PLAY_BEFORE.get(lab);
+  const lens = LENS_BEFORE.get(lab);
   const settings = VARIANT_BEFORE_PUZZLE.get(lab);
   return [
-    ...(service ? [{ watch: service }] : []),
+    ...(lens ? [{ watch: lens }] : []),
     { lab },
     ...(settings ? [{ lab, settings }] : []),
     ...[lab, ...variantLabsOf(lab).map(({ name }) => name)].flatMap((puzzle) =>

@@ -140,7 +140,6 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'Rumours',
         teaser: 'How soon does everyone know?',
         load: () => import('./labs/rumours/lab.ts'),
-        service: 'gossip',
       },
     ],
   },
@@ -338,7 +337,6 @@ const VARIANTS_WITH_PROTOCOLS: readonly ListedLab[] = [
     title: 'Which came first?',
     teaser: 'Can an answer come before its question?',
     load: () => import('./labs/what-came-first/lab.ts'),
-    service: 'clocks',
     variantOf: 'who-knew-what',
   },
 ];

@@ -51,7 +51,6 @@ export interface ActivityRecord extends Pick<Attachments, 'result'> {
 
 export interface Upcoming {
   readonly labs: readonly string[];
-  readonly services: readonly Service[];
   readonly puzzles: readonly string[];
   readonly hasExamples: boolean;
 }
@@ -81,7 +80,7 @@ export const NO_ATTACHMENTS: Attachments = {
   code: null,
   previous: null,
   plan: null,
-  upcoming: { labs: [], services: [], puzzles: [], hasExamples: false },
+  upcoming: { labs: [], puzzles: [], hasExamples: false },
 };
 
 /** The open lab or question, if there is one. */

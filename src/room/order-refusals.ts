@@ -1,5 +1,3 @@
-import { MAX_SHORT_TEXT_LENGTH } from './protocol-options.ts';
-
 /**
  * The reasons that a teacher can be given for a node's refusal of an order. The projector shows them as its own words,
  * so a student's tab may only choose among them.
@@ -13,11 +11,6 @@ const ORDER_REFUSALS = [
   'This tab is still fetching its board.',
   'This board is full.',
   'There is no more room on this board.',
-  'This node isn’t ready for rumours yet. Try again in a moment.',
-  `A rumour has 1 to ${MAX_SHORT_TEXT_LENGTH} characters.`,
-  'There have been too many rumours. Ask your teacher to press ‘Start again’.',
-  'Let the last rumour spread for a moment first.',
-  'These are too many broadcasts at once. Wait a moment.',
 ] as const;
 
 export type OrderRefusal = (typeof ORDER_REFUSALS)[number];

@@ -10,12 +10,10 @@ import {
   MAX_ACTIVE_VIEW,
   MAX_EDITION,
   MAX_ELECTION_SLOWNESS,
-  MAX_FANOUT,
   MAX_HIDDEN,
   MAX_HIDDEN_LENGTH,
   MAX_RAFT_CODE,
   type ProtocolOptions,
-  ROUND_MS,
   type SomeOptions,
 } from './protocol-options.ts';
 
@@ -64,10 +62,6 @@ const optionsSchema = v.strictObject({
   boardEdition: integerInRange('boardEdition', 0, MAX_EDITION),
   boardCrdt: v.picklist(BOARD_CRDTS, `boardCrdt must be one of ${BOARD_CRDTS.join(', ')}`),
   hidden: hiddenSchema,
-  fanout: integerInRange('fanout', 1, MAX_FANOUT),
-  roundMs: integerInRange('roundMs', ROUND_MS.min, ROUND_MS.max),
-  rumourEdition: integerInRange('rumourEdition', 0, MAX_EDITION),
-  notesEdition: integerInRange('notesEdition', 0, MAX_EDITION),
 });
 
 export const protocolOptionsSchema: v.GenericSchema<unknown, ProtocolOptions> = optionsSchema;

@@ -5,7 +5,7 @@ import type { LiveClass } from './live/live-class.ts';
 
 /**
  * The options that a teacher sets for the protocols. They're part of the room's state, so all nodes share them. The
- * board is the class's shared whiteboard, a rumour is a text that gossip spreads, and a note goes to one classmate.
+ * board is the class's shared whiteboard.
  */
 
 /** With more neighbours, a partial view costs as much as a full mesh. */
@@ -17,16 +17,8 @@ export const MAX_ELECTION_SLOWNESS = 20;
 /** The longest code of a student's Raft, in characters. Every tab downloads it. The built-in Raft has about 8,000. */
 export const MAX_RAFT_CODE = 60_000;
 
-/** An edition counts how often the board, the rumour or the vector clocks were reset. This is the highest one. */
+/** An edition counts how often the board was wiped. This is the highest one. */
 export const MAX_EDITION = 1_000_000;
-
-/** The longest rumour, or note that's typed on a phone. It has to fit on the projector. */
-export const MAX_SHORT_TEXT_LENGTH = 60;
-
-/** In a large class, a node has no more than this many neighbours to gossip to. */
-export const MAX_FANOUT = 8;
-
-export const ROUND_MS = { min: 100, max: 10_000 };
 
 /** How many students, and how many of their phrases, can be hidden. The lists travel with the room's state. */
 export const MAX_HIDDEN = 200;
@@ -36,13 +28,11 @@ export const MAX_HIDDEN_LENGTH = 200;
 
 export const NOTHING_HIDDEN: Hidden = { authors: [], names: [], words: [] };
 
-/** The services that a class can watch and play with, without a lab. */
-export const SERVICES = ['gossip', 'clocks', 'leader', 'board'] as const;
+/** What a class can play with freely, besides the live class: the store's Raft, and the board with all its fields. */
+export const SERVICES = ['leader', 'board'] as const;
 export type Service = (typeof SERVICES)[number];
 
 export const SERVICE_TITLES: { readonly [Name in Service]: string } = {
-  gossip: 'Gossip',
-  clocks: 'Clocks',
   leader: 'Leader',
   board: 'Board',
 };
@@ -82,13 +72,6 @@ export interface ProtocolOptions {
   readonly boardCrdt: BoardCrdt;
   /** The students' words and names that the teacher has hidden, so that no page draws them. */
   readonly hidden: Hidden;
-  /** Gossip: to how many neighbours a node passes a rumour in each round, and how long a round takes. */
-  readonly fanout: number;
-  readonly roundMs: number;
-  /** How often the class was made to forget its rumour. */
-  readonly rumourEdition: number;
-  /** How often the notes that students send each other were cleared, with their vector clocks. It only rises. */
-  readonly notesEdition: number;
 }
 
 /** The options, and what a node's protocols need to know about the room's activity. */
@@ -122,10 +105,6 @@ export const DEFAULT_OPTIONS: ProtocolOptions = {
   boardEdition: 0,
   boardCrdt: 'crdt',
   hidden: NOTHING_HIDDEN,
-  fanout: 2,
-  roundMs: 1_500,
-  rumourEdition: 0,
-  notesEdition: 0,
 };
 
 export type MeshSizeOptions = Pick<ProtocolOptions, 'fullMeshUpTo'>;
@@ -151,6 +130,5 @@ export function withOptions(before: ProtocolOptions, changes: SomeOptions): Prot
     ...before,
     ...Object.fromEntries(defined),
     boardEdition: Math.max(minBoardEdition, changes.boardEdition ?? 0),
-    notesEdition: Math.max(before.notesEdition, changes.notesEdition ?? 0),
   };
 }

@@ -18,7 +18,6 @@ import { MAX_RULES } from '../node/network/link-rule.ts';
 import { linkRuleSchema, versionedRulesSchema } from '../node/network/link-rule-schema.ts';
 import { nodeConditionSchema } from '../node/network/node-condition.ts';
 import { protocolOptionsSchema, someOptionsSchema } from './protocol-options-schema.ts';
-import { SERVICES } from './protocol-options.ts';
 import { MAX_PULLED_AT_ONCE, pullSchema } from './plugs/pulled-plugs.ts';
 
 /**
@@ -73,7 +72,6 @@ const attachmentFields: { readonly [Name in keyof Attachments]: v.GenericSchema<
   plan: v.custom<Json>(isJson),
   upcoming: v.strictObject({
     labs: namesSchema(labNameSchema),
-    services: namesSchema(v.picklist(SERVICES)),
     puzzles: namesSchema(exerciseNameSchema),
     hasExamples: v.boolean(),
   }),

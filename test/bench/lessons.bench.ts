@@ -9,8 +9,8 @@ import { playLab } from '../support/tabs/played-lab.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { compare, median, type Row } from './section.ts';
 import { tasksOf } from './tasks.ts';
-import { LAB, LOBBY, TEACHER } from '../support/tabs/controls.ts';
-import { escaped, words } from '../support/tabs/parts.ts';
+import { LAB, LOBBY, START } from '../support/tabs/controls.ts';
+import { press } from '../support/tabs/press.ts';
 
 /** What a class waits for: nodes to try it alone, a question on every phone, a page that never hangs. */
 
@@ -112,17 +112,14 @@ async function question(classroom: Classroom): Promise<Row> {
   for (const { title } of TEAM_LABS.slice(0, RUNS)) {
     const seen = seenOn(phone!.page);
     const heard = phone!.until('the lesson', (net) => net.lab.state()).then(() => Date.now());
+    await press(page, START.labsAndPlans);
     await delay(500);
     const since = Date.now();
-    await words(
-      page.getByRole('navigation', { name: TEACHER.labs }),
-      new RegExp(`^\\s*${escaped(title)}\\s*$`),
-    ).click();
+    await press(page.getByRole('dialog'), title);
     figures.ours.push((await seen) - since);
     figures.baseline.push((await heard) - since);
     await page.getByRole('button', { name: LAB.close }).click();
     await phone!.until('no lab', (net) => net.lab.state() === null);
-    await page.getByRole('navigation', { name: TEACHER.labs }).waitFor();
   }
   return compare('from the teacher’s click to the question on a phone', 'ms', figures, {
     under: 500,

@@ -8,6 +8,7 @@ import { waitForRoomState, Teacher, orderEventOf } from '../support/tabs/teacher
 import { compare, type Row } from './section.ts';
 import { tasksOf } from './tasks.ts';
 import { REPLAY, ROOM, TEACHER } from '../support/tabs/controls.ts';
+import { showNetwork } from '../support/tabs/press.ts';
 
 /** The teacher's page with a large class: what it costs to watch, and how soon changes take effect. */
 
@@ -54,6 +55,7 @@ async function withTeacher(
     }
     const teacher = await Teacher.in(browser, room.server.teachUrl, { viewport: VIEWPORT });
     await teacher.watches(size);
+    await showNetwork(teacher.page);
     await delay(SETTLED_MS);
     return await measure(teacher, room.students, browser);
   } finally {

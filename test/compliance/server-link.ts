@@ -110,14 +110,14 @@ export const serverLinkCompliance: readonly ServerLinkCase[] = [
     title: 'a tab hears that the server has gone, connects by itself when it’s back, and finds the room as it was',
     async run(harness) {
       const teacher = await tabIn(harness, 'observer');
-      await harness.settle(teacher.client.request('network', { do: 'choose', choices: { fanout: 7 } }));
+      await harness.settle(teacher.client.request('network', { do: 'choose', choices: { activeView: 7 } }));
       await harness.stopServer();
       await teacher.hears('disconnected');
       same(teacher.client.connected, false);
       await harness.startServer();
       await teacher.enter();
       const answer = await harness.settle(teacher.client.request('network', { do: 'heal' }));
-      same(answer.ok && teacher.roomState()?.choices.fanout, 7);
+      same(answer.ok && teacher.roomState()?.choices.activeView, 7);
     },
   },
 ];

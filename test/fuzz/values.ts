@@ -80,7 +80,7 @@ function anyChange(knowledge: Knowledge): object {
     () => ({ do: 'partition', groups: groups(), style: 'cut' }),
     () => ({ do: 'heal' }),
     () => ({ do: 'node', condition: { id: pick(random, ids), slowMs: random.below(100) } }),
-    () => ({ do: 'choose', choices: { studentsMayUnplug: true, fanout: 1 + random.below(4) } }),
+    () => ({ do: 'choose', choices: { studentsMayUnplug: true, activeView: 1 + random.below(4) } }),
     () => ({ do: 'refound', epoch: 1, by: { id: pick(random, ids), incarnation: 1 } }),
     () => ({
       do: 'restore',

@@ -21,17 +21,18 @@
   import { TRAFFICS } from './traffic-fixtures.ts';
   import TrafficStage from './TrafficStage.svelte';
   import { motionOf, pastOf, classMomentOf, TEACHERS } from './network-fixtures.ts';
-  import { teacherActions } from './teacher-fixtures.ts';
+  import { STARTS, teacherActions } from './teacher-fixtures.ts';
 
   /** One page in one state, named by the address, such as #student/alone. Without a name, it lists them all. */
   const [page = '', state = ''] = decodeURIComponent(location.hash.slice(1)).split('/');
-  const FOR_CLASS = ['teacher', 'lesson', 'replay', 'traffic', 'logs', 'spacetime', 'puzzles'];
+  const FOR_CLASS = ['start', 'teacher', 'lesson', 'replay', 'traffic', 'logs', 'spacetime', 'puzzles'];
   document.documentElement.dataset['for'] = FOR_CLASS.includes(page) ? 'class' : 'one';
 
   const PAGES = {
     lobby: LOBBIES,
     check: CHECKS,
     student: STUDENTS,
+    start: STARTS,
     teacher: TEACHERS,
     traffic: TRAFFICS,
     logs: LOGS,
@@ -44,7 +45,7 @@
   };
   const all = Object.entries(PAGES).flatMap(([name, states]) => [...states.keys()].map((each) => `${name}/${each}`));
   const joined = STUDENTS.get('joined')!;
-  const teacher = page === 'lesson' ? LESSONS.get(state)!() : TEACHERS.get(state);
+  const teacher = page === 'lesson' ? LESSONS.get(state)!() : (page === 'start' ? STARTS : TEACHERS).get(state);
 </script>
 
 {#snippet noLab()}{/snippet}
@@ -63,7 +64,7 @@
   {@const activity = OWN_ACTIVITIES.get(state)!}
   {#snippet own()}<OwnActivity {activity} actions={studentActions} server={joined.server} />{/snippet}
   <StudentPage snapshot={{ ...joined, activity }} actions={studentActions} lab={own} />
-{:else if (page === 'teacher' || page === 'lesson') && teacher}
+{:else if ['start', 'teacher', 'lesson'].includes(page) && teacher}
   {@const past = pastOf(teacher)}
   <TeacherPage
     snapshot={teacher}

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { labels as commitLabels } from '#src/course/labs/all-or-nothing/pictures.ts';
-import { BOARD, PUZZLE, ROOM, startingWith, STUDENT, TEACHER } from '../support/tabs/controls.ts';
+import { BOARD, PUZZLE, ROOM, START, startingWith, STUDENT, TEACHER } from '../support/tabs/controls.ts';
 import { part, words } from '../support/tabs/parts.ts';
 
 declare global {
@@ -62,6 +62,10 @@ const ACTED: readonly Scene[] = [
     await page.getByRole('button', { name: STUDENT.rename }).click();
     await page.getByLabel(STUDENT.name).fill('Otter');
     await page.keyboard.press('Enter');
+  }),
+  ...acted('start', ['6'], 'labs', async (page) => {
+    await press(START.labsAndPlans)(page);
+    await page.getByRole('dialog').locator('svg').first().waitFor();
   }),
   ...acted('teacher', ['six'], 'qr', key('q')),
   ...acted('teacher', ['six'], 'help', key('?')),
@@ -240,6 +244,9 @@ async function untilLoaded(page: Page): Promise<void> {
 export async function openScene(page: Page, scene: Scene): Promise<void> {
   await page.evaluate((state) => globalThis.showInGallery(state), scene.state);
   await page.locator('main').first().waitFor({ timeout: 20_000 });
+  // The teacher's states are about the network, which is one click from the start page.
+  const network = page.getByRole('button', { name: START.network });
+  if (scene.state.startsWith('teacher/') && (await network.isVisible())) await network.click();
   await untilLoaded(page);
   if (scene.act) {
     await scene.act(page);

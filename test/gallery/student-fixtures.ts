@@ -74,8 +74,6 @@ const said = (payload: StudentSnapshot['deliveries'][number]['payload'], from: n
   from: idOf(from),
   payload,
   receivedAt: NOON - agoMs,
-  to: null,
-  vector: { [idOf(from)]: 1 },
   fromName: from === 4 ? LONG_NAME : ANIMALS[from]!,
 });
 
@@ -94,7 +92,6 @@ const self = (
 
 function snapshot(change: Partial<StudentSnapshot> = {}): StudentSnapshot {
   const others = change.peers ?? peers(5);
-  const counts = others.map(({ id, name }, i) => ({ id, name, count: 7 + ((i * 17) % 41) }));
   return {
     phase: { status: 'inside' },
     server: 'connected',
@@ -105,19 +102,11 @@ function snapshot(change: Partial<StudentSnapshot> = {}): StudentSnapshot {
     watching: null,
     exercise: null,
     hidden: NOTHING_HIDDEN,
-    rumour: null,
-    isReadyForRumours: true,
-    queuedRumour: null,
     peers: others,
     isPartial: false,
     election: null,
     activity: null,
-    clocks: {
-      isIdle: false,
-      wallClockMs: NOON,
-      lamport: 214,
-      vector: [{ id: idOf(0), name: 'Heron', count: 31 }, ...counts],
-    },
+    clocks: { isIdle: false, wallClockMs: NOON },
     mayUnplug: false,
     otherClocks: clocksOf(others),
     deliveries: [
@@ -150,7 +139,7 @@ const refused = (code: RefusalCode, status: 'refused' | 'out' = 'refused') =>
 const CRASHED = snapshot({
   self: self('crashed'),
   peers: peers(5, { ...closed, silentMs: null }),
-  clocks: { isIdle: false, wallClockMs: NOON, lamport: null, vector: [] },
+  clocks: { isIdle: false, wallClockMs: NOON },
   deliveries: [],
 });
 
@@ -285,8 +274,6 @@ export const studentActions: StudentActions = {
   setCut: () => null,
   unplugClassmate: () => Promise.resolve(REFUSALS['too-soon']),
   broadcast: note('broadcast'),
-  sendNote: () => null,
-  startRumour: () => null,
   addThing: note('addThing'),
   restart: note('restart'),
   retry: note('retry'),

@@ -177,3 +177,8 @@ export const teacherActions: TeacherActions = {
   remoteUrl: () => 'http://192.168.1.20:4000/r/K7MHTA/remote#0123456789abcdef0123456789abcdef',
   retry: () => {},
 };
+
+/** The start page, by the number of students. */
+export const STARTS: ReadonlyMap<string, TeacherSnapshot> = new Map(
+  [0, 6, 28, 60].map((size) => [`${size}`, snapshot(size)]),
+);

@@ -7,7 +7,7 @@ import { startTestServer } from '../support/server/server.ts';
 import { openBarePeers } from '../support/tabs/bare-class.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { none, type Soak } from './soak.ts';
-import { TEACHER } from '../support/tabs/controls.ts';
+import { START, TEACHER } from '../support/tabs/controls.ts';
 
 const PEERS = 150;
 const LOWEST = 19;
@@ -44,7 +44,7 @@ export const watch: Soak = async ({ tell }) => {
     };
     const show = (name: string) => page.getByRole('button', { name, exact: true }).click();
     const ids = (await teacher.observe()).nodes.map(({ id }) => id);
-    await look('The whole class', async () => {});
+    await look('The whole class', () => show(START.network));
     await look('The question', () => teacher.callConsole('open', ['did-it-arrive']));
     // Nobody ever reports that it's ready, so the round goes on.
     await look('Teams play', () => teacher.callConsole('next', []).then(() => teacher.callConsole('next', [])));

@@ -25,8 +25,8 @@
 
   const rows = $derived(plan.steps.map((item, index) => ({ item, index })));
   /**
-   * The title of an item's chapter. A 'watch' item, which is free play with a service such as gossip, belongs to the
-   * lab after it. Other items belong to the lab before.
+   * The title of an item's chapter. A 'watch' item, which opens the live class, belongs to the lab after it.
+   * Other items belong to the lab before.
    */
   function chapterOf(index: number): string | undefined {
     const item = plan.steps[index]!;

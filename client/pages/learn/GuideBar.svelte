@@ -1,7 +1,7 @@
 <script lang="ts">
   import { CATALOGUE } from '#src/course/catalogue.ts';
   import { titleOf } from '#src/lesson/plan/plan.ts';
-  import type { Service } from '#src/room/protocol-options.ts';
+  import type { Lens } from '#src/room/live/live-class.ts';
   import Button from '../../ui/Button.svelte';
   import type { LearnerSession } from './learner.svelte.ts';
 
@@ -11,14 +11,13 @@
    */
   const { learner }: { learner: LearnerSession } = $props();
   const { item, nextMove, problem, plan, itemIndex } = $derived(learner);
-  const { activity, controls } = $derived(learner.teacher.snapshot);
+  const { activity, live, controls } = $derived(learner.teacher.snapshot);
 
-  /** For a 'watch' item, in which the learner plays freely with one of these protocols. */
-  const FREE_PLAY_HINTS: { readonly [Name in Service]: string } = {
-    gossip: 'Start a rumour, and watch below how it spreads. Does everybody hear it?',
-    clocks: 'Send a few notes, and watch your vector clock. Then unplug yourself, and send another.',
+  const LENS_HINTS: { readonly [Name in Lens]: string } = {
+    gossip: 'Add a thing, and watch it spread. Then split the class, and add another.',
+    clocks: 'Add a thing, and compare its vector with another’s. Then unplug yourself, and add one more.',
+    merge: 'Split the class, add a thing, and heal it. Which replicas have kept everything?',
     leader: 'Wait until there’s a leader, and pull its plug. Who takes over?',
-    board: 'Last write wins is only as right as the clocks are.',
   };
 
   const nextLabel = $derived.by(() => {
@@ -39,6 +38,7 @@
   /** What the bar says now, and the label of its button. Without a button, the learner can only skip the item. */
   const guide = $derived.by((): { readonly text: string; readonly buttonLabel?: string } => {
     if (problem !== null) return { text: problem, buttonLabel: 'Try again' };
+    if (live) return { text: LENS_HINTS[live.activity.lens], buttonLabel: nextLabel };
     if (controls?.confirmation) return { text: `${controls.confirmation.prompt}.` };
     if (activity?.briefingSlide && nextMove) return { text: '', buttonLabel: nextMove.label };
     // `nextMove` is what a teacher's ‘Next’ button would do now.
@@ -66,7 +66,7 @@
       // The item has nothing more to play: ‘Next’ would go to the next one.
       case 'step':
         if ('puzzle' in item && !learner.isItemDone) return { text: 'You are the network. Can you reach the goal?' };
-        return { text: 'watch' in item ? FREE_PLAY_HINTS[item.watch] : '', buttonLabel: nextLabel };
+        return { text: '', buttonLabel: nextLabel };
       // The class is still joining, the round is about to start, or a result is being worked out.
       default:
         return {

@@ -2,14 +2,14 @@
   import { onDestroy, untrack } from 'svelte';
   import { CATALOGUE } from '#src/course/catalogue.ts';
   import { type Plan, titleOf } from '#src/lesson/plan/plan.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import { setLearningAlone } from '../student/learning-alone.ts';
   import { liveAnimationTime } from '../../session/observer/class-view.svelte.ts';
   import type { NewRoom } from '../../session/connection/lobby.ts';
   import Stage from '../../views/stage/Stage.svelte';
   import { StageState } from '../../views/stage/stage-state.svelte.ts';
-  import { needsElection, nextElectionOrder } from '../teacher/service-views/leader/next-election.ts';
   import MoveButton from '../teacher/presenting/MoveButton.svelte';
-  import { SERVICE_VIEWS } from '../teacher/service-views/view-loaders.ts';
+  import LensChoice from '../teacher/live/LensChoice.svelte';
   import Student from '../student/Student.svelte';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
@@ -35,13 +35,8 @@
   onDestroy(() => learner.stop());
 
   /** The open lab or question. */
-  const { activity, controls } = $derived(teacher.snapshot);
+  const { activity, live, controls } = $derived(teacher.snapshot);
   const { classSnapshot } = $derived(teacher);
-  /**
-   * In a 'watch' item, the learner plays freely with a service: gossip, clocks or a leader. Its view goes below the
-   * student's page. The shared board needs none, because that page already shows it.
-   */
-  const service = $derived('watch' in learner.item && learner.item.watch !== 'board' ? learner.item.watch : null);
   const pageState = new StageState();
   const animationTime = liveAnimationTime;
 
@@ -50,21 +45,7 @@
   // Selects the learner's own node, so that the drawing of the mesh puts a ring around it.
   $effect(() => void (ownId && untrack(() => pageState.selection.selectNode(ownId))));
 
-  // In a real class, the teacher's controls start the first election. There are none here, so this page does it.
-  // The room's options, which the teacher sets with 'choose', name the latest election.
-  const options = $derived(teacher.snapshot.roomState.choices);
-  const mustElect = $derived(
-    teacher.snapshot.service === 'leader' &&
-      needsElection(classSnapshot.classMoment, classSnapshot.traceIndex, options.election),
-  );
-  $effect(() => {
-    if (mustElect) untrack(elect);
-  });
-
-  function elect(): void {
-    const election = nextElectionOrder(classSnapshot.classMoment.nodes, /* mostUpToDate */ null, options.election);
-    if (election) void teacher.change({ do: 'choose', choices: { election } });
-  }
+  const nameOf = (id: NodeId) => teacher.snapshot.nodes.find((node) => node.id === id)?.name;
 
   /** Changes with each item, round and result. The page then scrolls back to the top. */
   const scrollResetKey = $derived(`${learner.itemIndex} ${activity?.round} ${activity?.phase === 'result'}`);
@@ -87,22 +68,21 @@
   </header>
 {/snippet}
 
-{#snippet serviceView()}
-  {#if service}
-    <LazyComponent
-      what="this view"
-      from={SERVICE_VIEWS[service]}
-      props={{ classSnapshot, animationTime, pageState, activity: null, teacher: null }}
-    />
-  {/if}
-{/snippet}
-
 {#snippet below()}
-  {#if activity?.liveSlide}
+  {#if live}
+    <div class="projector">
+      <LensChoice lens={live.activity.lens} onpress={(move) => learner.press(move)} />
+      <LazyComponent
+        what="the live class"
+        from={() => import('../teacher/live/LiveClass.svelte')}
+        props={{ view: live, snapshot: teacher.snapshot, actions: teacher, nameOf, areToolsFadedOut: false }}
+      />
+    </div>
+  {:else if activity?.liveSlide}
     <section class="variants" aria-label="Your class from above">
       <Slide slide={activity.liveSlide} cast={activity.cast} place="column" />
     </section>
-  {:else if activity?.phase === 'play' || (service && !activity)}
+  {:else if activity?.phase === 'play'}
     <div class="above">
       <Boundary what="the class">
         <Stage
@@ -111,7 +91,6 @@
           {animationTime}
           {activity}
           {pageState}
-          cover={service && serviceView}
           hasDiagram={false}
         />
       </Boundary>
@@ -188,6 +167,35 @@
 
   .above :global(.stage) {
     padding: 0 !important;
+  }
+
+  .projector {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    min-width: 0;
+    border-top: 1px solid var(--border-subtle);
+  }
+
+  /* Where there's room, the learner sees their phone and the projector at once. */
+  @media (min-width: 900px) {
+    .student :global(.lab:has(.projector)) {
+      display: grid;
+      grid-template: max-content / 24rem minmax(0, 1fr);
+      container-type: size;
+    }
+
+    .student :global(.lab:has(.projector) > *) {
+      margin: 0;
+    }
+
+    .projector {
+      --sentence-size: 1.6rem;
+      --slide-margin: var(--gap-4);
+      position: sticky;
+      top: 0;
+      height: 100cqh;
+      border-top: 0;
+    }
   }
 
   .variants {

@@ -1,3 +1,4 @@
+import { untrack } from 'svelte';
 import type { Press } from '#src/lesson/lead/press.ts';
 import type { Plan, Item } from '#src/lesson/plan/plan.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
@@ -80,6 +81,14 @@ export class LearnerSession {
       if (isOver && nextMoveKind === 'step' && !this.isItemDone) markDone(achievementOf(this.item));
     });
 
+    // Nothing is concurrent unless others add things, too.
+    const isLive = $derived(this.teacher.snapshot.live !== null);
+    $effect(() => {
+      if (!isLive) return;
+      untrack(() => void this.teacher.setSimulated({ alive: true }));
+      return () => void this.teacher.setSimulated({ alive: false });
+    });
+
     $effect(() => history.replaceState(null, '', addressOf({ plan: this.plan, itemIndex: this.itemIndex })));
   }
 
@@ -89,19 +98,21 @@ export class LearnerSession {
   }
 
   async next(): Promise<void> {
-    const isExample = 'example' in this.item;
     const { nextMove } = this;
+    // The live class and examples of merging have no end, so they count as done when the learner moves on.
+    const isEndless = 'example' in this.item || this.teacher.snapshot.live !== null;
     if (nextMove === null) return;
-    if (nextMove.kind !== 'step' && !isExample) return this.press('next');
-    // Free play ('watch') and examples of merging have no end, so they count as done when the learner moves on.
-    if ('watch' in this.item || isExample) markDone(achievementOf(this.item));
+    if (nextMove.kind !== 'step' && !isEndless) return this.press('next');
+    if ('watch' in this.item || isEndless) markDone(achievementOf(this.item));
     await this.skip();
   }
 
   /** Goes to the next item or, after the last one, to the plan's table of contents. */
   async skip(): Promise<void> {
-    if (this.itemIndex + 1 < this.plan.steps.length) await this.press({ do: 'enter item', index: this.itemIndex + 1 });
-    else location.hash = addressOf({ plan: this.plan, itemIndex: null });
+    const move = { do: 'enter item', index: this.itemIndex + 1 } as const;
+    if (move.index >= this.plan.steps.length) location.hash = addressOf({ plan: this.plan, itemIndex: null });
+    // Ending the live class costs nobody else anything here, so it takes no second press.
+    else await (this.teacher.snapshot.live ? this.#showProblemOf(this.teacher.perform(move)) : this.press(move));
   }
 
   press(move: Press['move']): Promise<void> {

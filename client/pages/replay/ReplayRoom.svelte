@@ -58,7 +58,7 @@
     queues: null,
   });
   /** A service's view is drawn from its protocol's annotations: the events that the protocol has recorded itself. */
-  const PROTOCOL_BY_SERVICE = { gossip: 'epidemic', clocks: 'notes', leader: 'election', board: 'board' };
+  const PROTOCOL_BY_SERVICE = { leader: 'election', board: 'board' };
   /** The picture of the mesh, and each service for which the recording has annotations, its own or its labs'. */
   const viewOptions = $derived([
     { value: 'picture', name: 'Picture' } as const,

@@ -26,7 +26,7 @@
   /**
    * The layout of a student's page inside a room. It has three parts: the student's own node ('me'), its links ('mesh')
    * and broadcasts ('say'). A fourth part, 'lab', shows whatever the class does together: an activity (a lab or a
-   * question), an exercise (such as a puzzle), or a service (such as gossip).
+   * question), an exercise (such as a puzzle), or free play (such as on the board).
    */
   interface Props {
     snapshot: StudentSnapshot;
@@ -139,7 +139,7 @@
         </section>
       {/if}
       <section aria-labelledby="clocks">
-        <h2 id="clocks">My clocks</h2>
+        <h2 id="clocks">My wall clock</h2>
         {#if !showsLab}<Boundary what="the clocks">
             <Clocks clocks={snapshot.clocks} />
             {#if snapshot.otherClocks.length > 0}<OtherClocks clocks={snapshot.otherClocks} />{/if}
@@ -272,6 +272,7 @@
 
   /* Hidden parts keep their layout, so that a tap shows them quickly, even on an old phone. */
   [data-part='lab'] > .part:not(.lab) {
+    grid-area: 1 / 1;
     visibility: hidden;
     content-visibility: hidden;
     /* Before iOS 18, the hidden parts would otherwise take height from the lab. */

@@ -10,10 +10,13 @@ export function fetchPageAhead(studentNode: StudentNode): void {
 
 /** The views that every student's page fetches ahead, even without a plan, are in `vite.config.ts`. */
 function viewDownloadsFor(needs: PlanNeeds): Download[] {
-  const { labs, services, usesBoard, hasBoardLab } = needs;
+  const { labs, usesBoard, hasBoardLab } = needs;
   return [
-    ...onlyIf(usesBoard, () => import('./board/OwnBoard.svelte')),
-    ...onlyIf(services.length > 0, () => import('./service-views/OwnServiceView.svelte')),
+    ...onlyIf(
+      usesBoard,
+      () => import('./board/OwnBoard.svelte'),
+      () => import('./service-views/OwnServiceView.svelte'),
+    ),
     ...onlyIf(labs.length > 0, () => import('./lab/AfterRound.svelte')),
     ...exerciseViewDownloads(needs),
     ...onlyIf(

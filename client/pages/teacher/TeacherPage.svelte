@@ -20,8 +20,7 @@
   import { setHidden } from '../../views/hidden-words.ts';
   import WordsMenu from './hiding/WordsMenu.svelte';
   import ClassPanel from './room/ClassPanel.svelte';
-  import EmptyRoom from './room/EmptyRoom.svelte';
-  import LabList from './lab/LabList.svelte';
+  import StartPage from './room/StartPage.svelte';
   import LabPanel from './lab/LabPanel.svelte';
   import { loadLabView } from './lab/lab-view.ts';
   import LinkMatrix from './network/LinkMatrix.svelte';
@@ -42,12 +41,12 @@
   import ToolBar from './network/ToolBar.svelte';
   import { SERVICE_VIEWS } from './service-views/view-loaders.ts';
   import ClassPlayTools from './lab/ClassPlayTools.svelte';
-  import { loadLiveClass } from './view-downloads.ts';
+  import { loadLiveClass, loadPlanPanel } from './view-downloads.ts';
 
   /**
-   * The teacher's page, which is usually on the projector. Its large area, the stage, has the mesh, another view, or a
-   * slide that covers them (`cover`). The activity is the open lab or question. Elements with the class `tool` are only
-   * for the teacher, and fade out while a lab or a lesson plan is being presented.
+   * The teacher's page, which is usually on the projector. Its large area, the stage, has the start page, the live
+   * class, a slide (`cover`), or the mesh and other views behind them. The activity is the open lab or question.
+   * Elements with the class `tool` are only for the teacher, and fade out while a lab or a lesson plan is being presented.
    */
   interface Props {
     snapshot: TeacherSnapshot;
@@ -73,7 +72,6 @@
   /** The puzzle or the example of merging edits that is open. Another view hides it on this page. */
   const exercise = $derived(pageState.view ? null : snapshot.exercise);
   const loadExercise = () => import('../../views/Exercise.svelte');
-  const loadPlanPanel = () => import('./plan/PlanPanel.svelte');
   const offline = $derived(snapshot.server !== 'connected');
   const hasWrongKey = $derived(snapshot.phase.status === 'refused' && snapshot.phase.code === 'wrong-key');
   /** Whether a link is down without having been cut. `fromA` is its state as one of its ends reports it. */
@@ -81,11 +79,13 @@
     classSnapshot.classMoment.links.some(({ fromA }) => fromA !== 'open' && fromA !== 'cut'),
   );
   const { cover, presenter } = pageState;
-  const { isPresenting, areToolsFadedOut } = $derived(pageState);
+  const { isPresenting, areToolsFadedOut, showsStart } = $derived(pageState);
+  /** Without a lab, the class takes that panel's place. */
+  const panel = $derived(pageState.panel === 'lab' && !activity ? 'class' : pageState.panel);
   const isLookingBack = $derived(snapshot.roomState.lesson.back > 0);
   const hasNodes = $derived(snapshot.nodes.length > 0);
   const service = $derived(pageState.shownService);
-  // Preloads the services' views (gossip, clocks, leader, board), because they must work if the server goes away.
+  // Preloads the services' views (leader and board), because they must work if the server goes away.
   $effect(() => {
     if (hasNodes) for (const load of Object.values(SERVICE_VIEWS)) load().catch(() => {});
   });
@@ -160,6 +160,19 @@
     'unknown',
   ] as const;
 
+  const isAsideAskedFor = $derived(pageState.panel !== 'lab' || pageState.selection.current.kind !== 'nothing');
+  const hasAside = $derived(!showsStart && (activity || isAsideAskedFor || !(service ?? exercise ?? live)));
+
+  /** Null leaves the stage to the picture of the mesh. */
+  function coverOfStage() {
+    if (showsStart) return start;
+    if (live) return liveView;
+    if (cover.isShown) return slide;
+    if (exercise) return exerciseView;
+    if (!hasNodes) return howToJoin;
+    return service ? serviceView : null;
+  }
+
   const asleepCount = $derived(snapshot.nodes.filter(({ state }) => state === 'asleep').length);
 </script>
 
@@ -175,9 +188,15 @@
   <a href={site.student(snapshot.code)}>Join this room as a node</a>
 {/snippet}
 
-{#snippet emptyRoom()}<Boundary what="how to join">
-    <EmptyRoom {snapshot} {actions} {pageState} />
-  </Boundary>{/snippet}
+{#snippet start()}
+  <Boundary what="the start page"><StartPage {snapshot} {classSnapshot} {actions} {pageState} /></Boundary>
+{/snippet}
+
+{#snippet howToJoin()}
+  <Boundary what="how to join"
+    ><section class="slide flex-row"><HowToJoin {snapshot} {actions} {pageState} /></section></Boundary
+  >
+{/snippet}
 
 {#snippet slide()}
   {#if activity}
@@ -192,7 +211,7 @@
       />
     </Boundary>
   {:else}
-    <Boundary what="the plan"><PlanSlide {snapshot} {actions} {pageState} /></Boundary>
+    <Boundary what="the plan"><PlanSlide {snapshot} {classSnapshot} {actions} {pageState} /></Boundary>
   {/if}
 {/snippet}
 
@@ -266,12 +285,16 @@
           : (snapshot.room?.name ?? '')}
         onhelp={() => (pageState.helpOpen = true)}
       >
-        {#if site.hasServer && !presenter.isSecondWindow}
+        {#if pageState.isIdle && !showsStart}<Button onclick={() => pageState.showStart()}>Back to the start</Button
+          >{/if}
+        {#if site.hasServer && !presenter.isSecondWindow && !pageState.isIdle}
           <span class="host muted truncate" title={pageState.joinUrl}>{new URL(pageState.joinUrl).host}</span>
         {/if}
-        <Button title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>
-          {site.hasServer ? 'Show QR' : 'Join in a second tab'}
-        </Button>
+        {#if !showsStart}
+          <Button title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>
+            {site.hasServer ? 'Show QR' : 'Join in a second tab'}
+          </Button>
+        {/if}
         {#if site.hasServer && presenter.isSecondWindow}<PhoneRemote
             {snapshot}
             {actions}
@@ -281,7 +304,7 @@
             >{snapshot.nodes.length - asleepCount} here, {asleepCount} asleep</span
           >{/if}
         {#snippet navigation()}
-          {#if snapshot.nodes.length > 0 && !live}
+          {#if hasNodes && !live && !showsStart}
             <Choice
               label="What the stage shows"
               options={VIEW_OPTIONS}
@@ -311,20 +334,10 @@
           {toolbar}
           hasDiagram={!isPresenting || activity === null || cover.isHidden}
           view={pageState.view === null ? null : view}
-          cover={live
-            ? liveView
-            : cover.isShown
-              ? slide
-              : exercise
-                ? exerciseView
-                : !hasNodes
-                  ? emptyRoom
-                  : service
-                    ? serviceView
-                    : null}
+          cover={coverOfStage()}
         />
       </Boundary>
-      {#if (!service && !exercise && !live) || activity || pageState.panel !== 'lab' || pageState.selection.current.kind !== 'nothing'}
+      {#if hasAside}
         <aside class="tool">
           {#if pageState.selection.current.kind !== 'nothing'}
             <Boundary what="the selection">
@@ -334,14 +347,14 @@
             <Choice
               label="Beside the stage"
               options={[
-                { value: 'lab', name: activity ? 'Lab' : 'Labs' },
+                ...(activity ? [{ value: 'lab', name: 'Lab' } as const] : []),
                 { value: 'plan', name: plan ? 'Plan' : 'Plans' },
                 { value: 'class', name: `Class (${snapshot.nodes.length})`, title: 'Class (C)' },
               ]}
-              chosen={pageState.panel}
-              onchoose={(panel) => (pageState.panel = panel)}
+              chosen={panel}
+              onchoose={(chosen) => (pageState.panel = chosen)}
             />
-            {#if pageState.panel === 'class'}
+            {#if panel === 'class'}
               <Boundary what="the list of students">
                 <ClassPanel {snapshot} {actions} {pageState} {offline} {nameOf} now={classSnapshot.classMoment.at} />
               </Boundary>
@@ -354,7 +367,7 @@
                   <p><SecondWindowButton url={secondWindowUrl} look="normal" /></p>
                 </section>
               {/if}
-            {:else if pageState.panel === 'plan'}
+            {:else if panel === 'plan'}
               <LazyComponent
                 what="the plans"
                 from={loadPlanPanel}
@@ -384,10 +397,6 @@
                   {/if}
                   {#if activity.phase === 'result'}<SaveLesson {snapshot} {classSnapshot} look="plain" />{/if}
                 </LabPanel>
-              </Boundary>
-            {:else}
-              <Boundary what="the labs">
-                <LabList {snapshot} {classSnapshot} {actions} {offline} onplan={() => (pageState.panel = 'plan')} />
               </Boundary>
             {/if}
           {/if}

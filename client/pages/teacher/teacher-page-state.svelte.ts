@@ -1,6 +1,6 @@
 // The UI state of the teacher's page: the view on the stage (the page's large area), the open panel and dialogs, and
-// the keyboard shortcuts. A service is something that a class plays with outside a lab: gossip, clocks, leader or
-// board. Looking at one only changes this page.
+// the keyboard shortcuts. A service is something that a class plays with outside a lab: leader or board.
+// Looking at one only changes this page.
 
 import { LABS } from '#src/course/contents.ts';
 import { SERVICE_TITLES, SERVICES, type Service } from '#src/room/protocol-options.ts';
@@ -9,7 +9,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { moveOfKind, type Press } from '#src/lesson/lead/press.ts';
 import { currentItemOf } from '#src/lesson/plan/plan.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
-import { untrack } from 'svelte';
+import { tick, untrack } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
 import { Announcer } from '../../ui/announcer.svelte.ts';
 import { clickerKey } from '../../ui/dom/clicker.ts';
@@ -19,7 +19,7 @@ import { Presenter } from './presenting/presenter.svelte.ts';
 import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
 
 const LENS_KEYS = { gossip: 'g', clocks: 'k', merge: 'm', leader: 'e' };
-const SERVICE_KEYS = { gossip: 'g', clocks: 'k', leader: 'e', board: 'm' };
+const SERVICE_KEYS = { leader: 'e', board: 'm' };
 
 /** What the stage can show in place of the picture of the mesh, each with its keyboard shortcut. */
 export const VIEWS = [
@@ -51,6 +51,14 @@ export class TeacherPageState extends StageState {
   readonly shownService = $derived.by(() =>
     this.cover.isShown || this.#snapshot().nodes.length === 0 ? null : this.chosenService,
   );
+  /** The teacher has left the start page for the class's network. */
+  #hasLeftStart = $state(false);
+  /** No activity is open. */
+  readonly isIdle = $derived.by(() => {
+    const { activity, live, exercise, service } = this.#snapshot();
+    return (activity ?? live ?? exercise ?? service) === null;
+  });
+  readonly showsStart = $derived(this.isIdle && !this.#hasLeftStart && !this.cover.isShown);
   qrOpen = $state(false);
   helpOpen = $state(false);
   readonly presenter = new Presenter();
@@ -137,6 +145,8 @@ export class TeacherPageState extends StageState {
       if (itemIndex === -1) this.panel = 'plan';
       else if (itemIndex !== undefined) untrack(() => this.#clearStage(followedService));
     });
+    // Whatever the class does, the page comes back to its start afterwards.
+    $effect(() => void (this.isIdle || (this.#hasLeftStart = false)));
     // The live class has tools of its own.
     const isLive = $derived(this.#snapshot().live !== null);
     $effect(() => void (isLive && untrack(() => this.#clearStage(null))));
@@ -209,17 +219,28 @@ export class TeacherPageState extends StageState {
 
   /** Shows a view, or the mesh if that view is already shown. */
   toggleView(view: string | null): void {
-    this.showView(view === this.view && !this.cover.isShown ? null : view);
+    this.showView(view === this.view && !this.cover.isShown && !this.showsStart ? null : view);
   }
 
   showView(view: string | null): void {
     this.#viewAfterSplit = null;
     this.view = view;
+    this.#uncover();
+  }
+
+  showStart(): void {
+    this.#clearStage(null);
+    this.cover.setShown(false);
+    this.#hasLeftStart = false;
+  }
+
+  #uncover(): void {
+    this.#hasLeftStart = this.isIdle;
     this.cover.setShown(false);
   }
 
   pickTool(tool: Tool): void {
-    this.cover.setShown(false);
+    this.#uncover();
     // Tools need the picture of the mesh, so a view without one is closed. All services but the board have one.
     if (this.view !== null && (this.chosenService === null || this.chosenService === 'board')) {
       this.#viewAfterSplit = this.view === 'board' ? 'board' : null;
@@ -247,12 +268,14 @@ export class TeacherPageState extends StageState {
     const view = VIEWS.find((each) => each.key === key);
     if (tool !== undefined) this.pickTool(isConnected ? tool : 'select');
     else if (view) this.toggleView(view.name);
+    else if (key === 'c' && this.showsStart) this.showView(null);
     else if (key === 'c') this.panel = this.panel === 'class' ? 'lab' : 'class';
     else if (key === 'd' && this.#canToggleLinks) this.showsLinks = !this.showsLinks;
     else if (key === 'h') void this.networkTools.heal();
     else if (key === 'r') {
+      if (this.showsStart) this.showView(null);
       this.presenter.revealTools(null);
-      document.querySelector<HTMLElement>('[data-presets]')?.click();
+      void tick().then(() => document.querySelector<HTMLElement>('[data-presets]')?.click());
     } else if (key === 'p') this.presenter.areToolsPinned = !this.presenter.areToolsPinned;
     else if (key === 'q') this.qrOpen = true;
     else if (key === '?') this.helpOpen = true;

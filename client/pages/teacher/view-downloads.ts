@@ -4,24 +4,25 @@ import { exerciseViewDownloads } from '../../views/exercise-downloads.ts';
 import { loadLabView } from './lab/lab-view.ts';
 import { SERVICE_VIEWS } from './service-views/view-loaders.ts';
 
+export const loadPlanPanel = () => import('./plan/PlanPanel.svelte');
 export const loadLiveClass = () => import('./live/LiveClass.svelte');
 
 /** The parts of the teacher's page that it doesn't load at first. */
 export const VIEW_DOWNLOADS: ViewDownloads = { forPlan: viewDownloadsFor, forLiveClass: [loadLiveClass] };
 
 function viewDownloadsFor(needs: PlanNeeds): Download[] {
-  const { labs, services, usesBoard } = needs;
+  const { labs, usesBoard } = needs;
   const labsWithView = LABS.filter(({ name, view }) => view && labs.includes(name));
   return [
-    ...services.map((service) => SERVICE_VIEWS[service]),
     ...labsWithView.map((lab) => () => loadLabView(lab.name)),
     ...onlyIf(
       usesBoard,
+      SERVICE_VIEWS.board,
       () => import('../../views/board/TeamBoard.svelte'),
       () => import('./saved-lesson/SavedBoard.svelte'),
     ),
     ...exerciseViewDownloads(needs),
-    () => import('./plan/PlanPanel.svelte'),
+    loadPlanPanel,
     // This comes last, because new simulated students also need the server to join.
     async () => (await import('../../session/simulated/worker-host.ts')).prefetchWorker(),
   ];

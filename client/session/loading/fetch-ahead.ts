@@ -11,7 +11,7 @@ export type Download = () => Promise<unknown>;
 
 /** What a plan names, and what its labs use besides. */
 export interface PlanNeeds extends Upcoming {
-  /** For a lab, or for free play. */
+  /** For a team lab, or for a class lab. */
   readonly usesBoard: boolean;
   readonly hasBoardLab: boolean;
   readonly usesElections: boolean;
@@ -72,7 +72,7 @@ export class FetchAhead {
       const lab = await retried(() => fetchLab(name));
       if (lab !== null) labs.push(lab);
     }
-    const hasPlan = upcoming.hasExamples || [...upcoming.labs, ...upcoming.services, ...upcoming.puzzles].length > 0;
+    const hasPlan = upcoming.hasExamples || [...upcoming.labs, ...upcoming.puzzles].length > 0;
     const forPlan = hasPlan ? this.#options.downloadsFor(needsOf(upcoming, labs)) : [];
     for (const download of [...forPlan, ...this.#options.liveDownloads()]) await retried(download);
   }
@@ -82,9 +82,9 @@ function needsOf(upcoming: Upcoming, labs: readonly AnyLab[]): PlanNeeds {
   const hasBoardLab = labs.some(({ uses }) => uses?.board);
   return {
     ...upcoming,
-    usesBoard: hasBoardLab || labs.some(({ classPlay }) => classPlay) || upcoming.services.includes('board'),
+    usesBoard: hasBoardLab || labs.some(({ classPlay }) => classPlay),
     hasBoardLab,
-    usesElections: upcoming.services.includes('leader') || labs.some(({ uses }) => uses?.tree),
+    usesElections: labs.some(({ uses }) => uses?.tree),
     usesSimulator: labs.some(({ uses }) => uses?.simulator),
     engines: [...new Set(labs.flatMap(({ uses }) => uses?.board?.extraMergeEngines ?? []))],
   };

@@ -7,19 +7,18 @@ import { shuffled } from '#src/node/runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 import { DEFAULT_KEYS } from '../student/board/default-board-fields.ts';
-import { NOTES, RUMOURS } from '../student/things-to-say.ts';
 import { SENTENCES, SILLY_SENTENCES, SILLY_THINGS, SNACKS, THINGS } from './words.ts';
 import { firstOffered, type Offers } from '#src/lesson/lab-kit/class-play.ts';
 
 /**
  * What simulated students do without being asked: answer questions, write on the board (a document that the class
- * shares), start rumours that spread by gossip, and so on. They only see what a student's page shows, and only do what
+ * shares), add things in the live class, and so on. They only see what a student's page shows, and only do what
  * it allows. A student's seat is their index in the simulated class, from 0. A lecture is a class of about 100.
  */
 
 /** What a student's page shows. */
 export interface StudentScreen {
-  /** The demonstration that the page shows, such as gossip. Null if there is none, or a lab or an exercise hides it. */
+  /** The demonstration that the page shows, such as the board. Null if there is none, or a lab or an exercise hides it. */
   readonly watching: Service | null;
   /** Null unless the live class is on. `offers` are the things to add, and the neighbours are those with an open link. */
   readonly live: { readonly offers: readonly string[]; readonly neighbourIds: readonly NodeId[] } | null;
@@ -38,8 +37,6 @@ export interface StudentScreen {
   readonly classStep: { readonly stepKey: string; readonly hasWall: boolean; offers(): Offers } | null;
   /** Whether a link of this node is cut, or loses every message. */
   readonly isSplit: boolean;
-  /** Identifies the current rumour. Null if this node knows none. */
-  readonly rumourKey: string | null;
   readonly leader: NodeId | null;
   /** Whether students may pull each other's plugs, which takes a node off the network for a while. */
   readonly mayPullPlugs: boolean;
@@ -61,8 +58,6 @@ export interface PhoneUser {
   text(): string;
   answer(text: string): void;
   edit(action: BoardAction): void;
-  startRumour(text: string): void;
-  sendNote(text: string, to: NodeId): void;
   addThing(name: string): void;
   setCut(id: NodeId, isCut: boolean): void;
   pullPlug(id: NodeId): void;
@@ -87,11 +82,6 @@ export const PAUSES_MS = {
   /** A phone sends what was typed about this often. */
   betweenWords: [800, 1_800],
   beforeErasing: [25_000, 35_000],
-  /** Only used if the room has no real student, who should be the one to start the first rumour. */
-  beforeFirstRumour: [2_000, 4_000],
-  /** Long enough for a rumour to reach everybody, and for a real student to start the next. */
-  betweenRumours: [25_000, 35_000],
-  betweenNotes: [2_000, 5_000],
   /** For the whole class. Most things have crossed it before the next one comes. */
   betweenThings: [2_500, 5_000],
   betweenCuts: [30_000, 50_000],
@@ -130,9 +120,6 @@ const RIGHT_ANSWER_PROBABILITY = 0.45;
 /** How likely a writer is to also add a snack to the board's list and, independently, to increment its counter. */
 const EXTRA_EDIT_PROBABILITY = 0.2;
 
-/** Only this many students send each other notes (short messages), so that many are causally related, and some not. */
-const MAX_NOTE_WRITERS = 5;
-
 /** Starts the routines of one student. Returns a function that stops them. */
 export function startStudentRoutines(
   student: PhoneUser,
@@ -164,7 +151,7 @@ export function startStudentRoutines(
 
 /** Starts the routines in which one student at a time acts for the whole class. Returns a function that stops them. */
 export function startTakingTurns(students: () => readonly PhoneUser[], random: Random, timers: Timers): Cancel {
-  const cancels = [gossiping, passingNotes, pullingPlugs, addingThings, cuttingLinks].map((routine, nth) =>
+  const cancels = [pullingPlugs, addingThings, cuttingLinks].map((routine, nth) =>
     runRoutine(routine(students, random.fork(`class ${nth}`)), timers),
   );
   return () => cancels.forEach((cancel) => cancel());
@@ -316,35 +303,6 @@ function* reloading(student: PhoneUser, random: Random): Routine {
     yield randomPauseMs(PAUSES_MS.betweenReloads, random);
     // A reload would undo the teacher's crash or pause.
     if (student.screen() !== null) student.reload();
-  }
-}
-
-/**
- * Proposes a rumour, which waits until the teacher picks it. It only does so when none has started for a long time, so
- * that real students' rumours come first.
- */
-function* gossiping(students: () => readonly PhoneUser[], random: Random): Routine {
-  for (let rumourCount = 0; ;) {
-    const { student, screen } = yield* until(() =>
-      pickStudent(students(), ({ watching }) => watching === 'gossip', random),
-    );
-    const hasNoRealStudents = screen.otherNodeIds.every((id) => students().some((each) => each.id === id));
-    const isFirst = hasNoRealStudents && screen.rumourKey === null;
-    yield randomPauseMs(isFirst ? PAUSES_MS.beforeFirstRumour : PAUSES_MS.betweenRumours, random);
-    const screenNow = student.screen();
-    if (screenNow?.watching === 'gossip' && screenNow.rumourKey === screen.rumourKey)
-      student.startRumour(RUMOURS[rumourCount++ % RUMOURS.length]!);
-  }
-}
-
-/** While the class watches vector clocks, sends notes between students, so that the clocks have events to count. */
-function* passingNotes(students: () => readonly PhoneUser[], random: Random): Routine {
-  for (let noteCount = 0; ;) {
-    yield randomPauseMs(PAUSES_MS.betweenNotes, random);
-    const writers = students().filter((student) => takesPart(student) && student.screen()?.watching === 'clocks');
-    const [from, to] = shuffled(writers.slice(0, MAX_NOTE_WRITERS), random.next);
-    const receiver = to?.id ?? from?.screen()?.otherNodeIds[0];
-    if (from && receiver) from.sendNote(NOTES[noteCount++ % NOTES.length]!, receiver);
   }
 }
 

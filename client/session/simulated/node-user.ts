@@ -21,7 +21,7 @@ export abstract class NodeUser {
   screen(): StudentScreen | null {
     // `choices` are the options that the teacher has set, `activity` is the open lab or question, and `board` is the
     // document that the class shares.
-    const { roomConnection, teacherOrders, lifecycle, choices, activity, board, rumour, loadedConsensus } = this.node;
+    const { roomConnection, teacherOrders, lifecycle, choices, activity, board, loadedConsensus } = this.node;
     if (roomConnection.phase.status !== 'inside' || lifecycle.state !== 'up') return null;
     const { live } = this.node;
     const { roomState, mesh } = roomConnection;
@@ -47,7 +47,6 @@ export abstract class NodeUser {
                 }),
             }
           : null,
-      rumourKey: rumour && `${rumour.rumour.number} ${rumour.rumour.origin}`,
       // To pull a node's plug is to take it off the network for a while.
       mayPullPlugs: mayPull(roomState),
       isAnyPlugOut: roomState.pulls.length > 0,
@@ -88,15 +87,6 @@ export abstract class NodeUser {
       // The board may be full. A real student would just go on.
       if (!(error instanceof EditRefused)) throw error;
     }
-  }
-
-  startRumour(text: string): void {
-    // The rumour waits in the teacher's queue until it's picked.
-    this.node.startRumour(text, 'when picked');
-  }
-
-  sendNote(text: string, to: NodeId): void {
-    this.node.sendNote(text, to);
   }
 
   addThing(name: string): void {

@@ -50,11 +50,10 @@ export function fetchNodeAhead(studentNode: StudentNode, views = NO_VIEW_DOWNLOA
   ahead.update();
 }
 
-function protocolDownloadsFor({ services, usesBoard, usesElections }: PlanNeeds): Download[] {
+function protocolDownloadsFor({ usesBoard, usesElections }: PlanNeeds): Download[] {
   return [
     () => import('./tab-activity.ts'),
     ...onlyIf(usesBoard, () => import('./board/tab-board.ts')),
-    ...onlyIf(services.includes('gossip'), () => import('#src/protocols/epidemic/epidemic.ts')),
     ...onlyIf(
       usesElections,
       () => import('#src/protocols/consensus.ts'),

@@ -1,7 +1,6 @@
 import type { NodeOptions } from '#src/room/protocol-options.ts';
 import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
 import type { addConsensus } from '#src/protocols/consensus.ts';
-import type { Epidemic, epidemic } from '#src/protocols/epidemic/epidemic.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { ReconfigurableRaft } from '#src/protocols/raft/reconfigurable-raft.ts';
 import type { CodeProblem } from '../../sandbox/requests.ts';
@@ -19,19 +18,17 @@ interface ProtocolTab extends ActivityTab, Pick<BoardTab, 'choices' | 'activity'
 
 /**
  * The protocols that a tab only downloads when they're needed, to keep its first download small: the document that the
- * class shares (`board`), Raft and its store (`elections`), the spreading of rumours (`epidemic`), the open lab or
- * question (`activity`), and the live class (`live`). `choices` are the options that the teacher has set for the room.
+ * class shares (`board`), Raft and its store (`elections`), the open lab or question (`activity`), and the live class
+ * (`live`). `choices` are the options that the teacher has set for the room.
  */
 export class OptionalProtocols {
   readonly board: LazyProtocol<TabBoard>;
   readonly elections: LazyProtocol<typeof addConsensus>;
-  readonly epidemic: LazyProtocol<typeof epidemic>;
   readonly activity: LazyProtocol<TabActivity>;
   readonly live: LazyProtocol<TabLive>;
   #tab: ProtocolTab;
   /** The Raft that this incarnation runs. `code` is a student's implementation, or null for the built-in one. */
   #raft: { readonly node: Node; readonly code: string | null; end: () => void } | null = null;
-  #epidemic: { readonly node: Node; readonly protocol: Epidemic } | null = null;
 
   constructor(tab: ProtocolTab) {
     this.#tab = tab;
@@ -61,17 +58,6 @@ export class OptionalProtocols {
         this.#useRaft(tab.choices.raft, elections, node);
       },
     );
-    this.epidemic = new LazyProtocol(
-      tab,
-      async () => (await import('#src/protocols/epidemic/epidemic.ts')).epidemic,
-      (definition, node) =>
-        node.extend(() => {
-          const protocol = node.add(definition);
-          protocol.setOptions(tab.choices);
-          protocol.onChange = () => tab.changed('now');
-          this.#epidemic = { node, protocol };
-        }),
-    );
     this.activity = new LazyProtocol(
       tab,
       async () => {
@@ -96,20 +82,15 @@ export class OptionalProtocols {
     );
   }
 
-  get currentEpidemic(): Epidemic | null {
-    return this.#epidemic?.node === this.#tab.node ? (this.#epidemic?.protocol ?? null) : null;
-  }
-
   /** A new incarnation starts with everything that has been loaded. */
   addTo(node: Node, protocols: NodeProtocols): void {
-    const { board, elections, epidemic, activity, live } = this;
-    for (const protocol of [board, elections, epidemic, activity, live]) protocol.addTo(node, protocols);
+    const { board, elections, activity, live } = this;
+    for (const protocol of [board, elections, activity, live]) protocol.addTo(node, protocols);
   }
 
   /** Loads a protocol that neighbours are using, or that the node's disk has data of. */
   loadMissing(protocol: string): void {
     if (protocol === 'board') this.board.loadInBackground();
-    if (protocol === 'epidemic') this.epidemic.loadInBackground();
     if (protocol === 'election') this.elections.loadInBackground();
   }
 
@@ -119,9 +100,6 @@ export class OptionalProtocols {
    */
   applyOptions(choices: NodeOptions): void {
     const { election, raft, watching, live } = choices;
-    if (watching === 'gossip') this.epidemic.loadInBackground();
-    const epidemic = this.currentEpidemic;
-    if (epidemic) this.#tab.node?.dispatch(() => epidemic.setOptions(choices));
     if (live) this.live.loadInBackground();
     this.live.loaded?.applyOptions();
     if (watching === 'board') {

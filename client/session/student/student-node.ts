@@ -7,19 +7,17 @@ import type { ConsensusProtocols } from '#src/protocols/consensus.ts';
 import type { MemberState } from '#src/protocols/membership/messages.ts';
 import type { MemberView } from '#src/protocols/membership/peer.ts';
 import type { Board } from '#src/protocols/board/board.ts';
-import type { KnownRumour } from '#src/protocols/epidemic/epidemic.ts';
-import { notesProtocolOver, type Note, type NoteClocks, type Notes } from '#src/protocols/notes/notes.ts';
 import { addNodeProtocols, applyOptions, type NodeProtocols } from '#src/protocols/node-protocols.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { Recorder } from '#src/node/trace/recorder.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { NodeState, WatchRequest } from '#src/node/wire/link-messages.ts';
 import { MAX_PAUSE_MS } from '#src/node/wire/signaling-limits.ts';
-import { clockMemoryOf } from '../../platform/storage/clock-memory.ts';
 import { randomHex } from '../../platform/random.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import { byName } from '#src/room/identity/by-name.ts';
 import type { Device } from '../connection/device.ts';
+import { BroadcastClock, type BroadcastVector } from './broadcast-clock.ts';
 import type { TabBoard } from './board/tab-board.ts';
 import type { TabLive } from './live/tab-live.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
@@ -54,8 +52,11 @@ export type BoardCalls = Record<string, (...args: unknown[]) => unknown>;
  */
 export type NodeChange = 'deliveries' | 'all' | 'now';
 
-/** A note is a message that a student has written. It's broadcast by gossip. */
-export interface DeliveredNote extends Note {
+export interface DeliveredBroadcast {
+  readonly id: string;
+  readonly from: NodeId;
+  readonly payload: Json;
+  readonly vector: BroadcastVector;
   /** By the device's real clock, not by the node's own, which the teacher may have skewed. */
   readonly receivedAt: Milliseconds;
 }
@@ -69,7 +70,7 @@ export class StudentNode {
   readonly roomConnection: RoomConnection;
   /** Keeps the node's latest trace events. */
   readonly recorder = new Recorder();
-  deliveries: DeliveredNote[] = [];
+  deliveries: DeliveredBroadcast[] = [];
   readonly lifecycle: NodeLifecycle<NodeProtocols>;
   /** The mesh, with the teacher's faults applied. */
   readonly transport: RuledTransport;
@@ -79,11 +80,9 @@ export class StudentNode {
   /** When a neighbour last told this node that it's suspected, or declared dead, by the device's real clock. */
   readonly accusedAt: { [state in MemberState]?: Milliseconds } = {};
 
-  readonly #room: RoomCode;
   /** The protocols that are only downloaded when they're needed. */
   #optionalProtocols: OptionalProtocols;
-  /** The latest incarnation's protocol for notes. */
-  #notes: Notes | null = null;
+  #broadcastClock: BroadcastClock | null = null;
   #listeners = new Set<(change: NodeChange) => void>();
   #reporter: Reporter;
   #heartbeats: Heartbeats;
@@ -97,7 +96,6 @@ export class StudentNode {
 
   constructor(room: RoomCode, device: Device) {
     this.device = device;
-    this.#room = room;
     this.roomConnection = new RoomConnection({
       room,
       kind: 'node',
@@ -203,9 +201,8 @@ export class StudentNode {
     this.#redrawAndReport();
   }
 
-  /** @param to null for everybody */
-  broadcast(payload: Json, to: NodeId | null = null): { id: string; sentAt: Milliseconds } {
-    const { node } = this.#requireRunning();
+  broadcast(payload: Json): { id: string; sentAt: Milliseconds } {
+    const { node, protocols } = this.#requireRunning();
     if (this.roomConnection.admission === null) throw new Error(NOT_A_NODE_YET);
     const sentAt = trueTime();
     const { self } = this.roomConnection.mesh;
@@ -214,43 +211,7 @@ export class StudentNode {
     );
     if (recentOwnBroadcasts.length >= MAX_BROADCASTS_PER_SECOND)
       throw new Error('These are too many broadcasts at once. Wait a moment.');
-    return { id: node.step(() => this.#notes!.write(payload, to)).id, sentAt };
-  }
-
-  /** The Lamport and vector clocks that count notes. Null until this tab is a node. */
-  get noteClocks(): NoteClocks | null {
-    return this.#notes?.clocks ?? null;
-  }
-
-  get isReadyForRumours(): boolean {
-    return this.#optionalProtocols.currentEpidemic !== null;
-  }
-
-  /** The latest rumour that this node has heard: a short text that spreads by gossip, as a demonstration. */
-  get rumour(): KnownRumour | null {
-    return this.#optionalProtocols.currentEpidemic?.latest ?? null;
-  }
-
-  /** This student's own rumour, while it waits for the teacher to pick it. */
-  get queuedRumour(): string | null {
-    return this.#optionalProtocols.currentEpidemic?.queuedText ?? null;
-  }
-
-  /** Starts a rumour, or queues it until the teacher picks it. Returns null, or a sentence that says why it can't. */
-  startRumour(text: string, when: 'now' | 'when picked' = 'now'): string | null {
-    const epidemic = this.#optionalProtocols.currentEpidemic;
-    if (epidemic === null) return 'This node isn’t ready for rumours yet. Try again in a moment.';
-    return this.node!.step(() => (when === 'now' ? epidemic.startRumour(text) : epidemic.queueRumour(text)));
-  }
-
-  /** Like `broadcast`, but instead of throwing, it returns a sentence that says why it failed. */
-  sendNote(text: string, to: NodeId | null): string | null {
-    try {
-      this.broadcast(text, to);
-      return null;
-    } catch (error) {
-      return (error as Error).message;
-    }
+    return { id: node.step(() => protocols.gossip.broadcast(payload, this.#broadcastClock!.next)).id, sentAt };
   }
 
   /** Runs the lab or question that the teacher has opened. Null until its code has loaded. */
@@ -372,8 +333,6 @@ export class StudentNode {
 
   setOptions(choices: NodeOptions): void {
     this.#optionalProtocols.applyOptions(choices);
-    // A higher edition means that the teacher has cleared the notes.
-    this.#notes?.advanceToEdition(choices.notesEdition);
     this.#dispatch((protocols) => applyOptions(protocols, choices));
   }
 
@@ -420,16 +379,13 @@ export class StudentNode {
     const protocols = addNodeProtocols(node, this.roomConnection.mesh);
     this.#optionalProtocols.addTo(node, protocols);
     applyOptions(protocols, this.choices);
-    const { identityHolder, mesh } = this.roomConnection;
-    this.#notes = node.add(
-      notesProtocolOver(protocols.gossip, clockMemoryOf(identityHolder.storage, this.#room, mesh.self)),
-    );
-    this.#notes.advanceToEdition(this.choices.notesEdition);
-    this.#notes.onNote = ({ id, from, to, payload, vector }) => {
-      this.deliveries.push({ id, from, to, payload, vector, receivedAt: trueTime() });
+    const { identityHolder, code, mesh } = this.roomConnection;
+    const clock = (this.#broadcastClock = new BroadcastClock(identityHolder.storage, code, mesh.self));
+    protocols.gossip.onDeliver(({ id, from, payload, stamp }) => {
+      this.deliveries.push({ id, from, payload, vector: clock.merge(from, stamp), receivedAt: trueTime() });
       if (this.deliveries.length > MAX_DELIVERIES) this.deliveries.shift();
       this.changed('deliveries');
-    };
+    });
     protocols.membership.onVerdict(() => this.#redrawAndReport());
     protocols.membership.onAccused = (state) => {
       this.accusedAt[state] = Date.now();

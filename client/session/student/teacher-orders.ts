@@ -26,10 +26,8 @@ interface OrderedTab {
   /** Keeps the node off the network for as long as anybody has unplugged it, and then puts it back. */
   updatePlug(): void;
   setOptions(choices: NodeOptions): void;
-  /** The next three act as the student would: they edit the shared document, start gossip, and send a message. */
+  /** Edits the shared board, as the student would. */
   editBoard(actions: readonly unknown[]): Promise<string | null>;
-  startRumour(text: string): string | null;
-  sendNote(text: string, to: NodeId): string | null;
 }
 
 /** How long to wait before a crash that follows a send: a tab that dies at once loses what it hasn't sent yet. */
@@ -124,10 +122,6 @@ export class TeacherOrders {
     switch (order.do) {
       case 'edit':
         return this.#tab.editBoard(order.actions);
-      case 'rumour':
-        return this.#tab.startRumour(order.text);
-      case 'note':
-        return this.#tab.sendNote(order.text, order.to);
       case 'jump':
         lifecycle.wallClock.jump(order.byMs);
         this.jumpedMs += order.byMs;
@@ -194,7 +188,7 @@ function refusalOf(order: NodeOrder, state: NodeLifecycle<unknown>['state']): Or
     case 'crashed':
       return order.do === 'jump' || order.do === 'restart' ? null : 'This node has crashed already.';
     case 'paused':
-      return ['edit', 'rumour', 'note'].includes(order.do) ? 'This node is paused.' : null;
+      return order.do === 'edit' ? 'This node is paused.' : null;
     case 'up':
       return null;
   }

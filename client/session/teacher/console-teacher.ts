@@ -63,7 +63,7 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
     const { activity } = observer.roomState.lesson;
     if (serviceOf(activity) === service) return;
     if (service === null) return lesson.perform('close');
-    await lesson.perform(service === 'board' ? { do: 'open free board' } : { do: 'open', item: { watch: service } });
+    await lesson.perform({ do: 'open free play', service });
   }
 
   /** Returns the live class, or null if it isn't on. With settings, it changes those first, and returns a promise. */

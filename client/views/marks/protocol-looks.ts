@@ -8,7 +8,6 @@ export interface ProtocolLook {
 /** By the protocol's id, in the order of the legend. The names say what it sends. Add a line for a new protocol. */
 const LOOKS: ReadonlyMap<string, ProtocolLook> = new Map([
   ['gossip', { name: 'broadcasts', color: 'var(--hue-blue)' }],
-  ['epidemic', { name: 'rumours', color: 'var(--text)' }],
   ['election', { name: 'elections', color: 'var(--hue-amber)' }],
   ['grid-raft', { name: 'the live class’s election', color: 'var(--hue-amber)' }],
   ['board', { name: 'board', color: 'var(--text)' }],

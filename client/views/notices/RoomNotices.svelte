@@ -47,8 +47,8 @@
   </Notice>
 {:else if server === 'gone' && isTeacher}
   <Notice data-testid="server-gone">
-    The server is gone. Nodes, the open lab and your plan go on, but you can’t change the network, and nobody can join
-    or reload until you start it again.
+    The server is gone. Nodes, the open lab and your plan go on. Outside the live class you can’t change the network,
+    and nobody can join or reload until you start it again.
   </Notice>
 {:else if server === 'gone'}
   <Notice data-testid="server-gone">The server is gone. The mesh goes on without it; nobody new can join.</Notice>

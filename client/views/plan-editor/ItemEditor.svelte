@@ -1,10 +1,18 @@
 <script lang="ts">
+  import { CATALOGUE } from '#src/course/catalogue.ts';
   import { LABS } from '#src/course/contents.ts';
   import { PUZZLES } from '#src/course/puzzles.ts';
   import { EXAMPLE_GROUPS, EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
   import { MAX_LENGTHS } from '#src/lesson/plan/check.ts';
-  import { type Item, CLASS_LABS, type FreePlayItem, type LabItem } from '#src/lesson/plan/plan.ts';
-  import { type Service, SERVICE_TITLES, SERVICES } from '#src/room/protocol-options.ts';
+  import {
+    type Item,
+    CLASS_LABS,
+    type LabItem,
+    titleOf,
+    type Watch,
+    WATCHES,
+    type WatchItem,
+  } from '#src/lesson/plan/plan.ts';
   import { site } from '../../route.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import LabEditor from './LabEditor.svelte';
@@ -13,23 +21,24 @@
 
   /**
    * Edits one item of a lesson plan, with its speaker's notes. An item is a lab, a question, an example of merging, a
-   * puzzle, or free play (`watch`) with a service that all tabs run, such as gossip or a shared document (the board).
+   * puzzle, or something for the whole class (`watch`): the live class, or the labs on the board.
    */
   const { item, onchange }: { item: Item; onchange: (item: Item) => void } = $props();
 
   /** Changes what the item does, and keeps its speaker's notes. */
   const replaceContent = (content: Item) => onchange({ ...content, ...(item.notes && { notes: item.notes }) });
 
-  const SERVICE_DESCRIPTIONS: { readonly [Name in Service]: string } = {
+  const WATCH_DESCRIPTIONS: { readonly [Name in Watch]: string } = {
     board: 'Three labs in a row: ‘One list, two sides’, ‘The sides disagree’ and ‘A wrong clock’.',
-    gossip: 'A student starts a rumour, and the class watches it spread.',
-    clocks: 'Students pass notes, and the class compares their vector clocks.',
-    leader: 'The class elects a leader with Raft, and students pull its plug.',
+    gossip: 'The live class: students add things, and the projector shows how each spreads.',
+    clocks: 'The live class: the projector compares the vector clocks of two things.',
+    merge: 'The live class: the projector shows what last write wins, Yjs and Automerge keep.',
+    leader: 'The live class: the nodes elect a leader with Raft, and students pull its plug.',
   };
   const labTitle = (name: string | undefined) => LABS.find((lab) => lab.name === name)?.title;
 </script>
 
-{#snippet taskInput(content: LabItem | FreePlayItem, task = '')}
+{#snippet taskInput(content: LabItem | WatchItem, task = '')}
   <label
     ><span class="small muted">The task, if you want another one</span><input
       maxlength={MAX_LENGTHS.task}
@@ -48,13 +57,13 @@
     <QuestionEditor {item} onchange={replaceContent} />
   {:else if 'watch' in item}
     <select
-      aria-label="Free play"
+      aria-label="What the class watches"
       value={item.watch}
-      onchange={({ currentTarget }) => replaceContent({ watch: currentTarget.value as Service })}
+      onchange={({ currentTarget }) => replaceContent({ watch: currentTarget.value as Watch })}
     >
-      {#each SERVICES as name (name)}<option value={name}>{SERVICE_TITLES[name]}</option>{/each}
+      {#each WATCHES as watch (watch)}<option value={watch}>{titleOf({ watch }, CATALOGUE)}</option>{/each}
     </select>
-    <p class="muted">{SERVICE_DESCRIPTIONS[item.watch]}</p>
+    <p class="muted">{WATCH_DESCRIPTIONS[item.watch]}</p>
     {#if item.watch === 'board'}{@render taskInput({ watch: 'board' }, item.task)}{/if}
   {:else if 'example' in item}
     <select

@@ -83,8 +83,8 @@
 
 <div class="stack">
   <p class="muted">
-    A plan puts labs, free play and your own questions in order. In class, you only press ‘Next’. If you rehearse it
-    alone, simulated students join.
+    A plan puts labs, the live class and your own questions in order. In class, you only press ‘Next’. If you rehearse
+    it alone, simulated students join.
   </p>
   <p class="flex-row wrap">
     <Button look="main" onclick={() => onedit(new PlanDraft(EMPTY_PLAN, newId()))}>Make a plan</Button>

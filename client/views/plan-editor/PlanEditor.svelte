@@ -34,7 +34,7 @@
   const ADD_BUTTONS: readonly (readonly [kind: ItemKind, label: string, description: string])[] = [
     ['lab', 'Add a lab', 'The class predicts, plays a protocol, and sees why.'],
     ['question', 'Add a question', 'A question of your own, answered on the phones.'],
-    ['watch', 'Add free play', 'The shared board, gossip, vector clocks or the election.'],
+    ['watch', 'Add the live class', 'Through one of its lenses, or as the three labs on the board.'],
     ['example', 'Add an example', 'A classic anomaly of merging, to predict together.'],
     ['puzzle', 'Add a puzzle', 'Each student breaks a small class in a few moves.'],
   ];

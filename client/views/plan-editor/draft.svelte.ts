@@ -97,8 +97,7 @@ export class PlanDraft {
       case 'puzzle':
         return { puzzle: (puzzles.find(([, { lab }]) => lab === lastLab) ?? puzzles[0]!)[0] };
       case 'watch':
-        // Free play, at first with the class's shared document.
-        return { watch: 'board' };
+        return { watch: 'gossip' };
       case 'example':
         return { example: EXAMPLES[0]!.name };
       case 'question':

@@ -11,14 +11,23 @@ import {
   replaceActivity,
   openLabItem,
   withoutFaults,
-  nextEdition,
+  openLiveClass,
 } from './opening.ts';
-import { changeLiveClass, openLiveClass } from './live.ts';
+import { changeLiveClass } from './live.ts';
 import { beginEnding, sendOrders, withDefaultChoices } from './playing.ts';
 import type { Command } from './press.ts';
 import { answerCountsOf, shownSolution } from './question.ts';
 import { continueStarting, withStartingTask } from './starting.ts';
-import { andThen, failure, type LeadState, type OpenLab, type Transition, transition, write } from './state.ts';
+import {
+  andThen,
+  failure,
+  type LeadState,
+  type OpenLab,
+  type Transition,
+  transition,
+  write,
+  wipingBoard,
+} from './state.ts';
 import { withHurried } from './step-clock.ts';
 import { MAX_TASK_LENGTH } from '../../room/activity/class-round.ts';
 import { goToStep, runningClassLabOf } from './class-play.ts';
@@ -33,12 +42,12 @@ export function runCommand(state: LeadState, command: Command): Transition {
     case 'open':
       return openItem(state, command.item, null);
     case 'open live class':
-      return activity?.kind === 'live' ? write(state, { back: 0 }) : openLiveClass(state);
+      return activity?.kind === 'live' ? write(state, { back: 0 }) : openLiveClass(state, 'gossip', null);
     case 'change live class':
       if (activity?.kind !== 'live') return failure(state, 'no-lab: The live class isn’t open.');
       return changeLiveClass(state, activity, command.change);
-    case 'open free board':
-      return replaceActivity(state, { kind: 'free play', id: nextActivityId(state), service: 'board' });
+    case 'open free play':
+      return replaceActivity(state, { kind: 'free play', id: nextActivityId(state), service: command.service });
     case 'enter item': {
       const steps = planOf(room)?.steps;
       if (steps === undefined) return transition(state);
@@ -126,7 +135,7 @@ function playAgain(state: LeadState, activity: LabActivity, { lab }: OpenLab, co
   const id = nextActivityId(state);
   const again: LabActivity = { ...withoutFaults(activity), ...NOT_PLAYED, id, number: id, phase: 'answers' };
   // A class lab is started again if something has gone wrong, such as a board that a student has filled.
-  const wipe = runningClassLabOf(state) && { choices: { boardEdition: nextEdition(state.room.choices.boardEdition) } };
+  const wipe = runningClassLabOf(state) && wipingBoard(state);
   return andThen(replaceActivity(state, again, null, { code, ...wipe }), (opened) =>
     continueStarting(withStartingTask(opened, /* isStartOver */ false), lab),
   );

@@ -5,13 +5,12 @@ import { isSameJson } from '../../room/audience.ts';
 import { separates } from '../../room/faults.ts';
 import type { LessonChange } from '../../room/lesson.ts';
 import { liveSettingsSchema } from '../../room/live/live-class-schema.ts';
-import { DEFAULT_HOP_MS, type LiveClass, type Seat, type Wire } from '../../room/live/live-class.ts';
+import { DEFAULT_HOP_MS, type Lens, type LiveClass, type Seat, type Wire } from '../../room/live/live-class.ts';
 import { cutsWithNewSeat, endSeatsOf, hasWire, isDown, linksOf, middleWall, wiresOf } from '../../room/live/seating.ts';
 import { electionNow, newElection } from './live-election.ts';
-import { nextActivityId, nextEdition, replaceActivity } from './opening.ts';
 import { availabilityOf, canPhonesRunAutomerge, isAttending, isOverdue, MAX_ARRIVING_MS } from './presence.ts';
 import type { LiveChange } from './press.ts';
-import { failure, type LeadState, type Transition, transition, write } from './state.ts';
+import { failure, type LeadState, type Transition, transition, wipingBoard, write } from './state.ts';
 
 /**
  * What the lead does in the live class: it deals the seats, makes the teacher's faults, and keeps the links up to date.
@@ -20,11 +19,11 @@ import { failure, type LeadState, type Transition, transition, write } from './s
 
 const NO_FAULTS = { cuts: [], slow: [], unplugged: [], otherCuts: [] } satisfies Partial<LiveClass>;
 
-export function openLiveClass(state: LeadState): Transition {
+export function newLiveClass(state: LeadState, id: number, lens: Lens): LiveClass {
   const empty: Omit<LiveClass, 'election'> = {
     kind: 'live',
-    id: nextActivityId(state),
-    lens: 'gossip',
+    id,
+    lens,
     hasHealed: false,
     hopMs: DEFAULT_HOP_MS,
     phonesRunAutomerge: true,
@@ -34,17 +33,8 @@ export function openLiveClass(state: LeadState): Transition {
     heals: state.room.heals + 1,
     links: [],
   };
-  return replaceActivity(
-    state,
-    upToDate(state, { ...empty, election: newElection(state, empty) }),
-    null,
-    newList(state),
-  );
+  return upToDate(state, { ...empty, election: newElection(state, empty) });
 }
-
-const newList = ({ room }: LeadState): LessonChange => ({
-  choices: { boardEdition: nextEdition(room.choices.boardEdition) },
-});
 
 export function continueLiveClass(state: LeadState, live: LiveClass): Transition {
   const { room, attendance } = state;
@@ -85,7 +75,7 @@ export function changeLiveClass(state: LeadState, live: LiveClass, change: LiveC
       return writeLive(healed(live, heals), { heals });
     }
     case 'new list':
-      return writeLive(live, newList(state));
+      return writeLive(live, wipingBoard(state));
     case 'new election':
       return writeLive({ ...live, election: newElection(state, live, live.election) });
   }

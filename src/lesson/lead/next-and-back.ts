@@ -154,7 +154,7 @@ function nextActivity(state: LeadState): Move | null {
   if (activity?.kind === 'lab' && activity.classRound?.isInSeries) {
     const lab = CLASS_LABS[CLASS_LABS.indexOf(activity.lab) + 1];
     if (lab !== undefined) return move('sequel', titleOf({ lab }, catalogue), { do: 'open sequel', lab });
-    if (currentItemOf(room) === null) return move('sequel', 'Write freely', { do: 'open free board' });
+    if (currentItemOf(room) === null) return move('sequel', 'Write freely', { do: 'open free play', service: 'board' });
   }
   if (plan !== null && planIndex < plan.steps.length) {
     const label = itemLabel(plan.steps[planIndex + 1], catalogue);
@@ -197,7 +197,8 @@ function moreMoves(state: LeadState): Move[] {
   const lastSlide = lastSlideOf(room.result);
   if (phase === 'answers' && openLab) offered.push(leaving('ask again', 'Ask again', { do: 'ask again' }));
   if (phase === 'play' && task === null && openLab?.reports.groups().length) offered.push(END_EARLY);
-  if (activity.classRound) offered.push(leaving('free board', 'Free board', { do: 'open free board' }));
+  if (activity.classRound)
+    offered.push(leaving('free board', 'Free board', { do: 'open free play', service: 'board' }));
   if (runningClassLabOf(state)) offered.push(leaving('play again', 'Start again', { do: 'play again' }));
   if (phase === 'result' && !solution) offered.push(leaving('play again', 'Play it again', { do: 'play again' }));
   if (phase === 'result' && lastSlide > 0 && (slide < lastSlide || back > 0))

@@ -3,14 +3,24 @@ import { ownQuestion } from '../plan/own-question.ts';
 import { type Item, CLASS_LABS } from '../plan/plan.ts';
 import type { Activity, LabActivity } from '../../room/activity/activity.ts';
 import { type ActivityRecord, labOf, type LessonChange, liveOf, NO_ATTACHMENTS, NO_LESSON } from '../../room/lesson.ts';
-import { MAX_EDITION } from '../../room/protocol-options.ts';
+import type { Lens } from '../../room/live/live-class.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { MIN_NODES } from './casting.ts';
 import { addSimulated, classSizeOf, dismissSimulated, hasClassEnded, studentsHere } from './class.ts';
+import { newLiveClass } from './live.ts';
 import { canPhonesRunAutomerge, classMembers } from './presence.ts';
 import { answerCountsOf, labQuestion, teachersQuestion } from './question.ts';
 import { recordOf } from './screens.ts';
-import { andThen, failure, type LeadState, type Transition, transition, write, type LabToOpen } from './state.ts';
+import {
+  andThen,
+  failure,
+  type LeadState,
+  type Transition,
+  transition,
+  write,
+  type LabToOpen,
+  wipingBoard,
+} from './state.ts';
 import type { ClassRound } from '../../room/activity/class-round.ts';
 import { DEFAULT_TASK } from '../lab-kit/class-play.ts';
 import { NO_SIDES } from './sides.ts';
@@ -18,7 +28,7 @@ import { NO_SIDES } from './sides.ts';
 /** Opening an activity replaces the one before, its faults and its result, in one write. */
 
 /**
- * Free play and class labs need two nodes on each side of a partition. With fewer, simulated students join, so that a teacher can
+ * The live class and class labs need two nodes on each side of a partition. With fewer, simulated students join, so that a teacher can
  * rehearse a plan alone.
  */
 const MIN_NODES_TO_SPLIT = 4;
@@ -38,11 +48,11 @@ export function replaceActivity(
   planIndex: number | null = null,
   others: LessonChange = {},
 ): Transition {
-  const { lesson, heals, previous, choices } = state.room;
+  const { lesson, heals, previous } = state.room;
   // The teacher may have split the class on purpose before putting a service on the phones, or taking it away.
   const keepsFaults = planIndex === null && (activity === null || activity.kind === 'free play');
   // The live class's list only has the operations of its own engines, so no other activity can use that board.
-  const wipe = liveOf(lesson) && { choices: { boardEdition: nextEdition(choices.boardEdition) } };
+  const wipe = liveOf(lesson) && wipingBoard(state);
   return write(
     { ...state, opening: null, task: null, playing: null, startOvers: null },
     {
@@ -89,14 +99,10 @@ export function openItem(state: LeadState, item: Item | undefined, planIndex: nu
   // A question needs no players, and the next lab may need those who are here.
   if (item && 'question' in item) return replaceActivity(state, teachersQuestion(item, id), planIndex);
   if (item && 'watch' in item) {
-    if (item.watch === 'board')
-      return openLabItem(
-        state,
-        { lab: CLASS_LABS[0]!, isInSeries: true, ...(item.task && { task: item.task }) },
-        planIndex,
-      );
-    const opened = replaceActivity(state, { kind: 'free play', id, service: item.watch }, planIndex);
-    return planIndex === null ? opened : andThen(opened, (next) => dismissSimulated(next, MIN_NODES_TO_SPLIT));
+    const { watch, task } = item;
+    return watch === 'board'
+      ? openLabItem(state, { lab: CLASS_LABS[0]!, isInSeries: true, ...(task && { task }) }, planIndex)
+      : openLiveClass(state, watch, planIndex);
   }
   const exercise =
     item &&
@@ -105,6 +111,17 @@ export function openItem(state: LeadState, item: Item | undefined, planIndex: nu
       : ({ kind: 'example', name: item.example } as const));
   const opened = replaceActivity(state, exercise ? { kind: 'exercise', id, exercise } : null, planIndex);
   return andThen(opened, (next) => dismissSimulated(next, 0));
+}
+
+export function openLiveClass(state: LeadState, lens: Lens, planIndex: number | null): Transition {
+  const opened = replaceActivity(
+    state,
+    newLiveClass(state, nextActivityId(state), lens),
+    planIndex,
+    wipingBoard(state),
+  );
+  const missingCount = planIndex === null ? 0 : MIN_NODES_TO_SPLIT - classSizeOf(state);
+  return andThen(opened, (next) => addSimulated(next, missingCount, /* areForAbsent */ false));
 }
 
 export function openLabItem(state: LeadState, item: LabToOpen, planIndex: number | null): Transition {
@@ -172,11 +189,9 @@ export function askLabQuestion(
   );
 }
 
-export const nextEdition = (edition: number): number => Math.min(edition + 1, MAX_EDITION);
-
 /** The room, its keys and its plan stay. So does what is hidden, in case its author does, too. */
 export function beginNewClass(state: LeadState): Transition {
-  const { lesson, choices, heals, plan, upcoming } = state.room;
+  const { lesson, heals, plan, upcoming } = state.room;
   const written = write(
     { ...state, opening: null, task: null, playing: null, startOvers: null },
     { ...NO_LESSON, classNumber: lesson.classNumber + 1, lastNumber: lesson.lastNumber },
@@ -185,12 +200,7 @@ export function beginNewClass(state: LeadState): Transition {
       plan,
       upcoming,
       heals: heals + 1,
-      choices: {
-        boardEdition: nextEdition(choices.boardEdition),
-        rumourEdition: nextEdition(choices.rumourEdition),
-        notesEdition: nextEdition(choices.notesEdition),
-        raft: null,
-      },
+      choices: { ...wipingBoard(state).choices, raft: null },
     },
   );
   return transition(written.state, ...written.effects, { type: 'simulate', count: 0 });

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../node/vocabulary.ts';
 import type { LiveClass, Wire } from '../../room/live/live-class.ts';
+import type { Service } from '../../room/protocol-options.ts';
 import type { Item, Plan } from '../plan/plan.ts';
 
 /** What pages send to the lead, and what they get back to draw. `next-and-back.ts` decides both. */
@@ -19,7 +20,7 @@ export type Choice =
   | { readonly do: 'open live class' }
   | { readonly do: 'change live class'; readonly change: LiveChange }
   /** Opens the board for free play. */
-  | { readonly do: 'open free board' }
+  | { readonly do: 'open free play'; readonly service: Service }
   /** Opens an item of the plan. An index beyond its last item ends it. */
   | { readonly do: 'enter item'; readonly index: number }
   /** Plays the lab again, with this student's code on every node. With null, it plays the lab's own protocol. */

@@ -11,8 +11,8 @@ import { castGroups, simulatedNeededFor } from './casting.ts';
 import { areStudentsArriving, areSimulatedArriving, readyNodes, isAttending } from './presence.ts';
 import { labQuestion } from './question.ts';
 import { addSimulated, moveOn } from './class.ts';
-import { nextActivityId, nextEdition, replaceActivity } from './opening.ts';
-import { failure, type LeadState, type LeadTask, type Transition, transition } from './state.ts';
+import { nextActivityId, replaceActivity } from './opening.ts';
+import { failure, type LeadState, type LeadTask, type Transition, transition, wipingBoard } from './state.ts';
 import { beginClassRound } from './class-play.ts';
 
 /**
@@ -100,7 +100,7 @@ function beginRound(
   // apply from the first message.
   const linkRules = linksOf(lab, new RoundState(lab, round).groups(), activity.settings);
   const changes = { ...NOT_PLAYED, number: round.number, groups, secrets: round.secrets, links: linkRules };
-  const others = lab.uses?.board ? { choices: { boardEdition: nextEdition(room.choices.boardEdition) } } : {};
+  const others = lab.uses?.board ? wipingBoard(state) : {};
   const playing = { round: round.number, orderedStep: null, orders: [], stepClock: null };
   const numbered = { ...room, lesson: { ...room.lesson, lastNumber: round.number } };
   return moveOn({ ...state, room: numbered, task: null, playing }, { ...activity, ...changes, phase: 'play' }, others);

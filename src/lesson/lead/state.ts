@@ -6,6 +6,7 @@ import type { BoardAction } from '../../protocols/merge/edit.ts';
 import type { LabResult } from '../../room/activity/activity.ts';
 import { withLesson } from '../../room/change.ts';
 import type { Lesson, LessonChange } from '../../room/lesson.ts';
+import { MAX_EDITION } from '../../room/protocol-options.ts';
 import { INITIAL_ROOM_STATE, type RoomState } from '../../room/room-state.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
@@ -238,3 +239,8 @@ export function write(state: LeadState, lesson: Partial<Lesson>, others: LessonC
   };
   return transition({ ...state, room: withLesson(room, change, wallClockMs) }, { type: 'write', change });
 }
+
+/** The part of a write that gives every node an empty board. */
+export const wipingBoard = ({ room }: LeadState): LessonChange => ({
+  choices: { boardEdition: Math.min(room.choices.boardEdition + 1, MAX_EDITION) },
+});

@@ -1,6 +1,5 @@
 import type { Setting } from '../lab-kit/lab.ts';
 import { EXAMPLES } from '../../protocols/merge/comparison/examples.ts';
-import { type Service, SERVICES } from '../../room/protocol-options.ts';
 import { shortened } from '../../node/trace/shortened.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import {
@@ -13,6 +12,8 @@ import {
   type ItemKind,
   CLASS_LABS,
   upgradedItem,
+  type Watch,
+  WATCHES,
 } from './plan.ts';
 import { listed } from '../lab-kit/wording.ts';
 import { MAX_TASK_LENGTH } from '../../room/activity/class-round.ts';
@@ -62,7 +63,7 @@ export class PlanProblem extends Error {
 
 type Fields = { readonly [name: string]: unknown };
 
-/** A `watch` item is free play with a service, such as gossip. An `example` is a prepared case of conflicting edits. */
+/** A `watch` item opens the live class, or the class labs. An `example` is a prepared case of conflicting edits. */
 const ALLOWED_FIELDS: { readonly [Kind in ItemKind]: readonly string[] } = {
   lab: ['lab', 'settings', 'task', 'notes'],
   watch: ['watch', 'task', 'notes'],
@@ -108,7 +109,7 @@ async function contentOf(kind: ItemKind, item: Fields, path: PlanPath, catalogue
       };
     }
     case 'watch': {
-      const watch = nameAmong(SERVICES, 'thing to watch') as Service;
+      const watch = nameAmong(WATCHES, 'thing to watch') as Watch;
       return { watch, ...taskOf(item, watch === 'board', path) };
     }
     case 'example':

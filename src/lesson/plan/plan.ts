@@ -1,5 +1,5 @@
 import { EXAMPLES } from '../../protocols/merge/comparison/examples.ts';
-import { type Service, SERVICE_TITLES } from '../../room/protocol-options.ts';
+import { LENS_TITLES, LENSES } from '../../room/live/live-class.ts';
 import type { LabActivity } from '../../room/activity/activity.ts';
 import { NO_ATTACHMENTS, type Upcoming } from '../../room/lesson.ts';
 import type { RoomState } from '../../room/room-state.ts';
@@ -28,7 +28,7 @@ export interface Plan {
   readonly steps: readonly Item[];
 }
 
-export type Item = (LabItem | FreePlayItem | ExampleItem | PuzzleItem | QuestionItem) & {
+export type Item = (LabItem | WatchItem | ExampleItem | PuzzleItem | QuestionItem) & {
   /** The speaker's notes. The server sends them to no student. */
   readonly notes?: string;
 };
@@ -45,9 +45,12 @@ export interface LabItem {
 export const CLASS_LABS: readonly string[] = ['one-list-two-sides', 'the-sides-disagree', 'a-wrong-clock'];
 const isBoardSeries = (item: Item) => 'watch' in item && item.watch === 'board';
 
-/** The class plays freely with one service, such as gossip, while the projector shows what happens. */
-export interface FreePlayItem {
-  readonly watch: Service;
+export const WATCHES = [...LENSES, 'board'] as const;
+export type Watch = (typeof WATCHES)[number];
+
+/** Opens the live class with a lens, or the three class labs on the board. */
+export interface WatchItem {
+  readonly watch: Watch;
   /** Only for the shared board: what the class is asked to add to its list, instead of the default task. */
   readonly task?: string;
 }
@@ -77,7 +80,7 @@ export type ItemKind = (typeof ITEM_KINDS)[number];
 
 export const KIND_TITLES: { readonly [Kind in ItemKind]: string } = {
   lab: 'Lab',
-  watch: 'Free play',
+  watch: 'Live',
   example: 'Example',
   puzzle: 'Puzzle',
   question: 'Question',
@@ -96,7 +99,7 @@ export const kindOf = (item: Item): ItemKind => ITEM_KINDS.find((kind) => kind i
 
 export function titleOf(item: Item, { labs, puzzles }: Catalogue): string {
   if ('question' in item) return item.question;
-  if ('watch' in item) return SERVICE_TITLES[item.watch];
+  if ('watch' in item) return item.watch === 'board' ? 'Board' : LENS_TITLES[item.watch];
   if ('puzzle' in item) return puzzles.get(item.puzzle)?.title ?? item.puzzle;
   if ('example' in item) return EXAMPLES.find(({ name }) => name === item.example)?.title ?? item.example;
   return labs.find(({ name }) => name === item.lab)?.title ?? item.lab;
@@ -150,7 +153,6 @@ export function upcomingOf(plan: Plan | null): Upcoming {
   const distinct = <Name>(nameOf: (item: Item) => Name | readonly Name[]) => [...new Set(plan.steps.flatMap(nameOf))];
   return {
     labs: distinct<string>((item) => ('lab' in item ? item.lab : isBoardSeries(item) ? CLASS_LABS : [])),
-    services: distinct((item) => ('watch' in item ? item.watch : [])),
     puzzles: distinct((item) => ('puzzle' in item ? item.puzzle : [])),
     hasExamples: plan.steps.some((item) => 'example' in item),
   };

@@ -42,11 +42,6 @@ export const MAX_EDITS_PER_ORDER = 64;
 
 const ACTIONS_ERROR = `actions must be a list of ${MAX_EDITS_PER_ORDER} edits at most`;
 
-/** The longest text of a rumour (spread by gossip) or a note (a message to one classmate), in characters. */
-const MAX_TEXT_LENGTH = 280;
-
-const textSchema = v.pipe(v.string('text must be a text'), v.maxLength(MAX_TEXT_LENGTH, 'text is too long'));
-
 const PAUSE_ERROR = `pauseMs must be a number from 1 to ${MAX_PAUSE_MS}`;
 
 /** Unlike a condition, an order isn't stored. */
@@ -79,9 +74,6 @@ export const nodeOrderSchema = v.variant('do', [
     do: v.literal('edit'),
     actions: v.pipe(v.array(v.unknown(), ACTIONS_ERROR), v.maxLength(MAX_EDITS_PER_ORDER, ACTIONS_ERROR)),
   }),
-  /** Starts a rumour, or writes a note to the node `to`, on behalf of the node's student. */
-  v.object({ ...targetNode, do: v.literal('rumour'), text: textSchema }),
-  v.object({ ...targetNode, do: v.literal('note'), text: textSchema, to: nodeIdSchema }),
   /** Restarts a node. If it's running, it crashes first. */
   v.object({
     ...targetNode,

@@ -6,7 +6,7 @@ import { MAX_RULES } from '../../node/network/link-rule.ts';
 import { linkRuleSchema } from '../../node/network/link-rule-schema.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import { liveClassSchema } from '../live/live-class-schema.ts';
-import { MAX_SHORT_TEXT_LENGTH, SERVICES, MAX_EDITION } from '../protocol-options.ts';
+import { SERVICES, MAX_EDITION } from '../protocol-options.ts';
 import { type Activity, type LabResult, type LabWithResult, PHASES } from './activity.ts';
 import { faceSchema } from '../../node/faces.ts';
 import { slidesSchema, wordsSchema } from '../slides/slide.ts';
@@ -56,7 +56,8 @@ const id = count('id', Number.MAX_SAFE_INTEGER);
 
 export const labNameSchema = v.pipe(v.string(), v.regex(/^[a-z-]{1,40}$/, 'lab must be the name of a lab'));
 
-export const exerciseNameSchema = v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH));
+const MAX_EXERCISE_NAME_LENGTH = 60;
+export const exerciseNameSchema = v.pipe(v.string(), v.maxLength(MAX_EXERCISE_NAME_LENGTH));
 
 const side = v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_SIDE_SIZE));
 const classRound = v.strictObject({

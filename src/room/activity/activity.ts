@@ -13,7 +13,7 @@ import type { ClassRound } from './class-round.ts';
  */
 export type Activity = LabActivity | LiveClass | FreePlay | ExerciseActivity;
 
-/** The class plays with one service, such as gossip, for as long as the teacher likes. */
+/** The class plays with one service, such as the board, for as long as the teacher likes. */
 export interface FreePlay {
   readonly kind: 'free play';
   readonly id: number;

@@ -27,10 +27,6 @@ export function titleOfOrder(order: NodeOrder): string {
       return `lets ${name} decide`;
     case 'edit':
       return `lets ${name} edit the board`;
-    case 'rumour':
-      return `lets ${name} start a rumour`;
-    case 'note':
-      return `lets ${name} write a note`;
     case 'restart':
       return `restarts ${name}${order.keepDisk ? '' : ' without its disk'}`;
   }

@@ -160,10 +160,6 @@ const OPTION_TITLES: {
   boardEdition: () => 'begins a new board',
   boardCrdt: () => 'begins a new board with another CRDT',
   hidden: () => 'changes which words are hidden',
-  fanout: ({ fanout }) => `lets each node tell a rumour to ${fanout}`,
-  roundMs: ({ roundMs }) => `lets a rumour take ${durationText(roundMs)} for a hop`,
-  rumourEdition: () => 'makes everybody forget the rumour',
-  notesEdition: () => 'sets the vector clocks back',
   fullMeshUpTo: ({ fullMeshUpTo }) => `links all to all up to ${fullMeshUpTo} nodes`,
   activeView: ({ activeView }) => `gives each node ${activeView} neighbours`,
   antiEntropy: ({ antiEntropy }) =>

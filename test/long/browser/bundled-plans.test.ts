@@ -3,7 +3,6 @@ import { PUZZLES } from '#src/course/puzzles.ts';
 import { COURSE, LESSONS, TOPICS } from '#src/course/bundled-plans.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
 import { type Item, titleOf } from '#src/lesson/plan/plan.ts';
-import { SERVICE_TITLES } from '#src/room/protocol-options.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf } from '../../support/tabs/played-lab.ts';
 import {
@@ -60,7 +59,9 @@ describe('a teacher takes a class to the end with one key', () => {
       await click(teacher, BOARD.merge);
       for (const page of pages) await sees(page, 'example-term');
     } else if ('watch' in item) {
-      await student.page.getByRole('heading', { name: SERVICE_TITLES[item.watch] }).first().waitFor();
+      await sees(teacher.page, 'live-sentence');
+      await sees(student.page, 'own-live-sentence');
+      await teacher.callConsole('close', []);
     } else {
       await student.page.locator('.answers button').first().click();
       await part(teacher.page, 'answered').filter({ hasText: ALL }).waitFor();

@@ -91,7 +91,7 @@ describe('every lab, from the question to the result', () => {
     expect(kept.length).toBeGreaterThan(results.length / 2);
     for (const result of [...kept, reloaded]) await showsAgain(replay, result);
     await replay.context().close();
-    await teacher.page.getByRole('button', { name: TEACHER.labPanel }).click();
+    await teacher.page.getByRole('button', { name: TEACHER.labPanel, exact: true }).click();
   });
 
   test('the labs of the first lesson end with one page that has all of them', async () => {

@@ -12,7 +12,8 @@ import { labTitle, lessonOf, playLab, playToTheEnd } from '../../support/tabs/pl
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { waitForRoomState, Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { EDITOR, LAB, startingWith, TEACHER, WHAT_IF } from '../../support/tabs/controls.ts';
+import { EDITOR, LAB, START, startingWith, TEACHER, WHAT_IF } from '../../support/tabs/controls.ts';
+import { chooseLab, press } from '../../support/tabs/press.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const TABS = 2;
@@ -50,24 +51,18 @@ describe('labs with two tabs, three simulated students and a teacher', () => {
     ]);
     nodes = [...students, ...simulatedStudents];
     await fullMesh(nodes);
-    await panel(TEACHER.classPanel).click();
+    await press(page, START.network);
     // A lab only takes nodes that the page watches.
     const seen = words(page.locator('aside'), LOOK_WORDS.joined);
     await until(async () => (await seen.count()) === CLASS, {
       what: `${CLASS} nodes`,
       deadlineMs: PLAYED_MS,
     });
-    await panel(TEACHER.labPanel).click();
+    await press(page, START.back);
   });
   afterAll(() => classroom?.close());
 
-  const panel = (name: RegExp) => page.getByRole('group', { name: TEACHER.panels }).getByRole('button', { name });
-
-  const choose = async (lab: string) => {
-    await panel(TEACHER.labPanel).click();
-    const labs = page.getByRole('navigation', { name: TEACHER.labs });
-    await labs.getByRole('button', { name: labTitle(lab) }).click();
-  };
+  const choose = (lab: string) => chooseLab(page, labTitle(lab));
 
   step('a plan asks a question of the teacher’s own, and says who was right', async () => {
     const question = 'Is the network reliable?';

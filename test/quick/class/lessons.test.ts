@@ -45,11 +45,13 @@ test('a window that has missed a round doesn’t take it out of the saved lesson
   expect(second.shows.rounds.map(({ question }) => question)).toEqual(['First?', 'Second?']);
 });
 
-test('a wall from a plan’s free play is gone in its next step', async () => {
+test('a wall from a plan’s puzzle is gone in its next step', async () => {
   const room = await openClass();
   const { teacher } = room;
   const ids = (await room.join(4)).map(({ id }) => id);
-  await teacher.order(({ plan }) => plan({ title: 'A wall', steps: [{ watch: 'gossip' }, questionOf('Why?')] }));
+  await teacher.order(({ plan }) =>
+    plan({ title: 'A wall', steps: [{ puzzle: 'did-it-arrive' }, questionOf('Why?')] }),
+  );
   await teacher.next('step');
   await teacher.order(({ partition }) => partition([ids.slice(0, 2), ids.slice(2)]));
   await teacher.next('step');

@@ -35,23 +35,25 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     expect(teacher.shows).toMatchObject({ plan: { itemIndex: 0 }, activity: { question: QUESTION.question } });
   });
 
-  test('a plan goes through a question, an example, a puzzle and free play, and ‘Back’ leaves the phones alone', async () => {
+  test('a plan goes through a question, an example, a puzzle and the live class, and ‘Back’ leaves the phones alone', async () => {
     const room = await openClass();
     const { teacher } = room;
     const [student] = await room.join(1);
-    const steps = [QUESTION, { example: 'slow-clock' }, { puzzle: 'did-it-arrive' }, { watch: 'gossip' }];
+    const steps = [QUESTION, { example: 'slow-clock' }, { puzzle: 'did-it-arrive' }, { watch: 'leader' }];
     await teacher.order(({ plan }) => plan({ title: 'A bit of everything', steps }));
     const onPhone = async () => {
       await room.pass(1_500);
-      const { activity, exercise, watching } = student.shows;
-      return activity?.phase ?? exercise?.kind ?? watching;
+      const { activity, exercise, live } = student.shows;
+      return activity?.phase ?? exercise?.kind ?? (live && teacher.shows.live!.activity.lens);
     };
     const forwards = [];
     await room.until('the plan', () => teacher.nextMove);
     while (teacher.nextMove !== null) forwards.push(await teacher.next().then(onPhone));
-    expect(forwards).toEqual(['ask', 'answers', 'result', 'example', 'merged example', 'puzzle', 'gossip', null]);
+    // The live class takes three presses: to open it, to split it and to heal it.
+    const live = Array(3).fill('leader');
+    expect(forwards).toEqual(['ask', 'answers', 'result', 'example', 'merged example', 'puzzle', ...live, null]);
     await teacher.back();
-    expect([teacher.shows.service, teacher.controls!.back, await onPhone()]).toEqual(['gossip', null, null]);
+    expect([teacher.shows.exercise?.kind, teacher.controls!.back, await onPhone()]).toEqual(['puzzle', null, null]);
   });
 
   test('the board’s labs go on while a plan hasn’t begun, and end on the free board', async () => {

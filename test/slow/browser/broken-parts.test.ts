@@ -1,17 +1,16 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { epidemic, MAX_RUMOURS } from '#src/protocols/epidemic/epidemic.ts';
 import { writeTraceFile } from '#src/node/trace/file/trace-file.ts';
 import { HostileTab } from '../../support/attacks/hostile-tab.ts';
 import { expectPageErrors } from '../../support/evidence.ts';
 import { TraceBuilder } from '../../support/traces/trace-builder.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { TEST_ROOM, testNodeId } from '../../support/node-ids.ts';
-import { press, putOnPhones } from '../../support/tabs/press.ts';
+import { button, press, showNetwork } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
-import { BROKEN, PAGE, REPLAY, ROOM, startingWith, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
-import { sees, words } from '../../support/tabs/parts.ts';
+import { BROKEN, PAGE, REPLAY, ROOM, START, startingWith, STUDENT } from '../../support/tabs/controls.ts';
+import { sees } from '../../support/tabs/parts.ts';
 
 const PHONE = { width: 390, height: 844 };
 const BUG = 'A planted bug';
@@ -161,43 +160,17 @@ describe('a class', () => {
     await mend(ada.page.locator('.lab.part'), BROKEN.lesson, lesson);
     expect([projectorErrors.splice(0), ada.errors.splice(0)]).toEqual([[BUG], [`Error: ${BUG}`]]);
     await teacher.callConsole('close', []);
-    await projector.getByRole('button', { name: TEACHER.labs, exact: true }).waitFor();
+    await button(projector, START.labsAndPlans).waitFor();
   });
 
-  const TOWER = `a${'\u0301'.repeat(58)}z`;
-  const LOW = `a${'\u0301'.repeat(6)}z`;
-
-  step('PAGE-3 a rumour or a note that is a tower of marks is shown low', async () => {
-    for (const [view, field, button] of [
-      [TEACHER.clocks, WATCH.note, WATCH.sendNote],
-      [TEACHER.gossip, WATCH.newRumour, WATCH.startRumour],
-    ] as const) {
-      await putOnPhones(projector, view);
-      const { page } = hostile.student;
-      await page.getByLabel(field).fill(TOWER);
-      if (view === TEACHER.clocks) await page.getByLabel(WATCH.receiver, { exact: true }).selectOption('everybody');
-      await press(page, button);
-      for (const shown of [projector, ada.page]) {
-        await words(shown, LOW).filter({ visible: true }).first().waitFor();
-        expect(await words(shown, TOWER).count()).toBe(0);
-      }
-    }
-  });
-
-  step('after a flood of gossip and cuts, the class recovers when the tab is removed', async () => {
+  step('after a flood of cuts, the class recovers when the tab is removed', async () => {
     const ids = await idsOf([ada, ben]);
-    const { rumourEdition: edition } = (await teacher.observe()).choices;
-    const flood = Array.from({ length: 100 }, (_, i) => {
-      const rumour = { number: MAX_RUMOURS - 99 + i, origin: ids[1], text: `Lie ${i}` };
-      return hostile.frames(epidemic.name, epidemic.version, { type: 'tell', edition, rumour, hops: 999 });
-    });
-    await hostile.send(ids[0]!, 'stream', flood.flat());
-    await sees(ben.page, 'heard-rumour', 'Lie 99');
     await hostile.student.run((net, victims) => {
       for (let i = 0; i < 1_500; i++) net[i % 4 < 2 ? 'cut' : 'mend'](victims[i % 2]!);
     }, ids);
 
     const { name } = await hostile.student.call('self');
+    await showNetwork(projector);
     await projector
       .getByRole('button', { name: startingWith(name) })
       .first()
@@ -205,12 +178,7 @@ describe('a class', () => {
     await press(projector, ROOM.remove(name));
     await press(projector, ROOM.confirmRemoval);
     await fullMesh([ada, ben]);
-    await press(projector, WATCH.startAgain);
-    await sees(ada.page, 'no-rumour');
-    await ada.page.getByLabel(WATCH.newRumour).fill('Cake');
-    await press(ada.page, WATCH.startRumour);
-    await press(projector, WATCH.curves);
-    await sees(projector, 'knowers', 2, 2);
+    await ben.hasDelivered((await ada.call('broadcast', 'Cake')).id);
     expect([...projectorErrors, ...ada.errors, ...ben.errors]).toEqual([]);
   });
 });

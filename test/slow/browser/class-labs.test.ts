@@ -7,7 +7,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
-import { press, button } from '../../support/tabs/press.ts';
+import { button, openFreeBoard, press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, HIDING, STUDENT, TEACHER, LAB } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
@@ -85,7 +85,7 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
   }
 
   step('the teacher words the task, and the class predicts', async () => {
-    await press(projector, BOARD.open);
+    await openFreeBoard(projector);
     await press(projector, BOARD.labs);
     for (const { page } of pupils) await press(page, BOARD.everythingStays);
     await press(projector, BOARD.changeTask);

@@ -10,7 +10,8 @@ import { findFaults, listenForErrors } from '../../gallery/faults.ts';
 import { listScenes, openScene, type Scene, SIZES, THEMES } from '../../gallery/scenes.ts';
 import type { ServedPage } from '../../support/browsers/served-page.ts';
 import { serveGallery } from '../../gallery/serve.ts';
-import { PAGE, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { PAGE, START, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { showNetwork } from '../../support/tabs/press.ts';
 import { part, sees } from '../../support/tabs/parts.ts';
 
 /** It takes a minute and a half on two idle cores. Each step has its own limit. */
@@ -101,6 +102,14 @@ describe('the pages in every state', () => {
     return context.newPage();
   }
 
+  it.for([0, 6, 28])('the start page has twelve controls at most, with %i students', async (size) => {
+    const page = await openPage({ viewport: { width: 1280, height: 720 } });
+    await page.goto(`${gallery.url}#start/${size}`);
+    await page.getByRole('button', { name: START.labsAndPlans }).waitFor();
+    const controls = page.locator('a[href], button, input, select, summary, textarea, [tabindex="0"]');
+    expect((await controls.filter({ visible: true }).allTextContents()).slice(12)).toEqual([]);
+  });
+
   it('the chosen theme stays after a reload and is there before the first script of the page', async () => {
     const page = await openPage({ colorScheme: 'light' });
     await page.goto(`${gallery.url}#lobby/start`);
@@ -116,6 +125,7 @@ describe('the pages in every state', () => {
   it('a key shows who believes whom dead, and leads back to the picture', async () => {
     const page = await openPage({ viewport: SIZES[1] });
     await page.goto(`${gallery.url}#teacher/beliefs`);
+    await showNetwork(page);
     await page.getByRole('toolbar', { name: TEACHER.tools }).waitFor();
     await page.keyboard.press('b');
     // Small numbers are spelt out.
@@ -137,6 +147,7 @@ describe('the pages in every state', () => {
   it('what is said about leaders is shown in time: both notes, one selected and the other beside it', async () => {
     const page = await openPage({ viewport: SIZES[1] });
     await page.goto(`${gallery.url}#teacher/same-term`);
+    await showNetwork(page);
     await sees(page, 'election-problem-alarm', 4, 'Otter', 'Heron');
     await page.getByRole('button', { name: TEACHER.showInTime }).click();
     const selected = page.getByRole('region', { name: TEACHER.selectedEvent });
@@ -152,6 +163,7 @@ describe('the pages in every state', () => {
   it('on a small projector, a long list of the election’s problems leaves most of the room to the nodes', async () => {
     const page = await openPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
     await page.goto(`${gallery.url}#teacher/failed-raft`);
+    await showNetwork(page);
     await part(page, 'election-problem-alarm')
       .nth(MAX_LINES - 1)
       .waitFor();

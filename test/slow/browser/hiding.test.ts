@@ -7,9 +7,9 @@ import { orderedSteps } from '../../support/ordered-steps.ts';
 import { MODEL } from '../../support/student-code/raft-bugs.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { playLab, startLab } from '../../support/tabs/played-lab.ts';
-import { button, openFreeBoard, press, putOnPhones } from '../../support/tabs/press.ts';
+import { button, openFreeBoard, press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
-import { BOARD, HIDING, LAB, STUDENT, TEACHER, WATCH, WHAT_IF } from '../../support/tabs/controls.ts';
+import { BOARD, HIDING, LAB, START, STUDENT, TEACHER, WHAT_IF } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 20_000 };
@@ -126,20 +126,15 @@ describe('the teacher stays in charge of the projector', () => {
     expect(await part(projector, 'erasure-all').count()).toBe(0);
   });
 
-  step('HIDE-1 a rumour and a note are hidden alike', async () => {
-    await putOnPhones(projector, TEACHER.gossip);
-    await rude.page.getByRole('textbox', { name: WATCH.newRumour }).fill('Mole cheats');
-    await press(rude.page, WATCH.startRumour);
-    await words(kind.page, 'Mole cheats').waitFor();
-    await choose(words(projector, 'Mole cheats'), HIDING.hideWords);
-    for (const page of [projector, kind.page]) await lacks(page, 'cheats');
-
-    await putOnPhones(projector, TEACHER.clocks);
-    await rude.page.getByRole('textbox', { name: WATCH.note }).fill('Go away, loser');
-    await press(rude.page, WATCH.sendNote);
+  step('HIDE-1 all words of a student are hidden at once, their broadcasts too', async () => {
+    await press(projector, TEACHER.takeAway);
+    await rude.call('broadcast', 'Go away, loser');
     await words(kind.page, 'Go away, loser').first().waitFor();
-    await choose(words(projector, 'Go away, loser'), HIDING.hideAllOf('Eagle 7'));
-    for (const page of [projector, kind.page]) await lacks(page, 'loser');
+    await choose(
+      words(projector.getByRole('region', { name: START.whoIsHere }), 'Eagle 7'),
+      HIDING.hideAllOf('Eagle 7'),
+    );
+    await lacks(kind.page, 'loser');
   });
 
   step('HIDE-4 the class’s panel lists what is hidden, and shows it again', async () => {
@@ -149,7 +144,6 @@ describe('the teacher stays in charge of the projector', () => {
   });
 
   step('HIDE-5 a click on a name in the picture replaces it everywhere, until it’s shown again', async () => {
-    await press(projector, TEACHER.takeAway);
     await rename('Poohead');
     await projector.locator('text', { hasText: 'Poohead' }).click();
     await press(projector, HIDING.hideName);
@@ -174,6 +168,9 @@ describe('the teacher stays in charge of the projector', () => {
     );
     await rude.run(({ board }, key) => board.type(key, 0, 'Boring lab '), storyKey);
     await expect.poll(async () => JSON.stringify(await enginesOf(kind)), { timeout: 60_000 }).toContain('Boring lab');
+    // The saved lesson only has what the nodes had reported by the round's end.
+    await projector.keyboard.press('m');
+    await words(projector, 'Boring lab').first().waitFor();
     await teacher.callConsole('endRound', []);
     await press(projector, TEACHER.labPanel);
     await press(projector, LAB.details);

@@ -8,9 +8,9 @@ import { lessonOf, openLabOf, playToTheEnd, startRound } from '../../support/tab
 import { ServerLine } from '../../support/tabs/server-line.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { LAB, TEACHER } from '../../support/tabs/controls.ts';
+import { LAB, START, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
-import { button, press, pressTwice } from '../../support/tabs/press.ts';
+import { button, press, pressTwice, showNetwork } from '../../support/tabs/press.ts';
 import { click, offers } from '../../support/tabs/taught-plan.ts';
 
 /** What the teacher's page says and offers when a lesson meets trouble. `quick/class/leading.test.ts` has the logic. */
@@ -143,10 +143,14 @@ test('without the server, the page says what can’t be done, and the open lab a
   expect((await openLabOf(teacher)).settings).toMatchObject({ messages: 2 });
   await button(page, LAB.endRound).waitFor();
   await pressTwice(page, LAB.close);
+  await press(page, START.labsAndPlans);
   await sees(page, 'labs-need-server');
+  await page.keyboard.press('Escape');
+  await showNetwork(page);
   expect(await page.getByRole('button', { name: TEACHER.wall, exact: true }).isDisabled()).toBe(true);
   await page.getByRole('button', { name: TEACHER.beliefs }).click();
   await sees(page, 'not-fetched');
+  await press(page, START.back);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: TEACHER.saveLesson }).click();
   await download;

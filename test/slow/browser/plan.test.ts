@@ -9,7 +9,7 @@ import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { LAB, LEARN, LOBBY, PLANS, TEACHER, BOARD } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
-import { download, button } from '../../support/tabs/press.ts';
+import { button, download, showPlans } from '../../support/tabs/press.ts';
 import { DEFAULT_TASK } from '#src/lesson/lab-kit/class-play.ts';
 import { draws } from '../../support/tabs/class-labs.ts';
 
@@ -45,10 +45,10 @@ describe('a lesson is prepared in one room, and taught in another', () => {
   step('it’s made by clicks, and an unfinished step is pointed out', async () => {
     evening = await classroom.teach(classroom.server.origin);
     await button(evening, LOBBY.makeRoom).click();
-    await button(evening, PLANS.open).click();
+    await showPlans(evening);
     await button(evening, PLANS.make).click();
     await evening.getByLabel(PLANS.title).fill(TITLE);
-    for (const label of [PLANS.addLab, PLANS.addQuestion, PLANS.addLab, PLANS.addFreePlay])
+    for (const label of [PLANS.addLab, PLANS.addQuestion, PLANS.addLab, PLANS.addLiveClass])
       await button(evening, label).click();
     const row = (number: number) => evening.getByRole('listitem', { name: PLANS.step(number) });
     await row(1).getByLabel(PLANS.lab, { exact: true }).selectOption('did-it-arrive');
@@ -86,7 +86,7 @@ steps:
 
   - lab: two-generals
 
-  - watch: board
+  - watch: gossip
 `);
   });
 
@@ -112,7 +112,7 @@ steps:
 
   step('the browser still has it after a reload, and its file makes no second copy', async () => {
     await evening.reload();
-    await button(evening, PLANS.open).click();
+    await showPlans(evening);
     await evening.getByRole('listitem', { name: TITLE }).waitFor();
     await openFile(evening, file);
     await words(evening.getByRole('status'), TITLE).waitFor();
@@ -126,7 +126,7 @@ steps:
     [student] = (await classroom.join(1, undefined, async (tab) => {
       tab.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => (sentToStudent += String(payload))));
     })) as [Student];
-    await button(page, PLANS.open).click();
+    await showPlans(page);
     await openFile(page, file);
     const mine = page.getByRole('listitem', { name: TITLE });
     await mine.waitFor();

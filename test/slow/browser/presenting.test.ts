@@ -4,7 +4,7 @@ import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
-import { press, pressTwice } from '../../support/tabs/press.ts';
+import { chooseLab, press, pressTwice } from '../../support/tabs/press.ts';
 import { click, nextButton, skipResult } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -37,11 +37,7 @@ describe('a lecturer teaches two labs with a clicker and a mouse', () => {
     part(on, 'result-step')
       .filter({ hasText: new RegExp(`^\\D*${index + 1}\\D`) })
       .waitFor({ state: 'attached' });
-  const openLab = (name: string) =>
-    page
-      .getByRole('navigation', { name: TEACHER.labs })
-      .getByRole('button', { name: labTitle(name) })
-      .click();
+  const openLab = (name: string) => chooseLab(page, labTitle(name));
 
   async function play(): Promise<void> {
     await click(teacher, LAB.showAnswers);

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
-import { LAB, REMOTE, TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { BOARD, LAB, REMOTE, TEACHER } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 import { lessonOf, startRound } from '../../support/tabs/played-lab.ts';
 import { button, press } from '../../support/tabs/press.ts';
@@ -12,11 +12,16 @@ import { draws } from '../../support/tabs/class-labs.ts';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
-const NOTES = 'Wait for a rumour.';
+const NOTES = 'Wait for the first things.';
 const INSULT = 'Teachers smell';
 const PLAN = {
   title: 'A plan',
-  steps: [{ watch: 'clocks' }, { watch: 'gossip', notes: NOTES }, { lab: 'rumours' }, { watch: 'board' }],
+  steps: [
+    { puzzle: 'did-it-arrive' },
+    { lab: 'one-list-two-sides', notes: NOTES },
+    { lab: 'rumours' },
+    { watch: 'board' },
+  ],
 };
 
 describe('a teacher leads from their phone, until the server dies', () => {
@@ -44,7 +49,7 @@ describe('a teacher leads from their phone, until the server dies', () => {
 
   step('only the second window offers the link, even before a lesson', async () => {
     const projector = teacher.page;
-    await press(projector.getByRole('group', { name: TEACHER.panels }), TEACHER.classPanel);
+    await press(projector, TEACHER.classPanel);
     const opened = projector.context().waitForEvent('page');
     await press(projector, TEACHER.secondWindow);
     secondWindow = await opened;
@@ -78,8 +83,9 @@ describe('a teacher leads from their phone, until the server dies', () => {
   });
 
   step('it hides words that are on the projector', async () => {
-    await student.page.getByRole('textbox', { name: WATCH.newRumour }).fill(INSULT);
-    await press(student.page, WATCH.startRumour);
+    await startRound(teacher);
+    await student.page.getByRole('textbox').first().fill(INSULT);
+    await press(student.page, BOARD.add);
     await words(teacher.page, INSULT).first().waitFor();
     await button(remote, REMOTE.hideList).tap();
     await button(remote, REMOTE.hide(INSULT)).tap();
@@ -107,8 +113,8 @@ describe('a teacher leads from their phone, until the server dies', () => {
     expect(await next().isDisabled()).toBe(true);
   });
 
-  step('the projector and the phone still show a lab and the board, which neither has opened before', async () => {
-    await teacher.callConsole('next', []);
+  step('the projector and the phone still show a lab that neither has opened before, and the board', async () => {
+    for (const call of ['close', 'next']) await teacher.callConsole(call, []);
     const answer = await student.until('the question', ({ lab }) => lab.state()?.answers[0]);
     await press(student.page, answer);
     await until(async () => ((await lessonOf(teacher))?.answered ?? 0) > 0, { what: 'the answer' });

@@ -4,9 +4,9 @@ import { habitOf } from '#client/session/simulated/habits.ts';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
-import { BOARD, LEARN, LOBBY, ROOM, TEACHER, LAB, WATCH } from '../../support/tabs/controls.ts';
+import { BOARD, LAB, TEACHER, LEARN, LIVE, LOBBY, ROOM, START } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
-import { openFreeBoard, press, putOnPhones } from '../../support/tabs/press.ts';
+import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { guideOf, learnLab } from '../../support/tabs/taught-plan.ts';
 import { simulatedStudentsIn, Teacher } from '../../support/tabs/teacher.ts';
 import { labTitle } from '../../support/tabs/played-lab.ts';
@@ -25,17 +25,14 @@ describe('a teacher tries it alone, by clicks', () => {
   beforeAll(async () => void (classroom = await Classroom.open()));
   afterAll(() => classroom?.close());
 
-  step('one click brings a linked seminar, whose rumour starts by itself', async () => {
+  step('one click brings a linked seminar', async () => {
     page = await classroom.teach(classroom.server.origin);
     await press(page, LOBBY.tryAlone);
     await page.waitForURL(/\/teach/);
     teacher = new Teacher(page);
     simulatedStudents = await simulatedStudentsIn(page, CLASS);
     await fullMesh(simulatedStudents);
-    await putOnPhones(page, TEACHER.gossip);
-    await press(page, WATCH.curves);
-    await sees(page, 'knowers', CLASS, CLASS);
-    await press(page, TEACHER.takeAway);
+    await words(page.getByRole('region', { name: START.whoIsHere }), `${CLASS} are here`).waitFor();
   });
 
   step('INPAGE-1 links in the page are in memory, and those to a tab are data channels', async () => {
@@ -72,9 +69,27 @@ describe('a teacher tries it alone, by clicks', () => {
     await words(page, habitOf(1)!).waitFor();
     expect(simulatedStudents[0]!.errors).toEqual([]);
   });
+
+  step('more of them can join from the start page, although a real tab is there', async () => {
+    await press(page, TEACHER.takeAway);
+    await press(page, START.addSimulated);
+    await words(page.getByRole('region', { name: START.whoIsHere }), `${2 * CLASS + 1} are here`).waitFor();
+  });
 });
 
-test('a learner plays a lab in a browser without WebRTC', async () => {
+test('in an empty room, one click starts a live class of 28', async () => {
+  const classroom = await Classroom.open();
+  onTestFinished(() => classroom.close());
+  const { page } = await Teacher.of(classroom);
+  await press(page, LIVE.start);
+  await page.waitForFunction(
+    (count) => window.netsplit!.teacher!.live()?.seats.flat().length === count,
+    CLASS_SIZES.class,
+  );
+  await sees(page, 'live-sentence');
+});
+
+test('a learner plays a lab and the live class in a browser without WebRTC', async () => {
   const classroom = await Classroom.open();
   onTestFinished(() => classroom.close());
   const page = await (await classroom.browser.newContext()).newPage();
@@ -85,4 +100,11 @@ test('a learner plays a lab in a browser without WebRTC', async () => {
   await guideOf(page)
     .getByRole('button', { name: LAB.next(labTitle('who-knew-what')) })
     .waitFor();
+
+  await page.goto(`${classroom.server.origin}/learn`);
+  await page.getByRole('link', { name: LEARN.liveGossip }).click();
+  // Only the simulated students add things, and they only do so in the live class.
+  await sees(page, 'live-sentence', 7);
+  await press(guideOf(page), LAB.next(labTitle('rumours')));
+  await sees(page, 'guide-answers');
 });

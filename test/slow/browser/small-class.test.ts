@@ -9,7 +9,7 @@ import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
 import { BOARD, LAB, ROOM, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 import { skipResult } from '../../support/tabs/taught-plan.ts';
-import { press } from '../../support/tabs/press.ts';
+import { press, showNetwork } from '../../support/tabs/press.ts';
 
 const AHEAD_MS = 5_000;
 
@@ -39,6 +39,7 @@ describe('two tabs, some classmates and a teacher', () => {
     nodes = [...students, ...(await teacher.classmates(2))];
     await fullMesh(nodes);
     await teacher.watches(4);
+    await showNetwork(teacher.page);
     [left, right] = students.map(({ page }) => page) as [Page, Page];
   });
   afterAll(() => classroom?.close());

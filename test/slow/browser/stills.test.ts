@@ -233,29 +233,7 @@ test('a plain face stands in for one that can’t be fetched, until the server i
   await fresh.close();
 });
 
-describe('labs use the pictures of free play', () => {
-  test('‘Rumours’ shows who has heard it', async () => {
-    const room = await openClass();
-    await room.teacher.startLab('rumours');
-    const { size } = await room.teacher.reaches('result');
-    await draw(room.teacher);
-    await press(page, LAB.showClass);
-    await sees(page, 'headline', size, size);
-    await press(page, WATCH.curves);
-    await sees(page, 'knowers', size, size);
-  });
-
-  test('‘Which came first?’ compares two notes', async () => {
-    const room = await openClass();
-    await room.teacher.startLab('what-came-first');
-    await room.teacher.reaches('result');
-    await draw(room.teacher);
-    await press(page, LAB.showClass);
-    await press(page, WATCH.timeline);
-    await page.getByRole('button', { name: WATCH.anyNote }).first().waitFor();
-    await page.getByRole('table', { name: WATCH.twoNotes }).waitFor();
-  });
-
+describe('a lab in the view of the leader', () => {
   test('‘Two kings’ shows its own election, without the controls of the class’s', async () => {
     const room = await openClass();
     const { teacher } = room;
@@ -347,7 +325,7 @@ test('a round on the board says that the teacher has cut in, and its details sho
   expect(await savedLesson()).toMatch(/aria-label="goals"[^]*<del /);
 });
 
-test('the projector says who has pulled a plug, below the mesh, a rumour, a class lab and the free board', async () => {
+test('the projector says who has pulled a plug, on the start page, in a class lab and in free play', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [ada, ben] = await room.join(4);
@@ -358,7 +336,7 @@ test('the projector says who has pulled a plug, below the mesh, a rumour, a clas
   expect(await ada.act(({ session }) => session.unplugClassmate(ben.id))).toBeNull();
   for (const [watching, isInLab] of [
     ['board', true],
-    ['gossip', false],
+    ['leader', false],
     ['board', false],
     [null, false],
   ] as const) {
@@ -429,17 +407,4 @@ test('PLAN-4 a plan that is over says so, and its saved lesson has the question 
   const saved = await savedLesson();
   for (const text of [asked.question, '✓ No: 1', asked.why, variant!, result!]) expect(saved).toContain(text);
   expect(saved).not.toContain(notes);
-});
-
-test('a phone can’t start a rumour before its node has the code for that', async () => {
-  const room = await openClass();
-  const [ready] = await room.join(1);
-  const waiting = room.scan();
-  waiting.page.stallDownloads(/epidemic/);
-  await room.teacher.order(({ choose }) => choose({ watching: 'gossip' }));
-  await room.pass(5_000);
-  for (const student of [ready, waiting]) {
-    await draw(student);
-    expect(await button(page, WATCH.startRumour).isEnabled()).toBe(student === ready);
-  }
 });

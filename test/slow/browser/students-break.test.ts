@@ -5,11 +5,11 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { HostileTab } from '../../support/attacks/hostile-tab.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student } from '../../support/tabs/classroom.ts';
 import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
-import { button, press } from '../../support/tabs/press.ts';
+import { press, putOnPhones, showNetwork } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { BOARD, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const PHONE = { width: 390, height: 844 };
@@ -48,6 +48,7 @@ describe('students break the network', () => {
     [ada, ben, cem] = all as [Student, Student, Student];
     await fullMesh(all);
     await teacher.watches(3);
+    await showNetwork(projector);
     for (const { page } of all) await press(page, STUDENT.mesh);
   });
   afterAll(() => classroom?.close());
@@ -112,17 +113,17 @@ describe('students break the network', () => {
   });
 
   step('below something to watch it works, too, and ‘Heal all’ undoes cuts and plugs at once', async () => {
-    await press(projector, WATCH.spreadRumour);
-    await button(projector, TEACHER.takeAway).waitFor();
-    const gossip = ben.page.getByRole('heading', { name: TEACHER.gossip });
-    await gossip.waitFor();
+    await putOnPhones(projector, TEACHER.board);
+    const freePlay = ben.page.getByRole('heading', { name: BOARD.ofClass });
+    await freePlay.waitFor();
+    await words(ben.page, STUDENT.ownLinks).click();
     await press(projector.getByRole('group', { name: TEACHER.views }), TEACHER.picture);
     await cutLink(ben, cem);
     await isCut(ben, cem);
     await press(cem.page, STUDENT.unplug);
     await pullPlug(ben, ada);
     await sees(ada.page, 'own-reach', await nameOf(ben));
-    await gossip.waitFor();
+    await freePlay.waitFor();
     await press(projector, TEACHER.healAll);
     await until(async () => (await teacher.observe()).heals === 2, { what: 'the healed network' });
     const healed = await teacher.observe();
@@ -192,6 +193,7 @@ test('MESH-10 the legend of a student’s cuts takes no room from the crowd', as
   const others = await teacher.classmates(4);
   await fullMesh([student, ...others]);
   await teacher.watches(5);
+  await showNetwork(teacher.page);
   const heightPx = () => teacher.page.locator('.legend:has(.summaries)').evaluate((legend) => legend.clientHeight);
   const emptyPx = await heightPx();
   for (const other of others) await student.call('cut', await idOf(other));
@@ -211,6 +213,7 @@ describe('in a lecture, where each node has a few neighbours', () => {
     const others = await teacher.classmates(7);
     const student = (await classroom.join(1, undefined, (page) => page.setViewportSize(PHONE)))[0]!;
     await teacher.watches(8);
+    await showNetwork(teacher.page);
     const ids = await idsOf(others);
     const [neighbour, stranger] = await student.until('two neighbours in a ring', (net) => {
       const [open, closed] = ['open', 'closed'].map((state) => net.peers().filter(({ link }) => link === state));

@@ -191,8 +191,7 @@ describe('a phone in an ordinary classroom', () => {
 
   step('PHONE-3 after the teacher has removed its node, the next scan makes a new one', async () => {
     const { id, name } = await first.call('self');
-    const panels = teacher.page.getByRole('group', { name: TEACHER.panels });
-    await panels.getByRole('button', { name: TEACHER.classPanel }).click();
+    await teacher.page.getByRole('button', { name: TEACHER.classPanel }).click();
     await teacher.page
       .getByRole('button', { name: startingWith(name) })
       .first()

@@ -21,7 +21,7 @@ import { playedPuzzle } from '../../support/tabs/played-puzzle.ts';
 import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { BOARD, EDITOR, HANDBOOK_PAGE, LAB, LOBBY, REPLAY, TEACHER } from '../../support/tabs/controls.ts';
+import { BOARD, EDITOR, HANDBOOK_PAGE, LAB, LOBBY, REPLAY } from '../../support/tabs/controls.ts';
 
 /** Half of a class has iPhones, and all browsers on those use WebKit. */
 
@@ -52,7 +52,7 @@ const VISITS: readonly Visit[] = [
   // The first finding is about the connection to the server.
   { folder: 'lobby', path: site.check, sight: ['main ul > li.good:first-child'] },
   { folder: 'teacher', path: site.home, sight: ['#make'], clicks: [[LOBBY.makeRoom, ['[data-testid="empty-room"]']]] },
-  { folder: 'teacher', path: site.home, sight: ['#make'], clicks: [[LOBBY.tryAlone, ['button', TEACHER.classOf(6)]]] },
+  { folder: 'teacher', path: site.home, sight: ['#make'], clicks: [[LOBBY.tryAlone, ['h2', '6 are here']]] },
   // No room has this key, and only the server can say so.
   { folder: 'remote', path: site.remote('ACDEFG', '0'.repeat(32)), sight: ['[data-testid="refusal-unknown-room"]'] },
   { folder: 'replay', path: site.replay, sight: ['main', REPLAY.open] },

@@ -42,18 +42,15 @@ test('the first lesson plays to its end, although the server dies just after it 
 });
 
 test('protocols that were fetched ahead only start when their step comes', async () => {
-  const steps = [{ watch: 'gossip' }, { watch: 'leader' }, { lab: 'mend-the-typo' }] as const;
+  const steps = [{ watch: 'leader' }, { lab: 'mend-the-typo' }] as const;
   const { room, teacher, students } = await classWithoutServer({ title: 'Services', steps });
   const nodes = students.map(({ content }) => content.node);
-  const running = nodes.flatMap((node) => [node.isReadyForRumours, node.loadedConsensus, node.tabBoard, node.activity]);
+  const running = nodes.flatMap((node) => [node.live, node.loadedConsensus, node.tabBoard, node.activity]);
   expect(running.filter(Boolean)).toEqual([]);
 
   await teacher.next('step');
-  await room.until('gossip', () => nodes.every((node) => node.isReadyForRumours));
-  await teacher.next('step');
-  await students[0]!.act(({ netsplit }) => netsplit.election.use('raft'));
-  await room.until('an election', () => nodes.every((node) => node.loadedConsensus));
-  await teacher.next('step');
+  await room.until('a leader', () => nodes.every((node) => node.live?.leader));
+  for (const kind of ['split', 'heal', 'step'] as const) await teacher.next(kind);
   await room.until('boards with Automerge', () => nodes.every((node) => node.activity?.boardEngines && node.board));
   expect(nodes.flatMap((node) => node.tabBoard!.missingEngines)).toEqual([]);
 });

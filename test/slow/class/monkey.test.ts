@@ -40,7 +40,7 @@ const TO_THE_WALL = Array<Beat>(4).fill(['next', 3_000]);
 
 /** Each is the shortest sequence with which the monkey has once found a fault. */
 const SEQUENCES: { readonly [story: string]: ActionSequence } = {
-  'a look at Gossip during a split': startingAt(BOARD, ['tap', 2_000], ...TO_THE_WALL, ['look', 5_000]),
+  'a look at another view during a split': startingAt(BOARD, ['tap', 2_000], ...TO_THE_WALL, ['look', 5_000]),
   '‘Back’ after leaving a split': startingAt(
     BOARD,
     ['wake', 2_000],

@@ -44,13 +44,13 @@ async function secondWindowOf(room: VirtualClass, options?: Parameters<VirtualCl
 }
 
 describe('MOVE-4 looking changes nothing', () => {
-  test('a glance at Gossip leaves the board’s wall standing, and so does ‘Heal all’, which says so', async () => {
+  test('a glance at another view leaves the board’s wall standing, and so does ‘Heal all’, which says so', async () => {
     const { room, teacher, students } = await classOnBoard();
     await teacher.next('class step');
     await room.pass(2_000);
     const linksBefore = students.map(({ openLinks }) => openLinks.length);
     expect(linksBefore).toEqual([1, 1, 1, 1]);
-    for (const key of ['g', 'k', 'e', 'm', 'h']) {
+    for (const key of ['e', 'm', 'h']) {
       await teacher.press(key);
       await room.pass(3_000);
       expect(
@@ -409,7 +409,7 @@ describe('LEAD-11 the next class isn’t greeted with the last one’s result', 
     expect(room.server.roomState).toMatchObject({
       result: null,
       conditions: [],
-      choices: { boardEdition: choices.boardEdition + 1, notesEdition: 1, rumourEdition: 1 },
+      choices: { boardEdition: choices.boardEdition + 1 },
     });
     await teacher.next('step');
     expect((await newcomer.reaches('ask')).question).toBe(QUESTION.question);

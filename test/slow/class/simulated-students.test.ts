@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
-import { writtenNotesOf } from '#src/protocols/notes/history.ts';
 import { sentencesIn } from '../../support/tabs/simulated-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
@@ -35,15 +34,6 @@ describe('a teacher tries it alone', () => {
       (await sentences(engine)).filter((sentence) => !before.includes(sentence));
     expect(await writtenApart('crdt')).toHaveLength(CLASS);
     expect((await writtenApart('lww')).length).toBeLessThanOrEqual(CLASS / 2);
-  });
-
-  test('they offer rumours and pass notes by themselves', async () => {
-    const { room, teacher } = await seminar();
-    const annotationsOf = (protocol: string) => teacher.classSnapshot.traceIndex.annotationsOf(protocol);
-    await teacher.choose({ do: 'open', item: { watch: 'gossip' } });
-    await room.until('a rumour', () => annotationsOf('epidemic').some(({ kind }) => kind === 'queued'), 20_000);
-    await teacher.choose({ do: 'open', item: { watch: 'clocks' } });
-    await room.until('two notes', () => writtenNotesOf(annotationsOf('notes'), null).length >= 2, 20_000);
   });
 
   test('they answer a question, and don’t all agree', async () => {

@@ -7,7 +7,7 @@ import type { Phone } from '../../support/phones/phone.ts';
 import { until } from '../../support/until.ts';
 import type { ClassWatch } from './class-watch.ts';
 import { inSeconds } from './report.ts';
-import { BOARD, WATCH } from '../../support/tabs/controls.ts';
+import { BOARD } from '../../support/tabs/controls.ts';
 
 /** These times are guesses at people, not measurements. */
 const LOOK_EVERY_MS: Milliseconds = 1_000;
@@ -125,8 +125,6 @@ export class PhoneStudent {
 
     const now = position();
     const area = page.locator('.board textarea:visible').first();
-    const enabled = (name: string) => page.getByRole('button', { name, exact: true, disabled: false });
-    const send = enabled(WATCH.startRumour).or(enabled(WATCH.sendNote));
     if (now !== null && now !== this.#lastPosition) {
       const add = page.locator('form:has(#thing)').getByRole('button', { name: BOARD.add, disabled: false });
       const offers = await page.locator('.own .answers button:enabled').all();
@@ -136,11 +134,10 @@ export class PhoneStudent {
         const offer = this.#oneOf(offers);
         return this.#tap(offer, await offer.innerText()).then(() => reportInput('moves'));
       }
-      const mayWrite = await area.isVisible();
-      if (mayWrite || (await send.isVisible())) {
+      if (await area.isVisible()) {
         this.#lastPosition = now;
-        this.#wantsSnack = mayWrite;
-        return mayWrite ? this.#write(area) : this.#tap(send, await send.innerText());
+        this.#wantsSnack = true;
+        return this.#write(area);
       }
     }
 

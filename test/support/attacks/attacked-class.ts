@@ -4,13 +4,11 @@ import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import lockLab from '#src/course/labs/one-lock-for-all/lab.ts';
 import { assignmentOf, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { SENDERS_FAULTS } from '#src/lesson/observer/offenders.ts';
-import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
 import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
 import { FIELD_KINDS } from '#src/protocols/merge/edit.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import { addConsensus, type ConsensusProtocols } from '#src/protocols/consensus.ts';
-import { epidemic, type Epidemic } from '#src/protocols/epidemic/epidemic.ts';
 import { addNodeProtocols, type NodeProtocols } from '#src/protocols/node-protocols.ts';
 import { isOk } from '#src/protocols/store/commands.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
@@ -38,13 +36,8 @@ export type Position = (typeof POSITIONS)[number];
 interface Tab extends NodeProtocols {
   readonly consensus: ConsensusProtocols;
   readonly board: Board;
-  readonly rumours: Epidemic;
   readonly lab: LabNode;
   readonly delivered: Set<string>;
-}
-
-function gossiping(rumourEdition: number) {
-  return { ...DEFAULT_OPTIONS, watching: 'gossip', roundMs: 100, fanout: NODES, rumourEdition } as const;
 }
 
 /** Five nodes with everything that a tab runs. The first is hostile. */
@@ -55,7 +48,6 @@ export class AttackedClass {
   readonly #garbage: string[] = [];
   #round: RoundState | null = null;
   #probes = 0;
-  #rumourEdition = 0;
 
   constructor(position: Position, seed: string | number = 1) {
     this.cluster = new Cluster<Tab>({
@@ -70,14 +62,12 @@ export class AttackedClass {
         const protocols = addNodeProtocols(node, { classSize: () => 1, contacts: () => [], choose() {} });
         const consensus = addConsensus(node, protocols);
         const board = node.add(boardProtocolOf([...OUR_ENGINES, (world) => new YjsEngine(world)]));
-        const rumours = node.add(epidemic);
-        rumours.setOptions(gossiping(this.#rumourEdition));
         const lab = node.add(
           protocolDefinitionOf(LAB, { isSimulated: true, services: () => ({ tree: consensus.kv.retryingTree }) }),
         );
         const delivered = new Set<string>();
         protocols.gossip.onDeliver(({ id }) => delivered.add(id));
-        return { ...protocols, consensus, board, rumours, lab, delivered };
+        return { ...protocols, consensus, board, lab, delivered };
       },
     });
     this.cluster.linkAll();
@@ -136,7 +126,6 @@ export class AttackedClass {
   problems(): string[] {
     const { honest, cluster } = this;
     const broadcasts = honest.map((member) => this.#speak(member));
-    const rumour = this.#startAgainWithRumour();
     const writers = new Set<NodeId>();
     for (const member of honest) this.#write(member, () => writers.add(member.id));
     const all = (holds: (tab: Tab, id: NodeId) => boolean) => honest.every(({ protocols, id }) => holds(protocols, id));
@@ -149,7 +138,6 @@ export class AttackedClass {
       'everybody is believed alive': () =>
         all(({ membership }, self) => honest.every(({ id }) => id === self || membership.view(id)?.state === 'alive')),
       'broadcasts arrive': () => all(({ delivered }) => broadcasts.every((id) => delivered.has(id))),
-      'a rumour spreads': () => all(({ rumours }) => rumours.latest?.rumour.text === rumour),
       'the store takes writes': () => writers.size === honest.length,
       'edits arrive': () => all((tab) => broadcasts.every((id) => itemsOf(tab).includes(id))),
       'all boards agree': () => new Set(honest.map(({ protocols }) => marksOf(protocols).join())).size === 1,
@@ -191,16 +179,6 @@ export class AttackedClass {
       progress = move.progress;
     }
     return false;
-  }
-
-  /** The teacher presses 'Start again', and a student starts a rumour. Returns its text. */
-  #startAgainWithRumour(): string {
-    const edition = (this.#rumourEdition += 1);
-    for (const { node, protocols } of this.honest)
-      node.dispatch(() => protocols.rumours.setOptions(gossiping(edition)));
-    const { node, protocols } = this.honest.at(-1)!;
-    node.step(() => protocols.rumours.startRumour(`rumour ${edition}`));
-    return `rumour ${edition}`;
   }
 
   /** Broadcasts, and adds the broadcast's id to the board. */

@@ -18,6 +18,7 @@ import { put, untilDone } from '../tabs/store-tabs.ts';
 import { until } from '../until.ts';
 import type { AttackedTabs } from './attacked-tabs.ts';
 import { ROOM, startingWith } from '../tabs/controls.ts';
+import { showNetwork } from '../tabs/press.ts';
 
 /** The hostile tab sends every extreme message over real links. `attacked-class.ts` does the same in the simulator. */
 
@@ -116,6 +117,7 @@ export async function sendExtremeLinkMessages({ hostile, ids, teacherId }: Attac
 export async function removeHostile({ hostile, teacher }: AttackedTabs): Promise<void> {
   const { name } = await hostile.student.call('self');
   const { page } = teacher;
+  await showNetwork(page);
   await page
     .getByRole('button', { name: startingWith(name) })
     .first()

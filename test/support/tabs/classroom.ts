@@ -7,6 +7,7 @@ import { Laptop } from '../browsers/laptop.ts';
 import { startTestServer, type ServerOptions, type TestServer } from '../server/server.ts';
 import { until } from '../until.ts';
 import { REPLAY, ROOM, TEACHER } from './controls.ts';
+import { showNetwork } from './press.ts';
 import { words } from './parts.ts';
 
 /** How long one step may take in a class of slow laptops before it counts as hanging. */
@@ -133,10 +134,7 @@ export class Classroom {
 
   /** Opens the recording of a teacher's page at its end. That of a long lesson takes a while. */
   async replay(teacher: Page): Promise<Page> {
-    await teacher
-      .getByRole('group', { name: TEACHER.panels })
-      .getByRole('button', { name: TEACHER.classPanel })
-      .click();
+    await teacher.getByRole('button', { name: TEACHER.classPanel }).click();
     const patiently = { timeout: 240_000 };
     const download = teacher.waitForEvent('download', patiently);
     await teacher.getByRole('button', { name: ROOM.exportRecording }).click();
@@ -195,6 +193,7 @@ function takeUpSession(session: Session): void {
 /** Waits until a teacher's page shows this student's node in this state, which is one of `LOOK_WORDS`. */
 export async function waitForShownState(page: Page, student: Student, state: string): Promise<void> {
   const { name } = await student.call('self');
+  await showNetwork(page);
   await words(page, TEACHER.nodeInState(name, state)).first().waitFor({ state: 'attached', timeout: STEP_MS });
 }
 

@@ -39,19 +39,25 @@ export const LOBBY = {
   startLearning: 'Start learning',
 };
 
+/** What the teacher's page shows while nothing is open. */
+export const START = {
+  labsAndPlans: 'All labs and plans',
+  plans: 'Plans',
+  network: 'Class and network',
+  addSimulated: /^Add \d+ simulated students/,
+  back: 'Back to the start',
+  whoIsHere: 'Who is here',
+};
+
 /** The teacher's page: its panels, its views, and the tools for the network. */
 export const TEACHER = {
-  panels: 'Beside the stage',
   classPanel: /^Class/,
   classHeading: 'Class',
-  labPanel: /^Labs?$/,
-  labs: 'Labs',
+  labPanel: 'Lab',
   views: 'What the stage shows',
   picture: 'Picture',
   links: 'Links',
   board: 'Board',
-  gossip: 'Gossip',
-  clocks: 'Clocks',
   leader: 'Leader',
   beliefs: 'Who believes whom',
   beliefsTable: 'Who believes whom dead',
@@ -83,7 +89,6 @@ export const TEACHER = {
   linkTo: (name: string) => `to ${name}`,
   linksFrom: (name: string) => `${name} → everyone`,
   nodeInState: (name: string, state: string) => `${name}: ${state}`,
-  classOf: (size: number) => `Class (${size})`,
   believesAlive: (believer: string, subject: string) => `${believer} thinks that ${subject} is alive`,
 };
 
@@ -125,7 +130,7 @@ export const LAB = {
   allSettings: 'All algorithms, under all assumptions',
   showClass: 'Show the class',
   close: 'Close the lab',
-  goOn: /^Go on with/,
+  goOn: /^Go on with ‘/,
   playOwnProtocol: 'Play the lab’s own protocol',
   shortestRun: 'Watch the shortest run that went wrong',
   writeIt: 'Write this protocol yourself',
@@ -151,13 +156,14 @@ export const LIVE = {
 
 /** A student's page. */
 export const STUDENT = {
+  ownLinks: 'My links',
   me: 'Me',
   mesh: 'Mesh',
   say: 'Say',
   message: 'Hello, everybody',
   rename: /change my name/,
   name: 'my name',
-  clocks: 'My clocks',
+  clocks: 'My wall clock',
   otherClocks: 'Other clocks against mine',
   keepScreenOn: 'Keep the screen on',
   ownMesh: 'The mesh as I know it',
@@ -175,21 +181,8 @@ export const STUDENT = {
   mend: (name: string) => `Mend the link to ${name}`,
 };
 
-/** Gossip, clocks and the election, on both kinds of page. */
+/** The store's election, on both kinds of page. */
 export const WATCH = {
-  curves: 'Curves',
-  timeline: 'Timeline',
-  spreadRumour: 'Spread a rumour',
-  newRumour: 'A new rumour',
-  startRumour: 'Start a rumour',
-  rumourQueue: 'The queue of rumours',
-  pickRumour: /^Spread/,
-  startAgain: 'Start again',
-  note: 'Your note',
-  receiver: 'To',
-  sendNote: 'Send the note',
-  ownVector: 'Your vector clock',
-  twoNotes: 'The two notes, compared',
   ownElection: 'My part in the election',
   pullOwnPlug: 'Pull my plug',
   logs: 'Logs',
@@ -199,14 +192,11 @@ export const WATCH = {
   foundGroup: 'Found a new group',
   studentRaft: 'A student’s Raft',
   ownRaft: 'Back to our own',
-  writtenNote: (text: string) => new RegExp(`wrote ‘${escaped(text)}’`),
   runningWatch: 'The stopwatch runs',
-  anyNote: /wrote ‘/,
 };
 
 /** The board and its scene, and the playground. */
 export const BOARD = {
-  open: 'Open the board',
   ofClass: 'The class’s board',
   free: 'Free board',
   task: 'The task',
@@ -278,7 +268,6 @@ export const HIDING = {
 
 /** The editor of plans. */
 export const PLANS = {
-  open: 'Plan a lesson',
   make: 'Make a plan',
   title: 'Title',
   lab: 'Lab',
@@ -301,7 +290,7 @@ export const PLANS = {
   step: (number: number) => `Step ${number}`,
   addLab: 'Add a lab',
   addQuestion: 'Add a question',
-  addFreePlay: 'Add free play',
+  addLiveClass: 'Add the live class',
 };
 
 /** A recording. */
@@ -348,6 +337,7 @@ export const PUZZLE = {
 export const LEARN = {
   guide: 'Your guide',
   start: /^Start with/,
+  liveGossip: 'Gossip Live',
   onward: /^(Next|Back to the map)/,
   toPuzzle: 'Next: break it yourself',
   playAgain: 'Play it again',

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
-import { BOARD, TEACHER } from './controls.ts';
+import { START, TEACHER } from './controls.ts';
 import { sees } from './parts.ts';
 
 /** The button with exactly this name. */
@@ -22,13 +22,30 @@ export async function pressTwice(page: Page, name: string): Promise<void> {
   await press(page, name);
 }
 
-/** Looks at a service, such as gossip, and opens it for the class. */
+/** Leaves the start page, if that's shown, for the picture of the mesh and the list of the class. */
+export async function showNetwork(projector: Page): Promise<void> {
+  const way = button(projector, START.network);
+  await way.or(projector.getByRole('group', { name: TEACHER.views })).waitFor();
+  if (await way.isVisible()) await way.click();
+}
+
+/** Looks at the leader or the board, and opens it for the class. */
 export async function putOnPhones(projector: Page, view: string): Promise<void> {
+  await showNetwork(projector);
   await press(projector.getByRole('group', { name: TEACHER.views }), view);
   await press(projector, TEACHER.putOnPhones);
   await button(projector, TEACHER.takeAway).waitFor();
 }
 
-export async function openFreeBoard(projector: Page): Promise<void> {
-  await press(projector, BOARD.open);
+export const openFreeBoard = (projector: Page) => putOnPhones(projector, TEACHER.board);
+
+/** From the start page. */
+export async function chooseLab(projector: Page, title: string): Promise<void> {
+  await press(projector, START.labsAndPlans);
+  await press(projector.getByRole('dialog'), title);
+}
+
+export async function showPlans(projector: Page): Promise<void> {
+  await press(projector, START.labsAndPlans);
+  await press(projector, START.plans);
 }

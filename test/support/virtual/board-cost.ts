@@ -43,7 +43,7 @@ export const write = (student: Student) => student.act(({ netsplit }) => netspli
 /** Students who do nothing by themselves, at a free board that has come to rest. */
 export async function joinAtBoard(room: VirtualClass, size: number): Promise<[Student, ...Student[]]> {
   const students = await room.join(size, { playsAlong: false });
-  await room.teacher.choose({ do: 'open free board' });
+  await room.teacher.choose({ do: 'open free play', service: 'board' });
   await room.until('all boards', () => room.students.every(({ content }) => content.node.board));
   // Each board first syncs with all of its new neighbours.
   await room.pass(8_000);

@@ -1,32 +1,25 @@
 <script lang="ts">
-  import { isLearningAlone } from '../learning-alone.ts';
   import Button from '../../../ui/Button.svelte';
   import OwnLinks from '../links/OwnLinks.svelte';
   import { ownPlugSuggestion } from './own-election.ts';
   import type { OwnServiceViewProps } from './own-service-view.ts';
-  import OwnClocks from './OwnClocks.svelte';
-  import OwnGossip from './OwnGossip.svelte';
   import OwnLeader from './OwnLeader.svelte';
 
   /**
-   * A student's view of the service that the teacher has chosen (`watching`): gossip, clocks, leader election or the
-   * shared board. It has a status line, the service's own panel, and the node's links. `Student.svelte` adds the board.
+   * A student's view of the service that the teacher has chosen (`watching`): leader election or the shared board.
+   * It has a status line, the service's own panel, and the node's links. `Student.svelte` adds the board.
    */
   const { snapshot, actions }: OwnServiceViewProps = $props();
   const { self, peers, imposedFaults, watching } = $derived(snapshot);
 
   const SERVICE_PANELS = {
-    gossip: { title: 'Gossip', Panel: OwnGossip },
-    clocks: { title: 'Clocks', Panel: OwnClocks },
     leader: { title: 'Leader', Panel: OwnLeader },
     board: { title: 'The class’s board', Panel: null },
   };
   const { title, Panel } = $derived(SERVICE_PANELS[watching ?? 'board']);
 
-  /** The page for learning alone draws the whole class below this view. To keep it in sight, links start folded. */
-  const isOnLearnPage = isLearningAlone();
   /** Folded links keep the board in sight. This is derived, so that a new snapshot doesn't undo a student's click. */
-  const areLinksUnfolded = $derived(!isOnLearnPage && watching !== 'board');
+  const areLinksUnfolded = $derived(watching !== 'board');
   /** Whether the leader's panel shows its own button to unplug this node, so that a second one isn't needed. */
   const hasPlugButtonBelow = $derived(watching === 'leader' && ownPlugSuggestion(snapshot) !== null);
 

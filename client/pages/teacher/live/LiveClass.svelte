@@ -85,7 +85,7 @@
 
   h2 {
     color: var(--text);
-    font-size: 40px;
+    font-size: var(--sentence-size, 40px);
     font-weight: 700;
     line-height: 1.15;
     letter-spacing: -0.02em;

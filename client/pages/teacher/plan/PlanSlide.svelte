@@ -1,9 +1,11 @@
 <script lang="ts">
   import { CATALOGUE } from '#src/course/catalogue.ts';
   import { titleOf } from '#src/lesson/plan/plan.ts';
+  import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Fitted from '../../../ui/Fitted.svelte';
   import HowToJoin from '../room/HowToJoin.svelte';
+  import SaveLesson from '../saved-lesson/SaveLesson.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
   /**
@@ -12,10 +14,11 @@
    */
   interface Props {
     snapshot: TeacherSnapshot;
+    classSnapshot: ClassSnapshot;
     actions: TeacherActions;
     pageState: TeacherPageState;
   }
-  const { snapshot, actions, pageState }: Props = $props();
+  const { snapshot, classSnapshot, actions, pageState }: Props = $props();
   const { plan } = $derived(snapshot);
   const title = $derived(plan?.plan.title);
   const topics = $derived(
@@ -34,6 +37,7 @@
       <ul>
         {#each topics as topic (topic)}<li>{topic}</li>{/each}
       </ul>
+      {#if snapshot.rounds.length > 0}<p class="tool"><SaveLesson {snapshot} {classSnapshot} /></p>{/if}
     </Fitted>
   </section>
 {/if}
@@ -49,6 +53,10 @@
     line-height: 1.15;
     color: var(--text);
     font-weight: 700;
+  }
+
+  p {
+    margin-top: 0.6em;
   }
 
   li {

@@ -4,10 +4,9 @@
   import { nextButtonText, type Press, problemText } from '#src/lesson/lead/press.ts';
   import { currentItemOf, titleOf } from '#src/lesson/plan/plan.ts';
   import { labOf, liveOf } from '#src/room/lesson.ts';
-  import { LENS_TITLES, LENSES } from '#src/room/live/live-class.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
-  import Choice from '../../../ui/Choice.svelte';
+  import LensChoice from '../live/LensChoice.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
   import MoveButton from './MoveButton.svelte';
   import NextButton from './NextButton.svelte';
@@ -51,16 +50,7 @@
   {#if showsSpeakerNotes}<p class="notes">{notes || 'This step has no notes.'}</p>{/if}
   {#if controls?.problem}<p class="alarm" role="alert">{problemText(controls.problem)}</p>{/if}
   <div class="flex-row line">
-    {#if live}
-      <div class="lenses">
-        <Choice
-          label="Lens"
-          options={LENSES.map((value) => ({ value, name: LENS_TITLES[value] }))}
-          chosen={live.activity.lens}
-          onchoose={(lens) => onpress({ do: 'change live class', change: { do: 'set', settings: { lens } } })}
-        />
-      </div>
-    {/if}
+    {#if live}<LensChoice lens={live.activity.lens} {onpress} />{/if}
     <p class="where truncate" role="status" title={item && titleOf(item, CATALOGUE)}>
       <!-- If it's ‘Next’ that needs a second press, that button says so itself. -->
       {#if controls?.confirmation && !controls.confirmation.isForNext}
@@ -148,15 +138,6 @@
 
   .where {
     flex: 1 1 12rem;
-  }
-
-  /* The class reads which lens it's looking through. */
-  .lenses :global(button) {
-    font-size: 23px;
-  }
-
-  .lenses :global([aria-pressed='true']) {
-    font-weight: 700;
   }
 
   /* An earlier question mustn't pass for an open vote. */

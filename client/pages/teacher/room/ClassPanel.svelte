@@ -6,6 +6,7 @@
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
   import HiddenList from '../hiding/HiddenList.svelte';
+  import UnplugSwitch from '../network/UnplugSwitch.svelte';
   import LeadNotice from '../presenting/LeadNotice.svelte';
   import MoveButton from '../presenting/MoveButton.svelte';
   import FieldReport from './FieldReport.svelte';
@@ -101,6 +102,7 @@
     {#if pageState.removalProblem}<p class="alarm small">{pageState.removalProblem}</p>{/if}
   </div>
 </section>
+<section><UnplugSwitch {snapshot} {actions} /></section>
 <section class="stack">
   <p class="muted">A new class starts afresh in this room: without results, faults or simulated students.</p>
   <p>

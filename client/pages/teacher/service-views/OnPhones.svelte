@@ -6,7 +6,7 @@
   import type { TeacherControls } from './service-view.ts';
 
   /**
-   * A button that opens a service (gossip, clocks, leader or board) for the class, or takes it away. It's hidden during
+   * A button that opens a service (leader or board) for the class, or takes it away. It's hidden during
    * a lab.
    */
   const { name, teacher }: { name: Service; teacher: TeacherControls } = $props();
@@ -17,7 +17,7 @@
 {#if serviceOf(activity) === name}
   <MoveButton kind="close" controls={snapshot.controls} onpress={(kind) => actions.press(kind)} />
 {:else if activity?.kind !== 'lab'}
-  <Button look="main" onclick={() => void actions.press({ do: 'open', item: { watch: name } })}
+  <Button look="main" onclick={() => void actions.press({ do: 'open free play', service: name })}
     >Put it on the phones</Button
   >
 {/if}

@@ -13,8 +13,8 @@
   import type { Words } from '#src/room/slides/words.ts';
 
   /**
-   * The layout of the projector's views of gossip, vector clocks and leader election (the services): a headline, the
-   * mesh with one protocol's messages in flight, and `children` beside it.
+   * The layout of the projector's view of leader election: a headline, the mesh with its messages in flight, and
+   * `children` beside it.
    */
   interface Props {
     service: Service;

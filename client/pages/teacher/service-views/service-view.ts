@@ -5,7 +5,7 @@ import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts'
 import type { StageState } from '../../../views/stage/stage-state.svelte.ts';
 import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
-/** The props of a view of a service (gossip, clocks, leader or board), which a class plays with outside a lab. */
+/** The props of a view of a service (leader or board), which a class plays with outside a lab. */
 export type ServiceViewProps = {
   /** What the nodes have reported: their states and links at the time shown, and their trace. */
   readonly classSnapshot: ClassSnapshot;

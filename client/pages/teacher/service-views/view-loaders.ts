@@ -6,8 +6,6 @@ import type { ServiceViewProps } from './service-view.ts';
 export const SERVICE_VIEWS: {
   readonly [Name in Service]: () => Promise<{ readonly default: Component<ServiceViewProps> }>;
 } = {
-  gossip: () => import('./gossip/GossipView.svelte'),
-  clocks: () => import('./clocks/ClocksView.svelte'),
   leader: () => import('./leader/LeaderView.svelte'),
   board: () => import('./board/BoardView.svelte'),
 };

@@ -2,8 +2,6 @@ import type { Face } from '#src/node/faces.ts';
 import type { Exercise } from '#src/room/activity/activity.ts';
 import type { Service } from '#src/room/protocol-options.ts';
 import type { Hidden } from '#src/room/hidden.ts';
-import type { KnownRumour } from '#src/protocols/epidemic/epidemic.ts';
-import type { Note } from '#src/protocols/notes/notes.ts';
 import type { ElectionView } from '#src/protocols/raft/annotations.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { NodeState } from '#src/node/wire/link-messages.ts';
@@ -12,6 +10,7 @@ import type { DiskProblem } from '../../../platform/storage/disk-problem.ts';
 import type { RelayPlace } from '../../connection/relay-place.ts';
 import type { ServerStatus, JoinPhase } from '../../connection/room-connection.ts';
 import type { OwnLiveView } from '../live/tab-live.ts';
+import type { DeliveredBroadcast } from '../student-node.ts';
 import type { StudentActivityView } from './activity-view.ts';
 import type { OtherClockView } from './other-clocks.ts';
 import type { PeerView } from './peer-view.ts';
@@ -35,14 +34,6 @@ export interface ClocksView {
   /** True if nobody is using the page. The clocks are then rarely redrawn, so their seconds are hidden. */
   readonly isIdle: boolean;
   readonly wallClockMs: Milliseconds;
-  /** Both logical clocks only count notes, the messages that students write. Null while this tab runs no node. */
-  readonly lamport: number | null;
-  /** This node's entry first, then the others by name. */
-  readonly vector: readonly {
-    readonly id: NodeId;
-    readonly name: string;
-    readonly count: number;
-  }[];
 }
 
 /** The faults that others have imposed on this node, as far as its student may know. */
@@ -63,9 +54,8 @@ export interface ImposedFaultsView {
 }
 
 /** A broadcast that has been delivered to this node. */
-export interface DeliveryView extends Note {
+export interface DeliveryView extends Omit<DeliveredBroadcast, 'vector'> {
   readonly fromName: string;
-  readonly receivedAt: Milliseconds;
 }
 
 export interface StudentSnapshot {
@@ -104,11 +94,6 @@ export interface StudentSnapshot {
   readonly exercise: Exercise | null;
   /** The students' texts that the teacher has hidden. Hidden names are already replaced in this snapshot. */
   readonly hidden: Hidden;
-  /** A rumour is a short text that spreads by gossip. False until the code for rumours has been downloaded. */
-  readonly isReadyForRumours: boolean;
-  readonly rumour: KnownRumour | null;
-  /** This student's own rumour, while it waits for the teacher to pick it. */
-  readonly queuedRumour: string | null;
 }
 
 /** A result of the type `string | null` is a sentence that says why the action failed, or null if it succeeded. */
@@ -120,9 +105,6 @@ export interface StudentActions {
   setCut(id: NodeId, isCut: boolean): string | null;
   unplugClassmate(id: NodeId): Promise<string | null>;
   broadcast(payload: Json): void;
-  /** If `to` is null, the note is for everybody. */
-  sendNote(text: string, to: NodeId | null): string | null;
-  startRumour(text: string, when: 'now' | 'when picked'): string | null;
   /** Adds one of the things that the live class offers. */
   addThing(name: string): void;
   restart(keepDisk: boolean): void;

@@ -8,7 +8,6 @@ import { mayPull } from '#src/room/plugs/pulled-plugs.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/node/wire/refusal-texts.ts';
 import { randomUnit } from '../../../platform/random.ts';
-import { byName } from '#src/room/identity/by-name.ts';
 import { otherClocks, type OtherClockView } from './other-clocks.ts';
 import { MAX_GAP_MS, NODE_TIME_SHARE, Publisher, REFRESH_EVERY_MS } from '../../publishing/publisher.ts';
 import { relayPlaceOf } from '../../connection/relay-place.ts';
@@ -137,15 +136,6 @@ export class StudentSession implements StudentActions {
     this.#publisher.publishNextFrame();
   }
 
-  sendNote(text: string, to: NodeId | null): string | null {
-    this.#publisher.publishNextFrame();
-    return this.#studentNode.sendNote(text, to);
-  }
-
-  startRumour(text: string, when: 'now' | 'when picked'): string | null {
-    return this.#studentNode.startRumour(text, when);
-  }
-
   addThing(name: string): void {
     this.#studentNode.live?.list.tap(name);
   }
@@ -235,9 +225,6 @@ export class StudentSession implements StudentActions {
       watching: openActivity?.kind === 'free play' ? openActivity.service : null,
       exercise: openActivity?.kind === 'exercise' ? openActivity.exercise : null,
       hidden: studentNode.choices.hidden,
-      isReadyForRumours: studentNode.isReadyForRumours,
-      rumour: studentNode.rumour,
-      queuedRumour: studentNode.queuedRumour,
       diskProblem: disk.trouble ?? null,
     };
   }
@@ -262,7 +249,7 @@ export class StudentSession implements StudentActions {
 
   /**
    * How long until the page must be redrawn without a change. An idle page only does so when the minute changes, and
-   * then also shows the latest round trips and logical clocks.
+   * then also shows the latest round trips.
    */
   #staleInMs(): Milliseconds {
     if (this.#isAnimating()) return REFRESH_EVERY_MS;
@@ -285,22 +272,11 @@ export class StudentSession implements StudentActions {
   }
 
   #readClocks(peers: readonly PeerView[], isIdle: boolean): ClockViews {
-    const timeSync = this.#studentNode.lifecycle.protocols?.timeSync ?? null;
+    const { lifecycle, node } = this.#studentNode;
     return {
-      own: { ...this.#ownClocks(), isIdle },
-      others: otherClocks(peers, timeSync),
+      own: { wallClockMs: node?.clocks().wallClockMs ?? lifecycle.wallClock.now(), isIdle },
+      others: otherClocks(peers, lifecycle.protocols?.timeSync ?? null),
     };
-  }
-
-  #ownClocks(): Omit<ClocksView, 'isIdle'> {
-    // `noteClocks` are logical clocks that only count the messages that students write.
-    const { lifecycle, node, noteClocks, nameOf } = this.#studentNode;
-    if (!node || !noteClocks) return { wallClockMs: lifecycle.wallClock.now(), lamport: null, vector: [] };
-    const ownId = this.#studentNode.roomConnection.self.id;
-    const vector = Object.entries({ [ownId]: 0, ...noteClocks.vector })
-      .map(([id, count]) => ({ id: id as NodeId, name: nameOf(id as NodeId), count }))
-      .sort((a, b) => Number(b.id === ownId) - Number(a.id === ownId) || byName(a, b));
-    return { wallClockMs: node.clocks().wallClockMs, lamport: noteClocks.lamport, vector };
   }
 }
 

@@ -41,8 +41,8 @@ const PATIENCE_MS: Milliseconds = 20_000;
 
 const LAPTOP_SLEEPS_MS: readonly Milliseconds[] = [2_000, 8_000, 40_000];
 
-/** Gossip, the board, clocks, the leader, and the table of links. */
-const VIEW_KEYS = ['g', 'm', 'k', 'e', 't'];
+/** The leader, the board, and the table of links. */
+const VIEW_KEYS = ['e', 'm', 't'];
 
 export async function play(sequence: ActionSequence): Promise<Run> {
   const room = await VirtualClass.open(sequence.seed);
@@ -186,11 +186,9 @@ class Monkey {
   /** Students answer, choose and write by themselves. This is whatever else their page offers. */
   #tap(student: Student, pick: number): Promise<string | undefined> {
     return student.act(({ session }) => {
-      const { activity, watching, self, isReadyForRumours } = session.snapshot;
+      const { activity, watching, self } = session.snapshot;
       if (activity?.phase === 'ask') session.answer(activity.answers[pick % activity.answers.length]!);
       else if (activity !== null) return undefined;
-      else if (watching === 'gossip' && isReadyForRumours) session.startRumour('Free cake', 'when picked');
-      else if (watching === 'clocks') session.sendNote('Lunch?', null);
       else if (self.plugged) session.unplug();
       else session.plug();
       return `${student.title} taps (${activity ? 'an answer' : (watching ?? 'the plug')})`;

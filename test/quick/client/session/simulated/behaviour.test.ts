@@ -47,7 +47,6 @@ class Class {
       boardEdition: null,
       classStep: null,
       isSplit: false,
-      rumourKey: null,
       leader: null,
       mayPullPlugs: false,
       isAnyPlugOut: false,
@@ -94,11 +93,6 @@ class Class {
         if (action.do === 'erase')
           this.text = text.slice(0, action.position) + text.slice(action.position + action.count);
       },
-      startRumour: (text) => {
-        act('rumour', text);
-        change({ rumourKey: `${this.acts.length}` });
-      },
-      sendNote: (_text, to) => act('note', to),
       addThing: (name) => act('thing', name),
       setCut: (other, isCut) => act(isCut ? 'cut' : 'mend', other),
       pullPlug: (victim) => {
@@ -115,6 +109,8 @@ class Class {
   }
 }
 
+const LIVE = { watching: null, live: { offers: ['cake', 'bike'], neighbourIds: [testNodeId(0)] } };
+
 const only = (kind: string, acts: readonly Act[]) => acts.filter((act) => act.kind === kind);
 const seatsOf = (acts: readonly Act[]) => [...new Set(acts.map(({ seat }) => seat))];
 const kindsOf = (acts: readonly Act[]) => acts.map(({ kind }) => kind);
@@ -126,7 +122,7 @@ function sentencesOf(acts: readonly Act[]): string[] {
   return seatsOf(typed).map((writer) => wordsOf(writer).join('').trim());
 }
 
-test.each([{ question: QUESTION }, BOARD, { watching: 'gossip' }, { watching: 'clocks' }] as const)(
+test.each([{ question: QUESTION }, BOARD] as const)(
   'ALIVE-1 they take seconds, and don’t all act at once: %j',
   (screen) => {
     const times = new Class(28, screen).run(MINUTE_MS).map(({ atMs }) => atMs);
@@ -142,7 +138,7 @@ test('ALIVE-1 they do nothing that the page doesn’t offer', () => {
 test('ALIVE-2 the same seed gives the same lesson, and another seed another', () => {
   const lesson = (seed: number) => {
     const students = new Class(28, { question: QUESTION, mayPullPlugs: true }, { seed });
-    return (['board', 'gossip', 'clocks'] as const).map((watching) => students.run(MINUTE_MS, { ...BOARD, watching }));
+    return [BOARD, LIVE].map((screen) => students.run(MINUTE_MS, screen));
   };
   expect(lesson(1)).toEqual(lesson(1));
   expect(lesson(1)).not.toEqual(lesson(2));
@@ -263,37 +259,12 @@ test('ALIVE-9 in the live class, they add one thing at a time, and mend each lin
   expect(faults.filter(({ what }) => what === REAL_STUDENT)).toEqual([]);
 });
 
-describe('in free play', () => {
-  test('a few pass notes to each other, so that many notes are answers', () => {
-    const notes = only('note', new Class(28, { watching: 'clocks' }).run(2 * MINUTE_MS));
-    expect(seatsOf(notes)).toHaveLength(5);
-    expect(new Set(notes.map(({ what }) => what))).toEqual(new Set(seatsOf(notes).map(testNodeId)));
-    expect(notes.filter(({ seat, what }) => testNodeId(seat) === what)).toEqual([]);
-  });
-
-  test('a single one writes its notes to a real student', () => {
-    const notes = new Class(1, { watching: 'clocks', otherNodeIds: [REAL_STUDENT] }).run(MINUTE_MS);
-    expect(notes[0]).toMatchObject({ kind: 'note', what: REAL_STUDENT });
-  });
-
-  test('one of them starts a rumour soon, and the next comes once it has spread', () => {
-    const students = new Class(28, { watching: 'gossip' });
-    expect([5_000, 20_000, 20_000].map((ms) => kindsOf(students.run(ms)))).toEqual([['rumour'], [], ['rumour']]);
-  });
-
-  test('if they may, one pulls the leader’s plug', () => {
-    const pulls = new Class(28, { mayPullPlugs: true, leader: testNodeId(3) }).run(MINUTE_MS);
-    expect(pulls).toMatchObject([{ kind: 'pull', what: testNodeId(3) }]);
-  });
+test('if they may, one pulls the leader’s plug', () => {
+  const pulls = new Class(28, { mayPullPlugs: true, leader: testNodeId(3) }).run(MINUTE_MS);
+  expect(pulls).toMatchObject([{ kind: 'pull', what: testNodeId(3) }]);
 });
 
 describe('ALIVE-6 a real student', () => {
-  test('has time to start the first rumour, and each next one', () => {
-    const students = new Class(6, { watching: 'gossip', otherNodeIds: [REAL_STUDENT] });
-    for (const rumourKey of [null, 'a', 'b', 'c', 'd']) expect(students.run(20_000, { rumourKey })).toEqual([]);
-    expect(kindsOf(students.run(MINUTE_MS))).toContain('rumour');
-  });
-
   test('is never unplugged by them, even as the leader', () => {
     const students = new Class(2, { mayPullPlugs: true, leader: REAL_STUDENT, otherNodeIds: [REAL_STUDENT] });
     for (let pull = 0; pull < 10; pull++) students.run(MINUTE_MS, { isAnyPlugOut: false });
@@ -344,9 +315,9 @@ describe('ALIVE-8', () => {
     expect(seatsOf(only('reload', students.run(PAUSES_MS.betweenReloads[1])))).toEqual([1]);
   });
 
-  test('a student who never answers doesn’t write, gossip or pull plugs either', () => {
+  test('a student who never answers doesn’t write, add things or pull plugs either', () => {
     const students = new Class(6, { ...BOARD, question: QUESTION, mayPullPlugs: true }, { habit: 'never answers' });
-    for (const watching of ['board', 'gossip', 'clocks'] as const) students.run(MINUTE_MS, { watching });
+    for (const screen of [BOARD, LIVE]) students.run(MINUTE_MS, screen);
     expect(students.acts).toEqual([]);
   });
 

@@ -71,8 +71,6 @@ function tabWithTeacher(trouble?: DiskProblem) {
     activity: null,
     roomConnection: { mesh: { applyRules() {} }, timers: time },
     studentFaults: { applyRoomState() {}, addTo: (faults) => faults },
-    startRumour: () => null,
-    sendNote: () => null,
     updatePlug: () => {},
     setOptions: () => {},
     editBoard: (actions) => Promise.resolve(actions.length > 0 ? null : 'Nothing to do.'),

@@ -5,7 +5,6 @@ import { orderAnswerSchema } from '#src/room/control-plane.ts';
 import { leadRequestSchema, roomChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
 import { remoteMessageSchema } from '#src/room/remote.ts';
 import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
-import { epidemic } from '#src/protocols/epidemic/epidemic.ts';
 import { gossip } from '#src/protocols/gossip/gossip.ts';
 import { MAX_PAYLOAD_BYTES } from '#src/protocols/gossip/messages.ts';
 import { membership } from '#src/protocols/membership/membership.ts';
@@ -83,7 +82,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, observerSyncSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 49, signaling.SIGNALING_VERSION, '2ec16910519faab5'] as const),
+    ...(['signaling', 50, signaling.SIGNALING_VERSION, '33d83d4d4660efb1'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
@@ -107,7 +106,6 @@ const protocols: readonly [Spoken, version: number, hash: string, limits?: reado
   [membership, 5, 'bf1b92b7b2b999a7'],
   [elections, 13, '0671e9d5c22c6758', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
   [gridRaft, 1, '30125665c91a9533'],
-  [epidemic, 2, 'a219c50b1a559d60'],
   [gossip, 10, 'cef98443641792f1', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],
   [timeSync, 3, 'd4f7201c66a45dc2'],

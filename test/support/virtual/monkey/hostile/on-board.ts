@@ -22,7 +22,7 @@ const [KEYS, KEY_EVERY_MS] = [20, 200];
 /** One student types, and then all write during a split that is too short for anybody to notice. */
 export async function attackFreeBoard(attacked: AttackedRoom): Promise<void> {
   const { room, honest, checker } = attacked;
-  await room.teacher.choose({ do: 'open free board' });
+  await room.teacher.choose({ do: 'open free play', service: 'board' });
   await waitForBoards(attacked);
   const cost = meterHonestEdits(attacked);
   async function costOfTyping(): Promise<typeof cost> {

@@ -9,10 +9,10 @@ import { attackFreeBoard, attackClassLab } from './on-board.ts';
 
 /** The teacher and all other students behave, so whatever goes wrong is the work of the hostile one. */
 
-/** The protocol behind each kind of free play. Notes are broadcasts. */
-const PROTOCOLS = { gossip: 'epidemic', clocks: 'gossip', leader: 'election' };
+/** What is attacked outside the labs and the board. `slow/class/live-monkey.test.ts` attacks the live class. */
+const PROTOCOLS = { broadcasts: 'gossip', leader: 'election' };
 
-/** Long enough for a rumour or an election. */
+/** Long enough for a broadcast or an election. */
 const FREE_PLAY_STEP_MS: Milliseconds = 5_000;
 
 export async function playAttack(attack: Attack): Promise<Run> {
@@ -34,13 +34,11 @@ export async function playAttack(attack: Attack): Promise<Run> {
 }
 
 async function attackFreePlay(attacked: AttackedRoom, service: keyof typeof PROTOCOLS): Promise<void> {
-  await attacked.room.teacher.choose({ do: 'open', item: { watch: service } });
+  if (service === 'leader') await attacked.room.teacher.choose({ do: 'open free play', service });
   await attacked.pass(FREE_PLAY_STEP_MS);
   for (const [index, moment] of MOMENTS.entries()) {
     attacked.strike(moment, PROTOCOLS[service]);
-    await attacked.honest[index]!.act(({ node }) =>
-      service === 'gossip' ? node.startRumour('Free cake') : node.sendNote('Lunch?', null),
-    );
+    await attacked.honest[index]!.act(({ netsplit }) => netsplit.broadcast('Lunch?'));
     await attacked.pass(FREE_PLAY_STEP_MS);
   }
 }
