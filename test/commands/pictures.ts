@@ -1,4 +1,5 @@
 import { writeFile } from 'node:fs/promises';
+import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 // @ts-expect-error: reason: it has no types
 import gifenc from 'gifenc';
@@ -6,102 +7,84 @@ import { PNG } from 'pngjs';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { launchBrowser } from '../support/browsers/browser.ts';
 import { startTestServer } from '../support/server/server.ts';
+import { LIVE } from '../support/tabs/controls.ts';
+import { sees } from '../support/tabs/parts.ts';
+import { press } from '../support/tabs/press.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
-import { until } from '../support/until.ts';
-import { setTimeout as delay } from 'node:timers/promises';
-import { openLabOf, startRound } from '../support/tabs/played-lab.ts';
 
-/** `npm run pictures`: takes the README's pictures again, of a real class. */
+/** `npm run pictures`: films the README's moving picture again, in a live class of simulated students. */
 
-const FOLDER = fileURLToPath(new URL('../../docs/pictures/', import.meta.url));
-const SIZE = { width: 1280, height: 800 };
-const CLASS = 6;
-
-/** The loop shows a whole class, and leaves out the page's header and buttons. */
-const LOOP_CLASS = 28;
-const LOOP_PAGE = { width: 1_280, height: 720 };
-const LOOP = { x: 0, y: 0, width: 1_280, height: 650 };
-/** A round is photographed every `everyMs`, and then these of its slides are. */
-const ACTS = [
-  { lab: 'spread-the-news', everyMs: 1_500, slides: [0] },
-  { lab: 'who-knew-what', everyMs: 5_000, slides: [1] },
-  { lab: 'one-list-two-sides', everyMs: 3_000, slides: [0, 1] },
-  { lab: 'one-decision', everyMs: 3_500, slides: [0] },
-];
-/** How long a side gets to add its things. */
-const TURN_MS = 15_000;
-const FRAME_MS = 450;
-const RESULT_MS = 3_500;
+const FILE = fileURLToPath(new URL('../../docs/pictures/live-class.gif', import.meta.url));
+const CLASS = 28;
+const PAGE = { width: 1_280, height: 720 };
+/** It leaves out the bar at the bottom. */
+const LOOP = { x: 0, y: 0, width: 1_280, height: 668 };
+const FRAME_MS = 400;
 /** One less than a table holds: the last place is for pixels that don't change. */
 const COLORS = 255;
-
-prepareTabs();
-const server = await startTestServer();
-const browser = await launchBrowser();
-try {
-  const teacher = await Teacher.in(browser, server.teachUrl, {
-    viewport: SIZE,
-    colorScheme: 'light',
-    reducedMotion: 'reduce',
-  });
-  const { page } = teacher;
-  await teacher.classmates(CLASS);
-  await teacher.watches(CLASS);
-  await split(teacher);
-  await page.screenshot({ path: `${FOLDER}split-class.png` });
-  await teacher.order('heal');
-  await writeFile(`${FOLDER}first-lesson.gif`, await film(teacher));
-} finally {
-  await browser.close();
-  await server.stop();
-}
-
-/** Splits the class into two halves, and waits until each has declared the other dead. */
-async function split(teacher: Teacher): Promise<void> {
-  const ids = (await teacher.observe()).nodes.map(({ id }) => id);
-  const halves = [ids.slice(0, CLASS / 2), ids.slice(CLASS / 2)];
-  await teacher.order('partition', halves);
-  const isBuried = async () => {
-    const { beliefs } = await teacher.observe();
-    const [left, right] = halves;
-    return left!.every((by) => right!.every((other) => beliefs[by]?.[other] === 'dead'));
-  };
-  await until(isBuried, { what: 'two halves', everyMs: 200 });
-}
 
 interface Frame {
   readonly png: Buffer;
   readonly ms: number;
 }
 
-/** The first lesson: each act while the class plays it, and the slide that says what came of it. */
-async function film(teacher: Teacher): Promise<Uint8Array> {
+prepareTabs();
+const server = await startTestServer();
+const browser = await launchBrowser();
+try {
+  const teacher = await Teacher.in(browser, server.teachUrl, { viewport: PAGE, colorScheme: 'light' });
+  await writeFile(FILE, encode(await film(teacher)));
+} finally {
+  await browser.close();
+  await server.stop();
+}
+
+/** Twenty seconds: a thing spreads, four plugs partition the class, both sides add things, and the plugs go back in. */
+async function film(teacher: Teacher): Promise<Frame[]> {
   const { page } = teacher;
+  const students = await teacher.classmates(CLASS);
+  await teacher.watches(CLASS);
+  await press(page, LIVE.start);
+  await sees(page, 'live-sentence');
+  await Promise.all(students.map((each) => each.until('Automerge', ({ live }) => live.state().replicas.automerge)));
+  const ids = await Promise.all(students.map(async (student) => (await student.call('self')).id));
+  const seats = await page.evaluate(() => window.netsplit!.teacher!.live()!.seats);
+  const at = (row: number, column: number) => students[ids.indexOf(seats[row]![column]!)]!;
+  const add = (row: number, column: number, thing: string) =>
+    at(row, column).run(({ live }, name) => live.add(name), thing);
+
   const frames: Frame[] = [];
-  const shoot = async (ms: number) => frames.push({ png: await page.screenshot({ clip: LOOP }), ms });
-  await teacher.classmates(LOOP_CLASS, { alive: true });
-  await page.setViewportSize(LOOP_PAGE);
-  for (const { lab, everyMs, slides } of ACTS) {
-    await teacher.callConsole('close', []);
-    await teacher.callConsole('open', [lab]);
-    await startRound(teacher);
+  const shoot = async (ms: number, afterMs = FRAME_MS) => {
     await page.keyboard.press('Escape');
-    for (let stepMs = 0; ; stepMs += everyMs) {
-      await delay(everyMs);
-      const { phase, classRound, step } = await openLabOf(teacher);
-      if (phase !== 'play') break;
-      if (step > 0) await shoot(FRAME_MS);
-      if (!classRound || (step > 0 && stepMs < TURN_MS)) continue;
-      await teacher.callConsole('next', []);
-      stepMs = 0;
-    }
-    for (let slide = 0; slide <= Math.max(...slides); slide++) {
-      if (slide > 0) await teacher.callConsole('next', []);
-      await delay(1_000);
-      if (slides.includes(slide)) await shoot(RESULT_MS);
-    }
+    await delay(afterMs);
+    frames.push({ png: await page.screenshot({ clip: LOOP }), ms });
+  };
+  /** Long enough for a thing to cross a side, so that nothing is lost before the heal. */
+  const spreadMs = 6 * FRAME_MS;
+
+  await add(1, 1, 'tent');
+  for (let hop = 0; hop < 6; hop++) await shoot(FRAME_MS, FRAME_MS / 2);
+  await shoot(1_600, spreadMs);
+  await page.keyboard.press('m');
+  const middle = seats.map((_, row) => at(row, 3));
+  for (const student of middle) {
+    await student.call('unplug');
+    await shoot(700, 1_000);
   }
-  return encode(frames);
+  for (const [row, left, right] of [
+    [0, 'guitar', 'cake'],
+    [2, 'camera', 'pizza'],
+    [3, 'bike', 'umbrella'],
+  ] as const) {
+    await add(row, 1, left);
+    await shoot(700, 1_000);
+    await add(row, 5, right);
+    await shoot(700, spreadMs);
+  }
+  await shoot(2_000);
+  await page.keyboard.press('h');
+  await shoot(7_000, 4 * spreadMs);
+  return frames;
 }
 
 /** Each frame draws only what changes, so the file stays small. */
