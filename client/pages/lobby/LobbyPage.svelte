@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import { site } from '../../route.ts';
   import Button from '../../ui/Button.svelte';
   import ThemeMenu from '../../ui/ThemeMenu.svelte';
@@ -6,7 +7,6 @@
   import TryItAlone from '../../views/join/TryItAlone.svelte';
   import Wordmark from '../../views/page/Wordmark.svelte';
   import type { LobbyForm } from './lobby-form.svelte.ts';
-  import SplitMesh from './SplitMesh.svelte';
 
   /**
    * The front page, where people join a room, make one, or learn alone. The site's static demo has no server, so
@@ -16,6 +16,10 @@
     form: LobbyForm;
   }
   const { form }: Props = $props();
+
+  /** A phone has no room for the picture, so it doesn't download it. */
+  const isWide = new MediaQuery('min-width: 900px');
+  const loadPicture = () => import('./SplitClass.svelte').catch(() => null);
 
   function join(event: SubmitEvent): void {
     event.preventDefault();
@@ -55,7 +59,11 @@
         Every open tab is a real node of a network. The tabs talk straight to each other; you unplug them and watch what
         breaks, what survives, and what is lost.
       </p>
-      <div class="picture"><SplitMesh /></div>
+      {#if isWide.current}
+        <div class="picture">
+          {#await loadPicture() then picture}{#if picture}<picture.default />{/if}{/await}
+        </div>
+      {/if}
     </div>
     <div class="do">
       {#if site.hasServer}
@@ -167,6 +175,7 @@
   .picture {
     margin-top: var(--gap-6);
     max-width: 460px;
+    aspect-ratio: 2;
   }
 
   h2 {
@@ -232,10 +241,6 @@
   @media (max-width: 899px) {
     main {
       align-content: start;
-    }
-
-    .picture {
-      display: none;
     }
   }
 
