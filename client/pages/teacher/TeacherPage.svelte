@@ -41,6 +41,7 @@
   import ToolBar from './network/ToolBar.svelte';
   import { SERVICE_VIEWS } from './service-views/view-loaders.ts';
   import ClassPlayTools from './lab/ClassPlayTools.svelte';
+  import { inFocusOf } from './live/in-focus.ts';
   import { loadLiveClass, loadPlanPanel } from './view-downloads.ts';
 
   /**
@@ -79,7 +80,7 @@
     classSnapshot.classMoment.links.some(({ fromA }) => fromA !== 'open' && fromA !== 'cut'),
   );
   const { cover, presenter } = pageState;
-  const { isPresenting, areToolsFadedOut, showsStart } = $derived(pageState);
+  const { isPresenting, areToolsFadedOut, showsStart, isLookingCloser } = $derived(pageState);
   /** Without a lab, the class takes that panel's place. */
   const panel = $derived(pageState.panel === 'lab' && !activity ? 'class' : pageState.panel);
   const isLookingBack = $derived(snapshot.roomState.lesson.back > 0);
@@ -132,7 +133,7 @@
     { key: 'G, K, M, E', action: 'in the live class: the lenses Gossip, Clocks, Merge and Leader' },
     { key: 'A', action: 'who wrote these words, and hide them; ← and → go to other words' },
     { key: 'D', action: 'in free play: draw all links, or only the faulty ones' },
-    { key: 'V', action: 'select: nodes, links; drag a node and it stays there' },
+    { key: 'V', action: 'select nodes and links; in the live class: look closer' },
     { key: 'W', action: 'wall: draw a line, or choose a side with Space and split with Enter' },
     { key: 'L', action: 'lasso: draw around some nodes' },
     { key: 'X', action: 'cut the links or nodes that you click' },
@@ -172,6 +173,10 @@
     if (!hasNodes) return howToJoin;
     return service ? serviceView : null;
   }
+
+  const hasDiagram = $derived(
+    live ? isLookingCloser : coverOfStage() === null && (!isPresenting || activity === null || cover.isHidden),
+  );
 
   const asleepCount = $derived(snapshot.nodes.filter(({ state }) => state === 'asleep').length);
 </script>
@@ -224,7 +229,7 @@
     <LazyComponent
       what="the live class"
       from={loadLiveClass}
-      props={{ view: live, snapshot, actions, nameOf, areToolsFadedOut }}
+      props={{ view: live, snapshot, actions, nameOf, areToolsFadedOut, pageState }}
     />
   {/if}
 {/snippet}
@@ -332,7 +337,8 @@
           {pageState}
           tools={pageState.networkTools}
           {toolbar}
-          hasDiagram={!isPresenting || activity === null || cover.isHidden}
+          {hasDiagram}
+          inFocus={live && inFocusOf(live.activity, pageState.selection, nameOf)}
           view={pageState.view === null ? null : view}
           cover={coverOfStage()}
         />
@@ -341,7 +347,7 @@
         <aside class="tool">
           {#if pageState.selection.current.kind !== 'nothing'}
             <Boundary what="the selection">
-              <SelectionPanel {classSnapshot} {pageState} {activity} {offline} />
+              <SelectionPanel {snapshot} {classSnapshot} {pageState} />
             </Boundary>
           {:else}
             <Choice

@@ -59,6 +59,10 @@ export class TeacherPageState extends StageState {
     return (activity ?? live ?? exercise ?? service) === null;
   });
   readonly showsStart = $derived(this.isIdle && !this.#hasLeftStart && !this.cover.isShown);
+  /** While something is selected in the live class, a click on its picture selects, and breaks nothing. */
+  readonly isLookingCloser = $derived.by(
+    () => this.#snapshot().live !== null && this.selection.current.kind !== 'nothing',
+  );
   qrOpen = $state(false);
   helpOpen = $state(false);
   readonly presenter = new Presenter();
@@ -150,6 +154,8 @@ export class TeacherPageState extends StageState {
     // The live class has tools of its own.
     const isLive = $derived(this.#snapshot().live !== null);
     $effect(() => void (isLive && untrack(() => this.#clearStage(null))));
+    // The diagram follows the present again when the teacher next looks closer.
+    $effect(() => void (isLive && !this.isLookingCloser && this.selectEvent(null)));
     // Speaker's notes that were opened for one plan mustn't stay open on the projector for the next.
     const hasPlan = $derived(itemIndex !== undefined);
     $effect(() => {
@@ -239,6 +245,14 @@ export class TeacherPageState extends StageState {
     this.cover.setShown(false);
   }
 
+  /** Looking closer begins at the first seat whose node is here. */
+  toggleLookingCloser(): void {
+    const { live, nodes } = this.#snapshot();
+    const first = live?.activity.seats.find(({ id }) => nodes.some((node) => node.id === id));
+    if (this.isLookingCloser) this.networkTools.cancel();
+    else if (first) this.selection.selectNode(first.id);
+  }
+
   pickTool(tool: Tool): void {
     this.#uncover();
     // Tools need the picture of the mesh, so a view without one is closed. All services but the board have one.
@@ -289,7 +303,8 @@ export class TeacherPageState extends StageState {
     const lens = LENSES.find((name) => LENS_KEYS[name] === key);
     if (lens) this.press({ do: 'change live class', change: { do: 'set', settings: { lens } } });
     else if (key === 'h') this.press({ do: 'change live class', change: { do: 'heal' } });
-    return /^[a-z]$/.test(key) && !'acpq'.includes(key);
+    else if (key === 'v') this.toggleLookingCloser();
+    return /^[a-z]$/.test(key) && !'acpqr'.includes(key);
   }
 
   /** Handles a key of the lesson's bar. Returns whether it has done so. */

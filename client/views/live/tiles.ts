@@ -119,5 +119,6 @@ export function verdictOf({ counts }: ReplicaSummary): {
 } {
   if (counts.lost > 0) return { text: `${counts.lost} lost`, ink: 'bad' };
   if (counts['not given'] > 0) return { text: `${counts['not given']} not given`, ink: 'muted' };
-  return counts.kept === 0 ? { text: 'empty', ink: 'muted' } : { text: `all ${counts.kept}`, ink: 'good' };
+  if (counts.kept === 0) return { text: 'empty', ink: 'muted' };
+  return { text: counts.kept > 2 ? `all ${counts.kept}` : `${counts.kept} kept`, ink: 'good' };
 }

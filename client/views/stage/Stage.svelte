@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, type Snippet, untrack } from 'svelte';
-  import type { Milliseconds } from '#src/node/vocabulary.ts';
+  import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
   import type { ClassSnapshot } from '../../session/observer/class-view.svelte.ts';
   import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import Boundary from '../../ui/Boundary.svelte';
@@ -37,15 +37,19 @@
     toolbar?: Snippet;
     /** Replaces the picture: a table, or a lab's own view. */
     view?: Snippet | null;
-    /** Replaces the picture and the diagram, such as with a lab's question or the instructions for joining. */
+    /** Replaces the picture, such as with a lab's question or the live class. */
     cover?: Snippet | null;
     /** A recording's playback controls, between the picture and the diagram. */
     playback?: Snippet;
+    /** By default, a cover takes the diagram's place, too. */
     hasDiagram?: boolean;
+    /** The nodes that the diagram begins with. By default, that's all of them, unless the class is too large. */
+    inFocus?: { readonly title: string; readonly ids: readonly NodeId[] } | null;
   }
   const props: Props = $props();
   const { label, classSnapshot, activity, pageState } = $derived(props);
-  const { tools = null, toolbar, view = null, cover = null, playback, hasDiagram = true } = $derived(props);
+  const { tools = null, toolbar, view = null, cover = null, playback, inFocus = null } = $derived(props);
+  const hasDiagram = $derived(props.hasDiagram ?? cover === null);
   const { classMoment, traceIndex, version, queues } = $derived(classSnapshot);
 
   /**
@@ -79,8 +83,12 @@
   const selectedEventNodes = $derived(
     [pageState.selectedEvent, pageState.conflictingEvent].flatMap((event) => event?.node ?? []),
   );
-  /** The nodes that the diagram shows if the class is too large for it. Null if all fit. */
-  const diagramSubset = $derived(nodesForDiagram(mesh, activity, selection.nodes, selectedEventNodes));
+  /** The nodes that the diagram shows. Null if it shows all. */
+  const diagramSubset = $derived.by(() => {
+    if (inFocus === null) return nodesForDiagram(mesh, activity, selection.nodes, selectedEventNodes);
+    const ids = [...new Set([...inFocus.ids, ...selectedEventNodes])];
+    return { title: inFocus.title, nodes: ids.flatMap((id) => mesh.nodes.find((node) => node.id === id) ?? []) };
+  });
   /** The height of the toolbar and the election problems, which cover the top of the picture. */
   let topInsetPx = $state(0);
 </script>
@@ -89,7 +97,7 @@
   <MeshLegend mesh={shownMesh} {flightCounts} />
 {/snippet}
 
-<section class="stage" class:covered={cover !== null || !hasDiagram} aria-label="The class">
+<section class="stage" class:covered={!hasDiagram} aria-label="The class">
   {#if cover}
     <div class="cover">{@render cover()}</div>
   {:else}
@@ -118,7 +126,7 @@
     </div>
   {/if}
   {@render playback?.()}
-  {#if !cover && hasDiagram}
+  {#if hasDiagram}
     <div class="time">
       <AfterFrames frames={2 * framesToFill}>
         <Boundary what="the space-time diagram">
@@ -213,7 +221,11 @@
       grid-template-rows: calc(68 * var(--vh)) auto 320px;
     }
 
-    .covered {
+    .stage:has(.cover) {
+      grid-template-rows: auto auto 320px;
+    }
+
+    .stage.covered {
       grid-template-rows: auto;
     }
   }

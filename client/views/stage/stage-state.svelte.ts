@@ -105,14 +105,15 @@ export class Selection {
   current = $state.raw<SelectionTarget>(NOTHING);
 
   readonly nodes = $derived(this.current.kind === 'nodes' ? this.current.ids : []);
-  readonly direction = $derived(this.current.kind === 'link' ? this.current.direction : null);
-  readonly directions = $derived<readonly LinkDirection[]>(
-    this.current.kind === 'directions'
-      ? this.current.directions
-      : this.current.kind === 'link'
-        ? [this.current.direction]
-        : [],
-  );
+  /** Two nodes stand for their link, too, because a lab's picture doesn't draw every link. */
+  readonly direction = $derived.by((): LinkDirection | null => {
+    if (this.current.kind === 'link') return this.current.direction;
+    return this.nodes.length === 2 ? { from: this.nodes[0]!, to: this.nodes[1]! } : null;
+  });
+  readonly directions = $derived.by((): readonly LinkDirection[] => {
+    if (this.current.kind === 'directions') return this.current.directions;
+    return this.direction ? [this.direction] : [];
+  });
   readonly linkKeys = $derived(
     new Set(this.directions.map(({ from, to }) => (from < to ? linkKey(from, to) : linkKey(to, from)))),
   );

@@ -1,17 +1,19 @@
 import * as automerge from '@automerge/automerge';
 import type { Page } from 'playwright-core';
 import * as v from 'valibot';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect } from 'vitest';
 import * as Y from 'yjs';
+import { conditionWords, ruleWords } from '#client/views/words/rule-words.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import { decodeBody, decodeFrame } from '#src/node/wire/frame.ts';
 import { LABEL_BYTES, Reassembler } from '#src/node/wire/lane.ts';
 import { boardSchema, decodeEditsOf, type WireEdit } from '#src/protocols/board/messages.ts';
 import { editIdOf } from '#src/protocols/merge/edit.ts';
 import { LENS_TITLES } from '#src/room/live/live-class.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, idsOf, type Student } from '../../support/tabs/classroom.ts';
-import { LIVE, STUDENT } from '../../support/tabs/controls.ts';
-import { sees } from '../../support/tabs/parts.ts';
+import { LIVE, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { sees, words } from '../../support/tabs/parts.ts';
 import { button, press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 
@@ -20,33 +22,36 @@ import { Teacher } from '../../support/tabs/teacher.ts';
 const FIELD = 'list things';
 
 let classroom: Classroom;
+let projector: Page;
+let students: readonly Student[];
+/** The columns of seats, from top to bottom. */
+let left: Student[], middle: Student[], right: Student[];
 afterAll(() => classroom?.close());
 
-test('LIST-3 nine students unplug the middle column, and their replicas are what the bare libraries make', async () => {
+const step = orderedSteps();
+const add = ({ page }: Student) => button(page, LIVE.anyThing).first().click();
+const nameOf = async (student: Student) => (await student.call('self')).name;
+const allHave = (count: number, some = students) =>
+  Promise.all(
+    some.map((student) =>
+      student.until(`${count} things`, ({ live }, wanted) => live.state().replicas.automerge?.length === wanted, count),
+    ),
+  );
+
+step('LIST-3 nine students unplug the middle column, and their replicas are what the bare libraries make', async () => {
   classroom = await Classroom.open();
-  const { page: projector } = await Teacher.of(classroom);
-  const students = await classroom.join(9, undefined, async (page) => {
+  projector = (await Teacher.of(classroom)).page;
+  students = await classroom.join(9, undefined, async (page) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.addInitScript(tapChannels);
   });
   await press(projector, LIVE.start);
   await press(projector.getByRole('group', { name: LIVE.lenses }), LENS_TITLES.merge);
-  const allHave = (count: number, some = students) =>
-    Promise.all(
-      some.map((student) =>
-        student.until(
-          `${count} things`,
-          ({ live }, wanted) => live.state().replicas.automerge?.length === wanted,
-          count,
-        ),
-      ),
-    );
   await allHave(0);
   const ids = await idsOf(students);
   const seats = await projector.evaluate(() => window.netsplit!.teacher!.live()!.seats);
   const columnOf = (column: number) => seats.map((row) => students[ids.indexOf(row[column]!)]!);
-  const [left, middle, right] = [columnOf(0), columnOf(1), columnOf(2)];
-  const add = ({ page }: Student) => button(page, LIVE.anyThing).first().click();
+  [left, middle, right] = [columnOf(0), columnOf(1), columnOf(2)];
   await add(middle[1]!);
   await allHave(1);
 
@@ -72,7 +77,6 @@ test('LIST-3 nine students unplug the middle column, and their replicas are what
   const centre = middle[1]!;
   const hasNeighbours = (count: number) =>
     centre.until(`${count} neighbours`, ({ live }, wanted) => live.state().neighbours.length === wanted, count);
-  const nameOf = async (student: Student) => (await student.call('self')).name;
   await hasNeighbours(4);
   await press(centre.page.getByRole('group', { name: LIVE.neighbours }), await nameOf(left[1]!));
   await press(centre.page, LIVE.cutLink);
@@ -82,7 +86,48 @@ test('LIST-3 nine students unplug the middle column, and their replicas are what
   await press(projector, LIVE.split);
   await hasNeighbours(1);
   expect(students.flatMap(({ errors }) => errors)).toEqual([]);
-}, 240_000);
+});
+
+step('looking closer, the teacher sets a clock five seconds ahead, and its list wins against a later one', async () => {
+  const [ahead, later] = [left[0]!, right[0]!];
+  await press(projector, LIVE.heal);
+  await press(projector, LIVE.split);
+  await press(projector, LIVE.lookCloser);
+  await press(projector, LIVE.lookAt(await nameOf(later)));
+  await press(projector, LIVE.lookAt(await nameOf(ahead)));
+  await sees(projector, 'node-beliefs', 8);
+  await press(projector, TEACHER.presets);
+  await projector.getByRole('button', { name: TEACHER.clockAhead }).click();
+  await ahead.until('a clock that is ahead', ({ clocks }) => clocks()!.wall - Date.now() > 4_000);
+  await words(projector, conditionWords({ wallOffsetMs: 5_000 })).waitFor();
+
+  const winner = await ahead.run(({ live }) => live.add());
+  await later.run(({ live }) => live.add());
+  await press(projector, LIVE.heal);
+  await allHave(8);
+  for (const student of students)
+    expect((await student.run(({ live }) => live.state())).replicas.lww!.at(-1)).toBe(winner);
+});
+
+step('with the keyboard, one direction of a link gets 30% loss, and the diagram has that link’s messages', async () => {
+  const [from, to] = [middle[1]!, right[1]!];
+  const [fromId, toId] = await idsOf([from, to]);
+  await button(projector, LIVE.lookAt(await nameOf(from))).press('Enter');
+  await projector.getByRole('button', { name: TEACHER.linkTo(await nameOf(to)) }).press('Enter');
+  await projector.getByLabel(TEACHER.loss, { exact: true }).pressSequentially('30');
+  await projector.keyboard.press('Enter');
+  await words(projector.getByRole('region', { name: LIVE.slide }), ruleWords({ loss: 0.3 })).waitFor();
+  await from.until(
+    'lost frames',
+    ({ network }, to) => network().links.some(({ id, lost }) => id === to && lost > 2),
+    toId,
+  );
+  expect((await to.call('network')).links.find(({ id }) => id === fromId)).toMatchObject({ lost: 0 });
+
+  await projector.getByRole('application', { name: LIVE.diagram }).press(',');
+  const selected = await projector.getByRole('region', { name: TEACHER.selectedEvent }).textContent();
+  expect(selected).toMatch(new RegExp(`^\\s*(${await nameOf(from)}|${await nameOf(to)}) `));
+});
 
 function bareYjs(updates: readonly Uint8Array[]): string[] {
   const doc = new Y.Doc();

@@ -146,8 +146,13 @@ export const LAB = {
 /** The live class, on both kinds of page. */
 export const LIVE = {
   start: 'Start the live class',
+  slide: 'The live class',
   lenses: 'Lens',
   split: 'Split',
+  heal: 'Heal',
+  lookCloser: 'Look closer',
+  lookAt: (name: string) => `Look at ${name}`,
+  diagram: /^Space-time diagram/,
   anyThing: /^Add the /,
   neighbours: 'Your neighbours',
   cutLink: 'Cut the link',

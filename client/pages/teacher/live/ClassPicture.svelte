@@ -1,31 +1,38 @@
 <script lang="ts">
+  import { tick } from 'svelte';
   import type { LiveChange } from '#src/lesson/lead/press.ts';
   import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
   import type { ObservedNode } from '#src/lesson/observer/observed.ts';
-  import type { Wire } from '#src/room/live/live-class.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
+  import type { LiveLink, Wire } from '#src/room/live/live-class.ts';
   import { hasWire, wiresOf } from '#src/room/live/seating.ts';
+  import type { RoomState } from '#src/room/room-state.ts';
   import { type Cast, nameIn } from '#src/room/slides/words.ts';
   import { distance, type Point } from '../../../views/mesh/layout/geometry.ts';
   import { pathThrough } from '../../../views/slides/layout/arrows.ts';
   import Marks from '../../../views/slides/Marks.svelte';
+  import type { Selection } from '../../../views/stage/stage-state.svelte.ts';
   import { classMarks } from './class-marks.ts';
-  import { CLASS_FRAME, Grid } from './grid.ts';
+  import { CLASS_FRAME, Grid, middleWireOf } from './grid.ts';
 
   /** The live class's picture. A click on a face pulls its plug, one on a link cuts or slows it, and a line across links is a wall. */
   interface Props {
     view: LiveView;
     cast: Cast;
     nodes: readonly ObservedNode[];
+    roomState: RoomState;
     /** What a click on a link does. */
     fault: 'cuts' | 'slow';
+    /** Set while the teacher looks closer. A click then selects a face or a link. */
+    selection: Selection | null;
     onchange: (change: LiveChange) => void;
   }
-  const { view, cast, nodes, fault, onchange }: Props = $props();
+  const { view, cast, nodes, roomState, fault, selection, onchange }: Props = $props();
   const { activity } = $derived(view);
   const { seats } = $derived(activity);
   const grid = $derived(new Grid(seats));
   const wires = $derived(wiresOf(seats.length));
-  const marks = $derived(classMarks(view, grid, cast, nodes));
+  const marks = $derived(classMarks(view, grid, cast, nodes, roomState));
   const nameAt = (seat: number) => nameIn(cast, seats[seat]!.id);
 
   /** A hand that clicks moves less than this. */
@@ -65,11 +72,23 @@
     const { id } = seats[seat]!;
     onchange({ do: 'plug', id, isIn: activity.unplugged.includes(id) });
   }
+
+  /** A second click keeps the node, or a third would pull its plug. */
+  const selectNode = (id: NodeId) => selection?.nodes[0] !== id && selection?.selectNode(id);
+  const isSelected = ({ ends }: LiveLink) => ends.every((id) => Object.values(selection?.direction ?? {}).includes(id));
+
+  /** The keyboard goes on in the selection's panel, which comes after all faces and links. */
+  async function actByKey(act: () => void): Promise<void> {
+    act();
+    await tick();
+    document.querySelector<HTMLElement>('[data-selected]')?.focus();
+  }
 </script>
 
 {#snippet target(label: string, isOn: boolean, { x, y }: Point, radius: number, act: () => void)}
   <circle
     class="target"
+    class:selected={selection && isOn}
     cx={x}
     cy={y}
     r={radius}
@@ -79,7 +98,7 @@
     aria-pressed={isOn}
     onclick={act}
     onmousedown={keepFocus}
-    onkeydown={({ key }) => (key === 'Enter' || key === ' ') && act()}
+    onkeydown={({ key }) => (key === 'Enter' || key === ' ') && void actByKey(act)}
   />
 {/snippet}
 
@@ -93,19 +112,44 @@
   onpointercancel={() => (stroke = [])}
 >
   <g aria-hidden="true"><Marks {marks} /></g>
-  {#each wires as wire (wire.join())}
-    {@const label = `${fault === 'cuts' ? 'Cut' : 'Slow down'} the link of ${nameAt(wire[0])} and ${nameAt(wire[1])}`}
-    {@render target(label, hasWire(activity[fault], wire), grid.middleOfWire(wire), 0.7 * grid.radius, () =>
-      toggleWire(wire),
-    )}
-  {/each}
-  {#each seats as { id, state }, seat (id)}
-    {#if state !== 'absent' || activity.unplugged.includes(id)}
-      {@render target(`Unplug ${nameAt(seat)}`, activity.unplugged.includes(id), grid.centreOf(seat), grid.radius, () =>
-        togglePlug(seat),
+  {#if selection}
+    {#each activity.links as link (link.ends.join())}
+      {@const [from, to] = link.ends}
+      {@const label = `Look at the link of ${nameIn(cast, from)} and ${nameIn(cast, to)}`}
+      {@render target(label, isSelected(link), grid.middleOfWire(middleWireOf(link)), 0.7 * grid.radius, () =>
+        selection.selectLink({ from, to }),
       )}
-    {/if}
-  {/each}
+    {/each}
+    {#each seats as { id }, seat (id)}
+      {#if nodes.some((node) => node.id === id)}
+        {@render target(
+          `Look at ${nameAt(seat)}`,
+          selection.nodes[0] === id,
+          grid.centreOf(seat),
+          grid.radius + 4,
+          () => selectNode(id),
+        )}
+      {/if}
+    {/each}
+  {:else}
+    {#each wires as wire (wire.join())}
+      {@const label = `${fault === 'cuts' ? 'Cut' : 'Slow down'} the link of ${nameAt(wire[0])} and ${nameAt(wire[1])}`}
+      {@render target(label, hasWire(activity[fault], wire), grid.middleOfWire(wire), 0.7 * grid.radius, () =>
+        toggleWire(wire),
+      )}
+    {/each}
+    {#each seats as { id, state }, seat (id)}
+      {#if state !== 'absent' || activity.unplugged.includes(id)}
+        {@render target(
+          `Unplug ${nameAt(seat)}`,
+          activity.unplugged.includes(id),
+          grid.centreOf(seat),
+          grid.radius,
+          () => togglePlug(seat),
+        )}
+      {/if}
+    {/each}
+  {/if}
   {#if isDrawing}<path class="stroke" d={pathThrough(stroke)} />{/if}
 </svg>
 
@@ -127,6 +171,11 @@
   .target:hover {
     stroke: var(--focus);
     stroke-width: 3;
+  }
+
+  .target.selected {
+    stroke: var(--focus);
+    stroke-width: 7;
   }
 
   .stroke {

@@ -7,6 +7,7 @@
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Marks from '../../../views/slides/Marks.svelte';
   import Sentence from '../../../views/slides/Sentence.svelte';
+  import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
   import ClassPicture from './ClassPicture.svelte';
   import LiveTools from './LiveTools.svelte';
   import { describeLivePanel, PANEL_FRAME, panelMarks } from './panel-marks.ts';
@@ -18,13 +19,16 @@
     actions: TeacherActions;
     nameOf: (id: NodeId) => string | undefined;
     areToolsFadedOut: boolean;
+    /** Only the teacher's page can look closer. */
+    pageState?: TeacherPageState;
   }
-  const { view, snapshot, actions, nameOf, areToolsFadedOut }: Props = $props();
+  const { view, snapshot, actions, nameOf, areToolsFadedOut, pageState }: Props = $props();
   const { activity, panel } = $derived(view);
   const { nodes, roomState } = $derived(snapshot);
   const cast = $derived(
     activity.seats.map(({ id }) => nodes.find((node) => node.id === id) ?? { id, name: nameOf(id) ?? 'Somebody' }),
   );
+  const selection = $derived(pageState?.isLookingCloser ? pageState.selection : null);
   let fault = $state<'cuts' | 'slow'>('cuts');
   const onchange = (change: LiveChange) => void actions.press({ do: 'change live class', change });
 
@@ -55,9 +59,9 @@
   });
 </script>
 
-<section class="slide pictured" aria-label="The live class">
+<section class="slide pictured" class:closer={selection} aria-label="The live class">
   <h2 data-testid="live-sentence"><Sentence words={view.says} {cast} /></h2>
-  <ClassPicture {view} {cast} {nodes} {fault} {onchange} />
+  <ClassPicture {view} {cast} {nodes} {roomState} {fault} {selection} {onchange} />
   <svg viewBox="0 0 {PANEL_FRAME.width} {PANEL_FRAME.height}" role="img" aria-label={describeLivePanel(view)}>
     <Marks marks={panelMarks(view, cast)} />
   </svg>
@@ -65,7 +69,7 @@
     {#if areToolsFadedOut}<p class="flex-row muted">
         <span class="truncate">{networkNote}</span><span>{lensNote}</span>
       </p>{/if}
-    <div class="tool"><LiveTools {activity} {snapshot} {actions} bind:fault {onchange} /></div>
+    <div class="tool"><LiveTools {activity} {snapshot} {actions} {pageState} bind:fault {onchange} /></div>
   </div>
 </section>
 
@@ -76,6 +80,12 @@
     align-items: center;
     gap: var(--gap-1) var(--gap-3);
     padding-top: var(--gap-2);
+  }
+
+  /* The diagram and the selection's panel need some of the room. */
+  section.closer {
+    --sentence-size: 1.6rem;
+    grid-template-rows: minmax(60px, auto) minmax(0, 1fr) auto;
   }
 
   h2,
@@ -115,7 +125,7 @@
   }
 
   @media (max-width: 899px) {
-    section.slide {
+    section.slide.pictured {
       grid-template: none / minmax(0, 1fr);
       height: auto;
       gap: var(--gap-3);

@@ -4,18 +4,21 @@
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
+  import PresetMenu from '../network/PresetMenu.svelte';
   import UnplugSwitch from '../network/UnplugSwitch.svelte';
+  import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
   /** The teacher's tools in the live class. Plugs and walls need no button, because the picture takes those. */
   interface Props {
     activity: LiveClass;
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
+    pageState: TeacherPageState | undefined;
     /** What a click on a link does. */
     fault: 'cuts' | 'slow';
     onchange: (change: LiveChange) => void;
   }
-  let { activity, snapshot, actions, fault = $bindable(), onchange }: Props = $props();
+  let { activity, snapshot, actions, pageState, fault = $bindable(), onchange }: Props = $props();
 
   const HOP_TIMES_MS = [0, 100, 200, 400, 1_000, 2_000];
   const hopTimesMs = $derived([...new Set([...HOP_TIMES_MS, activity.hopMs])].sort((a, b) => a - b));
@@ -24,9 +27,20 @@
 <div class="flex-row wrap" role="group" aria-label="The network">
   <Button title="Or draw a wall across the links" onclick={() => onchange({ do: 'split' })}>Split</Button>
   <Button title="Also undoes what students have broken (H)" onclick={() => onchange({ do: 'heal' })}>Heal</Button>
-  <span class="muted">Click a face to unplug it, or a link to</span>
-  <Button aria-pressed={fault === 'cuts'} onclick={() => (fault = 'cuts')}>Cut</Button>
-  <Button aria-pressed={fault === 'slow'} onclick={() => (fault = 'slow')}>Slow</Button>
+  {#if pageState}
+    <Button
+      title="One node or link: its faults, beliefs and messages (V)"
+      aria-pressed={pageState.isLookingCloser}
+      onclick={() => pageState.toggleLookingCloser()}>Look closer</Button
+    >
+  {/if}
+  {#if pageState?.isLookingCloser}
+    <PresetMenu networkTools={pageState.networkTools} offline={snapshot.server !== 'connected'} hasWalls={false} />
+  {:else}
+    <span class="muted">Click a face, or a link to</span>
+    <Button aria-pressed={fault === 'cuts'} onclick={() => (fault = 'cuts')}>Cut</Button>
+    <Button aria-pressed={fault === 'slow'} onclick={() => (fault = 'slow')}>Slow</Button>
+  {/if}
   <label class="flex-row">
     A hop takes
     <select bind:value={() => activity.hopMs, (hopMs) => onchange({ do: 'set', settings: { hopMs } })}>
@@ -50,6 +64,7 @@
     />
   {/if}
 </div>
+{#if pageState?.networkTools.problem}<p class="alarm" role="alert">{pageState.networkTools.problem}</p>{/if}
 
 <style>
   div {

@@ -1,7 +1,9 @@
 import type { Hop, LiveView } from '#src/lesson/observer/live/live-view.ts';
 import type { ObservedNode } from '#src/lesson/observer/observed.ts';
+import { LinkRules } from '#src/node/network/link-rule.ts';
 import type { LiveLink, Wire } from '#src/room/live/live-class.ts';
 import { endSeatsOf, hasWire, isDown, wire, wiresOf } from '#src/room/live/seating.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import type { Cast } from '#src/room/slides/words.ts';
 import { scissorsPiece, tilePiece } from '../../../views/live/tiles.ts';
 import { arrowPaths } from '../../../views/marks/arrow.ts';
@@ -17,10 +19,17 @@ import {
   signPiece,
   textPiece,
 } from '../../../views/slides/layout/pieces.ts';
-import { along, CLASS_FRAME, type Grid, SLEEPER_SCALE } from './grid.ts';
+import { conditionWords, ruleWords } from '../../../views/words/rule-words.ts';
+import { along, CLASS_FRAME, type Grid, middleWireOf, SLEEPER_SCALE } from './grid.ts';
 
 /** Draws the live class: the same faces and links under every lens, and the lens's marks on top. */
-export function classMarks(view: LiveView, grid: Grid, cast: Cast, nodes: readonly ObservedNode[]): Mark[] {
+export function classMarks(
+  view: LiveView,
+  grid: Grid,
+  cast: Cast,
+  nodes: readonly ObservedNode[],
+  roomState: RoomState,
+): Mark[] {
   const { activity, held = [], arrows = [], waiting = [] } = view;
   const { radius } = grid;
   const seatOf = new Map(activity.seats.map(({ id }, seat) => [id, seat]));
@@ -49,7 +58,9 @@ export function classMarks(view: LiveView, grid: Grid, cast: Cast, nodes: readon
       ];
     }),
     ...faultMarks(view, grid),
+    ...ruleMarks(view, grid, roomState),
     ...activity.seats.flatMap((_, seat) => seatMarks(view, seat, grid, cast, nodes)),
+    ...activity.seats.flatMap((_, seat) => conditionMarks(view, seat, grid, nodes, roomState)),
     ...hopsOverOpenLinks.flatMap(({ track, carries }) => {
       if (!carries) return [];
       // It lies beside its arrow, which is too short to hold it.
@@ -127,7 +138,7 @@ function linkMarks({ activity }: LiveView, grid: Grid): Mark[] {
 
 function faultMarks({ activity }: LiveView, grid: Grid): Mark[] {
   const { cuts, slow, otherCuts, links, seats } = activity;
-  const { radius, namePx } = grid;
+  const { radius } = grid;
   const wires = wiresOf(seats.length);
   const wireOfCut = (cut: Wire): Wire[] => {
     if (hasWire(wires, cut)) return [cut];
@@ -138,26 +149,78 @@ function faultMarks({ activity }: LiveView, grid: Grid): Mark[] {
       links.some(({ state, route }) => state === 'open' && route.includes(a) && route.includes(b));
     return steps.toSorted((a, b) => Number(isShared(a)) - Number(isShared(b))).slice(0, 1);
   };
-  /** A sign on a link, with its word beside it. */
-  const named = (ends: Wire, sign: Piece, word: string): Mark[] => {
-    const { x, y } = grid.middleOfWire(ends);
-    const piece = textPiece(word, { ink: 'bad' });
-    const isUpright = grid.centreOf(ends[0]).x === x;
-    const place = isUpright ? { x: x - 0.55 * radius - piece.width / 2, y } : { x, y: y - radius - 2 };
-    return [...sign.at({ x, y }), ...(namePx > 0 ? piece.at(place) : [])];
-  };
   const hourglass = roundSign('wait', 'paper', { fill: 'bad' }, Math.min(radius, 34));
   return [
-    ...slow.filter((each) => !hasWire(cuts, each)).flatMap((each) => named(each, hourglass, 'slow')),
+    ...slow.filter((each) => !hasWire(cuts, each)).flatMap((each) => signOnWire(grid, each, hourglass, 'slow')),
     ...otherCuts
       .filter((cut) => !hasWire(cuts, cut))
       .flatMap(wireOfCut)
-      .flatMap((each) => named(each, scissorsPiece(Math.min(1.1 * radius, 40)), 'cut')),
+      .flatMap((each) => signOnWire(grid, each, scissorsPiece(Math.min(1.1 * radius, 40)), 'cut')),
     ...cuts.map((each): Mark => {
       const [from, to] = grid.borderOf(each);
       return { kind: 'wall', from, to };
     }),
   ];
+}
+
+/** A sign on a link, with its word beside it. */
+function signOnWire(grid: Grid, ends: Wire, sign: Piece, word: string): Mark[] {
+  const { radius, namePx } = grid;
+  const { x, y } = grid.middleOfWire(ends);
+  const piece = textPiece(word, { ink: 'bad' });
+  const isUpright = grid.centreOf(ends[0]).x === x;
+  const place = isUpright ? { x: x - 0.55 * radius - piece.width / 2, y } : { x, y: y - radius - 2 };
+  return [...sign.at({ x, y }), ...(namePx > 0 ? piece.at(place) : [])];
+}
+
+/** There's room for one fault's words, such as ‘30% lost’ or ‘clock +5 s’. The selection's panel has the rest. */
+const MAX_FAULT_LENGTH = 11;
+const inShort = (words: string) => (words.length > MAX_FAULT_LENGTH ? 'faulty' : words);
+
+/** A red disc with a letter or an arrow. */
+function warningPiece(letter: string, { radius }: Grid): Piece {
+  const size = Math.min(radius, 34);
+  const piece = textPiece(letter, { ink: 'paper', fontPx: 0.8 * size });
+  return framed(piece, { width: size, height: size }, size / 2, { fill: 'bad' });
+}
+
+/** The faults that links have got under ‘Look closer’. If only one direction has any, an arrow says which. */
+function ruleMarks({ activity }: LiveView, grid: Grid, roomState: RoomState): Mark[] {
+  if (roomState.rules.length === 0) return [];
+  const rules = new LinkRules(roomState);
+  return activity.links.flatMap((link) => {
+    const [a, b] = link.ends;
+    const [there, back] = [ruleWords(rules.rule(a, b) ?? {}), ruleWords(rules.rule(b, a) ?? {})];
+    const faults = [there, back].filter((words) => words !== 'nothing');
+    if (link.state !== 'open' || faults.length === 0) return [];
+    const [first, last] = [grid.centreOf(link.route[0]!), grid.centreOf(link.route.at(-1)!)];
+    const arrow = there === 'nothing' ? arrowFrom(last, first) : arrowFrom(first, last);
+    const sign = warningPiece(faults.length === 1 ? arrow : '!', grid);
+    return signOnWire(grid, middleWireOf(link), sign, inShort([...new Set(faults)].join(', ')));
+  });
+}
+
+function arrowFrom(from: Point, to: Point): string {
+  if (Math.abs(to.x - from.x) > Math.abs(to.y - from.y)) return to.x > from.x ? '→' : '←';
+  return to.y > from.y ? '↓' : '↑';
+}
+
+/** A node that runs, but is paused or has a fault such as a wrong clock, says so across its face. */
+function conditionMarks(
+  { activity }: LiveView,
+  seat: number,
+  grid: Grid,
+  nodes: readonly ObservedNode[],
+  { conditions }: RoomState,
+): Mark[] {
+  const { id, state } = activity.seats[seat]!;
+  const isPaused = nodes.find((node) => node.id === id)?.state === 'paused';
+  const words = isPaused ? 'paused' : conditionWords(conditions.find((condition) => condition.id === id) ?? {});
+  if (words === '' || state !== 'awake' || isDown(activity, seat)) return [];
+  const [{ x, y }, { radius, namePx }] = [grid.centreOf(seat), grid];
+  return namePx > 0
+    ? wordMarks(inShort(words), 'bad', { x, y: y + radius - 14 })
+    : warningPiece('!', grid).at({ x: x - 0.8 * radius, y: y + 0.7 * radius });
 }
 
 function seatMarks(

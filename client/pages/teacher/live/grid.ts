@@ -1,5 +1,5 @@
-import type { LiveClass, Wire } from '#src/room/live/live-class.ts';
-import { placeOf, rowsOf } from '#src/room/live/seating.ts';
+import type { LiveClass, LiveLink, Wire } from '#src/room/live/live-class.ts';
+import { placeOf, rowsOf, wire } from '#src/room/live/seating.ts';
 import { distance, type Point } from '../../../views/mesh/layout/geometry.ts';
 import { trackBetween } from '../../../views/slides/layout/arrows.ts';
 import { LINE_PX } from '../../../views/slides/layout/pieces.ts';
@@ -111,6 +111,12 @@ export class Grid {
   #isUpright([a, b]: Wire): boolean {
     return this.centreOf(a).x === this.centreOf(b).x;
   }
+}
+
+/** Where a link is labelled and clicked. Only a bridge has more than one wire. */
+export function middleWireOf({ route }: LiveLink): Wire {
+  const step = Math.floor(route.length / 2);
+  return wire(route[step - 1]!, route[step]!);
 }
 
 const isLeftOf = (from: Point, to: Point, { x, y }: Point) =>

@@ -9,14 +9,17 @@
   /** Lists the selected node's links, each with the state that this node reports. A click selects the link. */
   interface Props {
     node: MomentNode;
+    /** The other ends of the links to list. Null for all. */
+    peerIds: readonly string[] | null;
     classMoment: ClassMoment;
     pageState: TeacherPageState;
     nameOf: (id: string) => string;
   }
-  const { node, classMoment, pageState, nameOf }: Props = $props();
+  const { node, peerIds, classMoment, pageState, nameOf }: Props = $props();
   const links = $derived(
     classMoment.links
       .filter((link) => link.a === node.id || link.b === node.id)
+      .filter((link) => peerIds?.includes(link.a === node.id ? link.b : link.a) ?? true)
       .map((link) => ({ link, peerName: nameOf(link.a === node.id ? link.b : link.a) }))
       .sort((x, y) => x.peerName.localeCompare(y.peerName)),
   );

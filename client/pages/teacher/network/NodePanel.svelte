@@ -18,14 +18,17 @@
   interface Props {
     nodes: readonly MomentNode[];
     networkTools: NetworkTools;
+    /** What the switch ‘Unplug’ works on, if not on the nodes' conditions. */
+    plug?: { readonly isOut: boolean; readonly setOut: (isOut: boolean) => void } | undefined;
     disabled: boolean;
   }
-  const { nodes, networkTools, disabled }: Props = $props();
+  const { nodes, networkTools, plug, disabled }: Props = $props();
 
   const ids = $derived(nodes.map(({ id }) => id));
   /** The first node's condition is shown, but changes apply to all selected nodes. */
   const confirmedCondition = $derived<NodeFaults>(nodes[0]?.condition ?? {});
   const edits = new PendingChanges<NodeFaults>(() => confirmedCondition, sendCondition);
+  const isUnplugged = $derived(edits.current.unplugged === true || plug?.isOut === true);
   const directions = $derived(directionsTouching(ids, networkTools.nodeIds));
   const areAllLinksCut = $derived(
     directions.length > 0 && directions.every((direction) => networkTools.ruleOf(direction).cut === true),
@@ -47,16 +50,16 @@
     return networkTools.send(ids.map((id) => ({ do: 'node', condition: { ...fields, id } })));
   }
 
+  function setUnplugged(unplugged: boolean): void {
+    plug?.setOut(unplugged);
+    if (!plug || edits.current.unplugged) void edits.set({ unplugged });
+  }
+
   const sendOrderToAll = (orderFor: (id: NodeId) => NodeOrder): void =>
     void networkTools.sendAndReport(ids.map((id) => ({ do: 'act', act: orderFor(id) })));
 </script>
 
-<Switch
-  on={edits.current.unplugged === true}
-  label={edits.current.unplugged === true ? 'Unplugged by you' : 'Unplug'}
-  {disabled}
-  onchange={(unplugged) => void edits.set({ unplugged })}
-/>
+<Switch on={isUnplugged} label={isUnplugged ? 'Unplugged by you' : 'Unplug'} {disabled} onchange={setUnplugged} />
 {#each CONDITION_FIELDS as field (field.name)}
   <NumberField
     {field}

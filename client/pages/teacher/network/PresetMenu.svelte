@@ -11,8 +11,9 @@
   interface Props {
     networkTools: NetworkTools;
     offline: boolean;
+    hasWalls?: boolean;
   }
-  const { networkTools, offline }: Props = $props();
+  const { networkTools, offline, hasWalls = true }: Props = $props();
   const id = $props.id();
   /** The nodes and the link that a preset would be applied to. */
   const target = $derived(networkTools.presetTarget);
@@ -27,7 +28,7 @@
 <Button popovertarget={id} title="Presets (R)" data-presets disabled={offline}>Presets</Button>
 <div bind:this={menu} {id} popover="auto" class="menu" aria-label="Presets">
   <ul>
-    {#each PRESETS as preset (preset.id)}
+    {#each PRESETS.filter(({ isWall }) => hasWalls || !isWall) as preset (preset.id)}
       {@const isApplicable = canApply(preset, target)}
       <li>
         <button type="button" disabled={!isApplicable} onclick={() => apply(preset)}>

@@ -2,12 +2,14 @@
   import type { NodeId } from '#src/node/vocabulary.ts';
   import Code from '../../../views/code/Code.svelte';
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
-  import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+  import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
   import LinkStatus from './LinkStatus.svelte';
+  import { neighboursOf } from '../live/in-focus.ts';
+  import NodeBeliefs from './NodeBeliefs.svelte';
   import NodeLinks from './NodeLinks.svelte';
   import NodePanel from './NodePanel.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
@@ -15,17 +17,18 @@
 
   /** The side panel for what the teacher has selected: some nodes, one link, or all links from or to one node. */
   interface Props {
+    snapshot: TeacherSnapshot;
     classSnapshot: ClassSnapshot;
     pageState: TeacherPageState;
-    activity: TeacherActivityView | null;
-    offline: boolean;
   }
-  const { classSnapshot, pageState, activity, offline }: Props = $props();
+  const { snapshot, classSnapshot, pageState }: Props = $props();
+  const { activity, live } = $derived(snapshot);
+  const offline = $derived(snapshot.server !== 'connected');
 
   const { classMoment } = $derived(classSnapshot);
   const { networkTools, selection } = $derived(pageState);
   const namesById = $derived(new Map<string, string>(classMoment.nodes.map((node) => [node.id, node.name])));
-  const nameOf = (id: string): string => namesById.get(id) ?? id;
+  const nameOf = (id: string): string => namesById.get(id) ?? classSnapshot.formerNameOf?.(id as NodeId) ?? id;
   const selected = $derived(selection.current);
   const nodes = $derived(classMoment.nodes.filter(({ id }) => selection.nodes.includes(id)));
   const direction = $derived(selection.direction);
@@ -44,58 +47,74 @@
     }),
   );
   const nodeNames = $derived(nodes.length === 1 ? nodes[0]!.name : shortNameList(nodes.map(({ name }) => name)));
+  const node = $derived(nodes.length === 1 ? nodes[0] : undefined);
   /** The selected node as a player of the open lab, whose code is then shown. */
-  const player = $derived(
-    nodes.length === 1 ? activity?.groups.flat().find(({ id }) => id === nodes[0]!.id) : undefined,
+  const player = $derived(activity?.groups.flat().find(({ id }) => id === node?.id));
+  /** The live class's plugs are its own, so that a click on a face and ‘Heal’ work on them. */
+  const livePlug = $derived(
+    live && node
+      ? {
+          isOut: live.activity.unplugged.includes(node.id),
+          setOut: (isOut: boolean) =>
+            pageState.press({ do: 'change live class', change: { do: 'plug', id: node.id, isIn: !isOut } }),
+        }
+      : undefined,
   );
-  const remove = (id: NodeId): void => void pageState.removeNodes([id]);
 </script>
 
-{#if selected.kind !== 'nothing'}
-  <section aria-labelledby="selected">
+{#snippet close()}
+  <Button look="plain" title="Select nothing (Esc)" onclick={() => selection.clear()}>Close</Button>
+{/snippet}
+
+{#if selection.directions.length > 0}
+  <section aria-labelledby="selected-link">
     <header class="flex-row">
-      <h2 id="selected">
-        {#if selected.kind === 'nodes'}
-          {nodes.length === 1 ? 'Node' : `${nodes.length} nodes`} <b>{nodeNames}</b>
-        {:else if selected.kind === 'directions'}
-          {selected.title}
-        {:else}
-          Link
-        {/if}
-      </h2>
-      <Button look="plain" title="Select nothing (Esc)" onclick={() => selection.clear()}>Close</Button>
+      <h2 id="selected-link" tabindex="-1" data-selected>{selected.kind === 'directions' ? selected.title : 'Link'}</h2>
+      {@render close()}
     </header>
-    {#if selected.kind === 'link'}
+    {#if direction}
       <Choice
         label="Direction"
         options={directionOptions}
-        chosen={direction!.from}
-        onchoose={(from) => from !== direction!.from && selection.selectLink({ from, to: direction!.from })}
+        chosen={direction.from}
+        onchoose={(from) => from !== direction.from && selection.selectLink({ from, to: direction.from })}
       />
     {/if}
-    {#if selected.kind === 'nodes'}
-      <NodePanel {nodes} {networkTools} disabled={offline} />
-      {#if nodes.length === 1}
-        <div class="more">
-          <NodeLinks node={nodes[0]!} {classMoment} {pageState} {nameOf} />
-          <!-- A click on any element with `data-by` opens the menu for hiding that student's words. -->
-          <p><Button data-by={nodes[0]!.id}>Hide its name or words…</Button></p>
-          <ConfirmButton
-            label="Remove"
-            name="Remove {nodes[0]!.name}"
-            question="{nodes[0]!.name} is sent out of the room and its links close."
-            confirm="Yes, remove it"
-            onconfirm={() => remove(nodes[0]!.id)}
-          />
-        </div>
-      {/if}
-    {:else}
-      <LinkRulePanel directions={selection.directions} {networkTools} disabled={offline} />
-      {#if link}<div class="more"><LinkStatus {link} {nameOf} /></div>{/if}
+    <LinkRulePanel directions={selection.directions} {networkTools} disabled={offline} />
+    {#if link}<div class="more"><LinkStatus {link} {nameOf} /></div>{/if}
+  </section>
+{/if}
+{#if nodes.length > 0}
+  <section aria-labelledby="selected-nodes">
+    <header class="flex-row">
+      <h2 id="selected-nodes" tabindex="-1" data-selected>
+        {node ? 'Node' : `${nodes.length} nodes`} <b>{nodeNames}</b>
+      </h2>
+      {#if !direction}{@render close()}{/if}
+    </header>
+    {#if node}
+      {@const verdicts = snapshot.beliefs.get(node.id)}
+      <!-- A node that is asleep or has crashed reports no beliefs. -->
+      <NodeBeliefs standing={verdicts && live?.standings.get(node.id)} verdicts={verdicts ?? new Map()} {nameOf} />
+    {/if}
+    <NodePanel {nodes} {networkTools} plug={livePlug} disabled={offline} />
+    {#if node}
+      <div class="more">
+        <NodeLinks {node} peerIds={live && neighboursOf(live.activity, node.id)} {classMoment} {pageState} {nameOf} />
+        <!-- A click on any element with `data-by` opens the menu for hiding that student's words. -->
+        <p><Button data-by={node.id}>Hide its name or words…</Button></p>
+        <ConfirmButton
+          label="Remove"
+          name="Remove {node.name}"
+          question="{node.name} is sent out of the room and its links close."
+          confirm="Yes, remove it"
+          onconfirm={() => void pageState.removeNodes([node.id])}
+        />
+      </div>
     {/if}
   </section>
-  {#if activity && player}<section><Code lab={activity.name} selected={player} /></section>{/if}
 {/if}
+{#if activity && player}<section><Code lab={activity.name} selected={player} /></section>{/if}
 
 <style>
   header {

@@ -28,6 +28,8 @@ export interface Preset {
   readonly description: string;
   /** What the teacher has to select first. */
   readonly needs: 'nothing' | 'node' | 'nodes' | 'link';
+  /** It picks its sides by name. The live class doesn't offer it, because sides of a grid go by seats. */
+  readonly isWall?: true;
   readonly changesFor: (target: PresetTarget) => readonly ChangeOrOrder[];
 }
 
@@ -68,6 +70,7 @@ export const PRESETS: readonly Preset[] = [
     name: 'Clean cut',
     description: 'Half of the class on each side; every connection between them is closed.',
     needs: 'nothing',
+    isWall: true,
     changesFor: ({ allIds }) => [{ do: 'partition', groups: halves(allIds), style: 'cut' }],
   },
   {
@@ -85,6 +88,7 @@ export const PRESETS: readonly Preset[] = [
     name: 'Bridge',
     description: 'The class is split, and only the selected node sees both sides.',
     needs: 'node',
+    isWall: true,
     changesFor: ({ allIds, selectedIds }) => {
       const bridge = selectedIds[0]!;
       const sides = halves(allIds.filter((id) => id !== bridge));
@@ -97,6 +101,7 @@ export const PRESETS: readonly Preset[] = [
     name: 'Minority with the leader',
     description: 'The selected node keeps one neighbour; all others are on the other side.',
     needs: 'node',
+    isWall: true,
     changesFor: ({ allIds, selectedIds }) => {
       const leader = selectedIds[0]!;
       const neighbour = selectedIds[1] ?? allIds.find((id) => id !== leader);

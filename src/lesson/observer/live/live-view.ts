@@ -1,5 +1,6 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { ListEngine, ReplicaSummary, Thing, ThingFate } from '../../../protocols/board/shared-list.ts';
+import type { Standing } from '../../../protocols/raft/grid/standing.ts';
 import type { LiveClass } from '../../../room/live/live-class.ts';
 import type { Tone } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
@@ -7,6 +8,8 @@ import { say, who, type Words } from '../../../room/slides/words.ts';
 /** What the projector shows of the live class, as plain data. A lens marks the seats and adds a panel, but moves no face. */
 export interface LiveView extends LensView {
   readonly activity: LiveClass;
+  /** What each node has last said about the election. */
+  readonly standings: ReadonlyMap<NodeId, Standing | undefined>;
 }
 
 export interface LensView {

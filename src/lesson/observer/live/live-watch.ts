@@ -77,7 +77,9 @@ export class LiveWatch {
   }
 
   view(activity: LiveClass): LiveView {
-    return { ...this.#lensView(this.#factsOf(activity)), activity };
+    const facts = this.#factsOf(activity);
+    const standings = new Map(activity.seats.map(({ id }) => [id, facts.standingOf(id)?.standing]));
+    return { ...this.#lensView(facts), activity, standings };
   }
 
   #lensView(facts: ClassFacts): LensView {
