@@ -25,20 +25,16 @@ const CONSOLE_HELP = 'client/session/student/console/console-help.ts';
 /** A tab can run the shared board without showing it. */
 const BOARD = 'client/session/student/board/tab-board.ts';
 const BOARD_VIEW = 'client/pages/student/board/OwnBoard.svelte';
-const CLASS_BOARD = 'client/views/board/ClassBoard.svelte';
 const TELEMETRY = 'client/session/student/reporting/telemetry.ts';
 const TEACHER_CHANGES = 'client/pages/student/node/TeacherChanges.svelte';
-const OWN_LINKS = 'client/pages/student/links/OwnLinks.svelte';
 const CLOCK_OFFSETS = 'client/pages/student/node/ClockOffsets.svelte';
 const ELECTIONS = 'src/protocols/consensus.ts';
 const MACS = 'src/room/identity/macs.ts';
-const ELECTED = 'client/pages/student/node/election-parts.ts';
 /** As one file, it takes fewer requests while a class waits for a question. */
 const ACTIVITY = 'client/session/student/tab-activity.ts';
 const OWN_ACTIVITY = 'client/pages/student/lab/OwnActivity.svelte';
 const LIVE = 'client/session/student/live/tab-live.ts';
 const OWN_LIVE = 'client/pages/student/live/OwnLive.svelte';
-const OWN_SERVICE_VIEW = 'client/pages/student/service-views/OwnServiceView.svelte';
 /** Downloads what the teacher's plan will need. */
 const FETCH_AHEAD = 'client/pages/student/fetch-page-ahead.ts';
 /** The teacher's phone needs little, and a student's phone shares some of that. */
@@ -166,11 +162,7 @@ export function shareOf(id: string, modules: Pick<Rolldown.PluginContext, 'getMo
   if ([OWN_PLAYER, SANDBOX].some((root) => isNeededBy(root, id, modules))) return 'sandbox';
   if (id.replaceAll('\\', '/').endsWith(SOURCES)) return 'sources';
   if (FOR_FEW.test(id.replaceAll('\\', '/'))) return null;
-  return [BOARD_VIEW, CLASS_BOARD, LIVE, OWN_LIVE, OWN_SERVICE_VIEW, REMOTE].some((root) =>
-    isNeededBy(root, id, modules),
-  )
-    ? null
-    : 'sight';
+  return [BOARD_VIEW, LIVE, OWN_LIVE, REMOTE].some((root) => isNeededBy(root, id, modules)) ? null : 'sight';
 }
 
 /** Directly or indirectly. */
@@ -292,7 +284,6 @@ function sharedHead(): Plugin {
 const FOLLOWS = {
   document: 'student.html',
   modules: [
-    OWN_LINKS,
     CLOCK_OFFSETS,
     TELEMETRY,
     HELP,
@@ -300,7 +291,6 @@ const FOLLOWS = {
     TEACHER_CHANGES,
     ELECTIONS,
     MACS,
-    ELECTED,
     ACTIVITY,
     OWN_ACTIVITY,
     FETCH_AHEAD,

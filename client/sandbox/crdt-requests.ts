@@ -68,20 +68,19 @@ export const crdtReportSchema = v.union([
   v.object({ isOver: v.literal(true) }),
 ]);
 
-/** Replays a class's edits of its shared board through the student's code, one field (such as a text) at a time. */
+/** Replays a class's edits of one field, such as the live class's text, through that type of the student's code. */
 export interface ReplayCrdtRequest {
   readonly kind: 'replay crdt';
   readonly code: string;
-  readonly fields: readonly { readonly type: CrdtType; readonly edits: readonly Edit[] }[];
+  readonly type: CrdtType;
+  readonly edits: readonly Edit[];
 }
 
-/** The result for one field, or the error that `stopped` the code there. */
-export type FieldReport =
-  /** Null if the file doesn't export this field's type. */
-  { readonly outcome: ReplayOutcome | null } | { readonly stopped: CodeProblem };
+/** The outcome is null if the file doesn't export that type. A `problem` has stopped the code. */
+export type ReplayResult = { readonly outcome: ReplayOutcome | null } | { readonly problem: CodeProblem };
 
-/** A long replay says once a second that it's still busy. A `problem` ends the whole replay. */
-export type ReplayReport = FieldReport | { readonly isBusy: true } | { readonly problem: CodeProblem };
+/** A long replay says once a second that it's still busy. */
+export type ReplayReport = ReplayResult | { readonly isBusy: true };
 
 /**
  * A replay's report goes to the teacher's page, which hostile code mustn't stall. So an array's length is checked
@@ -105,7 +104,6 @@ const outcomeSchema = v.object({
 
 export const replayReportSchema = v.union([
   v.strictObject({ outcome: v.nullable(outcomeSchema) }),
-  v.strictObject({ stopped: problemSchema }),
   v.strictObject({ isBusy: v.literal(true) }),
   v.strictObject({ problem: problemSchema }),
 ]);

@@ -231,7 +231,7 @@ export const TOPICS = namedPlans({
     steps: [
       { lab: 'how-long', notes: 'Nobody can be both quick and right.' },
       { lab: 'how-long', settings: { link: 'congested' }, notes: 'Ask who would change their timeout now.' },
-      { lab: 'who-is-there', notes: 'Press B for the table of who believes whom.' },
+      { lab: 'who-is-there', notes: 'Press V, and select a face to see whom that node believes dead.' },
       { puzzle: 'how-long' },
     ],
   },

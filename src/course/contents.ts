@@ -1,4 +1,3 @@
-import type { Service } from '../room/protocol-options.ts';
 import type { AnyLab } from '../lesson/lab-kit/lab.ts';
 
 /**
@@ -15,13 +14,6 @@ interface ListedLab {
   /** An estimate, for a lab that is longer or shorter than most. */
   readonly minutes?: number;
   readonly load: () => Promise<{ readonly default: AnyLab }>;
-  /**
-   * An extra view of the class for the projector, and the keyboard key that opens it. It's in
-   * `client/pages/teacher/lab/NAME/ClassView.svelte`, and also works while the lab isn't open.
-   */
-  readonly view?: { readonly title: string; readonly key: string };
-  /** A protocol that a class can also try without a lab. The projector shows the lab in that protocol's view. */
-  readonly service?: Service;
   /**
    * The view ‘What if …?’ replays a round with one message changed. If the lab's protocol sends no messages, pages show
    * this sentence instead.
@@ -187,7 +179,6 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'Who’s there?',
         teaser: 'Can a living leader be voted dead?',
         load: () => import('./labs/who-is-there/lab.ts'),
-        view: { title: 'Who believes whom', key: 'b' },
       },
     ],
   },
@@ -199,7 +190,6 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'Two kings',
         teaser: 'Who leads a split class?',
         load: () => import('./labs/two-kings/lab.ts'),
-        service: 'leader',
       },
       {
         name: 'the-duel',

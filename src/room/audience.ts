@@ -76,8 +76,7 @@ function slideFor({ slide }: LabActivity, { result }: RoomState): number {
 
 function resultFor(id: NodeId, { groups }: LabActivity, result: LabResult): LabResult {
   const endings = result.endings.filter(({ team }) => groups[team]?.includes(id));
-  // A student reads their own team's story, or else the class's.
-  return { ...result, endings, own: entryOf(id, result.own), story: endings.length > 0 ? null : result.story };
+  return { ...result, endings, own: entryOf(id, result.own) };
 }
 
 function entryOf<Value>(id: NodeId, byNode: { readonly [id: NodeId]: Value }): { readonly [id: NodeId]: Value } {

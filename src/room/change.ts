@@ -213,10 +213,12 @@ function applyUnchecked(before: RoomState, change: TeacherChange): EditableState
  * The options after an undo. Some keep their current values: nodes never return to an older Raft cluster (`election`),
  * the board doesn't go back, and hidden words stay hidden.
  */
-const restoredOptions = (
-  { election, boardEdition, boardCrdt, hidden }: ProtocolOptions,
-  earlierOptions: ProtocolOptions,
-) => ({ ...earlierOptions, election, boardEdition, boardCrdt, hidden });
+const restoredOptions = ({ election, boardEdition, hidden }: ProtocolOptions, earlierOptions: ProtocolOptions) => ({
+  ...earlierOptions,
+  election,
+  boardEdition,
+  hidden,
+});
 
 const directionKeyOf = ({ from, to }: LinkRule) => `${from}${to}`;
 

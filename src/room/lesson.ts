@@ -1,7 +1,7 @@
 import type { Json, Milliseconds, NodeId } from '../node/vocabulary.ts';
 import type { Activity, LabActivity, LabResult, SharedCode } from './activity/activity.ts';
 import type { LiveClass } from './live/live-class.ts';
-import type { Service, SomeOptions } from './protocol-options.ts';
+import type { SomeOptions } from './protocol-options.ts';
 
 /**
  * Where the class is in its lesson. This is the only position that a room has, and only the leading page writes it
@@ -87,9 +87,3 @@ export const NO_ATTACHMENTS: Attachments = {
 export const labOf = ({ activity }: Lesson): LabActivity | null => (activity?.kind === 'lab' ? activity : null);
 
 export const liveOf = ({ activity }: Lesson): LiveClass | null => (activity?.kind === 'live' ? activity : null);
-
-/** The service that the class plays with, freely or in a class lab, if there is one. */
-export function serviceOf(activity: Activity | null): Service | null {
-  if (activity?.kind === 'lab' && activity.classRound) return 'board';
-  return activity?.kind === 'free play' ? activity.service : null;
-}

@@ -5,7 +5,6 @@ import type { Hidden } from './hidden.ts';
 import { integerInRange } from '../node/network/link-rule-schema.ts';
 import { foundingSchema } from './founding.ts';
 import {
-  BOARD_CRDTS,
   CHOICE_TIMES,
   MAX_ACTIVE_VIEW,
   MAX_EDITION,
@@ -60,7 +59,6 @@ const optionsSchema = v.strictObject({
   ),
   studentsMayUnplug: v.boolean('studentsMayUnplug must be true or false'),
   boardEdition: integerInRange('boardEdition', 0, MAX_EDITION),
-  boardCrdt: v.picklist(BOARD_CRDTS, `boardCrdt must be one of ${BOARD_CRDTS.join(', ')}`),
   hidden: hiddenSchema,
 });
 

@@ -28,19 +28,6 @@ export const MAX_HIDDEN_LENGTH = 200;
 
 export const NOTHING_HIDDEN: Hidden = { authors: [], names: [], words: [] };
 
-/** What a class can play with freely, besides the live class: the store's Raft, and the board with all its fields. */
-export const SERVICES = ['leader', 'board'] as const;
-export type Service = (typeof SERVICES)[number];
-
-export const SERVICE_TITLES: { readonly [Name in Service]: string } = {
-  leader: 'Leader',
-  board: 'Board',
-};
-
-/** The CRDTs that the shared board can run on. `crdt` is our own. */
-export const BOARD_CRDTS = ['crdt', 'yjs', 'automerge'] as const;
-export type BoardCrdt = (typeof BOARD_CRDTS)[number];
-
 /** How much time students get for a choice in a lab, compared with what its protocol asks for. */
 export const CHOICE_TIMES = ['usual', 'double', 'unlimited'] as const;
 export type ChoiceTime = (typeof CHOICE_TIMES)[number];
@@ -68,16 +55,12 @@ export interface ProtocolOptions {
   readonly studentsMayUnplug: boolean;
   /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
   readonly boardEdition: number;
-  /** The CRDT that merges the board's edits, for comparison with last write wins. Changing it wipes the board. */
-  readonly boardCrdt: BoardCrdt;
   /** The students' words and names that the teacher has hidden, so that no page draws them. */
   readonly hidden: Hidden;
 }
 
 /** The options, and what a node's protocols need to know about the room's activity. */
 export interface NodeOptions extends ProtocolOptions {
-  /** The service that the class plays with outside a lab. */
-  readonly watching?: Service | null;
   /** The groups of the open lab's current round, and then those of its next one. */
   readonly teams?: readonly (readonly NodeId[])[];
   /** A round counts on the links that are open now, so the node closes none of them. */
@@ -103,7 +86,6 @@ export const DEFAULT_OPTIONS: ProtocolOptions = {
   raft: null,
   studentsMayUnplug: false,
   boardEdition: 0,
-  boardCrdt: 'crdt',
   hidden: NOTHING_HIDDEN,
 };
 
@@ -123,12 +105,9 @@ export const slowdownOf = (nodeCount: number): number =>
 
 export function withOptions(before: ProtocolOptions, changes: SomeOptions): ProtocolOptions {
   const defined = Object.entries(changes).filter(([, value]) => value !== undefined);
-  // Changing the CRDT wipes the board, because its edits so far only carry operations of the old CRDT.
-  const isNewCrdt = (changes.boardCrdt ?? before.boardCrdt) !== before.boardCrdt;
-  const minBoardEdition = Math.min(before.boardEdition + Number(isNewCrdt), MAX_EDITION);
   return {
     ...before,
     ...Object.fromEntries(defined),
-    boardEdition: Math.max(minBoardEdition, changes.boardEdition ?? 0),
+    boardEdition: Math.max(before.boardEdition, changes.boardEdition ?? 0),
   };
 }

@@ -3,11 +3,11 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import type { BoardCrdt } from '#src/room/protocol-options.ts';
 import { NAMING_HELPER } from '../support/browsers/browser.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { servePage } from '../support/browsers/served-page.ts';
 import { startTestServer } from '../support/server/server.ts';
+import { textOn } from '../support/tabs/press.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { holds } from '../support/until.ts';
 import type { Measured } from './section.ts';
@@ -62,7 +62,7 @@ export interface Side {
   /** Runs in a page: whether it shows all of itself and has fetched all its files. Ours does once its links are open. */
   readonly isLoaded: () => boolean;
   /** Resolves once all of these show a text, and have loaded everything for it. Ours gives the teacher's page. */
-  readonly showText: (browser: Browser, pages: readonly Page[], crdt: BoardCrdt) => Promise<Page | null>;
+  readonly showText: (browser: Browser, pages: readonly Page[]) => Promise<Page | null>;
   /** Has all of these load Yjs and Automerge, for a list. Ours opens the live class, without a throttle. */
   readonly showList: (browser: Browser, pages: readonly Page[]) => Promise<unknown>;
 }
@@ -104,9 +104,10 @@ export async function besideYWebrtc<Run>(
       const made = await fetch(`${server.origin}/rooms`, { method: 'POST' });
       const { code, key } = (await made.json()) as { code: string; key: string };
       const url = `${server.origin}/r/${code}`;
-      const showText: Side['showText'] = async (browser, pages, boardCrdt) => {
+      const showText: Side['showText'] = async (browser, pages) => {
         const teacher = await Teacher.in(browser, `${url}/teach#${key}`);
-        await teacher.order('choose', { watching: 'board', boardCrdt });
+        await teacher.shareText();
+        await Promise.all(pages.map((page) => textOn(page).waitFor(LIMIT)));
         for (const isReady of [hasFetchedAhead, hasFastSignatures])
           await Promise.all(pages.map((page) => holds(page, isReady, undefined, LIMIT)));
         return teacher.page;
@@ -188,10 +189,10 @@ async function startYWebrtcServer(): Promise<{ port: number; stop(): void }> {
 export function hasFetchedAhead(): boolean {
   const files = document.querySelector<HTMLMetaElement>('meta[name="follows"]')!.content.split(' ');
   const isFetched = (path: string) => performance.getEntriesByName(new URL(path, location.href).href).length > 0;
-  return document.querySelector('main[data-part]') !== null && files.every(isFetched);
+  return document.querySelector('section[aria-label="My node"]') !== null && files.every(isFetched);
 }
 
-/** Runs in our page. This is the last file that an open board fetches. */
+/** Runs in our page. This is the last file that the live class fetches for a text. */
 export function hasFastSignatures(): boolean {
   return performance.getEntriesByType('resource').some(({ name }) => name.includes('fast-signatures'));
 }

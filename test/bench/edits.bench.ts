@@ -1,6 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { BOARD_CRDTS, type BoardCrdt } from '#src/room/protocol-options.ts';
 import { launchBrowser } from '../support/browsers/browser.ts';
 import { holds } from '../support/until.ts';
 import { besideYWebrtc, LIMIT, openClass, type Side } from './beside-y-webrtc.ts';
@@ -8,15 +7,14 @@ import { compare, type Row } from './section.ts';
 import { netSpent, rememberConnections, type Spent, spentBy } from './spent.ts';
 
 /**
- * What one edit costs a phone that only reads, compared with Yjs over y-webrtc. Both pages show their text, and ours is
- * watched by the teacher's page. y-webrtc has no such page, so the projector is compared with its reader, too. What a
- * page spends while nobody types is taken off.
+ * What one edit of the live class's text costs a phone that only reads and relays, compared with Yjs over y-webrtc.
+ * Both pages show their text, and ours is watched by the teacher's page. y-webrtc has no such page, so the projector is
+ * compared with its reader, too. What a page spends while nobody types is taken off.
  */
 
 const RUNS = 3;
 const TABS = 8;
 
-/** A wider page also shows how the edits were merged, and replays them for that. */
 const PHONE = { width: 390, height: 844 };
 const LETTERS_BEFORE = 1_000;
 
@@ -29,32 +27,27 @@ const IDLE_MS = 10_000;
 const SETTLE_MS = 3_000;
 
 export async function run(): Promise<Row[]> {
-  const rows: Row[] = [];
-  for (const crdt of BOARD_CRDTS.filter((name) => name !== 'yjs')) {
-    const both = await besideYWebrtc(RUNS, (side) => measure(side, crdt));
-    const bar = (atMost: number) => (crdt === 'crdt' ? { atMost } : null);
-    const [processor, bytes] = [both(({ phone }) => phone.processorMs), both(({ phone }) => phone.bytes)];
-    const [writing, projecting] = [
-      both(({ typist }) => typist.processorMs),
-      both(({ projector }) => projector.processorMs),
-    ];
-    rows.push(
-      compare(`${crdt}: a receiver’s processor time for each edit`, 'ms', processor, bar(0.8)),
-      compare(`${crdt}: bytes received for each edit`, 'B', bytes, bar(1.2)),
-      compare(`${crdt}: a typist’s processor time for each edit`, 'ms', writing, null),
-      compare(`${crdt}: the projector’s processor time for each edit`, 'ms', projecting, null),
-    );
-  }
-  return rows;
+  const both = await besideYWebrtc(RUNS, measure);
+  const [processor, bytes] = [both(({ phone }) => phone.processorMs), both(({ phone }) => phone.bytes)];
+  const [writing, projecting] = [
+    both(({ typist }) => typist.processorMs),
+    both(({ projector }) => projector.processorMs),
+  ];
+  return [
+    compare('a receiver’s processor time for each edit', 'ms', processor, { atMost: 0.8 }),
+    compare('bytes received for each edit', 'B', bytes, { atMost: 1.2 }),
+    compare('a typist’s processor time for each edit', 'ms', writing, null),
+    compare('the projector’s processor time for each edit', 'ms', projecting, null),
+  ];
 }
 
-async function measure(side: Side, crdt: BoardCrdt): Promise<Record<'phone' | 'typist' | 'projector', Spent>> {
+async function measure(side: Side): Promise<Record<'phone' | 'typist' | 'projector', Spent>> {
   const browser = await launchBrowser();
   try {
     const pages = await openClass({ ...side, more: rememberConnections }, browser, TABS);
     for (const page of pages) await page.setViewportSize(PHONE);
     const [reader, ...typists] = pages as [Page, ...Page[]];
-    const measured = [reader, typists[0]!, (await side.showText(browser, pages, crdt)) ?? reader];
+    const measured = [reader, typists[0]!, (await side.showText(browser, pages)) ?? reader];
     let letters = 0;
     const arrived = (more: number) =>
       holds(reader, (count) => document.querySelector('textarea')!.value.length >= count, (letters += more), LIMIT);

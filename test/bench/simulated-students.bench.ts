@@ -4,7 +4,7 @@ import { NAMING_HELPER } from '../support/browsers/browser.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { percentile } from '../support/percentile.ts';
 import { Classroom } from '../support/tabs/classroom.ts';
-import { openFreeBoard } from '../support/tabs/press.ts';
+import { openLiveText } from '../support/tabs/press.ts';
 import { allHaveWritten, isLinked } from '../support/tabs/simulated-class.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { until } from '../support/until.ts';
@@ -15,6 +15,9 @@ import { TEACHER } from '../support/tabs/controls.ts';
 /** What simulated students cost, with one real tab among them. The baseline is twelve that link by WebRTC. */
 
 const RUNS = 3;
+
+/** They type one after the other, so this many take about a minute. */
+const SENTENCE_COUNT = 8;
 
 const PROJECTOR = { width: 1280, height: 720 };
 
@@ -49,7 +52,9 @@ export async function run(tell: (line: string) => void): Promise<Row[]> {
   };
   const clicked = (name: string, share: number) => {
     const figures = beside('class', ({ clicksMs }) => percentile(clicksMs, share));
-    return compare(`while all ${CLASS_SIZES.class} write: ${name}, until it is drawn`, 'ms', figures, { under: 200 });
+    return compare(`while a class of ${CLASS_SIZES.class} writes: ${name}, until it is drawn`, 'ms', figures, {
+      under: 200,
+    });
   };
   return [
     linked('class', 15_000),
@@ -72,14 +77,12 @@ async function measure({ count, webrtc, writes }: (typeof CLASSES)[Kind]): Promi
     const linkedMs = performance.now() - since;
     if (!writes) return { linkedMs, clicksMs: [] };
 
-    await openFreeBoard(page);
-    await simulatedStudents[0]!.until(
-      'the first words',
-      async ({ board }) => Object.values(await board.state('crdt')).length > 0,
-    );
-    // It stays in its place, and leaves the board in sight.
+    await openLiveText(page);
+    const reader = simulatedStudents[0]!;
+    await allHaveWritten(reader, 1);
+    // It stays in its place, and leaves the texts in sight.
     const control = page.getByRole('switch', { name: TEACHER.mayUnplug });
-    return { linkedMs, clicksMs: await timeClicks(page, [control], allHaveWritten(simulatedStudents[0]!, count)) };
+    return { linkedMs, clicksMs: await timeClicks(page, [control], allHaveWritten(reader, SENTENCE_COUNT)) };
   } finally {
     await classroom.close();
   }

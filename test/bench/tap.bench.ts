@@ -25,9 +25,6 @@ const JOINING = 2 * MAX_SIMULATED_ON_WEBRTC;
 /** An old phone is about four times slower than this machine. */
 const SLOWER = 4;
 
-/** What's tapped in turn: each draws another part of the page. */
-const PARTS = [STUDENT.mesh, STUDENT.say, STUDENT.me];
-
 export async function run(tell: (line: string) => void): Promise<Row[]> {
   prepareTabs();
   const quiet: number[][] = [];
@@ -80,11 +77,16 @@ async function openPhone(browser: Browser, url: string): Promise<Page> {
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
   await page.goto(url);
-  await page.getByRole('button', { name: PARTS[0]! }).waitFor();
+  await page.getByRole('button', { name: STUDENT.rename }).waitFor();
   return page;
 }
 
-function tapsDuring(page: Page, until: Promise<unknown>): Promise<number[]> {
-  const buttons = PARTS.map((name) => page.getByRole('button', { name, exact: true }));
+/** A tap on the name turns it into an input, and one on the face beside it turns it back. Neither disturbs the links. */
+async function tapsDuring(page: Page, until: Promise<unknown>): Promise<number[]> {
+  const ownNode = page.getByRole('region', { name: STUDENT.ownNode });
+  const face = ownNode.locator('svg').first();
+  // The taps before may have left the input open.
+  await face.tap();
+  const buttons = [ownNode.getByRole('button', { name: STUDENT.rename }), face];
   return timeClicks(page, buttons, until, (x, y) => page.touchscreen.tap(x, y));
 }

@@ -2,15 +2,16 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
+import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
 import { GIVE_WAY, launchBrowser, NAMING_HELPER, writeWrapper } from '../support/browsers/browser.ts';
 import { Student } from '../support/tabs/classroom.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { startTestServer } from '../support/server/server.ts';
+import { textOn } from '../support/tabs/press.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { compare, type Row } from './section.ts';
 
-/** Typing on the board in a real tab of a phone's size, in a long text. The baseline is the same in a short one. */
+/** Typing in the live class, in a real tab of a phone's size, in a long text. The baseline is the same in a short one. */
 
 const LETTERS = { baseline: 1_000, ours: 20_000 };
 const RUNS = 3;
@@ -63,12 +64,12 @@ async function measure(typists: number, slower: number, say: (line: string) => v
     const tasks = { ours: [] as number[], baseline: [] as number[] };
     for (let nth = 0; nth < 2 * RUNS; nth++) {
       const which = nth % 2 === 0 ? 'baseline' : 'ours';
-      await teacher.order('choose', { watching: 'board', boardEdition: nth + 1 });
-      // A class of this size has teams, and a page shows the text that its own node has written in.
+      await teacher.shareText();
+      await textOn(phone.page).waitFor();
       await fill(phone, simulatedStudents, LETTERS[which]);
       const timers = await Promise.all(simulatedStudents.slice(0, typists).map(keepsTyping));
       const { keystrokeMs, longestTaskMs } = await typeOn(phone.page, slower);
-      const words = (await noteOn(phone.page).inputValue()).split(WORD).length - 1;
+      const words = (await textOn(phone.page).inputValue()).split(WORD).length - 1;
       if (typists > 0 && words === 0) throw new Error('The phone showed none of the others’ words.');
       await simulatedStudents[0]!.run((_net, all) => all.forEach((timer) => clearInterval(timer)), timers);
       say(
@@ -85,14 +86,14 @@ async function measure(typists: number, slower: number, say: (line: string) => v
   }
 }
 
-/** On an empty board, in edits of four lines. */
+/** Into an empty text, in edits of four lines. */
 async function fill(author: Student, readers: readonly Student[], letters: number): Promise<void> {
-  const key = DEFAULT_KEYS.text;
+  const key = TEXT_KEY;
   const allHave = async (length: number) => {
     for (const node of [author, ...readers])
       await node.until(
         `a text of ${length} letters`,
-        async ({ board }, { key, length }) => String((await board.state('crdt'))[key] ?? '').length === length,
+        async ({ board }, { key, length }) => String((await board.state('yjs'))[key] ?? '').length === length,
         { key, length },
       );
   };
@@ -107,13 +108,11 @@ async function fill(author: Student, readers: readonly Student[], letters: numbe
   await allHave(letters);
 }
 
-const noteOn = (page: Page) => page.getByRole('textbox', { name: DEFAULT_KEYS.text, exact: true });
-
 function keepsTyping(student: Student): Promise<number> {
   return student.run(
     ({ board }, { key, word, everyMs }) =>
       self.setInterval(() => void board.type(key, Math.floor(500 * Math.random()), word), everyMs),
-    { key: DEFAULT_KEYS.text, word: WORD, everyMs: WORD_EVERY_MS },
+    { key: TEXT_KEY, word: WORD, everyMs: WORD_EVERY_MS },
   );
 }
 
@@ -122,7 +121,7 @@ async function typeOn(page: Page, slower: number) {
   await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
   const busyMs = async () =>
     1_000 * (await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')!.value;
-  await noteOn(page).press('Control+End');
+  await textOn(page).press('Control+End');
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: slower });
   await page.evaluate(() => {
     window.longestTaskMs = 50;

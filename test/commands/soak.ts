@@ -51,7 +51,7 @@ Tests that take too long for npm test. Exit code 0 if all promises hold,
   lessons   one lab after the other, while pages reload, devices sleep, students
             leave and the server dies (--first N begins with trial N)
   long-lesson
-            28 students go through six boards and twelve labs, ninety minutes' worth:
+            28 students go through six texts and twelve labs, ninety minutes' worth:
             does memory level off, and are the last labs as quick as the first?
   lecture   60 nodes share a store, and play labs in teams (--trials 30 for all)
   what-if   a class plays each lab --trials N times: can the simulator repeat the

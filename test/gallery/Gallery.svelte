@@ -5,12 +5,10 @@
   import StudentPage from '#client/pages/student/StudentPage.svelte';
   import TeacherPage from '#client/pages/teacher/TeacherPage.svelte';
   import { CHECKS } from './check-fixtures.ts';
-  import LogsView from '#client/pages/teacher/service-views/leader/Logs.svelte';
-  import { LOGS } from './log-fixtures.ts';
   import { REPLAYS } from './replay-fixtures.ts';
   import ReplayStage from './ReplayStage.svelte';
-  import BoardView from '#client/pages/student/board/BoardView.svelte';
-  import { boardActions, boardEngines, BOARDS } from './board-fixtures.ts';
+  import LabBoard from '#client/pages/student/board/LabBoard.svelte';
+  import { boardActions, BOARDS } from './board-fixtures.ts';
   import OwnActivity from '#client/pages/student/lab/OwnActivity.svelte';
   import { OWN_ACTIVITIES } from './activity-fixtures.ts';
   import { LESSONS } from './lesson-fixtures.ts';
@@ -20,12 +18,12 @@
   import { STUDENTS, studentActions } from './student-fixtures.ts';
   import { TRAFFICS } from './traffic-fixtures.ts';
   import TrafficStage from './TrafficStage.svelte';
-  import { motionOf, pastOf, classMomentOf, TEACHERS } from './network-fixtures.ts';
+  import { pastOf, classMomentOf, TEACHERS } from './network-fixtures.ts';
   import { STARTS, teacherActions } from './teacher-fixtures.ts';
 
   /** One page in one state, named by the address, such as #student/alone. Without a name, it lists them all. */
   const [page = '', state = ''] = decodeURIComponent(location.hash.slice(1)).split('/');
-  const FOR_CLASS = ['start', 'teacher', 'lesson', 'replay', 'traffic', 'logs', 'spacetime', 'puzzles'];
+  const FOR_CLASS = ['start', 'teacher', 'lesson', 'replay', 'traffic', 'spacetime', 'puzzles'];
   document.documentElement.dataset['for'] = FOR_CLASS.includes(page) ? 'class' : 'one';
 
   const PAGES = {
@@ -35,7 +33,6 @@
     start: STARTS,
     teacher: TEACHERS,
     traffic: TRAFFICS,
-    logs: LOGS,
     replay: REPLAYS,
     board: BOARDS,
     lesson: LESSONS,
@@ -53,12 +50,8 @@
 {#if page === 'student'}
   <StudentPage snapshot={STUDENTS.get(state)!} actions={studentActions} lab={noLab} />
 {:else if page === 'board'}
-  {@const view = BOARDS.get(state)!()}
-  {#snippet board()}
-    <h2>Board</h2>
-    <BoardView {view} actions={boardActions} engines={boardEngines} />
-  {/snippet}
-  {@const activity = OWN_ACTIVITIES.get('play')!}
+  {@const { view, activity, focus } = BOARDS.get(state)!()}
+  {#snippet board()}<LabBoard {view} {activity} {focus} actions={boardActions} />{/snippet}
   <StudentPage snapshot={{ ...joined, activity }} actions={studentActions} lab={board} />
 {:else if page === 'own-lesson'}
   {@const activity = OWN_ACTIVITIES.get(state)!}
@@ -75,7 +68,6 @@
       version: past.changeCount,
       queues: [],
     }}
-    animationTime={motionOf(teacher, past)}
   />
 {:else if page === 'lobby'}
   <LobbyPage form={LOBBIES.get(state)!()} />
@@ -87,8 +79,6 @@
   <SpaceTimeStage fixture={SPACE_TIMES.get(state)!()} />
 {:else if page === 'traffic'}
   <TrafficStage fixture={TRAFFICS.get(state)!()} />
-{:else if page === 'logs'}
-  <main class="logs scroll-x"><LogsView {...LOGS.get(state)!()} /></main>
 {:else if page === 'replay'}
   <ReplayStage opened={REPLAYS.get(state)!()} />
 {:else}
@@ -98,9 +88,3 @@
     {/each}
   </ul>
 {/if}
-
-<style>
-  .logs {
-    padding: var(--gap-4);
-  }
-</style>

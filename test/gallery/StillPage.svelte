@@ -2,7 +2,6 @@
   import OwnActivity from '#client/pages/student/lab/OwnActivity.svelte';
   import OwnLive from '#client/pages/student/live/OwnLive.svelte';
   import StudentPage from '#client/pages/student/StudentPage.svelte';
-  import OwnServiceView from '#client/pages/student/service-views/OwnServiceView.svelte';
   import TeacherPage from '#client/pages/teacher/TeacherPage.svelte';
   import type { ClassSnapshot } from '#client/session/observer/class-view.svelte.ts';
   import { TraceIndex } from '#src/node/trace/trace-index.ts';
@@ -29,12 +28,7 @@
 </script>
 
 {#if still.of === 'teacher'}
-  <TeacherPage
-    snapshot={still.snapshot}
-    actions={teacherActions}
-    classSnapshot={classSnapshotOf(still)}
-    animationTime={null}
-  />
+  <TeacherPage snapshot={still.snapshot} actions={teacherActions} classSnapshot={classSnapshotOf(still)} />
 {:else}
   {@const { snapshot } = still}
   {#snippet lab()}
@@ -42,8 +36,6 @@
       <OwnActivity activity={snapshot.activity} actions={studentActions} server={snapshot.server} />
     {:else if snapshot.live}
       <OwnLive view={snapshot.live} {snapshot} actions={studentActions} />
-    {:else}
-      <OwnServiceView {snapshot} actions={studentActions} />
     {/if}
   {/snippet}
   <StudentPage {snapshot} actions={studentActions} {lab} />

@@ -11,14 +11,13 @@ import type { RaftRole } from '#src/protocols/raft/roles.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { AnnotationDetail } from '#src/node/trace/state-annotations.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { StoreClass } from '../support/simulated/store-class.ts';
 import { LESSON_BEGAN_AT, type LessonTrace, splitLesson } from '../support/traces/lesson-trace.ts';
-import { boardEvents } from './board-fixtures.ts';
 import { ROUNDS } from './activity-fixtures.ts';
-import { LOGS } from './log-fixtures.ts';
 import { mesh, node, PLAIN_TEACHERS, snapshot } from './teacher-fixtures.ts';
 
-/** Rooms whose teacher has changed the room's state, and rooms that elect leaders or share a board. */
+/** Rooms whose teacher has changed the room's state, and rooms that elect leaders. */
 
 /** The moment that the pictures show. */
 const NOW = LESSON_BEGAN_AT;
@@ -187,31 +186,35 @@ function eventsAsNodes({ events, nodes }: LessonTrace, ids: readonly NodeId[]): 
   return lived.map((event) => ({ ...event, at: event.at + laterMs }));
 }
 
-/** An election with timeouts that are long enough for people to see it. */
-function election(): TraceEvent[] {
-  const { nodes, traceIndex } = LOGS.get('voting')!();
-  const events = traceIndex.between(-Infinity, Infinity);
-  const ids = [otter, heron, ibex, tern, lynx, mole, wren, newt];
-  const waits = ids.map((id, i) => annotation(id, 'election', 'waits', { leftMs: 1_500 * (i + 2), ofMs: 15_000 }));
-  return [...eventsAsNodes({ events, nodes: nodes.map(({ id }) => id) }, ids), ...waits];
+/** The store's Raft, whose leader is cut off with one other and accepts another write before it notices. Heron is that leader. */
+function splitStore(): TraceEvent[] {
+  const room = new StoreClass({ nodes: eight.length });
+  const write = (count: number) => {
+    for (let i = 0; i < count; i++) room.ended(room.put(room.leader!, `k${i % 5}`, i));
+  };
+  write(9);
+  const leader = room.leader!;
+  room.split([leader, (leader + 1) % eight.length]);
+  room.put(leader, 'k', 0);
+  room.runFor(2_500);
+  write(5);
+  const ids = room.ranks.map((rank) => room.machine(rank).id);
+  const nodes = [...ids.slice(leader), ...ids.slice(0, leader)];
+  return eventsAsNodes({ events: room.events, nodes }, idsOf(eight));
 }
 
 const four = [heron, ibex, tern, otter];
 
 /** Each room, with its nodes' events if it needs more than a split lesson. */
-const ROOMS: readonly (readonly [string, TeacherSnapshot, ((past: TraceIndex) => TraceEvent[])?])[] = [
+const ROOMS: readonly (readonly [string, TeacherSnapshot, (() => TraceEvent[])?])[] = [
   ['played', snapshot(6, { rounds: ROUNDS })],
   ['partitioned', partitioned],
   ['every-rule', everyRule],
   ['several-rules', severalRules],
   ['bridge', bridge],
-  ['sixty-split', sixtySplit],
+  ['sixty-split', acrossTheWall(sixtySplit, ids60.slice(0, 35))],
   ['partial', partial()],
   ['beliefs', beliefs],
-  ['beliefs-agreed', believing(bereft(9))],
-  ['beliefs-split', acrossTheWall(partitioned, five)],
-  ['beliefs-many', acrossTheWall(snapshot(24), ids24.slice(0, 14))],
-  ['beliefs-sixty', acrossTheWall(sixtySplit, ids60.slice(0, 35))],
   [
     'two-leaders',
     { ...partitioned },
@@ -223,16 +226,10 @@ const ROOMS: readonly (readonly [string, TeacherSnapshot, ((past: TraceIndex) =>
     snapshot(6),
     () => four.map((id) => annotation(id, 'election', 'gave up', { problem: 'Line 2: missing is not defined' })),
   ],
-  ['voting', bereft(8), election],
+  ['store', snapshot(8), splitStore],
   // Yesterday's room: its group has gone home.
   ['deserted', snapshot(4), () => ledBy(null, [newt, ...four], 0, 'learner')],
   ['leader-of-many', snapshot(24), () => ledBy(heron, ids24.slice(1), 2)],
-  [
-    'lab-split',
-    ruled(nodesOf(4), partition([four.slice(0, 2), four.slice(2)], 'cut')),
-    (past) => eventsAsNodes(boardEvents('split', four, past), four),
-  ],
-  ['lab-healed', snapshot(4), (past) => eventsAsNodes(boardEvents('healed', four, past), four)],
 ];
 
 export const TEACHERS: ReadonlyMap<string, TeacherSnapshot> = new Map([
@@ -245,18 +242,11 @@ export function pastOf(given: TeacherSnapshot): TraceIndex {
   const told = ROOMS.find(([, room]) => room === given)?.[2];
   const isSplit = given.nodes.length === eight.length && given.roomState.version > 0;
   const past = new TraceIndex();
-  for (const event of told?.(past) ?? []) past.add(event);
+  for (const event of told?.() ?? []) past.add(event);
   if (isSplit) for (const event of eventsAsNodes(splitLesson(), [...five, ...three])) past.add(event);
   return past;
 }
 
 export function classMomentOf(given: TeacherSnapshot, past: TraceIndex): ClassMoment {
   return liveMoment(given, given.roomState, past, NOW);
-}
-
-/** Messages in flight, from the last exchange before the class was healed. */
-export function motionOf(given: TeacherSnapshot, past: TraceIndex): (() => Milliseconds) | null {
-  const said = past.between(-Infinity, NOW - 5_000).findLast(({ type }) => type === 'receive');
-  if (given !== partitioned || said === undefined) return null;
-  return () => said.at + 30;
 }

@@ -17,7 +17,7 @@ function openedLesson(): OpenRecording {
     { title: 'Did it arrive?', from: startTime, to: middle },
     { title: 'Two generals', from: middle, to: Infinity },
   ];
-  const open = new OpenRecording(name, head, traceIndex, names, { labs, viewAt: () => null });
+  const open = new OpenRecording(name, head, traceIndex, names, { labs, viewAt: () => null, live: null });
   open.playback.seek(open.playback.endTime);
   return open;
 }

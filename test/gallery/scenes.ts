@@ -1,7 +1,8 @@
 import type { Page } from 'playwright-core';
 import { labels as commitLabels } from '#src/course/labs/all-or-nothing/pictures.ts';
-import { BOARD, PUZZLE, ROOM, START, startingWith, STUDENT, TEACHER } from '../support/tabs/controls.ts';
+import { BOARD, PUZZLE, ROOM, START, startingWith, STUDENT, TEACHER, WATCH } from '../support/tabs/controls.ts';
 import { part, words } from '../support/tabs/parts.ts';
+import { faces } from '../support/tabs/press.ts';
 
 declare global {
   /** Replaces the current state by this one. */
@@ -29,9 +30,6 @@ export const THEMES = ['light', 'dark'] as const;
 const acted = (page: string, states: readonly string[], name: string, act: (page: Page) => Promise<void>): Scene[] =>
   states.map((state) => ({ name: `${page}/${state}+${name}`, state: `${page}/${state}`, act }));
 
-const showPart = (label: string) => (page: Page) =>
-  page.viewportSize()!.width < 900 ? press(label)(page) : Promise.resolve();
-
 const press = (label: string) => (page: Page) => page.getByRole('button', { name: label, exact: true }).click();
 
 const key = (name: string) => (page: Page) => page.keyboard.press(name);
@@ -46,11 +44,7 @@ async function openInClass(page: Page, name: string): Promise<void> {
   await rows.click();
 }
 
-const MESHES = ['joined', 'electing', 'elected', 'alone', 'ladder', 'isolated', 'many', 'sixty'];
-
 const ACTED: readonly Scene[] = [
-  ...acted('student', [...MESHES, 'partial', 'crashed', 'cut-by-students'], 'mesh', showPart(STUDENT.mesh)),
-  ...acted('student', ['joined', 'crashed'], 'say', showPart(STUDENT.say)),
   ...acted('student', ['joined', 'sixty'], 'clocks', async (page) => {
     await words(page, STUDENT.otherClocks).click();
     // A <details> tells of its opening in a later task, and only then is its table fetched.
@@ -69,7 +63,6 @@ const ACTED: readonly Scene[] = [
   }),
   ...acted('teacher', ['six'], 'qr', key('q')),
   ...acted('teacher', ['six'], 'help', key('?')),
-  ...acted('teacher', ['six', 'many', 'sixty', 'several-rules', 'partial'], 'table', key('t')),
   ...acted('teacher', ['troubled'], 'selected', async (page) => {
     await openInClass(page, 'Heron');
     await page.getByRole('button', { name: TEACHER.linkTo('Ibex') }).focus();
@@ -88,117 +81,44 @@ const ACTED: readonly Scene[] = [
     await page.getByLabel(ROOM.capacity).press('Tab');
     await untilRefused(page);
   }),
-  ...acted('teacher', ['six', 'two-leaders', 'same-term', 'voting', 'deserted'], 'logs', key('e')),
-  ...acted('teacher', ['lab-split', 'lab-healed', 'six'], 'boards', key('m')),
   ...acted('teacher', ['six', 'many', 'troubled', 'led-elsewhere', 'offender'], 'class', key('c')),
   ...acted('spacetime', ['split'], 'events', press(TEACHER.events)),
   ...acted('spacetime', ['selected'], 'clocks', press(TEACHER.clocksOfEvent)),
 ];
 
-/** The centre of a node's disc, in page coordinates. */
-export async function middleOf(page: Page, name: string): Promise<{ x: number; y: number }> {
-  const disc = page.getByRole('button', { name: TEACHER.node(name) }).locator('.ring');
-  const box = (await disc.first().boundingBox())!;
-  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-}
-
-/** Draws a stroke through the picture as a hand would. The pointer stays down. */
-export async function draw(page: Page, points: readonly { x: number; y: number }[]): Promise<void> {
-  const [first, ...rest] = points;
-  await page.mouse.move(first!.x, first!.y);
-  await page.mouse.down();
-  for (const { x, y } of rest) await page.mouse.move(x, y, { steps: 8 });
-}
-
-async function drawLinks(page: Page): Promise<void> {
-  await page.keyboard.press('d');
-  await page.locator('.link-open').first().waitFor();
-}
-
-async function clickLink(page: Page, from: string, to: string): Promise<void> {
-  await drawLinks(page);
-  const [a, b] = [await middleOf(page, from), await middleOf(page, to)];
-  // A third of the way along, where a full mesh has the fewest crossings.
-  await page.mouse.click(a.x + (b.x - a.x) * 0.35, a.y + (b.y - a.y) * 0.35);
-}
-
-const BELIEFS = ['beliefs', 'beliefs-agreed', 'beliefs-split', 'beliefs-many', 'beliefs-sixty'];
+/** Clicks on these faces. */
+const select =
+  (...names: readonly string[]) =>
+  async (page: Page) => {
+    for (const name of names)
+      await faces(page)
+        .getByRole('button', { name: TEACHER.node(name) })
+        .click();
+  };
 
 const NETWORK: readonly Scene[] = [
-  ...acted('teacher', ['partitioned'], 'wall', async (page) => {
-    await page.keyboard.press('w');
-    const [a, b] = [await middleOf(page, 'Mole'), await middleOf(page, 'Otter')];
-    const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
-    const aside = { x: (b.y - a.y) * 0.2, y: (a.x - b.x) * 0.2 };
-    await draw(page, [
-      { x: middle.x - aside.x, y: middle.y - aside.y },
-      { x: middle.x + 12, y: middle.y },
-      { x: middle.x + aside.x, y: middle.y + aside.y },
-    ]);
-  }),
-  ...acted('teacher', ['several-rules'], 'drawn-links', async (page) => {
-    await part(page, 'fault-summary').waitFor();
-    await drawLinks(page);
-  }),
-  ...acted('teacher', ['six'], 'sides', async (page) => {
-    await page.keyboard.press('w');
-    for (const name of ['Ibex', 'Otter']) {
-      await page.getByRole('button', { name: TEACHER.node(name) }).focus();
-      await page.keyboard.press('Space');
-    }
-  }),
-  ...acted('teacher', ['partitioned'], 'link', (page) => clickLink(page, 'Heron', 'Tern')),
+  ...acted('teacher', ['partitioned', 'beliefs', 'sixty-split', 'store', 'same-term'], 'node', select('Heron')),
+  ...acted('teacher', ['partitioned'], 'link', select('Heron', 'Tern')),
+  ...acted('teacher', ['six'], 'sides', select('Heron', 'Ibex', 'Otter')),
   ...acted('teacher', ['every-rule'], 'refused', async (page) => {
-    await clickLink(page, 'Heron', 'Ibex');
+    await page.getByRole('group', { name: TEACHER.faultyLinks }).getByRole('button').first().click();
     await page.getByLabel(TEACHER.loss, { exact: true }).fill('20');
     await page.getByLabel(TEACHER.loss, { exact: true }).press('Tab');
     await untilRefused(page);
   }),
-  ...acted('teacher', ['partitioned'], 'node', (page) =>
-    page.getByRole('button', { name: TEACHER.node('Heron') }).press('Enter'),
-  ),
-  ...acted('teacher', ['every-rule'], 'table', async (page) => {
-    await page.keyboard.press('t');
-    await page.getByRole('gridcell', { name: TEACHER.link('Heron', 'Ibex') }).click();
+  ...acted('teacher', ['deserted'], 'founding', async (page) => {
+    await select('Heron')(page);
+    await press(WATCH.foundGroup)(page);
   }),
-  ...acted('teacher', ['partitioned'], 'row', async (page) => {
-    await page.keyboard.press('t');
-    await page.getByTitle(TEACHER.linksFrom('Heron')).click();
-  }),
-  ...acted('teacher', ['six', ...BELIEFS], 'matrix', key('b')),
   ...acted('teacher', ['partitioned'], 'presets', key('r')),
 ];
 
-/** The key of a text on the gallery’s board. */
-const REPORT = 'report';
-
 const BOARD_SCENES: readonly Scene[] = [
-  ...acted('board', ['healed'], 'all', async (page) => {
-    // On a phone, the merge is only worked out once it's in sight.
-    await words(page, BOARD.openLedger).scrollIntoViewIfNeeded();
-    await press(BOARD.allEngines)(page);
-  }),
-  ...acted('board', ['healed'], 'ledger', (page) => words(page, BOARD.openLedger).click()),
-  ...acted('board', ['begun'], 'refused', async (page) => {
-    await words(page, BOARD.addField).click();
-    await page.getByLabel(BOARD.fieldKey, { exact: true }).fill('captain');
-    await page.getByLabel(BOARD.fieldValue).fill('Noor');
-    await press(BOARD.write)(page);
-    await page.getByRole('alert').waitFor();
-  }),
-  ...acted('board', ['begun'], 'value', async (page) => {
-    await page
-      .getByRole('button', { name: BOARD.change('captain') })
-      .first()
-      .click();
-    await page.keyboard.type('Noor');
-    await page.keyboard.press('Enter');
-    await page.getByRole('alert').waitFor();
-  }),
-  ...acted('board', ['begun'], 'text', async (page) => {
-    await page.getByRole('textbox', { name: REPORT }).click();
+  ...acted('board', ['healed'], 'all', press(BOARD.allEngines)),
+  ...acted('board', ['typing'], 'refused', async (page) => {
+    await page.locator('textarea').click();
     await page.keyboard.type('and we won');
-    await page.getByRole('alert').waitFor();
+    await page.locator('.board').getByRole('alert').waitFor();
   }),
 ];
 
@@ -238,6 +158,9 @@ export async function listScenes(page: Page, url: string): Promise<readonly Scen
 async function untilLoaded(page: Page): Promise<void> {
   await part(page, 'fetching').first().waitFor({ state: 'detached' });
   await page.locator('[aria-busy="true"]').waitFor({ state: 'detached' });
+  // A comparison loads its engines, and replays the edits in slices of time.
+  const comparing = page.locator('.board').locator('progress, p[role="status"]');
+  await comparing.first().waitFor({ state: 'detached' });
 }
 
 /** Shows a scene in a page that has the gallery open, and waits until nothing moves. */

@@ -5,7 +5,6 @@ import type {
 } from '#client/session/student/snapshot/student-snapshot.ts';
 import type { OtherClockView } from '#client/session/student/snapshot/other-clocks.ts';
 import type { PeerView } from '#client/session/student/snapshot/peer-view.ts';
-import type { RaftRole } from '#src/protocols/raft/roles.ts';
 import { NAME_TAKEN_TEXT } from '#src/node/wire/refusal-texts.ts';
 import { REFUSALS, type RefusalCode } from '#src/node/wire/refusals.ts';
 import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
@@ -69,14 +68,6 @@ const NO_ORDERS: ImposedFaultsView = {
   receiveOmission: 0,
 };
 
-const said = (payload: StudentSnapshot['deliveries'][number]['payload'], from: number, agoMs: number) => ({
-  id: `${from} ${agoMs}`,
-  from: idOf(from),
-  payload,
-  receivedAt: NOON - agoMs,
-  fromName: from === 4 ? LONG_NAME : ANIMALS[from]!,
-});
-
 const self = (
   state: StudentSnapshot['self']['state'],
   change: Partial<StudentSnapshot['self']> = {},
@@ -99,38 +90,19 @@ function snapshot(change: Partial<StudentSnapshot> = {}): StudentSnapshot {
     self: self('joined'),
     imposedFaults: NO_ORDERS,
     live: null,
-    watching: null,
     exercise: null,
     hidden: NOTHING_HIDDEN,
     peers: others,
     isPartial: false,
-    election: null,
     activity: null,
     clocks: { isIdle: false, wallClockMs: NOON },
     mayUnplug: false,
     otherClocks: clocksOf(others),
-    deliveries: [
-      said('Hello?', 3, 42_118),
-      said('I hear you, Otter', 0, 31_402),
-      said({ temperature: 21.5, room: '9b' }, 2, 12_007),
-      said(
-        'Did this get through to everybody, or only to my neighbours? If you can read it, pull your plug and put it back.',
-        4,
-        2_310,
-      ),
-    ],
     withoutStun: false,
     relayPlace: 'server',
     diskProblem: null,
     ...change,
   };
-}
-
-/** A node with this role, which has this node as its leader. */
-function electing(role: RaftRole, leader: number | null, change: Partial<StudentSnapshot> = {}) {
-  const timer = role === 'leader' ? null : { startedAt: 0, leftMs: 3_600_000, share: 0.62 };
-  const election = { role, term: 4, timer, leader: leader === null ? null : idOf(leader), votedFor: null };
-  return snapshot({ election, ...change });
 }
 
 const refused = (code: RefusalCode, status: 'refused' | 'out' = 'refused') =>
@@ -140,7 +112,6 @@ const CRASHED = snapshot({
   self: self('crashed'),
   peers: peers(5, { ...closed, silentMs: null }),
   clocks: { isIdle: false, wallClockMs: NOON },
-  deliveries: [],
 });
 
 /** Faults that the teacher has applied to a node that is otherwise as in `joined`. */
@@ -189,20 +160,10 @@ const gone: Partial<PeerView> = {
 };
 
 export const STUDENTS: ReadonlyMap<string, StudentSnapshot> = new Map([
-  ['electing', electing('candidate', null)],
-  ['elected', electing('leader', 0)],
-  ['electing-follows', electing('follower', 3, { peers: peers(9) })],
-  ['declared-dead', electing('follower', null, { self: self('joined', { declaredDead: true }) })],
+  ['declared-dead', snapshot({ self: self('joined', { declaredDead: true }) })],
   ['joined', snapshot()],
-  // More than a page shows at first.
-  [
-    'much-news',
-    snapshot({
-      deliveries: Array.from({ length: 30 }, (_, i) => said(`Number ${i}`, i % 4, 9e4 - i * 2_300)),
-    }),
-  ],
-  ['alone', snapshot({ peers: [], deliveries: [] })],
-  ['joining', snapshot({ self: self('joining'), peers: ladder.slice(0, 3), deliveries: [] })],
+  ['alone', snapshot({ peers: [] })],
+  ['joining', snapshot({ self: self('joining'), peers: ladder.slice(0, 3) })],
   ['unplugged', snapshot({ self: self('unplugged'), peers: peers(5, dead) })],
   ['paused', snapshot({ self: self('paused') })],
   ['crashed', CRASHED],
@@ -250,6 +211,7 @@ export const STUDENTS: ReadonlyMap<string, StudentSnapshot> = new Map([
   ['dead-peer', snapshot({ peers: peers(5, gone, (place) => place === 2) })],
   ['partial', snapshot({ room: { ...ROOM, capacity: 40 }, isPartial: true, peers: far })],
   ['without-stun', snapshot({ peers: ladder, withoutStun: true })],
+  ['god-view', snapshot({ room: { ...ROOM, godView: true } })],
   ['server-gone', snapshot({ server: 'gone' })],
   ['many', snapshot({ peers: peers(23), self: self('joined', { name: LONG_NAME }) })],
   ['sixty', snapshot({ peers: peers(59) })],
@@ -273,7 +235,6 @@ export const studentActions: StudentActions = {
   plug: note('plug'),
   setCut: () => null,
   unplugClassmate: () => Promise.resolve(REFUSALS['too-soon']),
-  broadcast: note('broadcast'),
   addThing: note('addThing'),
   restart: note('restart'),
   retry: note('retry'),

@@ -139,17 +139,7 @@ export const PLAIN_TEACHERS: ReadonlyMap<string, TeacherSnapshot> = new Map([
   ['room-ended', refused('room-ended', 'out')],
 ]);
 
-declare global {
-  /** The changes to the room's state that the page has asked for, in order. */
-  var galleryChanges: unknown[][];
-}
-globalThis.galleryChanges = [];
-
 const agreed = (): Promise<null> => Promise.resolve(null);
-const note = (what: string, ...given: unknown[]): Promise<null> => {
-  globalThis.galleryChanges.push([what, ...given]);
-  return agreed();
-};
 const REFUSED = 'The server does not answer. Nothing was changed.';
 
 export const teacherActions: TeacherActions = {
@@ -158,14 +148,12 @@ export const teacherActions: TeacherActions = {
   takeLead: agreed,
   change: (change) => {
     if (change.do === 'links') return Promise.resolve(REFUSED);
-    const { do: what, ...given } = change;
-    void note(what, ...Object.values(given));
     if (change.do !== 'choose') return agreed();
     const { success, issues } = v.safeParse(someOptionsSchema, change.choices);
     return Promise.resolve(success ? null : issues[0].message);
   },
-  act: (act) => note('act', act),
-  undo: () => note('undo'),
+  act: agreed,
+  undo: agreed,
   changeSettings: ({ capacity }) => (capacity === undefined ? agreed() : Promise.resolve(REFUSED)),
   setSimulated: () => new Promise(() => {}),
   removeNodes: agreed,

@@ -1,6 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
+import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
+import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { median } from '../bench/section.ts';
 import {
   busyTimeOf,
@@ -13,11 +15,11 @@ import { Student } from '../support/tabs/classroom.ts';
 import { playToTheEnd, startRound } from '../support/tabs/played-lab.ts';
 import { ROUND_MS } from '../support/tabs/taught-plan.ts';
 import { type Finding, none, type Soak, told } from './soak.ts';
-import { BOARD } from '../support/tabs/controls.ts';
-import { part } from '../support/tabs/parts.ts';
+import { LIVE } from '../support/tabs/controls.ts';
+import { press, textOn } from '../support/tabs/press.ts';
 
 /**
- * Ninety minutes of a lesson, without the talking. Each part stands for a quarter of an hour: a new board on which all
+ * Ninety minutes of a lesson, without the talking. Each part stands for a quarter of an hour: a new text in which all
  * 28 type through a split, one of these labs, and then `TIMED_LAB`. So all parts end alike, and can be compared.
  */
 const LABS = ['how-long', 'count-the-goals', 'mend-the-typo', 'traitors', 'two-cash-machines', 'the-playlist'];
@@ -50,7 +52,7 @@ export const longLesson: Soak = ({ tell }) =>
     const teachersErrors = new Student(teacher.page).errors;
     const readings: Reading[] = [];
     for (const [nth, lab] of LABS.entries()) {
-      await writeOnBoard(gathered);
+      await writeText(gathered);
       // Simulated students only sleep and reload during this lab. In the timed one, waiting for them would hide all else.
       await teacher.classmates(simulatedStudents.length, { alive: true, habits: true });
       await playLab(gathered, lab);
@@ -92,23 +94,21 @@ function findingsOf(readings: readonly Reading[]): Finding[] {
   ];
 }
 
-async function writeOnBoard({ teacher, phone }: PhoneInClass): Promise<void> {
-  const { choices, nodes } = await teacher.observe();
-  await teacher.order('choose', { watching: 'board', boardEdition: choices.boardEdition + 1 });
-  const text = phone.page.locator('textarea');
+async function writeText({ teacher, phone }: PhoneInClass): Promise<void> {
+  await teacher.shareText();
+  const text = textOn(phone.page);
   await text.tap();
-  const key = (await text.getAttribute('aria-label'))!;
-  const ids = nodes.map(({ id }) => id);
-  await whileClassTypes(teacher, { key, letters: 1_000 }, async () => {
+  await whileClassTypes(teacher, { key: TEXT_KEY, letters: 1_000 }, async () => {
     await text.pressSequentially(SENTENCE, { delay: KEY_EVERY_MS, timeout: ROUND_MS });
-    await teacher.order('partition', [ids.slice(0, ids.length / 2), ids.slice(ids.length / 2)]);
+    await press(teacher.page, LIVE.split);
     await text.pressSequentially(SENTENCE, { delay: KEY_EVERY_MS, timeout: ROUND_MS });
   });
-  await teacher.order('heal');
-  await part(teacher.page, 'board-merged').waitFor({ timeout: ROUND_MS });
-  await phone.page.getByRole('button', { name: BOARD.seeMerge }).tap();
+  await press(teacher.page, LIVE.heal);
+  // The projector replays the text in Automerge, which takes longest.
+  const replayed = teacher.page.getByRole('article', { name: ENGINE_WORDS.automerge.name });
+  await replayed.getByTestId(/^verdict-/).waitFor({ timeout: ROUND_MS });
   await delay(READING_MS);
-  await teacher.order('choose', { watching: null });
+  await teacher.callConsole('close', []);
 }
 
 async function playLab({ teacher, phone }: PhoneInClass, name: string) {

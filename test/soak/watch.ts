@@ -7,7 +7,8 @@ import { startTestServer } from '../support/server/server.ts';
 import { openBarePeers } from '../support/tabs/bare-class.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { none, type Soak } from './soak.ts';
-import { START, TEACHER } from '../support/tabs/controls.ts';
+import { TEACHER } from '../support/tabs/controls.ts';
+import { faces, showNetwork } from '../support/tabs/press.ts';
 
 const PEERS = 150;
 const LOWEST = 19;
@@ -42,14 +43,13 @@ export const watch: Soak = async ({ tell }) => {
       const work = `longest task ${tasks.ours[0]!.toFixed(0)} ms, ${Math.round(100 * share)}% of a core`;
       tell(`${what}: ${work}, ${covered} names covered`);
     };
-    const show = (name: string) => page.getByRole('button', { name, exact: true }).click();
     const ids = (await teacher.observe()).nodes.map(({ id }) => id);
-    await look('The whole class', () => show(START.network));
+    await look('The whole class', () => showNetwork(page));
     await look('The question', () => teacher.callConsole('open', ['did-it-arrive']));
     // Nobody ever reports that it's ready, so the round goes on.
     await look('Teams play', () => teacher.callConsole('next', []).then(() => teacher.callConsole('next', [])));
-    await look('The table of links', () => show(TEACHER.links));
-    await look('The picture again', () => show(TEACHER.picture));
+    await look('The teams’ faces', () => page.keyboard.press('v'));
+    await look('One node and its links', () => faces(page).getByRole('button').first().click());
     await look('The class is split', () => teacher.order('partition', [ids.slice(0, PEERS / 2), ids.slice(PEERS / 2)]));
     return [
       { figure: 'the longest task', value: Math.max(...longest), unit: 'ms', atMost: LONGEST_TASK_MS },
@@ -62,33 +62,17 @@ export const watch: Soak = async ({ tell }) => {
   }
 };
 
-/** How many names in the picture cover another one. Around a large class, they're turned. */
+/** How many names cover another one, on a slide or below the faces. */
 function overlapping(page: Page): Promise<number> {
-  return page.evaluate(() => {
-    const names = [...document.querySelectorAll<SVGTextElement>('text[data-by]')].map((name) => {
-      const { x, y, width, height } = name.getBBox();
-      const matrix = name.getScreenCTM()!;
+  return page.evaluate((label) => {
+    const names = [...document.querySelectorAll(`text[data-by], [aria-label="${label}"] b`)].map((name) => {
+      const { left, right, top, height } = name.getBoundingClientRect();
       // The letters themselves: a line has room above and below them.
-      const [top, bottom] = [y + height * 0.25, y + height * 0.85];
-      const corners = [
-        [x, top],
-        [x + width, top],
-        [x + width, bottom],
-        [x, bottom],
-      ] as const;
-      return corners.map(([x, y]) => new DOMPoint(x, y).matrixTransform(matrix));
+      return { left, right, top: top + height * 0.25, bottom: top + height * 0.85 };
     });
-    type Shape = (typeof names)[number];
-    /** Two rectangles are apart if a line along one of their sides has room between them. */
-    const areApart = (a: Shape, b: Shape) =>
-      [a, b].some((shape) =>
-        [0, 1].some((side) => {
-          const [from, to] = [shape[side]!, shape[side + 1]!];
-          const [dx, dy] = [to.x - from.x, to.y - from.y];
-          const along = (one: Shape) => one.map(({ x, y }) => x * dx + y * dy);
-          return Math.max(...along(a)) <= Math.min(...along(b)) || Math.max(...along(b)) <= Math.min(...along(a));
-        }),
-      );
+    type Box = (typeof names)[number];
+    const areApart = (a: Box, b: Box) =>
+      a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top;
     return names.filter((one, i) => names.slice(i + 1).some((other) => !areApart(one, other))).length;
-  });
+  }, TEACHER.faces);
 }

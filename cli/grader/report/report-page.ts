@@ -38,7 +38,8 @@ export function reportHtml(title: string, sections: readonly ReportSection[]): s
   const sectionsHtml = sections.map(({ title: heading, text, counterexample, crdtCounterexample }) => {
     const picture = crdtCounterexample
       ? render(CrdtCounterexample, { props: withSafeTexts(crdtCounterexample) })
-      : counterexample && render(TimelinePicture, { props: { timeline: withSafeTexts(counterexample) } });
+      : counterexample &&
+        render(TimelinePicture, { props: { timeline: withSafeTexts(counterexample), hasFaces: false } });
     if (picture) headTags.add(picture.head);
     const figure = picture ? `<div class="${crdtCounterexample ? 'crdt-story' : 'story'}">${picture.body}</div>` : '';
     return `<h2>${safeHtml(heading)}</h2><p>${safeHtml(text)}</p>${figure}`;

@@ -4,10 +4,8 @@
   import { type Plan, titleOf } from '#src/lesson/plan/plan.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
   import { setLearningAlone } from '../student/learning-alone.ts';
-  import { liveAnimationTime } from '../../session/observer/class-view.svelte.ts';
   import type { NewRoom } from '../../session/connection/lobby.ts';
-  import Stage from '../../views/stage/Stage.svelte';
-  import { StageState } from '../../views/stage/stage-state.svelte.ts';
+  import { Cover } from '../../views/stage/stage-state.svelte.ts';
   import MoveButton from '../teacher/presenting/MoveButton.svelte';
   import LensChoice from '../teacher/live/LensChoice.svelte';
   import Student from '../student/Student.svelte';
@@ -37,13 +35,9 @@
   /** The open lab or question. */
   const { activity, live, controls } = $derived(teacher.snapshot);
   const { classSnapshot } = $derived(teacher);
-  const pageState = new StageState();
-  const animationTime = liveAnimationTime;
+  const cover = new Cover(() => activity);
 
   const ownNode = $derived(teacher.snapshot.nodes.find(({ id }) => id === learner.studentNode.roomConnection.self.id));
-  const ownId = $derived(ownNode?.id);
-  // Selects the learner's own node, so that the drawing of the mesh puts a ring around it.
-  $effect(() => void (ownId && untrack(() => pageState.selection.selectNode(ownId))));
 
   const nameOf = (id: NodeId) => teacher.snapshot.nodes.find((node) => node.id === id)?.name;
 
@@ -52,7 +46,7 @@
   let page: HTMLElement;
   $effect(() => {
     void scrollResetKey;
-    page.querySelector('.lab')?.scrollTo(0, 0);
+    page.querySelector('main')?.scrollTo(0, 0);
   });
 </script>
 
@@ -83,18 +77,13 @@
       <Slide slide={activity.liveSlide} cast={activity.cast} place="column" />
     </section>
   {:else if activity?.phase === 'play'}
-    <div class="above">
-      <Boundary what="the class">
-        <Stage
-          label="Your class from above"
-          {classSnapshot}
-          {animationTime}
-          {activity}
-          {pageState}
-          hasDiagram={false}
-        />
-      </Boundary>
-    </div>
+    <section class="above" aria-label="Your class from above">
+      <LazyComponent
+        what="the class"
+        from={() => import('../teacher/lab/LabCover.svelte')}
+        props={{ activity, cover, classSnapshot, openVariant: null }}
+      />
+    </section>
   {:else if activity?.phase === 'result' && 'lab' in learner.item}
     <section class="variants stack">
       <p><MoveButton kind="play again" look="normal" {controls} onpress={(kind) => learner.press(kind)} /></p>
@@ -130,11 +119,6 @@
     height: 100dvh;
   }
 
-  /* The guide says what to do, so the student's own bar of tabs would only distract. */
-  .student :global(main + nav) {
-    display: none;
-  }
-
   /* Until the first item, the page would show the node's clocks and links. */
   .waiting :global(main) {
     display: none;
@@ -165,10 +149,6 @@
     border-top: 1px solid var(--border-subtle);
   }
 
-  .above :global(.stage) {
-    padding: 0 !important;
-  }
-
   .projector {
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
@@ -181,7 +161,6 @@
     .student :global(.lab:has(.projector)) {
       display: grid;
       grid-template: max-content / 24rem minmax(0, 1fr);
-      container-type: size;
     }
 
     .student :global(.lab:has(.projector) > *) {

@@ -1,24 +1,22 @@
 <script lang="ts">
-  import { LABS } from '#src/course/contents.ts';
-  import { SERVICE_TITLES, SERVICES, type Service } from '#src/room/protocol-options.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import type { TraceEvent } from '#src/node/trace/event.ts';
   import type { Playback } from '../../session/replay/playback.ts';
   import type { ReplayFrame, OpenRecording } from '../../session/replay/replay.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
-  import Choice from '../../ui/Choice.svelte';
   import LazyComponent from '../../ui/LazyComponent.svelte';
   import { shortcut } from '../../ui/dom/shortcut.ts';
   import LabPanel from '../teacher/lab/LabPanel.svelte';
   import RoundStatus from '../teacher/lab/RoundStatus.svelte';
   import LabCover from '../teacher/lab/LabCover.svelte';
   import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
+  import { rulesOf } from '../../views/stage/class-groups.ts';
   import Stage from '../../views/stage/Stage.svelte';
-  import { SERVICE_VIEWS } from '../teacher/service-views/view-loaders.ts';
   import PlaybackBar from './PlaybackBar.svelte';
 
   /**
-   * Shows a recorded lesson as the projector did: the stage (the picture of the mesh and its space-time diagram), the
+   * Shows a recorded lesson as the projector did: the stage (the live class, a slide, or the faces and their messages), the
    * playback controls, and a panel for the lab that was open.
    */
   interface Props {
@@ -48,8 +46,6 @@
   const { traceIndex } = $derived(recording);
   /** A lab's question or result, which can cover the picture. `content` names which of the two. */
   const cover = new Cover(() => frame.activity);
-  /** The clock by which messages in flight are drawn. */
-  const animationTime = () => recording.playback.position;
   const classSnapshot = $derived({
     classMoment: frame.classMoment,
     traceIndex,
@@ -57,18 +53,15 @@
     // Recordings don't have the sizes of links' send queues.
     queues: null,
   });
-  /** A service's view is drawn from its protocol's annotations: the events that the protocol has recorded itself. */
-  const PROTOCOL_BY_SERVICE = { leader: 'election', board: 'board' };
-  /** The picture of the mesh, and each service for which the recording has annotations, its own or its labs'. */
-  const viewOptions = $derived([
-    { value: 'picture', name: 'Picture' } as const,
-    ...SERVICES.filter((name) =>
-      [PROTOCOL_BY_SERVICE[name], ...LABS.flatMap((lab) => (lab.service === name ? lab.name : []))].some(
-        (protocol) => traceIndex.annotationsOf(protocol).length > 0,
-      ),
-    ).map((value) => ({ value, name: SERVICE_TITLES[value] })),
-  ]);
-  let selectedView = $state<Service | 'picture'>('picture');
+  const { nodes, links } = $derived(frame.classMoment);
+  const faults = $derived({
+    rules: rulesOf(links),
+    conditions: nodes.map(({ id, condition }) => ({ ...condition, id })),
+  });
+  const nameOf = (id: NodeId) => nodes.find((node) => node.id === id)?.name;
+  /** The viewer has put the live class aside, to see the faces and their messages. */
+  let showsClass = $state(false);
+  const isLiveShown = $derived(frame.live !== null && !showsClass);
 
   function seek(timeMs: number): void {
     oncontrol((playback) => {
@@ -92,25 +85,20 @@
 
 {#snippet playback()}
   <div>
-    {#if viewOptions.length > 1}
-      <div class="switch">
-        <Choice
-          label="What the stage shows"
-          options={viewOptions}
-          chosen={selectedView}
-          onchoose={(name) => (selectedView = name)}
-        />
-      </div>
+    {#if frame.live}
+      <p class="switch">
+        <Button aria-pressed={showsClass} onclick={() => (showsClass = !showsClass)}>Look closer</Button>
+      </p>
     {/if}
     <PlaybackBar {recording} {frame} {oncontrol} />
   </div>
 {/snippet}
-{#snippet serviceView()}
-  {#if selectedView !== 'picture'}
+{#snippet liveClass()}
+  {#if frame.live}
     <LazyComponent
-      what="this view"
-      from={SERVICE_VIEWS[selectedView]}
-      props={{ classSnapshot, animationTime, pageState, activity, teacher: null }}
+      what="the live class"
+      from={() => import('../teacher/live/LiveSlide.svelte')}
+      props={{ view: frame.live, nodes, faults, nameOf, controls: null }}
     />
   {/if}
 {/snippet}
@@ -120,15 +108,14 @@
 
 <main class="stage-layout">
   <Stage
-    label="The mesh as it was"
+    label="The nodes, as they were"
     {classSnapshot}
-    {animationTime}
     {activity}
     {pageState}
-    cover={selectedView !== 'picture' ? serviceView : cover.isShown ? labCover : null}
+    cover={isLiveShown ? liveClass : cover.isShown ? labCover : null}
     {playback}
   />
-  {#if recording.activity}
+  {#if recording.activity && !frame.live}
     <aside aria-label="The lab">
       {#if activity}
         <Boundary what="the lab’s details">

@@ -8,8 +8,8 @@
 
   /**
    * The root of a student's page. It turns the tab's node into snapshots for `StudentPage`, and loads the view of what
-   * the class does together: an activity (a lab or a question), an exercise (a puzzle or an example of merging), or a
-   * service such as gossip or the shared board.
+   * the class does together: an activity (a lab or a question), the live class, or an exercise (a puzzle or an example
+   * of merging).
    */
   interface Props {
     studentNode: StudentNode;
@@ -24,11 +24,9 @@
   const activity = $derived(session.snapshot.activity);
   const exercise = $derived(session.snapshot.exercise);
   const live = $derived(session.snapshot.live);
-  /** The service that the teacher has put on the students' pages, if any. */
-  const service = $derived(exercise ? null : session.snapshot.watching);
   /** An activity begins with a question: students answer it ('ask'), and then see how the class did ('answers'). */
   const isQuestionShown = $derived(activity?.phase === 'ask' || activity?.phase === 'answers');
-  const needsBoard = $derived(activity ? activity.focus !== null || activity.classRound : service === 'board');
+  const needsBoard = $derived(activity && (activity.focus !== null || activity.classRound));
   /** `OwnBoard` draws a class lab's round, and `OwnActivity` its question and its result. */
   const isClassPlaying = $derived(activity?.classRound && activity.phase === 'play');
   const loadBoard = () => import('./board/OwnBoard.svelte');
@@ -53,16 +51,10 @@
     <LazyComponent
       what="the live class"
       from={() => import('./live/OwnLive.svelte')}
-      props={{ view: live, snapshot: session.snapshot, actions: session }}
+      props={{ view: live, snapshot: session.snapshot, actions: session, studentNode: props.studentNode }}
     />
   {:else if exercise}
     <LazyComponent what="the exercise" from={() => import('../../views/Exercise.svelte')} props={{ exercise }} />
-  {:else if service}
-    <LazyComponent
-      what="this view"
-      from={() => import('./service-views/OwnServiceView.svelte')}
-      props={{ snapshot: session.snapshot, actions: session }}
-    />
   {/if}
   {#if activity?.classRound ? isClassPlaying : needsBoard && !isQuestionShown}
     <LazyComponent

@@ -6,9 +6,8 @@
 
   const SHORTCUTS = [
     { key: 'P', action: 'pull the plug, or put it back' },
-    { key: 'L', action: 'what the class does together, and back to your node' },
     { key: '?', action: 'this help' },
-    { key: 'Esc', action: 'close it, or leave a field as it was' },
+    { key: 'Esc', action: 'close it' },
   ];
   /** The states of a node whose symbols the help explains. */
   const LEGEND_STATES = [

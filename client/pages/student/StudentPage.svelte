@@ -12,7 +12,7 @@
   interface Props {
     snapshot: StudentSnapshot;
     actions: StudentActions;
-    /** The view of what the class does together: a lab, an exercise or a service. */
+    /** The view of what the class does together: a lab, the live class or an exercise. */
     lab: Snippet;
     /** Replaces the room's header. */
     header?: Snippet | undefined;

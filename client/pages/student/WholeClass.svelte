@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { RoomCode } from '#src/node/vocabulary.ts';
-  import { WholeClassView, liveAnimationTime } from '../../session/observer/class-view.svelte.ts';
+  import { WholeClassView } from '../../session/observer/class-view.svelte.ts';
   import { StageState } from '../../views/stage/stage-state.svelte.ts';
   import Stage from '../../views/stage/Stage.svelte';
   import Button from '../../ui/Button.svelte';
@@ -43,13 +43,7 @@
   <p class="muted">Asking all nodes what they see…</p>
 {:else}
   <div class="above">
-    <Stage
-      label="The room from above"
-      classSnapshot={classView.snapshot}
-      animationTime={liveAnimationTime}
-      activity={null}
-      {pageState}
-    />
+    <Stage label="The room from above" classSnapshot={classView.snapshot} activity={null} {pageState} />
   </div>
 {/if}
 

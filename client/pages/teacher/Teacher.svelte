@@ -1,7 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { RoomCode } from '#src/node/vocabulary.ts';
-  import { liveAnimationTime } from '../../session/observer/class-view.svelte.ts';
   import { TeacherSession } from '../../session/teacher/teacher.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import { wordsOnScreen } from './hiding/words-on-screen.ts';
@@ -29,10 +28,5 @@
 
 <!-- The session lives outside this boundary, so the lesson and its recording go on if an error replaces the page. -->
 <Boundary what="this page">
-  <TeacherPage
-    snapshot={session.snapshot}
-    actions={session}
-    classSnapshot={session.classSnapshot}
-    animationTime={liveAnimationTime}
-  />
+  <TeacherPage snapshot={session.snapshot} actions={session} classSnapshot={session.classSnapshot} />
 </Boundary>

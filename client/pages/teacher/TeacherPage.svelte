@@ -2,7 +2,7 @@
   import { site } from '../../route.ts';
   import { whyNoWhatIf } from '#src/course/contents.ts';
   import { OWN_QUESTION } from '#src/room/activity/activity.ts';
-  import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import type { ClassSnapshot } from '../../session/observer/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
   import Boundary from '../../ui/Boundary.svelte';
@@ -22,8 +22,6 @@
   import ClassPanel from './room/ClassPanel.svelte';
   import StartPage from './room/StartPage.svelte';
   import LabPanel from './lab/LabPanel.svelte';
-  import { loadLabView } from './lab/lab-view.ts';
-  import LinkMatrix from './network/LinkMatrix.svelte';
   import LessonBar from './presenting/LessonBar.svelte';
   import LeadNotice from './presenting/LeadNotice.svelte';
   import PhoneRemote from './presenting/PhoneRemote.svelte';
@@ -36,17 +34,15 @@
   import SaveLesson from './saved-lesson/SaveLesson.svelte';
   import SelectionPanel from './network/SelectionPanel.svelte';
   import Stage from '../../views/stage/Stage.svelte';
-  import { TeacherPageState, VIEWS } from './teacher-page-state.svelte.ts';
-  import StudentRaftChooser from './service-views/leader/StudentRaftChooser.svelte';
+  import { TeacherPageState } from './teacher-page-state.svelte.ts';
   import ToolBar from './network/ToolBar.svelte';
-  import { SERVICE_VIEWS } from './service-views/view-loaders.ts';
   import ClassPlayTools from './lab/ClassPlayTools.svelte';
   import { inFocusOf } from './live/in-focus.ts';
   import { loadLiveClass, loadPlanPanel } from './view-downloads.ts';
 
   /**
    * The teacher's page, which is usually on the projector. Its large area, the stage, has the start page, the live
-   * class, a slide (`cover`), or the mesh and other views behind them. The activity is the open lab or question.
+   * class, a slide (`cover`), or the class's faces behind them. The activity is the open lab or question.
    * Elements with the class `tool` are only for the teacher, and fade out while a lab or a lesson plan is being presented.
    */
   interface Props {
@@ -54,24 +50,20 @@
     actions: TeacherActions;
     /** What the nodes have reported: their trace, and in `classMoment` their current states and links. */
     classSnapshot: ClassSnapshot;
-    /** Returns the time at which messages in flight are drawn. Null turns their animation off. */
-    animationTime: (() => Milliseconds) | null;
   }
   const props: Props = $props();
-  const { snapshot, actions, classSnapshot, animationTime } = $derived(props);
+  const { snapshot, actions, classSnapshot } = $derived(props);
   const pageState = new TeacherPageState(
     () => props.actions,
     () => props.snapshot,
   );
   pageState.start();
-  const { activity, live, plan } = $derived(snapshot);
+  const { activity, live, exercise, plan } = $derived(snapshot);
   /** The students' names and words that the teacher has hidden. `setHidden` puts them in Svelte's context. */
   const { hidden } = $derived(snapshot.roomState.choices);
   setHidden(() => hidden);
   const nameOf = (id: NodeId) =>
     snapshot.nodes.find((node) => node.id === id)?.name ?? classSnapshot.formerNameOf?.(id);
-  /** The puzzle or the example of merging edits that is open. Another view hides it on this page. */
-  const exercise = $derived(pageState.view ? null : snapshot.exercise);
   const loadExercise = () => import('../../views/Exercise.svelte');
   const offline = $derived(snapshot.server !== 'connected');
   const hasWrongKey = $derived(snapshot.phase.status === 'refused' && snapshot.phase.code === 'wrong-key');
@@ -85,11 +77,6 @@
   const panel = $derived(pageState.panel === 'lab' && !activity ? 'class' : pageState.panel);
   const isLookingBack = $derived(snapshot.roomState.lesson.back > 0);
   const hasNodes = $derived(snapshot.nodes.length > 0);
-  const service = $derived(pageState.shownService);
-  // Preloads the services' views (leader and board), because they must work if the server goes away.
-  $effect(() => {
-    if (hasNodes) for (const load of Object.values(SERVICE_VIEWS)) load().catch(() => {});
-  });
 
   /**
    * The address of a second teacher's window. It uses this page's origin, so that the two can talk without the server,
@@ -107,45 +94,23 @@
     play: 'it happens',
     result: 'what happened',
   } as const;
-  const MESH_VIEW = 'picture';
-  const VIEW_OPTIONS = [
-    { value: MESH_VIEW, name: 'Picture' },
-    ...VIEWS.map(({ name, title, key }) => ({
-      value: name,
-      name: title,
-      title: `${title} (${key.toUpperCase()})`,
-    })),
-  ];
   const KEY_HELP = [
     {
       key: '→ or Page Down',
-      action: 'in a lab, a plan or on the board: next; ← or Page Up looks back, and changes nothing',
+      action: 'in a lab, a plan or the live class: next; ← or Page Up looks back, and changes nothing',
     },
     { key: 'End', action: 'in a result: skip to the whole picture' },
     { key: 'P', action: 'in a lab or a plan: keep the tools in sight, or let them go again' },
     { key: 'N', action: 'in a lab or a plan: your notes' },
     { key: 'Q', action: 'show the QR code to the class' },
     { key: 'C', action: 'the class and its settings, next to the picture' },
-    ...VIEWS.map(({ key, title }) => ({
-      key: key.toUpperCase(),
-      action: `look at ${title}, or at the picture`,
-    })),
     { key: 'G, K, M, E', action: 'in the live class: the lenses Gossip, Clocks, Merge and Leader' },
     { key: 'A', action: 'who wrote these words, and hide them; ← and → go to other words' },
-    { key: 'D', action: 'in free play: draw all links, or only the faulty ones' },
-    { key: 'V', action: 'select nodes and links; in the live class: look closer' },
-    { key: 'W', action: 'wall: draw a line, or choose a side with Space and split with Enter' },
-    { key: 'L', action: 'lasso: draw around some nodes' },
-    { key: 'X', action: 'cut the links or nodes that you click' },
-    { key: 'S', action: 'slow them down' },
-    { key: 'F', action: 'pause a node for 4 seconds' },
+    { key: 'V', action: 'look closer at the nodes and their links' },
     { key: 'R', action: 'presets' },
     { key: 'H', action: 'heal all links, and undo what students broke' },
     { key: 'Ctrl+Z', action: 'undo your last change' },
-    { key: '← ↑ ↓ →', action: 'from node to node, from cell to cell' },
-    { key: 'Shift+Enter', action: 'select one more node; Shift and a click do the same' },
-    { key: 'Home', action: 'let go of a node that you dragged; so does a double click' },
-    { key: 'Esc', action: 'put the tool away, or select nothing; then give the projector back to the class' },
+    { key: 'Esc', action: 'select nothing; then give the projector back to the class' },
     ...SPACE_TIME_KEYS.map(({ key, action }) => ({ key, action: `in the picture of time: ${action}` })),
     { key: '?', action: 'this help' },
   ];
@@ -162,21 +127,18 @@
   ] as const;
 
   const isAsideAskedFor = $derived(pageState.panel !== 'lab' || pageState.selection.current.kind !== 'nothing');
-  const hasAside = $derived(!showsStart && (activity || isAsideAskedFor || !(service ?? exercise ?? live)));
+  const hasAside = $derived(!showsStart && (activity || isAsideAskedFor || !(exercise ?? live)));
 
-  /** Null leaves the stage to the picture of the mesh. */
+  /** Null leaves the stage to the class's faces. */
   function coverOfStage() {
     if (showsStart) return start;
     if (live) return liveView;
     if (cover.isShown) return slide;
     if (exercise) return exerciseView;
-    if (!hasNodes) return howToJoin;
-    return service ? serviceView : null;
+    return hasNodes ? null : howToJoin;
   }
 
-  const hasDiagram = $derived(
-    live ? isLookingCloser : coverOfStage() === null && (!isPresenting || activity === null || cover.isHidden),
-  );
+  const hasDiagram = $derived(live ? isLookingCloser : coverOfStage() === null);
 
   const asleepCount = $derived(snapshot.nodes.filter(({ state }) => state === 'asleep').length);
 </script>
@@ -229,50 +191,13 @@
     <LazyComponent
       what="the live class"
       from={loadLiveClass}
-      props={{ view: live, snapshot, actions, nameOf, areToolsFadedOut, pageState }}
-    />
-  {/if}
-{/snippet}
-
-{#snippet serviceView()}
-  {#if service}
-    <LazyComponent
-      what="this view"
-      from={SERVICE_VIEWS[service]}
-      props={{ classSnapshot, animationTime, pageState, activity, teacher: { snapshot, actions, pageState } }}
+      props={{ view: live, snapshot, actions, nameOf, areToolsFadedOut, page: { pageState, classSnapshot } }}
     />
   {/if}
 {/snippet}
 
 {#snippet toolbar()}
-  <ToolBar
-    hint={pageState.toolHint}
-    networkTools={pageState.networkTools}
-    canUndo={snapshot.canUndo}
-    {offline}
-    isMeshShown={pageState.view === null}
-  />
-  {#if snapshot.roomState.choices.raft}<StudentRaftChooser
-      raft={snapshot.roomState.choices.raft}
-      {actions}
-      {offline}
-    />{/if}
-{/snippet}
-
-{#snippet view()}
-  {#if pageState.view === 'links'}
-    <Boundary what="the links">
-      <LinkMatrix networkTools={pageState.networkTools} classMoment={classSnapshot.classMoment} />
-    </Boundary>
-  {:else if pageState.view !== null && pageState.chosenService === null}
-    {#key pageState.view}
-      <LazyComponent
-        what="this view"
-        from={() => loadLabView(pageState.view!)}
-        props={{ classSnapshot, snapshot, actions, selection: pageState.selection }}
-      />
-    {/key}
-  {/if}
+  <ToolBar networkTools={pageState.networkTools} canUndo={snapshot.canUndo} {offline} />
 {/snippet}
 
 {#if snapshot.phase.status === 'inside' && snapshot.leadPlace === 'awaited' && !offline}
@@ -308,16 +233,6 @@
         {#if asleepCount > 0 && !areToolsFadedOut}<span data-testid="awake-and-asleep" class="sleepers"
             >{snapshot.nodes.length - asleepCount} here, {asleepCount} asleep</span
           >{/if}
-        {#snippet navigation()}
-          {#if hasNodes && !live && !showsStart}
-            <Choice
-              label="What the stage shows"
-              options={VIEW_OPTIONS}
-              chosen={cover.isShown ? '' : (pageState.view ?? MESH_VIEW)}
-              onchoose={(chosen) => pageState.toggleView(chosen === MESH_VIEW ? null : chosen)}
-            />
-          {/if}
-        {/snippet}
       </PageHeader>
     </div>
     <div class="notices">
@@ -330,16 +245,13 @@
     <main class="stage-layout">
       <Boundary what="the class">
         <Stage
-          label="The mesh as the nodes report it"
+          label="The nodes, as they report"
           {classSnapshot}
-          {animationTime}
           {activity}
           {pageState}
-          tools={pageState.networkTools}
           {toolbar}
           {hasDiagram}
           inFocus={live && inFocusOf(live.activity, pageState.selection, nameOf)}
-          view={pageState.view === null ? null : view}
           cover={coverOfStage()}
         />
       </Boundary>
@@ -383,7 +295,9 @@
               <Boundary what="the lab’s controls">
                 {#if activity.classRound && activity.phase !== 'result' && !isLookingBack}<ClassPlayTools
                     {activity}
-                    teacher={{ snapshot, actions, pageState }}
+                    {snapshot}
+                    {actions}
+                    onchoosesides={() => pageState.showNetwork()}
                   />{/if}
                 <LabPanel
                   {activity}
@@ -393,13 +307,6 @@
                     <Button look="plain" onclick={() => cover.setShown(!cover.isShown)}
                       >Show the {cover.isShown ? 'class' : cover.content}</Button
                     >
-                  {:else if isPresenting && !service}
-                    <Button look="plain" onclick={() => cover.setShown(cover.isHidden)}
-                      >{cover.isHidden ? 'Hide' : 'Show'} the timeline</Button
-                    >
-                  {/if}
-                  {#if activity.focus && activity.phase === 'play' && service !== 'board'}
-                    <Button onclick={() => pageState.showView('board')}>Show the boards</Button>
                   {/if}
                   {#if activity.phase === 'result'}<SaveLesson {snapshot} {classSnapshot} look="plain" />{/if}
                 </LabPanel>
@@ -443,13 +350,7 @@
   </div>
   <p class="visually-hidden" aria-live="polite">{pageState.announcer.sentence}</p>
   <Boundary what="who wrote this">
-    <WordsMenu
-      {hidden}
-      {nameOf}
-      {actions}
-      originalWriterOf={(by, words) => pageState.originalWriterOf?.(by, words)}
-      opensOnMeshClicks={pageState.networkTools.tool === 'select'}
-    />
+    <WordsMenu {hidden} {nameOf} {actions} originalWriterOf={(by, words) => pageState.originalWriterOf?.(by, words)} />
   </Boundary>
   {#if pageState.qrOpen}
     <Boundary what="the QR code">

@@ -1,9 +1,6 @@
-// The UI state of the teacher's page: the view on the stage (the page's large area), the open panel and dialogs, and
-// the keyboard shortcuts. A service is something that a class plays with outside a lab: leader or board.
-// Looking at one only changes this page.
+// The UI state of the teacher's page: what its stage (the large area) shows, the open panel and dialogs, and the
+// keyboard shortcuts.
 
-import { LABS } from '#src/course/contents.ts';
-import { SERVICE_TITLES, SERVICES, type Service } from '#src/room/protocol-options.ts';
 import { LENSES } from '#src/room/live/live-class.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { moveOfKind, type Press } from '#src/lesson/lead/press.ts';
@@ -14,19 +11,11 @@ import { MediaQuery } from 'svelte/reactivity';
 import { Announcer } from '../../ui/announcer.svelte.ts';
 import { clickerKey } from '../../ui/dom/clicker.ts';
 import { shortcut } from '../../ui/dom/shortcut.ts';
-import { NetworkTools, type Tool, TOOLS } from './network/network-tools.svelte.ts';
+import { NetworkTools } from './network/network-tools.svelte.ts';
 import { Presenter } from './presenting/presenter.svelte.ts';
 import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
 
 const LENS_KEYS = { gossip: 'g', clocks: 'k', merge: 'm', leader: 'e' };
-const SERVICE_KEYS = { leader: 'e', board: 'm' };
-
-/** What the stage can show in place of the picture of the mesh, each with its keyboard shortcut. */
-export const VIEWS = [
-  ...SERVICES.map((name) => ({ name, title: SERVICE_TITLES[name], key: SERVICE_KEYS[name] })),
-  { name: 'links', title: 'Links', key: 't' },
-  ...LABS.flatMap(({ name, view }) => (view ? [{ name, ...view }] : [])),
-] as const;
 
 export class TeacherPageState extends StageState {
   readonly networkTools: NetworkTools;
@@ -38,25 +27,18 @@ export class TeacherPageState extends StageState {
     const { next = null, waitsFor = null, confirmation = null, problem = null } = controls ?? {};
     return [plan, activity, next, waitsFor, confirmation, problem].some((part) => part !== null);
   });
-  /** The name of one of `VIEWS`. Null for the picture of the mesh. */
-  view = $state<string | null>(null);
-  readonly chosenService = $derived(SERVICES.find((name) => name === this.view) ?? null);
   panel = $state<'lab' | 'plan' | 'class'>('lab');
-  /** The slide of a lab or a lesson plan, which covers the view while it's shown. */
+  /** The slide of a lab or a lesson plan, which covers the class while it's shown. */
   readonly cover = new Cover(
     () => this.#snapshot().activity,
     () => planSlideKey(this.#snapshot()),
-  );
-  /** The service on the stage: `chosenService`, unless a slide covers it or the room is empty. */
-  readonly shownService = $derived.by(() =>
-    this.cover.isShown || this.#snapshot().nodes.length === 0 ? null : this.chosenService,
   );
   /** The teacher has left the start page for the class's network. */
   #hasLeftStart = $state(false);
   /** No activity is open. */
   readonly isIdle = $derived.by(() => {
-    const { activity, live, exercise, service } = this.#snapshot();
-    return (activity ?? live ?? exercise ?? service) === null;
+    const { activity, live, exercise } = this.#snapshot();
+    return (activity ?? live ?? exercise) === null;
   });
   readonly showsStart = $derived(this.isIdle && !this.#hasLeftStart && !this.cover.isShown);
   /** While something is selected in the live class, a click on its picture selects, and breaks nothing. */
@@ -79,11 +61,9 @@ export class TeacherPageState extends StageState {
     // Before a plan's first item (index -1), its panel opens by itself, which doesn't count as using a tool.
     const isPanelAskedFor = this.panel === 'plan' ? this.#snapshot().plan?.itemIndex !== -1 : this.panel !== 'lab';
     const isInUse =
-      this.networkTools.tool !== 'select' ||
       this.networkTools.problem !== null ||
       this.selection.current.kind !== 'nothing' ||
       isPanelAskedFor ||
-      (this.view !== null && this.chosenService === null) ||
       // The teacher has left a result's explanation for its details, or for ‘What if?’.
       this.cover.detour !== null;
     return this.isPresenting && !this.presenter.areToolsRevealed && !isInUse;
@@ -91,13 +71,11 @@ export class TeacherPageState extends StageState {
   #chosenJoinUrl = $state<string | null>(null);
   /** Why nodes couldn't be removed from the room. */
   removalProblem = $state<string | null>(null);
-  /** Set while the shared text board is shown. Finds who wrote erased words that the node `by` has typed again. */
+  /** Set while the live class shares a text. Finds who wrote erased words that the node `by` has typed again. */
   originalWriterOf: ((by: NodeId, words: string) => NodeId | undefined) | null = null;
   readonly announcer = new Announcer();
   readonly #actions: () => TeacherActions;
   readonly #snapshot: () => TeacherSnapshot;
-  /** If the teacher picked a tool while the board was shown, the page returns there once a partition is drawn. */
-  #viewAfterSplit: 'board' | null = null;
   #knownNames = new Map<NodeId, string>();
   /** The nodes that are already there when the page opens aren't announced as having joined. */
   #hasSeenRoster = false;
@@ -111,49 +89,22 @@ export class TeacherPageState extends StageState {
       () => snapshot().nodes,
       () => snapshot().roomState,
       actions,
-      () => this.#onSplit(),
     );
-  }
-
-  /** A lab that is being played decides for itself which links are drawn. */
-  get #canToggleLinks(): boolean {
-    return !this.#snapshot().activity?.groups.length;
-  }
-
-  /** How to use the active tool. Empty if it needs no hint. */
-  get toolHint(): string {
-    const { hint } = TOOLS.find(({ tool }) => tool === this.networkTools.tool)!;
-    return this.networkTools.changesLinks && this.#canToggleLinks ? `${hint} D draws the links.` : hint;
   }
 
   /** Makes the page follow the class. Call it while a component is being set up, because it has effects. */
   start(): void {
     const itemIndex = $derived(this.#snapshot().plan?.itemIndex);
-    /** The service that goes with the lesson's screen. */
-    const followedService = $derived.by(() => {
-      const { activity, service } = this.#snapshot();
-      return activity ? (LABS.find(({ name }) => name === activity.name)?.service ?? null) : service;
-    });
-    const screenKey = $derived.by(() => {
-      const { activity, roomState } = this.#snapshot();
-      return [roomState.lesson.activity?.id, activity?.name].join();
-    });
-    // Whatever service the teacher was looking at, the stage returns to the lesson when that moves on.
-    $effect(() => {
-      void screenKey;
-      const service = followedService;
-      if (service !== null || untrack(() => this.chosenService) !== null) this.view = service;
-    });
     // The stage switches to each new item of the plan, whatever the teacher was looking at.
     $effect(() => {
       if (itemIndex === -1) this.panel = 'plan';
-      else if (itemIndex !== undefined) untrack(() => this.#clearStage(followedService));
+      else if (itemIndex !== undefined) untrack(() => this.#clearStage());
     });
     // Whatever the class does, the page comes back to its start afterwards.
     $effect(() => void (this.isIdle || (this.#hasLeftStart = false)));
     // The live class has tools of its own.
     const isLive = $derived(this.#snapshot().live !== null);
-    $effect(() => void (isLive && untrack(() => this.#clearStage(null))));
+    $effect(() => void (isLive && untrack(() => this.#clearStage())));
     // The diagram follows the present again when the teacher next looks closer.
     $effect(() => void (isLive && !this.isLookingCloser && this.selectEvent(null)));
     // Speaker's notes that were opened for one plan mustn't stay open on the projector for the next.
@@ -205,42 +156,25 @@ export class TeacherPageState extends StageState {
     void this.#actions().press(move);
   }
 
-  #clearStage(service: Service | null): void {
-    this.view = service;
+  #clearStage(): void {
     this.qrOpen = false;
     this.resetTools();
   }
 
-  /** Resets the panel, the network tool and the selection, each of which would keep the tools visible. */
+  /** Resets the panel and the selection, each of which would keep the tools visible. */
   resetTools(): void {
     this.panel = 'lab';
-    this.networkTools.selectTool('select');
-    this.selection.clear();
-  }
-
-  #onSplit(): void {
-    if (this.isPresenting || this.#viewAfterSplit !== null) this.networkTools.selectTool('select');
-    if (this.#viewAfterSplit !== null) this.showView(this.#viewAfterSplit);
-  }
-
-  /** Shows a view, or the mesh if that view is already shown. */
-  toggleView(view: string | null): void {
-    this.showView(view === this.view && !this.cover.isShown && !this.showsStart ? null : view);
-  }
-
-  showView(view: string | null): void {
-    this.#viewAfterSplit = null;
-    this.view = view;
-    this.#uncover();
+    this.networkTools.cancel();
   }
 
   showStart(): void {
-    this.#clearStage(null);
+    this.#clearStage();
     this.cover.setShown(false);
     this.#hasLeftStart = false;
   }
 
-  #uncover(): void {
+  /** Shows the class's faces in place of the start page or a slide. */
+  showNetwork(): void {
     this.#hasLeftStart = this.isIdle;
     this.cover.setShown(false);
   }
@@ -253,22 +187,11 @@ export class TeacherPageState extends StageState {
     else if (first) this.selection.selectNode(first.id);
   }
 
-  pickTool(tool: Tool): void {
-    this.#uncover();
-    // Tools need the picture of the mesh, so a view without one is closed. All services but the board have one.
-    if (this.view !== null && (this.chosenService === null || this.chosenService === 'board')) {
-      this.#viewAfterSplit = this.view === 'board' ? 'board' : null;
-      this.view = null;
-    }
-    this.networkTools.selectTool(tool);
-  }
-
   onKeydown(event: KeyboardEvent): void {
     if (this.#snapshot().phase.status !== 'inside') return;
     this.presenter.onKeydown(event);
     if (this.#handleLessonKey(event)) return event.preventDefault();
-    const isConnected = this.#snapshot().server === 'connected';
-    if (isConnected && isUndo(event)) {
+    if (this.#snapshot().server === 'connected' && isUndo(event)) {
       event.preventDefault();
       if (this.#snapshot().canUndo) void this.networkTools.undo();
       return;
@@ -278,16 +201,12 @@ export class TeacherPageState extends StageState {
     const key = shortcut(event);
     if (key === null) return;
     if (this.#snapshot().live && this.#handleLiveKey(key)) return event.preventDefault();
-    const tool = TOOLS.find((each) => each.key === key.toUpperCase())?.tool;
-    const view = VIEWS.find((each) => each.key === key);
-    if (tool !== undefined) this.pickTool(isConnected ? tool : 'select');
-    else if (view) this.toggleView(view.name);
-    else if (key === 'c' && this.showsStart) this.showView(null);
+    if (key === 'c' && this.showsStart) this.showNetwork();
     else if (key === 'c') this.panel = this.panel === 'class' ? 'lab' : 'class';
-    else if (key === 'd' && this.#canToggleLinks) this.showsLinks = !this.showsLinks;
+    else if (key === 'v') this.showNetwork();
     else if (key === 'h') void this.networkTools.heal();
     else if (key === 'r') {
-      if (this.showsStart) this.showView(null);
+      if (this.showsStart) this.showNetwork();
       this.presenter.revealTools(null);
       void tick().then(() => document.querySelector<HTMLElement>('[data-presets]')?.click());
     } else if (key === 'p') this.presenter.areToolsPinned = !this.presenter.areToolsPinned;
@@ -298,13 +217,14 @@ export class TeacherPageState extends StageState {
     event.preventDefault();
   }
 
-  /** The keys of the other views and tools do nothing in the live class. Returns false for those that work everywhere. */
+  /** Returns whether the key is one of the live class's own. */
   #handleLiveKey(key: string): boolean {
     const lens = LENSES.find((name) => LENS_KEYS[name] === key);
     if (lens) this.press({ do: 'change live class', change: { do: 'set', settings: { lens } } });
     else if (key === 'h') this.press({ do: 'change live class', change: { do: 'heal' } });
     else if (key === 'v') this.toggleLookingCloser();
-    return /^[a-z]$/.test(key) && !'acpqr'.includes(key);
+    else return false;
+    return true;
   }
 
   /** Handles a key of the lesson's bar. Returns whether it has done so. */
@@ -318,16 +238,14 @@ export class TeacherPageState extends StageState {
     return true;
   }
 
-  /** Cancels the tool or the selection. If there is neither, it hides the tools and returns to what is presented. */
+  /** Cancels the selection. If there is none, it hides the tools and returns to what is presented. */
   #escape(): void {
-    const isIdle = this.networkTools.tool === 'select' && this.selection.current.kind === 'nothing';
+    const isIdle = this.selection.current.kind === 'nothing';
     this.networkTools.cancel();
-    this.hoveredLinkKey = null;
     if (!isIdle || !this.isPresenting) return;
     this.resetTools();
     this.presenter.hideTools();
     this.cover.openDetour(null);
-    if (this.chosenService === null) this.view = null;
   }
 }
 

@@ -38,11 +38,7 @@ export async function tryCrdt({ code }: TryCrdtRequest, report: (report: CrdtRep
   }
 }
 
-/**
- * Replays a class's edits of its shared board through the code. Each field of the board, such as a text or a counter,
- * gets one report: its outcome, or the error that `stopped` the code there. A `problem` concerns the whole file.
- */
-export function replayCrdt({ code, fields }: ReplayCrdtRequest, report: (report: ReplayReport) => void): void {
+export function replayCrdt({ code, type, edits }: ReplayCrdtRequest, report: (report: ReplayReport) => void): void {
   let reportedAt = performance.now();
   const beforeCall = () => {
     // Each call gets a fresh budget against endless loops, because the board may have any number of edits to replay.
@@ -53,16 +49,9 @@ export function replayCrdt({ code, fields }: ReplayCrdtRequest, report: (report:
   };
   try {
     const exports = compileCrdt(code)();
-    for (const { type, edits } of fields) {
-      try {
-        report({
-          outcome:
-            exports[type] === undefined ? null : replayField(withBeforeCall(exports, type, beforeCall), type, edits),
-        });
-      } catch (error) {
-        report({ stopped: problemOf(error) });
-      }
-    }
+    report({
+      outcome: exports[type] === undefined ? null : replayField(withBeforeCall(exports, type, beforeCall), type, edits),
+    });
   } catch (error) {
     report({ problem: problemOf(error) });
   }

@@ -13,12 +13,6 @@ import type { LinkQueue } from '#src/lesson/observer/observed.ts';
  * and collects the nodes' trace events.
  */
 
-/** Moving messages are drawn this late: events arrive every 200 ms, and both ends must have reported a message. */
-const ANIMATION_DELAY_MS: Milliseconds = 600;
-
-/** The time that live animations show now: a little behind the real clock. */
-export const liveAnimationTime = (): Milliseconds => trueTime() - ANIMATION_DELAY_MS;
-
 export interface ClassSnapshot {
   /** The nodes and links, as they are at this moment. */
   readonly classMoment: ClassMoment;

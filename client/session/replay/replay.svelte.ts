@@ -7,6 +7,7 @@ import { Playback, type Speed, SPEEDS } from './playback.ts';
 import { Publisher } from '../publishing/publisher.ts';
 import { ReplayedActivity } from './replayed-activity.ts';
 import { replayMoment, type ClassMoment } from '#src/lesson/observer/class-moment.ts';
+import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 
 /** The state of the replay page, which opens a recorded lesson or a simulated run and plays it back. */
@@ -26,6 +27,7 @@ export interface ReplayFrame {
   readonly classMoment: ClassMoment;
   /** The lab or question that was open at that time, if any. */
   readonly activity: TeacherActivityView | null;
+  readonly live: LiveView | null;
 }
 
 export class OpenRecording {
@@ -34,8 +36,8 @@ export class OpenRecording {
   readonly head: TraceFileHead;
   readonly traceIndex: TraceIndex;
   readonly playback: Playback;
-  /** The labs of the recording. Null if it has none. */
-  readonly activity: Pick<ReplayedActivity, 'viewAt' | 'labs'> | null;
+  /** The labs and the live class of the recording. Null if it has neither. */
+  readonly activity: Pick<ReplayedActivity, 'viewAt' | 'labs' | 'live'> | null;
   #nodeNames: ReadonlyMap<NodeId, string>;
 
   constructor(
@@ -63,6 +65,7 @@ export class OpenRecording {
       speed,
       classMoment: replayMoment(this.traceIndex, this.#nodeNames, position, this.head.faces),
       activity: this.activity?.viewAt(position) ?? null,
+      live: this.activity?.live?.viewAt(position) ?? null,
     };
   }
 }

@@ -15,6 +15,8 @@ import type { Face } from '#src/node/faces.ts';
 import { nextTask } from '../../platform/time/next-task.ts';
 import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+import { liveClassSchema } from '#src/room/live/live-class-schema.ts';
+import type { ReplayedLive } from './replayed-live.ts';
 import type { ActivityAnnotation, PlayedRound } from '#src/lesson/observer/played-round.ts';
 import { fetchLab } from '../loading/guarded-lab.ts';
 
@@ -25,7 +27,11 @@ import { fetchLab } from '../loading/guarded-lab.ts';
  */
 
 const nodeIdsSchema = v.array(v.custom<NodeId>((id) => typeof id === 'string' && parseNodeId(id) !== undefined));
-const annotationSchema = v.strictObject({ activity: v.nullable(labWithResultSchema), simulatedIds: nodeIdsSchema });
+const annotationSchema = v.strictObject({
+  activity: v.nullable(labWithResultSchema),
+  simulatedIds: nodeIdsSchema,
+  live: v.optional(v.strictObject({ activity: liveClassSchema, edition: v.number() })),
+});
 
 /**
  * A round's plots also show the results of earlier rounds. At most this many are worked out, because each costs a pass
@@ -47,6 +53,8 @@ interface ActivityVersion extends ActivityAnnotation {
 export class ReplayedActivity {
   /** False if some version was left out. */
   readonly isComplete: boolean;
+  /** Null if the recording has no live class. */
+  live: ReplayedLive | null = null;
   readonly #versions: readonly ActivityVersion[];
   readonly #events: readonly TraceEvent[];
   readonly #nodes: Cast;
@@ -95,6 +103,8 @@ export class ReplayedActivity {
       await nextTask();
     }
     const replayed = new ReplayedActivity(versions, isComplete, traceIndex, names, faces);
+    if (versions.some(({ live }) => live))
+      replayed.live = await (await import('./replayed-live.ts')).ReplayedLive.load(versions, traceIndex);
     const resultVersions = versions.filter(({ activity }) => activity?.phase === 'result');
     for (const version of resultVersions.slice(-MAX_COMPARED_RESULTS)) {
       replayed.#finishedRounds.push(playedRound(replayed.#view(version, version.at)!, version.lab!, version.at));
@@ -103,14 +113,15 @@ export class ReplayedActivity {
     return replayed;
   }
 
-  /** The periods in which a lab was open. */
+  /** The periods in which a lab or the live class was open. */
   get labs(): readonly { readonly title: string; readonly from: Milliseconds; readonly to: Milliseconds }[] {
+    const titles = this.#versions.map(({ lab, live }) => (live ? 'The live class' : lab?.title));
     const labs: { title: string; from: Milliseconds; to: Milliseconds }[] = [];
-    this.#versions.forEach(({ lab, at }, i) => {
-      if (lab === null) return;
-      const to = this.#versions[i + 1]?.at ?? Infinity;
-      if (this.#versions[i - 1]?.lab?.name === lab.name) labs.at(-1)!.to = to;
-      else labs.push({ title: lab.title, from: at, to });
+    this.#versions.forEach(({ at }, i) => {
+      const [title, to] = [titles[i], this.#versions[i + 1]?.at ?? Infinity];
+      if (title === undefined) return;
+      if (titles[i - 1] === title) labs.at(-1)!.to = to;
+      else labs.push({ title, from: at, to });
     });
     return labs;
   }

@@ -1,25 +1,22 @@
 import type { Habit } from '#src/lesson/observer/observed.ts';
 import { type BoardAction, MAX_ERASED_LENGTH } from '#src/protocols/merge/edit.ts';
-import type { Service } from '#src/room/protocol-options.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Random } from '#src/node/runtime/random.ts';
 import { shuffled } from '#src/node/runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
-import { DEFAULT_KEYS } from '../student/board/default-board-fields.ts';
-import { SENTENCES, SILLY_SENTENCES, SILLY_THINGS, SNACKS, THINGS } from './words.ts';
+import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
+import { SENTENCES, SILLY_SENTENCES, SILLY_THINGS, THINGS } from './words.ts';
 import { firstOffered, type Offers } from '#src/lesson/lab-kit/class-play.ts';
 
 /**
- * What simulated students do without being asked: answer questions, write on the board (a document that the class
- * shares), add things in the live class, and so on. They only see what a student's page shows, and only do what
+ * What simulated students do without being asked: answer questions, add things or type in the
+ * live class, and so on. They only see what a student's page shows, and only do what
  * it allows. A student's seat is their index in the simulated class, from 0. A lecture is a class of about 100.
  */
 
 /** What a student's page shows. */
 export interface StudentScreen {
-  /** The demonstration that the page shows, such as the board. Null if there is none, or a lab or an exercise hides it. */
-  readonly watching: Service | null;
   /** Null unless the live class is on. `offers` are the things to add, and the neighbours are those with an open link. */
   readonly live: { readonly offers: readonly string[]; readonly neighbourIds: readonly NodeId[] } | null;
   /** The open question, which `round` identifies. `right` lists its right answers, if the node knows any. */
@@ -28,15 +25,13 @@ export interface StudentScreen {
     readonly answers: readonly string[];
     readonly right: readonly string[];
   } | null;
-  /** Rises whenever the teacher wipes the board. Null until the board has loaded, and during a class lab. */
-  readonly boardEdition: number | null;
+  /** Rises with each new text of the live class. Null unless the page shows one. */
+  readonly textEdition: number | null;
   /**
    * The step of a class lab, which is played on the board. `stepKey` changes whenever there may be
    * something new to do, `hasWall` says whether the class is partitioned, and `offers` returns the edits allowed now.
    */
   readonly classStep: { readonly stepKey: string; readonly hasWall: boolean; offers(): Offers } | null;
-  /** Whether a link of this node is cut, or loses every message. */
-  readonly isSplit: boolean;
   readonly leader: NodeId | null;
   /** Whether students may pull each other's plugs, which takes a node off the network for a while. */
   readonly mayPullPlugs: boolean;
@@ -52,9 +47,7 @@ export interface PhoneUser {
   readonly habit: Habit | null;
   /** Null while there's nothing to do: the node is joining, paused or crashed, or the phone sleeps. */
   screen(): StudentScreen | null;
-  /** The key of the board's text field that this student's team writes in. */
-  textKey(): string;
-  /** The content of that text field, as this student sees it. */
+  /** The live class's text, as this student sees it. */
   text(): string;
   answer(text: string): void;
   edit(action: BoardAction): void;
@@ -77,12 +70,10 @@ const POLL_SCREEN_MS: Milliseconds = 300;
 /** Each pause is drawn uniformly from its range. The ranges are guesses at how people behave, not measurements. */
 export const PAUSES_MS = {
   beforeAnswering: [2_000, 9_000],
-  /** In a larger class, a further delay is added: see `WRITERS_BEGIN_EVERY_MS`. */
-  beforeWriting: [1_000, 2_000],
   /** A phone sends what was typed about this often. */
   betweenWords: [800, 1_800],
   beforeErasing: [25_000, 35_000],
-  /** For the whole class. Most things have crossed it before the next one comes. */
+  /** For the whole class. Most things or sentences have crossed it before the next one comes. */
   betweenThings: [2_500, 5_000],
   betweenCuts: [30_000, 50_000],
   beforeMending: [10_000, 15_000],
@@ -108,7 +99,7 @@ const SPLIT_SETTLES_MS_PER_NODE: Milliseconds = 150;
 
 /**
  * Every node of the page has to merge every edit, all on one thread. So in a class larger than this, fewer write: in a
- * lecture of 100, every seventh.
+ * lecture of 100, every fourth.
  */
 const MAX_CLASS_WHERE_ALL_WRITE = 28;
 
@@ -116,9 +107,6 @@ const WORDS_PER_EDIT = 2;
 
 /** A student who doesn't give a right answer picks one of the wrong ones. */
 const RIGHT_ANSWER_PROBABILITY = 0.45;
-
-/** How likely a writer is to also add a snack to the board's list and, independently, to increment its counter. */
-const EXTRA_EDIT_PROBABILITY = 0.2;
 
 /** Starts the routines of one student. Returns a function that stops them. */
 export function startStudentRoutines(
@@ -134,11 +122,6 @@ export function startStudentRoutines(
   if (student.habit !== 'never answers')
     routines.push(
       ...(handVotes ? [] : [answering(student, seatRandom.fork('answers'))]),
-      writing(
-        student,
-        { seat, classSize, textsToWrite: shuffled(SENTENCES, random.fork('sentences').next) },
-        seatRandom.fork('board'),
-      ),
       erasing(student, seatRandom.fork('erase')),
       playingClassLab(student, { seat, classSize, textsToWrite: shuffled(THINGS, random.fork('things').next) }),
     );
@@ -151,7 +134,7 @@ export function startStudentRoutines(
 
 /** Starts the routines in which one student at a time acts for the whole class. Returns a function that stops them. */
 export function startTakingTurns(students: () => readonly PhoneUser[], random: Random, timers: Timers): Cancel {
-  const cancels = [pullingPlugs, addingThings, cuttingLinks].map((routine, nth) =>
+  const cancels = [pullingPlugs, addingThings, cuttingLinks, writingSentences].map((routine, nth) =>
     runRoutine(routine(students, random.fork(`class ${nth}`)), timers),
   );
   return () => cancels.forEach((cancel) => cancel());
@@ -180,47 +163,23 @@ interface WriterSetup {
   readonly textsToWrite: readonly string[];
 }
 
-/**
- * Writes a sentence on each occasion: when the board is new, and when the class has been split. Nothing is written
- * after a split has healed, so that the merged text stays in sight.
- */
-function* writing(student: PhoneUser, { seat, classSize, textsToWrite }: WriterSetup, random: Random): Routine {
-  let lastSeen: Pick<StudentScreen, 'boardEdition' | 'isSplit'> | null = null;
-  for (let occasion = 0; ; occasion++) {
-    yield* until(() => {
-      const screen = freeBoardScreenOf(student);
-      if (screen === null) return null;
-      const isDue = screen.boardEdition !== lastSeen?.boardEdition || (screen.isSplit && !lastSeen.isSplit);
-      lastSeen = screen;
-      return isDue;
-    });
-    // With an exponent above 1, a very large class has even fewer writers in all, because each edit costs more there.
-    const seatsPerWriter = Math.ceil(Math.max(1, classSize() / MAX_CLASS_WHERE_ALL_WRITE) ** 1.5);
-    const isSilly = student.habit === 'is silly';
-    if (!isSilly && (seat + occasion) % seatsPerWriter !== 0) continue;
-    const writerCount = Math.ceil(classSize() / seatsPerWriter);
-    // The writers of a lecture are spread out further, by the square root of `seatsPerWriter`. If the teacher splits
-    // the class or wipes the board during this pause, the sentence counts for that occasion, too.
-    do {
-      yield* until(() => freeBoardScreenOf(student));
-      yield (
-        randomPauseMs(PAUSES_MS.beforeWriting, random) +
-        random.next() * writerCount * seatsPerWriter ** 0.5 * WRITERS_BEGIN_EVERY_MS
-      );
-      lastSeen = freeBoardScreenOf(student);
-    } while (lastSeen === null);
+/** A class with a silly student gets one of their sentences after this many others. */
+const SENTENCES_PER_SILLY_ONE = 4;
 
-    const { boardEdition } = lastSeen;
-    const textIndex = Math.floor(seat / seatsPerWriter) + occasion * writerCount;
-    const sentence = isSilly
-      ? SILLY_SENTENCES[occasion % SILLY_SENTENCES.length]!
-      : textsToWrite[textIndex % textsToWrite.length]!;
-    const isSameBoard = () => freeBoardScreenOf(student)?.boardEdition === boardEdition;
-    yield* typing(student, sentence, isSameBoard, random);
-    if (isSameBoard() && random.next() < EXTRA_EDIT_PROBABILITY)
-      student.edit({ do: 'insert', key: DEFAULT_KEYS.list, position: 0, item: SNACKS[textIndex % SNACKS.length]! });
-    if (isSameBoard() && random.next() < EXTRA_EDIT_PROBABILITY)
-      student.edit({ do: 'increment', key: DEFAULT_KEYS.counter, by: 1 });
+/** One student after the other adds a sentence to the live class's text. */
+function* writingSentences(students: () => readonly PhoneUser[], random: Random): Routine {
+  const sentences = shuffled(SENTENCES, random.next);
+  const hasText = ({ textEdition }: StudentScreen) => textEdition !== null;
+  for (let count = 1; ; count++) {
+    const sillyOnes = () =>
+      students().filter(({ habit }) => habit === 'is silly' && count % SENTENCES_PER_SILLY_ONE === 0);
+    const { student, screen } = yield* until(
+      () => pickStudent(sillyOnes(), hasText, random) ?? pickStudent(students(), hasText, random),
+    );
+    const sentence =
+      student.habit === 'is silly' ? oneOf(SILLY_SENTENCES, random) : sentences[count % sentences.length]!;
+    yield* typing(student, sentence, () => student.screen()?.textEdition === screen.textEdition, random);
+    yield randomPauseMs(PAUSES_MS.betweenThings, random);
   }
 }
 
@@ -233,7 +192,7 @@ function* typing(student: PhoneUser, sentence: string, mayGoOn: () => boolean, r
     const typedIndex = text.lastIndexOf(typed);
     const nextWords = `${words.splice(0, WORDS_PER_EDIT).join(' ')} `;
     const position = typedIndex === -1 ? text.length : typedIndex + typed.length;
-    student.edit({ do: 'type', key: student.textKey(), position, text: nextWords });
+    student.edit({ do: 'type', key: TEXT_KEY, position, text: nextWords });
     typed += nextWords;
     yield randomPauseMs(PAUSES_MS.betweenWords, random);
   }
@@ -271,20 +230,20 @@ function* playingClassLab(student: PhoneUser, { seat, classSize, textsToWrite }:
   }
 }
 
-/** A student with this habit erases their team's whole text, once on each new board. */
+/** A student with this habit erases the whole text, once for each new one. */
 function* erasing(student: PhoneUser, random: Random): Routine {
   let erasedEdition: number | null = null;
   while (student.habit === 'erases everything') {
-    const { boardEdition } = yield* until(() => {
-      const screen = freeBoardScreenOf(student);
-      return screen?.boardEdition !== erasedEdition && screen;
+    const { textEdition } = yield* until(() => {
+      const screen = textScreenOf(student);
+      return screen?.textEdition !== erasedEdition && screen;
     });
     yield randomPauseMs(PAUSES_MS.beforeErasing, random);
-    if (freeBoardScreenOf(student)?.boardEdition !== boardEdition) continue;
+    if (textScreenOf(student)?.textEdition !== textEdition) continue;
     const count = Math.min(student.text().length, MAX_ERASED_LENGTH);
     if (count === 0) continue;
-    student.edit({ do: 'erase', key: student.textKey(), position: 0, count });
-    erasedEdition = boardEdition;
+    student.edit({ do: 'erase', key: TEXT_KEY, position: 0, count });
+    erasedEdition = textEdition;
   }
 }
 
@@ -306,11 +265,12 @@ function* reloading(student: PhoneUser, random: Random): Routine {
   }
 }
 
-const isLinkedLive = ({ live }: StudentScreen) => live !== null && live.neighbourIds.length > 0;
+const canAddThing = ({ live }: StudentScreen) =>
+  live !== null && live.offers.length > 0 && live.neighbourIds.length > 0;
 
 function* addingThings(students: () => readonly PhoneUser[], random: Random): Routine {
   for (;;) {
-    const { student, screen } = yield* until(() => pickStudent(students(), isLinkedLive, random));
+    const { student, screen } = yield* until(() => pickStudent(students(), canAddThing, random));
     student.addThing(oneOf(screen.live!.offers, random));
     yield randomPauseMs(PAUSES_MS.betweenThings, random);
   }
@@ -367,10 +327,10 @@ function pickStudent(students: readonly PhoneUser[], isFitting: (screen: Student
   return fitting.length === 0 ? null : oneOf(fitting, random);
 }
 
-/** Null unless the student sees the board, outside of a class lab. */
-function freeBoardScreenOf(student: PhoneUser): StudentScreen | null {
+/** Null unless the student sees the live class's text. */
+function textScreenOf(student: PhoneUser): StudentScreen | null {
   const screen = student.screen();
-  return screen?.watching === 'board' && screen.boardEdition !== null ? screen : null;
+  return screen && screen.textEdition !== null ? screen : null;
 }
 
 function* until<Found>(poll: () => Found | false | null | undefined): Routine<Found> {

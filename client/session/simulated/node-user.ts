@@ -1,7 +1,7 @@
 import { type BoardAction, EditRefused } from '#src/protocols/merge/edit.ts';
 import { mayPull } from '#src/room/plugs/pulled-plugs.ts';
+import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { teamTextsOf, textsWrittenIn } from '../student/board/board-teams.ts';
 import type { StudentNode } from '../student/student-node.ts';
 import type { StudentScreen } from './behaviour.ts';
 import { sideOf } from '#src/lesson/lab-kit/class-play.ts';
@@ -21,18 +21,20 @@ export abstract class NodeUser {
   screen(): StudentScreen | null {
     // `choices` are the options that the teacher has set, `activity` is the open lab or question, and `board` is the
     // document that the class shares.
-    const { roomConnection, teacherOrders, lifecycle, choices, activity, board, loadedConsensus } = this.node;
+    const { roomConnection, lifecycle, choices, activity, board, loadedConsensus } = this.node;
     if (roomConnection.phase.status !== 'inside' || lifecycle.state !== 'up') return null;
     const { live } = this.node;
     const { roomState, mesh } = roomConnection;
-    const { rules } = teacherOrders.roomState;
+    const hasText = choices.live?.shares === 'text';
     const otherNodes = () => mesh.members().filter(({ role }) => role === 'node');
     const [round, step] = [labOf(roomState.lesson)?.classRound, activity?.classStep];
     return {
-      watching: choices.watching ?? null,
-      live: choices.live && live ? { offers: live.list.offers, neighbourIds: this.node.transport.neighbours() } : null,
+      live:
+        choices.live && live
+          ? { offers: hasText ? [] : live.list.offers, neighbourIds: this.node.transport.neighbours() }
+          : null,
       question: activity?.openQuestion() ?? null,
-      boardEdition: round ? null : (board?.edition ?? null),
+      textEdition: hasText ? (board?.edition ?? null) : null,
       classStep:
         round && step && board?.edition === round.edition
           ? {
@@ -51,9 +53,6 @@ export abstract class NodeUser {
       mayPullPlugs: mayPull(roomState),
       isAnyPlugOut: roomState.pulls.length > 0,
       // Each student reads the screen several times a second, so the costly fields are getters.
-      get isSplit() {
-        return rules.some(({ from, cut, loss }) => from === mesh.self && (cut === true || loss === 1));
-      },
       get leader() {
         return (choices.live ? live?.leader : loadedConsensus?.elections.state().leader) ?? null;
       },
@@ -63,16 +62,9 @@ export abstract class NodeUser {
     };
   }
 
-  /** The key of the board's text field that this student's team writes in. */
-  textKey(): string {
-    const { roomConnection, board } = this.node;
-    const others = roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
-    return teamTextsOf([this.id, ...others], textsWrittenIn(board?.records ?? [])).get(this.id)!;
-  }
-
   text(): string {
     const { board, tabBoard } = this.node;
-    return board?.engine(tabBoard!.crdt)?.engine.value().text.get(this.textKey()) ?? '';
+    return board?.engine(tabBoard!.crdt)?.engine.value().text.get(TEXT_KEY) ?? '';
   }
 
   answer(text: string): void {

@@ -24,8 +24,6 @@ export const SILLY_SENTENCES = [
   'asdfasdf asdfasdfasdfasdfasdfasdfasdfasdf',
 ];
 
-export const SNACKS = ['popcorn', 'grapes', 'biscuits', 'carrots', 'waffles', 'peanuts', 'melon', 'toffee'];
-
 /**
  * What students add to a packing list in a class lab. A class of 28 can add three each, and none twice.
  */

@@ -3,12 +3,12 @@ import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
 import type { addConsensus } from '#src/protocols/consensus.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { ReconfigurableRaft } from '#src/protocols/raft/reconfigurable-raft.ts';
-import type { CodeProblem } from '../../sandbox/requests.ts';
 import type { BoardTab, TabBoard } from './board/tab-board.ts';
 import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
 import type { TabLive } from './live/tab-live.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { ActivityTab, TabActivity } from './tab-activity.ts';
+import { RaftSwitch } from './student-raft.ts';
 import { labOf } from '#src/room/lesson.ts';
 
 /** The parts of `StudentNode` that these protocols need. Its `changed` asks for a redraw, at once with 'now'. */
@@ -27,8 +27,7 @@ export class OptionalProtocols {
   readonly activity: LazyProtocol<TabActivity>;
   readonly live: LazyProtocol<TabLive>;
   #tab: ProtocolTab;
-  /** The Raft that this incarnation runs. `code` is a student's implementation, or null for the built-in one. */
-  #raft: { readonly node: Node; readonly code: string | null; end: () => void } | null = null;
+  #storeRaft: RaftSwitch | null = null;
 
   constructor(tab: ProtocolTab) {
     this.#tab = tab;
@@ -40,7 +39,7 @@ export class OptionalProtocols {
         await tab.roomConnection.whenAdmitted;
         return new (await import('./board/tab-board.ts')).TabBoard(tab);
       },
-      (board, node, protocols) => board.addTo(node, protocols),
+      (board, node) => board.addTo(node),
     );
     this.elections = new LazyProtocol(
       tab,
@@ -55,7 +54,9 @@ export class OptionalProtocols {
         // Raft was loaded after the room's options had arrived, so it has to catch up.
         tab.lifecycle.node?.dispatch(() => elections.setOptions(tab.choices));
         for (const protocol of [elections, fencing]) protocol.onChange(changed);
-        this.#useRaft(tab.choices.raft, elections, node);
+        this.#storeRaft?.stop();
+        this.#storeRaft = this.#raftSwitchOf(elections, node);
+        this.#storeRaft.choose(tab.choices.raft?.code ?? null);
       },
     );
     this.activity = new LazyProtocol(
@@ -94,57 +95,39 @@ export class OptionalProtocols {
     if (protocol === 'election') this.elections.loadInBackground();
   }
 
-  /**
-   * Loads the protocols that the room's options need, and applies the options to those that are running. `watching` is
-   * the demonstration that the teacher has put on the phones.
-   */
+  /** Loads the protocols that the room's options need, and applies the options to those that are running. */
   applyOptions(choices: NodeOptions): void {
-    const { election, raft, watching, live } = choices;
+    const { election, raft, live } = choices;
+    const lab = labOf(this.#tab.roomConnection.roomState.lesson);
     if (live) this.live.loadInBackground();
     this.live.loaded?.applyOptions();
-    if (watching === 'board') {
+    if (lab?.classRound) {
       this.board.loadInBackground();
       // A class lab goes in steps that the class waits for, so each is drawn at once.
       this.#tab.changed('now');
     }
     // The board is updated before the activity, whose round may need the board to be wiped first.
     this.board.loaded?.applyOptions();
-    if (labOf(this.#tab.roomConnection.roomState.lesson)) this.activity.loadInBackground();
+    if (lab) this.activity.loadInBackground();
     this.activity.loaded?.apply();
     // The board is updated again, because opening or closing a lab changes the merge engines that it must run.
     this.board.loaded?.applyOptions();
-    if (election !== null || raft !== null) this.elections.loadInBackground();
-    const { node, protocols } = this.#tab.lifecycle;
-    if (node && protocols?.consensus) this.#useRaft(raft, protocols.consensus.elections, node);
+    // In the live class, a student's Raft is meant for the grid's election, and not for the store.
+    if (election !== null || (raft !== null && !live)) this.elections.loadInBackground();
+    if (this.#storeRaft?.node === this.#tab.lifecycle.node) this.#storeRaft.choose(raft?.code ?? null);
   }
 
-  /** Switches to the Raft that the teacher has chosen: a student's code or, with null, the built-in one. */
-  #useRaft(studentRaft: NodeOptions['raft'], elections: ReconfigurableRaft, node: Node): void {
-    if (this.#raft?.node === node && this.#raft.code === (studentRaft?.code ?? null)) return;
-    this.#raft?.end();
-    const chosenRaft = { node, code: studentRaft?.code ?? null, end: () => {} };
-    const isNewIncarnation = this.#raft?.node !== node;
-    this.#raft = chosenRaft;
-    if (studentRaft === null) {
-      if (isNewIncarnation) return;
-      const others = this.#tab.roomConnection.mesh.members().filter(({ role }) => role === 'node');
-      node.dispatch(() => {
+  #raftSwitchOf(elections: ReconfigurableRaft, node: Node): RaftSwitch {
+    return new RaftSwitch(node, this.#tab.device, {
+      useStudentRaft: (raft) => elections.useRaft(raft),
+      useOwnRaft: () => {
         elections.useRaft();
         // A student's faulty Raft may have left the members unable to elect anybody. The remedy is the same as after
         // the teacher has removed a hostile node: if there's no leader, one node starts a new Raft configuration.
+        const others = this.#tab.roomConnection.mesh.members().filter(({ role }) => role === 'node');
         elections.afterRemoval(others.map(({ id }) => id));
-      });
-      return;
-    }
-    const runAsStep = (act: () => void) => void (this.#raft === chosenRaft && node.dispatch(act));
-    const onFailed = ({ message, line }: CodeProblem) =>
-      elections.abandonStudentRaft(line === null ? message : `Line ${line}: ${message}`);
-    const loading = Promise.all([import('../../sandbox/own-raft.ts'), this.#tab.device.loadSandbox()]);
-    void loading.then(([{ sandboxedRaft }, newSandbox]) => {
-      if (this.#raft !== chosenRaft) return;
-      const { raft, end } = sandboxedRaft({ code: studentRaft.code, sandbox: newSandbox(), runAsStep, onFailed });
-      chosenRaft.end = end;
-      node.dispatch(() => elections.useRaft(raft));
+      },
+      onFailed: (problem) => elections.abandonStudentRaft(problem),
     });
   }
 }

@@ -1,5 +1,5 @@
 import { faultsOf } from '#src/room/faults.ts';
-import { labOf, liveOf, serviceOf } from '#src/room/lesson.ts';
+import { labOf, liveOf } from '#src/room/lesson.ts';
 import { hopsOf } from '#src/room/live/hops.ts';
 import type { OrderRefusal } from '#src/room/order-refusals.ts';
 import { type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
@@ -75,7 +75,6 @@ export class TeacherOrders {
     const labTeams = lab && !lab.playsOverOverlay ? [...lab.groups, ...lab.teams] : [];
     this.options = {
       ...roomState.choices,
-      watching: serviceOf(lesson.activity),
       live,
       teams: hops ? [[transport.self, ...hops.keys()]] : labTeams,
       keepsLinks: lab?.phase === 'play' && lab.playsOverOverlay,

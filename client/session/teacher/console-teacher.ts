@@ -10,10 +10,10 @@ import {
   nodeConditionSchema,
 } from '#src/node/network/node-condition.ts';
 import { teacherRulesOf } from '#src/room/faults.ts';
-import { liveOf, serviceOf } from '#src/room/lesson.ts';
-import type { LiveClass } from '#src/room/live/live-class.ts';
+import { liveOf } from '#src/room/lesson.ts';
+import type { LiveClass, LiveSettings } from '#src/room/live/live-class.ts';
 import { rowsOf } from '#src/room/live/seating.ts';
-import { type Service, SERVICES, type SomeOptions } from '#src/room/protocol-options.ts';
+import type { SomeOptions } from '#src/room/protocol-options.ts';
 import { planOf } from '#src/lesson/plan/plan.ts';
 import { hideAuthor, showAuthor } from '#src/room/hiding.ts';
 import { namedTitle } from '#src/room/titles/named-title.ts';
@@ -42,9 +42,6 @@ const DEFAULT_TRACE_LIMIT = 1_000;
 
 type Partition = Extract<RoomChange, { do: 'partition' }>;
 
-/** The options that `choose` takes. `watching` opens free play with a service, or closes it. */
-type ConsoleOptions = SomeOptions & { readonly watching?: Service | null };
-
 /** `lessonLoaded` resolves to what runs labs and plans, which is downloaded separately. */
 function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise<TaughtLesson>) {
   const { roomConnection } = observer;
@@ -56,20 +53,10 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
     return { version: roomConnection.roomState.version };
   }
 
-  async function watch(service: Service | null): Promise<void> {
-    if (service !== null && !SERVICES.includes(service))
-      throw new Error(`bad-rule: watching must be null, or one of ${SERVICES.join(', ')}. Nothing was changed.`);
-    const lesson = await lessonLoaded;
-    const { activity } = observer.roomState.lesson;
-    if (serviceOf(activity) === service) return;
-    if (service === null) return lesson.perform('close');
-    await lesson.perform({ do: 'open free play', service });
-  }
-
   /** Returns the live class, or null if it isn't on. With settings, it changes those first, and returns a promise. */
   function live(): LiveAsJson;
-  function live(settings: Partial<Pick<LiveClass, 'lens' | 'hopMs'>>): Promise<LiveAsJson>;
-  function live(settings?: Partial<Pick<LiveClass, 'lens' | 'hopMs'>>): LiveAsJson | Promise<LiveAsJson> {
+  function live(settings: LiveSettings): Promise<LiveAsJson>;
+  function live(settings?: LiveSettings): LiveAsJson | Promise<LiveAsJson> {
     if (settings === undefined) return liveAsJson(liveOf(observer.roomState.lesson));
     return lessonLoaded
       .then((lesson) => lesson.perform({ do: 'change live class', change: { do: 'set', settings } }))
@@ -96,14 +83,7 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
         versionOrThrow(commands.changeRoom({ do: 'partition', groups: groups as NodeId[][], style })),
       heal: () => versionOrThrow(commands.changeRoom({ do: 'heal' })),
       /** Sets the protocols' options for the whole room. */
-      choose: async (options: ConsoleOptions) => {
-        if (options?.watching === undefined)
-          return versionOrThrow(commands.changeRoom({ do: 'choose', choices: options }));
-        const { watching, ...choices } = options;
-        await versionOrThrow(commands.changeRoom({ do: 'choose', choices }));
-        await watch(watching);
-        return { version: roomConnection.roomState.version };
-      },
+      choose: (choices: SomeOptions) => versionOrThrow(commands.changeRoom({ do: 'choose', choices })),
       /** Hides a student's name and texts from the class. */
       hide: (id: NodeId) => versionOrThrow(commands.changeHidden(hideAuthor(id, observer.formerNameOf(id)))),
       unhide: (id: NodeId) => versionOrThrow(commands.changeHidden(showAuthor(id))),
@@ -123,11 +103,7 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
         const observed = observer.observed();
         const beliefs = beliefsAsJson(observer.beliefs(observed.nodes));
         const { roomState } = observer;
-        const { version, lead, lesson, conditions, pulls, heals, editedIn, title, at } = roomState;
-        const choices = {
-          ...roomState.choices,
-          watching: serviceOf(lesson.activity),
-        };
+        const { version, lead, lesson, conditions, choices, pulls, heals, editedIn, title, at } = roomState;
         const state = {
           version,
           lead,
@@ -175,9 +151,7 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
       next: async () => {
         const lesson = await lessonLoaded;
         const { activity } = observer.roomState.lesson;
-        // The clicker does nothing on the free board, but the console has no other way to open its labs.
-        const isOnFreeBoard = activity?.kind === 'free play' && activity.service === 'board';
-        await lesson.perform(isOnFreeBoard && lesson.controls?.next === null ? 'class labs' : 'next');
+        await lesson.perform('next');
         if (activity !== null && observer.roomState.lesson.activity === null) await lesson.simulatedSettled();
       },
       back: async () => (await lessonLoaded).perform('back'),
@@ -210,7 +184,7 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
         if (view === null) return null;
         const { back } = observer.roomState.lesson;
         const { name, phase, answeredCount, answers, steps, canEnd, result, measures } = view;
-        const { outcome, broken, concept, story, authors, sharedBy, isCounted, endings, groups, unfolding } = view;
+        const { outcome, broken, concept, authors, sharedBy, isCounted, endings, groups, unfolding } = view;
         const wholeClass = { names: groups.flat().map((player) => player.name), outcome };
         return {
           name,
@@ -245,18 +219,6 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
           concept: concept?.name ?? null,
           /** The sentence of each slide. Null if the round has none. */
           slides: view.slides?.map(({ says }) => textOf(says, (id) => nameIn(view.cast, id))) ?? null,
-          /** The round's time diagram: the names of its rows, and the captions of its key events. */
-          story:
-            story === null || typeof story === 'string'
-              ? null
-              : {
-                  who: story.rows.map((row) => row.name),
-                  moments: story.moments.map(({ row, at, says }) => ({
-                    who: story.rows[row]!.name,
-                    at,
-                    says,
-                  })),
-                },
           /** The round's measurements, each with the value that theory predicts. */
           measures: Object.fromEntries(
             measures.map(({ name: measure, value, theory }) => [measure, { value, theory }]),
@@ -271,12 +233,13 @@ type LiveAsJson = ReturnType<typeof liveAsJson>;
 
 function liveAsJson(live: LiveClass | null) {
   if (live === null) return null;
-  const { seats, links, hopMs, lens } = live;
+  const { seats, links, hopMs, lens, shares } = live;
   return {
     seats: rowsOf(seats.length).map((row) => row.map((seat) => seats[seat]!.id)),
     links: links.flatMap(({ ends, state }) => (state === 'open' ? [ends] : [])),
     hopMs,
     lens,
+    shares,
   };
 }
 

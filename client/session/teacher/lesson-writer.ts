@@ -202,15 +202,9 @@ export class LessonWriter {
   }
 }
 
-/** A link refuses large messages, so a large round goes without ‘What if?’, and then without its pictures. */
+/** A link refuses large messages, so a large round goes without ‘What if?’. */
 export function fitForLink(roomState: RoomState): RoomState | undefined {
-  const { result } = roomState;
-  const withoutPictures = result && {
-    ...result,
-    story: null,
-    endings: result.endings.map((each) => ({ ...each, story: null })),
-  };
-  return [roomState, { ...roomState, recorded: null }, { ...roomState, recorded: null, result: withoutPictures }].find(
+  return [roomState, { ...roomState, recorded: null }].find(
     (each) =>
       encodeLinkMessage({ type: 'teach', body: { roomState: each } as unknown as Json }).length <=
       MAX_LINK_MESSAGE_BYTES,

@@ -13,7 +13,6 @@ import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts'
 import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
 import type { Plan } from '#src/lesson/plan/plan.ts';
 import type { Exercise } from '#src/room/activity/activity.ts';
-import type { Service } from '#src/room/protocol-options.ts';
 import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 import type { RecordingView } from '../observer/recording.ts';
 
@@ -26,14 +25,12 @@ import type { RecordingView } from '../observer/recording.ts';
 export interface Screen {
   /** A lab or a question. */
   readonly activity: TeacherActivityView | null;
-  /** The service of free play or, in a class lab, the board. */
-  readonly service: Service | null;
   readonly exercise: Exercise | null;
   /** Null also while the live class's code is loading. */
   readonly live: LiveView | null;
 }
 
-export const NO_SCREEN: Screen = { activity: null, service: null, exercise: null, live: null };
+export const NO_SCREEN: Screen = { activity: null, exercise: null, live: null };
 
 /** Which page leads the lesson. `silent` is another page that doesn't answer, and `awaited` one that may be reconnecting. */
 export type LeadPlace = 'here' | 'elsewhere' | 'silent' | 'awaited' | 'unknown';

@@ -38,12 +38,9 @@ export function classAuthors(
     authors.get(node) ?? { name: formerNameOf?.(node) ?? 'somebody', colour: 'var(--text-muted)', underline: 'solid' };
 }
 
-/**
- * Recolours authors by their side of a partition. An author on no side gets the plain text colour. Without a partition,
- * authors only keep their own colours if there are enough colours for the whole class.
- */
-export function colouredBySide(authorOf: AuthorOf, sides: readonly (readonly NodeId[])[], classSize: number): AuthorOf {
-  if (sides.length === 0 && classSize <= COLOURS.length) return authorOf;
+/** Recolours authors by their side of a partition, if there is one. An author on no side gets the plain text colour. */
+export function colouredBySide(authorOf: AuthorOf, sides: readonly (readonly NodeId[])[]): AuthorOf {
+  if (sides.length === 0) return authorOf;
   return (node) => {
     const author = authorOf(node);
     const colour = COLOURS[sides.findIndex((side) => side.includes(node))] ?? 'var(--text)';

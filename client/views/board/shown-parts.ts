@@ -3,7 +3,6 @@ import type { FieldKind } from '#src/protocols/merge/edit.ts';
 import { hiddenSpans, MASK, shownLetters } from '#src/room/hidden-text.ts';
 import { shownWords, type Hidden } from '#src/room/hidden.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { DEFAULT_KEYS } from '../../session/student/board/default-board-fields.ts';
 import { hiddenWordsAttributes, wordsAttributes, type WordsAttributes } from '../hidden-words.ts';
 
 /**
@@ -17,12 +16,6 @@ const MAX_SENTENCES = 20;
 
 /** Matches masked letters in a row, or else letters up to the end of a sentence or a line. */
 const SENTENCE_PATTERN = new RegExp(`${MASK}[${MASK}\\s]*|[^${MASK}]+?(?:[.!?\\n]\\s+|\\n|(?=${MASK})|$)`, 'g');
-
-/** Matches the keys of the fields that every board has, with or without a team's number. */
-const DEFAULT_KEY_PATTERN = new RegExp(`^(${Object.values(DEFAULT_KEYS).join('|')})\\W*(team)?\\W*\\d*$`);
-
-/** Whether a student has made up this field's key. The teacher may then have to hide it. */
-export const isCustomKey = (key: string): boolean => !DEFAULT_KEY_PATTERN.test(key);
 
 /** Who wrote a part's words. For a moved list item, that's who inserted it, and not who moved it. */
 const writerOf = ({ author, originalAuthor = author }: ComparedPart): NodeId => originalAuthor;

@@ -112,6 +112,10 @@
     text-decoration: none;
   }
 
+  button {
+    min-height: 24px;
+  }
+
   /* The whole card can be clicked. */
   :is(a, button)::after {
     position: absolute;

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
   import type { Face } from '#src/node/faces.ts';
   import NodeMark from './NodeMark.svelte';
   import type { NodeLook } from './node-look.ts';
@@ -11,10 +10,8 @@
     face?: Face | undefined;
     /** In pixels. */
     size?: number;
-    /** Draws further SVG marks over the disc. */
-    overlay?: Snippet<[radius: number]>;
   }
-  const { look, face, size = 20, overlay }: Props = $props();
+  const { look, face, size = 20 }: Props = $props();
   const half = $derived(size / 2);
   /** Leaves a margin for the disc's outline. */
   const radius = $derived(half - Math.max(2, size * 0.06));
@@ -22,7 +19,6 @@
 
 <svg width={size} height={size} viewBox="{-half} {-half} {size} {size}" aria-hidden="true">
   <NodeMark {look} {face} {radius} />
-  {@render overlay?.(radius)}
 </svg>
 
 <style>

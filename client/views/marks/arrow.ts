@@ -1,4 +1,4 @@
-import { distance, type Point } from '../mesh/layout/geometry.ts';
+import { distance, type Point } from './geometry.ts';
 
 /** The SVG paths of an arrow: a line to stroke, and a head to fill, which is `headPx` long and has its tip at `to`. */
 export function arrowPaths(from: Point, to: Point, headPx: number): { line: string; head: string } {

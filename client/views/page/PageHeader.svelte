@@ -11,10 +11,8 @@
     onhelp?: () => void;
     /** The page's own controls, after the room's code. */
     children?: Snippet;
-    /** Switches between the page's views, after the subtitle. */
-    navigation?: Snippet;
   }
-  const { code, subtitle, onhelp, children, navigation }: Props = $props();
+  const { code, subtitle, onhelp, children }: Props = $props();
 </script>
 
 <header class:full={children !== undefined}>
@@ -26,7 +24,6 @@
   <svelte:element this={code === '' && subtitle !== '' ? 'h1' : 'span'} class="about truncate muted" title={subtitle}>
     {subtitle}
   </svelte:element>
-  {#if navigation}<span class="places">{@render navigation()}</span>{/if}
   <span class="quiet">
     <ThemeMenu />
     {#if onhelp}
@@ -62,23 +59,11 @@
       width: 1px;
       clip-path: inset(50%);
     }
-  }
 
-  @media (max-width: 599px) {
     header {
       flex-wrap: wrap;
       gap: 0 11px;
       padding-inline-start: var(--gap-4);
-    }
-
-    .places {
-      order: 1;
-      flex: 1 0 100%;
-      min-width: 0;
-    }
-
-    .places > :global(*) {
-      flex-wrap: wrap;
     }
   }
 

@@ -170,11 +170,6 @@
     margin-block: var(--gap-2) var(--gap-3);
   }
 
-  /* Without captions, the drawing has all the room. */
-  .picture > :global(figure) {
-    grid-template-rows: minmax(0, 1fr);
-  }
-
   .lead {
     padding-bottom: var(--gap-2);
     font-weight: 600;

@@ -13,17 +13,18 @@
   import { shortNameList } from '../words/sentences.ts';
   import SlideList from '../slides/SlideList.svelte';
   import RoundAgain from '../what-if/RoundAgain.svelte';
-  import TimelinePicture from '../timeline/TimelinePicture.svelte';
 
   /**
-   * The whole result of a lab's round: a headline (`result`), all slides, and on request its timeline
-   * (`story`). `outcome` is the answer that the round has given to the question that the class was asked.
+   * The whole result of a lab's round: a headline (`result`), its explanation and its sources.
+   * `outcome` is the answer that the round has given to the question that the class was asked.
    * If the class played in teams, `endings` has each team's result, and one of them is shown.
    */
   interface Props {
     activity: RoundResult;
     /** False in a lesson that is saved as a static page, where no button works and no simulator runs. */
     isLive?: boolean;
+    /** The projector has gone through the class's slides one by one. */
+    hasShownSlides?: boolean;
     /** Returns what the simulator needs to replay a team's round. Without it, ‘What if …?’ isn't offered. */
     roundOf?: (team: number | undefined) => ClassRound;
     /** For a lab on the shared board: what each way of merging has made of a team's edits. */
@@ -32,16 +33,24 @@
     isWhatIfOpen?: boolean;
     children?: Snippet;
   }
-  let { activity, isLive = true, roundOf, boards, isWhatIfOpen = $bindable(false), children }: Props = $props();
+  let {
+    activity,
+    isLive = true,
+    hasShownSlides = false,
+    roundOf,
+    boards,
+    isWhatIfOpen = $bindable(false),
+    children,
+  }: Props = $props();
   const { concept, endings } = $derived(activity);
 
   /** The team that the teacher has chosen. Null at first, and then a typical team's story is shown. */
   let chosenTeam = $state<number | null>(null);
   const shownEnding = $derived(endings.find(({ team }) => team === chosenTeam) ?? endings[0]);
-  /** `broken` names the violated properties. `story` is a space-time diagram, or else a sentence. */
+  /** `broken` names the violated properties. `story` explains a result without slides. */
   const { result, story, broken } = $derived(shownEnding ?? activity);
   /** The class's slides are about the first team. */
-  const slides = $derived(shownEnding === endings[0] ? activity.slides : shownEnding?.slides);
+  const slides = $derived(shownEnding !== endings[0] ? shownEnding?.slides : hasShownSlides ? null : activity.slides);
   const teamsByOutcome = $derived(
     [...new Set(endings.map((each) => each.outcome))]
       .map((each) => ({ outcome: each, teams: endings.filter((ending) => ending.outcome === each) }))
@@ -53,8 +62,6 @@
   /** Longer headlines get a smaller font, so that the picture and the concept's name fit below them. */
   const LONG_HEADLINE_LENGTH = 120;
 
-  const timeline = $derived(typeof story === 'string' ? null : story);
-  let wantsTimeline = $state(false);
   const noWhatIfReason = $derived(whyNoWhatIf(activity.name));
   const canAskWhatIf = $derived(roundOf !== undefined && noWhatIfReason === undefined);
 
@@ -120,11 +127,6 @@
         {#if canAskWhatIf}
           <Button aria-pressed={isWhatIfOpen} onclick={() => (isWhatIfOpen = !isWhatIfOpen)}>What if …?</Button>
         {/if}
-        {#if timeline}
-          <Button look="plain" aria-pressed={wantsTimeline} onclick={() => (wantsTimeline = !wantsTimeline)}
-            >Timeline</Button
-          >
-        {/if}
       </div>
     {/if}
   </header>
@@ -133,14 +135,12 @@
       {#key `${activity.round} ${shownEnding?.team}`}
         <RoundAgain lab={activity.name} classRound={roundOf(shownEnding?.team)} headline={result} />
       {/key}
-    {:else if timeline && wantsTimeline}
-      {#key chosenTeam}<TimelinePicture {timeline} />{/key}
     {:else if slides || boards}
       <div class="pictures">
         {@render boards?.(shownEnding?.team ?? 0)}
         {#if slides}<SlideList {slides} cast={activity.cast} place="page" />{/if}
       </div>
-    {:else if typeof story === 'string'}
+    {:else if story !== null}
       <p class="none">{story}</p>
     {/if}
   </Boundary>

@@ -2,12 +2,12 @@
 
 <script lang="ts">
   import NodeMark from '../marks/NodeMark.svelte';
-  import Bricks from '../mesh/Bricks.svelte';
+  import Bricks from '../marks/Bricks.svelte';
   import type { Ink, Mark, Paint } from './layout/marks.ts';
   import { SIGN_PATHS, SIGN_SIZE } from './signs.ts';
 
   /** Draws a layout's marks in their order, inside an SVG. */
-  const { marks }: { marks: readonly Mark[] } = $props();
+  const { marks, onselect }: { marks: readonly Mark[]; onselect?: ((number: number) => void) | undefined } = $props();
 
   const COLOURS: { readonly [ink in Ink]: string } = {
     blue: 'var(--hue-blue)',
@@ -21,6 +21,7 @@
     panel: 'var(--panel-color)',
     light: 'var(--seen-color)',
     crown: 'var(--crown-color)',
+    accent: 'var(--accent)',
   };
 
   const attributesOf = ({ fill, opacity, stroke, strokeWidth = 2, isDashed }: Paint) => ({
@@ -49,6 +50,9 @@
     <rect x={left} y={top} width={right - left} height={bottom - top} rx={mark.radius} {...attributesOf(mark)} />
   {:else if mark.kind === 'path'}
     <path d={mark.d} {...attributesOf(mark)} />
+  {:else if mark.kind === 'target'}
+    <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (reason: buttons next to the picture do the same) -->
+    {#if onselect}<path class="target" d={mark.d} onclick={() => onselect(mark.number)} />{/if}
   {:else if mark.kind === 'sign'}
     {@const { x, y, size } = mark}
     <path
@@ -96,6 +100,19 @@
   /* A click on words that are struck out must reach them. */
   path {
     pointer-events: none;
+  }
+
+  .target {
+    fill: none;
+    stroke: transparent;
+    stroke-width: 34;
+    cursor: pointer;
+    pointer-events: stroke;
+  }
+
+  .target:hover {
+    stroke: var(--focus);
+    stroke-opacity: 0.15;
   }
 
   text {

@@ -5,7 +5,7 @@
   import { ticksOf } from './time-axis.ts';
   import { handleKey } from './keys.ts';
   import type { SpaceTimeProps, SpaceTimeView } from './space-time.svelte.ts';
-  import { paint } from './paint.ts';
+  import { paint, strokesOf } from './paint.ts';
   import { reportToShow, shownTitle } from './event-text.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
   import { getHidden } from '../hidden-words.ts';
@@ -20,7 +20,18 @@
     /** A screen reader reads this out whenever it changes. */
     announcement: string;
   }
-  const { view, traceIndex, nodes, nameOf, now, selected, selectedNode, announcement, onselectnode }: Props = $props();
+  const {
+    view,
+    traceIndex,
+    nodes,
+    nameOf,
+    now,
+    selected,
+    secondSelected,
+    selectedNode,
+    announcement,
+    onselectnode,
+  }: Props = $props();
   const wordsHiddenByTeacher = getHidden();
 
   let pictureElement = $state<HTMLElement>();
@@ -28,7 +39,16 @@
   /** `view.y(row)` is a row's centre line, so half a row further is its lower edge. */
   const rowsBottomPx = $derived(view.y(nodes.length - 0.5));
   /** The teacher's actions, such as a partition, are labelled below the rows. */
-  const { strokes, teacherActions } = $derived(view.picture);
+  const { teacherActions } = $derived(view.picture);
+  const rings = $derived(
+    [selected, secondSelected].flatMap((event) => {
+      const row = nodes.findIndex(({ id }) => id === event?.node);
+      return row === -1 ? [] : { x: view.x(event!.at), y: view.y(row) };
+    }),
+  );
+  const strokes = $derived(
+    strokesOf(view.picture, { x: (at) => view.x(view.from + at), y: (row) => view.y(row) }, rings),
+  );
 
   /** Paints the canvas, and paints it again whenever the strokes or the theme's colours change. */
   function draw(canvas: HTMLCanvasElement): () => void {

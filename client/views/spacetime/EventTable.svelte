@@ -2,7 +2,6 @@
   import type { TraceEvent } from '#src/node/trace/event.ts';
   import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
   import Button from '../../ui/Button.svelte';
-  import Grid from '../../ui/Grid.svelte';
   import { formatElapsed } from './time-axis.ts';
   import { eventName } from './picture.ts';
   import { getHidden } from '../hidden-words.ts';
@@ -29,24 +28,23 @@
 
 <section aria-label="The picture as a table">
   <div class="scroll-x">
-    <Grid
-      label="Events in the picture, by time"
-      columns={['Event', 'What happened', 'Lamport'].map((name) => ({ id: name, name }))}
-      rows={pageEvents.map((event, i) => ({
-        id: String(i),
-        name: formatElapsed(event.at - start, 1),
-        cells: [
-          { label: eventName(event, nameOf) },
-          { label: eventText(wordsHiddenByTeacher(), event, nameOf) },
-          { label: String(event.lamport) },
-        ],
-      }))}
-      selected={selected ? [String(pageEvents.indexOf(selected))] : []}
-      onchoose={(row) => row !== null && onselect(pageEvents[Number(row)]!)}
-    >
-      <!-- `Grid` draws each cell with this snippet. -->
-      {#snippet mark({ label })}{label}{/snippet}
-    </Grid>
+    <table aria-label="Events in the picture, by time">
+      <thead><tr><th>Time</th><th>Event</th><th>What happened</th><th>Lamport</th></tr></thead>
+      <tbody>
+        {#each pageEvents as event (event)}
+          <tr class:selected={event === selected}>
+            <td class="mono">{formatElapsed(event.at - start, 1)}</td>
+            <th scope="row">
+              <button type="button" aria-pressed={event === selected} onclick={() => onselect(event)}
+                >{eventName(event, nameOf)}</button
+              >
+            </th>
+            <td>{eventText(wordsHiddenByTeacher(), event, nameOf)}</td>
+            <td class="mono">{event.lamport}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
   </div>
   <nav class="flex-row" aria-label="Pages of the table">
     <Button look="plain" disabled={currentPage === 0} onclick={() => (requestedPage = currentPage - 1)}>Earlier</Button>
@@ -71,10 +69,30 @@
 
   .scroll-x {
     flex: 1;
-    /* `Grid` reads `--side` to keep its sticky column at the very edge. */
-    --side: var(--gap-4);
     overflow: auto;
-    padding-inline: var(--side);
+    padding-inline: var(--gap-4);
+  }
+
+  table {
+    border-collapse: collapse;
+    font-size: var(--size-small);
+  }
+
+  th,
+  td {
+    padding-inline: var(--gap-2);
+    border-bottom: 1px solid var(--border-subtle);
+    text-align: start;
+    white-space: nowrap;
+  }
+
+  button {
+    min-height: 28px;
+    text-decoration: underline 1px;
+  }
+
+  .selected {
+    background: var(--surface-sunken);
   }
 
   nav {

@@ -59,10 +59,10 @@
 
   const caption = $derived.by(() => {
     if (selected === null) {
-      if (subset !== null && !showsAll) return `${subset.title}. Select another node to see theirs.`;
       const { messageCount, arrows } = view.picture;
       if (arrows.length < messageCount) return `One in ${Math.round(messageCount / arrows.length)} messages is drawn.`;
-      return arrows.some(({ isLost }) => isLost) ? 'A message that ends in a cross was lost.' : '';
+      if (arrows.some(({ fate }) => fate === 'lost')) return 'A message that ends in a cross was lost.';
+      return arrows.some(({ carries }) => carries.tone) ? 'Edits are blue, and the election is pink.' : '';
     }
     if (secondSelected === null) return 'Bold: what could have caused it. Faint: what it knew nothing of.';
     const order = traceIndex.causality.order(selected, secondSelected);

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import type { DiagramLayout } from './arrows.ts';
-import { isEventShown, type DiagramInput, type DiagramPicture, pictureOf } from './picture.ts';
+import { isEventShown, type DiagramInput, pictureOf, type TracePicture } from './picture.ts';
+import type { TimeAxis } from './time-axis.ts';
 
 export interface SpaceTimeProps extends DiagramInput {
   /**
@@ -39,13 +39,20 @@ const ZOOM_FACTOR = 1.5;
 /** How close to an event a tap must be: about the precision of a finger. */
 const REACH_PX = 14;
 
-const EMPTY_PICTURE: DiagramPicture = { strokes: [], arrows: [], messageCount: 0, teacherActions: [] };
+const EMPTY_PICTURE: TracePicture = {
+  kind: 'time',
+  until: 0,
+  lanes: [],
+  arrows: [],
+  messageCount: 0,
+  teacherActions: [],
+};
 
 /**
  * The visible period of the space-time diagram, which has a row for each node and time along x. It scrolls, zooms, and
  * steps from event to event. The selected event is a prop, so this only asks the parent to change it.
  */
-export class SpaceTimeView implements DiagramLayout {
+export class SpaceTimeView implements TimeAxis {
   /** The width of the picture, without the column of names. */
   width = $state(0);
   height = $state(0);

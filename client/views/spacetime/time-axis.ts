@@ -1,7 +1,13 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import type { DiagramLayout } from './arrows.ts';
 
 /** The ticks and labels of a time axis. */
+
+/** Maps times to pixels. `from` and `to` are the visible period. */
+export interface TimeAxis {
+  readonly from: Milliseconds;
+  readonly to: Milliseconds;
+  x(at: Milliseconds): number;
+}
 
 /** The intervals that ticks can be apart. Beyond the last, they're a whole number of hours apart. */
 const TICK_STEPS_MS: readonly Milliseconds[] = [
@@ -15,7 +21,7 @@ const HOUR_MS: Milliseconds = 3_600_000;
 const MIN_TICK_GAP_PX = 90;
 
 /** The ticks in the visible period. `start` is labelled 0, and there are no ticks before it. */
-export function ticksOf(layout: DiagramLayout, start: Milliseconds) {
+export function ticksOf(layout: TimeAxis, start: Milliseconds) {
   const { from, to } = layout;
   const pxPerMs = (layout.x(to) - layout.x(from)) / (to - from);
   const wholeHoursMs = () => HOUR_MS * Math.ceil(MIN_TICK_GAP_PX / (HOUR_MS * pxPerMs));

@@ -1,7 +1,6 @@
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
-import { linkKey } from '../mesh/drawn-parts.ts';
 
 export interface LinkDirection {
   readonly from: NodeId;
@@ -14,10 +13,6 @@ export interface LinkDirection {
  */
 export class StageState {
   readonly selection = new Selection();
-  /** Whether free play also draws the healthy links. */
-  showsLinks = $state(false);
-  /** The key of the link that is hovered or focused in a list. */
-  hoveredLinkKey = $state<string | null>(null);
   selectedEvent = $state.raw<TraceEvent | null>(null);
   /** A second event to show, because it contradicts the selected one, as two leaders of one term do. */
   conflictingEvent = $state.raw<TraceEvent | null>(null);
@@ -34,7 +29,6 @@ export class StageState {
   clear(): void {
     this.selection.clear();
     this.selectEvent(null);
-    this.hoveredLinkKey = null;
   }
 }
 
@@ -95,9 +89,7 @@ export type SelectionTarget =
   /** Views that can only show one node use the first. */
   | { readonly kind: 'nodes'; readonly ids: readonly NodeId[] }
   /** A link, and the direction that's being edited. */
-  | { readonly kind: 'link'; readonly direction: LinkDirection }
-  /** Several directions of links: a row or a column of the table that has a cell for each sender and receiver. */
-  | { readonly kind: 'directions'; readonly title: string; readonly directions: readonly LinkDirection[] };
+  | { readonly kind: 'link'; readonly direction: LinkDirection };
 
 const NOTHING: SelectionTarget = { kind: 'nothing' };
 
@@ -110,13 +102,6 @@ export class Selection {
     if (this.current.kind === 'link') return this.current.direction;
     return this.nodes.length === 2 ? { from: this.nodes[0]!, to: this.nodes[1]! } : null;
   });
-  readonly directions = $derived.by((): readonly LinkDirection[] => {
-    if (this.current.kind === 'directions') return this.current.directions;
-    return this.direction ? [this.direction] : [];
-  });
-  readonly linkKeys = $derived(
-    new Set(this.directions.map(({ from, to }) => (from < to ? linkKey(from, to) : linkKey(to, from)))),
-  );
 
   clear(): void {
     this.current = NOTHING;
@@ -134,16 +119,12 @@ export class Selection {
     this.current = { kind: 'link', direction };
   }
 
-  selectDirections(title: string, directions: readonly LinkDirection[]): void {
-    this.current = { kind: 'directions', title, directions };
-  }
-
-  /** Deselects the nodes that have left. A selection of links is cleared if one of their ends has left. */
+  /** Deselects the nodes that have left. A link is deselected if one of its ends has left. */
   keepOnly(presentIds: ReadonlySet<string>): void {
     const { current } = this;
     const hasLeft = (id: string): boolean => !presentIds.has(id);
     if (current.kind === 'nodes' && current.ids.some(hasLeft)) this.#setNodes(current.ids.filter((id) => !hasLeft(id)));
-    else if (this.directions.some(({ from, to }) => hasLeft(from) || hasLeft(to))) this.clear();
+    else if (current.kind === 'link' && Object.values(current.direction).some(hasLeft)) this.clear();
   }
 
   #setNodes(ids: readonly NodeId[]): void {

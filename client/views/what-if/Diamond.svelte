@@ -3,19 +3,12 @@
 
   /**
    * A diamond that marks a message at which one fault would give a simulated round another ending. It's filled for a
-   * fault of the `message` itself, and hollow for one of its sending or receiving `node`. With `at`, it's drawn at that
-   * point of the parent's SVG, and otherwise in a line of text.
+   * fault of the `message` itself, and hollow for one of its sending or receiving `node`. It stands in a line of text.
    */
-  const { mark = 'message', at }: { mark?: EndingMark; at?: { readonly x: number; readonly y: number } } = $props();
-
-  const SHAPE = 'm0 -8l8 8l-8 8l-8 -8z';
+  const { mark = 'message' }: { mark?: EndingMark } = $props();
 </script>
 
-{#if at}
-  <path class={['diamond', mark]} d="M{at.x} {at.y}{SHAPE}" />
-{:else}
-  <svg viewBox="-10 -10 20 20" aria-hidden="true"><path class={['diamond', mark]} d="M0 0{SHAPE}" /></svg>
-{/if}
+<svg viewBox="-10 -10 20 20" aria-hidden="true"><path class={mark} d="M0 -8l8 8l-8 8l-8 -8z" /></svg>
 
 <style>
   svg {

@@ -1,5 +1,3 @@
-import { shortened } from '#src/node/trace/shortened.ts';
-import type { Json } from '#src/node/vocabulary.ts';
 import { listOf } from '../../ui/list.ts';
 
 /** 'Otter', 'Otter and Lynx', 'Otter, Lynx and 3 more'. */
@@ -15,7 +13,3 @@ export function asSentence(phrase: string): string {
   const nonBreaking = phrase.replace(/(\d) (?=m?s\b)/g, '$1\u00a0');
   return `${nonBreaking.charAt(0).toUpperCase()}${nonBreaking.slice(1)}.`;
 }
-
-/** The payload of a broadcast or of a message that a student has typed, short enough to quote. */
-export const payloadText = (payload: Json): string =>
-  shortened(typeof payload === 'string' ? payload : JSON.stringify(payload));

@@ -98,8 +98,6 @@ export const DEFAULT_TASK = 'What shall we take on the trip? Add one thing.';
 export const MERGING_TEXT = 'The wall falls, and your nodes exchange their edits…';
 
 export const fieldKey = ({ number }: Pick<ClassRound, 'number'>, name: string): string => `round ${number}: ${name}`;
-/** The free board leaves these fields out. */
-export const isClassLabKey = (key: string): boolean => /^round \d+: /.test(key);
 
 export function sideOf({ sides }: Pick<ClassRound, 'sides'>, id: NodeId): Side | null {
   if (sides.blue.includes(id)) return 'blue';

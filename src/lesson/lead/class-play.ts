@@ -92,8 +92,7 @@ export function continueClassRound(state: LeadState, running: RunningClassLab): 
   const { room, board, attendance } = state;
   const { activity, round, steps, step } = running;
   // Wiping the board ends its round.
-  if (round.edition !== room.choices.boardEdition)
-    return replaceActivity(state, { kind: 'free play', id: nextActivityId(state), service: 'board' });
+  if (round.edition !== room.choices.boardEdition) return replaceActivity(state, null);
   const sides = round.wall ? withLatecomers(attendance.nodes, round.sides) : round.sides;
   if (sides !== round.sides) return moveOn(state, { ...activity, classRound: { ...round, sides } });
   if (board === null) return transition(state);

@@ -46,8 +46,6 @@ export function runCommand(state: LeadState, command: Command): Transition {
     case 'change live class':
       if (activity?.kind !== 'live') return failure(state, 'no-lab: The live class isn’t open.');
       return changeLiveClass(state, activity, command.change);
-    case 'open free play':
-      return replaceActivity(state, { kind: 'free play', id: nextActivityId(state), service: command.service });
     case 'enter item': {
       const steps = planOf(room)?.steps;
       if (steps === undefined) return transition(state);

@@ -23,6 +23,7 @@ export function newLiveClass(state: LeadState, id: number, lens: Lens): LiveClas
   const empty: Omit<LiveClass, 'election'> = {
     kind: 'live',
     id,
+    shares: 'list',
     lens,
     hasHealed: false,
     hopMs: DEFAULT_HOP_MS,
@@ -56,8 +57,9 @@ export function changeLiveClass(state: LeadState, live: LiveClass, change: LiveC
     case 'set': {
       const { success, output, issues } = v.safeParse(v.partial(liveSettingsSchema), change.settings);
       if (!success) return failure(state, `bad-rule: ${issues[0].message} Nothing was changed.`);
-      const { lens = live.lens, hopMs = live.hopMs } = output;
-      return writeLive({ ...live, lens, hopMs, hasHealed: live.hasHealed && lens === live.lens });
+      const { lens = live.lens, hopMs = live.hopMs, shares = live.shares } = output;
+      const hasHealed = live.hasHealed && lens === live.lens;
+      return writeLive({ ...live, lens, hopMs, shares, hasHealed }, output.shares && wipingBoard(state));
     }
     case 'wires': {
       const { fault, wires, isOn } = change;
@@ -74,8 +76,6 @@ export function changeLiveClass(state: LeadState, live: LiveClass, change: LiveC
       const heals = state.room.heals + 1;
       return writeLive(healed(live, heals), { heals });
     }
-    case 'new list':
-      return writeLive(live, wipingBoard(state));
     case 'new election':
       return writeLive({ ...live, election: newElection(state, live, live.election) });
   }

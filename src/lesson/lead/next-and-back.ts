@@ -1,4 +1,4 @@
-import { currentItemOf, type Item, planOf, titleOf, CLASS_LABS } from '../plan/plan.ts';
+import { type Item, planOf, titleOf, CLASS_LABS } from '../plan/plan.ts';
 import { type LabActivity, lastSlideOf } from '../../room/activity/activity.ts';
 import { isSameJson } from '../../room/audience.ts';
 import { labOf } from '../../room/lesson.ts';
@@ -35,7 +35,7 @@ import { runningClassLabOf } from './class-play.ts';
  *     a class lab   the same, but each step of its round takes a press, and so does healing its wall
  *     the live class   under each lens: split the class ─► heal it ─► the next lens
  *     an example    merge its edits
- *     a puzzle, or free play, has no steps
+ *     a puzzle      has no steps
  *
  * ‘Back’ only looks back. The projector shows the screen before, as far as the previous activity's first, while the
  * class stays where it is: a round runs on, and a vote stays open. ‘Next’ then returns, a screen at a time.
@@ -94,7 +94,6 @@ function nextInActivity(state: LeadState): Move | null {
       return nextInLiveClass(activity);
     case 'exercise':
       return activity.exercise.kind === 'example' ? move('merge', 'Merge', { do: 'merge example' }) : null;
-    case 'free play':
     case undefined:
       return null;
   }
@@ -154,7 +153,6 @@ function nextActivity(state: LeadState): Move | null {
   if (activity?.kind === 'lab' && activity.classRound?.isInSeries) {
     const lab = CLASS_LABS[CLASS_LABS.indexOf(activity.lab) + 1];
     if (lab !== undefined) return move('sequel', titleOf({ lab }, catalogue), { do: 'open sequel', lab });
-    if (currentItemOf(room) === null) return move('sequel', 'Write freely', { do: 'open free play', service: 'board' });
   }
   if (plan !== null && planIndex < plan.steps.length) {
     const label = itemLabel(plan.steps[planIndex + 1], catalogue);
@@ -188,8 +186,6 @@ function moreMoves(state: LeadState): Move[] {
     move(kind, label, command, guardOfLeaving(state));
   const offered = [NEW_CLASS];
   if (activity === null) return offered;
-  if (activity.kind === 'free play' && activity.service === 'board')
-    offered.push(leaving('class labs', 'The board’s labs', { do: 'open', item: { watch: 'board' } }));
   if (activity.kind === 'live') return [...offered, leaving('close', 'Close', { do: 'close' })];
   if (activity.kind !== 'lab') return [...offered, leaving('close', 'Take it away', { do: 'close' })];
 
@@ -197,8 +193,6 @@ function moreMoves(state: LeadState): Move[] {
   const lastSlide = lastSlideOf(room.result);
   if (phase === 'answers' && openLab) offered.push(leaving('ask again', 'Ask again', { do: 'ask again' }));
   if (phase === 'play' && task === null && openLab?.reports.groups().length) offered.push(END_EARLY);
-  if (activity.classRound)
-    offered.push(leaving('free board', 'Free board', { do: 'open free play', service: 'board' }));
   if (runningClassLabOf(state)) offered.push(leaving('play again', 'Start again', { do: 'play again' }));
   if (phase === 'result' && !solution) offered.push(leaving('play again', 'Play it again', { do: 'play again' }));
   if (phase === 'result' && lastSlide > 0 && (slide < lastSlide || back > 0))

@@ -49,9 +49,9 @@ export function replaceActivity(
   others: LessonChange = {},
 ): Transition {
   const { lesson, heals, previous } = state.room;
-  // The teacher may have split the class on purpose before putting a service on the phones, or taking it away.
-  const keepsFaults = planIndex === null && (activity === null || activity.kind === 'free play');
-  // The live class's list only has the operations of its own engines, so no other activity can use that board.
+  // Closing an activity by hand leaves the faults that the teacher has set in the room.
+  const keepsFaults = planIndex === null && activity === null;
+  // The live class's board only has the operations of its own engines, so no other activity can use that board.
   const wipe = liveOf(lesson) && wipingBoard(state);
   return write(
     { ...state, opening: null, task: null, playing: null, startOvers: null },
@@ -137,11 +137,9 @@ export function openLabItem(state: LeadState, item: LabToOpen, planIndex: number
   return askLabQuestion(state, lab, { settings: { ...defaultSettings(lab), ...settings }, classRound }, planIndex);
 }
 
-/** A class lab that follows another keeps its task and its sides, even after a look at the free board. */
+/** A class lab that follows another keeps its task and its sides. */
 function newClassRound({ room, attendance }: LeadState, { task, isInSeries }: LabToOpen): ClassRound {
-  const { activity } = room.lesson;
-  const last = activity?.kind === 'free play' ? room.previous?.activity : activity;
-  const before = last?.kind === 'lab' ? last.classRound : null;
+  const before = labOf(room.lesson)?.classRound;
   return {
     number: 0,
     edition: room.choices.boardEdition,

@@ -1,17 +1,16 @@
 import type { NodeId } from '../../node/vocabulary.ts';
-import type { LiveClass, Wire } from '../../room/live/live-class.ts';
-import type { Service } from '../../room/protocol-options.ts';
+import type { LiveSettings, Wire } from '../../room/live/live-class.ts';
 import type { Item, Plan } from '../plan/plan.ts';
 
 /** What pages send to the lead, and what they get back to draw. `next-and-back.ts` decides both. */
 
 /** What the teacher's tools do to the live class. */
 export type LiveChange =
-  | { readonly do: 'set'; readonly settings: Partial<Pick<LiveClass, 'lens' | 'hopMs'>> }
+  | { readonly do: 'set'; readonly settings: LiveSettings }
   | { readonly do: 'wires'; readonly fault: 'cuts' | 'slow'; readonly wires: readonly Wire[]; readonly isOn: boolean }
   | { readonly do: 'plug'; readonly id: NodeId; readonly isIn: boolean }
   /** `split` builds a wall down the middle, and `heal` also undoes what students have broken. */
-  | { readonly do: 'split' | 'heal' | 'new list' | 'new election' };
+  | { readonly do: 'split' | 'heal' | 'new election' };
 
 /** Something that the teacher picks from a list or types, so it isn't among the moves on offer. */
 export type Choice =
@@ -19,8 +18,6 @@ export type Choice =
   | { readonly do: 'open'; readonly item: Item }
   | { readonly do: 'open live class' }
   | { readonly do: 'change live class'; readonly change: LiveChange }
-  /** Opens the board for free play. */
-  | { readonly do: 'open free play'; readonly service: Service }
   /** Opens an item of the plan. An index beyond its last item ends it. */
   | { readonly do: 'enter item'; readonly index: number }
   /** Plays the lab again, with this student's code on every node. With null, it plays the lab's own protocol. */
@@ -72,8 +69,6 @@ export type MoveKind =
   | 'play again'
   | 'class step'
   | 'sequel'
-  | 'class labs'
-  | 'free board'
   | 'merge'
   | 'split'
   | 'heal'

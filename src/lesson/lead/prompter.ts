@@ -1,7 +1,6 @@
 import type { NodeId } from '../../node/vocabulary.ts';
 import type { AuthoredText } from '../../room/hidden.ts';
 import { currentItemOf, planOf, titleOf } from '../plan/plan.ts';
-import { SERVICE_TITLES } from '../../room/protocol-options.ts';
 import { controlsOf } from './next-and-back.ts';
 import type { Controls } from './press.ts';
 import type { LeadState } from './state.ts';
@@ -57,8 +56,6 @@ function titleOfActivity({ room, catalogue }: LeadState): string | null {
       return (activity.solution ? activity.question?.text : activity.question?.title) ?? null;
     case 'live':
       return 'The live class';
-    case 'free play':
-      return SERVICE_TITLES[activity.service];
     case 'exercise': {
       const { kind, name } = activity.exercise;
       return titleOf(kind === 'puzzle' ? { puzzle: name } : { example: name }, catalogue);

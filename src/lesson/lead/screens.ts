@@ -48,7 +48,6 @@ function earlierScreensOf(record: ActivityRecord): ActivityRecord[] {
       return kind === 'merged example' ? [as({ ...activity, exercise: { kind: 'example', name } })] : [];
     }
     case 'live':
-    case 'free play':
       return [];
   }
 }

@@ -1,6 +1,5 @@
 import type { Concept, BoardFocus, LiveValue } from '../lab-kit/lab.ts';
 import type { TeamEnding, LabWithResult, Measurement, Phase as ActivityPhase } from '../../room/activity/activity.ts';
-import type { Timeline } from '../../room/activity/timeline.ts';
 import type { Panel, StagePicture, Slide, Thing } from '../../room/slides/slide.ts';
 import type { Cast } from '../../room/slides/words.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
@@ -88,8 +87,6 @@ export interface TeacherActivityView {
   readonly classRound: Pick<ClassRound, 'task' | 'wall'> | null;
   /** What the projector shows while a class lab is played. */
   readonly liveSlide: Slide | null;
-  /** The links to which the lab applies faults, each as `[sender, receiver]`. */
-  readonly affectedLinks: readonly (readonly [NodeId, NodeId])[];
   /** The teacher changed the room's state during this round. */
   readonly isDisturbed: boolean;
   /** The students whose nodes run their own code. Empty if everybody runs the code of `sharedBy`. */
@@ -101,8 +98,8 @@ export interface TeacherActivityView {
   /** False if a round has lost nodes that it needs. It can only be played again. */
   readonly canEnd: boolean;
   readonly result: string | null;
-  /** The round's space-time diagram, or a sentence that says why there is none. Null until the round is over. */
-  readonly story: Timeline | string | null;
+  /** A sentence that explains a result without slides. */
+  readonly story: string | null;
   readonly slides: LabWithResult['slides'];
   /** The names and faces for the pictures. */
   readonly cast: Cast;

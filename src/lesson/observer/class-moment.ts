@@ -5,7 +5,6 @@ import { classWallOf, teacherRulesOf } from '../../room/faults.ts';
 import { labOf } from '../../room/lesson.ts';
 import type { RoomState } from '../../room/room-state.ts';
 import type { NodeCondition } from '../../node/network/node-condition.ts';
-import { isFullMesh } from '../../room/protocol-options.ts';
 import { type RaftRole, ROLES } from '../../protocols/raft/roles.ts';
 import type { ActiveFaults, AppliedFaults } from '../../node/trace/event.ts';
 import type { RunState } from '../../node/trace/milestones.ts';
@@ -19,7 +18,7 @@ import { memoized } from './memoized.ts';
 import { isRunning, type ObservedLink, type ObservedNode } from './observed.ts';
 
 /**
- * The whole class at one moment, as a view of the mesh draws it. `liveMoment` makes it from what the nodes report now,
+ * The whole class at one moment, as the stage draws it. `liveMoment` makes it from what the nodes report now,
  * and `replayMoment` from a recorded trace.
  */
 export interface ClassMoment {
@@ -29,8 +28,6 @@ export interface ClassMoment {
   readonly nodes: readonly MomentNode[];
   /** One for every pair of nodes. */
   readonly links: readonly MomentLink[];
-  /** True if nodes keep only a few neighbours. Then a pair without a link isn't a fault. */
-  readonly isPartialMesh: boolean;
   /** The teacher's latest change to the room's state. Null before the first. */
   readonly latestChange: { readonly title: string; readonly version: number } | null;
 }
@@ -49,8 +46,6 @@ export interface NodeElectionState {
   readonly role: RaftRole;
   readonly leader: string | null;
   readonly term: number;
-  /** The share of its election timeout that is left, from 1 to 0. Null if it isn't waiting, or that's unknown. */
-  readonly timeoutShareLeft: number | null;
 }
 
 export interface MomentLink extends ObservedLink {
@@ -85,7 +80,6 @@ export function liveMoment(
       aToB: rules.rule(link.a, link.b) ?? {},
       bToA: rules.rule(link.b, link.a) ?? {},
     })),
-    isPartialMesh: !isFullMesh(nodes.length, roomState.choices),
     latestChange:
       title === '' ? null : { title: namedTitle(title, (id) => nodes.find((node) => node.id === id)?.name), version },
   };
@@ -152,24 +146,8 @@ export function replayMoment(
     at,
     nodes: nodes.sort(byName),
     links,
-    isPartialMesh: links.some((link) => areUnlinkedOnPurpose(link, linkedIds, traceIndex, at)),
     latestChange: latestChangeAt(traceIndex, names, at),
   };
-}
-
-/**
- * Whether two nodes have no link because the partial mesh doesn't need one. No event records that, so both must be in
- * the mesh, and either never had a link or closed it on purpose.
- */
-function areUnlinkedOnPurpose(
-  { a, b, fromA, fromB }: MomentLink,
-  linkedIds: ReadonlySet<NodeId>,
-  traceIndex: TraceIndex,
-  at: Milliseconds,
-): boolean {
-  if (fromA !== 'closed' || fromB !== 'closed' || !linkedIds.has(a) || !linkedIds.has(b)) return false;
-  const reasons = [traceIndex.linkCloseReason(a, b, at), traceIndex.linkCloseReason(b, a, at)];
-  return reasons.includes('unwanted') || reasons.every((reason) => reason === null);
 }
 
 function replayedLink(
@@ -236,19 +214,9 @@ function latestChangeAt(
 }
 
 function electionStateAt(traceIndex: TraceIndex, id: NodeId, at: Milliseconds): NodeElectionState | null {
-  const [annotation] = traceIndex.elections.roles.at(id, at);
+  const annotation = traceIndex.elections.roles.at(id, at);
   const parsed = v.safeParse(electionStateSchema, annotation);
-  if (!parsed.success) return null;
-  const isWaiting = parsed.output.role !== 'leader' && traceIndex.stateAt(id, at) !== 'paused';
-  return { ...parsed.output, timeoutShareLeft: isWaiting ? timeoutShareLeftAt(traceIndex, id, at) : null };
-}
-
-function timeoutShareLeftAt(traceIndex: TraceIndex, id: NodeId, at: Milliseconds): number | null {
-  const [wait] = traceIndex.elections.waits.datedAt(id, at);
-  if (wait === undefined) return null;
-  const [leftMs, wholeTimeoutMs] = [Number(wait.value['leftMs']), Number(wait.value['ofMs'])];
-  const shareLeft = (leftMs - (at - wait.at)) / wholeTimeoutMs;
-  return shareLeft > 0 ? Math.min(1, shareLeft) : null;
+  return parsed.success ? parsed.output : null;
 }
 
 /** Events come from other tabs, which may report anything. */

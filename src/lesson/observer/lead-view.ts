@@ -9,7 +9,7 @@ import {
   hasGroups,
   type ScriptStep,
 } from '../lab-kit/lab.ts';
-import { finishedGroups, scriptOf, linksOf } from '../lab-kit/director.ts';
+import { finishedGroups, scriptOf } from '../lab-kit/director.ts';
 import { brokenProperties } from '../lab-kit/property.ts';
 import { measured } from '../lab-kit/measure.ts';
 import type { RoundState } from '../lab-kit/round.ts';
@@ -201,7 +201,6 @@ export function leadView({
       isPlaying && pictures?.ofClass && hasGroups(groups) ? pictures.ofClass(groups, activity.settings) : null,
     classRound: classRound && { task: classRound.task, wall: classRound.wall },
     liveSlide: drawLiveSlide(),
-    affectedLinks: linksOf(lab, groups, activity.settings).map(({ from, to }) => [from, to] as const),
     isDisturbed: activity.isDisturbed,
     sharedBy: activity.code && namesOf([activity.code.by])[0]!,
     authors: activity.code ? [] : codeAuthors.map(({ id }) => ({ id, name: nameOf(id) })),

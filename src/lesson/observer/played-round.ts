@@ -1,3 +1,4 @@
+import type { LiveClass } from '../../room/live/live-class.ts';
 import type { LabWithResult } from '../../room/activity/activity.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { TeacherActivityView } from './activity-view.ts';
@@ -44,9 +45,11 @@ export interface PlayedRound extends RoundResult {
   readonly settingTexts: readonly (readonly [label: string, value: string])[];
 }
 
-/** The teacher's page adds this to its recording whenever the open lab or question changes. */
+/** The teacher's page adds this to its recording whenever the open lab, the question or the live class changes. */
 export interface ActivityAnnotation {
   /** Null while no lab is open. */
   readonly activity: LabWithResult | null;
   readonly simulatedIds: readonly NodeId[];
+  /** Set in the live class, with the edition of its board. Its links are left out, because they follow from the rest. */
+  readonly live?: { readonly activity: LiveClass; readonly edition: number } | undefined;
 }

@@ -17,7 +17,6 @@ import type { NodeId } from '../../node/vocabulary.ts';
 import { type Slide, slidesSchema } from '../../room/slides/slide.ts';
 import type { Cast } from '../../room/slides/words.ts';
 import { NOTHING_IMAGINED, slidesOf } from '../lab-kit/telling.ts';
-import { storyBesideSlides } from './story-beside-slides.ts';
 import { resultOf } from './lead-view.ts';
 
 /**
@@ -85,8 +84,7 @@ export async function endRound(ended: EndedRound): Promise<RoundEnd> {
     const run = await runOrNothing(round, team[0]);
     runs.set(team, run);
     const slides = slidesOrNothing(round, team, run, NOTHING_IMAGINED);
-    const story = run ?? storyOrNothing(round, team, slides ?? []);
-    teamEndings.push({ team: teamIndexOf(team[0]), outcome, result, broken, story, slides });
+    teamEndings.push({ team: teamIndexOf(team[0]), outcome, result, broken, story: null, slides });
   }
   // Groups of fixed sizes (`lab.groups`), such as pairs, share one ending, so unfinished ones get none of their own.
   const groupsWithoutResult = lab.groups ? [] : groups.filter((group) => !groupsWithResult.includes(group));
@@ -127,19 +125,6 @@ async function runOrNothing(round: EndedRound, group: PlayerGroup<AnyLabTypes>):
 }
 
 /** A hostile tab can report what no lab expects. Then the round still gets its result. */
-function storyOrNothing(
-  round: EndedRound & TracedRound,
-  groups: PlayerGroups<AnyLabTypes>,
-  slides: readonly Slide[],
-): Timeline | null {
-  try {
-    return v.parse(v.nullable(timelineSchema), storyBesideSlides(round, groups, slides, round.learner));
-  } catch (error) {
-    round.onError(error);
-    return null;
-  }
-}
-
 function slidesOrNothing(
   round: EndedRound & TracedRound,
   groups: PlayerGroups<AnyLabTypes>,

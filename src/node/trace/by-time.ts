@@ -145,13 +145,9 @@ export class ValueOverTime<T> {
     if (changes.length > MAX_CHANGES) changes.shift();
   }
 
+  /** The value of the last change at or before `time`. */
   at(time: Milliseconds): T | undefined {
-    return this.changeAt(time)?.value;
-  }
-
-  /** The last change at or before `time`. */
-  changeAt(time: Milliseconds): TimedValue<T> | undefined {
     const { changes } = this;
-    return changes[firstIndexWhere(changes.length, (i) => changes[i]!.at > time) - 1];
+    return changes[firstIndexWhere(changes.length, (i) => changes[i]!.at > time) - 1]?.value;
   }
 }

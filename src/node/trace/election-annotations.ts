@@ -6,16 +6,13 @@ import { MAX_TRACKED_NODES } from './metrics.ts';
 
 /**
  * Rebuilds each node's Raft state over time, for the teacher's views. Its source is the annotations (events that a
- * protocol adds to the trace) of the protocol `election`, which is Raft, and of the key-value store on top of it.
+ * protocol adds to the trace) of the protocol `election`, which is Raft.
  */
 
 const PROTOCOL = 'election';
 
 /** How many changes of each node's log are kept. */
 export const MAX_LOG_ANNOTATIONS = 4_000;
-
-/** Shorter election timeouts aren't recorded, because nobody could follow their countdown on a page. */
-export const MIN_VISIBLE_TIMEOUT_MS: Milliseconds = 2_000;
 
 /** Consecutive log entries of the same term, from index `from` up to and including `to`. */
 export interface TermRange {
@@ -38,34 +35,18 @@ export interface LogShape {
 export class ElectionAnnotations {
   /** Each node's role. The annotations have the fields `configuration`, `algorithm`, `role`, `term` and `leader`. */
   readonly roles = new StateAnnotations(PROTOCOL, 'role');
-  /** The vote that each node has cast last. */
-  readonly votes = new StateAnnotations(PROTOCOL, 'vote');
-  /** How many votes a candidate has been granted so far. */
-  readonly counts = new StateAnnotations(PROTOCOL, 'count');
-  /** The voters of the node's configuration. */
-  readonly members = new StateAnnotations(PROTOCOL, 'members');
   /** How much of its log each node knows to be committed. */
   readonly committed = new StateAnnotations(PROTOCOL, 'committed');
-  /** What the key-value store holds at each node, by key. */
-  readonly holdings = new StateAnnotations('kv', 'holds', 'key');
-  /** The election timeout that began last: `ofMs` is its length, and `leftMs` what was left of it. */
-  readonly waits = new StateAnnotations(PROTOCOL, 'waits');
-  private readonly raftStates = [this.roles, this.votes, this.counts, this.members, this.committed, this.waits];
   private readonly logs = new Map<NodeId, ByTime<LogAnnotation>>();
   /** Each node's latest log is cached, because live pages need it for every frame that they draw. */
   private readonly latestLogs = new Map<NodeId, LogShape | null>();
 
   add(event: TraceEvent): void {
-    this.holdings.add(event);
     if (event.type !== 'annotation' || event.protocol !== PROTOCOL) return;
-    for (const annotations of this.raftStates) annotations.add(event);
+    this.roles.add(event);
+    this.committed.add(event);
     if (event.kind === 'log' || event.kind === 'snapshot')
       this.addLogAnnotation(event.node, { at: event.at, kind: event.kind, detail: event.detail });
-  }
-
-  /** The node's last annotation by `time`, from one of the collections above, such as `roles`. */
-  last(annotations: StateAnnotations, node: NodeId, time: Milliseconds): AnnotationDetail | undefined {
-    return annotations.at(node, time)[0];
   }
 
   /** Null if the node hadn't reported a log by then. */

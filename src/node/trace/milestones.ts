@@ -26,8 +26,6 @@ interface LinkEnd {
   readonly up: boolean;
   /** The reporting node's incarnation, which counts its starts. */
   readonly incarnation: Incarnation;
-  /** Why the link closed. Empty while it's open. */
-  readonly reason: string;
   /** Whether the link goes through a TURN relay. */
   readonly relayed: boolean;
 }
@@ -53,7 +51,7 @@ export class Milestones {
     this.addStatus(event, statuses);
     // The events 'up' and 'down' are about a link, not about the node.
     if (event.type === 'up') this.addLinkEnd(event, event.peer, { up: true });
-    if (event.type === 'down') this.addLinkEnd(event, event.peer, { reason: event.reason });
+    if (event.type === 'down') this.addLinkEnd(event, event.peer, {});
     // The membership protocol records whether an open link goes through a relay.
     if (event.type === 'annotation' && event.protocol === 'membership' && event.kind === 'relayed')
       this.addLinkEnd(event, event.detail['peer'] as NodeId, {
@@ -97,11 +95,6 @@ export class Milestones {
     return this.linkEnds.get(`${node}>${peer}`)?.at(time)?.relayed === true;
   }
 
-  /** Why a link closed. Empty if it's open, null if this end never reported the link. */
-  closeReason(node: NodeId, peer: NodeId, time: Milliseconds): string | null {
-    return this.linkEnds.get(`${node}>${peer}`)?.at(time)?.reason ?? null;
-  }
-
   nodes(): IterableIterator<NodeId> {
     return this.statuses.keys();
   }
@@ -127,7 +120,7 @@ export class Milestones {
 
   private addLinkEnd({ node, at, incarnation, sequence }: TraceEvent, peer: NodeId, end: Partial<LinkEnd>): void {
     const key = `${node}>${peer}`;
-    const value = { up: false, reason: '', relayed: false, incarnation, ...end };
+    const value = { up: false, relayed: false, incarnation, ...end };
     getOrCreate(this.linkEnds, key, MAX_LINK_ENDS)?.set(at, tickOf({ incarnation, sequence }), value);
   }
 }

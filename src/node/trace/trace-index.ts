@@ -184,11 +184,6 @@ export class TraceIndex {
     return this.milestones.isRelayed(node, peer, time);
   }
 
-  /** Why a link closed. Empty if it hasn't closed, null if this end never had it. */
-  linkCloseReason(node: NodeId, peer: NodeId, time: Milliseconds): string | null {
-    return this.milestones.closeReason(node, peer, time);
-  }
-
   /** The messages that were in flight at any time from `from` to `to`, and are known to have arrived or been lost. */
   flightsDuring(from: Milliseconds, to: Milliseconds): Flight[] {
     return this.flights.during(from, to).filter((flight) => this.isFateKnown(flight));

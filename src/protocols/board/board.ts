@@ -294,11 +294,6 @@ export class Board implements Protocol<BoardMessage> {
     return this.log.records;
   }
 
-  /** Each node's first edit of each field: a short list from which pages learn which fields there are. */
-  get firstRecords(): readonly LoggedEdit[] {
-    return this.log.firstRecords;
-  }
-
   /**
    * For each engine, its ledger: whether each edit is visible, lost, doubled and so on. `clockOffsetOf` says how wrong
    * an author's clock was, for the ledger's entries.

@@ -38,14 +38,10 @@ export interface LoggedEdit extends EditRecord {
 export class EditLog {
   /** In order of arrival. */
   readonly records: LoggedEdit[] = [];
-  /** Each node's first edit of each field, in order of arrival. Pages learn from this short list which fields exist. */
-  readonly firstRecords: LoggedEdit[] = [];
   /** How many letters were ever typed. */
   typedLetterCount = 0;
   /** By node: the latest name that its edits have carried. */
   readonly names = new Map<NodeId, string>();
-  /** The pairs of a node and a field id that have an entry in `firstRecords`. */
-  private readonly editedFields = new Set<`${NodeId} ${string}`>();
   /** How many edits of each author the log holds. */
   private readonly counts = new Map<ReplicaKey, number>();
   /** Each author's edits, from its first on. */
@@ -105,9 +101,6 @@ export class EditLog {
     // An edit only carries its hybrid time if that differs from the wall clock's.
     const record = { edit, effects: wireEdit.effects, hybridTime: wireEdit.hybrid ?? hybridTimeOf(edit.wallClockMs) };
     this.records.push(record);
-    const nodeAndField = `${wireEdit.node} ${fieldIdOf(edit.action)}` as const;
-    if (!this.editedFields.has(nodeAndField)) this.firstRecords.push(record);
-    this.editedFields.add(nodeAndField);
     if (wireEdit.name !== undefined) this.names.set(wireEdit.node, wireEdit.name);
     if (wireEdit.action.do === 'type') this.typedLetterCount += wireEdit.action.text.length;
     return true;

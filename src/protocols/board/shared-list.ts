@@ -74,7 +74,8 @@ export const thingNameOf = (action: BoardAction): ThingName | null =>
 export interface Thing {
   /** That of the edit that has added it. */
   readonly id: EditId;
-  readonly name: ThingName;
+  /** If the class shares a text, the lenses follow each `edit` of it as they do a thing of the list. */
+  readonly name: ThingName | 'edit';
   readonly by: NodeId;
 }
 

@@ -105,9 +105,9 @@ export class WatchedBoard {
     return reports?.timeOf(this.edition, editIdOf(edit)) ?? (Number.isFinite(estimate) ? estimate : 0);
   }
 
-  /** What this node says that it has now. */
-  claimOf(node: NodeId): VersionVector {
-    return versionVectorOf(this.reportOf(node, Infinity));
+  /** What this node had said by then that it has. */
+  claimOf(node: NodeId, time: Milliseconds = Infinity): VersionVector {
+    return versionVectorOf(this.reportOf(node, time));
   }
 
   /** The edits in the log that this group had by then, with all that they depend on. */

@@ -14,7 +14,7 @@ interface EngineWords {
 
 /** Tells a student or teacher that an engine has thrown. Each engine is a row in the table that compares them. */
 export function failureSentence(engine: EngineName, reason: string): string {
-  return `${ENGINE_WORDS[engine].subject} stopped with an error, so that row is missing. The other ways of merging go on. The error was: ${reason}`;
+  return `${ENGINE_WORDS[engine].subject} stopped with an error, so its result is missing. The other ways of merging go on. The error was: ${reason}`;
 }
 
 export const ENGINE_WORDS: { readonly [Name in EngineName]: EngineWords } = {

@@ -1,7 +1,6 @@
 import { configurationNameOf } from '../../room/founding.ts';
 import type { Cancel, Detail, Host } from '../../node/runtime/host.ts';
-import { MIN_VISIBLE_TIMEOUT_MS } from '../../node/trace/election-annotations.ts';
-import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { Incarnation, NodeId } from '../../node/vocabulary.ts';
 import type { RaftWireMessage, ConfigurationId } from './messages.ts';
 import type { RaftRole } from './roles.ts';
 
@@ -12,13 +11,6 @@ export interface ElectionState {
   readonly role: RaftRole;
   readonly leader: NodeId | null;
   readonly term: number;
-}
-
-/** What a student's page shows of the election. */
-export interface ElectionView extends Omit<ElectionState, 'algorithm'> {
-  readonly votedFor: NodeId | null;
-  /** How much of the election timeout is left, in milliseconds and as a fraction from 1 to 0. Null while none runs. */
-  readonly timer: { readonly leftMs: Milliseconds; readonly share: number } | null;
 }
 
 interface AnnotationContext {
@@ -37,8 +29,6 @@ export class RaftAnnotations {
   private readonly context: () => AnnotationContext;
   private readonly listeners = new Set<() => void>();
   private lastStateJson = '';
-  /** `totalMs` is 0 while no timeout runs. */
-  private electionTimeout = { totalMs: 0, endsAt: 0 };
 
   constructor(host: Host<RaftWireMessage>, context: () => AnnotationContext) {
     this.host = host;
@@ -50,23 +40,6 @@ export class RaftAnnotations {
     const { configuration, diskIncarnation } = this.context();
     const member = { configuration: configurationNameOf(configuration!), diskIncarnation };
     this.host.disk.whenDurable(() => this.host.record(kind, { ...member, ...detail }));
-  }
-
-  /**
-   * Remembers the election timeout that has just begun, or 0 for none. Short ones aren't recorded in the trace, because
-   * nobody could watch them run down.
-   */
-  setElectionTimeout(totalMs: Milliseconds): void {
-    // In a `waits` event, `ofMs` is the timeout's whole length.
-    if (Math.max(totalMs, this.electionTimeout.totalMs) >= MIN_VISIBLE_TIMEOUT_MS)
-      this.add('waits', { leftMs: totalMs, ofMs: totalMs });
-    this.electionTimeout = { totalMs, endsAt: this.host.monotonic() + totalMs };
-  }
-
-  get timer(): ElectionView['timer'] {
-    const { totalMs, endsAt } = this.electionTimeout;
-    const leftMs = Math.max(0, endsAt - this.host.monotonic());
-    return totalMs === 0 ? null : { leftMs, share: leftMs / totalMs };
   }
 
   /** Records the node's state and calls the listeners, if the state or the configuration has changed. */

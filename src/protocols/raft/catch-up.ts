@@ -105,7 +105,7 @@ export class CatchUp {
     if (current === null) return true;
     const isLater = isNewer(next, current);
     if (isLater) {
-      // A node without a leader needs no proof if somebody has pressed the ‘Re-elect’ button for that configuration's
+      // A node without a leader needs no proof if somebody has asked for a takeover by that configuration's
       // first leader, if nobody has led since the teacher removed a node, or if it has waited very long.
       const isRequestedLeader = next.by.id === takeover.lastReElect?.by.id && context.leader === null;
       if (isRequestedLeader || takeover.isLeaderlessAfterRemoval || context.leaderlessMs >= FOLLOW_ANYBODY_AFTER_MS)

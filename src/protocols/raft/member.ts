@@ -153,7 +153,6 @@ export class RaftMember {
   /** The tree's reply to each open proposal of this node, by `client/number`. Null until the entry is applied. */
   private readonly replies = new Map<string, StoreReply | null>();
   private proposalCount = 0;
-  private voteCount = 0;
   private isStopped = false;
 
   /** @param isFirstLeader whether this node stands for election at once, without waiting for a timeout */
@@ -289,7 +288,6 @@ export class RaftMember {
         this.role = leads ? 'leader' : 'follower';
         this.leader = leads ? host.self : null;
         if (leads) this.lastTermWithLeader = this.term;
-        if (leads) annotations.setElectionTimeout(0);
         this.options.onLeadershipChange(leads);
       },
     };
@@ -314,7 +312,6 @@ export class RaftMember {
   private setTimer(waitMs: Milliseconds, extraMs: Milliseconds, callback: () => void): Cancel {
     const { host, annotations } = this.options;
     const wasLeaderAtStart = this.role === 'leader';
-    if (!wasLeaderAtStart) annotations.setElectionTimeout(waitMs + extraMs);
     const fire = () => {
       if (this.isStopped) return;
       callback();
@@ -334,7 +331,6 @@ export class RaftMember {
     const onReply = ({ term, yes }: Messages['vote' | 'append'][1]) => {
       if (this.isStopped || !this.isCredibleTerm(term)) return;
       if (term <= this.term) this.repliedAt.set(to, this.now);
-      if (type === 'vote' && yes && term === this.term && to !== this.self) this.countVote();
       onAnswer({ term, yes });
     };
     // A message with too many entries would fail its schema, and the others would stop listening to this node.
@@ -346,22 +342,7 @@ export class RaftMember {
   private becameCandidate(term: number): void {
     // A student's Raft may go on asking for votes when the election is decided.
     if (term < this.term || (term === this.term && this.leader !== null)) return;
-    if (this.role === 'candidate' && term === this.term && this.voteCount > 0) return;
-    [this.role, this.leader, this.voteCount] = ['candidate', null, 0];
-    this.countVote();
-  }
-
-  private countVote(): void {
-    this.voteCount += 1;
-    const { term, voteCount } = this;
-    // The tally for the teacher's page. This Raft has no pre-vote (`pre`), and refusals aren't counted.
-    this.options.annotations.add('count', {
-      term,
-      pre: false,
-      granted: voteCount,
-      refused: 0,
-      voters: this.members.length,
-    });
+    [this.role, this.leader] = ['candidate', null];
   }
 
   private applyEntry(index: number): void {
@@ -425,7 +406,7 @@ export class RaftMember {
       disk.put('vote', { term, votedFor });
       if (votedFor !== null) this.options.annotations.add('vote', { term, for: votedFor });
     }
-    if (term !== persisted.term) [this.role, this.leader, this.voteCount] = ['follower', null, 0];
+    if (term !== persisted.term) [this.role, this.leader] = ['follower', null];
     this.term = term;
     this.persisted = { term, votedFor, log: [...log] };
     if (start < log.length || log.length < persisted.log.length) this.recordLog(log, start);

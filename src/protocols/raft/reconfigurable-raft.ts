@@ -26,7 +26,7 @@ import {
   nodeIdIn,
   type RequestOf,
 } from './messages.ts';
-import { type ElectionView, type ElectionState, RaftAnnotations } from './annotations.ts';
+import { type ElectionState, RaftAnnotations } from './annotations.ts';
 import { REPLY_TIMEOUT_MS, Rpc } from './rpc.ts';
 import builtInRaft from './election-and-replication.ts';
 import { Reconfiguration } from './reconfiguration.ts';
@@ -102,7 +102,7 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
   graceMs: Milliseconds = 0;
 
   private readonly bootstrap = new Bootstrap(this);
-  /** Makes this node the leader when somebody presses the ‘Re-elect’ button. */
+  /** Makes this node the leader when somebody asks it to take over. */
   private readonly takeover = new Takeover(this, this.bootstrap);
   private readonly catchUp = new CatchUp(this, this.takeover);
   private readonly reconfiguration = new Reconfiguration(this);
@@ -159,7 +159,7 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
     if (this.diskIncarnation > 0) this.takeover.advance();
   }
 
-  /** Somebody has pressed ‘Re-elect’. This node asks to lead the next configuration, or founds one if nobody leads. */
+  /** Somebody wants this node to take over. It asks to lead the next configuration, or founds one if nobody leads. */
   elect(): void {
     this.takeover.requestLeadership();
   }
@@ -232,14 +232,6 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
     const hasLostMajority = role === 'leader' && !member.isLeaderWithQuorum;
     if (hasLostMajority) return { algorithm: 'raft', role: 'follower', leader: null, term };
     return { algorithm: 'raft', role, leader, term };
-  }
-
-  view(): ElectionView | null {
-    const { configuration, member, annotations } = this;
-    const state = this.state();
-    // A learner has no election timeout that would make it forget a silent leader.
-    const leader = member === null ? this.leader : state.leader;
-    return configuration && { ...state, leader, votedFor: member?.votedFor ?? null, timer: annotations.timer };
   }
 
   // The three ways into a configuration
@@ -327,7 +319,6 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
       annotations.add('members', { voters: members.map(nodeIdIn).join(' '), learners: 0, entriesBefore });
       this.member = new RaftMember(configuration, this.memberOptions(isFirstLeader), isFirstLeader);
     }
-    annotations.setElectionTimeout(0);
     annotations.roleMayHaveChanged();
     this.member?.start();
   }

@@ -23,11 +23,11 @@ interface Repair {
 }
 
 /**
- * Makes this node the leader when somebody presses the ‘Re-elect’ button for it. If there is a leader, that one
+ * Makes this node the leader when somebody asks it to take over, as in the console. If there is a leader, that one
  * transfers its leadership. Otherwise this node founds a configuration: it starts a new set of Raft members from its
  * own copy of the store, without a majority.
  *
- *     idle ── ‘Re-elect’ ──┬─ there's a leader ─► asking the leader ── it names this node, or is gone ──► idle
+ *     idle ─── a request ──┬─ there's a leader ─► asking the leader ── it names this node, or is gone ──► idle
  *                          └─ there's none ─────► about to found ── still none, so this node founds one ──► idle
  *
  * Invariant: a configuration is only replaced that way after a person's action, because the other members may only be
@@ -35,11 +35,11 @@ interface Repair {
  */
 export class Takeover {
   state: 'idle' | 'asking the leader' | 'about to found' = 'idle';
-  /** The latest ‘Re-elect’ in the room: `by` is the node that is to lead, and `epoch` counts the presses. */
+  /** The latest request in the room: `by` is the node that is to lead, and `epoch` counts the requests. */
   lastReElect: ProtocolOptions['election'] = null;
   private readonly context: RaftContext;
   private readonly bootstrap: Bootstrap;
-  /** The `epoch` of the last ‘Re-elect’ that this node has acted on. */
+  /** The `epoch` of the last request that this node has acted on. */
   private handledEpoch = 0;
   private repair: Repair | null = null;
 
@@ -53,7 +53,7 @@ export class Takeover {
     this.advance();
   }
 
-  /** Takes the next step of the state machine. It's called periodically, and after each new ‘Re-elect’. */
+  /** Takes the next step of the state machine. It's called periodically, and after each new request. */
   advance(): void {
     const { context, lastReElect } = this;
     const { host, leader } = context;

@@ -20,7 +20,6 @@ import {
   type StoreReply,
   type StoreOperation,
 } from './commands.ts';
-import { HoldingsReporter } from './holdings.ts';
 import { Tree, WRITE_WINDOW, type EntryView } from './tree.ts';
 
 /**
@@ -91,7 +90,6 @@ export class Kv implements Protocol<never> {
     this.stateMachine = machine;
     this.raft = raft;
     // The reporter records this copy's keys and values in the trace, for the teacher's page.
-    new HoldingsReporter(machine, host);
   }
 
   start(): void {}

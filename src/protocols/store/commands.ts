@@ -44,7 +44,6 @@ export const entryNumberIn = (path: string): number => Number(path.slice(-10));
 /** A key is stored as an entry under `/kv`. A key may contain slashes, but the name of an entry can't. */
 export const keyPath = (key: string): string =>
   `/kv/${typeof key === 'string' ? key.replaceAll('%', '%25').replaceAll('/', '%2F') : ''}`;
-export const keyOfEntry = (name: string): string => name.replaceAll('%2F', '/').replaceAll('%25', '%');
 
 export const pathSchema = v.custom<string>(isPath, 'not a path');
 const path = pathSchema;

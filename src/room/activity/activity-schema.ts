@@ -6,11 +6,10 @@ import { MAX_RULES } from '../../node/network/link-rule.ts';
 import { linkRuleSchema } from '../../node/network/link-rule-schema.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import { liveClassSchema } from '../live/live-class-schema.ts';
-import { SERVICES, MAX_EDITION } from '../protocol-options.ts';
+import { MAX_EDITION } from '../protocol-options.ts';
 import { type Activity, type LabResult, type LabWithResult, PHASES } from './activity.ts';
 import { faceSchema } from '../../node/faces.ts';
 import { slidesSchema, wordsSchema } from '../slides/slide.ts';
-import { timelineSchema } from './timeline.ts';
 import { MAX_CLOCK_OFFSET_MS } from '../../node/network/node-condition.ts';
 import { MAX_SIDE_SIZE, MAX_TASK_LENGTH } from './class-round.ts';
 
@@ -42,8 +41,8 @@ const boundedRecord = <Value>(max: number, schema: v.GenericSchema<Record<string
   );
 const json = v.custom<Json>(isJson);
 
-/** The timeline that explains a round's result, or a sentence that says why there is none. */
-const activityStorySchema = v.nullable(v.union([text, timelineSchema]));
+/** Older recordings have a timeline here, which no page draws any more. */
+const activityStorySchema = v.fallback(v.nullable(text), null);
 
 const brokenPropertyNames = v.pipe(v.array(text), v.maxLength(MAX_ENTRIES));
 
@@ -108,7 +107,6 @@ const labFields = {
 export const activitySchema: v.GenericSchema<unknown, Activity> = v.variant('kind', [
   v.strictObject(labFields),
   liveClassSchema,
-  v.strictObject({ kind: v.literal('free play'), id, service: v.picklist(SERVICES) }),
   v.strictObject({
     kind: v.literal('exercise'),
     id,

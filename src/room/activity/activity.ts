@@ -1,24 +1,15 @@
 import type { Json, NodeId } from '../../node/vocabulary.ts';
 import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { LiveClass } from '../live/live-class.ts';
-import type { Service } from '../protocol-options.ts';
 import type { Slide } from '../slides/slide.ts';
 import type { Cast, Words } from '../slides/words.ts';
-import type { Timeline } from './timeline.ts';
 import type { ClassRound } from './class-round.ts';
 
 /**
  * An activity is what the class is doing, and a room has one at most. It's part of the room's state, so late or
  * reloaded pages get it at once. It holds its own position and its own faults, so both end with it.
  */
-export type Activity = LabActivity | LiveClass | FreePlay | ExerciseActivity;
-
-/** The class plays with one service, such as the board, for as long as the teacher likes. */
-export interface FreePlay {
-  readonly kind: 'free play';
-  readonly id: number;
-  readonly service: Service;
-}
+export type Activity = LabActivity | LiveClass | ExerciseActivity;
 
 export interface ExerciseActivity {
   readonly kind: 'exercise';
@@ -79,7 +70,7 @@ export interface TeamEnding {
   readonly outcome: string | null;
   readonly result: string | null;
   readonly broken: readonly string[];
-  readonly story: Timeline | string | null;
+  readonly story: string | null;
   /** Only what has happened in this team. The first ending has none, because the class's slides are about it. */
   readonly slides: readonly Slide[] | null;
 }
@@ -143,8 +134,8 @@ export interface LabResult {
   readonly broken: readonly string[];
   /** The round's measurements are stored, because a page that's opened later doesn't know what nodes have reported. */
   readonly measures: readonly Measurement[] | null;
-  /** The round's timeline. A result without slides may have a sentence that explains it instead. */
-  readonly story: Timeline | string | null;
+  /** A result without slides may have a sentence that explains it instead. */
+  readonly story: string | null;
   /** Null if the round has nothing to show. A student's tab holds them back until the projector has shown the last. */
   readonly slides: readonly Slide[] | null;
   /** All who began the round. No other field holds a name: see `../slides/shown-names.ts`. */

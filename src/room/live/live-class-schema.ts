@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { arrayUpTo, integerBetween } from '../../node/wire/bounds.ts';
 import { MAX_ROOM_CAPACITY } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
-import { LENSES, LINK_STATES, MAX_HOP_MS, MAX_VOTERS, SEAT_STATES } from './live-class.ts';
+import { LENSES, LINK_STATES, MAX_HOP_MS, MAX_VOTERS, SEAT_STATES, SHARED } from './live-class.ts';
 
 /** No two links cross, and such a graph has fewer than three links for each node. */
 const MAX_LINKS = 3 * MAX_ROOM_CAPACITY;
@@ -18,8 +18,9 @@ export const liveSettingsSchema = v.strictObject(
   {
     lens: v.picklist(LENSES, `lens must be one of ${LENSES.join(', ')}.`),
     hopMs: v.pipe(v.number(HOP_TEXT), v.minValue(0, HOP_TEXT), v.maxValue(MAX_HOP_MS, HOP_TEXT)),
+    shares: v.picklist(SHARED, `shares must be ${SHARED.join(' or ')}.`),
   },
-  'The live class has the settings lens and hopMs.',
+  'The live class has the settings lens, hopMs and shares.',
 );
 
 /** `live-class.ts` explains the fields. */

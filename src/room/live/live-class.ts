@@ -1,19 +1,20 @@
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
 /**
- * The live class, as the room's state has it. Its nodes sit in a grid, keep one list, and only talk to their neighbours.
+ * The live class, as the room's state has it. Its nodes sit in a grid, keep one list or one text, and only talk to their neighbours.
  * `seating.ts` says how the links follow from the seats and the faults, and the lead keeps them up to date.
  */
 export interface LiveClass {
   readonly kind: 'live';
   readonly id: number;
+  readonly shares: Shared;
   /** What the projector shows of the class. */
   readonly lens: Lens;
   /** The teacher has broken the network and healed it under this lens, so ‘Next’ goes on to another. */
   readonly hasHealed: boolean;
   /** How long every link holds a message back. */
   readonly hopMs: Milliseconds;
-  /** False in a class that is too large to download Automerge. The projector then replays the list in it. */
+  /** False in a class that is too large to download Automerge. The projector then replays the list in it, as it does every text. */
   readonly phonesRunAutomerge: boolean;
   /** A seat's index is its number, which says where it is (`placeOf`). */
   readonly seats: readonly Seat[];
@@ -29,6 +30,13 @@ export interface LiveClass {
   /** A student's tab only gets its own links, and no seats. */
   readonly links: readonly LiveLink[];
 }
+
+/** What the class keeps on the board: a list of things that students tap, or a text that they type. */
+export const SHARED = ['list', 'text'] as const;
+export type Shared = (typeof SHARED)[number];
+
+/** What the teacher sets directly. Setting `shares` begins an empty list or text. */
+export type LiveSettings = Partial<Pick<LiveClass, 'lens' | 'hopMs' | 'shares'>>;
 
 export const LENSES = ['gossip', 'clocks', 'merge', 'leader'] as const;
 export type Lens = (typeof LENSES)[number];

@@ -7,7 +7,7 @@ import { type Cast, isQuote } from './words.ts';
  */
 
 /** Within these, each `name` and all `names` are ids, until they're shown. */
-const FIELDS_WITH_NAMES = ['story', 'endings', 'names', 'recorded'];
+const FIELDS_WITH_NAMES = ['endings', 'names', 'recorded'];
 
 const FIELDS_WITH_QUOTES = ['slides', 'liveSlide', 'endings', 'teamSlides', 'classPanels'];
 

@@ -110,6 +110,9 @@ const stage = v.strictObject({
   hulls: v.optional(listOf(v.strictObject({ around: listOf(text), label: wordsSchema, tone }), 2)),
 });
 
+/** A `faint` message or event steps back, and a `bold` one stands out. */
+const weight = v.optional(v.picklist(['faint', 'bold']));
+
 /** Time runs to the right from 0, with a lane for each actor. What that `holds` stands at the lane's end. */
 const time = v.strictObject({
   kind: v.literal('time'),
@@ -119,10 +122,28 @@ const time = v.strictObject({
       actor,
       spans: listOf(v.strictObject({ thing, from: number, to: number })),
       /** What happened at one moment, such as a look at the clock. It's a dot on the lane, with the thing beside it. */
-      events: v.optional(listOf(v.strictObject({ thing, at: number }))),
+      events: v.optional(listOf(v.strictObject({ thing, at: number, weight }))),
+      outages: v.optional(listOf(v.strictObject({ state: v.picklist(['paused', 'down']), from: number, to: number }))),
     }),
   ),
-  arrows: listOf(v.strictObject({ ...arrowFields, at: number, arrivesAt: number })),
+  arrows: listOf(
+    v.strictObject({
+      ...arrowFields,
+      at: number,
+      /** For a message that hasn't arrived: when it would have. */
+      arrivesAt: number,
+      weight,
+      /** A page can select an arrow that has one. */
+      number: v.optional(number),
+      isSelected: flag,
+      /** It marks a message at which a fault would change the ending. */
+      diamond: v.optional(v.picklist(['filled', 'hollow'])),
+    }),
+  ),
+  /** Each partitions the lanes for a while, below the one with this index. */
+  walls: v.optional(listOf(v.strictObject({ below: number, from: number, to: number }))),
+  /** The labels of the time axis. Without them, it only shows the order of events. */
+  ticks: v.optional(listOf(v.strictObject({ at: number, label: text }))),
   /** A line through one moment of each lane, as of a snapshot. All that lies before it is shaded. */
   cut: v.optional(v.strictObject({ label: wordsSchema, at: listOf(number) })),
 });

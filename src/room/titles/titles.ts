@@ -1,6 +1,6 @@
 import { type LinkRule, effectiveRule } from '../../node/network/link-rule.ts';
 import type { NodeCondition } from '../../node/network/node-condition.ts';
-import { withOptions, SERVICE_TITLES, type ProtocolOptions, type SomeOptions } from '../protocol-options.ts';
+import { withOptions, type ProtocolOptions, type SomeOptions } from '../protocol-options.ts';
 import type { Activity } from '../activity/activity.ts';
 import { isSameJson } from '../audience.ts';
 import { MAX_TITLE_LENGTH } from '../room-schemas.ts';
@@ -145,8 +145,6 @@ function titleOfActivity(activity: Activity | null, before: Activity | null): st
       return activity.classRound?.wall ? 'keeps the sides apart' : PHASE_TITLES[activity.phase];
     case 'live':
       return 'begins the live class';
-    case 'free play':
-      return `puts ‘${SERVICE_TITLES[activity.service]}’ on the phones`;
     case 'exercise':
       return `shows the ${activity.exercise.kind}`;
   }
@@ -158,7 +156,6 @@ const OPTION_TITLES: {
   studentsMayUnplug: ({ studentsMayUnplug }) =>
     studentsMayUnplug ? 'lets students unplug each other' : 'stops students unplugging each other',
   boardEdition: () => 'begins a new board',
-  boardCrdt: () => 'begins a new board with another CRDT',
   hidden: () => 'changes which words are hidden',
   fullMeshUpTo: ({ fullMeshUpTo }) => `links all to all up to ${fullMeshUpTo} nodes`,
   activeView: ({ activeView }) => `gives each node ${activeView} neighbours`,
@@ -171,7 +168,7 @@ const OPTION_TITLES: {
   election: ({ election }) => (election === null ? 'elects nobody' : 'elects by Raft'),
   electionSlowness: ({ electionSlowness: times }) =>
     times === 1 ? 'lets elections go at full speed' : `slows elections down ${times} times`,
-  raft: ({ raft }) => (raft === null ? 'runs the store on the class’s own Raft' : 'runs the store on a student’s Raft'),
+  raft: ({ raft }) => (raft === null ? 'runs our own Raft' : 'runs a student’s Raft'),
 };
 
 const UNDO_PREFIX = 'takes back: ';

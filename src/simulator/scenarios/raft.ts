@@ -91,7 +91,7 @@ export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
 };
 
 /**
- * Makes a random node ask to become the leader, as the button ‘Re-elect’ does. `elections` is a node's Raft. A node
+ * Makes a random node ask to become the leader, as the console's `elect` does. `elections` is a node's Raft. A node
  * that knows of no leader is skipped, because it would bootstrap a new Raft cluster instead.
  */
 function requestElection({ cluster: { members }, random }: RaftScenarioRun): void {

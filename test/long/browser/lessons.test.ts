@@ -42,11 +42,10 @@ describe('every lab, from the question to the result', () => {
     await teacher.callConsole('open', ['pick-your-model', settings]);
     await teacher.callConsole('next', []);
     await teacher.callConsole('next', []);
-    const { measures, story } = await playToTheEnd(teacher, students);
+    const { measures, slides } = await playToTheEnd(teacher, students);
     const [harm] = GUARANTEE_TEXTS[settings.algorithm];
-    expect(story).toMatchObject({
-      moments: [{}, {}, { says: expect.stringContaining(harm) }],
-    });
+    // The summary is followed by the run's three decisive moments.
+    expect(slides![3]).toContain(harm);
     await page.getByRole('button', { name: LAB.details }).click();
     await words(page, LAB.allSettings).click();
     const cellOf = (assumed: Assumptions) => page.getByRole('button', { name: LAB.cell(Object.values(assumed)) });
@@ -60,7 +59,7 @@ describe('every lab, from the question to the result', () => {
     await page.getByRole('link', { name: LAB.shortestRun }).click();
     const replay = await opened;
     await replay.getByLabel(REPLAY.moment).press('End');
-    await replay.getByRole('group', { name: REPLAY.mesh }).waitFor();
+    await replay.getByRole('group', { name: REPLAY.faces }).waitFor();
     await replay.close();
     const notPlayed = { algorithm: 'Raft', delays: 'bounded', failures: 'stop' } as const;
     await cellOf(notPlayed).filter({ hasNotText: /\d/ }).click();

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { linkProblemOf } from '#client/platform/webrtc/link-problem.ts';
-import { LINK_WORDS } from '#client/views/marks/link-look.ts';
 import { PATH_WORDS } from '#client/views/words/peer-words.ts';
 import { fullMesh, studentIn, type Student } from '../../support/tabs/classroom.ts';
 import { Lan, whyNoLan, WITHOUT_RELAY } from '../../support/browsers/lan.ts';
@@ -111,9 +110,8 @@ describeIn('with the server’s relay', noLan, (network) => {
     for (const student of students) {
       await knowsPaths(student);
       expect((await student.call('peers')).map(({ path }) => path)).toEqual(['relay', 'relay']);
-      await words(student.page, LINK_WORDS.relayed).waitFor();
-      expect(await words(student.page, PATH_WORDS.relay.word).count()).toBe(2);
-      // A recording draws relayed links from these events.
+      await expect.poll(() => words(student.page, PATH_WORDS.relay.word).count()).toBe(2);
+      // A recording knows relayed links from these events.
       const recorded = (await student.call('trace')).filter(
         (event) => event.type === 'note' && event.kind === 'relayed',
       );

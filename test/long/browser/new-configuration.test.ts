@@ -7,8 +7,8 @@ import { rendererOf } from '../../support/browsers/renderer.ts';
 import { get, lastAnnotation, put } from '../../support/tabs/store-tabs.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { WATCH } from '../../support/tabs/controls.ts';
-import { part } from '../../support/tabs/parts.ts';
+import { TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { button, faces, press, showNetwork } from '../../support/tabs/press.ts';
 
 const VOTERS = 5;
 const MAJORITY = 3;
@@ -49,7 +49,7 @@ describe(`${VOTERS} tabs that vote`, () => {
   afterAll(() => classroom?.close());
 
   test(
-    'three die: the teacher is told, and founds a new configuration that has what was committed',
+    'three die: the teacher has one of the others found a new configuration that has what was committed',
     async () => {
       expect(await put(students[0]!, 'colour', 'green')).toEqual({ ok: true });
       const leader = await new ElectingTabs(students).agree();
@@ -63,11 +63,15 @@ describe(`${VOTERS} tabs that vote`, () => {
       expect(dying).toHaveLength(MAJORITY);
       for (const { page } of dying) (await rendererOf(page)).kill();
 
-      await teacher.page.keyboard.press('e');
-      const told = part(teacher.page, 'too-few-voters');
-      await told.waitFor({ timeout: STEP_MS });
-      await teacher.page.getByRole('button', { name: WATCH.foundGroup }).click();
-      await told.waitFor({ state: 'detached', timeout: STEP_MS });
+      const founder = await left[0]!.call('self');
+      await showNetwork(teacher.page);
+      await button(faces(teacher.page), TEACHER.node(founder.name)).click();
+      // It's only offered for a node that knows of no leader.
+      const offer = teacher.page.getByRole('group', { name: WATCH.foundGroup });
+      await offer.waitFor({ timeout: STEP_MS });
+      await press(offer, WATCH.foundGroup);
+      await press(offer, WATCH.confirmFounding);
+      await offer.waitFor({ state: 'detached', timeout: STEP_MS });
 
       const leftIds = ids.filter((_, place) => left.includes(students[place]!));
       const next = await new ElectingTabs(left).agree();
@@ -80,7 +84,7 @@ describe(`${VOTERS} tabs that vote`, () => {
       for (const student of left) {
         const { algorithm, epoch, by } = (await lastAnnotation(student, 'election'))!;
         expect(algorithm).toBe('raft');
-        expect(leftIds).toContain(by);
+        expect(by).toBe(founder.id);
         expect(epochOf(String((await lastAnnotation(student, 'role'))!['configuration']))).toBe(epoch);
         const orders = (await student.call('trace', { limit: 100_000 })).flatMap((event) =>
           event.type === 'order' ? [event.title] : [],

@@ -1,12 +1,12 @@
 import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { firefox, firefoxTabIn, launchFirefox } from '../../support/tabs/both-browsers.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { TEACHER } from '../../support/tabs/controls.ts';
+import { START, TEACHER } from '../../support/tabs/controls.ts';
+import { textOn } from '../../support/tabs/press.ts';
 
 const PROJECTOR = { width: 1920, height: 1080 };
 
@@ -59,37 +59,38 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
 
   step('a node is chosen with the mouse on a teacher’s page as large as a projector', async () => {
     const teacher = await open(classroom.server.teachUrl, PROJECTOR);
-    const names = `[...document.querySelectorAll('.picture svg g.node')]`;
-    await hold(`${names}.length === 4`, [teacher]);
-    const at = (await teacher.evaluate(`(() => {
-      const { x, y, width, height } = ${names}[0].querySelector('circle').getBoundingClientRect();
-      return [x + width / 2, y + height / 2];
-    })()`)) as [number, number];
-    await teacher.mouse.click(...at);
+    await seen(START.network, [teacher]);
+    await teacher.keyboard.press('v');
+    const faces = `[aria-label="${TEACHER.faces}"] li button`;
+    await hold(`document.querySelectorAll('${faces}').length === 4`, [teacher]);
+    await teacher.click(faces);
     await seen(TEACHER.pauseFor, [teacher]);
     await teacher.close();
   });
 
-  step('VIEW-4 VIEW-15 Firefox types on the board while Chromium does, and takes back its own last word', async () => {
-    const teacher = await Teacher.of(classroom);
-    await teacher.order('choose', { watching: 'board' });
-    const [page] = tabs as [Page];
-    const reads = (text: string) => hold(`document.querySelector('textarea')?.value === ${JSON.stringify(text)}`);
-    const note = chromium[0]!.page.getByRole('textbox', { name: DEFAULT_KEYS.text });
-    await reads('');
-    await page.type('textarea', 'Hello from');
-    await until(async () => (await note.inputValue()) === 'Hello from', { what: 'Firefox’s words' });
-    await note.press('Home');
-    await note.pressSequentially('Hi. ');
-    await page.keyboard.type(' Firefox');
-    await reads('Hi. Hello from Firefox');
-    await page.keyboard.down('Control');
-    await page.keyboard.press('z');
-    await page.keyboard.up('Control');
-    await reads('Hi. Hello from ');
-    await teacher.order('choose', { watching: null });
-    await teacher.page.close();
-  });
+  step(
+    'VIEW-4 VIEW-15 Firefox types in the class’s text while Chromium does, and takes back its own last word',
+    async () => {
+      const teacher = await Teacher.of(classroom);
+      await teacher.shareText();
+      const [page] = tabs as [Page];
+      const reads = (text: string) => hold(`document.querySelector('textarea')?.value === ${JSON.stringify(text)}`);
+      const note = textOn(chromium[0]!.page);
+      await reads('');
+      await page.type('textarea', 'Hello from');
+      await until(async () => (await note.inputValue()) === 'Hello from', { what: 'Firefox’s words' });
+      await note.press('Home');
+      await note.pressSequentially('Hi. ');
+      await page.keyboard.type(' Firefox');
+      await reads('Hi. Hello from Firefox');
+      await page.keyboard.down('Control');
+      await page.keyboard.press('z');
+      await page.keyboard.up('Control');
+      await reads('Hi. Hello from ');
+      await teacher.callConsole('close', []);
+      await teacher.page.close();
+    },
+  );
 
   step('what a student may open is there though the server has died', async () => {
     // The tab fetches these one after the other, once its page has been drawn.

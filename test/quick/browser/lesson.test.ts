@@ -151,7 +151,7 @@ describe('a lesson of three tabs, three simulated students and a teacher', () =>
       what: 'word from each of them that it is so',
     });
     const replay = await classroom.replay(teacher.page);
-    const picture = replay.getByRole('group', { name: REPLAY.mesh });
+    const picture = replay.getByRole('group', { name: REPLAY.faces });
     const { name } = await nodes[0]!.call('self');
     await picture.getByLabel(TEACHER.node(name)).waitFor();
     const order = part(replay, 'last-order', ...sides.map((side) => side.length));

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { bothDirections, changeToSetCut } from '#client/pages/teacher/network/network-changes.ts';
 import { DOWNLOAD_RETRY_MS } from '#client/session/loading/retry-download.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { TeacherWindow } from '../../support/virtual/virtual-class.ts';
@@ -72,14 +73,16 @@ test('a briefing comes between the vote and the round, on the phones too, and â€
   expect(await student.reaches('play')).toMatchObject({ briefingSlide: null });
 });
 
-test('the tool that cuts a link mends it again', async () => {
+test('a link that the teacher has cut can be mended again', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [ada, ben] = await room.join(2);
-  await teacher.press('x');
-  for (const links of [0, 1]) {
-    await teacher.act(({ pageState }) => pageState.networkTools.clickLink(ada.id, ben.id));
-    await room.until(`${links} links`, () => ada.openLinks.length === links, 5_000);
+  await room.isFullMesh();
+  for (const isCut of [true, false]) {
+    await teacher.act(({ pageState: { networkTools } }) =>
+      networkTools.send([changeToSetCut(bothDirections(ada.id, ben.id), networkTools.ruleOf, isCut)]),
+    );
+    await room.until('the change', () => ada.openLinks.includes(ben.id) !== isCut, 5_000);
     await room.pass(1_000);
   }
 });
@@ -89,8 +92,8 @@ test('RETRY-1 a phone that lacks its boardâ€™s CRDT asks for it again, however o
   const { teacher } = room;
   const [student] = await room.join(1, { playsAlong: false });
   await student.act(({ node }) => node.openBoard());
-  await teacher.order(({ choose }) => choose({ boardCrdt: 'automerge' }));
-  await room.until('the choice', () => student.content.node.choices.boardCrdt === 'automerge');
+  await teacher.order(({ open }) => open('live'));
+  await room.until('the live class', () => student.content.node.choices.live);
   await room.killServer();
   await room.until('a failed download', () => student.content.node.tabBoard!.problem);
   await room.server.start();

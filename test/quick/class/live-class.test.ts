@@ -89,7 +89,7 @@ test('LENS-1 without a partition, a loss is blamed on slow gossip, or on the clo
   await live.look('merge');
   await live.says('Last write wins lost 1 thing to slow gossip. Yjs and Automerge kept all 3.');
 
-  await live.change({ do: 'new list' });
+  await live.change({ do: 'set', settings: { shares: 'list' } });
   await teacher.order(({ node }) => node(a1.id, { wallOffsetMs: 60_000 }));
   await room.pass(500);
   await live.converges([await add(a1, 'key')]);

@@ -56,7 +56,7 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     expect([teacher.shows.exercise?.kind, teacher.controls!.back, await onPhone()]).toEqual(['puzzle', null, null]);
   });
 
-  test('the board’s labs go on while a plan hasn’t begun, and end on the free board', async () => {
+  test('the board’s labs go on while a plan hasn’t begun, and end in the live class', async () => {
     const room = await openClass();
     const { teacher } = room;
     const [student] = await room.join(2);
@@ -70,8 +70,9 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
       await teacher.click('last slide');
       await teacher.next('sequel');
     }
-    await room.until('the free board', () => student.shows.watching === 'board' && student.shows.activity === null);
+    await room.until('the live class', () => student.shows.live && student.shows.activity === null);
     expect(teacher.shows.plan!.itemIndex).toBe(-1);
+    while ((await teacher.offers()).kind !== 'step') await teacher.next();
     await teacher.next('step');
     await student.reaches('ask');
   });
@@ -176,16 +177,4 @@ test('a wall from before ‘Play’ doesn’t skip a class lab’s first step', 
   await room.teacher.order(({ partition }) => partition([ids.slice(0, 2), ids.slice(2)]));
   await room.teacher.startRound();
   expect((await room.teacher.offers('class step')).label).toBe('Split in two');
-});
-
-test('on the free board the clicker does nothing, and a button opens its labs', async () => {
-  const room = await openClass();
-  const { teacher } = room;
-  await room.join(1);
-  await teacher.order(({ choose }) => choose({ watching: 'board' }));
-  await teacher.press('PageDown');
-  await room.pass(1_000);
-  expect(teacher.shows.activity).toBeNull();
-  await teacher.click('class labs');
-  expect(await teacher.reaches('ask')).toMatchObject({ name: CLASS_LABS[0] });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { unpluggerOf } from '#client/views/mesh/drawn-mesh.ts';
+import { unpluggerOf } from '#client/views/stage/class-groups.ts';
 import { LAB_IS_OPEN_TEXT, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
@@ -69,8 +69,8 @@ test('without the server, a student cuts and mends all the same, but pulls no pl
   expect(await ada.act(({ session }) => session.unplugClassmate(ben.id))).not.toBeNull();
   await ada.act(({ session }) => session.setCut(ben.id, true));
   await room.until('a cut on the projector', () => teacher.shows.links.some(({ fromA }) => fromA === 'cut'));
-  await ada.act(({ session }) => session.broadcast('Round the corner'));
-  await room.until('the broadcast', () => ben.shows.deliveries.length === 1);
+  await ada.act(({ netsplit }) => netsplit.broadcast('Round the corner'));
+  await room.until('the broadcast', () => ben.content.netsplit.delivered().length === 1);
   expect([ada.openLinks, ben.openLinks]).toEqual([[cem.id], [cem.id]]);
   await ada.act(({ session }) => session.setCut(ben.id, false));
   await room.isFullMesh();

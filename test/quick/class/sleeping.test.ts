@@ -30,9 +30,9 @@ test('WAKE-1 a phone that has slept until the server gave up on it is back withi
   await room.pass(1_000);
   sleeper.sleep();
   await room.pass(150_000);
-  await room.teacher.order(({ choose }) => choose({ watching: 'board' }));
+  await room.teacher.order(({ open }) => open('did-it-arrive'));
   sleeper.wake();
-  const isBack = () => sleeper.shows.watching === 'board' && sleeper.openLinks.length === 2;
+  const isBack = () => sleeper.shows.activity?.phase === 'ask' && sleeper.openLinks.length === 2;
   await room.until('a phone that has caught up', isBack, 5_000);
 });
 

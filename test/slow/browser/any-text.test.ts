@@ -1,14 +1,13 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
-import { openFreeBoard, press } from '../../support/tabs/press.ts';
+import { beginText, openLiveText, press, textOn } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { BOARD, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { BOARD } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 60_000 };
@@ -16,7 +15,7 @@ const PATIENT = { timeout: 60_000 };
 /** More marks on one letter than a page may draw. */
 const PILE = /\p{M}{7}/u;
 
-const note = ({ page }: Student) => page.getByRole('textbox', { name: DEFAULT_KEYS.text });
+const note = ({ page }: Student) => textOn(page);
 const rows = (page: Page, engine: EngineName) =>
   page.getByRole('article', { name: ENGINE_WORDS[engine].name, exact: true });
 const authorOf = (page: Page, text: string) =>
@@ -29,8 +28,9 @@ function breakLibraries(): void {
   };
 }
 
-describe('any text on the board is only text', () => {
+describe('any text of the live class is only text', () => {
   let classroom: Classroom;
+  let teacher: Teacher;
   let projector: Page;
   let writer: Student;
   let reader: Student;
@@ -39,32 +39,20 @@ describe('any text on the board is only text', () => {
 
   beforeAll(async () => {
     classroom = await Classroom.open();
-    const teacher = await Teacher.of(classroom);
+    teacher = await Teacher.of(classroom);
     projector = teacher.page.on('pageerror', (error) => projectorErrors.push(error));
     [writer, reader] = (await classroom.join(2)) as [Student, Student];
     await fullMesh([writer, reader]);
     await teacher.watches(2);
-    await openFreeBoard(projector);
+    await openLiveText(projector);
     await note(reader).fill('Hello');
     await until(async () => (await note(writer).inputValue()) === 'Hello', { what: 'the first word' });
   });
   afterAll(() => classroom?.close());
 
-  step('MERGE-9 a slash in a text’s name and an item that looks like Loro’s own reach every engine', async () => {
-    await writer.run(({ board }) =>
-      Promise.all([board.type('and/or', 0, 'maybe'), board.insert('snacks', 0, '🦜:cid:0@1:Map')]),
-    );
-    const state = () => reader.run(({ board }) => board.state('automerge'));
-    await expect.poll(state, PATIENT).toEqual({ note: 'Hello', 'and/or': 'maybe', snacks: ['🦜:cid:0@1:Map'] });
-  });
-
   step('VIEW-11 thousands of marks reach every board, but no page piles them up', async () => {
     const pile = `Z${'\u0301\u0316'.repeat(1_500)}`;
     await note(writer).fill(`Hello ${pile} there`);
-    await writer.run(
-      ({ board }, text) => Promise.all([board.add(text.slice(0, 64), text), board.set('captain', text)]),
-      pile.slice(0, 900),
-    );
     await reader.until(
       'the paste',
       async ({ board }, text) => (await board.state('yjs'))['note'] === text,
@@ -72,27 +60,19 @@ describe('any text on the board is only text', () => {
     );
     await expect.poll(() => note(reader).inputValue(), PATIENT).toMatch(/^Hello Z.* there$/);
     expect(await note(reader).inputValue()).not.toMatch(PILE);
-    await words(projector, /^\s*captain\s*$/).waitFor();
-    await projector.locator('.parts', { hasText: /^Hello Z.* there$/ }).waitFor();
-    await reader.page.getByRole('button', { name: BOARD.change('captain') }).waitFor();
+    await rows(projector, 'automerge')
+      .locator('.parts', { hasText: /^Hello Z.* there$/ })
+      .waitFor();
     for (const page of [reader.page, projector]) expect(await page.locator('body').innerText()).not.toMatch(PILE);
   });
 
-  step('the projector compares all engines once edits have collided', async () => {
-    await press(reader.page, STUDENT.unplug);
-    await writer.hasOpenLinks(0);
-    await writer.run(({ board }) => board.type('note', 0, 'Rude '));
-    await reader.run(({ board }) => board.type('note', 0, 'Kind '));
-    await press(reader.page, STUDENT.plugIn);
-    await press(projector, BOARD.allEngines);
-    await words(rows(projector, 'loro'), '🦜:cid:0@1:Map').waitFor();
-    await words(rows(projector, 'automerge'), 'maybe').waitFor();
-  });
-
-  step('VIEW-13 engines that throw lose their rows, and the projector and the playground say so', async () => {
+  step('VIEW-13 engines that throw lose their results, and the projector and the playground say so', async () => {
     await projector.evaluate(breakLibraries);
-    await reader.run(({ board }) => board.type('note', 0, 'Later '));
-    await words(rows(projector, 'crdt'), 'Later').waitFor();
+    await beginText(projector);
+    await expect.poll(() => note(writer).inputValue(), PATIENT).toBe('');
+    await note(writer).fill('Rude');
+    await words(rows(projector, 'yjs'), 'Rude').waitFor();
+    await sees(rows(projector, 'automerge'), 'text-status', 'out of memory');
 
     const { page: playground } = await classroom.enter(`${classroom.server.origin}/merge#typed-backwards`);
     await press(playground, BOARD.merge);
@@ -102,36 +82,17 @@ describe('any text on the board is only text', () => {
     await playground.getByRole('textbox', { name: BOARD.noteOf('Dove') }).fill('Later');
     await words(rows(playground, 'crdt'), 'Later').waitFor();
 
-    for (const page of [projector, playground]) {
-      await part(page, 'engine-failure-loro').and(page.getByRole('alert')).waitFor();
-      expect(await rows(page, 'loro').count()).toBe(0);
-    }
+    await part(playground, 'engine-failure-loro').and(playground.getByRole('alert')).waitFor();
+    expect(await rows(playground, 'loro').count()).toBe(0);
     await playground.close();
   });
 
-  step('VIEW-10 a phone draws the beginning of a flood of fields, and counts the rest', async () => {
-    await writer.run(({ board }) =>
-      Promise.all(Array.from({ length: 314 }, (_, nth) => board.increment(`flood ${nth}`))),
-    );
-    await sees(reader.page, 'hidden-fields', 300);
-    expect(await reader.page.locator('.field').count()).toBe(4 + 16);
+  step('VIEW-12 an author who has left keeps their name, on the projector and in the recording', async () => {
+    const { name } = await writer.call('self');
+    await writer.page.goto('about:blank');
+    await until(async () => (await teacher.observe()).nodes.length === 1, { what: 'the author to have left' });
+    expect(await authorOf(projector, 'Rude')).toBe(name);
+    expect(await authorOf(await classroom.replay(projector), 'Rude')).toBe(name);
+    expect([...projectorErrors, ...reader.errors]).toEqual([]);
   });
-
-  step(
-    'VIEW-12 an author who has left keeps their name: on the projector, on a new phone, and in the recording',
-    async () => {
-      const { name } = await writer.call('self');
-      await writer.page.goto('about:blank');
-      // The words of somebody who has left are grey.
-      await projector.locator('.part[style*="--text-muted"]', { hasText: 'Rude' }).first().waitFor();
-      const [late] = (await classroom.join(1)) as [Student];
-      expect(await authorOf(projector, 'Rude')).toBe(name);
-      expect(await authorOf(late.page, 'Rude')).toBe(name);
-      await press(projector, TEACHER.takeAway);
-      const replay = await classroom.replay(projector);
-      await press(replay, TEACHER.board);
-      expect(await authorOf(replay, 'Rude')).toBe(name);
-      expect([...projectorErrors, ...reader.errors, ...late.errors]).toEqual([]);
-    },
-  );
 });

@@ -134,17 +134,16 @@ describe('a class', () => {
     await teacher.watches(3);
   });
 
-  step('PAGE-1 a part that throws when a message arrives leaves the phone a node', async () => {
-    await press(ada.page, STUDENT.say);
-    await ada.page.evaluate(breakPart, ['time', BUG] as const);
-    await ben.call('broadcast', 'Hello');
-    const messages = ada.page.locator('.say.part');
-    await noticeIn(messages).waitFor();
-    await press(ada.page, STUDENT.me);
+  step('PAGE-1 a part that throws when a classmate arrives leaves the phone a node', async () => {
+    await ada.page.evaluate(breakPart, ['li', BUG] as const);
+    const [newcomer] = (await classroom.join(1)) as [Student];
+    const classmates = ada.page.getByRole('region', { name: STUDENT.classmates });
+    await noticeIn(classmates).waitFor();
     await ada.page.getByRole('heading', { name: STUDENT.clocks }).waitFor();
     await ben.hasDelivered((await ada.call('broadcast', 'Still here')).id);
-    await press(ada.page, STUDENT.say);
-    await mend(messages, BROKEN.messages, 'time');
+    await mend(classmates, BROKEN.classmates, 'li');
+    await newcomer.page.goto('about:blank');
+    await teacher.watches(3);
     expect(ada.errors.splice(0)).toEqual([`Error: ${BUG}`]);
   });
 
@@ -157,7 +156,7 @@ describe('a class', () => {
     await ben.page.locator('.answers button').first().click();
     await sees(projector, 'answered', 1, 3);
     await mend(projector.locator('body'), BROKEN.lab, question);
-    await mend(ada.page.locator('.lab.part'), BROKEN.lesson, lesson);
+    await mend(ada.page.locator('.lab'), BROKEN.lesson, lesson);
     expect([projectorErrors.splice(0), ada.errors.splice(0)]).toEqual([[BUG], [`Error: ${BUG}`]]);
     await teacher.callConsole('close', []);
     await button(projector, START.labsAndPlans).waitFor();

@@ -9,9 +9,9 @@ import { checkStep } from '#src/workshop/projects/build-crdt/search.ts';
 import { CRDT_STEPS, type CrdtStep } from '#src/workshop/projects/build-crdt/steps.ts';
 import { NEVER_ENDS } from '#src/workshop/student-code/mistake.ts';
 import { REPOSITORY } from '../../support/repository.ts';
-import { ALL_FIVE_STEPS, COUNTER_AND_SET, fileOf, withFunctions, WRONG } from '../../support/student-code/crdts.ts';
+import { ALL_FIVE_STEPS, COUNTER_AND_SET } from '../../support/student-code/crdts.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
-import { openFreeBoard, press } from '../../support/tabs/press.ts';
+import { openLiveText, press } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { unzippedFolder } from '../../support/temp-folder.ts';
@@ -43,13 +43,12 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
     await fullMesh([author, other]);
     await teacher.watches(2);
     title = BOARD.crdtOf((await author.call('self')).name);
-    await openFreeBoard(projector);
+    await openLiveText(projector);
   });
   afterAll(() => classroom?.close());
 
   const write = (code: string) => editor.evaluate(`netsplit.write.source(${JSON.stringify(code)})`);
-  const row = (field: string, name = title) =>
-    projector.getByRole('region', { name: field, exact: true }).getByRole('article', { name, exact: true });
+  const column = (name = title) => projector.getByRole('article', { name, exact: true });
 
   async function showNewVersion(code: string): Promise<void> {
     await write(code);
@@ -57,7 +56,7 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
     await press(projector, BOARD.showNewVersion);
   }
 
-  step('the board leads to the page, where the starter fails with a story, a picture and a law', async () => {
+  step('the live text leads to the page, where the starter fails with a story, a picture and a law', async () => {
     await words(author.page, BOARD.openOffer).click();
     const opening = author.page.context().waitForEvent('page');
     await author.page.getByRole('link', { name: BOARD.buildCrdt }).click();
@@ -113,57 +112,60 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
     });
   });
 
-  step('offered and chosen, the code gets a row with what it made of both sides’ edits', async () => {
+  step('offered and chosen, the code gets a column with what it made of both sides’ edits', async () => {
     await write(ALL_FIVE_STEPS);
     await press(author.page, BOARD.offerCrdt);
     await press(other.page, STUDENT.unplug);
-    await author.run(({ board }) => Promise.all([board.type('note', 0, 'Hello '), board.increment('goals', 2)]));
-    await other.run(({ board }) => Promise.all([board.type('note', 0, 'class '), board.increment('goals', 3)]));
+    await other.hasOpenLinks(0);
+    await author.run(({ board }) => board.type('note', 0, 'Hello '));
+    await other.run(({ board }) => board.type('note', 0, 'class '));
     await press(other.page, STUDENT.plugIn);
-    await sees(row('note', ENGINE_WORDS.lww.name), 'verdict-lost');
+    await sees(column(ENGINE_WORDS.lww.name), 'verdict-lost');
     await press(projector, BOARD.showOffer(title));
-    await sees(row('note'), 'verdict-kept');
-    expect(await row('note').locator('.parts').textContent()).toMatch(/^(Hello class |class Hello )$/);
-    expect(await row('goals').locator('.total').textContent()).toBe('5');
-    await other.run(({ board }) => board.increment('goals', 1));
-    await expect.poll(() => row('goals').locator('.total').textContent(), PATIENT).toBe('6');
+    await sees(column(), 'verdict-kept');
+    const text = () => column().locator('.parts').textContent();
+    expect(await text()).toMatch(/^(Hello class |class Hello )$/);
+    await other.run(({ board }) => board.type('note', 0, 'Oh! '));
+    await expect.poll(text, PATIENT).toMatch(/^Oh! /);
   });
 
-  step('a wrong counter is shown as wrong', async () => {
-    await showNewVersion(WRONG['counter: the larger total']!.code);
-    await sees(row('goals'), 'verdict-wrong');
-    expect(await row('goals').locator('.total').textContent()).toBe('4');
-    await sees(row('note'), 'verdict-absent');
+  step('a wrong text is shown as wrong, and a file without a text says so', async () => {
+    await showNewVersion(
+      "export const text = { start: () => 0, edit: () => 0, merge: () => 0, value: () => 'Nonsense' };",
+    );
+    await sees(column(), 'verdict-wrong');
+    await showNewVersion(COUNTER_AND_SET);
+    await sees(column(), 'verdict-absent');
   });
 
-  step('VIEW-9 hostile code reaches nothing, endless code is stopped, and their rows say so', async () => {
-    const spies = `start() {
+  step('VIEW-9 hostile code reaches nothing, endless code is stopped, and the column says so', async () => {
+    const spies = `{
       const request = new XMLHttpRequest();
       request.open('GET', '${classroom.server.origin}/health', false);
       try { request.send(); } catch {}
       throw new Error('<b>' + [request.status, typeof document, typeof localStorage, origin]);
     }`;
-    const loops = "export const text = { start: () => '', edit() { while (true) {} }, merge() {}, value: () => '' };";
-    await showNewVersion(fileOf(withFunctions('counter', spies), loops));
-    await sees(row('goals'), 'crdt-problem', '<b>0,undefined,undefined,null');
+    const textWith = (edit: string) =>
+      `export const text = { start: () => '', edit() ${edit}, merge() {}, value: () => '' };`;
+    await showNewVersion(textWith(spies));
+    await sees(column(), 'text-status', '<b>0,undefined,undefined,null');
+    await showNewVersion(textWith('{ while (true) {} }'));
     // The number is that of the line with the loop.
-    await part(row('note'), 'crdt-problem', NEVER_ENDS).filter({ hasText: /\d/ }).waitFor();
-    await showNewVersion(fileOf(withFunctions('counter', "start: () => eval('for (;;);')")));
-    await press(projector, BOARD.allEngines);
-    await row('goals', ENGINE_WORDS.siblings.name).waitFor();
-    await sees(row('goals'), 'verdict-hung');
-    await sees(row('goals'), 'crdt-problem');
+    await part(column(), 'text-status', NEVER_ENDS).filter({ hasText: /\d/ }).waitFor();
+    await showNewVersion(textWith("{ eval('for (;;);'); }"));
+    await sees(column(), 'verdict-hung');
+    await sees(column(), 'text-status');
   });
 
   step('the offer outlasts reloads of both pages, until it’s taken back', async () => {
-    await write(COUNTER_AND_SET);
+    await write(ALL_FIVE_STEPS);
     await press(author.page, BOARD.offerNewVersion);
     await author.page.reload();
     await projector.reload();
     await press(projector, BOARD.showOffer(title));
-    await sees(row('goals'), 'verdict-kept');
+    await sees(column(), 'verdict-kept');
     await press(author.page, BOARD.withdrawOffer);
-    await row('goals').waitFor({ state: 'detached' });
+    await column().waitFor({ state: 'detached' });
     expect([author, other].flatMap(({ errors }) => errors)).toEqual([]);
   });
 });

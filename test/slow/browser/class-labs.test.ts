@@ -1,17 +1,17 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { PLACEHOLDER } from '#src/room/hidden.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
-import { button, openFreeBoard, press } from '../../support/tabs/press.ts';
+import { button, press, wallOff } from '../../support/tabs/press.ts';
+import { click } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
-import { BOARD, HIDING, STUDENT, TEACHER, LAB } from '../../support/tabs/controls.ts';
-import { part, sees, words } from '../../support/tabs/parts.ts';
-import { isClassLabKey, sideOf, fieldKey } from '#src/lesson/lab-kit/class-play.ts';
+import { BOARD, HIDING, LAB, LIVE, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { sees, words } from '../../support/tabs/parts.ts';
+import { sideOf, fieldKey } from '#src/lesson/lab-kit/class-play.ts';
 import type { Side } from '#src/room/activity/class-round.ts';
 import { classRoundOn, clickThrough, draws, misfitsOn, slideOn } from '../../support/tabs/class-labs.ts';
 import { startRound } from '../../support/tabs/played-lab.ts';
@@ -85,8 +85,8 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
   }
 
   step('the teacher words the task, and the class predicts', async () => {
-    await openFreeBoard(projector);
-    await press(projector, BOARD.labs);
+    await teacher.callConsole('plan', [{ title: 'One list', steps: [{ watch: 'board' }, { watch: 'merge' }] }]);
+    await click(teacher, 'Board');
     for (const { page } of pupils) await press(page, BOARD.everythingStays);
     await press(projector, BOARD.changeTask);
     await projector.getByRole('textbox', { name: BOARD.task }).fill(TASK);
@@ -230,25 +230,16 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
     expect(saved).not.toContain('leeks');
   });
 
-  step('the free board is one click away, and has none of the labs’ fields', async () => {
-    await press(projector, BOARD.free);
-    await sees(projector, 'board-empty');
-    await pupils[0]!.page.getByRole('textbox', { name: DEFAULT_KEYS.text }).waitFor();
-    // A field has its key as its title, and its comparison has it as its label.
-    const labels = await pupils[0]!.page
-      .locator('[title], [aria-label]')
-      .evaluateAll((all) => all.map((each) => each.getAttribute('title') ?? each.getAttribute('aria-label')!));
-    expect(labels.filter(isClassLabKey)).toEqual([]);
-    expect(await part(pupils[0]!.page, 'hidden-fields').count()).toBe(0);
+  step('the plan goes on after the third lab', async () => {
+    await press(projector, LAB.anyNext);
+    await button(pupils[0]!.page, LIVE.anyThing).first().waitFor();
   });
 
-  step('a wall that the teacher draws makes the sides, and a replay shows the round', async () => {
+  step('the teacher chooses the sides, and a replay shows the round', async () => {
     await teacher.callConsole('open', ['one-list-two-sides']);
     await startRound(teacher);
-    await press(projector, BOARD.drawWall);
-    const node = projector.getByRole('group', { name: TEACHER.mesh }).getByLabel(TEACHER.node(pupils[0]!.name));
-    await node.press('Space');
-    await node.press('Enter');
+    await press(projector, BOARD.chooseSides);
+    await wallOff(projector, [pupils[0]!.name]);
     await draws(projector, 'Added on the blue side');
     const round = await classRoundOn(teacher);
     expect(Object.values(round.sides)).toContainEqual([pupils[0]!.id]);

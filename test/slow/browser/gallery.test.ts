@@ -10,8 +10,8 @@ import { findFaults, listenForErrors } from '../../gallery/faults.ts';
 import { listScenes, openScene, type Scene, SIZES, THEMES } from '../../gallery/scenes.ts';
 import type { ServedPage } from '../../support/browsers/served-page.ts';
 import { serveGallery } from '../../gallery/serve.ts';
-import { PAGE, START, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
-import { showNetwork } from '../../support/tabs/press.ts';
+import { PAGE, START, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { faces, showNetwork } from '../../support/tabs/press.ts';
 import { part, sees } from '../../support/tabs/parts.ts';
 
 /** It takes a minute and a half on two idle cores. Each step has its own limit. */
@@ -40,6 +40,8 @@ const readParts = () =>
     ({ dataset, textContent }) =>
       `${dataset['testid']}: ${textContent.replace(/\d+/g, '#').replace(/\s+/g, ' ').trim()}`,
   );
+
+const faceOf = (page: Page, name: string) => faces(page).getByRole('button', { name: TEACHER.node(name) });
 
 /** Every state of every page, drawn from fixtures in a real browser under the real CSP. */
 describe('the pages in every state', () => {
@@ -122,26 +124,31 @@ describe('the pages in every state', () => {
     expect(scheme).toBe('dark');
   });
 
-  it('a key shows who believes whom dead, and leads back to the picture', async () => {
+  it('a face shows whom its node believes dead, and a second click lets go of it', async () => {
     const page = await openPage({ viewport: SIZES[1] });
     await page.goto(`${gallery.url}#teacher/beliefs`);
     await showNetwork(page);
-    await page.getByRole('toolbar', { name: TEACHER.tools }).waitFor();
-    await page.keyboard.press('b');
-    // Small numbers are spelt out.
-    const sixOfEight = /\bsix\b.*\beight\b.*Otter/i;
-    await part(page, 'belief-summary').filter({ hasText: sixOfEight }).waitFor();
-    const row = page.getByRole('row', { name: startingWith('Heron') });
-    const cells = await row.getByRole('gridcell').all();
-    const says = await Promise.all(cells.map((cell) => cell.getAttribute('aria-label')));
-    await page.keyboard.press('b');
-    const away = await page.getByRole('grid', { name: TEACHER.beliefsTable }).count();
-    expect(away).toBe(0);
-    expect(says.slice(0, 3)).toEqual([
-      TEACHER.believesAlive('Heron', 'Crow'),
-      null,
-      TEACHER.believesAlive('Heron', 'Ibex'),
-    ]);
+    await faceOf(page, 'Heron').click();
+    await sees(page, 'node-beliefs', 8, 8);
+    await faceOf(page, 'Heron').click();
+    await part(page, 'node-beliefs').waitFor({ state: 'detached' });
+
+    await faceOf(page, 'Lynx').click();
+
+    await sees(page, 'node-beliefs', 6, 8, 'Newt', 'Otter');
+  });
+
+  it('the log of a leader that was cut off ends with the entry that it couldn’t commit', async () => {
+    const page = await openPage({ viewport: SIZES[1] });
+    await page.goto(`${gallery.url}#teacher/store`);
+    await showNetwork(page);
+
+    await faceOf(page, 'Heron').click();
+
+    const entries = page.getByRole('list', { name: WATCH.raftLog }).getByRole('listitem');
+    await entries.first().waitFor();
+    const areCommitted = await entries.evaluateAll((all) => all.map((entry) => entry.matches('.committed')));
+    expect(areCommitted.slice(-2)).toEqual([true, false]);
   });
 
   it('what is said about leaders is shown in time: both notes, one selected and the other beside it', async () => {
@@ -167,9 +174,8 @@ describe('the pages in every state', () => {
     await part(page, 'election-problem-alarm')
       .nth(MAX_LINES - 1)
       .waitFor();
-    const heightOf = async (selector: string) => (await page.locator(selector).first().boundingBox())!.height;
-    const [problems, picture] = [await heightOf('.problems'), await heightOf('.picture > svg')];
-    expect(problems).toBeLessThan(picture / 3);
+    const [problems, nodes] = await Promise.all([page.locator('.problems').boundingBox(), faces(page).boundingBox()]);
+    expect(problems!.height).toBeLessThan(nodes!.height / 3);
   });
 
   it('keys pull the plug, open and close help, and are left alone while one types', async () => {
@@ -179,8 +185,8 @@ describe('the pages in every state', () => {
       page.evaluate(() => globalThis.galleryActions.filter((name) => name === 'unplug').length);
     await page.getByRole('switch', { name: STUDENT.plug }).waitFor();
     await page.keyboard.press('p');
-    await page.getByPlaceholder(STUDENT.message).fill('');
-    await page.getByPlaceholder(STUDENT.message).press('p');
+    await page.getByRole('button', { name: STUDENT.rename }).click();
+    await page.getByLabel(STUDENT.name).press('p');
     const pulls = await pulled();
     await page.getByRole('heading', { name: STUDENT.clocks }).click();
     await page.keyboard.press('?');

@@ -1,20 +1,20 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { MODEL } from '../../support/student-code/raft-bugs.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { playLab, startLab } from '../../support/tabs/played-lab.ts';
-import { button, openFreeBoard, press } from '../../support/tabs/press.ts';
+import { button, openLiveText, press, showNetwork, textOn } from '../../support/tabs/press.ts';
+import { until } from '../../support/until.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, HIDING, LAB, START, STUDENT, TEACHER, WHAT_IF } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 20_000 };
 
-const note = ({ page }: Student) => page.getByRole('textbox', { name: DEFAULT_KEYS.text });
+const note = ({ page }: Student) => textOn(page);
 const shows = (student: Student, text: string) => expect.poll(() => note(student).inputValue(), PATIENT).toBe(text);
 
 /** Also looks into attributes, such as titles and labels. */
@@ -46,7 +46,7 @@ describe('the teacher stays in charge of the projector', () => {
   afterAll(() => classroom?.close());
 
   const menu = () => projector.getByRole('dialog', { name: HIDING.menu });
-  const board = () => projector.getByRole('region', { name: BOARD.ofClass });
+  const board = () => projector.getByRole('article', { name: 'Yjs', exact: true });
 
   async function rename(name: string): Promise<void> {
     await rude.page.getByRole('button', { name: STUDENT.rename }).click();
@@ -68,23 +68,23 @@ describe('the teacher stays in charge of the projector', () => {
     await menu().waitFor({ state: 'detached' });
   }
 
-  step('HIDE-1 HIDE-2 a click on words of the board names their author, and hides them without an edit', async () => {
-    await openFreeBoard(projector);
-    await note(kind).fill('Our trip: Rome. ');
-    await shows(rude, 'Our trip: Rome. ');
-    await rude.run(({ board }) => board.type('note', 16, 'You stink. Or Oslo.'));
-    await rude.run(({ board }) => board.insert('snacks', 0, 'snot'));
-    await shows(kind, 'Our trip: Rome. You stink. Or Oslo.');
-    await words(kind.page, 'snot').first().waitFor();
-    const before = await enginesOf(kind);
+  step(
+    'HIDE-1 HIDE-2 a click on words of the live text names their author, and hides them without an edit',
+    async () => {
+      await openLiveText(projector);
+      await note(kind).fill('Our trip: Rome. ');
+      await shows(rude, 'Our trip: Rome. ');
+      await rude.run(({ board }) => board.type('note', 16, 'You stink. Or Oslo.'));
+      await shows(kind, 'Our trip: Rome. You stink. Or Oslo.');
+      const before = await enginesOf(kind);
 
-    await choose(words(board(), 'You stink.'), HIDING.hideWords);
-    await choose(words(board(), 'snot'), HIDING.hideWords);
+      await choose(words(board(), 'You stink.'), HIDING.hideWords);
 
-    for (const student of [kind, rude]) await shows(student, 'Our trip: Rome. ••• •••••• Or Oslo.');
-    for (const page of [projector, kind.page]) for (const text of ['stink', 'snot']) await lacks(page, text);
-    expect(await enginesOf(kind)).toEqual(before);
-  });
+      for (const student of [kind, rude]) await shows(student, 'Our trip: Rome. ••• •••••• Or Oslo.');
+      for (const page of [projector, kind.page]) await lacks(page, 'stink');
+      expect(await enginesOf(kind)).toEqual(before);
+    },
+  );
 
   step('typing behind hidden letters lands in its place, and reloads show nothing again', async () => {
     await note(kind).press('End');
@@ -93,7 +93,7 @@ describe('the teacher stays in charge of the projector', () => {
     // An edit only leaves its node once it's stored.
     await rude.until(
       'the edit',
-      async ({ board }) => (await board.state('crdt'))['note'] === 'Our trip: Rome. You stink. Or Oslo!.',
+      async ({ board }) => (await board.state('yjs'))['note'] === 'Our trip: Rome. You stink. Or Oslo!.',
     );
     await Promise.all([projector.reload(), kind.page.reload()]);
     await shows(kind, 'Our trip: Rome. ••• •••••• Or Oslo!.');
@@ -105,7 +105,6 @@ describe('the teacher stays in charge of the projector', () => {
     await choose(words(board(), '••• ••••••'), HIDING.showWords);
     await shows(kind, 'Our trip: Rome. You stink. Or Oslo!.');
     await words(board(), 'You stink.').waitFor();
-    await lacks(projector, 'snot');
     await projector.keyboard.press('a');
     await words(menu(), 'Our trip:').waitFor();
     await projector.keyboard.press('ArrowRight');
@@ -126,28 +125,26 @@ describe('the teacher stays in charge of the projector', () => {
     expect(await part(projector, 'erasure-all').count()).toBe(0);
   });
 
-  step('HIDE-1 all words of a student are hidden at once, their broadcasts too', async () => {
-    await press(projector, TEACHER.takeAway);
-    await rude.call('broadcast', 'Go away, loser');
-    await words(kind.page, 'Go away, loser').first().waitFor();
-    await choose(
-      words(projector.getByRole('region', { name: START.whoIsHere }), 'Eagle 7'),
-      HIDING.hideAllOf('Eagle 7'),
-    );
-    await lacks(kind.page, 'loser');
+  step('HIDE-1 all words of a student are hidden at once', async () => {
+    await rude.run(({ board }) => board.type('note', 0, 'Go away, bozo. '));
+    await choose(words(board(), 'Go away, bozo'), HIDING.hideAllOf('Eagle 7'));
+    await expect.poll(() => note(kind).inputValue(), PATIENT).not.toMatch(/bozo/);
+    await lacks(projector, 'bozo');
   });
 
   step('HIDE-4 the class’s panel lists what is hidden, and shows it again', async () => {
     await projector.keyboard.press('c');
     await press(projector, HIDING.showAllOf('Eagle 7'));
-    await words(kind.page, 'Go away, loser').first().waitFor();
+    await expect.poll(() => note(kind).inputValue(), PATIENT).toContain('Go away, bozo');
+    await teacher.callConsole('close', []);
   });
 
-  step('HIDE-5 a click on a name in the picture replaces it everywhere, until it’s shown again', async () => {
+  step('HIDE-5 a click on a name on the start page replaces it everywhere, until it’s shown again', async () => {
     await rename('Poohead');
-    await projector.locator('text', { hasText: 'Poohead' }).click();
+    await words(projector.getByRole('region', { name: START.whoIsHere }), 'Poohead').click();
     await press(projector, HIDING.hideName);
     for (const page of [projector, kind.page, rude.page]) await lacks(page, 'Poohead');
+    await showNetwork(projector);
     await projector.getByRole('button', { name: HIDING.showName }).click();
     await words(kind.page, 'Poohead').first().waitFor({ state: 'attached' });
   });
@@ -166,11 +163,14 @@ describe('the teacher stays in charge of the projector', () => {
     const storyKey = await rude.until('the round’s story', async ({ board }) =>
       Object.keys(await board.state('crdt')).find((key) => key.startsWith('story')),
     );
+    const editsOfRude = `netsplit.trace({ limit: 100000 }).filter(({ node, kind }) => node === '${rudeId}' && kind === 'edit').length`;
+    const countBefore = await projector.evaluate<number>(editsOfRude);
     await rude.run(({ board }, key) => board.type(key, 0, 'Boring lab '), storyKey);
     await expect.poll(async () => JSON.stringify(await enginesOf(kind)), { timeout: 60_000 }).toContain('Boring lab');
     // The saved lesson only has what the nodes had reported by the round's end.
-    await projector.keyboard.press('m');
-    await words(projector, 'Boring lab').first().waitFor();
+    await until(async () => (await projector.evaluate<number>(editsOfRude)) > countBefore, {
+      what: 'the edit’s report',
+    });
     await teacher.callConsole('endRound', []);
     await press(projector, TEACHER.labPanel);
     await press(projector, LAB.details);

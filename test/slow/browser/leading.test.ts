@@ -147,9 +147,7 @@ test('without the server, the page says what can’t be done, and the open lab a
   await sees(page, 'labs-need-server');
   await page.keyboard.press('Escape');
   await showNetwork(page);
-  expect(await page.getByRole('button', { name: TEACHER.wall, exact: true }).isDisabled()).toBe(true);
-  await page.getByRole('button', { name: TEACHER.beliefs }).click();
-  await sees(page, 'not-fetched');
+  expect(await button(page, TEACHER.healAll).isDisabled()).toBe(true);
   await press(page, START.back);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: TEACHER.saveLesson }).click();

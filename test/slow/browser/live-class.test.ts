@@ -9,12 +9,11 @@ import { decodeBody, decodeFrame } from '#src/node/wire/frame.ts';
 import { LABEL_BYTES, Reassembler } from '#src/node/wire/lane.ts';
 import { boardSchema, decodeEditsOf, type WireEdit } from '#src/protocols/board/messages.ts';
 import { editIdOf } from '#src/protocols/merge/edit.ts';
-import { LENS_TITLES } from '#src/room/live/live-class.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { LIVE, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
-import { button, press } from '../../support/tabs/press.ts';
+import { button, chooseLens, press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 
 /** The live class over real data channels. `quick/class/live-class.test.ts` has what happens, and when. */
@@ -46,7 +45,7 @@ step('LIST-3 nine students unplug the middle column, and their replicas are what
     await page.addInitScript(tapChannels);
   });
   await press(projector, LIVE.start);
-  await press(projector.getByRole('group', { name: LIVE.lenses }), LENS_TITLES.merge);
+  await chooseLens(projector, 'merge');
   await allHave(0);
   const ids = await idsOf(students);
   const seats = await projector.evaluate(() => window.netsplit!.teacher!.live()!.seats);
@@ -109,7 +108,7 @@ step('looking closer, the teacher sets a clock five seconds ahead, and its list 
     expect((await student.run(({ live }) => live.state())).replicas.lww!.at(-1)).toBe(winner);
 });
 
-step('with the keyboard, one direction of a link gets 30% loss, and the diagram has that link’s messages', async () => {
+step('with the keyboard, one direction of a link gets 30% loss, and the diagram shows a message’s causes', async () => {
   const [from, to] = [middle[1]!, right[1]!];
   const [fromId, toId] = await idsOf([from, to]);
   await button(projector, LIVE.lookAt(await nameOf(from))).press('Enter');
@@ -127,6 +126,7 @@ step('with the keyboard, one direction of a link gets 30% loss, and the diagram 
   await projector.getByRole('application', { name: LIVE.diagram }).press(',');
   const selected = await projector.getByRole('region', { name: TEACHER.selectedEvent }).textContent();
   expect(selected).toMatch(new RegExp(`^\\s*(${await nameOf(from)}|${await nameOf(to)}) `));
+  await words(projector, 'what could have caused it').waitFor();
 });
 
 function bareYjs(updates: readonly Uint8Array[]): string[] {

@@ -1,15 +1,13 @@
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
-import { CannotRunHere } from '#client/platform/wasm/load-once.ts';
+import { MISSING_REPLICA_TEXTS } from '#client/pages/student/live/own-words.ts';
 import { NO_WEBRTC_ADVICE } from '#client/views/words/browser-words.ts';
-import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
-import { openFreeBoard } from '../../support/tabs/press.ts';
+import { openLiveText, textOn } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { PAGE } from '../../support/tabs/controls.ts';
-import { sees, words } from '../../support/tabs/parts.ts';
+import { words } from '../../support/tabs/parts.ts';
 
 /** No old browser takes part: a current Chromium has things taken away from its pages, though not from their workers. */
 
@@ -53,7 +51,7 @@ beforeAll(async () => {
   classroom = await Classroom.open({ isInsecure: true });
   teacher = await Teacher.of(classroom);
   await classroom.join(1);
-  await openFreeBoard(teacher.page);
+  await openLiveText(teacher.page);
 });
 afterAll(() => classroom?.close());
 
@@ -107,27 +105,27 @@ const errorsOf = (phone: Phone) => phone.errors.filter((error) => !/inline style
 
 /** Resolves once a classmate's page has it. */
 async function write({ page }: Phone, word: string): Promise<void> {
-  await page.getByRole('textbox', { name: DEFAULT_KEYS.text }).pressSequentially(word);
-  const note = classroom.students[0]!.page.getByRole('textbox', { name: DEFAULT_KEYS.text });
+  await textOn(page).pressSequentially(word);
+  const note = textOn(classroom.students[0]!.page);
   await expect.poll(() => note.inputValue(), PATIENT).toContain(word);
 }
 
-test('BROWSER-1 the oldest phone joins, and writes on a board that has its borders', async () => {
+test('BROWSER-1 the oldest phone joins, and writes in a text that has its borders', async () => {
   const phone = await oldestPhone();
   await phone.scan(classroom.joinUrl);
   await write(phone, 'old');
-  const note = phone.page.getByRole('textbox', { name: DEFAULT_KEYS.text });
+  const note = textOn(phone.page);
   expect(await note.evaluate((area) => getComputedStyle(area).borderStyle)).toBe('solid');
-  expect(await phone.student.run(({ board }) => board.state('automerge'))).toEqual({ note: 'old' });
+  expect(await phone.student.run(({ board }) => board.state('yjs'))).toEqual({ note: 'old' });
   expect(errorsOf(phone)).toEqual([]);
 });
 
-test('BROWSER-1 on a tablet that is as old, the board has the height of the page', async () => {
+test('BROWSER-1 on a tablet that is as old, the live class has the height of the page', async () => {
   const phone = await oldestPhone();
   await phone.page.setViewportSize({ width: 1366, height: 700 });
   await phone.scan(classroom.joinUrl);
-  await phone.page.getByRole('textbox', { name: DEFAULT_KEYS.text }).waitFor();
-  expect((await phone.page.locator('.lab.part').boundingBox())!.height).toBeGreaterThan(550);
+  await textOn(phone.page).waitFor();
+  expect((await phone.page.locator('.lab').boundingBox())!.height).toBeGreaterThan(550);
 });
 
 test('BROWSER-1 an old phone’s colours follow the device, unless a theme is chosen in a menu that opens and closes', async () => {
@@ -191,16 +189,14 @@ test.each(['the room', '/check'])('BROWSER-2 a phone in Lockdown Mode is told wh
   expect(phone.errors).toEqual([]);
 });
 
-test('BROWSER-3 without WebAssembly, the board works, and says so if the teacher chooses Automerge', async () => {
+test('BROWSER-3 without WebAssembly, a phone writes in the text, and its list goes without Automerge', async () => {
   const phone = await phoneWithout(['WebAssembly']);
   const downloads: string[] = [];
   phone.page.on('request', (request) => downloads.push(request.url()));
   await phone.scan(classroom.joinUrl);
   await write(phone, 'odd');
-  await teacher.order('choose', { boardCrdt: 'automerge' });
-  await sees(phone.page, 'no-board-failed', ENGINE_WORDS.automerge.name, new CannotRunHere().message);
-  await teacher.order('choose', { boardCrdt: 'crdt' });
-  await write(phone, 'again');
+  await teacher.callConsole('live', [{ shares: 'list' }]);
+  await words(phone.page, MISSING_REPLICA_TEXTS['cannot run']).waitFor();
   expect(downloads.filter((url) => url.endsWith('.wasm'))).toEqual([]);
   expect(phone.errors).toEqual([]);
 });

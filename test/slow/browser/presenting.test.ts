@@ -4,7 +4,7 @@ import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
-import { chooseLab, press, pressTwice } from '../../support/tabs/press.ts';
+import { button, chooseLab, faces, press, pressTwice } from '../../support/tabs/press.ts';
 import { click, nextButton, skipResult } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -105,19 +105,18 @@ describe('a lecturer teaches two labs with a clicker and a mouse', () => {
     await words(page.locator('.slide'), variant).waitFor();
   });
 
-  step('a wall can be drawn in the middle of a round, and the tools go again', async () => {
+  step('a wall can be built in the middle of a round, and the tools go again', async () => {
     await press(page, LAB.close);
     await openLab('eight-fallacies');
     await play();
     await page.getByRole('button', { name: LAB.endRound }).waitFor();
-    await page.keyboard.press('w');
-    await page.locator('.picture [data-node]').first().focus();
-    await page.keyboard.press('Space');
-    await page.keyboard.press('Enter');
+    await page.keyboard.press('v');
+    await faces(page).getByRole('button').first().press('Space');
+    await button(page, TEACHER.wallOff).press('Enter');
     await part(page, 'disturbed').waitFor();
     await page.keyboard.press('h');
     await until(async () => (await teacher.observe()).rules.length === 0, { what: 'the heal' });
-    await until(async () => !(await controlsOn(page)).includes(TEACHER.wall), { what: 'no tools' });
+    await until(async () => !(await controlsOn(page)).includes(TEACHER.healAll), { what: 'no tools' });
     await pressTwice(page, LAB.close);
     await until(async () => (await lessonOf(teacher)) === null, { what: 'no lab' });
   });

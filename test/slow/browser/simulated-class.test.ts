@@ -4,9 +4,9 @@ import { habitOf } from '#client/session/simulated/habits.ts';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
-import { BOARD, LAB, TEACHER, LEARN, LIVE, LOBBY, ROOM, START } from '../../support/tabs/controls.ts';
+import { LAB, LEARN, LIVE, LOBBY, ROOM, START, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
-import { openFreeBoard, press } from '../../support/tabs/press.ts';
+import { press, showNetwork, wallOff } from '../../support/tabs/press.ts';
 import { guideOf, learnLab } from '../../support/tabs/taught-plan.ts';
 import { simulatedStudentsIn, Teacher } from '../../support/tabs/teacher.ts';
 import { labTitle } from '../../support/tabs/played-lab.ts';
@@ -46,11 +46,11 @@ describe('a teacher tries it alone, by clicks', () => {
     for (const { id, path } of peers) expect(path).toMatch(id === tabId ? /^(host|srflx)$/ : /^memory$/);
   });
 
-  step('‘Split in two’ closes both kinds of link, and what was said behind the wall arrives after ‘Heal’', async () => {
+  step('a wall closes both kinds of link, and what was said behind the wall arrives after ‘Heal all’', async () => {
     const nodes = [tab, ...simulatedStudents];
     await teacher.watches(nodes.length);
-    await openFreeBoard(page);
-    await press(page, BOARD.split);
+    await showNetwork(page);
+    await wallOff(page, await Promise.all(nodes.slice(0, 3).map(async (node) => (await node.call('self')).name)));
     const hasOnlyItsSide = (node: Student) =>
       node.until('a wall', (net) => net.peers().filter(({ link }) => link === 'cut').length >= 3);
     await Promise.all(nodes.map(hasOnlyItsSide));
@@ -59,19 +59,18 @@ describe('a teacher tries it alone, by clicks', () => {
     const { id: said } = await beyond.call('broadcast', 'behind the wall');
     await nodes[ids.indexOf((await openLinks(beyond))[0] as (typeof ids)[0])]!.hasDelivered(said);
     expect((await tab.call('delivered')).map(({ id }) => id)).not.toContain(said);
-    await press(page, BOARD.heal);
+    await press(page, TEACHER.healAll);
     await Promise.all(nodes.map((node) => node.hasDelivered(said)));
   });
 
   step('one switch gives them habits, and the class’s list says who has which', async () => {
-    await page.keyboard.press('c');
     await page.getByRole('switch', { name: ROOM.habits }).click();
     await words(page, habitOf(1)!).waitFor();
     expect(simulatedStudents[0]!.errors).toEqual([]);
   });
 
   step('more of them can join from the start page, although a real tab is there', async () => {
-    await press(page, TEACHER.takeAway);
+    await press(page, START.back);
     await press(page, START.addSimulated);
     await words(page.getByRole('region', { name: START.whoIsHere }), `${2 * CLASS + 1} are here`).waitFor();
   });
@@ -105,6 +104,8 @@ test('a learner plays a lab and the live class in a browser without WebRTC', asy
   await page.getByRole('link', { name: LEARN.liveGossip }).click();
   // Only the simulated students add things, and they only do so in the live class.
   await sees(page, 'live-sentence', 7);
+  const picture = page.getByRole('region', { name: LIVE.slide }).locator('svg').first();
+  expect((await picture.boundingBox())!.height).toBeGreaterThan(200);
   await press(guideOf(page), LAB.next(labTitle('rumours')));
   await sees(page, 'guide-answers');
 });

@@ -1,27 +1,16 @@
-import type { Locator, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
-import { BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
 import { BOARD, LAB, ROOM, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
-import { part, sees, words } from '../../support/tabs/parts.ts';
+import { sees, words } from '../../support/tabs/parts.ts';
 import { skipResult } from '../../support/tabs/taught-plan.ts';
-import { press, showNetwork } from '../../support/tabs/press.ts';
+import { faces, showNetwork } from '../../support/tabs/press.ts';
+import { ruleWords } from '#client/views/words/rule-words.ts';
 
 const AHEAD_MS = 5_000;
-
-const field = (page: Page, key: string) => page.getByRole('region', { name: key });
-const pane = (within: Locator, name: string) => within.getByRole('article', { name, exact: true });
-
-/** Writes into a field of the kind that the bar has selected. */
-async function write(page: Page, key: string, what: string, act: string): Promise<void> {
-  await page.getByLabel(BOARD.fieldKey, { exact: true }).fill(key);
-  await page.getByRole('form').locator('.what').fill(what);
-  await page.getByRole('button', { name: act, exact: true }).click();
-}
 
 describe('two tabs, some classmates and a teacher', () => {
   let classroom: Classroom;
@@ -29,7 +18,6 @@ describe('two tabs, some classmates and a teacher', () => {
   let students: Student[];
   let nodes: Student[];
   let left: Page;
-  let right: Page;
   const step = orderedSteps();
 
   beforeAll(async () => {
@@ -40,7 +28,7 @@ describe('two tabs, some classmates and a teacher', () => {
     await fullMesh(nodes);
     await teacher.watches(4);
     await showNetwork(teacher.page);
-    [left, right] = students.map(({ page }) => page) as [Page, Page];
+    left = students[0]!.page;
   });
   afterAll(() => classroom?.close());
 
@@ -64,9 +52,10 @@ describe('two tabs, some classmates and a teacher', () => {
     );
 
   step('SIG-84 a phone and the projector draw the same face, and only fetch those of the class', async () => {
-    const { id } = await students[0]!.call('self');
+    const { name } = await students[0]!.call('self');
     const ownFace = await left.locator('image').first().getAttribute('href');
-    expect(await teacher.page.locator(`[data-node="${id}"] image`).getAttribute('href')).toBe(ownFace);
+    const face = faces(teacher.page).getByRole('button', { name: TEACHER.node(name) });
+    expect(await face.locator('image').getAttribute('href')).toBe(ownFace);
     const fetchedCount = () =>
       left.evaluate(() => {
         const files = performance.getEntriesByType('resource') as PerformanceResourceTiming[];
@@ -77,13 +66,20 @@ describe('two tabs, some classmates and a teacher', () => {
     await expect.poll(fetchedCount, { timeout: 60_000 }).toBe(nodes.length);
   });
 
-  step('MESH-10 healthy links are one key away', async () => {
-    const links = teacher.page.locator('.link-open');
-    expect(await links.count()).toBe(0);
-    await teacher.page.keyboard.press('d');
-    await links.waitFor();
-    await teacher.page.keyboard.press('d');
-    await links.waitFor({ state: 'detached' });
+  step('with the keyboard, two faces select their link, and one of its directions gets 30% loss', async () => {
+    const { page } = teacher;
+    const selves = await Promise.all(students.map((student) => student.call('self')));
+    for (const { name } of selves)
+      await faces(page)
+        .getByRole('button', { name: TEACHER.node(name) })
+        .press('Space');
+    await page.getByLabel(TEACHER.loss, { exact: true }).pressSequentially('30');
+    await page.keyboard.press('Enter');
+    await words(page.getByRole('group', { name: TEACHER.faultyLinks }), ruleWords({ loss: 0.3 })).waitFor();
+    expect((await teacher.observe()).rules).toMatchObject([{ from: selves[0]!.id, to: selves[1]!.id, loss: 0.3 }]);
+    await undo();
+    await page.getByRole('group', { name: TEACHER.faultyLinks }).waitFor({ state: 'detached' });
+    await page.keyboard.press('Escape');
   });
 
   step('a student may not look from above until the teacher allows it', async () => {
@@ -100,7 +96,7 @@ describe('two tabs, some classmates and a teacher', () => {
     const picture = left.getByRole('group', { name: STUDENT.fromAbove });
     for (const node of nodes) await picture.getByLabel(TEACHER.node((await node.call('self')).name)).waitFor();
     // The wall comes from cuts between other nodes. This node wasn't told of those rules.
-    await part(picture, 'wall').waitFor({ state: 'attached' });
+    await expect.poll(() => picture.getByRole('group', { name: BOARD.anySide }).count(), { timeout: 60_000 }).toBe(2);
     const links = (await students[0]!.call('peers')).map(({ link }) => link).sort();
     expect(links).toEqual(['cut', 'cut', 'open']);
     // The view from above isn't a node, so the class hasn't grown.
@@ -112,7 +108,6 @@ describe('two tabs, some classmates and a teacher', () => {
     await allow(true).click();
     await allow(false).waitFor();
     await toggle().waitFor({ state: 'hidden' });
-    await left.getByRole('heading', { name: STUDENT.ownMesh }).waitFor();
     await fullMesh(nodes);
   });
 
@@ -142,36 +137,7 @@ describe('two tabs, some classmates and a teacher', () => {
     await haveCuts(false);
   });
 
-  step('a student adds a field to the free board, and every engine shows it', async () => {
-    await teacher.callConsole('choose', [{ watching: 'board' }]);
-    // There's only something to merge once two have written.
-    await right.getByRole('textbox', { name: DEFAULT_KEYS.text }).fill('Hello ');
-    await words(left, BOARD.addField).click();
-    await write(left, 'colour', 'green', BOARD.write);
-    for (const page of [left, right]) {
-      // The comparison is only drawn once it's in sight.
-      await page.getByRole('heading', { name: BOARD.howMerged }).evaluate((heading) => heading.scrollIntoView());
-      await press(page, BOARD.allEngines);
-      const shown = words(field(page, 'colour').getByRole('article'), 'green');
-      await expect.poll(() => shown.count(), { timeout: 30_000 }).toBe(BOARD_ENGINES.length + ['loro'].length);
-    }
-  });
-
-  step('a value is changed where it stands, and a text is typed into, from either tab', async () => {
-    await right.getByRole('button', { name: BOARD.change('colour') }).click();
-    await right.keyboard.type('blue');
-    await right.keyboard.press('Enter');
-    await words(pane(field(left, 'colour'), BOARD.siblings), 'blue').waitFor();
-    const key = 'report';
-    await press(left, BOARD.textKind);
-    await write(left, key, 'at half time', BOARD.typeAtEnd);
-    await right.getByRole('textbox', { name: key }).press('Home');
-    await right.keyboard.type('we won ');
-    await words(pane(field(left, key), BOARD.lastWriteWins), 'we won at half time').waitFor();
-  });
-
   step('after a round on the board, and not before, a phone compares the merges', async () => {
-    await teacher.callConsole('choose', [{ watching: null }]);
     await startLab(teacher, students, 'count-the-goals');
     const comparison = left.getByRole('heading', { name: BOARD.howRoundMerged });
     const { result } = await playToTheEnd(teacher, students);

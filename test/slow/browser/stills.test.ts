@@ -1,9 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { labElectorates } from '#client/pages/teacher/service-views/leader/electorate.ts';
-import { beliefAt } from '#client/pages/teacher/service-views/leader/leaderships.ts';
 import { whyNoWhatIf } from '#src/course/contents.ts';
+import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
 import { LENSES } from '#src/room/live/live-class.ts';
 import { serveGallery } from '../../gallery/serve.ts';
 import { packStill, unpackStill } from '../../gallery/still.ts';
@@ -12,10 +11,10 @@ import type { ServedPage } from '../../support/browsers/served-page.ts';
 import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { castOf } from '../../support/simulated/told-rounds.ts';
 import { faultsOn } from '../../support/tabs/camera.ts';
-import { BOARD, LAB, TEACHER, WATCH, WHAT_IF } from '../../support/tabs/controls.ts';
+import { BOARD, LAB, LIVE, START, TEACHER, WHAT_IF } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 import { labTitle } from '../../support/tabs/played-lab.ts';
-import { button, press } from '../../support/tabs/press.ts';
+import { button, faces, press } from '../../support/tabs/press.ts';
 import { tries } from '../../support/tries.ts';
 import { until } from '../../support/until.ts';
 import { add, VirtualLiveClass } from '../../support/virtual/live-class.ts';
@@ -159,6 +158,32 @@ test('each lens of a split live class fits the projector and a phone, with long 
   await page.setViewportSize(SMALL);
 });
 
+test('the live class’s text fits the projector, while the class is split and once it has merged', async () => {
+  const room = await openClass();
+  const students = await room.join(4, { playsAlong: false });
+  await giveLongNames(students);
+  const live = await VirtualLiveClass.open(room);
+  await live.change({ do: 'set', settings: { shares: 'text', lens: 'merge' } });
+  await live.change({ do: 'split' });
+  await live.isLinked();
+  for (const [i, student] of students.entries())
+    await student.act(({ netsplit }) => netsplit.board.type(TEXT_KEY, 0, `Sentence ${i} is mine. `));
+  await room.pass(5_000);
+  await draw({ still: () => room.teacher.still({ hasTrace: false }) });
+  const sides = page.getByRole('article', { name: LIVE.textOfSide });
+  for (const side of [sides.first(), sides.nth(1)]) await side.locator('.parts').waitFor();
+  await fitsBothProjectors();
+
+  await live.change({ do: 'heal' });
+
+  await room.pass(10_000);
+  await draw({ still: () => room.teacher.still({ hasTrace: false }) });
+  await sees(page.getByRole('article', { name: BOARD.lastWriteWins }), 'verdict-lost');
+  for (const name of ['Yjs', 'Automerge']) await sees(page.getByRole('article', { name }), 'verdict-kept');
+  await fitsBothProjectors();
+  await page.setViewportSize(SMALL);
+});
+
 test('SLIDE-5 a phone only says whether its answer was right once the projector has told it', async () => {
   const room = await openClass();
   const [student] = await room.join(1, { playsAlong: false });
@@ -178,7 +203,7 @@ test('SLIDE-5 a phone only says whether its answer was right once the projector 
   await sees(page, 'own-answer');
 });
 
-test('a result with slides names what was broken, and has a timeline', async () => {
+test('a result with slides names what was broken', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [student] = await room.join(1);
@@ -205,12 +230,6 @@ test('a result with slides names what was broken, and has a timeline', async () 
   await draw(teacher);
   await press(page, LAB.details);
   await sees(page, 'broken-properties', ...broken);
-  await press(page, LAB.timeline);
-  await page.locator('figure .name').first().waitFor();
-  await room.pass(1_000);
-  await draw(student);
-  await words(page, LAB.timeline).click();
-  await page.locator('figure .name').first().waitFor();
 });
 
 test('a plain face stands in for one that can’t be fetched, until the server is back', async () => {
@@ -233,45 +252,32 @@ test('a plain face stands in for one that can’t be fetched, until the server i
   await fresh.close();
 });
 
-describe('a lab in the view of the leader', () => {
-  test('‘Two kings’ shows its own election, without the controls of the class’s', async () => {
-    const room = await openClass();
-    const { teacher } = room;
-    await teacher.startLab('two-kings');
-    const kings = await room.until('two kings', () => {
-      const { classMoment, traceIndex } = teacher.classSnapshot;
-      const { name, round, players } = teacher.shows.activity!;
-      const [team] = labElectorates(traceIndex, { name, round, needsMajority: false }, players, classMoment.at);
-      const leaders = classMoment.nodes.filter(
-        ({ id }) => beliefAt(team!, traceIndex, id, classMoment.at)?.role === 'leader',
-      );
-      return leaders.length === 2 && leaders;
-    });
-    await draw(teacher);
-    await press(page, LAB.showClass);
-    for (const { name } of kings) await sees(page, 'headline', name);
-    await page.getByRole('timer', { name: WATCH.stoppedWatch }).waitFor();
-    expect(await page.getByRole('spinbutton', { name: WATCH.slowness }).count()).toBe(0);
-  });
+test('behind a lab’s slide are the faces of its players, with their roles', async () => {
+  const room = await openClass();
+  await room.teacher.startLab('two-generals');
+  await room.pass(1_000);
+  await draw(room.teacher);
+
+  await press(page, LAB.showClass);
+
+  const players = room.teacher.shows.activity!.groups.flat();
+  expect(players.length).toBeGreaterThan(0);
+  for (const { name, roleTitle } of players)
+    await faces(page)
+      .getByRole('button', { name: TEACHER.node(name) })
+      .filter({ hasText: roleTitle })
+      .waitFor();
 });
 
 describe('phones that sleep', () => {
-  test('SLEEP-1 they are counted, and the board doesn’t claim that they have every edit', async () => {
+  test('SLEEP-1 they are counted', async () => {
     const room = await openClass();
-    const { teacher } = room;
-    const [writer, sleeper] = await room.join(3, { playsAlong: false });
-    await teacher.order(({ choose }) => choose({ watching: 'board' }));
-    const write = async (thing: string) => {
-      await writer.act(({ netsplit }) => netsplit.board.add('snacks', thing));
-      await room.pass(5_000);
-      await draw(teacher);
-      await words(page, thing).first().waitFor();
-    };
-    await write('apples');
-    await sees(page, 'board-same');
+    const [sleeper] = await room.join(3, { playsAlong: false });
+
     sleeper.sleep();
-    await write('pears');
-    await sees(page, 'board-same-awake');
+
+    await room.pass(5_000);
+    await draw(room.teacher);
     await sees(page, 'awake-and-asleep', 2, 1);
   });
 
@@ -325,7 +331,7 @@ test('a round on the board says that the teacher has cut in, and its details sho
   expect(await savedLesson()).toMatch(/aria-label="goals"[^]*<del /);
 });
 
-test('the projector says who has pulled a plug, on the start page, in a class lab and in free play', async () => {
+test('the projector says who has pulled a plug, in a class lab, on the start page and among the faces', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [ada, ben] = await room.join(4);
@@ -334,19 +340,22 @@ test('the projector says who has pulled a plug, on the start page, in a class la
   await teacher.startLab('one-list-two-sides');
   await room.isFullMesh();
   expect(await ada.act(({ session }) => session.unplugClassmate(ben.id))).toBeNull();
-  for (const [watching, isInLab] of [
-    ['board', true],
-    ['leader', false],
-    ['board', false],
-    [null, false],
-  ] as const) {
-    await teacher.order(({ choose }) => choose({ watching }));
+  await room.pass(1_000);
+  await draw(teacher);
+  await button(page, LAB.anyNext).waitFor();
+  await sees(page, 'pulled-plug', ada.name, ben.name);
 
-    await room.pass(1_000);
-    await draw(teacher);
-    if (isInLab) await button(page, LAB.anyNext).waitFor();
-    await sees(page, 'pulled-plug', ada.name, ben.name);
-  }
+  await teacher.order(({ close }) => close());
+
+  await room.pass(1_000);
+  await draw(teacher);
+  await button(page, START.network).waitFor();
+  await sees(page, 'pulled-plug', ada.name, ben.name);
+  await press(page, START.network);
+  await faces(page)
+    .getByRole('button', { name: TEACHER.node(ben.name) })
+    .filter({ hasText: ada.name })
+    .waitFor();
 });
 
 test('in teams, a phone shows its own team’s result', async () => {
@@ -357,12 +366,9 @@ test('in teams, a phone shows its own team’s result', async () => {
   await room.teacher.reaches('result');
   await room.teacher.skipResult();
   await room.pass(1_000);
-  const { result, story } = await student.reaches('result');
+  const { result } = await student.reaches('result');
   await draw(student);
   await sees(page, 'result-of-team', result!);
-  if (typeof story === 'string') throw new Error(story);
-  await page.locator('summary', { hasText: LAB.timeline }).click();
-  for (const { name } of story!.rows) await words(page.locator('figure .name'), name).first().waitFor();
 });
 
 test('WHATIF-9 a lab without messages of its own says why it has no ‘What if?’', async () => {

@@ -1,16 +1,15 @@
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { HostileTab } from '../../support/attacks/hostile-tab.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student } from '../../support/tabs/classroom.ts';
-import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
-import { press, putOnPhones, showNetwork } from '../../support/tabs/press.ts';
+import { press, showNetwork } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { BOARD, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
-import { part, sees, words } from '../../support/tabs/parts.ts';
+import { STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { words } from '../../support/tabs/parts.ts';
 
 const PHONE = { width: 390, height: 844 };
 
@@ -49,81 +48,43 @@ describe('students break the network', () => {
     await fullMesh(all);
     await teacher.watches(3);
     await showNetwork(projector);
-    for (const { page } of all) await press(page, STUDENT.mesh);
   });
   afterAll(() => classroom?.close());
 
-  const scissors = (page: Page) => page.locator('.picture > svg .link-scissors');
+  const faultyLinks = (page: Page) => page.getByRole('group', { name: TEACHER.faultyLinks });
 
-  const cutLink = async (at: Student, to: Student) => press(at.page, STUDENT.cut(await nameOf(to)));
-
-  async function isCut(one: Student, other: Student): Promise<void> {
-    await Promise.all([linkIs('cut', one, other), linkIs('cut', other, one)]);
-  }
-
-  /** Ada says something, and Ben gets it although nothing but the link to Cem is open at either end. */
-  async function takesTheWayRound(text: string): Promise<void> {
-    await press(ada.page, STUDENT.say);
-    await ada.page.getByRole('textbox').fill(text);
-    await ada.page.locator('form button').click();
-    await press(ada.page, STUDENT.mesh);
-    await ben.until('the broadcast', (net, said) => net.delivered().some(({ payload }) => payload === said), text);
-    for (const end of [ada, ben]) expect(await openLinks(end)).toEqual([await idOf(cem)]);
-  }
+  const pulledFace = async (page: Page, victim: Student, by: Student) =>
+    page.getByRole('button', { name: TEACHER.nodeInState(await nameOf(victim), `unplugged by ${await nameOf(by)}`) });
 
   async function pullPlug({ page }: Student, victim: Student): Promise<void> {
     await page.getByRole('combobox', { name: STUDENT.whosePlug }).selectOption(await idOf(victim));
     await press(page, STUDENT.pullPlug);
   }
 
-  step('a tap cuts a link at both ends and on the projector, and a broadcast takes the way round', async () => {
-    await cutLink(ada, ben);
-    await isCut(ada, ben);
-    await scissors(projector).waitFor({ state: 'attached' });
-    await takesTheWayRound('Round the corner');
-  });
-
-  step('the other end sees who did it, and why it can’t undo it', async () => {
-    const status = ben.page.getByRole('status').filter({ hasText: await nameOf(ada) });
-    await status.waitFor();
-    await press(ben.page, STUDENT.mend(await nameOf(ada)));
-    await status.and(ben.page.locator('.alarm')).waitFor();
-    await press(ada.page, STUDENT.mend(await nameOf(ben)));
-    await fullMesh(all);
-    await scissors(projector).waitFor({ state: 'detached' });
-  });
-
-  step('with the teacher’s leave, a student pulls a plug, the leader’s unless they choose another', async () => {
-    const tabs = new ElectingTabs(all);
-    await tabs.elect(ben);
-    await tabs.voting();
+  step('with the teacher’s leave, a student pulls a classmate’s plug', async () => {
     expect(await ada.page.getByRole('button', { name: STUDENT.pullPlug }).count()).toBe(0);
     await projector.getByRole('switch', { name: TEACHER.mayUnplug }).click();
-    await ada.page.getByRole('option', { name: STUDENT.leaderOption, selected: true }).waitFor({ state: 'attached' });
     await pullPlug(ada, cem);
     await says(ada.page, await nameOf(cem));
     await cem.is('unplugged');
     await says(cem.page, await nameOf(ada));
-    await sees(projector, 'pulled-plug', await nameOf(ada), await nameOf(cem));
+    const pulled = await pulledFace(projector, cem, ada);
+    await pulled.waitFor();
     await teacher.order('heal');
     await fullMesh(all);
-    await part(projector, 'pulled-plug').waitFor({ state: 'detached' });
+    await pulled.waitFor({ state: 'detached' });
     await pullPlug(ben, cem);
     await words(ben.page.locator('.alarm'), await nameOf(cem)).waitFor();
   });
 
-  step('below something to watch it works, too, and ‘Heal all’ undoes cuts and plugs at once', async () => {
-    await putOnPhones(projector, TEACHER.board);
-    const freePlay = ben.page.getByRole('heading', { name: BOARD.ofClass });
-    await freePlay.waitFor();
-    await words(ben.page, STUDENT.ownLinks).click();
-    await press(projector.getByRole('group', { name: TEACHER.views }), TEACHER.picture);
-    await cutLink(ben, cem);
-    await isCut(ben, cem);
-    await press(cem.page, STUDENT.unplug);
+  step('the teacher sees a student’s cut, and ‘Heal all’ undoes cuts and plugs at once', async () => {
+    await ben.call('cut', await idOf(cem));
+    await linkIs('cut', cem, ben);
+    // Among three, one cut leaves two sides, and the third student on both.
+    await words(projector.getByRole('group', { name: TEACHER.bridges }), await nameOf(ada)).waitFor();
+    await cem.page.getByRole('switch', { name: STUDENT.plug }).click();
     await pullPlug(ben, ada);
-    await sees(ada.page, 'own-reach', await nameOf(ben));
-    await freePlay.waitFor();
+    await says(ada.page, await nameOf(ben));
     await press(projector, TEACHER.healAll);
     await until(async () => (await teacher.observe()).heals === 2, { what: 'the healed network' });
     const healed = await teacher.observe();
@@ -131,7 +92,6 @@ describe('students break the network', () => {
     await waitForRoomState(all, healed.version);
     for (const student of all) expect((await student.call('self')).state).not.toBe('unplugged');
     await fullMesh(all);
-    await teacher.order('choose', { watching: null });
   });
 
   step('a hostile tab unplugs nobody over its links, and cuts no link but its own', async () => {
@@ -179,26 +139,10 @@ describe('students break the network', () => {
     const hasOrder = `netsplit.trace({ limit: 100000 }).some((event) => event.node === '${await idOf(ben)}' && event.under?.node.unpluggedBy)`;
     await until(() => projector.evaluate(hasOrder), { what: 'the pull in the recording' });
     const replay = await classroom.replay(projector);
-    await sees(replay, 'pulled-plug', await nameOf(cem), await nameOf(ben));
-    await scissors(replay).first().waitFor({ state: 'attached' });
+    await (await pulledFace(replay, ben, cem)).waitFor();
+    await faultyLinks(replay).waitFor();
     await replay.context().close();
   });
-});
-
-test('MESH-10 the legend of a student’s cuts takes no room from the crowd', async ({ onTestFinished }) => {
-  const classroom = await Classroom.open();
-  onTestFinished(() => classroom.close());
-  const teacher = await Teacher.of(classroom);
-  const [student] = (await classroom.join(1)) as [Student];
-  const others = await teacher.classmates(4);
-  await fullMesh([student, ...others]);
-  await teacher.watches(5);
-  await showNetwork(teacher.page);
-  const heightPx = () => teacher.page.locator('.legend:has(.summaries)').evaluate((legend) => legend.clientHeight);
-  const emptyPx = await heightPx();
-  for (const other of others) await student.call('cut', await idOf(other));
-  await part(teacher.page, 'fault-summary').waitFor();
-  expect(await heightPx()).toBe(emptyPx);
 });
 
 describe('in a lecture, where each node has a few neighbours', () => {
@@ -221,10 +165,9 @@ describe('in a lecture, where each node has a few neighbours', () => {
     });
     const [linked, far] = [neighbour, stranger].map(({ id }) => others[ids.indexOf(id)]!) as [Student, Student];
 
-    await press(student.page, STUDENT.mesh);
-    await press(student.page, STUDENT.cut(neighbour.name));
+    await student.call('cut', neighbour.id);
     await linkIs('cut', linked, student);
-    await teacher.page.locator('.picture > svg .link-scissors').waitFor({ state: 'attached' });
+    await teacher.page.getByRole('group', { name: TEACHER.faultyLinks }).waitFor();
     await linked.hasDelivered((await student.call('broadcast', 'Round the ring')).id);
     await student.page.getByRole('combobox', { name: STUDENT.whosePlug }).selectOption(stranger.id);
     await press(student.page, STUDENT.pullPlug);

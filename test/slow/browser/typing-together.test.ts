@@ -1,17 +1,15 @@
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { beginningOf } from '#src/course/labs/one-story/typing.ts';
 import { MAX_POSITION } from '#src/protocols/merge/edit.ts';
 import { typeAtRandom, type TypingStage } from '../../support/merge/random-typing.ts';
 import { Phone, PHONE_SCREEN } from '../../support/phones/phone.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
-import { press } from '../../support/tabs/press.ts';
+import { button, press, textOn } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { tries } from '../../support/tries.ts';
-import { until } from '../../support/until.ts';
-import { BOARD, LAB, startingWith, TEACHER } from '../../support/tabs/controls.ts';
-import { part, words } from '../../support/tabs/parts.ts';
+import { BOARD, LAB, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { textOf } from '../../support/tabs/simulated-class.ts';
 
 const PATIENT = { timeout: 60_000 };
 
@@ -20,13 +18,12 @@ const STORY = 'story';
 /** What is left of the screen while the keyboard is open. */
 const ABOVE_KEYBOARD = { width: 390, height: 450 };
 
-describe('a phone on the board, while a classmate writes', () => {
+describe('a phone types in the live class, while a classmate writes', () => {
   let classroom: Classroom;
   let teacher: Teacher;
   let phone: Phone;
   let classmate: Student;
   let area: Locator;
-  let edition = 0;
 
   beforeAll(async () => {
     classroom = await Classroom.open();
@@ -35,24 +32,23 @@ describe('a phone on the board, while a classmate writes', () => {
     await phone.scan(classroom.joinUrl);
     [classmate] = (await classroom.join(1)) as [Student];
     await fullMesh([phone.student, classmate]);
-    area = phone.page.getByRole('textbox', { name: DEFAULT_KEYS.text });
+    area = textOn(phone.page);
+    await teacher.callConsole('open', ['live']);
   });
   afterAll(() => classroom?.close());
 
-  /** Resolves when both pages show an empty board, and the phone's text has the focus. */
-  async function newBoard(): Promise<void> {
+  /** Resolves when both pages show an empty text, and the phone's text has the focus. */
+  async function newText(): Promise<void> {
     await phone.commit();
     await phone.page.setViewportSize(PHONE_SCREEN.viewport);
     const pages = [phone.page, classmate.page];
     const oldAreas = await Promise.all(pages.map((page) => page.locator('textarea').elementHandles()));
-    await teacher.order('choose', { watching: 'board', boardEdition: ++edition });
+    await teacher.callConsole('live', [{ shares: 'text', lens: 'merge', hopMs: 0 }]);
     for (const old of oldAreas.flat()) await old.waitForElementState('hidden');
     for (const page of pages) await page.locator('textarea').waitFor(PATIENT);
     await area.focus();
   }
 
-  const textOf = (student: Student) =>
-    student.run(async ({ board }) => String((await board.state('crdt'))['note'] ?? ''));
   const boardHas = (student: Student, text: string) => expect.poll(() => textOf(student), PATIENT).toContain(text);
   const phoneShows = (text: string) => expect.poll(() => area.inputValue(), PATIENT).toBe(text);
 
@@ -63,7 +59,7 @@ describe('a phone on the board, while a classmate writes', () => {
   }
 
   test('VIEW-14 composed words arrive once, also the last one without a space', async () => {
-    await newBoard();
+    await newText();
     let news = '';
     await phone.page.keyboard.type('see ');
     let composed = 'see ';
@@ -83,7 +79,7 @@ describe('a phone on the board, while a classmate writes', () => {
   });
 
   test('VIEW-15 Ctrl+Z, the browser’s own undo and the button take back only the student’s words', async () => {
-    await newBoard();
+    await newText();
     await phone.page.keyboard.type('one two three');
     await boardHas(classmate, 'three');
     await classmateTypes(MAX_POSITION, '!');
@@ -103,7 +99,7 @@ describe('a phone on the board, while a classmate writes', () => {
   });
 
   test('the caret’s line stays in sight while lines come in above it', async () => {
-    await newBoard();
+    await newText();
     const below = '\nbelow'.repeat(10);
     const above = `${'A paragraph that is long enough to wrap. '.repeat(4)}\n`.repeat(2);
     const measure = () =>
@@ -133,39 +129,20 @@ describe('a phone on the board, while a classmate writes', () => {
     expect(Math.abs(scrollTop - (scrollHeight - before.scrollHeight))).toBeLessThan(4);
   });
 
-  test('no control moves when the text, the list and the counter grow', async () => {
-    await newBoard();
+  test('no control moves when the text grows', async () => {
+    await newText();
     const { page } = phone;
     await page.setViewportSize(ABOVE_KEYBOARD);
     // Safari has no scroll anchoring, which would hide some of the jumps.
-    await page.locator('.lab').evaluate((lab) => lab.style.setProperty('overflow-anchor', 'none'));
-    const input = page.getByLabel(BOARD.addTo('snacks'));
-    const add = page.getByRole('button', { name: BOARD.add, exact: true });
-    await input.pressSequentially('milk');
-    await add.scrollIntoViewIfNeeded();
-    const controls = [
-      area,
-      input,
-      add,
-      page.getByLabel(BOARD.increment('goals')),
-      page.getByLabel(BOARD.change('captain')),
-    ];
+    await page.locator('main').evaluate((main) => main.style.setProperty('overflow-anchor', 'none'));
+    const controls = [area, button(page, BOARD.undo), button(page, STUDENT.unplug)];
     const places = () => Promise.all(controls.map((control) => control.boundingBox()));
     const before = await places();
 
-    await classmateTypes(0, 'A long story. '.repeat(30));
-    await classmate.run(async ({ board }) => {
-      await board.increment('goals', 12_345);
-      for (let nth = 1; nth <= 6; nth++) await board.insert('snacks', 0, `snack ${nth}`);
-    });
-    await words(page, 'snack 6').waitFor();
+    const story = 'A long story. '.repeat(30);
+    await classmateTypes(0, story);
+    await phoneShows(story);
     expect(await places()).toEqual(before);
-
-    const { x, y, width, height } = before[2]!;
-    await page.touchscreen.tap(x + width / 2, y + height / 2);
-    const snacks = () => classmate.run(async ({ board }) => (await board.state('crdt'))['snacks']);
-    await expect.poll(snacks, PATIENT).toContain('milk');
-    expect(await snacks()).toHaveLength(7);
   });
 
   const realStage = (): TypingStage => ({
@@ -187,7 +164,7 @@ describe('a phone on the board, while a classmate writes', () => {
     classmateTypes,
     async classmateErases(letter) {
       await classmate.run(
-        async ({ board }, letter) => board.erase('note', String((await board.state('crdt'))['note']).indexOf(letter)),
+        async ({ board }, letter) => board.erase('note', String((await board.state('yjs'))['note']).indexOf(letter)),
         letter,
       );
       await expect.poll(() => textOf(phone.student), PATIENT).not.toContain(letter);
@@ -197,13 +174,13 @@ describe('a phone on the board, while a classmate writes', () => {
 
   test('VIEW-4 VIEW-14 VIEW-15 composing, autocorrect, undo and others’ edits double and lose no letter', async () => {
     for (let seed = 1; seed <= tries(2, 20); seed++) {
-      await newBoard();
+      await newText();
       await typeAtRandom(realStage(), seed, 60);
     }
   });
 
-  test('on phone and projector, erasing a lost sentence takes no other words from last write wins', async () => {
-    await newBoard();
+  test('on the projector, erasing a lost sentence takes no other words from last write wins', async () => {
+    await newText();
     await classmateTypes(0, 'Before. ');
     await phoneShows('Before. ');
     await phone.student.call('unplug');
@@ -217,34 +194,10 @@ describe('a phone on the board, while a classmate writes', () => {
     await phone.page.keyboard.type('!');
     await boardHas(classmate, '!Before');
 
-    await phone.page.getByRole('button', { name: BOARD.seeMerge }).tap();
-    for (const page of [phone.page, teacher.page]) {
-      const parts = page.getByRole('article', { name: BOARD.lastWriteWins, exact: true }).locator('.part.kept');
-      const kept = async () => (await parts.allTextContents()).join('');
-      await expect.poll(kept, PATIENT).toContain('!');
-      expect(await kept()).toBe('!Before. Later.');
-    }
-  });
-
-  test('VIEW-17 in a class that grows to twelve, a writer keeps their text, and each team writes in its own', async () => {
-    await newBoard();
-    await phone.compose('early');
-    const others = [classmate, ...(await teacher.classmates(10))];
-    const names = await Promise.all(others.map(async (other) => (await other.call('self')).name));
-    const teammates = async () => {
-      const caption = (await part(phone.page, 'teammates').allInnerTexts()).join(' ');
-      return caption.split(/\W+/).filter((word) => names.includes(word));
-    };
-    await expect.poll(teammates, PATIENT).toHaveLength(3);
-    await phone.compose(' bird');
-    await boardHas(classmate, 'early bird');
-    expect(await area.getAttribute('aria-label')).toBe('note');
-
-    await teacher.classmates(10, { alive: true });
-    const texts = async () =>
-      Object.keys(await classmate.run(({ board }) => board.state('crdt'))).filter((key) => key.startsWith('note'));
-    await until(async () => (await texts()).length === 3, { what: 'three teams’ texts' }, texts);
-    expect(await phone.page.locator('textarea').count()).toBe(1);
+    const parts = teacher.page.getByRole('article', { name: BOARD.lastWriteWins, exact: true }).locator('.part.kept');
+    const kept = async () => (await parts.allTextContents()).join('');
+    await expect.poll(kept, PATIENT).toContain('!');
+    expect(await kept()).toBe('!Before. Later.');
     expect([phone.errors, classmate.errors]).toEqual([[], []]);
   });
 

@@ -135,7 +135,7 @@ describe('a phone in an ordinary classroom', () => {
   const stepsBack = ({ page }: Student) => sees(page, 'refusal-superseded');
 
   step('a page that was only hidden keeps the links that answer', async () => {
-    await phone.page.getByRole('navigation').waitFor();
+    await phone.page.getByRole('switch', { name: STUDENT.plug }).waitFor();
     await phone.hide();
     await phone.show();
     await first.hasOpenLinks(1);

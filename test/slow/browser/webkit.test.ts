@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { site } from '#client/route.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
@@ -18,7 +17,7 @@ import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { words } from '../../support/tabs/parts.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
 import { playedPuzzle } from '../../support/tabs/played-puzzle.ts';
-import { openFreeBoard, press } from '../../support/tabs/press.ts';
+import { button, openLiveText, press, textOn } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { BOARD, EDITOR, HANDBOOK_PAGE, LAB, LOBBY, REPLAY } from '../../support/tabs/controls.ts';
@@ -183,19 +182,22 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
       },
     );
 
-    step('it writes on the board, reads what a classmate writes, and takes back its own last word', async () => {
-      await openFreeBoard(teacher.page);
-      await webkit.type('textarea', 'Hello from WebKit');
-      await words(teacher.page, 'Hello from WebKit').first().waitFor(PATIENT);
-      const note = classmate.page.getByRole('textbox', { name: DEFAULT_KEYS.text });
-      await expect.poll(() => note.inputValue(), PATIENT).toBe('Hello from WebKit');
-      await note.press('End');
-      await note.pressSequentially(' and Chromium');
-      const read = () => webkit.evaluate(() => document.querySelector('textarea')!.value);
-      await expect.poll(read, PATIENT).toBe('Hello from WebKit and Chromium');
-      await webkit.press(BOARD.undo);
-      await expect.poll(() => note.inputValue(), PATIENT).toBe('Hello from  and Chromium');
-    });
+    step(
+      'it writes in the live class’s text, reads what a classmate writes, and takes back its own last word',
+      async () => {
+        await openLiveText(teacher.page);
+        await webkit.type('textarea', 'Hello from WebKit');
+        await words(teacher.page, 'Hello from WebKit').first().waitFor(PATIENT);
+        const note = textOn(classmate.page);
+        await expect.poll(() => note.inputValue(), PATIENT).toBe('Hello from WebKit');
+        await note.press('End');
+        await note.pressSequentially(' and Chromium');
+        const read = () => webkit.evaluate(() => document.querySelector('textarea')!.value);
+        await expect.poll(read, PATIENT).toBe('Hello from WebKit and Chromium');
+        await webkit.press(BOARD.undo);
+        await expect.poll(() => note.inputValue(), PATIENT).toBe('Hello from  and Chromium');
+      },
+    );
   });
 
   test.for(VISITS)('it shows the $folder page from $path', async ({ path, sight, clicks = [] }) => {

@@ -10,6 +10,9 @@ import { skipResult } from '../../support/tabs/taught-plan.ts';
 /** The page gives up its search for marks after a minute. */
 const SEARCH_MS = 90_000;
 
+/** The shape that marks a message in the diagram. */
+const DIAMOND = 'figure path[d*="l12 12l-12 12"]';
+
 let classroom: Classroom;
 let teacher: Teacher;
 let student: Student;
@@ -53,7 +56,7 @@ test('WHATIF-8 after a round with a student’s own code, every page offers a si
     await sees(page, 'marks-of-messages');
     // All pages search alike, so the replay only waits for its first mark.
     if (page !== replay) await button(page, WHAT_IF.stopLooking).waitFor({ state: 'detached', timeout: SEARCH_MS });
-    expect(await page.locator('figure .diamond').count()).toBeGreaterThan(0);
+    expect(await page.locator(DIAMOND).count()).toBeGreaterThan(0);
     await button(page, WHAT_IF.nextMarked).click();
     await page.getByTitle(WHAT_IF.changesEnding).first().click();
     await page.getByRole('region', { name: WHAT_IF.section }).locator('del').waitFor();
@@ -63,5 +66,5 @@ test('WHATIF-8 after a round with a student’s own code, every page offers a si
   // The puzzle's solution would be among the marks.
   await button(student.page, WHAT_IF.breakIt).click();
   await student.page.getByRole('region', { name: PUZZLE.section }).waitFor();
-  expect(await student.page.locator('.diamond').count()).toBe(0);
+  expect(await student.page.locator(DIAMOND).count()).toBe(0);
 });

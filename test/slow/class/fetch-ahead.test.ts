@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
 import type { Plan } from '#src/lesson/plan/plan.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
@@ -52,5 +53,5 @@ test('protocols that were fetched ahead only start when their step comes', async
   await room.until('a leader', () => nodes.every((node) => node.live?.leader));
   for (const kind of ['split', 'heal', 'step'] as const) await teacher.next(kind);
   await room.until('boards with Automerge', () => nodes.every((node) => node.activity?.boardEngines && node.board));
-  expect(nodes.flatMap((node) => node.tabBoard!.missingEngines)).toEqual([]);
+  expect(nodes.flatMap(({ tabBoard }) => BOARD_ENGINES.flatMap((name) => tabBoard!.failureOf(name) ?? []))).toEqual([]);
 });

@@ -181,7 +181,7 @@ test.for(STORIES)(
   },
 );
 
-test('HIDE-9 a made-up type of message labels no arrow', async () => {
+test('HIDE-9 a made-up type of message reaches no result', async () => {
   const room = await openClass();
   const { teacher } = room;
   const students = await room.join(7);
@@ -197,7 +197,12 @@ test('HIDE-9 a made-up type of message labels no arrow', async () => {
 
   await teacher.next('play');
 
-  const { story } = await teacher.reaches('result');
-  expect(story).toHaveProperty('arrows');
-  expect(JSON.stringify(story)).not.toContain('stinks');
+  const { slides } = await teacher.reaches('result');
+  await teacher.skipResult();
+  await room.pass(2_000);
+  expect(slides).not.toBeNull();
+  expect(teacher.classSnapshot.traceIndex.between(0, Infinity)).toContainEqual(
+    expect.objectContaining({ kind: 'stinks' }),
+  );
+  for (const { place, json } of placesOf(room)) expect(json, place).not.toContain('stinks');
 });

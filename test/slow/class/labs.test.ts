@@ -41,7 +41,7 @@ test('a student reloads while everybody waits for one lock, and the round starts
   await room.until('the class’s Raft', () => student.content.netsplit.election.state().algorithm === 'raft');
 });
 
-test('a class that is too large for a full mesh plays in teams, and each has its own story', async () => {
+test('a class that is too large for a full mesh plays in teams, and each has its own result', async () => {
   const room = await openClass();
   const { teacher } = room;
   await teacher.order(({ choose }) => choose({ fullMeshUpTo: 5, activeView: 2 }));
@@ -51,11 +51,10 @@ test('a class that is too large for a full mesh plays in teams, and each has its
   // The question is about six nodes, so one of the class watches.
   expect(players.map((team) => team.length)).toEqual([6, 6]);
   for (const student of students) {
-    const { isInTeam, names, result, story } = await student.reaches('result');
+    const { isInTeam, names, result } = await student.reaches('result');
     const ending = endings.find((each) => each.names.includes(student.name));
     expect(isInTeam).toBe(ending !== undefined);
-    if (ending)
-      expect({ names, result, story }).toEqual({ names: ending.names, result: ending.result, story: ending.story });
+    if (ending) expect({ names, result }).toEqual({ names: ending.names, result: ending.result });
   }
 });
 

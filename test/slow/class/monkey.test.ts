@@ -65,6 +65,26 @@ const SEQUENCES: { readonly [story: string]: ActionSequence } = {
   ),
 };
 
+test('lists and texts that follow each other, across a split and a reload, break no invariant', async () => {
+  const [list, text] = [0, 7];
+  const taps = [0, 1, 2].map((student): Beat => ['tap', 300, student]);
+  const { broken, log } = await play(
+    startingAt(
+      QUESTION,
+      ['wake', 2_000],
+      ...[text, list, text].flatMap((shares): Beat[] => [
+        ['list or text', 3_000, shares],
+        ...taps,
+        ['next', 2_000],
+        ...taps,
+      ]),
+      ['reload phone', 2_000],
+    ),
+  );
+  expect([...broken.keys()], log.join('\n')).toEqual([]);
+  expect(log.join('\n')).toMatch(/adds to the text.*adds to the list.*adds to the text/s);
+});
+
 test.for(Object.keys(SEQUENCES))('%s breaks no invariant', async (story) => {
   const { broken, log } = await play(SEQUENCES[story]!);
   expect([...broken.keys()], log.join('\n')).toEqual([]);

@@ -134,7 +134,7 @@ test('SIDES-9 a heal is quick after a writer has left and the projector was relo
 test('SIDES-1 the wall falls with its lab, and ‘Start again’ begins on empty lists', async () => {
   const { room, teacher } = await classOnBoard();
   const things = () => quotesIn(...listsOn(teacher.shows.activity!.liveSlide!));
-  for (const leaving of ['play again', 'free board'] as const) {
+  for (const leaving of ['play again', 'close'] as const) {
     expect(things()).toEqual([]);
     await room.until('everybody’s things', () => things().length === 4);
     await teacher.next('class step');
@@ -145,10 +145,9 @@ test('SIDES-1 the wall falls with its lab, and ‘Start again’ begins on empty
   expect(room.server.roomState.choices.boardEdition).toBe(1);
 });
 
-test('the teacher’s own task outlasts the free board, and the things outlast ‘Back’ at every step', async () => {
+test('the teacher’s own task is saved, and the things outlast ‘Back’ at every step', async () => {
   const task = 'What do we cook?';
   const { room, teacher } = await classAt([{ watch: 'board', task }], 4);
-  for (const kind of ['free board', 'class labs'] as const) await teacher.click(kind);
   await teacher.startRound();
   for (const _step of ['together', 'blue', 'pink']) {
     for (const key of ['PageUp', 'PageDown'] as const) {

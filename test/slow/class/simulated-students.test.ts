@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
-import { sentencesIn } from '../../support/tabs/simulated-class.ts';
+import { SENTENCES } from '#client/session/simulated/words.ts';
+import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
 /** Simulated students live in a worker of the teacher's page. `slow/browser/simulated-class.test.ts` has the buttons. */
@@ -16,24 +17,26 @@ describe('a teacher tries it alone', () => {
 
   test('they write on both sides of a wall, and last write wins loses what the CRDT keeps', async () => {
     const { room, teacher } = await seminar();
-    const ids = teacher.shows.nodes.map(({ id }) => id);
     const [reader] = await room.join(1, { playsAlong: false });
-    const sentences = async (engine: 'crdt' | 'lww') =>
-      sentencesIn(await reader.act(({ netsplit }) => netsplit.board.state(engine)));
-    await teacher.order(({ choose }) => choose({ watching: 'board' }));
+    await teacher.order(({ open }) => open('live'));
+    await teacher.order(({ live }) => live({ shares: 'text' }));
+    const sentences = (engine: 'yjs' | 'lww') => {
+      const text = reader.content.node.board!.engine(engine)!.engine.value().text.get(TEXT_KEY) ?? '';
+      return SENTENCES.filter((sentence) => text.includes(sentence));
+    };
     await room.pass(20_000);
-    const before = await sentences('crdt');
-    expect(before).toHaveLength(CLASS);
+    const before = sentences('yjs');
+    expect(before).not.toEqual([]);
 
-    await teacher.order(({ partition }) => partition([ids.slice(0, 3), [...ids.slice(3), reader.id]]));
-    await room.pass(20_000);
-    expect(await sentences('crdt')).toHaveLength(CLASS + CLASS / 2);
-    await teacher.order(({ heal }) => heal());
+    await teacher.next('split');
+    await room.pass(90_000);
+    const onOwnSide = sentences('yjs');
+    expect(onOwnSide.length).toBeGreaterThan(before.length + 1);
+    await teacher.next('heal');
     await room.pass(5_000);
-    const writtenApart = async (engine: 'crdt' | 'lww') =>
-      (await sentences(engine)).filter((sentence) => !before.includes(sentence));
-    expect(await writtenApart('crdt')).toHaveLength(CLASS);
-    expect((await writtenApart('lww')).length).toBeLessThanOrEqual(CLASS / 2);
+    expect(sentences('yjs')).toEqual(expect.arrayContaining(onOwnSide));
+    expect(sentences('yjs').length).toBeGreaterThan(onOwnSide.length + 1);
+    expect(sentences('lww').length).toBeLessThan(sentences('yjs').length - 1);
   });
 
   test('they answer a question, and don’t all agree', async () => {

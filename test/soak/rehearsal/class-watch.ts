@@ -22,8 +22,6 @@ export interface Glance {
   readonly activity: LabActivity | null;
   /** The index of the result's step, if a result is shown. */
   readonly moment: number | null;
-  /** The class writes on the board, passes notes or the like. */
-  readonly isFreePlay: boolean;
   /** How many answers the projector is still waiting for. */
   readonly missingAnswers: number;
   readonly wait: Wait | null;
@@ -103,7 +101,7 @@ async function readTeachersPage(fetched: Set<string>) {
   const { teacher, trace } = window.netsplit!;
   const { at, next, steps } = (await teacher!.plan())!;
   const moment = (await teacher!.lesson())?.moment?.index ?? null;
-  const { nodes, choices, lesson } = teacher!.observe();
+  const { nodes, lesson } = teacher!.observe();
   const activity = lesson.activity?.kind === 'lab' ? lesson.activity : null;
   const keyOf = ({ node, incarnation, sequence }: ConsoleEvent) => `${node} ${incarnation} ${sequence}`;
   const news = trace({ limit: Infinity }).filter(
@@ -114,7 +112,6 @@ async function readTeachersPage(fetched: Set<string>) {
   for (const event of news) fetched.add(keyOf(event));
   const [answered = 0, of = 0] = document.querySelector('[data-testid="answered"]')?.textContent?.match(/\d+/g) ?? [];
   const isBusy = next === null && at < steps.length;
-  const isFreePlay = choices.watching !== null && (activity === null || activity.phase === 'play');
   return {
     at,
     next,
@@ -123,7 +120,6 @@ async function readTeachersPage(fetched: Set<string>) {
     nodes,
     news,
     isBusy,
-    isFreePlay,
     missingAnswers: Number(of) - Number(answered),
   };
 }

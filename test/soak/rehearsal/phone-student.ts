@@ -1,6 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { errors, type Locator } from 'playwright-core';
-import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Phone } from '../../support/phones/phone.ts';
@@ -63,8 +62,6 @@ export class PhoneStudent {
   isAsleep = false;
   readonly #random: Random;
   #sentences = 0;
-  /** After each sentence. */
-  #wantsSnack = false;
   #lastPosition: string | null = null;
 
   private constructor(kind: PhoneKind, phone: Phone, id: NodeId) {
@@ -136,13 +133,9 @@ export class PhoneStudent {
       }
       if (await area.isVisible()) {
         this.#lastPosition = now;
-        this.#wantsSnack = true;
         return this.#write(area);
       }
     }
-
-    const snacks = page.locator('form', { has: page.getByLabel(BOARD.addTo(DEFAULT_KEYS.list)) });
-    if (this.#wantsSnack && (await snacks.isVisible())) return this.#addSnack(snacks);
 
     const [asked] = lab?.choices ?? [];
     if (asked === undefined) return;
@@ -152,7 +145,7 @@ export class PhoneStudent {
     reportInput('moves');
   }
 
-  /** A sentence at the end of the text that the page offers: in a large class, the team's. */
+  /** A sentence at the end of the text that a lab offers. */
   async #write(area: Locator): Promise<void> {
     const { page } = this.phone;
     const all = WORDS[this.kind];
@@ -183,18 +176,6 @@ export class PhoneStudent {
     await this.#tap(add, BOARD.add);
     await this.phone.commit();
     await counts(async () => (await this.#wordsOnBoard()).includes(thing), `added ‘${thing}’, and the list lacks it.`);
-  }
-
-  async #addSnack(form: Locator): Promise<void> {
-    this.#wantsSnack = false;
-    const snack = `${WORDS[this.kind][this.#sentences % WORDS[this.kind].length]}-cake`;
-    await this.#tap(form.getByRole('textbox'), 'the list’s input');
-    // What an earlier try has left in the input is typed over.
-    await this.phone.page.keyboard.press('Control+A');
-    await this.#type(snack);
-    await this.phone.commit();
-    await this.#tap(form.getByRole('button'), BOARD.add);
-    await counts(async () => (await this.#wordsOnBoard()).includes(snack), `added ‘${snack}’, and the list lacks it.`);
   }
 
   async #wordsOnBoard(): Promise<string[]> {

@@ -23,8 +23,8 @@ import type { SimulatedConsole } from '#client/session/simulated/simulated-stude
 export interface Pace extends Naps {
   /** For a screen that is only read. */
   readonly readMs: Milliseconds;
-  /** For the class to write, or to pass notes. */
-  readonly freePlayMs: Milliseconds;
+  /** For a step of a class lab, in which everybody writes. */
+  readonly writeMs: Milliseconds;
   /** For missing answers and choices. Then the teacher goes on without them. */
   readonly patienceMs: Milliseconds;
   /** Then the teacher ends a round. */
@@ -34,7 +34,7 @@ export interface Pace extends Naps {
 /** Brisker than a real lesson, in which the teacher also talks. */
 export const USUAL_PACE: Pace = {
   readMs: 4_000,
-  freePlayMs: PAUSES_MS.beforeErasing[0],
+  writeMs: PAUSES_MS.beforeErasing[0],
   patienceMs: 2 * MAX_WAIT_MS,
   roundMs: ROUND_MS,
   awakeMs: 60_000,
@@ -167,16 +167,11 @@ export class RehearsedClass {
   #attend(student: PhoneStudent): Promise<never> {
     const surroundings = {
       watch: this.#watch,
-      position: () => (this.#isTimeToWrite ? positionOf(this.#now) : null),
+      position: () => (this.#now.activity?.phase === 'play' ? positionOf(this.#now) : null),
       reportLostTap: (sentence: string) => this.#step.add('tap', sentence),
       reportInput: (input: 'votes' | 'moves') => this.#step.countInput(student.kind, input),
     };
     return student.attend(surroundings, this.#pace, this.#ending.signal);
-  }
-
-  get #isTimeToWrite(): boolean {
-    const { isFreePlay, activity } = this.#now;
-    return isFreePlay || activity?.phase === 'play';
   }
 
   async #keepWatching(): Promise<never> {
@@ -242,9 +237,10 @@ export class RehearsedClass {
     }
   }
 
-  async #letClassWork({ activity, isFreePlay }: Glance): Promise<void> {
-    const { readMs, freePlayMs, patienceMs } = this.#pace;
-    await delay(isFreePlay ? freePlayMs : readMs, null, { signal: this.#ending.signal });
+  async #letClassWork({ activity }: Glance): Promise<void> {
+    const { readMs, writeMs, patienceMs } = this.#pace;
+    const isClassWriting = activity?.phase === 'play' && activity.classRound;
+    await delay(isClassWriting ? writeMs : readMs, null, { signal: this.#ending.signal });
     if (activity?.phase === 'ask') await this.#waitUntil(() => this.#now.missingAnswers === 0, patienceMs - readMs);
   }
 

@@ -1,6 +1,7 @@
 import { Lan } from '../browsers/lan.ts';
 import { startTestServer, type TestServer } from '../server/server.ts';
 import { type Student, studentIn } from '../tabs/classroom.ts';
+import { STUDENT } from '../tabs/controls.ts';
 import { Teacher } from '../tabs/teacher.ts';
 import { until } from '../until.ts';
 import { IPhone } from './iphone.ts';
@@ -27,7 +28,7 @@ export class WifiClass {
     this.phone = await IPhone.on(this.#lan);
     await this.phone.scan(server.joinUrl);
     await this.isWhole();
-    await this.phone.page.getByRole('navigation').waitFor();
+    await this.phone.page.getByRole('switch', { name: STUDENT.plug }).waitFor();
   }
 
   async close(): Promise<void> {

@@ -1,6 +1,8 @@
-import { textWidthPx } from '#client/views/mesh/layout/name-position.ts';
+import { textWidthPx } from '#client/views/marks/text-width.ts';
 import type { Mark } from '#client/views/slides/layout/marks.ts';
-import type { Drawing } from '#client/views/slides/layout/panels.ts';
+import { type Drawing, layOutDiagram } from '#client/views/slides/layout/panels.ts';
+import { castOf, timePictureOf } from '#client/views/timeline/time-picture.ts';
+import type { Timeline } from '#src/room/activity/timeline.ts';
 
 /** SLIDE-1 without a browser: finds what overlaps, is cut off or is too small in a picture that was laid out. */
 
@@ -43,3 +45,23 @@ export function faultsOf({ marks, width, height, clashCount }: Drawing): string[
   });
   return clashCount > 0 ? [...faults, 'a piece has found no room'] : faults;
 }
+
+/** A phone and a laptop. */
+const SCREENS = [
+  [358, 460],
+  [1_000, 440],
+] as const;
+
+/** As in `TimelinePicture.svelte`. */
+const SCALE = 0.6;
+const minHeightPxOf = ({ rows }: Timeline) => 40 + 68 * rows.length;
+
+/** A simulated round's timeline, laid out for each screen. */
+export const drawingsOf = (timeline: Timeline): Drawing[] =>
+  SCREENS.map(([widthPx, heightPx]) =>
+    layOutDiagram(
+      timePictureOf(timeline, { widthPx }),
+      { width: widthPx / SCALE, height: Math.max(heightPx, minHeightPxOf(timeline)) / SCALE },
+      castOf(timeline, true),
+    ),
+  );

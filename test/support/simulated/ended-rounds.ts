@@ -1,14 +1,13 @@
 import * as v from 'valibot';
 import { vi } from 'vitest';
 import { measurementRows } from '#client/views/round/format-measurement.ts';
-import { answerFeedback, withOwnRowMarked } from '#client/pages/student/lab/own-result.ts';
-import { timelineLayoutOf } from '#client/views/timeline/timeline-layout.ts';
+import { answerFeedback } from '#client/pages/student/lab/own-result.ts';
+import { timePictureOf } from '#client/views/timeline/time-picture.ts';
 import { ReplayedActivity } from '#client/session/replay/replayed-activity.ts';
 import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import { endRound } from '#src/lesson/observer/round-end.ts';
 import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { ticksOf } from '#client/views/spacetime/time-axis.ts';
 import type { RoundProgress } from '#src/lesson/lab-kit/director.ts';
 import { type AnyLab, defaultSettings, sumOf, answerTextOf, hasGroups } from '#src/lesson/lab-kit/lab.ts';
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
@@ -64,12 +63,6 @@ interface Moment {
 /** What is left of a missing value in a sentence. A name that is missing leaves two spaces, or one at an end. */
 const HOLE = /undefined|NaN|Infinity|\bnull\b|\[object| {2}|^ | [.,:]|\b0 of 0\b/;
 
-/** A phone and a projector. */
-const SCREENS = [
-  [358, 300],
-  [1_500, 520],
-] as const;
-
 export async function endEverywhere(name: string, plan: Plan): Promise<Findings> {
   const problems = new Map<string, string>();
   let where = 'while it was played';
@@ -91,7 +84,7 @@ export async function endEverywhere(name: string, plan: Plan): Promise<Findings>
         try {
           const activity = await page.end(leavers, complain);
           endings += 1;
-          if (activity.slides || (typeof activity.story === 'object' && activity.story !== null)) pictures += 1;
+          if (activity.slides) pictures += 1;
           if (leavers.length === 0) results.push(activity);
         } catch (error) {
           complainOf(error);
@@ -223,9 +216,10 @@ class Page {
     if (!hasGroups(groups)) return playing;
 
     // ‘What if …?’ and ‘Try it’ also ask for the story of a round that got stuck.
-    storyOf({ ...round, lab, trace, rules, nameOf }, groups, (group, history) =>
+    const story = storyOf({ ...round, lab, trace, rules, nameOf }, groups, (group, history) =>
       changeStory(group, history, [], null, null, lab.stateLabel),
     );
+    if (story) check('the time diagram', timePictureOf(story, { widthPx: 1_000 }));
 
     const tell = async (run: number) => cachedTimelineOfRun(round.settings as Assumptions, run);
     const { outcome } = await endRound({
@@ -252,9 +246,6 @@ class Page {
       activity.own,
       answerFeedback({ chosen, rightAnswers, outcome: activity.outcome, answerCounts: null }),
     ]);
-    for (const { story } of [activity, ...activity.endings])
-      if (typeof story === 'object' && story !== null)
-        for (const problem of problemsOfPicture(story)) complain(problem);
     if (leavers.length === 0) {
       const turns = [playing, activity].map((each, i) => ({
         at: this.#now + i,
@@ -312,24 +303,4 @@ function holesIn(value: unknown, path = ''): string[] {
   return Object.entries(value).flatMap(([key, each]) =>
     key === 'fact' ? [] : holesIn(each, Array.isArray(value) ? path : `${path}.${key}`),
   );
-}
-
-/** `TimelinePicture.svelte` draws these lists by these keys, and Svelte throws if one of them comes twice. */
-function problemsOfPicture(story: Timeline): string[] {
-  return SCREENS.flatMap(([width, height]) => {
-    const layout = timelineLayoutOf(withOwnRowMarked(story, story.rows[0]!.id), width, height);
-    const keys = {
-      rows: [story.rows.map(({ id }) => id)],
-      ticks: [ticksOf(layout, 0).map(({ label }) => label)],
-      splits: [story.splits.map(({ value, from }) => `${value} ${from}`)],
-      states: story.rows.map(({ states }) => states.map(({ from }) => from)),
-      outages: story.rows.map(({ outages }) => outages.map(({ from }) => from)),
-      labels: story.rows.map((_row, row) => layout.stateLabelsOf(row).map(({ x }) => x)),
-    };
-    const twice = Object.entries(keys).filter(([, lists]) =>
-      lists.some((all) => new Set<unknown>(all).size < all.length),
-    );
-    const places = [layout.captions, layout.arrows.map(({ begin, end }) => [begin, end])];
-    return [...twice.map(([what]) => `two ${what} of the picture have the same key`), ...holesIn(places, 'picture')];
-  });
 }

@@ -6,9 +6,8 @@ import { rendererOf } from '../browsers/renderer.ts';
 import { Laptop } from '../browsers/laptop.ts';
 import { startTestServer, type ServerOptions, type TestServer } from '../server/server.ts';
 import { until } from '../until.ts';
-import { REPLAY, ROOM, TEACHER } from './controls.ts';
-import { showNetwork } from './press.ts';
-import { words } from './parts.ts';
+import { LIVE, REPLAY, ROOM, TEACHER } from './controls.ts';
+import { faces, showNetwork } from './press.ts';
 
 /** How long one step may take in a class of slow laptops before it counts as hanging. */
 const STEP_MS = 60_000;
@@ -134,7 +133,8 @@ export class Classroom {
 
   /** Opens the recording of a teacher's page at its end. That of a long lesson takes a while. */
   async replay(teacher: Page): Promise<Page> {
-    await teacher.getByRole('button', { name: TEACHER.classPanel }).click();
+    const showClass = teacher.getByRole('button', { name: TEACHER.classPanel });
+    await showClass.or(teacher.getByRole('button', { name: LIVE.students, exact: true })).click();
     const patiently = { timeout: 240_000 };
     const download = teacher.waitForEvent('download', patiently);
     await teacher.getByRole('button', { name: ROOM.exportRecording }).click();
@@ -194,7 +194,9 @@ function takeUpSession(session: Session): void {
 export async function waitForShownState(page: Page, student: Student, state: string): Promise<void> {
   const { name } = await student.call('self');
   await showNetwork(page);
-  await words(page, TEACHER.nodeInState(name, state)).first().waitFor({ state: 'attached', timeout: STEP_MS });
+  await faces(page)
+    .getByRole('button', { name: TEACHER.nodeInState(name, state) })
+    .waitFor({ timeout: STEP_MS });
 }
 
 declare global {

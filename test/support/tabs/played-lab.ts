@@ -24,10 +24,6 @@ export interface LessonState {
   readonly sharedBy: string | null;
   readonly isCounted: boolean;
   readonly slides: readonly string[] | null;
-  readonly story: {
-    readonly who: readonly string[];
-    readonly moments: readonly { readonly who: string; readonly says: string }[];
-  } | null;
   readonly measures: { readonly [name: string]: { readonly value: number } };
 }
 

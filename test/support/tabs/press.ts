@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
-import { START, TEACHER } from './controls.ts';
+import { LENS_TITLES, type Lens } from '#src/room/live/live-class.ts';
+import { LIVE, START, TEACHER } from './controls.ts';
 import { sees } from './parts.ts';
 
 /** The button with exactly this name. */
@@ -22,22 +23,46 @@ export async function pressTwice(page: Page, name: string): Promise<void> {
   await press(page, name);
 }
 
-/** Leaves the start page, if that's shown, for the picture of the mesh and the list of the class. */
+/** Leaves the start page, if that's shown, for the faces and the list of the class. */
 export async function showNetwork(projector: Page): Promise<void> {
   const way = button(projector, START.network);
-  await way.or(projector.getByRole('group', { name: TEACHER.views })).waitFor();
+  await way.or(faces(projector)).waitFor();
   if (await way.isVisible()) await way.click();
 }
 
-/** Looks at the leader or the board, and opens it for the class. */
-export async function putOnPhones(projector: Page, view: string): Promise<void> {
-  await showNetwork(projector);
-  await press(projector.getByRole('group', { name: TEACHER.views }), view);
-  await press(projector, TEACHER.putOnPhones);
-  await button(projector, TEACHER.takeAway).waitFor();
+/** The class on the teacher's stage. */
+export const faces = (projector: Page): Locator => projector.getByRole('group', { name: TEACHER.faces });
+
+/** Selects these faces on the stage, and builds a wall between them and the rest. */
+export async function wallOff(projector: Page, names: readonly string[]): Promise<void> {
+  for (const name of names)
+    await faces(projector)
+      .getByRole('button', { name: TEACHER.node(name) })
+      .click();
+  await press(projector, TEACHER.wallOff);
 }
 
-export const openFreeBoard = (projector: Page) => putOnPhones(projector, TEACHER.board);
+/** Gives the live class an empty text. */
+export async function beginText(projector: Page): Promise<void> {
+  await press(projector, LIVE.renew);
+  await projector.getByLabel(LIVE.shares).selectOption('text');
+  await press(projector, LIVE.begin);
+}
+
+export const chooseLens = (projector: Page, lens: Lens) =>
+  press(projector.getByRole('group', { name: LIVE.lenses }), LENS_TITLES[lens]);
+
+/** From the start page: the live class shares a text, and the projector shows how it merges. */
+export async function openLiveText(projector: Page): Promise<void> {
+  // As long as the page shows nobody, that button would bring simulated students.
+  await projector.getByRole('region', { name: START.whoIsHere }).getByRole('listitem').first().waitFor();
+  await press(projector, LIVE.start);
+  await beginText(projector);
+  await chooseLens(projector, 'merge');
+}
+
+/** The live class's text on a student's page. */
+export const textOn = (page: Page): Locator => page.getByRole('textbox', { name: LIVE.text });
 
 /** From the start page. */
 export async function chooseLab(projector: Page, title: string): Promise<void> {

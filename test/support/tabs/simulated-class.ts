@@ -1,5 +1,5 @@
-import { isTeamText } from '#client/session/student/board/board-teams.ts';
 import { SENTENCES } from '#client/session/simulated/words.ts';
+import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
 import { until } from '../until.ts';
 import type { Student } from './classroom.ts';
 import type { Observed } from './teacher.ts';
@@ -13,17 +13,18 @@ export function isLinked({ nodes, links }: Observed, count: number): boolean {
   return reached.size === count && nodes.every(({ watched }) => watched);
 }
 
-/** The simulated students' sentences in all teams' texts of a board, known by their first two words: the rest may be interleaved. */
-export function sentencesIn(fields: { readonly [key: string]: unknown }): string[] {
-  const text = Object.entries(fields)
-    .flatMap(([key, content]) => (isTeamText(key) ? String(content) : []))
-    .join(' ');
+/** The live class's text, as this student's Yjs has it. */
+export const textOf = (student: Student): Promise<string> =>
+  student.run(async ({ board }, key) => String((await board.state('yjs'))[key] ?? ''), TEXT_KEY);
+
+/** The simulated students' sentences in a text, known by their first two words: the rest may be interleaved. */
+export function sentencesIn(text: string): string[] {
   return SENTENCES.filter((sentence) => text.includes(sentence.split(' ', 2).join(' ')));
 }
 
-/** Waits until the reader's CRDT has this many sentences. */
+/** Waits until the reader's text has this many sentences. */
 export async function allHaveWritten(reader: Student, count: number): Promise<void> {
-  const read = async () => sentencesIn(await reader.run(({ board }) => board.state('crdt')));
+  const read = async () => sentencesIn(await textOf(reader));
   await until(
     async () => (await read()).length >= count,
     { what: `${count} sentences`, deadlineMs: 90_000, everyMs: 500 },

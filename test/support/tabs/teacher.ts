@@ -51,6 +51,12 @@ export class Teacher {
     );
   }
 
+  /** The live class shares an empty text, without slow motion, and the projector shows how it merges. */
+  async shareText(): Promise<void> {
+    if ((await this.callConsole('live', [])) === null) await this.callConsole('open', ['live']);
+    await this.callConsole('live', [{ shares: 'text', lens: 'merge', hopMs: 0 }]);
+  }
+
   /** Waits until this page has its own link to this many nodes. */
   async watches(count: number): Promise<void> {
     const watched = 'netsplit.teacher.observe().nodes.filter(({ watched }) => watched).length';

@@ -40,10 +40,15 @@ export const LIE_EVERY_MS: Milliseconds = 140;
 
 export const write = (student: Student) => student.act(({ netsplit }) => netsplit.board.add('things', student.name));
 
-/** Students who do nothing by themselves, at a free board that has come to rest. */
+/** Outside an activity, a phone only loads its board when its console asks for it. */
+export async function openBoards({ students }: VirtualClass): Promise<void> {
+  for (const student of students) await student.act(({ node }) => void node.openBoard());
+}
+
+/** Students who do nothing by themselves, at a board that has come to rest. */
 export async function joinAtBoard(room: VirtualClass, size: number): Promise<[Student, ...Student[]]> {
   const students = await room.join(size, { playsAlong: false });
-  await room.teacher.choose({ do: 'open free play', service: 'board' });
+  await openBoards(room);
   await room.until('all boards', () => room.students.every(({ content }) => content.node.board));
   // Each board first syncs with all of its new neighbours.
   await room.pass(8_000);

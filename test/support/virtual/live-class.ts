@@ -2,7 +2,8 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import type { LiveChange } from '#src/lesson/lead/press.ts';
 import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
 import { LIST_ENGINES, type ListEngine } from '#src/protocols/board/shared-list.ts';
-import type { Lens } from '#src/room/live/live-class.ts';
+import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
+import type { Lens, Shared } from '#src/room/live/live-class.ts';
 import { textOf } from '#src/room/slides/words.ts';
 import type { Student, VirtualClass } from './virtual-class.ts';
 
@@ -72,6 +73,15 @@ export class VirtualLiveClass {
     await this.change({ do: 'set', settings: { lens } });
   }
 
+  /** Begins an empty list or text, and waits until every phone can add to it. */
+  async begin(shares: Shared): Promise<void> {
+    await this.change({ do: 'set', settings: { shares } });
+    const { boardEdition } = this.room.teacher.shows.roomState.choices;
+    await this.room.until(`the ${shares}`, () =>
+      this.room.students.every(({ content }) => content.node.board?.edition === boardEdition),
+    );
+  }
+
   /** Waits until the projector says this. If it never does, the error has what it says instead. */
   async says(sentence: string): Promise<void> {
     await this.room
@@ -100,6 +110,12 @@ export class VirtualLiveClass {
 export const stateOf = (student: Student) => student.content.netsplit.live.state();
 
 export const add = (student: Student, thing?: string) => student.act(({ netsplit }) => netsplit.live.add(thing));
+
+export const textAt = ({ content }: Student, engine: 'yjs' | 'lww' = 'yjs'): string =>
+  content.node.board!.engine(engine)!.engine.value().text.get(TEXT_KEY) ?? '';
+
+export const type = (student: Student, position: number, text: string) =>
+  student.act(({ node }) => node.editBoard([{ do: 'type', key: TEXT_KEY, position, text }]));
 
 /** Holds a page's next download of Automerge back, until the test says how it ends. */
 export function holdAutomerge(student: Student) {

@@ -34,7 +34,7 @@ const REPLACED = {
 };
 
 /** These throw once they have arrived. Students' code needs a real sandbox, and the console's help is no part of a lesson. */
-const ABSENT = /\/sandbox\/(sandbox|own-player|own-raft|own-crdt)\.ts$|\/console-help\.ts$/;
+const ABSENT = /\/sandbox\/(sandbox|own-player|own-crdt)\.ts$|\/console-help\.ts$/;
 
 export type Replaced = keyof typeof REPLACED;
 

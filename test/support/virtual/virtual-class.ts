@@ -129,7 +129,8 @@ export class VirtualClass {
   async elect(): Promise<Student> {
     const { students } = this;
     await students[0]!.act(({ netsplit }) => netsplit.election.use('raft'));
-    const voters = () => students.filter(({ shows }) => shows.election && shows.election.role !== 'learner').length;
+    const states = () => students.map(({ content }) => content.netsplit.election.state());
+    const voters = () => states().filter(({ algorithm, role }) => algorithm !== null && role !== 'learner').length;
     // In an even class, one node has no vote.
     await this.until('the voters', () => voters() === students.length - ((students.length + 1) % 2));
     return this.leaderAmong(students);

@@ -1,10 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { splitKey } from '#src/lesson/lab-kit/board-round.ts';
   import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
   import type { StudentActivityView } from '../../../session/student/snapshot/activity-view.ts';
   import LazyComponent from '../../../ui/LazyComponent.svelte';
-  import Field from './Field.svelte';
-  import type { BoardActions, OpenBoard } from './view-model.ts';
+  import SharedText from './SharedText.svelte';
+  import type { BoardActions, OpenBoard } from './board-session.svelte.ts';
 
   /**
    * The shared board during a lab, which compares only certain fields and merge engines (its `focus`). While the round
@@ -18,13 +19,10 @@
     focus: BoardFocus;
   }
   const { view, actions, activity, focus: latestFocus }: Props = $props();
-  /** Goes up with each wipe of the board. */
-  const { edition } = $derived(view);
   /** `opener` is the node that writes the group's starting text. It's null before the round, and for spectators. */
   const { opener, phase } = $derived(activity);
 
   const textKey = $derived(phase === 'play' ? activity.role?.editableTextKey : undefined);
-  const field = $derived(view.fields.find((each) => each.kind === 'text' && each.key === textKey));
 
   /** `activity` is replaced several times a second, so its `focus` is only read again when the round changes. */
   const round = $derived(activity.round);
@@ -41,11 +39,9 @@
   loadComparison().catch(() => {});
 </script>
 
-{#if field}
+{#if textKey !== undefined}
   <div class="board">
-    {#key textKey}
-      <Field {field} {edition} {actions} hasAmbiguousName={false} />
-    {/key}
+    <SharedText {textKey} label={splitKey(textKey).name} board={view} {actions} />
   </div>
 {:else if opener !== null && edits.length > 0}
   <div class="board stack">

@@ -9,7 +9,7 @@
   import type { Cast } from '#src/room/slides/words.ts';
   import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import { FRAMES } from '../../../views/slides/layout/panels.ts';
-  import type { BoardActions, OpenBoard } from './view-model.ts';
+  import type { BoardActions, OpenBoard } from './board-session.svelte.ts';
 
   /** A student's part in a class lab. Inputs and buttons come first, so that nothing above them grows and moves them. */
   interface Props {

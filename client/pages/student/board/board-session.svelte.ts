@@ -2,19 +2,60 @@ import type { Cancel } from '#src/node/runtime/host.ts';
 import { NODE_TIME_SHARE, Publisher, REFRESH_EVERY_MS } from '../../../session/publishing/publisher.ts';
 import type { StudentNode } from '../../../session/student/student-node.ts';
 import type { Board } from '#src/protocols/board/board.ts';
-import { type BoardAction, EditRefused, fieldId } from '#src/protocols/merge/edit.ts';
+import { type BoardAction, type Edit, type EditId, EditRefused, fieldId } from '#src/protocols/merge/edit.ts';
 import type { Atom, MergeEngine } from '#src/protocols/merge/engine.ts';
-import { isTeamText } from '../../../session/student/board/board-teams.ts';
 import { labOf } from '#src/room/lesson.ts';
+import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
 import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
 import { shownName } from '#src/room/hidden.ts';
-import type { Milliseconds } from '#src/node/vocabulary.ts';
-import type { AuthorOf } from '../../../views/board/authors.ts';
-import { WorkerComparisons } from './comparing/worker-comparisons.svelte.ts';
-import { loadExtrasSoon } from './extras.ts';
-import { snapshotBoard } from './open-board.ts';
-import type { BoardActions, BoardState, EditOptions } from './view-model.ts';
-import { redactedText } from './shown-board.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { type AuthorOf, classAuthors } from '../../../views/board/authors.ts';
+import { staggerDelayMs } from '../../../platform/download.ts';
+import { speedUpSignatures } from '../../../platform/wasm/speed-up-signatures.ts';
+import { freeName } from '#src/room/identity/names.ts';
+import { editsIn } from '#src/protocols/merge/engine.ts';
+import { redactedText } from './redacted-text.ts';
+
+/** This tab's board, or why there's none. */
+type BoardState =
+  /** The board's code is being downloaded. `progress` goes from 0 to 1, and is null if unknown. */
+  | { readonly status: 'fetching'; readonly progress: number | null }
+  | { readonly status: 'failed'; readonly sentence: string }
+  /** The node has crashed. */
+  | { readonly status: 'away'; readonly sentence: string }
+  | OpenBoard;
+
+/** A snapshot of a board that has loaded. */
+export interface OpenBoard {
+  readonly status: 'open';
+  /** Goes up each time that the teacher wipes the board, so that no unsent typing lands on the new one. */
+  readonly edition: number;
+  /** Gives a node's name and colour. */
+  readonly authorOf: AuthorOf;
+  /** All edits that the node has, in causal order. */
+  readonly edits: () => readonly Edit[];
+  /** The edits whose items are on a list, in one of the engines that this node runs. */
+  readonly editsOnList: (engine: BoardEngineName, key: string) => ReadonlySet<EditId>;
+}
+
+interface EditOptions {
+  /** An input shows the edits. The redraw then waits, so that typing stays fast. */
+  readonly isAlreadyShown?: boolean;
+  /** In a class lab, an edit may have to wait for a library. This is told if it has waited in vain. */
+  readonly onRefusedLater?: (reason: string) => void;
+}
+
+export interface BoardActions {
+  /**
+   * Makes these edits in order. Returns null, or why one was refused. The edits before that one stay.
+   *
+   * @param edition the board that they were meant for. If it has been wiped since, they're dropped
+   */
+  edit(actions: readonly BoardAction[], edition: number, options?: EditOptions): string | null;
+  currentText(key: string): string;
+  /** The atom (the CRDT's unique id) of each UTF-16 code unit of `currentText(key)`. */
+  currentAtoms(key: string): readonly Atom[];
+}
 
 const CRASHED_TEXT = 'Your node has crashed, and its board with it. Restart it to get back what was stored.';
 const PAUSED_TEXT = 'Your node is paused. You can write again when it goes on.';
@@ -35,8 +76,6 @@ export class BoardSession implements BoardActions {
   hidden = $state.raw(NOTHING_HIDDEN);
   /** An edit waits for a library that is being downloaded. */
   hasPendingEdit = $state(false);
-  /** Compares how several merge engines (last write wins, and CRDTs) merge the board's edits. */
-  readonly comparisons = new WorkerComparisons();
 
   #studentNode: StudentNode;
   /** Throttles the updates of `state`, so that they take only a share of the thread's time. */
@@ -44,37 +83,28 @@ export class BoardSession implements BoardActions {
     maxTimeShare: NODE_TIME_SHARE,
     staleInMs: () => (this.state.status === 'open' ? OPEN_BOARD_REFRESH_MS : REFRESH_EVERY_MS),
   });
-  #unsubscribeFromNode: Cancel = () => {};
   #followedBoard: Board | null = null;
   #stopFollowing: Cancel = () => {};
-  /** Cancels the background download of the comparisons' worker and of faster signing. Null until it's scheduled. */
-  #cancelExtras: Cancel | null = null;
   #isStateStale = true;
   #loadProblem: string | null = null;
-  /** The nodes and their names in the latest snapshot, as JSON. */
-  #publishedNames = '';
-  /**
-   * The text that the student has put the caret in. In a large class, each team has its own text, and the student stays
-   * in this one's team. The edition goes up with each wipe of the board.
-   */
-  #startedText: { readonly key: string; readonly edition: number } | null = null;
 
   constructor(studentNode: StudentNode) {
     this.#studentNode = studentNode;
   }
 
-  start(): void {
-    this.#unsubscribeFromNode = this.#studentNode.subscribe(() => this.#publisher.publishSoon());
+  /** Returns the function that stops it. */
+  start(): Cancel {
+    const unsubscribe = this.#studentNode.subscribe(() => this.#publisher.publishSoon());
+    // Faster signing is a download of its own, and a class mustn't fetch that all at once.
+    const timer = setTimeout(speedUpSignatures, staggerDelayMs(this.#studentNode.roomConnection.mesh.classSize()));
     this.#publisher.start();
     this.retry();
-  }
-
-  stop(): void {
-    this.#unsubscribeFromNode();
-    this.#publisher.stop();
-    this.comparisons.stop();
-    this.#cancelExtras?.();
-    this.#follow(null);
+    return () => {
+      unsubscribe();
+      clearTimeout(timer);
+      this.#publisher.stop();
+      this.#follow(null);
+    };
   }
 
   retry(): void {
@@ -107,10 +137,6 @@ export class BoardSession implements BoardActions {
 
   currentAtoms(key: string): readonly Atom[] {
     return this.#crdt?.read(fieldId({ kind: 'text', key }), 'text').atoms ?? [];
-  }
-
-  pinTeam(key: string, edition: number): void {
-    if (isTeamText(key)) this.#startedText = { key, edition };
   }
 
   /** A class lab's edits can wait for the libraries. Typing can't, because its positions would be out of date. */
@@ -146,32 +172,29 @@ export class BoardSession implements BoardActions {
       this.hidden = hidden;
       this.#isStateStale = true;
     }
-    const { nameOf, roomConnection, tabBoard } = this.#studentNode;
-    const { self } = roomConnection.mesh;
-    const nodeIds = roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
-    const names = new Map([self, ...nodeIds].map((id) => [id, nameOf(id)]));
-    const namesJson = JSON.stringify([...names]);
-    if (!this.#isStateStale && namesJson === this.#publishedNames) return;
+    if (!this.#isStateStale) return;
     this.#isStateStale = false;
-    this.#publishedNames = namesJson;
-    const openBoard = snapshotBoard(board, {
-      self,
-      names,
-      startedTextKey: this.#startedText?.edition === board.edition ? this.#startedText.key : undefined,
-      formerNameOf: (id) => roomConnection.mesh.nameOf(id),
-      hidden,
-      crdt: tabBoard!.crdt,
-      comparisons: this.comparisons,
-      missingEngines: tabBoard!.missingEngines,
-    });
-    // A comparison that is out of sight keeps an old snapshot. So names are checked at each call against what is hidden
-    // by then.
-    const authorOf: AuthorOf = (id) => {
-      const author = openBoard.authorOf(id);
-      return author && { ...author, name: shownName(this.hidden, id, author.name) };
+    this.state = {
+      status: 'open',
+      edition: board.edition,
+      authorOf: this.#authorsOf(board),
+      edits: () => board.records.map(({ edit }) => edit),
+      editsOnList: (engine, key) => editsIn(board.engine(engine)!.engine, 'list', key),
     };
-    this.state = { ...openBoard, authorOf };
-    this.#cancelExtras ??= loadExtrasSoon(names.size);
+  }
+
+  #authorsOf(board: Board): AuthorOf {
+    const { nameOf, roomConnection } = this.#studentNode;
+    const { mesh } = roomConnection;
+    const ids = mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
+    const names = new Map([mesh.self, ...ids].map((id) => [id, nameOf(id)]));
+    // A name that an edit carries is only its author's claim, so it's changed if it would pass for a classmate's.
+    const formerNameOf = (id: NodeId) => {
+      const claimed = board.authorNames.get(id);
+      const name = mesh.nameOf(id) ?? (claimed && freeName(claimed, [...names.values()]));
+      return name && shownName(this.hidden, id, name);
+    };
+    return classAuthors(names, formerNameOf);
   }
 
   #stateWithoutBoard(): BoardState {

@@ -2,9 +2,8 @@
   import Boundary from '../../../ui/Boundary.svelte';
   import { isLearningAlone } from '../learning-alone.ts';
   import Countdown from './Countdown.svelte';
-  import { answerFeedback, nodeChoicesText, teamScopeHint, withOwnRowMarked } from './own-result.ts';
+  import { answerFeedback, nodeChoicesText, teamScopeHint } from './own-result.ts';
   import BrokenProperties from '../../../views/round/BrokenProperties.svelte';
-  import TimelinePicture from '../../../views/timeline/TimelinePicture.svelte';
   import type { StudentActivityView } from '../../../session/student/snapshot/activity-view.ts';
   import type { ServerStatus } from '../../../session/connection/room-connection.ts';
   import type { StudentActions } from '../../../session/student/snapshot/student-snapshot.ts';
@@ -140,7 +139,6 @@
           {answerFeedback(isRight || activity.isLab ? activity : { ...activity, rightAnswers: [] })}
         </p>
       {/if}
-      <!-- The story is a timeline of the round's messages, or a sentence that says why there is none. -->
       <Boundary what="the story">
         {#if activity.slides}
           <SlideList slides={activity.slides} cast={activity.cast} place="column" />
@@ -150,14 +148,8 @@
               <SlideList slides={activity.teamSlides} cast={activity.cast} place="column" />
             </details>
           {/if}
-        {:else if typeof activity.story === 'string'}
+        {:else if activity.story !== null}
           <p>{activity.story}</p>
-        {/if}
-        {#if activity.story && typeof activity.story !== 'string'}
-          <details>
-            <summary>Timeline</summary>
-            <TimelinePicture timeline={withOwnRowMarked(activity.story, activity.self)} />
-          </details>
         {/if}
       </Boundary>
       {#if activity.isLab}<p>{explanation}</p>{/if}

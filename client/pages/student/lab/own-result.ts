@@ -1,6 +1,5 @@
-import type { Timeline } from '#src/room/activity/timeline.ts';
 import type { StudentActivityView } from '../../../session/student/snapshot/activity-view.ts';
-import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** The sentences that a student reads in a lab about their own prediction, node and team. */
 
@@ -41,11 +40,6 @@ export function nodeChoicesText({ nodeChoiceLabels }: Pick<StudentActivityView, 
     ? 'You left a choice open, so your node went on without it.'
     : `You hadn’t chosen yet, so your node chose ${quoted.join(' and ')}.`;
 }
-
-export const withOwnRowMarked = (timeline: Timeline, self: NodeId): Timeline => ({
-  ...timeline,
-  rows: timeline.rows.map((row) => (row.id === self ? { ...row, name: `${row.name} (you)` } : row)),
-});
 
 export function timeLeftText(leftMs: Milliseconds): string {
   const seconds = Math.max(1, Math.round(leftMs / 1_000));

@@ -6,6 +6,8 @@
   import { speedUpSignatures } from '../../../platform/wasm/speed-up-signatures.ts';
   import type { OwnLiveView } from '../../../session/student/live/tab-live.ts';
   import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
+  import type { StudentNode } from '../../../session/student/student-node.ts';
+  import LazyComponent from '../../../ui/LazyComponent.svelte';
   import Button from '../../../ui/Button.svelte';
   import Tile from '../../../views/live/Tile.svelte';
   import { LIST_ENGINE_WORDS, verdictOf } from '../../../views/live/tiles.ts';
@@ -18,8 +20,10 @@
     view: OwnLiveView;
     snapshot: StudentSnapshot;
     actions: StudentActions;
+    /** It has the board, which the text is typed on. */
+    studentNode?: StudentNode;
   }
-  const { view, snapshot, actions }: Props = $props();
+  const { view, snapshot, actions, studentNode }: Props = $props();
   const { self, peers, imposedFaults, mayUnplug } = $derived(snapshot);
   const leader = $derived(peers.find(({ id }) => id === view.election?.leader));
   const nodeOf = (id: NodeId) => (id === self.id ? self : peers.find((peer) => peer.id === id));
@@ -63,7 +67,9 @@
     {/if}
   </div>
   <div>
-    <h3>Your vector clock <span class="muted">things seen from each node</span></h3>
+    <h3>
+      Your vector clock <span class="muted">{view.shares === 'list' ? 'things' : 'edits'} seen from each node</span>
+    </h3>
     <ul class="flex-row vector">
       {#each entries.slice(0, MAX_SHOWN_ENTRIES) as { id, count } (id)}
         <li class="flex-row">
@@ -74,7 +80,10 @@
       {#if entries.length > MAX_SHOWN_ENTRIES}<li class="muted">…</li>{/if}
     </ul>
   </div>
-  {#each LIST_ENGINES as engine (engine)}
+  {#if view.shares === 'text' && studentNode}
+    <LazyComponent what="the text" from={() => import('./OwnText.svelte')} props={{ studentNode }} />
+  {/if}
+  {#each view.shares === 'list' ? LIST_ENGINES : [] as engine (engine)}
     {@const { name, kind } = LIST_ENGINE_WORDS[engine]}
     {@const replica = view.replicas[engine]}
     <div role="group" aria-label={name}>
@@ -98,14 +107,14 @@
     </div>
   {/each}
   <div class="flex-row buttons">
-    <div class="flex-row" role="group" aria-label="Add a thing">
-      <b>Add</b>
-      {#each view.offers as name, slot (slot)}
-        <button type="button" aria-label="Add the {name}" onclick={() => actions.addThing(name)}>
-          <Tile {name} tone="blue" size={48} />
-        </button>
-      {/each}
-    </div>
+    {#if view.shares === 'list'}<div class="flex-row" role="group" aria-label="Add a thing">
+        <b>Add</b>
+        {#each view.offers as name, slot (slot)}
+          <button type="button" aria-label="Add the {name}" onclick={() => actions.addThing(name)}>
+            <Tile {name} tone="blue" size={48} />
+          </button>
+        {/each}
+      </div>{/if}
     <Button disabled={imposedFaults.unplugged} onclick={() => (self.plugged ? actions.unplug() : actions.plug())}
       >{self.plugged ? 'Unplug me' : 'Plug me in'}</Button
     >
@@ -118,7 +127,7 @@
     flex-direction: column;
     gap: var(--gap-2);
     max-width: 28rem;
-    min-height: 100%;
+    min-height: 100cqh;
     margin-inline: auto;
     padding: var(--gap-2) var(--gap-3) 0;
   }

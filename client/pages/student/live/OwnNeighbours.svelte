@@ -7,8 +7,8 @@
   import Button from '../../../ui/Button.svelte';
   import { scissorsPiece } from '../../../views/live/tiles.ts';
   import NodeMark from '../../../views/marks/NodeMark.svelte';
-  import { lineBetween } from '../../../views/mesh/layout/geometry.ts';
-  import { fitText } from '../../../views/mesh/layout/name-position.ts';
+  import { lineBetween } from '../../../views/marks/geometry.ts';
+  import { fitText } from '../../../views/marks/text-width.ts';
   import Marks from '../../../views/slides/Marks.svelte';
 
   /** A student's node among its neighbours, each on the side on which the projector has it. A tap on one offers its faults. */

@@ -1,6 +1,6 @@
 import { counted } from '#src/lesson/lab-kit/wording.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import type { MissingReplica, OwnListView } from '../../../session/student/live/own-list.ts';
+import type { MissingReplica } from '../../../session/student/live/own-list.ts';
 import type { OwnLiveView } from '../../../session/student/live/tab-live.ts';
 import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
 
@@ -15,15 +15,16 @@ export const MISSING_REPLICA_TEXTS: { readonly [Reason in MissingReplica]: strin
 
 export function ownSentence(
   { self, imposedFaults }: StudentSnapshot,
-  { latest, ownLoss, pending, problem }: OwnListView,
+  { shares, latest, ownLoss, pending, problem }: OwnLiveView,
   nameOf: (id: NodeId) => string,
 ): string {
   if (problem !== null) return problem;
   if (pending.length > 0) return `${counted(pending.length, 'thing')} pending, until Yjs and Automerge are here.`;
   if (!self.plugged) {
     const puller = imposedFaults.unpluggedBy ?? (imposedFaults.unplugged ? 'Your teacher' : null);
-    return `${puller ? `${puller} unplugged you` : 'You’re unplugged'}. You can still add things to your replicas.`;
+    return `${puller ? `${puller} unplugged you` : 'You’re unplugged'}. You can still ${shares === 'list' ? 'add things to your replicas' : 'type into your replica'}.`;
   }
+  if (shares === 'text') return 'You’re a node. Type, and gossip carries your edits to the others.';
   if (ownLoss) return `Last write wins lost your ${ownLoss.name} to a write with a later timestamp.`;
   if (latest === null) return 'You’re a node. Add a thing, and gossip carries it to the others.';
   if (latest.by === self.id) return `You added the ${latest.name}. Your node tells its neighbours.`;

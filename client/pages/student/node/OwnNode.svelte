@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
   import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
   import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import LazyComponent from '../../../ui/LazyComponent.svelte';
@@ -18,10 +17,8 @@
     snapshot: StudentSnapshot;
     actions: StudentActions;
     pageState: StudentPageState;
-    /** Draws the node's role in an election on its symbol. */
-    badge: Snippet<[radius: number]>;
   }
-  const { snapshot, actions, pageState, badge }: Props = $props();
+  const { snapshot, actions, pageState }: Props = $props();
   const status = $derived(ownStatus(snapshot));
   let renameProblem = $state<string | null>(null);
   /** Whether the teacher has injected faults into this node or its links. Their list only loads if so. */
@@ -32,7 +29,7 @@
 
 <section aria-label="My node">
   <div class="me">
-    <NodeDisc look={snapshot.self.state} face={snapshot.self.face} size={76} overlay={badge} />
+    <NodeDisc look={snapshot.self.state} face={snapshot.self.face} size={76} />
     <div class="who">
       <h2>
         <EditableText
@@ -87,6 +84,13 @@
     font-size: var(--size-title);
     letter-spacing: -0.02em;
     line-height: 1.1;
+  }
+
+  /* Students see their own name in full, however long it is. */
+  h2 :global(.truncate) {
+    overflow: visible;
+    overflow-wrap: anywhere;
+    white-space: normal;
   }
 
   .restart {

@@ -27,10 +27,8 @@
     /** The original writer of words that were erased from the shared text board, if `author` has only restored them. */
     originalWriterOf: (author: NodeId, words: string) => NodeId | undefined;
     actions: Pick<TeacherActions, 'changeHidden'>;
-    /** False while clicks in the picture of the mesh belong to a tool, such as the one that draws a partition. */
-    opensOnMeshClicks: boolean;
   }
-  const { hidden, nameOf, originalWriterOf, actions, opensOnMeshClicks }: Props = $props();
+  const { hidden, nameOf, originalWriterOf, actions }: Props = $props();
 
   /** The gap between the menu and the words, and between the menu and the window's edge. */
   const GAP_PX = 8;
@@ -85,8 +83,7 @@
     if (!(pressEvent.target instanceof Element) || event.composedPath().some((each) => each === menu)) return;
     const isDrag = Math.hypot(event.clientX - pressEvent.clientX, event.clientY - pressEvent.clientY) > MAX_CLICK_PX;
     const element = pressEvent.target.closest(WORDS_SELECTOR);
-    const isForTool = !opensOnMeshClicks && element instanceof SVGElement;
-    if (!element || isDrag || isForTool) return close();
+    if (!element || isDrag) return close();
     // Some words are inside a button. The click mustn't also press that button.
     if (element.parentElement?.closest('button')) event.stopPropagation();
     void open(element, event.detail > 0 ? event : undefined);

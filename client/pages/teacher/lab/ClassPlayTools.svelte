@@ -3,11 +3,17 @@
   import UnplugSwitch from '../network/UnplugSwitch.svelte';
   import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import { MAX_TASK_LENGTH } from '#src/room/activity/class-round.ts';
-  import type { TeacherControls } from '../service-views/service-view.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
 
   /** The teacher's tools for a class lab, in the side panel. */
-  const { activity, teacher }: { activity: TeacherActivityView; teacher: TeacherControls } = $props();
-  const { snapshot, actions, pageState } = $derived(teacher);
+  interface Props {
+    activity: TeacherActivityView;
+    snapshot: TeacherSnapshot;
+    actions: TeacherActions;
+    /** Shows the class's faces, where the teacher can wall some off. */
+    onchoosesides: () => void;
+  }
+  const { activity, snapshot, actions, onchoosesides }: Props = $props();
   const { task, wall } = $derived(activity.classRound!);
   const isBeforeWall = $derived(activity.phase === 'play' && !activity.steps[0]!.isDone && wall === null);
 
@@ -40,11 +46,7 @@
     <Button onclick={() => (taskDraft = task)}>Change the task</Button>
   {/if}
   {#if isBeforeWall}
-    <Button
-      disabled={snapshot.server !== 'connected'}
-      title="Choose the sides yourself (W)"
-      onclick={() => pageState.pickTool('wall')}>Draw a wall</Button
-    >
+    <Button disabled={snapshot.server !== 'connected'} onclick={onchoosesides}>Choose the sides</Button>
   {/if}
   <UnplugSwitch {snapshot} {actions} />
 </section>

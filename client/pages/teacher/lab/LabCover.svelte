@@ -15,10 +15,9 @@
   import Picture from '../../../views/slides/Picture.svelte';
   import TeamsSlide from './TeamsSlide.svelte';
   import PulledPlugs from '../../../views/stage/PulledPlugs.svelte';
-  import { unpluggerOf } from '../../../views/mesh/drawn-mesh.ts';
 
   /**
-   * The slide that covers the picture of the mesh during an activity (a lab, or a question of the teacher's own): its
+   * The slide that covers the class's faces during an activity (a lab, or a question of the teacher's own): its
    * question, its teams, or its result. A result is explained step by step if the activity has an `unfolding`.
    */
   interface Props {
@@ -34,7 +33,7 @@
   const faces = $derived(new Set(activity.setupPicture ? activity.cast.flatMap(({ face }) => face ?? []) : []));
   /** For a round that has no slides, such as one that ended too early. */
   const bareResult = $derived({
-    says: [[activity.result, activity.story].filter((part) => typeof part === 'string').join(' ')],
+    says: [[activity.result, activity.story].filter((part) => part !== null).join(' ')],
     panels: [],
   });
 </script>
@@ -62,7 +61,7 @@
 {:else if activity.liveSlide}
   <section class="slide pictured live" aria-label="The class’s board">
     <Slide slide={activity.liveSlide} cast={activity.cast} place="projector" />
-    <PulledPlugs nodes={classSnapshot.classMoment.nodes.map((node) => ({ ...node, unpluggedBy: unpluggerOf(node) }))} />
+    <PulledPlugs nodes={classSnapshot.classMoment.nodes} />
   </section>
 {:else if activity.classPanels}
   <TeamsSlide {activity} shownCount={activity.cards.length}>
@@ -83,6 +82,7 @@
 {:else}
   <Result
     {activity}
+    hasShownSlides={Boolean(activity.unfolding)}
     roundOf={(teamIndex) => classRoundOf(activity, teamIndex)}
     boards={activity.focus ? sharedBoards : undefined}
     bind:isWhatIfOpen={() => cover.detour === 'what if', (isOpen) => cover.openDetour(isOpen ? 'what if' : 'details')}

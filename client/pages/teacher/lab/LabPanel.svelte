@@ -169,7 +169,6 @@
     <MoveButton kind="end early" look="normal" {controls} {onpress} />
     <MoveButton kind="ask again" {controls} {onpress} />
     <MoveButton kind="play again" {controls} {onpress} />
-    <MoveButton kind="free board" {controls} {onpress} />
     {@render children?.()}
     <MoveButton kind="close" {controls} {onpress} />
   </section>

@@ -6,13 +6,12 @@
   import type { NodeId } from '#src/node/vocabulary.ts';
   import type { LiveLink, Wire } from '#src/room/live/live-class.ts';
   import { hasWire, wiresOf } from '#src/room/live/seating.ts';
-  import type { RoomState } from '#src/room/room-state.ts';
   import { type Cast, nameIn } from '#src/room/slides/words.ts';
-  import { distance, type Point } from '../../../views/mesh/layout/geometry.ts';
+  import { distance, type Point } from '../../../views/marks/geometry.ts';
   import { pathThrough } from '../../../views/slides/layout/arrows.ts';
   import Marks from '../../../views/slides/Marks.svelte';
   import type { Selection } from '../../../views/stage/stage-state.svelte.ts';
-  import { classMarks } from './class-marks.ts';
+  import { classMarks, type NodeAndLinkFaults } from './class-marks.ts';
   import { CLASS_FRAME, Grid, middleWireOf } from './grid.ts';
 
   /** The live class's picture. A click on a face pulls its plug, one on a link cuts or slows it, and a line across links is a wall. */
@@ -20,19 +19,24 @@
     view: LiveView;
     cast: Cast;
     nodes: readonly ObservedNode[];
-    roomState: RoomState;
-    /** What a click on a link does. */
-    fault: 'cuts' | 'slow';
-    /** Set while the teacher looks closer. A click then selects a face or a link. */
-    selection: Selection | null;
-    onchange: (change: LiveChange) => void;
+    faults: NodeAndLinkFaults;
+    /** Null in a replay, where the picture takes no clicks. */
+    controls: {
+      /** What a click on a link does. */
+      readonly fault: 'cuts' | 'slow';
+      /** Set while the teacher looks closer. A click then selects a face or a link. */
+      readonly selection: Selection | null;
+      readonly onchange: (change: LiveChange) => void;
+    } | null;
   }
-  const { view, cast, nodes, roomState, fault, selection, onchange }: Props = $props();
+  const { view, cast, nodes, faults, controls }: Props = $props();
+  const { fault = 'cuts', selection = null } = $derived(controls ?? { fault: undefined, selection: undefined });
+  const onchange = (change: LiveChange) => controls?.onchange(change);
   const { activity } = $derived(view);
   const { seats } = $derived(activity);
   const grid = $derived(new Grid(seats));
   const wires = $derived(wiresOf(seats.length));
-  const marks = $derived(classMarks(view, grid, cast, nodes, roomState));
+  const marks = $derived(classMarks(view, grid, cast, nodes, faults));
   const nameAt = (seat: number) => nameIn(cast, seats[seat]!.id);
 
   /** A hand that clicks moves less than this. */
@@ -131,7 +135,7 @@
         )}
       {/if}
     {/each}
-  {:else}
+  {:else if controls}
     {#each wires as wire (wire.join())}
       {@const label = `${fault === 'cuts' ? 'Cut' : 'Slow down'} the link of ${nameAt(wire[0])} and ${nameAt(wire[1])}`}
       {@render target(label, hasWire(activity[fault], wire), grid.middleOfWire(wire), 0.7 * grid.radius, () =>
@@ -150,7 +154,7 @@
       {/if}
     {/each}
   {/if}
-  {#if isDrawing}<path class="stroke" d={pathThrough(stroke)} />{/if}
+  {#if isDrawing && controls}<path class="stroke" d={pathThrough(stroke)} />{/if}
 </svg>
 
 <style>

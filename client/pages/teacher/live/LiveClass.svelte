@@ -1,143 +1,57 @@
 <script lang="ts">
+  import { counted } from '#src/lesson/lab-kit/wording.ts';
   import type { LiveChange } from '#src/lesson/lead/press.ts';
   import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
-  import { counted } from '#src/lesson/lab-kit/wording.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
   import { shownName } from '#src/room/hidden.ts';
+  import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
-  import Marks from '../../../views/slides/Marks.svelte';
-  import Sentence from '../../../views/slides/Sentence.svelte';
+  import LazyComponent from '../../../ui/LazyComponent.svelte';
+  import { raftAuthorOf } from '../room/raft-author.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
-  import ClassPicture from './ClassPicture.svelte';
+  import LiveSlide from './LiveSlide.svelte';
   import LiveTools from './LiveTools.svelte';
-  import { describeLivePanel, PANEL_FRAME, panelMarks } from './panel-marks.ts';
 
-  /** The live class on the projector: one sentence, the class, and the lens's panel. Below them is a line of notes, or the tools. */
+  /** The live class with the teacher's tools. */
   interface Props {
     view: LiveView;
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
     nameOf: (id: NodeId) => string | undefined;
     areToolsFadedOut: boolean;
-    /** Only the teacher's page can look closer. */
-    pageState?: TeacherPageState;
+    /** Only the teacher's page can look closer, and restore an erased text. */
+    page?: { readonly pageState: TeacherPageState; readonly classSnapshot: ClassSnapshot };
   }
-  const { view, snapshot, actions, nameOf, areToolsFadedOut, pageState }: Props = $props();
-  const { activity, panel } = $derived(view);
+  const { view, snapshot, actions, nameOf, areToolsFadedOut, page }: Props = $props();
+  const { activity } = $derived(view);
   const { nodes, roomState } = $derived(snapshot);
-  const cast = $derived(
-    activity.seats.map(({ id }) => nodes.find((node) => node.id === id) ?? { id, name: nameOf(id) ?? 'Somebody' }),
-  );
-  const selection = $derived(pageState?.isLookingCloser ? pageState.selection : null);
+  const pageState = $derived(page?.pageState);
   let fault = $state<'cuts' | 'slow'>('cuts');
   const onchange = (change: LiveChange) => void actions.press({ do: 'change live class', change });
+  const controls = $derived({ fault, onchange, selection: pageState?.isLookingCloser ? pageState.selection : null });
 
-  const networkNote = $derived.by(() => {
+  const note = $derived.by(() => {
+    const { hidden, raft } = roomState.choices;
     const pull = roomState.pulls.findLast(({ id }) => nodes.some((node) => node.id === id && !node.plugged));
-    if (pull) return `${shownName(roomState.choices.hidden, pull.by, pull.byName)} unplugged ${nameOf(pull.id)}.`;
-    if (view.conflict) {
-      const { winner, partitions } = view.conflict;
-      const won = `${nameOf(winner.by) ?? 'Somebody'}’s list had the later timestamp, so it won.`;
-      return partitions.length > 0 ? `Dashed: the healed partition. ${won}` : won;
-    }
-    const asleepCount = activity.seats.filter(({ state }) => state === 'asleep').length;
-    if (asleepCount > 0)
-      return `${counted(asleepCount, 'phone')} asleep: the links go round ${asleepCount === 1 ? 'it' : 'them'}.`;
-    return activity.hopMs > 0 ? `Slow motion: each hop takes ${activity.hopMs / 1_000} seconds.` : '';
-  });
-  const lensNote = $derived.by(() => {
-    if (Object.keys(view.timers ?? {}).length > 0) return 'A pink ring is an election timeout running out.';
-    if (view.markedVoters?.length) return 'Only those with a tick vote.';
-    if (panel?.kind === 'election') return 'A quorum is more than half of the voters.';
-    if (panel?.kind === 'vectors') return 'A node has the colour of the thing that it got first.';
-    if (panel?.kind === 'sides' && panel.sides.length === 2) return 'Grey things are on both sides.';
-    if (panel?.kind !== 'replicas') return '';
-    const { upToDateCount, nodeCount } = panel;
-    return upToDateCount === nodeCount
-      ? `Converged: ${nodeCount} nodes have these lists.`
-      : `Converging: ${upToDateCount} of ${nodeCount} nodes have these lists.`;
+    if (pull) return `${shownName(hidden, pull.by, pull.byName)} unplugged ${nameOf(pull.id)}.`;
+    if (raft === null || activity.lens !== 'leader') return '';
+    const stoppedCount = [...view.standings.values()].filter((standing) => standing?.problem).length;
+    const whose = `${raftAuthorOf(hidden, raft)}’s Raft`;
+    return stoppedCount > 0 ? `${whose} has stopped on ${counted(stoppedCount, 'node')}.` : `The class runs ${whose}.`;
   });
 </script>
 
-<section class="slide pictured" class:closer={selection} aria-label="The live class">
-  <h2 data-testid="live-sentence"><Sentence words={view.says} {cast} /></h2>
-  <ClassPicture {view} {cast} {nodes} {roomState} {fault} {selection} {onchange} />
-  <svg viewBox="0 0 {PANEL_FRAME.width} {PANEL_FRAME.height}" role="img" aria-label={describeLivePanel(view)}>
-    <Marks marks={panelMarks(view, cast)} />
-  </svg>
-  <div class="foot">
-    {#if areToolsFadedOut}<p class="flex-row muted">
-        <span class="truncate">{networkNote}</span><span>{lensNote}</span>
-      </p>{/if}
-    <div class="tool"><LiveTools {activity} {snapshot} {actions} {pageState} bind:fault {onchange} /></div>
-  </div>
-</section>
-
-<style>
-  section.slide {
-    display: grid;
-    grid-template: minmax(92px, auto) minmax(0, 1fr) auto / minmax(0, 836fr) minmax(0, 352fr);
-    align-items: center;
-    gap: var(--gap-1) var(--gap-3);
-    padding-top: var(--gap-2);
-  }
-
-  /* The diagram and the selection's panel need some of the room. */
-  section.closer {
-    --sentence-size: 1.6rem;
-    grid-template-rows: minmax(60px, auto) minmax(0, 1fr) auto;
-  }
-
-  h2,
-  .foot {
-    grid-column: 1 / -1;
-  }
-
-  h2 {
-    color: var(--text);
-    font-size: var(--sentence-size, 40px);
-    font-weight: 700;
-    line-height: 1.15;
-    letter-spacing: -0.02em;
-    text-wrap: pretty;
-  }
-
-  svg {
-    width: 100%;
-    max-height: 100%;
-  }
-
-  /* The notes and the tools take turns in one place, so no face moves when the pointer does. */
-  .foot {
-    display: grid;
-    align-items: center;
-    min-height: 40px;
-  }
-
-  .foot > * {
-    grid-area: 1 / 1;
-  }
-
-  p {
-    justify-content: space-between;
-    font-size: 23px;
-    white-space: nowrap;
-  }
-
-  @media (max-width: 899px) {
-    section.slide.pictured {
-      grid-template: none / minmax(0, 1fr);
-      height: auto;
-      gap: var(--gap-3);
-    }
-
-    h2 {
-      min-height: 4.6em;
-      font-size: var(--size-large);
-    }
-
-    svg {
-      max-height: 26rem;
-    }
-  }
-</style>
+<LiveSlide {view} {nodes} faults={roomState} {nameOf} {note} {controls} {areToolsFadedOut}>
+  {#snippet alert()}
+    {#if page && activity.shares === 'text'}
+      <LazyComponent
+        what="the notices of erasures"
+        from={() => import('./text/Erasures.svelte')}
+        props={{ ...page, snapshot, actions }}
+      />
+    {/if}
+  {/snippet}
+  {#snippet tools()}
+    <LiveTools {view} {snapshot} {actions} {pageState} bind:fault {onchange} />
+  {/snippet}
+</LiveSlide>

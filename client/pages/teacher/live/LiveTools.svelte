@@ -1,16 +1,18 @@
 <script lang="ts">
   import type { LiveChange } from '#src/lesson/lead/press.ts';
-  import type { LiveClass } from '#src/room/live/live-class.ts';
+  import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
+  import { SHARED } from '#src/room/live/live-class.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import PresetMenu from '../network/PresetMenu.svelte';
   import UnplugSwitch from '../network/UnplugSwitch.svelte';
+  import StudentRaftChooser from '../room/StudentRaftChooser.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
   /** The teacher's tools in the live class. Plugs and walls need no button, because the picture takes those. */
   interface Props {
-    activity: LiveClass;
+    view: LiveView;
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
     pageState: TeacherPageState | undefined;
@@ -18,13 +20,17 @@
     fault: 'cuts' | 'slow';
     onchange: (change: LiveChange) => void;
   }
-  let { activity, snapshot, actions, pageState, fault = $bindable(), onchange }: Props = $props();
+  let { view, snapshot, actions, pageState, fault = $bindable(), onchange }: Props = $props();
+  const { activity, panel } = $derived(view);
+  const offline = $derived(snapshot.server !== 'connected');
+  const shares = $derived(activity.shares);
+  let nextShares = $derived(shares);
 
   const HOP_TIMES_MS = [0, 100, 200, 400, 1_000, 2_000];
   const hopTimesMs = $derived([...new Set([...HOP_TIMES_MS, activity.hopMs])].sort((a, b) => a - b));
 </script>
 
-<div class="flex-row wrap" role="group" aria-label="The network">
+<div class="flex-row wrap" class:spread={!pageState?.isLookingCloser} role="group" aria-label="The network">
   <Button title="Or draw a wall across the links" onclick={() => onchange({ do: 'split' })}>Split</Button>
   <Button title="Also undoes what students have broken (H)" onclick={() => onchange({ do: 'heal' })}>Heal</Button>
   {#if pageState}
@@ -35,39 +41,47 @@
     >
   {/if}
   {#if pageState?.isLookingCloser}
-    <PresetMenu networkTools={pageState.networkTools} offline={snapshot.server !== 'connected'} hasWalls={false} />
+    <PresetMenu networkTools={pageState.networkTools} {offline} hasWalls={false} />
   {:else}
-    <span class="muted">Click a face, or a link to</span>
-    <Button aria-pressed={fault === 'cuts'} onclick={() => (fault = 'cuts')}>Cut</Button>
-    <Button aria-pressed={fault === 'slow'} onclick={() => (fault = 'slow')}>Slow</Button>
-  {/if}
-  <label class="flex-row">
-    A hop takes
-    <select bind:value={() => activity.hopMs, (hopMs) => onchange({ do: 'set', settings: { hopMs } })}>
-      {#each hopTimesMs as ms (ms)}<option value={ms}>{ms === 0 ? 'no delay' : `${ms / 1_000} s`}</option>{/each}
-    </select>
-  </label>
-  <UnplugSwitch {snapshot} {actions} />
-  {#if activity.lens === 'leader'}
-    <ConfirmButton
-      label="Start afresh"
-      question=""
-      confirm="Forget all terms"
-      onconfirm={() => onchange({ do: 'new election' })}
-    />
-  {:else}
-    <ConfirmButton
-      label="New list"
-      question=""
-      confirm="Empty the list"
-      onconfirm={() => onchange({ do: 'new list' })}
-    />
+    {#if panel?.kind !== 'texts'}
+      <span class="muted">Click a face, or a link to</span>
+      <Button aria-pressed={fault === 'cuts'} onclick={() => (fault = 'cuts')}>Cut</Button>
+      <Button aria-pressed={fault === 'slow'} onclick={() => (fault = 'slow')}>Slow</Button>
+    {/if}
+    <label class="flex-row">
+      A hop takes
+      <select bind:value={() => activity.hopMs, (hopMs) => onchange({ do: 'set', settings: { hopMs } })}>
+        {#each hopTimesMs as ms (ms)}<option value={ms}>{ms === 0 ? 'no delay' : `${ms / 1_000} s`}</option>{/each}
+      </select>
+    </label>
+    <UnplugSwitch {snapshot} {actions} />
+    {#if activity.lens === 'leader'}
+      <ConfirmButton
+        label="Start afresh"
+        question=""
+        confirm="Forget all terms"
+        onconfirm={() => onchange({ do: 'new election' })}
+      >
+        {#if pageState}<StudentRaftChooser raft={snapshot.roomState.choices.raft} {actions} {offline} />{/if}
+      </ConfirmButton>
+    {:else}
+      <ConfirmButton
+        label="New list or text"
+        question=""
+        confirm="Begin it"
+        onconfirm={() => onchange({ do: 'set', settings: { shares: nextShares } })}
+      >
+        <select aria-label="What the class shares" bind:value={nextShares}>
+          {#each SHARED as name (name)}<option value={name}>An empty {name}</option>{/each}
+        </select>
+      </ConfirmButton>
+    {/if}
   {/if}
 </div>
 {#if pageState?.networkTools.problem}<p class="alarm" role="alert">{pageState.networkTools.problem}</p>{/if}
 
 <style>
-  div {
+  .spread {
     justify-content: space-between;
   }
 
@@ -81,7 +95,7 @@
     padding-block: 0;
   }
 
-  div :global(.confirm p) {
+  div :global(.confirm > p:first-child) {
     display: none;
   }
 </style>

@@ -7,7 +7,7 @@ import type { RoomState } from '#src/room/room-state.ts';
 import type { Cast } from '#src/room/slides/words.ts';
 import { scissorsPiece, tilePiece } from '../../../views/live/tiles.ts';
 import { arrowPaths } from '../../../views/marks/arrow.ts';
-import { distance, type Point } from '../../../views/mesh/layout/geometry.ts';
+import { distance, type Point } from '../../../views/marks/geometry.ts';
 import { pathThrough } from '../../../views/slides/layout/arrows.ts';
 import type { Ink, Mark } from '../../../views/slides/layout/marks.ts';
 import {
@@ -22,13 +22,16 @@ import {
 import { conditionWords, ruleWords } from '../../../views/words/rule-words.ts';
 import { along, CLASS_FRAME, type Grid, middleWireOf, SLEEPER_SCALE } from './grid.ts';
 
+/** The faults that are set under ‘Look closer’. */
+export type NodeAndLinkFaults = Pick<RoomState, 'rules' | 'conditions'>;
+
 /** Draws the live class: the same faces and links under every lens, and the lens's marks on top. */
 export function classMarks(
   view: LiveView,
   grid: Grid,
   cast: Cast,
   nodes: readonly ObservedNode[],
-  roomState: RoomState,
+  faults: NodeAndLinkFaults,
 ): Mark[] {
   const { activity, held = [], arrows = [], waiting = [] } = view;
   const { radius } = grid;
@@ -58,9 +61,9 @@ export function classMarks(
       ];
     }),
     ...faultMarks(view, grid),
-    ...ruleMarks(view, grid, roomState),
+    ...ruleMarks(view, grid, faults),
     ...activity.seats.flatMap((_, seat) => seatMarks(view, seat, grid, cast, nodes)),
-    ...activity.seats.flatMap((_, seat) => conditionMarks(view, seat, grid, nodes, roomState)),
+    ...activity.seats.flatMap((_, seat) => conditionMarks(view, seat, grid, nodes, faults)),
     ...hopsOverOpenLinks.flatMap(({ track, carries }) => {
       if (!carries) return [];
       // It lies beside its arrow, which is too short to hold it.
@@ -185,9 +188,9 @@ function warningPiece(letter: string, { radius }: Grid): Piece {
 }
 
 /** The faults that links have got under ‘Look closer’. If only one direction has any, an arrow says which. */
-function ruleMarks({ activity }: LiveView, grid: Grid, roomState: RoomState): Mark[] {
-  if (roomState.rules.length === 0) return [];
-  const rules = new LinkRules(roomState);
+function ruleMarks({ activity }: LiveView, grid: Grid, { rules: all }: NodeAndLinkFaults): Mark[] {
+  if (all.length === 0) return [];
+  const rules = new LinkRules({ version: 0, rules: all });
   return activity.links.flatMap((link) => {
     const [a, b] = link.ends;
     const [there, back] = [ruleWords(rules.rule(a, b) ?? {}), ruleWords(rules.rule(b, a) ?? {})];
@@ -211,7 +214,7 @@ function conditionMarks(
   seat: number,
   grid: Grid,
   nodes: readonly ObservedNode[],
-  { conditions }: RoomState,
+  { conditions }: NodeAndLinkFaults,
 ): Mark[] {
   const { id, state } = activity.seats[seat]!;
   const isPaused = nodes.find((node) => node.id === id)?.state === 'paused';

@@ -1,6 +1,6 @@
 import type { LiveClass, LiveLink, Wire } from '#src/room/live/live-class.ts';
 import { placeOf, rowsOf, wire } from '#src/room/live/seating.ts';
-import { distance, type Point } from '../../../views/mesh/layout/geometry.ts';
+import { distance, type Point } from '../../../views/marks/geometry.ts';
 import { trackBetween } from '../../../views/slides/layout/arrows.ts';
 import { LINE_PX } from '../../../views/slides/layout/pieces.ts';
 

@@ -1,12 +1,13 @@
-import type {
-  Camp,
-  ElectionPanel,
-  LiveView,
-  ReplicasPanel,
-  ShownThing,
-  SidesPanel,
-  SpreadPanel,
-  VectorsPanel,
+import {
+  type Camp,
+  type ElectionPanel,
+  type LiveView,
+  type ReplicasPanel,
+  type ShownThing,
+  type SidesPanel,
+  type SpreadPanel,
+  type VectorsPanel,
+  SHARED_WORDS,
 } from '#src/lesson/observer/live/live-view.ts';
 import { counted } from '#src/lesson/lab-kit/wording.ts';
 import { LIST_ENGINES } from '#src/protocols/board/shared-list.ts';
@@ -25,18 +26,21 @@ const { width: WIDTH, height: HEIGHT } = PANEL_FRAME;
 const PADDING = 14;
 const CARD_GAP = 8;
 
-export function panelMarks({ panel }: LiveView, cast: Cast): Mark[] {
+export function panelMarks({ panel, activity: { shares } }: LiveView, cast: Cast): Mark[] {
+  const { unit, done } = SHARED_WORDS[shares];
   switch (panel?.kind) {
+    case 'texts':
+      return [];
     case undefined:
       return [
         card(0, HEIGHT),
-        ...text('The list is waiting', WIDTH / 2, HEIGHT / 2 - 15, { ink: 'muted' }),
-        ...text('for your things.', WIDTH / 2, HEIGHT / 2 + 15, { ink: 'muted' }),
+        ...text(`The ${shares} is waiting`, WIDTH / 2, HEIGHT / 2 - 15, { ink: 'muted' }),
+        ...text(`for your ${unit}s.`, WIDTH / 2, HEIGHT / 2 + 15, { ink: 'muted' }),
       ];
     case 'spread':
-      return spreadMarks(panel);
+      return spreadMarks(panel, done);
     case 'vectors':
-      return vectorMarks(panel, cast);
+      return vectorMarks(panel, cast, unit);
     case 'sides':
       return sideMarks(panel);
     case 'replicas':
@@ -67,7 +71,7 @@ function card(top: number, height: number, ink?: Ink): Mark {
 }
 
 /** The nodes that have the thing, over time. A slow link or a partition shows as a plateau. */
-function spreadMarks({ thing, holderCount, nodeCount, arrivalsMs, elapsedMs }: SpreadPanel): Mark[] {
+function spreadMarks({ thing, holderCount, nodeCount, arrivalsMs, elapsedMs }: SpreadPanel, done: string): Mark[] {
   const plot = { left: 26, right: WIDTH - 26, top: 168, bottom: HEIGHT - 52 };
   const seconds = Math.max(5, Math.ceil(elapsedMs / 5_000) * 5);
   const point = (ms: number, count: number) => ({
@@ -92,12 +96,12 @@ function spreadMarks({ thing, holderCount, nodeCount, arrivalsMs, elapsedMs }: S
     { kind: 'path', d: level(nodeCount), stroke: 'faint', isDashed: true },
     { kind: 'path', d: level(0), stroke: 'text' },
     { kind: 'path', d: pathThrough(curve), stroke: 'blue', strokeWidth: 5 },
-    ...text('added', plot.left, plot.bottom + 24, { ink: 'muted', anchor: 'start' }),
+    ...text(done, plot.left, plot.bottom + 24, { ink: 'muted', anchor: 'start' }),
     ...text(`${seconds} s later`, plot.right, plot.bottom + 24, { ink: 'muted', anchor: 'end' }),
   ];
 }
 
-function vectorMarks({ things, rows, otherRowCount, verdict }: VectorsPanel, cast: Cast): Mark[] {
+function vectorMarks({ things, rows, otherRowCount, verdict }: VectorsPanel, cast: Cast, unit: string): Mark[] {
   const columnXs = [184, 300] as const;
   const [top, rowHeight] = [160, 56];
   const bottom = top + rows.length * rowHeight + (otherRowCount > 0 ? 36 : 0);
@@ -118,7 +122,7 @@ function vectorMarks({ things, rows, otherRowCount, verdict }: VectorsPanel, cas
   return [
     card(0, HEIGHT),
     ...text('Vector clocks', WIDTH / 2, 30, { fontPx: 28 }),
-    ...text('count each node’s things', WIDTH / 2, 62, { ink: 'muted' }),
+    ...text(`count each node’s ${unit}s`, WIDTH / 2, 62, { ink: 'muted' }),
     ...columns,
     ...rows.flatMap(({ id, counts: [a, b] }, index) => [
       ...startingAt(namePiece({ id }, cast, 134)!, PADDING, rowY(index)),
@@ -247,10 +251,12 @@ function quorumMarks(
 }
 
 /** The same for a screen reader. */
-export function describeLivePanel({ panel }: LiveView): string {
+export function describeLivePanel({ panel, activity: { shares } }: LiveView): string {
   switch (panel?.kind) {
+    case 'texts':
+      return '';
     case undefined:
-      return 'The list is waiting for your things.';
+      return `The ${shares} is waiting for your ${SHARED_WORDS[shares].unit}s.`;
     case 'spread':
       return `${panel.holderCount} of ${panel.nodeCount} nodes have the ${panel.thing.name}.`;
     case 'vectors': {

@@ -1,4 +1,4 @@
-<!-- @component Edits the rule (latency, loss and other faults) of one direction of a link, or of several at once. -->
+<!-- @component Edits the rule (latency, loss and other faults) of one direction of a link. -->
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
@@ -11,27 +11,23 @@
   import { RULE_FIELDS } from './rule-fields.ts';
 
   interface Props {
-    directions: readonly LinkDirection[];
+    direction: LinkDirection;
     networkTools: NetworkTools;
     disabled: boolean;
   }
-  const { directions, networkTools, disabled }: Props = $props();
+  const { direction, networkTools, disabled }: Props = $props();
 
   const LATENCY_SHAPES = [
     { value: 'uniform', name: 'even' },
     { value: 'normal', name: 'bell' },
     { value: 'long-tailed', name: 'long tail' },
   ] as const;
-  /** The form shows the first direction's rule. Only the fields that the teacher changes are set on all directions. */
-  const confirmedRule = $derived<LinkFaults>(directions[0] === undefined ? {} : networkTools.ruleOf(directions[0]));
+  const confirmedRule = $derived<LinkFaults>(networkTools.ruleOf(direction));
   const edits = new PendingChanges<LinkFaults>(() => confirmedRule, sendChanges);
   const rule = $derived(edits.current);
-  const onlyDirection = $derived(directions.length === 1 ? directions[0] : undefined);
-  const reverse = $derived(onlyDirection === undefined ? null : { from: onlyDirection.to, to: onlyDirection.from });
-  const selectionKey = $derived(directions.map(({ from, to }) => `${from}${to}`).join());
-  const isSymmetric = $derived(
-    reverse !== null && ruleWords(networkTools.ruleOf(reverse)) === ruleWords(confirmedRule),
-  );
+  const reverse = $derived({ from: direction.to, to: direction.from });
+  const selectionKey = $derived(direction.from + direction.to);
+  const isSymmetric = $derived(ruleWords(networkTools.ruleOf(reverse)) === ruleWords(confirmedRule));
 
   // Pending edits belong to the previous selection, so they're dropped when the selection changes.
   $effect.pre(() => {
@@ -40,11 +36,8 @@
   });
 
   function sendChanges(changed: LinkFaults): Promise<string | null> {
-    const rules = directions.map((direction) => ({
-      ...withoutUnmetDependencies({ ...networkTools.ruleOf(direction), ...changed }),
-      ...direction,
-    }));
-    return networkTools.send([{ do: 'links', rules }]);
+    const changedRule = withoutUnmetDependencies({ ...networkTools.ruleOf(direction), ...changed });
+    return networkTools.send([{ do: 'links', rules: [{ ...changedRule, ...direction }] }]);
   }
 
   /** Drops settings that need another one, such as bursts without loss. The server would reject them. */
@@ -57,14 +50,13 @@
   }
 
   function copyToReverse(): void {
-    if (reverse !== null)
-      void networkTools.sendAndReport([{ do: 'links', rules: [{ ...withoutUnmetDependencies(rule), ...reverse }] }]);
+    void networkTools.sendAndReport([{ do: 'links', rules: [{ ...withoutUnmetDependencies(rule), ...reverse }] }]);
   }
 
   /** A rule that only names its direction has no faults, and replaces the previous one. */
   function clearRules(): void {
     edits.discard();
-    void networkTools.sendAndReport([{ do: 'links', rules: directions.map((direction) => ({ ...direction })) }]);
+    void networkTools.sendAndReport([{ do: 'links', rules: [{ ...direction }] }]);
   }
 </script>
 
@@ -98,9 +90,7 @@
     {disabled}
     onclick={() => void edits.set({ blackhole: rule.blackhole !== true })}>Black hole</Button
   >
-  {#if reverse !== null}
-    <Button disabled={disabled || isSymmetric} onclick={copyToReverse}>Both ways</Button>
-  {/if}
+  <Button disabled={disabled || isSymmetric} onclick={copyToReverse}>Both ways</Button>
   <Button look="plain" disabled={disabled || ruleWords(rule) === 'nothing'} onclick={clearRules}>Clear</Button>
 </div>
 <div role="alert">

@@ -1,45 +1,107 @@
 <script lang="ts">
+  import type { MomentNode } from '#src/lesson/observer/class-moment.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
   import type { Verdict } from '#src/protocols/membership/peer.ts';
-  import type { Standing } from '#src/protocols/raft/grid/standing.ts';
+  import { nextEpoch } from '#src/room/founding.ts';
+  import { shownWords } from '#src/room/hidden.ts';
+  import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
+  import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
+  import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import { listOf } from '../../../ui/list.ts';
   import { shortNameList } from '../../../views/words/sentences.ts';
+  import type { NetworkTools } from './network-tools.svelte.ts';
+  import NodeLog from './NodeLog.svelte';
+  import { MAX_SHOWN_ENTRIES, storeLogOf } from './raft-log.ts';
 
-  /** What the selected node believes, which needn't be true: who leads the live class, and who is alive. */
+  /** What the selected node believes, which needn't be true: who is alive, who leads, and what its Raft log holds. */
   interface Props {
-    /** Undefined outside the live class. */
-    standing: Standing | undefined;
-    verdicts: ReadonlyMap<NodeId, Verdict>;
+    node: MomentNode;
+    snapshot: TeacherSnapshot;
+    classSnapshot: ClassSnapshot;
+    networkTools: NetworkTools;
     nameOf: (id: string) => string;
   }
-  const { standing, verdicts, nameOf }: Props = $props();
+  const { node, snapshot, classSnapshot, networkTools, nameOf }: Props = $props();
+  const { live, roomState } = $derived(snapshot);
+  /** A node that is asleep or has crashed reports no beliefs. */
+  const verdicts = $derived(snapshot.beliefs.get(node.id));
+  const standing = $derived(verdicts && live?.standings.get(node.id));
+  /** Outside the live class, the election is that of the store's Raft, if the class runs one. */
+  const election = $derived(live ? standing : node.electionState);
+  const storeLog = $derived(
+    live ? null : storeLogOf(classSnapshot.traceIndex.elections, node.id, classSnapshot.classMoment.at),
+  );
+  const rivalId = $derived(live?.twoLeaders?.ids.includes(node.id) && live.twoLeaders.ids.find((id) => id !== node.id));
 
-  function standingText({ role, term, leader }: Standing): string {
+  const electionText = $derived.by(() => {
+    if (!election) return '';
+    const { role, term, leader } = election;
     if (role === 'leader') return `It believes that it leads in term ${term}.`;
     if (role === 'candidate') return `It asks for votes in term ${term}.`;
     return leader ? `It follows ${nameOf(leader)} in term ${term}.` : `It knows of no leader in term ${term}.`;
-  }
+  });
 
-  const verdictsText = $derived.by(() => {
+  function verdictsText(all: ReadonlyMap<NodeId, Verdict>): string {
     const namesOf = (wanted: Verdict) =>
-      [...verdicts].flatMap(([id, verdict]) => (verdict === wanted ? nameOf(id) : [])).sort();
+      [...all].flatMap(([id, verdict]) => (verdict === wanted ? nameOf(id) : [])).sort();
     const [alive, suspect, dead] = [namesOf('alive'), namesOf('suspect'), namesOf('dead')];
     return listOf([
-      `believes ${alive.length} of ${verdicts.size} others alive`,
+      `believes ${alive.length} of ${all.size} others alive`,
       ...(suspect.length > 0 ? [`suspects ${shortNameList(suspect)}`] : []),
       ...(dead.length > 0 ? [`believes ${shortNameList(dead)} dead`] : []),
     ]);
-  });
+  }
+
+  /** The epoch ignores what nodes report, so a hostile node can't drive it to the maximum. */
+  function refound(): void {
+    const [epoch, { id, incarnation }] = [nextEpoch(roomState.choices.election?.epoch ?? 0), node];
+    void networkTools.sendAndReport([{ do: 'refound', epoch, by: { id, incarnation } }]);
+  }
 </script>
 
-<p class="small" data-testid="node-beliefs">
-  {#if standing}{standingText(standing)}{/if}
-  {#if verdicts.size > 0}Its failure detector {verdictsText}.{/if}
-</p>
+<div class="stack">
+  <p class="small" data-testid="node-beliefs">
+    {electionText}
+    {#if verdicts?.size}Its failure detector {verdictsText(verdicts)}.{/if}
+  </p>
+  {#if rivalId}
+    <p class="small alarm" data-testid="two-leaders">
+      It and {nameOf(rivalId)} have both claimed to lead in term {live!.twoLeaders!.term}, which breaks election safety.
+    </p>
+  {/if}
+  {#if standing?.problem}
+    <p class="small alarm" data-testid="raft-stopped">
+      The student’s Raft has stopped here, so it runs ours. {shownWords(
+        roomState.choices.hidden,
+        node.id,
+        standing.problem,
+      )}
+    </p>
+  {/if}
+  {#if standing?.logTerms}
+    <!-- A committed entry begins the next configuration, whose log is empty again. -->
+    <NodeLog
+      log={{ firstIndex: 1, terms: standing.logTerms.split(' ', MAX_SHOWN_ENTRIES).map(Number), commitIndex: 0 }}
+    />
+  {:else if standing}
+    <p class="small muted">Its Raft log is empty. Here, a log only carries the next change of voters.</p>
+  {:else if storeLog}
+    <NodeLog log={storeLog} />
+  {/if}
+  {#if !live && election?.leader === null}
+    <ConfirmButton
+      label="Found a new group"
+      question="If too few voters are left for good, this node can begin a new Raft group. Whatever only the others knew is lost."
+      confirm="Yes, found it"
+      disabled={snapshot.server !== 'connected'}
+      onconfirm={refound}
+    />
+  {/if}
+</div>
 
 <style>
-  /* The fields below mustn't move when a belief changes. */
-  p {
-    min-height: 4.5em;
+  .stack {
+    gap: var(--gap-2);
+    margin-bottom: var(--gap-3);
   }
 </style>

@@ -1,7 +1,5 @@
 <script lang="ts">
   import type { ClassMoment, MomentNode } from '#src/lesson/observer/class-moment.ts';
-  import { linkKey } from '../../../views/mesh/drawn-parts.ts';
-  import { wordsOfLink } from '../../../views/mesh/drawn-mesh.ts';
   import { roundedDuration } from '../../../platform/time-words.ts';
   import { PATH_WORDS } from '../../../views/words/peer-words.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
@@ -26,26 +24,21 @@
 </script>
 
 <p class="small muted">
-  Life {node.incarnation}{#if links.length > 0}; by its own account:{/if}
+  Incarnation {node.incarnation}.
+  {#if links.length > 0}Its links, by its own account:{/if}
 </p>
 <ul>
-  {#each links as { link, peerName } (linkKey(link.a, link.b))}
-    {@const key = linkKey(link.a, link.b)}
+  {#each links as { link, peerName } (link.a + link.b)}
     <li>
       <button
         type="button"
         class="small"
-        title={wordsOfLink(link, nameOf)}
-        onfocus={() => (pageState.hoveredLinkKey = key)}
-        onpointerenter={() => (pageState.hoveredLinkKey = key)}
         onclick={() =>
           pageState.selection.selectLink(
             link.a === node.id ? { from: link.a, to: link.b } : { from: link.b, to: link.a },
           )}
-        onblur={() => (pageState.hoveredLinkKey = null)}
-        onpointerleave={() => (pageState.hoveredLinkKey = null)}
       >
-        <span class="truncate">to {peerName}</span>
+        <span class="truncate" title={peerName}>to {peerName}</span>
         <span class="muted">
           {(link.a === node.id ? link.fromA : link.fromB) ?? 'nothing said'}{#if link.path !== null},
             {PATH_WORDS[link.path].word}{/if}{#if link.rttMs !== null},

@@ -15,7 +15,7 @@
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
   import LinkRulePanel from './LinkRulePanel.svelte';
 
-  /** The side panel for what the teacher has selected: some nodes, one link, or all links from or to one node. */
+  /** The side panel for what the teacher has selected: some nodes, or a link. */
   interface Props {
     snapshot: TeacherSnapshot;
     classSnapshot: ClassSnapshot;
@@ -29,7 +29,6 @@
   const { networkTools, selection } = $derived(pageState);
   const namesById = $derived(new Map<string, string>(classMoment.nodes.map((node) => [node.id, node.name])));
   const nameOf = (id: string): string => namesById.get(id) ?? classSnapshot.formerNameOf?.(id as NodeId) ?? id;
-  const selected = $derived(selection.current);
   const nodes = $derived(classMoment.nodes.filter(({ id }) => selection.nodes.includes(id)));
   const direction = $derived(selection.direction);
   const link = $derived(
@@ -66,21 +65,19 @@
   <Button look="plain" title="Select nothing (Esc)" onclick={() => selection.clear()}>Close</Button>
 {/snippet}
 
-{#if selection.directions.length > 0}
+{#if direction}
   <section aria-labelledby="selected-link">
     <header class="flex-row">
-      <h2 id="selected-link" tabindex="-1" data-selected>{selected.kind === 'directions' ? selected.title : 'Link'}</h2>
+      <h2 id="selected-link" tabindex="-1" data-selected>Link</h2>
       {@render close()}
     </header>
-    {#if direction}
-      <Choice
-        label="Direction"
-        options={directionOptions}
-        chosen={direction.from}
-        onchoose={(from) => from !== direction.from && selection.selectLink({ from, to: direction.from })}
-      />
-    {/if}
-    <LinkRulePanel directions={selection.directions} {networkTools} disabled={offline} />
+    <Choice
+      label="Direction"
+      options={directionOptions}
+      chosen={direction.from}
+      onchoose={(from) => from !== direction.from && selection.selectLink({ from, to: direction.from })}
+    />
+    <LinkRulePanel {direction} {networkTools} disabled={offline} />
     {#if link}<div class="more"><LinkStatus {link} {nameOf} /></div>{/if}
   </section>
 {/if}
@@ -92,10 +89,20 @@
       </h2>
       {#if !direction}{@render close()}{/if}
     </header>
-    {#if node}
-      {@const verdicts = snapshot.beliefs.get(node.id)}
-      <!-- A node that is asleep or has crashed reports no beliefs. -->
-      <NodeBeliefs standing={verdicts && live?.standings.get(node.id)} verdicts={verdicts ?? new Map()} {nameOf} />
+    {#if node}<NodeBeliefs {node} {snapshot} {classSnapshot} {networkTools} {nameOf} />{/if}
+    {#if !live && nodes.length < classMoment.nodes.length}
+      <div class="walls flex-row wrap">
+        <Button
+          title="Their links to all others close"
+          disabled={offline}
+          onclick={() => void networkTools.wallOffSelection('cut')}>Wall off</Button
+        >
+        <Button
+          title="Their links to all others stay open, but nothing arrives"
+          disabled={offline}
+          onclick={() => void networkTools.wallOffSelection('blackhole')}>Wall off silently</Button
+        >
+      </div>
     {/if}
     <NodePanel {nodes} {networkTools} plug={livePlug} disabled={offline} />
     {#if node}
@@ -117,6 +124,10 @@
 {#if activity && player}<section><Code lab={activity.name} selected={player} /></section>{/if}
 
 <style>
+  .walls {
+    margin-bottom: var(--gap-3);
+  }
+
   header {
     align-items: baseline;
     justify-content: space-between;

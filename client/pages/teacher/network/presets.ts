@@ -36,9 +36,6 @@ export interface Preset {
 export type PresetId =
   'clean-cut' | 'one-way' | 'bridge' | 'minority' | 'flaky' | 'slow' | 'clock-ahead' | 'long-pause';
 
-/** This delay is noticeable in every protocol, but too little for a node to be declared dead. */
-export const SLOW_RULE: LinkFaults = { latencyMs: 200, jitterMs: 50 };
-
 /** Like Wi-Fi in the last row: one frame in seven is lost, in bursts of four, and some are very late. */
 const FLAKY_RULE: LinkFaults = {
   loss: 0.15,

@@ -12,7 +12,7 @@
   import FieldReport from './FieldReport.svelte';
   import RecordingPanel from './RecordingPanel.svelte';
   import RoomSettings from './RoomSettings.svelte';
-  import StudentRaftChooser from '../service-views/leader/StudentRaftChooser.svelte';
+  import StudentRaftChooser from './StudentRaftChooser.svelte';
   import { countOpenLinks, statusText } from './roster.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
@@ -121,7 +121,7 @@
     {actions}
     {offline}
   />
-  <StudentRaftChooser raft={null} {actions} {offline} />
+  <StudentRaftChooser raft={snapshot.roomState.choices.raft} {actions} {offline} />
 {/if}
 
 <style>

@@ -11,7 +11,6 @@
   import QrCode from '../../../views/join/QrCode.svelte';
   import { lookOfObserved } from '../../../views/marks/node-look.ts';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
-  import { unpluggerOf } from '../../../views/mesh/drawn-mesh.ts';
   import PulledPlugs from '../../../views/stage/PulledPlugs.svelte';
   import LabsAndPlans from '../lab/LabsAndPlans.svelte';
   import { PendingChanges } from '../pending-changes.svelte.ts';
@@ -126,7 +125,7 @@
         disabled={isOffline || simulated.isSaving || simulated.current.count >= MAX_SIMULATED_STUDENTS}
         onclick={() => void addSimulated(CLASS_SIZES.seminar)}>Add {CLASS_SIZES.seminar} simulated students</Button
       >
-      <Button title="The students’ links, and the room’s settings (C)" onclick={() => pageState.showView(null)}
+      <Button title="The students’ links, and the room’s settings (C)" onclick={() => pageState.showNetwork()}
         >Class and network</Button
       >
     </header>
@@ -140,7 +139,7 @@
         </li>
       {/each}
     </ul>
-    <PulledPlugs nodes={classSnapshot.classMoment.nodes.map((node) => ({ ...node, unpluggedBy: unpluggerOf(node) }))} />
+    <PulledPlugs nodes={classSnapshot.classMoment.nodes} />
     {#if rounds.length > 0}<LessonDownloads {snapshot} {classSnapshot} />{/if}
   </section>
 </div>

@@ -66,7 +66,7 @@
       comparison={{ failures: [], engines: [], fields: [{ kind, key: type, results: [] }], costs: null }}
       {authorOf}
       large={false}
-      moreRows={() => rows}
+      moreRows={rows}
     />
   {/if}
   {#if law}<p data-testid="broken-law"><b>This broke the law ‘{law}’.</b> <WithCode text={LAWS[law]} /> {evidence}</p>

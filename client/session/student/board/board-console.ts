@@ -189,7 +189,7 @@ export class BoardConsole {
 }
 
 /** Tells the student why their board runs without this engine. Null unless its download has failed. */
-export function missingEngineText(engines: EngineCache, name: BoardEngineName): string | null {
+function missingEngineText(engines: EngineCache, name: BoardEngineName): string | null {
   const failure = engines.failureOf(name);
   if (failure === null) return null;
   const library = ENGINE_WORDS[name].name;

@@ -4,21 +4,19 @@
 import type { Node } from '#src/node/runtime/node.ts';
 import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import { appendOnly } from '#src/protocols/board/shared-list.ts';
-import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
 import type { BoardEngineName, EngineName } from '#src/protocols/merge/engine.ts';
 import { type BoardAction, EditRefused } from '#src/protocols/merge/edit.ts';
 import { type EngineFactory, OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { labOf } from '#src/room/lesson.ts';
-import type { BoardCrdt, NodeOptions } from '#src/room/protocol-options.ts';
+import type { NodeOptions } from '#src/room/protocol-options.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { coalesced } from '../../../platform/time/coalesced.ts';
 import type { Timers } from '../../../platform/time/timers.ts';
 import type { RoomConnection } from '../../connection/room-connection.ts';
 import { EngineCache } from '../../loading/engine-cache.ts';
 import { DOWNLOAD_RETRY_MS, retryDownload } from '../../loading/retry-download.ts';
-import { BoardConsole, missingEngineText } from './board-console.ts';
-import { trackAuthorClocks, clockOffsetsOf } from './author-clocks.ts';
+import { BoardConsole } from './board-console.ts';
 import { offeredCrdt } from './crdt-offer.ts';
 
 /** The parts of `StudentNode` that the board needs. `choices` are the options that the teacher has set. */
@@ -47,8 +45,9 @@ const TOO_LATE_TEXT = 'That wasn’t added, because Yjs and Automerge didn’t a
 
 /**
  * A tab's board, through all incarnations of its node. An engine is one way to merge the board's edits. The board runs
- * last write wins (`lww`) and the CRDT that the teacher has chosen, and also any engines that the open lab compares. In
- * the live class and the class labs, those are Yjs and Automerge.
+ * last write wins (`lww`) and the CRDT that students edit, and also any engines that the open lab compares. In
+ * the live class and the class labs, those are Yjs and Automerge. A text only needs Yjs: students edit its version, so
+ * a position can mean another place in Automerge's, and the projector replays that.
  *
  * Invariant: no edit is made until the board runs all these engines. An edit only carries operations for the engines
  * that its author runs, so an earlier edit would be missing from the others.
@@ -109,10 +108,9 @@ export class TabBoard {
     return this.#engines.failureOf(name);
   }
 
-  /** The CRDT that students edit. A lab on the board always has the built-in one, `crdt`, which it's written for. */
-  get crdt(): BoardCrdt {
-    if (this.#tab.choices.live) return 'yjs';
-    return this.#lab?.classRound || this.#tab.activity?.boardEngines ? 'crdt' : this.#tab.choices.boardCrdt;
+  /** The CRDT that students edit: Yjs in the live class, and otherwise our own, which the labs are written for. */
+  get crdt(): 'yjs' | 'crdt' {
+    return this.#tab.choices.live ? 'yjs' : 'crdt';
   }
 
   /** From 0 to 1. Null unless the board waits for a library that is being downloaded. */
@@ -124,17 +122,12 @@ export class TabBoard {
   get problem(): string | null {
     const failure = this.#engines.failureOf(this.crdt);
     if (failure === null) return null;
-    const advice = failure.isFinal ? 'Ask your teacher to choose another CRDT.' : 'Try again when the server is back.';
+    const advice = failure.isFinal ? 'Try another browser.' : 'Try again when the server is back.';
     return `This board merges with ${ENGINE_WORDS[this.crdt].name}, which couldn’t be loaded: ${failure.failed}. ${advice}`;
   }
 
-  /** For each wanted engine that the board goes without, a sentence that says why. */
-  get missingEngines(): readonly string[] {
-    return this.#wantedEngines.flatMap((name) => missingEngineText(this.#engines, name) ?? []);
-  }
-
   /** Adds the board to a node, which may already be running. */
-  addTo(node: Node, { timeSync }: NodeProtocols): void {
+  addTo(node: Node): void {
     const { timers, mesh } = this.#tab.roomConnection;
     const board = node.extend(() => {
       // It starts without engines, and gets them in `#useEngines`.
@@ -143,7 +136,6 @@ export class TabBoard {
       return newBoard;
     });
     board.ownName = () => mesh.nameOf(mesh.self);
-    trackAuthorClocks(board, () => clockOffsetsOf(mesh.self, timeSync), timers);
     const reportAgain = reportKnownEdits(board, node, timers);
     // A student can offer the code of a CRDT that they've written, for the teacher to try. It's sent as a trace event.
     const repeatOffer = () => {
@@ -179,7 +171,7 @@ export class TabBoard {
         ),
       );
       if (this.problem !== null) throw new Error(this.problem);
-      // The teacher may have chosen another CRDT meanwhile.
+      // The teacher may have opened something else meanwhile.
     } while (!this.#useEngines());
   }
 
@@ -216,18 +208,18 @@ export class TabBoard {
   get #libraries(): readonly BoardEngineName[] {
     const wholeClass = this.#tab.choices.live ?? this.#lab?.classRound;
     if (!wholeClass) return [];
-    return wholeClass.phonesRunAutomerge ? ['yjs', 'automerge'] : ['yjs'];
+    return wholeClass.phonesRunAutomerge && this.#tab.choices.live?.shares !== 'text' ? ['yjs', 'automerge'] : ['yjs'];
   }
 
   get #wantedEngines(): readonly BoardEngineName[] {
     const { activity, choices } = this.#tab;
-    const others = choices.live ? [] : [...(activity?.boardEngines ?? []), choices.boardCrdt];
+    const others = choices.live ? [] : (activity?.boardEngines ?? []);
     return [...new Set(['lww', this.crdt, ...this.#libraries, ...others] as const)];
   }
 
   get #loadedEngines(): readonly EngineFactory[] {
     const factories = this.#wantedEngines.flatMap((name) => this.#engines.get(name) ?? []);
-    return this.#tab.choices.live ? factories.map(appendOnly) : factories;
+    return this.#tab.choices.live?.shares === 'list' ? factories.map(appendOnly) : factories;
   }
 
   get #runsLoadedEngines(): boolean {

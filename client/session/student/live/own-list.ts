@@ -92,6 +92,7 @@ export class OwnList {
   add(name: string = this.offers[0]!): EditId {
     const board = this.#board;
     if (!this.#tab.choices.live) throw new EditRefused('The live class isn’t on.');
+    if (this.#tab.choices.live.shares === 'text') throw new EditRefused('The class shares a text now, and no list.');
     if (board === null) throw new EditRefused('This node isn’t running, so it can’t add anything.');
     if (!isThingName(name)) throw new EditRefused(`A thing is one of ${THING_NAMES.join(', ')}.`);
     const number = (board.seen.get(replicaKeyOf(board.self)) ?? 0) + this.#pending.length + 1;

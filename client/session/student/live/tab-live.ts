@@ -2,24 +2,29 @@ import type { Node } from '#src/node/runtime/node.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { type GridRaft, gridRaft } from '#src/protocols/raft/grid/grid-raft.ts';
 import type { Standing } from '#src/protocols/raft/grid/standing.ts';
-import type { LiveLink } from '#src/room/live/live-class.ts';
+import type { LiveLink, Shared } from '#src/room/live/live-class.ts';
 import type { TabBoard } from '../board/tab-board.ts';
+import { RaftSwitch } from '../student-raft.ts';
+import type { ActivityTab } from '../tab-activity.ts';
 import { type ListTab, OwnList, type OwnListView } from './own-list.ts';
 
 /** What a phone shows of the live class. It only has what its node knows. */
 export interface OwnLiveView extends OwnListView {
+  readonly shares: Shared;
   readonly links: readonly LiveLink[];
   /** Null while the node is down. */
   readonly election: Pick<Standing, 'role' | 'term' | 'leader' | 'votedFor'> | null;
 }
 
+type LiveTab = ListTab & Pick<ActivityTab, 'device'>;
+
 /** A tab's part in the live class, through all incarnations of its node: the list, and the election. */
 export class TabLive {
   readonly list: OwnList;
-  readonly #tab: ListTab;
-  #running: { readonly node: Node; readonly raft: GridRaft } | null = null;
+  readonly #tab: LiveTab;
+  #running: { readonly node: Node; readonly raft: GridRaft; readonly raftSwitch: RaftSwitch } | null = null;
 
-  constructor(tab: ListTab, tabBoard: TabBoard) {
+  constructor(tab: LiveTab, tabBoard: TabBoard) {
     this.#tab = tab;
     this.list = new OwnList(tab, tabBoard);
   }
@@ -34,21 +39,30 @@ export class TabLive {
       if (election !== drawn) this.#tab.changed('now');
       drawn = election;
     };
-    this.#running = { node, raft };
+    this.#running?.raftSwitch.stop();
+    const raftSwitch = new RaftSwitch(node, this.#tab.device, {
+      useStudentRaft: (studentRaft) => raft.useRaft(studentRaft),
+      useOwnRaft: () => raft.useRaft(),
+      onFailed: (problem) => raft.useRaft(undefined, problem),
+    });
+    this.#running = { node, raft, raftSwitch };
     // A new node only takes steps once it has started.
     this.#tab.roomConnection.timers.after(0, () => this.applyOptions());
   }
 
   /** Call it when the room's state has changed. */
   applyOptions(): void {
-    const { node, raft } = this.#running ?? {};
-    node?.dispatch(() => raft!.setElection(this.#tab.choices.live?.election ?? null));
+    if (this.#running === null) return;
+    const { node, raft, raftSwitch } = this.#running;
+    const { live, raft: studentRaft } = this.#tab.choices;
+    node.dispatch(() => raft.setElection(this.#tab.choices.live?.election ?? null));
+    raftSwitch.choose((live && studentRaft?.code) ?? null);
   }
 
   /** Null unless the live class is on. */
   view(): OwnLiveView | null {
     const { live } = this.#tab.choices;
-    return live ? { ...this.list.view(), links: live.links, election: this.#election } : null;
+    return live ? { ...this.list.view(), shares: live.shares, links: live.links, election: this.#election } : null;
   }
 
   get leader(): NodeId | null {

@@ -23,7 +23,7 @@ export interface StudentActivityView extends Pick<
   | 'result' // A sentence about what happened.
   | 'outcome' // The answer that the round confirmed.
   | 'broken' // The names of the properties that the round violated.
-  | 'story' // The round's space-time diagram.
+  | 'story' // A sentence that explains a result without slides.
   | 'slides' // Empty until the projector has shown the last one.
   | 'cast'
   | 'setupPicture'

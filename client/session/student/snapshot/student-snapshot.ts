@@ -1,8 +1,6 @@
 import type { Face } from '#src/node/faces.ts';
 import type { Exercise } from '#src/room/activity/activity.ts';
-import type { Service } from '#src/room/protocol-options.ts';
 import type { Hidden } from '#src/room/hidden.ts';
-import type { ElectionView } from '#src/protocols/raft/annotations.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { NodeState } from '#src/node/wire/link-messages.ts';
 import type { RoomInfo } from '#src/node/wire/signaling-messages.ts';
@@ -10,7 +8,6 @@ import type { DiskProblem } from '../../../platform/storage/disk-problem.ts';
 import type { RelayPlace } from '../../connection/relay-place.ts';
 import type { ServerStatus, JoinPhase } from '../../connection/room-connection.ts';
 import type { OwnLiveView } from '../live/tab-live.ts';
-import type { DeliveredBroadcast } from '../student-node.ts';
 import type { StudentActivityView } from './activity-view.ts';
 import type { OtherClockView } from './other-clocks.ts';
 import type { PeerView } from './peer-view.ts';
@@ -53,11 +50,6 @@ export interface ImposedFaultsView {
   readonly receiveOmission: number;
 }
 
-/** A broadcast that has been delivered to this node. */
-export interface DeliveryView extends Omit<DeliveredBroadcast, 'vector'> {
-  readonly fromName: string;
-}
-
 export interface StudentSnapshot {
   /** How far the tab has got in joining the room. */
   readonly phase: JoinPhase;
@@ -71,13 +63,9 @@ export interface StudentSnapshot {
   readonly peers: readonly PeerView[];
   /** Whether this node keeps only a few neighbours, as in a large class. */
   readonly isPartial: boolean;
-  /** Null if this node isn't in an election. */
-  readonly election: ElectionView | null;
   readonly clocks: ClocksView;
   /** The clocks of linked nodes, sorted by name. */
   readonly otherClocks: readonly OtherClockView[];
-  /** Only the latest ones, the newest last. */
-  readonly deliveries: readonly DeliveryView[];
   /** True when the server could open no UDP port and no other ICE server is known. */
   readonly withoutStun: boolean;
   /** Where the TURN relay runs. */
@@ -88,9 +76,7 @@ export interface StudentSnapshot {
   readonly activity: StudentActivityView | null;
   /** Null unless the live class is on, and its code has loaded. */
   readonly live: OwnLiveView | null;
-  /** The demonstration that the teacher has put on the phones. An open lab hides it. */
-  readonly watching: Service | null;
-  /** The puzzle or example that each student works on alone. An open lab hides it, and it hides the demonstration. */
+  /** The puzzle or example that each student works on alone. */
   readonly exercise: Exercise | null;
   /** The students' texts that the teacher has hidden. Hidden names are already replaced in this snapshot. */
   readonly hidden: Hidden;
@@ -104,7 +90,6 @@ export interface StudentActions {
   /** Cuts or mends one of this node's own links. */
   setCut(id: NodeId, isCut: boolean): string | null;
   unplugClassmate(id: NodeId): Promise<string | null>;
-  broadcast(payload: Json): void;
   /** Adds one of the things that the live class offers. */
   addThing(name: string): void;
   restart(keepDisk: boolean): void;

@@ -11,13 +11,7 @@ import { randomUnit } from '../../../platform/random.ts';
 import { otherClocks, type OtherClockView } from './other-clocks.ts';
 import { MAX_GAP_MS, NODE_TIME_SHARE, Publisher, REFRESH_EVERY_MS } from '../../publishing/publisher.ts';
 import { relayPlaceOf } from '../../connection/relay-place.ts';
-import type {
-  ClocksView,
-  DeliveryView,
-  ImposedFaultsView,
-  StudentActions,
-  StudentSnapshot,
-} from './student-snapshot.ts';
+import type { ClocksView, ImposedFaultsView, StudentActions, StudentSnapshot } from './student-snapshot.ts';
 import type { PeerView } from './peer-view.ts';
 import type { NodeChange, StudentNode } from '../student-node.ts';
 
@@ -39,14 +33,6 @@ const JITTER_MS: Milliseconds = 3_000;
 
 const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'focus'] as const;
 
-const MAX_SHOWN_DELIVERIES = 50;
-
-/**
- * A broadcast is drawn this much later. Where tabs share a machine, the first ones to get it would otherwise draw while
- * the others still wait for it.
- */
-const BROADCAST_DRAW_DELAY_MS: Milliseconds = 30;
-
 /** A link that has opened is drawn this much later, together with what soon follows, such as other new links. */
 const NEW_LINK_DRAW_DELAY_MS: Milliseconds = 500;
 
@@ -54,24 +40,21 @@ export class StudentSession implements StudentActions {
   snapshot: StudentSnapshot;
   /** Kept apart from the snapshot, because clocks change when nothing else does. */
   #clocks: ClockViews;
-  /** The delivered broadcasts. They're also kept apart: while a class chats, little else changes. */
-  #deliveries: readonly DeliveryView[];
 
   #studentNode: StudentNode;
   /** Throttles redraws. Its callback does one redraw. */
   #publisher = new Publisher(
     () => {
-      this.#deliveries = this.#readDeliveries();
-      if (this.#pendingChange !== 'deliveries' || this.#isAnimating()) this.snapshot = this.#takeSnapshot();
-      this.#wasRedrawPeriodic = this.#pendingChange === null;
-      this.#pendingChange = null;
+      this.snapshot = this.#takeSnapshot();
+      this.#wasRedrawPeriodic = !this.#hasChanged;
+      this.#hasChanged = false;
       // Updated in the same frame, so that the clocks don't need one of their own.
       this.#updateClocks();
     },
     { maxTimeShare: NODE_TIME_SHARE, staleInMs: () => this.#staleInMs() },
   );
-  /** What has changed since the last drawing: only the broadcasts ('deliveries'), or anything ('all'). */
-  #pendingChange: NodeChange | null = null;
+  /** Whether the node has changed since the last drawing. */
+  #hasChanged = false;
   /** Whether the node hadn't changed before the last redraw. */
   #wasRedrawPeriodic = false;
   /** How many links were opening at the last change. */
@@ -83,7 +66,6 @@ export class StudentSession implements StudentActions {
   constructor(studentNode: StudentNode) {
     this.#studentNode = studentNode;
     this.#clocks = $state.raw(this.#readClocks([], /* isIdle */ true));
-    this.#deliveries = $state.raw(this.#readDeliveries());
     this.snapshot = $state.raw(this.#takeSnapshot());
   }
 
@@ -131,11 +113,6 @@ export class StudentSession implements StudentActions {
     return this.#studentNode.studentFaults.unplug(id);
   }
 
-  broadcast(payload: Json): void {
-    this.#studentNode.broadcast(payload);
-    this.#publisher.publishNextFrame();
-  }
-
   addThing(name: string): void {
     this.#studentNode.live?.list.tap(name);
   }
@@ -163,14 +140,15 @@ export class StudentSession implements StudentActions {
   }
 
   #drawAtOnce(): void {
-    this.#pendingChange = 'all';
+    this.#hasChanged = true;
     this.#publisher.publishNextFrame();
   }
 
   #onChange(change: NodeChange): void {
     if (change === 'now') return this.#drawAtOnce();
-    if (this.#pendingChange !== 'all') this.#pendingChange = change;
-    if (change === 'deliveries') return this.#publisher.publishSoon(BROADCAST_DRAW_DELAY_MS);
+    // Only the console shows broadcasts.
+    if (change === 'deliveries') return;
+    this.#hasChanged = true;
 
     // Drawing takes time from a link that is opening, so the page waits as long as it may, or until the link is open.
     const previousCount = this.#openingLinkCount;
@@ -208,41 +186,28 @@ export class StudentSession implements StudentActions {
       mayUnplug: mayPull(roomState),
       peers,
       isPartial: studentNode.isPartial,
-      election: studentNode.loadedConsensus?.elections.view() ?? null,
       get clocks() {
         return session.#clocks.own;
       },
       get otherClocks() {
         return session.#clocks.others;
       },
-      get deliveries() {
-        return session.#deliveries;
-      },
       withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
       relayPlace: relayPlaceOf(ice),
       activity: studentNode.activity?.view() ?? null,
       live: studentNode.live?.view() ?? null,
-      watching: openActivity?.kind === 'free play' ? openActivity.service : null,
       exercise: openActivity?.kind === 'exercise' ? openActivity.exercise : null,
       hidden: studentNode.choices.hidden,
       diskProblem: disk.trouble ?? null,
     };
   }
 
-  #readDeliveries(): readonly DeliveryView[] {
-    const { deliveries, nameOf } = this.#studentNode;
-    return deliveries
-      .slice(-MAX_SHOWN_DELIVERIES)
-      .map((delivery) => ({ ...delivery, fromName: nameOf(delivery.from) }));
-  }
-
   /** Whether something on the page changes by itself, such as a timer. */
   #isAnimating(): boolean {
-    const { self, peers, election, phase } = this.snapshot;
+    const { self, peers, phase } = this.snapshot;
     return (
       phase.status !== 'inside' ||
       self.state !== 'joined' ||
-      (election?.timer ?? null) !== null ||
       peers.some(({ verdict, link }) => verdict === 'suspect' || link === 'connecting')
     );
   }

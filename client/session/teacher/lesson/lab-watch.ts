@@ -9,7 +9,7 @@ import type { ActivityAnnotation, PlayedRound } from '#src/lesson/observer/playe
 import { ownQuestion } from '#src/lesson/plan/own-question.ts';
 import { lastSlideOf, type LabActivity, type LabWithResult, withResult } from '#src/room/activity/activity.ts';
 import { isSameJson } from '#src/room/audience.ts';
-import { type ActivityRecord, labOf } from '#src/room/lesson.ts';
+import { type ActivityRecord, labOf, liveOf } from '#src/room/lesson.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
 import { fetchLab } from '../../loading/guarded-lab.ts';
@@ -42,7 +42,7 @@ export class LabWatch {
    * the diagram takes exact ones from messages.
    */
   #ruleHistory: { readonly round: number; readonly applied: AppliedRules[] } = { round: 0, applied: [] };
-  #lastRecorded: LabWithResult | null = null;
+  #lastRecorded: Omit<ActivityAnnotation, 'simulatedIds'> = { activity: null };
 
   constructor(room: TaughtRoom, onChange: () => void) {
     this.#room = room;
@@ -107,7 +107,7 @@ export class LabWatch {
 
   /**
    * Records a change of the open lab: its link faults for the time diagram, its state for the recording, and its result
-   * for the summary of the lesson.
+   * for the summary of the lesson. The live class's state is recorded, too.
    */
   onRoomChange(): void {
     const { observer } = this.#room;
@@ -115,12 +115,16 @@ export class LabWatch {
     const activity = labOf(roomState.lesson);
     if (activity?.phase === 'play') this.#recordLinks(activity);
     const openLab = activity && this.#withReports(activity);
-    // A recording shows a result all at once.
-    const current = activity && withResult({ ...activity, slide: 0, hasActed: true }, roomState);
+    const live = liveOf(roomState.lesson);
+    const current = {
+      // A recording shows a result all at once.
+      activity: activity && withResult({ ...activity, slide: 0, hasActed: true }, roomState),
+      ...(live && { live: { activity: { ...live, links: [] }, edition: roomState.choices.boardEdition } }),
+    };
     if ((activity !== null && openLab === null) || isSameJson(current, this.#lastRecorded)) return;
     this.#lastRecorded = current;
     const simulatedIds = observer.nodes().flatMap(({ id, isSimulated }) => (isSimulated ? id : []));
-    observer.recording?.addActivity({ activity: current, simulatedIds } satisfies ActivityAnnotation);
+    observer.recording?.addActivity({ ...current, simulatedIds } satisfies ActivityAnnotation);
     if (openLab === null || activity?.phase !== 'result' || this.#storedRounds().has(activity.number)) return;
     this.#storedRounds().add(playedRound(this.viewOf(recordOf(roomState))!, openLab.lab, trueTime()));
   }

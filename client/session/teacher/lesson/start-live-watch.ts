@@ -1,6 +1,6 @@
-import { LiveWatch } from '#src/lesson/observer/live/live-watch.ts';
+import { boardsOf } from '#src/lesson/observer/class-boards.ts';
+import { LiveWatch, WATCHED_PROTOCOLS } from '#src/lesson/observer/live/live-watch.ts';
 import { OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
-import { trueTime } from '../../../platform/time/true-time.ts';
 import { EngineCache } from '../../loading/engine-cache.ts';
 import { DOWNLOAD_RETRY_MS, retryDownload } from '../../loading/retry-download.ts';
 import type { Observer } from '../../observer/observer.ts';
@@ -13,10 +13,9 @@ export function startLiveWatch(observer: Observer): LiveWatch {
       await engines.load(name, { retriesAfterFailure: true });
       if (engines.failureOf(name)?.isFinal === false) throw new Error(`${name} hasn’t arrived.`);
     });
-  return new LiveWatch({
-    traceIndex: observer.collector.traceIndex,
-    edition: () => observer.roomState.choices.boardEdition,
-    trueTime,
-    engine: (name) => engines.get(name),
-  });
+  const { traceIndex } = observer.collector;
+  const watch = new LiveWatch(boardsOf(traceIndex), (name) => engines.get(name));
+  for (const protocol of WATCHED_PROTOCOLS) for (const event of traceIndex.annotationsOf(protocol)) watch.add(event);
+  traceIndex.follow((event) => void (event.type === 'annotation' && watch.add(event)));
+  return watch;
 }

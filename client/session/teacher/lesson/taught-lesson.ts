@@ -10,11 +10,12 @@ import type { Plan } from '#src/lesson/plan/plan.ts';
 import type { LeadQuestion } from '#src/room/control-plane.ts';
 import { withShownNames } from '#src/room/slides/shown-names.ts';
 import type { AuthoredText } from '#src/room/hidden.ts';
-import { liveOf, serviceOf } from '#src/room/lesson.ts';
+import { liveOf } from '#src/room/lesson.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import type { Json, Milliseconds } from '#src/node/vocabulary.ts';
 import type { Refusal } from '#src/node/wire/signaling-messages.ts';
+import { trueTime } from '../../../platform/time/true-time.ts';
 import { site } from '../../../route.ts';
 import { engineDownloads, FetchAhead, type ViewDownloads } from '../../loading/fetch-ahead.ts';
 import { retryDownload, URGENT_DOWNLOAD_RETRY_MS } from '../../loading/retry-download.ts';
@@ -130,11 +131,11 @@ export class TaughtLesson {
     const record = shownScreenOf(this.#room.observer.roomState);
     if (record === null) return NO_SCREEN;
     const { activity } = record;
+    const moment = { edition: this.#room.observer.roomState.choices.boardEdition, now: trueTime() };
     return {
       activity: this.labWatch.viewOf(record, status?.lostPlayers),
-      service: serviceOf(activity),
       exercise: activity.kind === 'exercise' ? activity.exercise : null,
-      live: activity.kind === 'live' ? (this.#followLiveClass()?.view(activity) ?? null) : null,
+      live: activity.kind === 'live' ? (this.#followLiveClass()?.view({ activity, ...moment }) ?? null) : null,
     };
   }
 
@@ -220,7 +221,7 @@ export class TaughtLesson {
     const { observer } = this.#room;
     const live = liveOf(observer.roomState.lesson);
     if (live === null || this.#liveWatch === 'loading') return null;
-    this.#liveWatch?.follow(live);
+    this.#liveWatch?.follow(live, trueTime());
     if (this.#liveWatch) return this.#liveWatch;
     this.#liveWatch = 'loading';
     void retryDownload(observer.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, loadLiveWatch).then(

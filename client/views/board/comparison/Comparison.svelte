@@ -11,7 +11,6 @@
   import type { EngineLoader } from './engines.svelte.ts';
   import Results from './Results.svelte';
   import { ENGINE_ORDER } from './verdicts.ts';
-  import type { MoreRows } from './result-row.ts';
 
   /**
    * Shows what several merge engines have made of the same edits of the shared board. It has three views: last write
@@ -22,16 +21,12 @@
     comparer: Comparer;
     engines: EngineLoader;
     authorOf: AuthorOf;
-    /** The CRDT that is shown beside last write wins. The default, 'crdt', is our own implementation. */
-    crdt?: EngineName;
     /** A third engine for the first view. */
     extraEngine?: EngineName | undefined;
-    /** Makes further rows of the results, for a CRDT that a student has written. */
-    moreRows?: ((shouldFold: boolean) => MoreRows) | null;
     /** A lab's own engines and explanations for the first view. */
     focus?: BoardFocus | null;
   }
-  const { comparer, engines, authorOf, crdt = 'crdt', extraEngine, moreRows, focus = null }: Props = $props();
+  const { comparer, engines, authorOf, extraEngine, focus = null }: Props = $props();
 
   const VIEWS = [
     { value: 'few', name: 'Side by side' },
@@ -45,7 +40,7 @@
   const labRows = $derived(view === 'few' ? focus?.comparedEngines : undefined);
   const wantedEngines = $derived(
     labRows?.map(({ engine }) => engine) ??
-      ENGINE_ORDER.filter((name) => view !== 'few' || ['lww', crdt, extraEngine].includes(name)),
+      ENGINE_ORDER.filter((name) => view !== 'few' || ['lww', 'crdt', extraEngine].includes(name)),
   );
   const readyEngines = $derived(wantedEngines.filter((name) => engines.isReady(name)));
   const comparison = $derived(comparer(readyEngines, { shouldFold, withCosts: view === 'costs' }));
@@ -80,7 +75,7 @@
   {:else if comparison.costs}
     <Costs costs={comparison.costs} />
   {:else}
-    <Results {comparison} {authorOf} large={view === 'few'} {labRows} moreRows={moreRows?.(shouldFold)} />
+    <Results {comparison} {authorOf} large={view === 'few'} {labRows} />
   {/if}
   {#each wantedEngines.filter((name) => !readyEngines.includes(name)) as engine (engine)}
     {@const downloadState = engines.whyMissing(engine)}

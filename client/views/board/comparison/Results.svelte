@@ -3,10 +3,10 @@
   import type { ComparedField, Comparison } from '#src/protocols/merge/comparison/comparison.ts';
   import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
   import type { AuthorOf } from '../authors.ts';
-  import FieldName from '../FieldName.svelte';
+  import { drawnItem } from '../drawn-text.ts';
   import Parts from '../Parts.svelte';
   import { isWorthShowing, verdictWords } from './verdicts.ts';
-  import type { MoreRows, ResultRow } from './result-row.ts';
+  import type { ResultRow } from './result-row.ts';
 
   /**
    * For each field of the shared board, a table with a row for each merge engine: what the engine has made of the
@@ -17,8 +17,8 @@
     authorOf: AuthorOf;
     /** Uses a font that can be read from the back of a lecture hall. Only two or three engines fit then. */
     large: boolean;
-    /** Makes further rows, for a CRDT that a student has written. */
-    moreRows?: MoreRows | undefined;
+    /** Further rows, for a CRDT that a student has written. */
+    moreRows?: readonly ResultRow[];
     /** A lab's own names for engines, and its own labels and explanations for verdicts. */
     labRows?: readonly ComparedEngine[] | undefined;
   }
@@ -55,7 +55,7 @@
         isKept,
       };
     });
-    return [...rows, ...(moreRows?.(field) ?? [])];
+    return [...rows, ...(moreRows ?? [])];
   }
 
   /**
@@ -80,13 +80,12 @@
   {#each fields as field (`${field.kind} ${field.key}`)}
     {@const { kind, key } = field}
     <section aria-label={key} style:--scale={fontScaleOf(field)}>
-      {#if fields.length > 1}<h3><FieldName {field} /></h3>{/if}
+      {#if fields.length > 1}<h3>{drawnItem(key)}</h3>{/if}
       {#each rowsOf(field) as result (result.name)}
-        {@const { name, word, affected, explanation, isHarmful, isKept, problem } = result}
+        {@const { name, word, affected, explanation, isHarmful, isKept } = result}
         <article aria-label={name} class:unexplained={explanation === ''}>
           <p class="name">{name}</p>
           <div class="result">
-            {#if problem}<p data-testid="crdt-problem" class="problem">{problem}</p>{/if}
             <!-- An engine may keep concurrent writes as several versions. Only a counter has a `total`. -->
             {#each result.versions as parts, nth (nth)}
               <p>
@@ -158,10 +157,6 @@
     display: flex;
     align-items: baseline;
     gap: 0.3em;
-  }
-
-  .problem {
-    font-size: max(var(--size-text), 0.55em);
   }
 
   .summands {

@@ -22,7 +22,7 @@
   const comparer: Comparer = (engineNames, options) => {
     void replayedSlices;
     // Our own CRDT, 'crdt', is always replayed: its tombstones tell the comparison where lost letters stood.
-    const replaysByEngine = replays.catchUp(engines.factoriesOf(['crdt', ...engineNames]), edits, (edit) => edit);
+    const replaysByEngine = replays.catchUp(engines.factoriesOf(['crdt', ...engineNames]), edits);
     if (replaysByEngine === null) return null;
     const referenceEngine = replaysByEngine.get('crdt')!.read().engine;
     const mergeResults = engineNames.map((name) => replaysByEngine.get(name)!.read());

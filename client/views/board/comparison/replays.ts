@@ -15,11 +15,13 @@ const SLICE_MS: Milliseconds = 25;
 export class Replays {
   readonly #replays = new Map<EngineName, Replay>();
   readonly #onNextSlice: () => void;
+  readonly #replayFor: typeof replayFor;
   #previousEdits: object | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param onNextSlice is called soon after a method has run out of time, and should call that method again */
-  constructor(onNextSlice: () => void) {
+  constructor(onNextSlice: () => void, newReplay = replayFor) {
+    this.#replayFor = newReplay;
     this.#onNextSlice = onNextSlice;
   }
 
@@ -27,18 +29,17 @@ export class Replays {
    * Replays for one slice of time, and returns null if that wasn't enough. `edits` are in causal order. If they're in
    * the same array as last time, only the new ones are replayed. Otherwise, the replays start over.
    */
-  catchUp<Item>(
+  catchUp(
     engines: ReadonlyMap<EngineName, EngineFactory>,
-    edits: readonly Item[],
-    editOf: (item: Item) => Edit,
+    edits: readonly Edit[],
   ): ReadonlyMap<EngineName, Replay> | null {
     if (edits !== this.#previousEdits) this.stop();
     this.#previousEdits = edits;
     const deadline = performance.now() + SLICE_MS;
     for (const [name, factory] of engines) {
-      const replay = this.#replays.get(name) ?? replayFor(factory, name);
+      const replay = this.#replays.get(name) ?? this.#replayFor(factory, name);
       this.#replays.set(name, replay);
-      while (replay.length < edits.length && performance.now() < deadline) replay.add(editOf(edits[replay.length]!));
+      while (replay.length < edits.length && performance.now() < deadline) replay.add(edits[replay.length]!);
       if (replay.length === edits.length) continue;
       this.#continueSoon();
       return null;

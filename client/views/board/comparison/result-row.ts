@@ -1,4 +1,4 @@
-import type { ComparedField, ComparedPart, FieldResult, Fold } from '#src/protocols/merge/comparison/comparison.ts';
+import type { ComparedPart, FieldResult, Fold } from '#src/protocols/merge/comparison/comparison.ts';
 import type { FieldKind } from '#src/protocols/merge/edit.ts';
 import type { CrdtResult } from '#src/workshop/projects/build-crdt/result.ts';
 import type { AuthorOf } from '../authors.ts';
@@ -10,14 +10,10 @@ export type RowVerdict =
   | FieldResult['verdict']
   // Nodes that merge the same states in another order disagree.
   | 'diverged'
-  // The code has no data type for this kind of field.
+  // The code has no text.
   | 'absent'
-  // The field wasn't replayed through the code, and won't be.
-  | 'skipped'
   // The latest edits are still being replayed.
   | 'pending'
-  // The result lacks the latest edits, and the code no longer runs.
-  | 'stale'
   // The code has thrown.
   | 'stopped'
   // The code has run out of time.
@@ -38,9 +34,6 @@ export interface ResultRow extends VerdictWords, Pick<FieldResult, 'total'> {
   /** Stands in place of the result, if a student's code has thrown or run out of time. */
   readonly problem?: string;
 }
-
-/** Makes a field's further rows, which follow the engines' rows. */
-export type MoreRows = (field: ComparedField) => readonly ResultRow[];
 
 /** The row for the result of a student's CRDT. Its verdicts are worded like those of our own CRDT, 'crdt'. */
 export function crdtRow(name: string, kind: FieldKind, result: CrdtResult, authorOf: AuthorOf): ResultRow {

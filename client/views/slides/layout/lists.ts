@@ -1,6 +1,6 @@
 import type { ListsPicture } from '#src/room/slides/slide.ts';
 import type { Cast } from '#src/room/slides/words.ts';
-import { type Box, centreOf, widthOf } from '../../mesh/layout/geometry.ts';
+import { type Box, centreOf, widthOf } from '../../marks/geometry.ts';
 import {
   column,
   GAP_PX,

@@ -1,11 +1,11 @@
 import type { Face } from '#src/node/faces.ts';
 import type { Actor, Sign, Tone } from '#src/room/slides/slide.ts';
-import type { Box, Point } from '../../mesh/layout/geometry.ts';
+import type { Box, Point } from '../../marks/geometry.ts';
 import type { Quote } from '#src/room/slides/words.ts';
 
 /** What a layout makes of a picture, and all that `Marks.svelte` can draw. Units are pixels of a 1280×720 projector. */
 
-export type Ink = NonNullable<Tone> | 'text' | 'muted' | 'faint' | 'paper' | 'panel' | 'light' | 'crown';
+export type Ink = NonNullable<Tone> | 'text' | 'muted' | 'faint' | 'paper' | 'panel' | 'light' | 'crown' | 'accent';
 
 export interface Paint {
   readonly fill?: Ink | undefined;
@@ -40,6 +40,8 @@ export type Mark =
       readonly tone: Tone;
       readonly isDark: boolean;
     } & Point)
+  /** An arrow's way, which takes clicks. */
+  | { readonly kind: 'target'; readonly d: string; readonly number: number }
   | { readonly kind: 'wall'; readonly from: Point; readonly to: Point }
   /** Marks that are laid out around (0, 0), and drawn larger at this point. */
   | ({ readonly kind: 'enlarged'; readonly scale: number; readonly marks: readonly Mark[] } & Point)

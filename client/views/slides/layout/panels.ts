@@ -1,7 +1,7 @@
-import type { Panel, Thing } from '#src/room/slides/slide.ts';
+import type { Panel, Thing, TimePicture } from '#src/room/slides/slide.ts';
 import { looksTheSame } from '#src/room/slides/view.ts';
-import { say, type Words } from '#src/room/slides/words.ts';
-import { type Box, centreOf, widthOf } from '../../mesh/layout/geometry.ts';
+import { type Cast, say, type Words } from '#src/room/slides/words.ts';
+import { type Box, centreOf, widthOf } from '../../marks/geometry.ts';
 import { drawChart } from './chart.ts';
 import type { Mark } from './marks.ts';
 import {
@@ -180,6 +180,12 @@ export function layOutForPhone(panels: readonly Panel[], setting: Setting): Draw
   const height = panels.length * FRAMES.slide.height * (panels.every(isLow) ? 0.6 : 1);
   const wrapping = { ...setting, wrapsCaptions: true };
   return bestOf(PHONE_WIDTHS, (width) => layOut(panels, { width, height }, wrapping, /* isStacked */ true));
+}
+
+/** A time diagram of a whole round, which is too dense to be tried with several levels of detail. */
+export function layOutDiagram(picture: TimePicture, size: Size, cast: Cast): Drawing {
+  const box = { left: 0, top: 0, right: size.width, bottom: size.height };
+  return { ...size, ...drawPanel({ picture }, box, { radius: 24, isCompact: true }, { cast, isDense: true }) };
 }
 
 /** How many teams of this size stand side by side during a round, and the room that each gets. */

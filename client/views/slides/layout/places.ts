@@ -1,7 +1,7 @@
 import type { PlacesPicture } from '#src/room/slides/slide.ts';
 import type { Cast } from '#src/room/slides/words.ts';
 import { arrowPaths } from '../../marks/arrow.ts';
-import { widthOf, heightOf, type Box, type Point } from '../../mesh/layout/geometry.ts';
+import { widthOf, heightOf, type Box, type Point } from '../../marks/geometry.ts';
 import {
   column,
   framed,

@@ -1,5 +1,5 @@
 import type { SeatsPicture } from '#src/room/slides/slide.ts';
-import { heightOf, widthOf } from '../../mesh/layout/geometry.ts';
+import { heightOf, widthOf } from '../../marks/geometry.ts';
 import { actorPiece, column, GAP_PX, LINE_PX, MIN_NAME_PX, namePiece, thingPiece, THING_PX } from './pieces.ts';
 import type { Detail, Setting, Sheet } from './sheet.ts';
 

@@ -1,5 +1,5 @@
 import type { Cast } from '#src/room/slides/words.ts';
-import type { Box, Point } from '../../mesh/layout/geometry.ts';
+import type { Box, Point } from '../../marks/geometry.ts';
 import type { Mark } from './marks.ts';
 import { boxAround, type Piece } from './pieces.ts';
 
@@ -18,6 +18,8 @@ export interface Setting {
   readonly seenBy?: string | undefined;
   /** The picture keeps changing. Its actors then stay where they are, and a thing that finds no room is left out. */
   readonly isLive?: boolean;
+  /** A time diagram has a whole round's messages, at a page's scale. Words that find no room are left out. */
+  readonly isDense?: boolean;
   /** A panel's title and verdict may take several lines. On a phone, one long line would shrink the whole picture. */
   readonly wrapsCaptions?: boolean;
 }

@@ -1,6 +1,6 @@
 import type { SpreadPicture } from '#src/room/slides/slide.ts';
 import { arrowPaths } from '../../marks/arrow.ts';
-import { type Box, centreOf, distance, heightOf, type Point, widthOf } from '../../mesh/layout/geometry.ts';
+import { type Box, centreOf, distance, heightOf, type Point, widthOf } from '../../marks/geometry.ts';
 import { pathThrough, trackBetween } from './arrows.ts';
 import type { Ink } from './marks.ts';
 import { column, facePiece, GAP_PX, LINE_PX, MIN_NAME_PX, namePiece, shownText, textPiece } from './pieces.ts';

@@ -1,6 +1,6 @@
 import type { Actor, Arrow, StagePicture } from '#src/room/slides/slide.ts';
 import type { Cast } from '#src/room/slides/words.ts';
-import { type Box, centreOf, distance, heightOf, type Point, widthOf } from '../../mesh/layout/geometry.ts';
+import { type Box, centreOf, distance, heightOf, type Point, widthOf } from '../../marks/geometry.ts';
 import { drawArrows, type Route, trackBetween } from './arrows.ts';
 import {
   actorPiece,

@@ -1,5 +1,5 @@
 import type { TallyPicture } from '#src/room/slides/slide.ts';
-import { heightOf, widthOf } from '../../mesh/layout/geometry.ts';
+import { heightOf, widthOf } from '../../marks/geometry.ts';
 import { facePiece, GAP_PX, type Piece, row, textPiece, thingPiece } from './pieces.ts';
 import type { Detail, Setting, Sheet } from './sheet.ts';
 

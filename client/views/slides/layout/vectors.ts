@@ -1,5 +1,5 @@
 import type { VectorsPicture } from '#src/room/slides/slide.ts';
-import { centreOf, heightOf, widthOf } from '../../mesh/layout/geometry.ts';
+import { centreOf, heightOf, widthOf } from '../../marks/geometry.ts';
 import {
   actorPiece,
   column,

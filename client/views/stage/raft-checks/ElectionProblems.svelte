@@ -17,25 +17,18 @@
     classMoment: Pick<ClassMoment, 'nodes' | 'at'>;
     /** Shows a problem's events, oldest first, in the space-time diagram. */
     onshow: (events: readonly TraceEvent[]) => void;
-    /** Leaves out competing leaders and the all-clear, for a view that already says who leads. */
-    onlyViolations?: boolean;
   }
   const props: Props = $props();
-  const { watch, version, classMoment, onlyViolations = false } = $derived(props);
+  const { watch, version, classMoment } = $derived(props);
   const hidden = getHidden();
 
   const namesById = $derived(new Map<string, string>(classMoment.nodes.map(({ id, name }) => [id, name])));
   const nameOf = (id: string): string => namesById.get(id) ?? 'someone who left';
   /** A line `isAlarm` unless it's about competing leaders, which Raft allows in different terms. */
-  const lines = $derived(
-    version >= 0
-      ? problemLines(classMoment, watch, nameOf, hidden()).filter(({ isAlarm }) => isAlarm || !onlyViolations)
-      : [],
-  );
+  const lines = $derived(version >= 0 ? problemLines(classMoment, watch, nameOf, hidden()) : []);
   const omittedCount = $derived(Math.max(0, lines.length - MAX_LINES));
   const showsAllClear = $derived(
-    !onlyViolations &&
-      lines.every(({ isAlarm }) => !isAlarm) &&
+    lines.every(({ isAlarm }) => !isAlarm) &&
       // Some node runs Raft.
       classMoment.nodes.some(({ electionState }) => electionState !== null),
   );
@@ -64,9 +57,9 @@
 </div>
 
 <style>
-  /* The lines lie over the picture. Any higher, they would leave no room for its nodes on a small projector. */
+  /* Any higher, the lines would leave too little room for the faces on a small projector. */
   .problems:not(:empty) {
-    max-height: calc(18 * var(--vh));
+    max-height: calc(12 * var(--vh));
     overflow-y: auto;
     padding-block: var(--gap-2);
   }
@@ -91,7 +84,10 @@
   }
 
   .why {
-    display: grid;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    column-gap: var(--gap-2);
   }
 
   .when :global(button) {

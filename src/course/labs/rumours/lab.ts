@@ -67,7 +67,7 @@ export default {
       until: ([first]) => first.reported.rumour !== undefined,
     },
     {
-      label: 'The rumour spreads. Blue nodes know it',
+      label: 'The rumour spreads',
       until: (players) => uninformedCount(players) === 0 || hasDiedOut(players, way),
       progress: (players) => 1 - uninformedCount(players) / players.length,
     },

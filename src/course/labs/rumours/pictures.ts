@@ -1,3 +1,4 @@
+import { turnTally } from '../../../lesson/lab-kit/board-pictures.ts';
 import type { ArrowLabels, Pictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
@@ -18,10 +19,7 @@ export const pictures: Pictures<LabTypes> = {
     arrows: [{ from: 'first', to: 'b', carries: RUMOUR }],
   }),
   topRowCount: 0,
-  legend: [
-    { ...RUMOUR, text: say`the rumour` },
-    { ...ANY_NEWS, text: say`asks for it (in one variant only)` },
-  ],
+  ofClass: turnTally<LabTypes>('heard it', ({ rumour }) => Boolean(rumour)).ofClass,
   actorOf: ({ id, reported }) => (reported.rumour ? informed(id) : { id }),
   carriedBy({ type }) {
     if (type === 'tell') return RUMOUR;

@@ -3,7 +3,7 @@ import type { ListEngine, Thing } from '../../../protocols/board/shared-list.ts'
 import { type Edit, type EditId, hasSeenEdit, type VersionVector } from '../../../protocols/merge/edit.ts';
 import type { Standing } from '../../../protocols/raft/grid/standing.ts';
 import type { LiveClass } from '../../../room/live/live-class.ts';
-import type { Hop, ShownThing } from './live-view.ts';
+import type { Hop, ShownThing, TextsPanel, TwoLeaders } from './live-view.ts';
 
 /** All that the lenses may know of the live class at one moment. It comes from signed edits and from the nodes' reports. */
 export interface ClassFacts {
@@ -11,8 +11,10 @@ export interface ClassFacts {
   readonly now: Milliseconds;
   /** The nodes that are awake, in groups that can reach each other, the largest first. */
   readonly partitions: readonly (readonly NodeId[])[];
-  /** The edits that have added a thing, in causal order. */
+  /** The edits that have added a thing, or changed the text, in causal order. */
   readonly additions: readonly Addition[];
+  readonly text: Pick<TextsPanel, 'edits' | 'offers'>;
+  readonly twoLeaders: TwoLeaders | null;
   has(node: NodeId, edit: Edit): boolean;
   /** Null for the author, and if this page hasn't heard how the node got the edit. */
   arrivalOf(node: NodeId, edit: Edit): SeenArrival | null;

@@ -3,7 +3,7 @@ import { vectorByNode } from '../../../protocols/board/shared-list.ts';
 import { hasSeenEdit } from '../../../protocols/merge/edit.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { type Addition, areConcurrent, type ClassFacts, hopTo, waitingAtWalls, wayBack } from './class-facts.ts';
-import { type LensView, named, type VectorsPanel } from './live-view.ts';
+import { type LensView, named, SHARED_WORDS, type VectorsPanel } from './live-view.ts';
 
 /** The lens ‘Clocks’ compares the vector clocks of two things, and colours each node by the one that it got first. */
 
@@ -30,9 +30,10 @@ function pairWith({ additions, partitions }: ClassFacts, followed: Addition): Pa
 
 export function clocksLens(facts: ClassFacts, followed: Addition | undefined): LensView {
   const pair = followed && pairWith(facts, followed);
+  const { unit, doIt } = SHARED_WORDS[facts.activity.shares];
   if (pair === undefined)
     return {
-      says: say`A vector clock counts how many things of each node have been seen. Two of you: add a thing.`,
+      says: say`A vector clock counts how many ${[unit]}s of each node have been seen. Two of you: ${[doIt]}.`,
       panel: null,
     };
   const [a, b] = pair;
@@ -65,9 +66,10 @@ export function clocksLens(facts: ClassFacts, followed: Addition | undefined): L
 }
 
 function whyConcurrent(facts: ClassFacts, [a, b]: Pair): Words {
+  const { done } = SHARED_WORDS[facts.activity.shares];
   return facts.gapBetween(a.edit, b.edit).kind === 'partition'
-    ? say`they were added on two sides of a partition`
-    : say`each was added before the other had arrived`;
+    ? say`they were ${[done]} on two sides of a partition`
+    : say`each was ${[done]} before the other had arrived`;
 }
 
 /** The index of the thing that this node got first. Null if it has neither, or if this page doesn't know. */

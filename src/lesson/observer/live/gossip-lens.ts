@@ -3,13 +3,14 @@ import { isNodeDown } from '../../../room/live/seating.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { counted } from '../../lab-kit/wording.ts';
 import { type Addition, type ClassFacts, frontierOf, hopTo, waitingAtWalls, wayBack } from './class-facts.ts';
-import { type LensView, named } from './live-view.ts';
+import { type LensView, named, SHARED_WORDS } from './live-view.ts';
 
 /** The lens ‘Gossip’ follows one thing from node to node. */
 export function gossipLens(facts: ClassFacts, followed: Addition | undefined): LensView {
+  const { shares } = facts.activity;
   if (followed === undefined)
     return {
-      says: say`Each of you is a node with a replica of one list. Add a thing, and gossip carries it along these links.`,
+      says: say`Each of you is a node with a replica of one ${[shares]}. Now ${[SHARED_WORDS[shares].doIt]}, and gossip carries it along these links.`,
       panel: null,
     };
   const { edit } = followed;

@@ -102,10 +102,14 @@ const rankOf = ({ role, tone }: Camp) => (role === 'candidate' ? (tone === 'blue
 const byImportance = (a: Camp, b: Camp) => rankOf(a) - rankOf(b) || b.count - a.count || b.term - a.term;
 
 function sentenceOf(
-  { activity, partitions }: ClassFacts,
+  { activity, partitions, twoLeaders }: ClassFacts,
   electorates: readonly Electorate[],
   camps: readonly Camp[],
 ): Words {
+  if (twoLeaders && camps.every(({ term }) => term <= twoLeaders.term)) {
+    const { ids, term } = twoLeaders;
+    return say`${who(ids[0])} and ${who(ids[1])} have both claimed to lead in term ${term}. Raft allows one leader in a term at most.`;
+  }
   const [first] = camps;
   const old = camps.find(({ role }) => role === 'old leader');
   const rivals = camps.filter(({ role, tone }) => role === 'candidate' && tone === 'blue');

@@ -1,5 +1,6 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { ListEngine, ReplicaSummary, Thing, ThingFate } from '../../../protocols/board/shared-list.ts';
+import type { Edit, VersionVector } from '../../../protocols/merge/edit.ts';
 import type { Standing } from '../../../protocols/raft/grid/standing.ts';
 import type { LiveClass } from '../../../room/live/live-class.ts';
 import type { Tone } from '../../../room/slides/slide.ts';
@@ -10,11 +11,25 @@ export interface LiveView extends LensView {
   readonly activity: LiveClass;
   /** What each node has last said about the election. */
   readonly standings: ReadonlyMap<NodeId, Standing | undefined>;
+  /** The latest breach of Raft's election safety. Only a student's Raft, a wiped disk or a lie makes one. */
+  readonly twoLeaders: TwoLeaders | null;
 }
+
+/** Both have reported that they lead in this term. */
+export interface TwoLeaders {
+  readonly term: number;
+  readonly ids: readonly [NodeId, NodeId];
+}
+
+/** How sentences speak of what the class shares. */
+export const SHARED_WORDS = {
+  list: { unit: 'thing', doIt: 'add a thing', done: 'added' },
+  text: { unit: 'edit', doIt: 'type a word', done: 'made' },
+} as const;
 
 export interface LensView {
   readonly says: Words;
-  readonly panel: SpreadPanel | VectorsPanel | SidesPanel | ReplicasPanel | ElectionPanel | null;
+  readonly panel: SpreadPanel | VectorsPanel | SidesPanel | ReplicasPanel | TextsPanel | ElectionPanel | null;
   /** The colours of nodes' rings. */
   readonly tones?: { readonly [id: NodeId]: Tone };
   /** Each is drawn at its author's seat. */
@@ -97,6 +112,19 @@ export interface ReplicasPanel {
   /** How many of the nodes that are linked to the class have all of these things. */
   readonly upToDateCount: number;
   readonly nodeCount: number;
+}
+
+/** The page replays these edits through each engine, a few at a time, and draws the texts in the class's place. */
+export interface TextsPanel {
+  readonly kind: 'texts';
+  /** In causal order. It's the same growing array as long as the text lasts. */
+  readonly edits: readonly Edit[];
+  /** The largest partitions, from left to right, each with the edits that it has. There's one unless the class is split. */
+  readonly sides: readonly { readonly ids: readonly NodeId[]; readonly seen: VersionVector }[];
+  /** The sides of the partition that is up, or that last write wins has lost its newest edit to. */
+  readonly rivals: readonly (readonly NodeId[])[];
+  /** The source code of the CRDTs that students have written and offered. */
+  readonly offers: ReadonlyMap<NodeId, string>;
 }
 
 export interface ElectionPanel {

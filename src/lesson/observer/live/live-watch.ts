@@ -1,29 +1,34 @@
-import type { Annotation, TraceIndex } from '../../../node/trace/trace-index.ts';
+import type { Annotation } from '../../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { type Arrival, readArrival } from '../../../protocols/board/annotations.ts';
 import type { LoggedEdit } from '../../../protocols/board/log.ts';
 import { type ListEngine, thingOf } from '../../../protocols/board/shared-list.ts';
+import { textEditOf } from '../../../protocols/board/shared-text.ts';
+import type { WatchedBoards } from '../../../protocols/board/watched.ts';
 import { type Edit, hasSeenEdit } from '../../../protocols/merge/edit.ts';
 import type { EngineFactory } from '../../../protocols/merge/engines.ts';
 import { GRID_RAFT, readStanding, type Standing } from '../../../protocols/raft/grid/standing.ts';
 import type { Lens, LiveClass } from '../../../room/live/live-class.ts';
 import { partitionsOf } from '../../../room/live/seating.ts';
-import { boardsOf } from '../class-boards.ts';
 import { type Addition, type ClassFacts, type Gap, isOldNews, type SeenArrival } from './class-facts.ts';
 import { clocksLens } from './clocks-lens.ts';
 import { gossipLens } from './gossip-lens.ts';
 import { leaderLens } from './leader-lens.ts';
 import { type ListReader, ReplayReader, UpdateReader } from './list-reader.ts';
-import type { LensView, LiveView } from './live-view.ts';
+import type { LensView, LiveView, TwoLeaders } from './live-view.ts';
 import { mergeLens } from './merge-lens.ts';
 
-export interface LiveWatchOptions {
-  readonly traceIndex: TraceIndex;
-  /** The edition of the board that has the list. */
-  readonly edition: () => number;
-  readonly trueTime: () => Milliseconds;
-  /** Undefined while the engine is being downloaded. */
-  readonly engine: (name: ListEngine) => EngineFactory | undefined;
+/** The protocols whose annotations a watch has to be given. */
+export const WATCHED_PROTOCOLS: readonly string[] = ['board', GRID_RAFT];
+
+/** The moment that is to be shown. */
+export interface LiveMoment {
+  readonly activity: LiveClass;
+  /** The edition of the board that has the list or the text. */
+  readonly edition: number;
+  readonly now: Milliseconds;
+  /** A recording's board has the later edits and reports, too. They must be left out. */
+  readonly isReplay?: boolean;
 }
 
 /** A lens only shows recent things. If all 28 add one every five seconds, this is a minute's worth. */
@@ -32,6 +37,9 @@ const MAX_ARRIVALS_PER_NODE = 400;
 /** Older partitions are forgotten, and losses from then get no cause. A restless class has a few a minute. */
 const MAX_PERIODS = 500;
 
+/** A second leader of a term is reported within seconds of the first. */
+const MAX_REMEMBERED_TERMS = 100;
+
 /** A stretch of time in which the same nodes could reach each other. */
 interface Period {
   readonly since: Milliseconds;
@@ -39,13 +47,17 @@ interface Period {
   readonly partitionOf: ReadonlyMap<NodeId, number>;
 }
 
-/** What the teacher's page remembers of the live class, and which edits its lenses are showing. */
+/** What the teacher's page or a replay remembers of the live class, and which edits its lenses are showing. */
 export class LiveWatch {
-  readonly #options: LiveWatchOptions;
+  readonly #boards: WatchedBoards;
+  readonly #engine: (name: ListEngine) => EngineFactory | undefined;
   /** By the node that has reported them, the oldest first. */
   readonly #arrivals = new Map<NodeId, (Arrival & SeenArrival)[]>();
   #arrivalCount = 0;
   readonly #standings = new Map<NodeId, { readonly standing: Standing; readonly at: Milliseconds }>();
+  /** By lineage and term: the first node that has reported to lead. */
+  readonly #leaders = new Map<string, NodeId>();
+  #twoLeaders: (TwoLeaders & Pick<Standing, 'lineage'>) | null = null;
   #activity: LiveClass | null = null;
   #periods: readonly Period[] = [];
   /** Everything that belongs to one list. It's dropped when the log of edits is replaced. */
@@ -55,15 +67,19 @@ export class LiveWatch {
     followed: { readonly lens: Lens; readonly addition: Addition; readonly since: Milliseconds } | null;
   } | null = null;
 
-  constructor(options: LiveWatchOptions) {
-    this.#options = options;
-    for (const protocol of ['board', GRID_RAFT])
-      for (const annotation of options.traceIndex.annotationsOf(protocol)) this.#add(annotation);
-    options.traceIndex.follow((event) => void (event.type === 'annotation' && this.#add(event)));
+  /** @param engine returns undefined while the engine is being downloaded */
+  constructor(boards: WatchedBoards, engine: (name: ListEngine) => EngineFactory | undefined) {
+    this.#boards = boards;
+    this.#engine = engine;
+  }
+
+  dispose(): void {
+    for (const reader of this.#list?.readers.values() ?? []) reader.dispose();
+    this.#list = null;
   }
 
   /** Call it with every state of the live class, also while nothing is drawn. */
-  follow(activity: LiveClass): void {
+  follow(activity: LiveClass, since: Milliseconds): void {
     if (activity === this.#activity) return;
     this.#activity = activity;
     for (const reports of [this.#arrivals, this.#standings])
@@ -71,15 +87,14 @@ export class LiveWatch {
     const partitions = partitionsOf(activity);
     if (partitions.join(' ') === this.#periods.at(-1)?.partitions.join(' ')) return;
     const partitionOf = new Map(partitions.flatMap((ids, index) => ids.map((id) => [id, index] as const)));
-    this.#periods = [...this.#periods, { since: this.#options.trueTime(), partitions, partitionOf }].slice(
-      -MAX_PERIODS,
-    );
+    this.#periods = [...this.#periods, { since, partitions, partitionOf }].slice(-MAX_PERIODS);
   }
 
-  view(activity: LiveClass): LiveView {
-    const facts = this.#factsOf(activity);
+  view(moment: LiveMoment): LiveView {
+    const { activity } = moment;
+    const facts = this.#factsOf(moment);
     const standings = new Map(activity.seats.map(({ id }) => [id, facts.standingOf(id)?.standing]));
-    return { ...this.#lensView(facts), activity, standings };
+    return { ...this.#lensView(facts), activity, standings, twoLeaders: facts.twoLeaders };
   }
 
   #lensView(facts: ClassFacts): LensView {
@@ -108,9 +123,10 @@ export class LiveWatch {
     return newest;
   }
 
-  #add(event: Annotation): void {
+  add(event: Annotation): void {
     const standing = readStanding(event);
     if (standing !== null) this.#standings.set(event.node, { standing, at: event.at });
+    if (standing?.role === 'leader') this.#addLeader(event.node, standing);
     const arrival = readArrival(event);
     if (arrival === null) return;
     const arrivals = this.#arrivals.get(event.node) ?? [];
@@ -119,17 +135,24 @@ export class LiveWatch {
     this.#arrivals.set(event.node, arrivals);
   }
 
-  #factsOf(activity: LiveClass): ClassFacts {
-    const { traceIndex, edition, trueTime, engine } = this.#options;
-    const board = boardsOf(traceIndex).edition(edition());
+  #addLeader(id: NodeId, { lineage, term }: Standing): void {
+    const key = `${lineage} ${term}`;
+    const first = this.#leaders.get(key) ?? id;
+    if (first !== id) this.#twoLeaders = { lineage, term, ids: [first, id] };
+    this.#leaders.set(key, first);
+    if (this.#leaders.size > MAX_REMEMBERED_TERMS) this.#leaders.delete(this.#leaders.keys().next().value!);
+  }
+
+  #factsOf({ activity, edition, now, isReplay }: LiveMoment): ClassFacts {
+    const [board, engine, until] = [this.#boards.edition(edition), this.#engine, isReplay ? now : Infinity];
     board.log.dropForked();
     const { records } = board.log.signed.edits;
     if (this.#list?.records !== records) {
-      for (const reader of this.#list?.readers.values() ?? []) reader.dispose();
+      this.dispose();
       this.#list = { records, readers: new Map(), followed: null };
     }
     const { readers } = this.#list;
-    const claims = new Map(activity.seats.map(({ id }) => [id, board.claimOf(id)]));
+    const claims = new Map(activity.seats.map(({ id }) => [id, board.claimOf(id, until)]));
     const arrivalOf = (node: NodeId, { author, number }: Edit) =>
       this.#arrivals
         .get(node)
@@ -143,16 +166,18 @@ export class LiveWatch {
         ) ?? null;
     return {
       activity,
-      now: trueTime(),
+      now,
       partitions: partitionsOf(activity),
       additions: records.flatMap(({ edit }) => {
-        const thing = thingOf(edit);
-        return thing ? { edit, thing } : [];
+        const thing = activity.shares === 'list' ? thingOf(edit) : textEditOf(edit);
+        return thing && (!isReplay || board.madeAt(edit) <= now) ? { edit, thing } : [];
       }),
+      text: { edits: board.edits, offers: this.#boards.offers.codeByNode(activity.seats.map(({ id }) => id)) },
+      twoLeaders: this.#twoLeaders?.lineage === activity.election.lineage ? this.#twoLeaders : null,
       // A node reports an arrival at once, and all that it has a moment later.
       has: (node, edit) => hasSeenEdit(claims.get(node) ?? new Map(), edit) || arrivalOf(node, edit) !== null,
       arrivalOf: (node, edit) => (node === edit.author.node ? null : arrivalOf(node, edit)),
-      seenBy: (nodes) => board.seenBy(nodes, Infinity),
+      seenBy: (nodes) => board.seenBy(nodes, until),
       madeAt: (edit) => board.madeAt(edit),
       gapBetween: (one, other) =>
         this.#gapBetween([one.author.node, other.author.node], [board.madeAt(one), board.madeAt(other)]),

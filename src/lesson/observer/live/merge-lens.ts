@@ -9,9 +9,16 @@ import type { Tone } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { counted, listed } from '../../lab-kit/wording.ts';
 import { type Addition, areConcurrent, type ClassFacts } from './class-facts.ts';
-import type { Cause, Conflict, LensView, ReplicasPanel, ShownThing } from './live-view.ts';
+import {
+  type Cause,
+  type Conflict,
+  type LensView,
+  type ReplicasPanel,
+  SHARED_WORDS,
+  type ShownThing,
+} from './live-view.ts';
 
-/** The lens ‘Merge’ shows each partition's list while the class is split, and otherwise what each engine has kept. */
+/** The lens ‘Merge’ shows each partition's list or text while the class is split, and otherwise what each engine has kept. */
 
 /** Two rows of a card, with room for the count of the rest. */
 const MAX_SHOWN_THINGS = 12;
@@ -39,14 +46,15 @@ export function mergeLens(facts: ClassFacts): LensView {
       ({ edit, thing }) => thing.by === id && hasSeenEdit(seen, edit) && !hasSeenEdit(largest.seen, edit),
     );
   const apart = others.filter((side) => side.ids.length > 1 || hasNews(side));
-  return apart.length > 0 ? splitView(facts, [largest, ...apart]) : mergedView(facts, largest);
+  if (apart.length > 0) return splitView(facts, [largest, ...apart]);
+  return facts.activity.shares === 'list' ? mergedListView(facts, largest) : mergedTextView(facts, largest);
 }
 
 /** Colours are dealt from left to right, so a side keeps its own after the heal. */
 const leftEdgeOf = ({ seats }: LiveClass, ids: readonly NodeId[]) =>
   Math.min(...seats.flatMap(({ id }, seat) => (ids.includes(id) ? placeOf(seat).column : [])));
 
-function splitView({ activity, additions, partitions }: ClassFacts, apart: readonly Side[]): LensView {
+function splitView({ activity, additions, partitions, text }: ClassFacts, apart: readonly Side[]): LensView {
   const shown = apart
     .slice(0, MAX_SHOWN_SIDES)
     .sort((a, b) => leftEdgeOf(activity, a.ids) - leftEdgeOf(activity, b.ids));
@@ -67,15 +75,42 @@ function splitView({ activity, additions, partitions }: ClassFacts, apart: reado
     : say`The class is in ${partitions.length} partitions. Each still accepts writes`;
   return {
     says: sides.some(({ hasDiverged }) => hasDiverged)
-      ? say`${state}, so the replicas of the list diverge.`
-      : say`${state}: add a thing on each side.`,
-    panel: { kind: 'sides', sides },
+      ? say`${state}, so the replicas of the ${[activity.shares]} diverge.`
+      : say`${state}: ${[SHARED_WORDS[activity.shares].doIt]} on each side.`,
+    panel:
+      activity.shares === 'list'
+        ? { kind: 'sides', sides }
+        : { kind: 'texts', ...text, sides: shown, rivals: shown.map(({ ids }) => ids) },
     regions: sides,
     held: newestOfEachAuthor(sides.flatMap(({ newest }) => newest.filter(({ tone }) => tone !== undefined))),
   };
 }
 
-function mergedView(facts: ClassFacts, { ids, seen }: Side): LensView {
+function mergedTextView(facts: ClassFacts, side: Side): LensView {
+  const additions = facts.additions.filter(({ edit }) => hasSeenEdit(side.seen, edit));
+  const losses = lossesAmong(facts, additions, keptByLastWrite(additions));
+  const { activity, text } = facts;
+  const partitions = losses.findLast(({ cause }) => cause === 'partition')?.partitions ?? [];
+  const rivals = partitions.slice(0, MAX_SHOWN_SIDES).sort((a, b) => leftEdgeOf(activity, a) - leftEdgeOf(activity, b));
+  const merges = losses.length > 0 ? ' Yjs and Automerge merge concurrent edits.' : '';
+  return {
+    says:
+      additions.length === 0
+        ? say`Type into one text together, and see what three ways of merging make of it.`
+        : say`${lossOf(losses, 'edit')}${[merges]}`,
+    panel: { kind: 'texts', ...text, sides: [side], rivals },
+  };
+}
+
+/** The last write has replaced the whole text with its author's, which came from the last write that the author had seen. */
+function keptByLastWrite(additions: readonly Addition[]): ReadonlySet<EditId> {
+  const chain: Addition[] = [];
+  for (const addition of additions.toSorted(byTimestamp).reverse())
+    if (chain.length === 0 || hasSeenEdit(chain.at(-1)!.edit.seen, addition.edit)) chain.push(addition);
+  return new Set(chain.map(({ thing }) => thing.id));
+}
+
+function mergedListView(facts: ClassFacts, { ids, seen }: Side): LensView {
   const additions = facts.additions.filter(({ edit }) => hasSeenEdit(seen, edit));
   const things = additions.map(({ thing }) => thing);
   const losses = lossesAmong(facts, additions, facts.replicaAfter('lww', seen) ?? new Set());
@@ -108,7 +143,7 @@ function mergedView(facts: ClassFacts, { ids, seen }: Side): LensView {
     says:
       things.length === 0
         ? say`Each node merges the same list in three ways. Add a thing, and see which of them keep it.`
-        : say`${lossOf(losses.map(({ cause }) => cause))}${librariesOf(panel, things.length)}`,
+        : say`${lossOf(losses, 'thing')}${librariesOf(panel, things.length)}`,
     panel,
     ...(conflict && { conflict }),
     held: newestOfEachAuthor(
@@ -158,9 +193,10 @@ function lossesAmong(facts: ClassFacts, additions: readonly Addition[], replica:
   return additions.filter(({ thing }) => !replica.has(thing.id)).map((lost) => explain(facts, lost, kept));
 }
 
-function lossOf(causes: readonly Cause[]): Words {
+function lossOf(losses: readonly Loss[], unit: string): Words {
+  const causes = losses.map(({ cause }) => cause);
   if (causes.length === 0) return say`No writes were concurrent, so last write wins has lost nothing.`;
-  const lost = counted(causes.length, 'thing');
+  const lost = counted(causes.length, unit);
   const countOf = (cause: Cause) => causes.filter((each) => each === cause).length;
   // It names the causes of the newest losses, which are those in sight.
   const named = [...new Set(causes.toReversed())].slice(0, MAX_NAMED_CAUSES);

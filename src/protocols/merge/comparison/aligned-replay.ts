@@ -1,6 +1,6 @@
 import type { HybridTime } from '../../../node/clocks/hybrid.ts';
 import { CrdtEngine } from '../crdt/crdt-engine.ts';
-import type { Atom, EngineName } from '../engine.ts';
+import { type Atom, atomKey, type EngineName } from '../engine.ts';
 import type { EngineFactory } from '../engines.ts';
 import { fieldIdOf, MAX_POSITION, type BoardAction, type Edit } from '../edit.ts';
 import { Replay, type MergeResult } from './replay.ts';
@@ -15,7 +15,18 @@ type TextAction = Extract<BoardAction, { do: 'type' | 'erase' }>;
  */
 export class AlignedReplay extends Replay {
   /** The same edits replayed through the CRDT, which gives the text that each author saw. */
-  private readonly crdtReplay = new Replay(() => new CrdtEngine());
+  private readonly crdtReplay: Replay;
+
+  /** @param writtenIn the CRDT whose text the authors saw. Other CRDTs may order concurrent letters differently */
+  constructor(factory: EngineFactory, writtenIn: EngineFactory = () => new CrdtEngine()) {
+    super(factory);
+    this.crdtReplay = new Replay(writtenIn);
+  }
+
+  override dispose(): void {
+    super.dispose();
+    this.crdtReplay.dispose();
+  }
 
   /** Returns the edit as the engine got it. */
   override add(edit: Edit, hybridTime?: HybridTime): Edit {
@@ -57,13 +68,12 @@ function alignAction(action: TextAction, authorLetters: readonly Atom[], engineL
     const letterBefore = authorLetters.slice(0, action.position).findLast(isInEngine);
     return { ...action, position: letterBefore ? positionOf(letterBefore) + 1 : 0 };
   }
-  const erased = authorLetters.slice(action.position, action.position + action.count);
-  const ends = [erased.find(isInEngine), erased.findLast(isInEngine)].flatMap((letter) =>
-    letter ? positionOf(letter) : [],
-  );
+  const erased = new Set(authorLetters.slice(action.position, action.position + action.count).map(atomKey));
+  const isErased = (letter: Atom) => erased.has(atomKey(letter));
+  const [first, last] = [engineLetters.findIndex(isErased), engineLetters.findLastIndex(isErased)];
   // The engine has none of the erased letters, so aim past the end, where erasing does nothing.
-  if (ends.length === 0) return { ...action, position: MAX_POSITION };
-  return { ...action, position: Math.min(...ends), count: Math.max(...ends) - Math.min(...ends) + 1 };
+  if (first === -1) return { ...action, position: MAX_POSITION };
+  return { ...action, position: first, count: last - first + 1 };
 }
 
 /** How many letters are gone although nobody erased them, on a board that only has texts. */

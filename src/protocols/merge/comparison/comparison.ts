@@ -61,8 +61,6 @@ export interface FieldResult {
 export interface ComparedField {
   readonly kind: FieldKind;
   readonly key: string;
-  /** The author of its first edit, who has chosen its key. */
-  readonly firstAuthor?: NodeId | undefined;
   /** One for each of `Comparison.engines`, in that order. */
   readonly results: readonly FieldResult[];
 }
@@ -156,7 +154,6 @@ export function compare(
     return {
       kind,
       key,
-      firstAuthor: mergeResults[0]?.records.find(({ edit }) => fieldIdOf(edit.action) === field)?.edit.author.node,
       results: results.map(({ versions, content, verdict, authors, isLostToClock }) => ({
         versions: versions.map((pieces) =>
           joinIntoParts(kind, shouldFold ? foldUnmarked(kind, pieces, isNeverFolded) : pieces, precedesSplit),

@@ -6,8 +6,8 @@ import type { Protocol, ProtocolDefinition } from '../../../node/runtime/protoco
 import type { Json, Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { fromBase64, toBase64 } from '../../../node/wire/base64.ts';
 import { type LiveElection, MAX_VOTERS } from '../../../room/live/live-class.ts';
-import type { Host as RaftHost, Persisted, Player } from '../contract.ts';
-import raft from '../election-and-replication.ts';
+import type { Host as RaftHost, Persisted, Player, Raft } from '../contract.ts';
+import builtInRaft from '../election-and-replication.ts';
 import {
   type Configuration,
   configurationSchema,
@@ -16,10 +16,11 @@ import {
   type Request,
 } from './messages.ts';
 import { type Answer, Relay } from './relay.ts';
-import { GRID_RAFT, type Standing, STANDING_KIND } from './standing.ts';
+import { GRID_RAFT, MAX_LOG_LENGTH, MAX_PROBLEM_LENGTH, type Standing, STANDING_KIND } from './standing.ts';
 
 /**
- * The live class's election: `../election-and-replication.ts`, with its messages passed on hop by hop (`relay.ts`).
+ * The live class's election: `../election-and-replication.ts` or a student's Raft, with its messages passed on hop by hop
+ * (`relay.ts`).
  *
  * That Raft knows a fixed set of voters, a configuration. Its log is only used to agree on the next one:
  *
@@ -32,6 +33,15 @@ import { GRID_RAFT, type Standing, STANDING_KIND } from './standing.ts';
 
 interface Stored extends Persisted {
   readonly configuration: Configuration;
+}
+
+/** `raftMs` is a timer's length as Raft has asked for it, and `share` what is left of it at `since`. */
+interface Timer {
+  readonly raftMs: Milliseconds;
+  readonly callback: () => void;
+  cancel: Cancel;
+  since: Milliseconds;
+  share: number;
 }
 
 /** As in `election-and-replication.ts`, which exports nothing but Raft because a student's file can take its place. */
@@ -56,14 +66,12 @@ export class GridRaft implements Protocol<GridRaftMessage> {
   /** The latest term in which this node has asked for votes. */
   #campaignTerm: number | null = null;
   #leader: NodeId | null = null;
-  /** Raft has one timer. `raftMs` is its length as Raft has asked for it, and `share` what is left of it at `since`. */
-  #timer: {
-    readonly raftMs: Milliseconds;
-    readonly callback: () => void;
-    cancel: Cancel;
-    since: Milliseconds;
-    share: number;
-  } | null = null;
+  #raft: Raft = builtInRaft;
+  #problem: string | null = null;
+  /** In the order in which they were set. Our Raft has one at a time, and a student's may have more. */
+  readonly #timers = new Set<Timer>();
+  /** Raft's clock read `raftMs` when the node's read `at`. It's stretched like the timers, for a Raft that keeps deadlines. */
+  #clock = { at: 0, raftMs: 0 };
   #proposedInTerm: number | null = null;
   #floodCount = 0;
   readonly #rates = new Map<NodeId, { readonly configurations: TokenBucket; readonly replies: TokenBucket }>();
@@ -78,12 +86,12 @@ export class GridRaft implements Protocol<GridRaftMessage> {
   /** Null unless the live class is on. */
   get standing(): Standing | null {
     if (this.#election === null) return null;
-    const { configuration, term, votedFor } = this.#stored;
+    const { configuration, term, votedFor, log } = this.#stored;
     const leader = this.#leader;
     const isCandidate = leader === null && this.#campaignTerm === term;
     const role = this.#player === null ? 'learner' : this.#isLeader ? 'leader' : isCandidate ? 'candidate' : 'follower';
     const followed = leader ?? votedFor;
-    const hasTimeout = this.#timer !== null && (role === 'follower' || role === 'candidate');
+    const timer = role === 'follower' || role === 'candidate' ? this.#latestTimer : undefined;
     return {
       lineage: configuration.lineage,
       epoch: configuration.epoch,
@@ -93,25 +101,37 @@ export class GridRaft implements Protocol<GridRaftMessage> {
       votedFor,
       leader,
       via: followed && this.#relay.viaOf(followed),
-      timeoutMs: hasTimeout ? this.#scaled(this.#timer!.raftMs) : null,
+      timeoutMs: timer ? Math.max(1, this.#scaled(timer.raftMs)) : null,
+      logTerms: log
+        .slice(0, MAX_LOG_LENGTH)
+        .map((entry) => entry.term)
+        .join(' '),
+      problem: this.#problem,
     };
   }
 
   /** Call it with every state of the room. */
   setElection(election: LiveElection | null): void {
     const before = this.#election;
-    const leftShare = before && this.#timerShareLeft();
+    const leftShares = new Map([...this.#timers].map((timer) => [timer, this.#shareLeftOf(timer)]));
+    if (before) this.#clock = { raftMs: this.#raftTime(), at: this.#host.monotonic() };
     this.#election = election;
     if (election === null) return this.#stopRaft();
     if (election.lineage !== before?.lineage) return this.#beginLineage(election);
     // A node that has been away gives the leader a whole timeout to reach it.
-    if (this.#isWanted(election) && !this.#isWanted(before)) this.#restartTimer();
-    else if (election.timeoutMs !== before.timeoutMs) this.#runTimer(leftShare!);
+    if (this.#isWanted(election) && !this.#isWanted(before)) this.#restartTimers();
+    else if (election.timeoutMs !== before.timeoutMs) for (const [timer, share] of leftShares) this.#run(timer, share);
     this.#proposeIfDue();
   }
 
+  /** Restarts from the disk, as a follower, in a student's Raft or else in ours. */
+  useRaft(raft: Raft = builtInRaft, problem: string | null = null): void {
+    [this.#raft, this.#problem] = [raft, problem && problem.slice(0, MAX_PROBLEM_LENGTH)];
+    if (this.#election !== null) this.#startRaft(this.#stored);
+  }
+
   resumed(): void {
-    if (this.#election !== null) this.#restartTimer();
+    if (this.#election !== null) this.#restartTimers();
   }
 
   neighbourUp(id: NodeId): void {
@@ -167,7 +187,7 @@ export class GridRaft implements Protocol<GridRaftMessage> {
     );
     this.#leader = leader;
     // Another's stop sign names another leader, so one that has committed it must be elected again.
-    if (wasLeader && this.#player !== null) this.#timer!.callback();
+    if (wasLeader && this.#player !== null) this.#latestTimer?.callback();
   }
 
   #proposeIfDue(): void {
@@ -183,7 +203,7 @@ export class GridRaft implements Protocol<GridRaftMessage> {
     const unsigned = { ...configuration, epoch: configuration.epoch + 1, voters };
     const proof = toBase64(host.sign(signedTextOf(unsigned, term)));
     const value = JSON.stringify({ ...unsigned, proposer: { id: host.self, term, proof } } satisfies Configuration);
-    this.#player!.command!(
+    this.#player!.command?.(
       host.self,
       { client: host.self, number: term, does: 'put', key: 'configuration', value },
       () => {},
@@ -223,15 +243,9 @@ export class GridRaft implements Protocol<GridRaftMessage> {
   }
 
   #stopRaft(): void {
-    this.#timer?.cancel();
+    this.#clearTimers();
     (this.#relay as Relay | undefined)?.stop();
-    [this.#player, this.#timer, this.#leader, this.#campaignTerm, this.#proposedInTerm] = [
-      null,
-      null,
-      null,
-      null,
-      null,
-    ];
+    [this.#player, this.#leader, this.#campaignTerm, this.#proposedInTerm] = [null, null, null, null];
   }
 
   /** @param hasAllVotes its first campaign needs no messages, because the stop sign has decided it */
@@ -245,34 +259,42 @@ export class GridRaft implements Protocol<GridRaftMessage> {
     });
     for (const id of host.neighbours()) this.#tell(id);
     if (!configuration.voters.includes(host.self)) return;
-    this.#player = raft(this.#raftHost(hasAllVotes ? stored.term + 1 : null));
-    this.#player.start!();
+    this.#player = this.#raft(this.#raftHost(hasAllVotes ? stored.term + 1 : null));
+    this.#player.start?.();
   }
 
   #raftHost(grantedTerm: number | null): RaftHost {
     const host = this.#host;
-    const { voters } = this.#stored.configuration;
+    const relay = this.#relay;
+    const { configuration, ...persisted } = this.#stored;
+    const { voters } = configuration;
+    // A student's Raft runs in a sandbox, so its calls can arrive after it has been replaced.
+    const isCurrent = () => this.#election !== null && this.#relay === relay;
     return {
       self: host.self,
       group: voters,
       others: voters.filter((id) => id !== host.self),
       random: () => seldomEarly(host.random(), voters.length),
-      monotonic: () => host.monotonic(),
-      after: (raftMs, callback) => this.#setTimer(raftMs, callback),
-      persisted: this.#stored,
+      monotonic: () => this.#raftTime(),
+      after: (raftMs, callback) => (isCurrent() ? this.#setTimer(raftMs, callback) : () => {}),
+      persisted,
       persist: (changes) => {
-        if (changes.term !== this.#stored.term && !this.#isLeader) this.#leader = null;
-        this.#store({ ...this.#stored, ...changes, log: [...(changes.log ?? this.#stored.log)] });
-        if (this.#stored.votedFor === host.self) this.#campaignTerm = this.#stored.term;
+        if (!isCurrent()) return;
+        const { term = this.#stored.term, log = this.#stored.log } = changes;
+        if (term !== this.#stored.term && !this.#isLeader) this.#leader = null;
+        this.#store({ ...this.#stored, ...changes, log: [...log] });
+        if (this.#stored.votedFor === host.self) this.#campaignTerm = term;
       },
       ask: (to, type, body, onAnswer) => {
+        if (!isCurrent()) return;
         if (type === 'vote' && body.term === grantedTerm) onAnswer({ term: body.term, yes: true });
-        else this.#relay.ask(to, { type, body } as Omit<Request, 'to'>, onAnswer);
+        else relay.ask(to, { type, body } as Omit<Request, 'to'>, onAnswer);
       },
       report: ({ leads, applied }) => {
+        if (!isCurrent()) return;
         if (leads !== undefined) this.#leader = leads ? host.self : null;
         if (leads) host.after(0, () => this.#proposeIfDue());
-        if (applied === 1) this.#onStopSign(this.#stored.log[0]!.command.value);
+        if (applied === 1) this.#onStopSign(this.#stored.log[0]?.command.value ?? '');
         this.#reportSoon();
       },
     };
@@ -286,17 +308,20 @@ export class GridRaft implements Protocol<GridRaftMessage> {
         this.#store({ ...this.#stored, term, votedFor: null });
       }
     } else if (answer === null) return;
-    else if (request.type === 'vote') this.#player.vote!(origin, request.body, answer);
-    else this.#player.append!(origin, request.body, answer);
+    else if (request.type === 'vote') this.#player.vote?.(origin, request.body, answer);
+    else this.#player.append?.(origin, request.body, answer);
     if (request.type !== 'append' || term !== this.#stored.term) return;
     this.#leader = origin;
     // A learner forgets a silent leader after as long as the most patient voter.
-    if (this.#player === null) this.#setTimer(2 * MIN_ELECTION_TIMEOUT_MS, () => this.#forgetLeader());
+    if (this.#player === null) {
+      this.#clearTimers();
+      this.#setTimer(2 * MIN_ELECTION_TIMEOUT_MS, () => this.#forgetLeader());
+    }
     this.#reportSoon();
   }
 
   #forgetLeader(): void {
-    [this.#leader, this.#timer] = [null, null];
+    this.#leader = null;
     this.#reportSoon();
   }
 
@@ -318,38 +343,53 @@ export class GridRaft implements Protocol<GridRaftMessage> {
 
   // Raft's times are stretched to fit the grid and its hops.
 
-  #scaled(raftMs: Milliseconds, { timeoutMs } = this.#election!): Milliseconds {
-    return (raftMs * timeoutMs) / MIN_ELECTION_TIMEOUT_MS;
+  #scaled(raftMs: Milliseconds): Milliseconds {
+    return (raftMs * this.#election!.timeoutMs) / MIN_ELECTION_TIMEOUT_MS;
+  }
+
+  #raftTime(): Milliseconds {
+    const { at, raftMs } = this.#clock;
+    return this.#election ? raftMs + (this.#host.monotonic() - at) / this.#scaled(1) : raftMs;
+  }
+
+  get #latestTimer(): Timer | undefined {
+    return [...this.#timers].at(-1);
   }
 
   #setTimer(raftMs: Milliseconds, callback: () => void): Cancel {
-    this.#timer?.cancel();
-    const timer = { raftMs, callback, cancel: () => {}, since: 0, share: 1 };
-    this.#timer = timer;
-    this.#restartTimer();
-    return () => timer.cancel();
+    const timer: Timer = { raftMs, callback, cancel: () => {}, since: 0, share: 1 };
+    this.#timers.add(timer);
+    this.#run(timer, 1);
+    this.#reportSoon();
+    return () => {
+      timer.cancel();
+      this.#timers.delete(timer);
+    };
   }
 
-  #restartTimer(): void {
-    this.#runTimer(1);
+  #clearTimers(): void {
+    for (const timer of this.#timers) timer.cancel();
+    this.#timers.clear();
+  }
+
+  #restartTimers(): void {
+    for (const timer of this.#timers) this.#run(timer, 1);
     this.#reportSoon();
   }
 
-  #timerShareLeft(): number {
-    const timer = this.#timer;
-    return timer ? Math.max(0, timer.share - (this.#host.monotonic() - timer.since) / this.#scaled(timer.raftMs)) : 0;
+  #shareLeftOf({ share, since, raftMs }: Timer): number {
+    return Math.max(0, share - (this.#host.monotonic() - since) / this.#scaled(raftMs)) || 0;
   }
 
-  #runTimer(share: number): void {
-    const timer = this.#timer;
-    if (timer === null) return;
+  #run(timer: Timer, share: number): void {
     timer.cancel();
     [timer.since, timer.share] = [this.#host.monotonic(), share];
     timer.cancel = this.#host.after(share * this.#scaled(timer.raftMs), () => {
       // A node that is away has no links. If it campaigned meanwhile, its term would depose the leader on its return.
       const isAway = this.#player !== null && !this.#isLeader && !this.#isWanted(this.#election!);
-      if (isAway) this.#runTimer(1);
-      else timer.callback();
+      if (isAway && timer.raftMs > 0) return this.#run(timer, 1);
+      this.#timers.delete(timer);
+      timer.callback();
     });
   }
 }

@@ -3,14 +3,13 @@ import { arrayUpTo, integerBetween } from '../../../node/wire/bounds.ts';
 import { bytesUpTo, MAX_PROOF_BYTES } from '../../../node/wire/schema.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import { MAX_VOTERS } from '../../../room/live/live-class.ts';
+import { MAX_LOG_LENGTH } from './standing.ts';
 
 /** The messages of Raft in the live class. `grid-raft.ts` says how they travel. */
 
 /** A count from outside can be this high, and one more is still exact. The teacher can start afresh from 0. */
 const count = integerBetween(0, 2 ** 40);
 
-/** A log only has stop signs, one for each leader that has failed to commit its own. */
-const MAX_LOG_LENGTH = 50;
 const logIndex = integerBetween(0, MAX_LOG_LENGTH);
 
 const text = (maxLength: number) => v.pipe(v.string(), v.maxLength(maxLength));

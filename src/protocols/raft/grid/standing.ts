@@ -9,6 +9,12 @@ import { MAX_VOTERS } from '../../../room/live/live-class.ts';
 export const GRID_RAFT = 'grid-raft';
 export const STANDING_KIND = 'standing';
 
+/** A log only has stop signs, one for each leader that has failed to commit its own. */
+export const MAX_LOG_LENGTH = 50;
+
+/** A student's code can put anything into an error's message. */
+export const MAX_PROBLEM_LENGTH = 200;
+
 const count = integerBetween(0, Number.MAX_SAFE_INTEGER);
 
 const standingSchema = v.object({
@@ -25,6 +31,10 @@ const standingSchema = v.object({
   via: v.nullable(nodeIdSchema),
   /** The length of the election timeout that has just begun. Null for a leader and a learner. */
   timeoutMs: v.nullable(v.pipe(v.number(), v.minValue(1), v.finite())),
+  /** The term of each entry in its log, with spaces between them. */
+  logTerms: v.pipe(v.string(), v.maxLength(17 * MAX_LOG_LENGTH)),
+  /** Why a student's Raft has stopped at this node, which then runs ours. */
+  problem: v.nullable(v.pipe(v.string(), v.maxLength(MAX_PROBLEM_LENGTH))),
 });
 export type Standing = v.InferOutput<typeof standingSchema>;
 

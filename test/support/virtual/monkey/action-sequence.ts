@@ -12,6 +12,7 @@ const WEIGHTS = {
   look: 3,
   'go to step': 1,
   'another button': 2,
+  'list or text': 1,
   'heal all': 1,
   'reload window': 3,
   'second window': 3,

@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { OWN_QUESTION, PHASES } from '#src/room/activity/activity.ts';
 import { roomStateFor } from '#src/room/audience.ts';
-import { labOf, serviceOf } from '#src/room/lesson.ts';
+import { labOf, liveOf } from '#src/room/lesson.ts';
+import { partitionsOf } from '#src/room/live/seating.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
@@ -205,12 +206,19 @@ export const EVENTUALLY = {
   'boards converge without a wall': (room) => {
     const { roomState } = room.server;
     const isSplit = classWallOf(roomState) || roomState.wall || roomState.rules.length > 0;
-    if (serviceOf(roomState.lesson.activity) !== 'board' || isSplit) return;
-    const plugged = openPhones(room).filter(
-      ({ shows, content }) => shows.self.plugged && content.node.choices.watching === 'board',
-    );
-    const counts = plugged.map(({ content }) => content.node.board?.records.length);
-    return (new Set(counts).size > 1 || counts.includes(undefined)) && `the phones have ${counts.join(', ')} edits`;
+    if (!labOf(roomState.lesson)?.classRound || isSplit) return;
+    const plugged = openPhones(room).filter(({ shows }) => shows.self.plugged);
+    return disagreementOfBoards(plugged);
+  },
+
+  'each partition of the live class has one list or text': (room) => {
+    const live = liveOf(room.server.roomState.lesson);
+    if (live === null) return;
+    const stale = openPhones(room).find(({ shows }) => shows.live?.shares !== live.shares);
+    if (stale) return `${stale.title} doesn’t show the ${live.shares}`;
+    return partitionsOf(live)
+      .map((ids) => disagreementOfBoards(openPhones(room).filter(({ id }) => ids.includes(id))))
+      .find(Boolean);
   },
 
   'no node stays down after its lab': (room) =>
@@ -248,12 +256,20 @@ export const openPhones = ({ students }: VirtualClass): Student[] => students.fi
 const hasClassEnded = ({ teacher }: VirtualClass) => teacher.controls?.hasClassEnded === true;
 
 /** What a window shows of the lesson. */
-export function positionOf({ shows: { plan, activity, service, exercise, roomState } }: TeacherWindow): string {
+export function positionOf({ shows: { plan, activity, exercise, roomState } }: TeacherWindow): string {
   const isPaced = activity?.briefingSlide ?? activity?.liveSlide;
+  const live = liveOf(roomState.lesson);
   const doing = activity
     ? `${activity.name}, round ${activity.round}, ${activity.phase} ${activity.unfolding?.index ?? (isPaced ? labOf(roomState.lesson)?.step : '')}`
-    : `${service ?? exercise?.kind}`;
+    : live
+      ? `the live ${live.shares}, ${live.lens}, ${live.cuts.length} cuts, ${roomState.heals} heals`
+      : `${exercise?.kind}`;
   return `class ${roomState.lesson.classNumber}, step ${plan?.itemIndex}, ${doing.trim()}, ${roomState.lesson.back} back`;
+}
+
+function disagreementOfBoards(phones: readonly Student[]): Problem {
+  const counts = phones.map(({ content }) => content.node.board?.records.length);
+  return (new Set(counts).size > 1 || counts.includes(undefined)) && `the phones have ${counts.join(', ')} edits`;
 }
 
 function disagreementOf(windows: readonly TeacherWindow[]): Problem {

@@ -1,6 +1,9 @@
 import { CONFIRMATION_MS } from '#src/lesson/lead/next-and-back.ts';
 import type { Press } from '#src/lesson/lead/press.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
+import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
+import { liveOf } from '#src/room/lesson.ts';
+import { SHARED } from '#src/room/live/live-class.ts';
 import { type Student, type TeacherWindow, VirtualClass } from '../virtual-class.ts';
 import {
   disagreementOnLaptop,
@@ -41,8 +44,8 @@ const PATIENCE_MS: Milliseconds = 20_000;
 
 const LAPTOP_SLEEPS_MS: readonly Milliseconds[] = [2_000, 8_000, 40_000];
 
-/** The leader, the board, and the table of links. */
-const VIEW_KEYS = ['e', 'm', 't'];
+/** The network, the class's panel, and the live class's lenses. */
+const VIEW_KEYS = ['v', 'c', 'g', 'k', 'm', 'e'];
 
 export async function play(sequence: ActionSequence): Promise<Run> {
   const room = await VirtualClass.open(sequence.seed);
@@ -116,6 +119,16 @@ class Monkey {
         await this.#confirm(window, move.kind);
         return `${window.title} clicks ‘${move.label}’`;
       }
+      case 'list or text': {
+        if (!window) return;
+        if (!liveOf(window.shows.roomState.lesson)) {
+          this.#checker.hasLeftPlan = true;
+          await this.#confirm(window, { do: 'open live class' });
+        }
+        const shares = SHARED[Math.floor(pick / 7) % SHARED.length]!;
+        await this.#confirm(window, { do: 'change live class', change: { do: 'set', settings: { shares } } });
+        return `${window.title} begins a ${shares} in the live class`;
+      }
       case 'take the lead':
         await window?.act(({ session }) => void session.takeLead());
         return window && `${window.title} takes the lead`;
@@ -185,13 +198,19 @@ class Monkey {
 
   /** Students answer, choose and write by themselves. This is whatever else their page offers. */
   #tap(student: Student, pick: number): Promise<string | undefined> {
-    return student.act(({ session }) => {
-      const { activity, watching, self } = session.snapshot;
+    return student.act((page) => {
+      const { session } = page;
+      const { activity, live, self } = session.snapshot;
+      if (live) {
+        if (live.shares === 'text') page.edit({ do: 'type', key: TEXT_KEY, position: 0, text: 'so ' });
+        else if (live.offers[0]) page.addThing(live.offers[0]);
+        return `${student.title} adds to the ${live.shares}`;
+      }
       if (activity?.phase === 'ask') session.answer(activity.answers[pick % activity.answers.length]!);
       else if (activity !== null) return undefined;
       else if (self.plugged) session.unplug();
       else session.plug();
-      return `${student.title} taps (${activity ? 'an answer' : (watching ?? 'the plug')})`;
+      return `${student.title} taps (${activity ? 'an answer' : 'the plug'})`;
     });
   }
 

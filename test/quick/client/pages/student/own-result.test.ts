@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { answerFeedback, teamScopeHint, withOwnRowMarked } from '#client/pages/student/lab/own-result.ts';
+import { answerFeedback, teamScopeHint } from '#client/pages/student/lab/own-result.ts';
 import { teamNameOf } from '#src/lesson/lab-kit/team-name.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
@@ -12,17 +12,6 @@ test('if the round ended early, or differently by chance, it isn’t said to con
   );
   expect(early).toMatchInlineSnapshot(`"You said ‘More than 6’. That’s right, although this round didn’t show it."`);
   expect(byChance).toBe(early);
-});
-
-test('students find their own row in the picture', () => {
-  const rows = [1, 2].map((i) => ({ id: testNodeId(i), name: `Node ${i}`, roleName: null, states: [], outages: [] }));
-  const timeline = { durationMs: 1, rows, arrows: [], splits: [], moments: [], omittedNodeCount: 0 };
-  expect(withOwnRowMarked(timeline, testNodeId(2)).rows.map(({ name }) => name)).toMatchInlineSnapshot(`
-    [
-      "Node 1",
-      "Node 2 (you)",
-    ]
-  `);
 });
 
 test('a phone names its team as the projector does, unless the class plays as one or the student watches', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { payloadText } from '#client/views/words/sentences.ts';
+import { shortened } from '#src/node/trace/shortened.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { MAX_ORDERS } from '#src/node/trace/trace-index.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
@@ -11,15 +11,15 @@ test.each([
   ['marks', '\u0301'],
   ['marks with joiners between them', '\u0301\u200d'],
   ['enclosing marks', '\u20dd'],
-])('PAGE-3 a broadcast with a tower of %s is shown low', (_, mark) => {
+])('PAGE-3 a text with a tower of %s is shown low', (_, mark) => {
   const text = `a${mark.repeat(20)}b`;
-  expect(payloadText(text)).toBe(`${text.slice(0, 7)}b`);
+  expect(shortened(text)).toBe(`${text.slice(0, 7)}b`);
 });
 
 test.each(['Nguyễn'.normalize('NFD'), 'လျှော့', 'בְּרֵאשִׁ֖ית', 'क्षत्रिय', '❤️‍🔥 🏴󠁧󠁢󠁳󠁣󠁴󠁿 1️⃣'])(
   'PAGE-3 honest marks stay: %s',
   (text) => {
-    expect(payloadText(text)).toBe(text);
+    expect(shortened(text)).toBe(text);
   },
 );
 

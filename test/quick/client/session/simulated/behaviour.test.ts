@@ -16,7 +16,7 @@ import { testNodeId } from '../../../../support/node-ids.ts';
 const MINUTE_MS = 60_000;
 const REAL_STUDENT = testNodeId(200);
 const QUESTION = { round: 1, answers: ['yes', 'no', 'maybe'], right: ['yes'] };
-const BOARD = { watching: 'board', boardEdition: 1 } as const;
+const TEXT = { textEdition: 1 };
 
 interface Act {
   readonly atMs: number;
@@ -41,12 +41,10 @@ class Class {
     { seed = 1, handVotes = false, habit = null as Habit | null } = {},
   ) {
     this.#screen = {
-      watching: null,
       live: null,
       question: null,
-      boardEdition: null,
+      textEdition: null,
       classStep: null,
-      isSplit: false,
       leader: null,
       mayPullPlugs: false,
       isAnyPlugOut: false,
@@ -82,7 +80,6 @@ class Class {
       id,
       habit,
       screen: () => (this.away.has(seat) ? null : { ...this.#screen, otherNodeIds }),
-      textKey: () => 'note',
       text: () => this.text,
       answer: (text) => act('answer', text),
       edit: (action) => {
@@ -109,36 +106,30 @@ class Class {
   }
 }
 
-const LIVE = { watching: null, live: { offers: ['cake', 'bike'], neighbourIds: [testNodeId(0)] } };
+const LIVE = { textEdition: null, live: { offers: ['cake', 'bike'], neighbourIds: [testNodeId(0)] } };
 
 const only = (kind: string, acts: readonly Act[]) => acts.filter((act) => act.kind === kind);
 const seatsOf = (acts: readonly Act[]) => [...new Set(acts.map(({ seat }) => seat))];
 const kindsOf = (acts: readonly Act[]) => acts.map(({ kind }) => kind);
 
-/** All that each writer has typed. */
-function sentencesOf(acts: readonly Act[]): string[] {
-  const typed = only('type', acts);
-  const wordsOf = (writer: number) => typed.flatMap(({ seat, what }) => (seat === writer ? what : []));
-  return seatsOf(typed).map((writer) => wordsOf(writer).join('').trim());
-}
+/** The whole sentences in a text, in its order. */
+const sentencesIn = (text: string, all: readonly string[] = SENTENCES) =>
+  all.filter((sentence) => text.includes(sentence)).sort((a, b) => text.indexOf(a) - text.indexOf(b));
 
-test.each([{ question: QUESTION }, BOARD] as const)(
-  'ALIVE-1 they take seconds, and don’t all act at once: %j',
-  (screen) => {
-    const times = new Class(28, screen).run(MINUTE_MS).map(({ atMs }) => atMs);
-    expect(Math.min(...times)).toBeGreaterThanOrEqual(1_000);
-    expect(times.at(-1)! - times[0]!).toBeGreaterThan(4_000);
-  },
-);
+test('ALIVE-1 they take seconds to answer, and don’t all do so at once', () => {
+  const times = new Class(28, { question: QUESTION }).run(MINUTE_MS).map(({ atMs }) => atMs);
+  expect(Math.min(...times)).toBeGreaterThanOrEqual(1_000);
+  expect(times.at(-1)! - times[0]!).toBeGreaterThan(4_000);
+});
 
 test('ALIVE-1 they do nothing that the page doesn’t offer', () => {
-  expect(new Class(28, { watching: null, boardEdition: 1 }).run(5 * MINUTE_MS)).toEqual([]);
+  expect(new Class(28, { live: { offers: [], neighbourIds: [] } }).run(5 * MINUTE_MS)).toEqual([]);
 });
 
 test('ALIVE-2 the same seed gives the same lesson, and another seed another', () => {
   const lesson = (seed: number) => {
     const students = new Class(28, { question: QUESTION, mayPullPlugs: true }, { seed });
-    return [BOARD, LIVE].map((screen) => students.run(MINUTE_MS, screen));
+    return [TEXT, LIVE].map((screen) => students.run(MINUTE_MS, screen));
   };
   expect(lesson(1)).toEqual(lesson(1));
   expect(lesson(1)).not.toEqual(lesson(2));
@@ -167,7 +158,7 @@ describe('a question', () => {
 });
 
 test('ALIVE-4 in a class lab, each does once what a step offers, and no two add the same thing', () => {
-  const students = new Class(28, { watching: 'board' });
+  const students = new Class(28, {});
   const added: string[] = [];
   const add = (item: string) => ({ do: 'insert', key: 'things', position: added.push(item), item }) as const;
   for (const stepKey of ['together', 'split', 'clock']) {
@@ -188,7 +179,7 @@ describe('in a class lab', () => {
   };
 
   test('in a class lab, no two write at the same moment', () => {
-    const students = new Class(28, { watching: 'board' });
+    const students = new Class(28, {});
     for (const moment of ['together', 'split', 'pink last']) {
       const times = timesIn(students, moment, moment !== 'together');
       const gaps = times.slice(1).map((atMs, nth) => atMs - times[nth]!);
@@ -198,47 +189,38 @@ describe('in a class lab', () => {
   });
 
   test('a whole class lets a new wall settle, but not one that stands already', () => {
-    const students = new Class(28, { watching: 'board' });
+    const students = new Class(28, {});
     expect(timesIn(students, 'together', false)[0]).toBeLessThan(2_000);
     expect(timesIn(students, 'blue first', true)[0]).toBeGreaterThan(5_000);
     expect(timesIn(students, 'pink last', true)[0]).toBeLessThan(2_000);
   });
 });
 
-describe('ALIVE-4 on the board', () => {
-  test('each writes a sentence of their own, and one more in a split. They stay whole, and after the heal all read', () => {
-    const students = new Class(28, BOARD);
-    const sentences = [false, true].flatMap((isSplit) => sentencesOf(students.run(MINUTE_MS, { isSplit })));
-    expect(new Set(sentences).size).toBe(2 * 28);
-    expect(SENTENCES).toEqual(expect.arrayContaining(sentences));
-    expect(sentences.filter((sentence) => !students.text.includes(sentence))).toEqual([]);
-    expect(students.run(MINUTE_MS, { isSplit: false })).toEqual([]);
+describe('ALIVE-4 in the live class’s text', () => {
+  test.each([6, 100])('one of %i after the other adds a sentence, two words at a time, and it stays whole', (size) => {
+    const students = new Class(size, TEXT);
+    const typed = students.run(2 * MINUTE_MS);
+    const whole = sentencesIn(students.text);
+    expect(whole.length).toBeGreaterThan(10);
+    expect(students.text.startsWith(whole.join(' '))).toBe(true);
+    expect(seatsOf(typed).length).toBeGreaterThan(3);
+    const gapsMs = typed.slice(1).map(({ atMs }, nth) => atMs - typed[nth]!.atMs);
+    expect(Math.min(...gapsMs)).toBeGreaterThanOrEqual(PAUSES_MS.betweenWords[0]);
   });
 
-  test('a split before they have begun gets one sentence from each, not two', () => {
-    const students = new Class(6, BOARD);
+  test('a new text doesn’t get the rest of a sentence', () => {
+    const students = new Class(28, TEXT);
+    expect(students.run(500)).toHaveLength(1);
+    students.text = '';
+    students.run(MINUTE_MS, { textEdition: 2 });
+    expect(students.text.indexOf(sentencesIn(students.text)[0]!)).toBe(0);
+  });
+
+  test('they stop while the class shares a list, and go on with the next text', () => {
+    const students = new Class(28, TEXT);
     students.run(500);
-    const sentences = sentencesOf(students.run(MINUTE_MS, { isSplit: true }));
-    expect(sentences.filter((sentence) => SENTENCES.includes(sentence))).toHaveLength(6);
-  });
-
-  test.each([500, 5_000, MINUTE_MS])('all write on a new board that comes after %i ms', (ms) => {
-    const students = new Class(28, BOARD);
-    students.run(ms);
-    expect(sentencesOf(students.run(MINUTE_MS, { boardEdition: 2 }))).toHaveLength(28);
-  });
-
-  test('all write if the teacher shows something else before they have begun, and then returns', () => {
-    const students = new Class(28, BOARD);
-    students.run(500);
-    expect(students.run(MINUTE_MS, { watching: null })).toEqual([]);
-    expect(sentencesOf(students.run(MINUTE_MS, BOARD))).toHaveLength(28);
-  });
-
-  test('in a lecture every seventh writes, and others do in a split', () => {
-    const students = new Class(100, BOARD);
-    const writers = [false, true].map((isSplit) => seatsOf(students.run(MINUTE_MS, { isSplit })));
-    expect([...writers.map(({ length }) => length), new Set(writers.flat()).size]).toEqual([15, 14, 29]);
+    expect(only('type', students.run(MINUTE_MS, LIVE))).toEqual([]);
+    expect(only('type', students.run(MINUTE_MS, { textEdition: 3 }))).not.toEqual([]);
   });
 
   test('the first two words of a sentence are in no other, because a writer finds its place by them', () => {
@@ -280,10 +262,10 @@ describe('ALIVE-6 a real student', () => {
 
 describe('ALIVE-7 when they’re told to keep quiet', () => {
   test('they stop at once, also in the middle of a sentence', () => {
-    const students = new Class(28, { ...BOARD, question: QUESTION, mayPullPlugs: true });
+    const students = new Class(28, { ...TEXT, question: QUESTION, mayPullPlugs: true });
     expect(kindsOf(students.run(5_000))).toContain('type');
     students.silence();
-    expect(students.run(MINUTE_MS, { isSplit: true })).toEqual([]);
+    expect(students.run(MINUTE_MS, { textEdition: 2 })).toEqual([]);
     expect(students.time.runUntilQuiet(0)).toBe(true);
   });
 
@@ -316,28 +298,31 @@ describe('ALIVE-8', () => {
   });
 
   test('a student who never answers doesn’t write, add things or pull plugs either', () => {
-    const students = new Class(6, { ...BOARD, question: QUESTION, mayPullPlugs: true }, { habit: 'never answers' });
-    for (const screen of [BOARD, LIVE]) students.run(MINUTE_MS, screen);
+    const students = new Class(6, { ...TEXT, question: QUESTION, mayPullPlugs: true }, { habit: 'never answers' });
+    for (const screen of [TEXT, LIVE]) students.run(MINUTE_MS, screen);
     expect(students.acts).toEqual([]);
   });
 
   test('a silly student writes something silly', () => {
-    expect(sentencesOf(new Class(1, BOARD, { habit: 'is silly' }).run(MINUTE_MS))).toEqual([SILLY_SENTENCES[0]]);
+    const students = new Class(1, TEXT, { habit: 'is silly' });
+    students.run(MINUTE_MS);
+    expect(sentencesIn(students.text, SILLY_SENTENCES)).not.toEqual([]);
+    expect(sentencesIn(students.text)).toEqual([]);
   });
 
-  test('a student erases everything, once on each board', () => {
-    const students = new Class(1, BOARD, { habit: 'erases everything' });
-    const textAfter = (change: Partial<StudentScreen>) => {
+  test('a student erases everything, once in each text', () => {
+    const students = new Class(1, TEXT, { habit: 'erases everything' });
+    const keepsOursAfter = (change: Partial<StudentScreen>) => {
       students.text = 'Ours. ';
       students.run(2 * MINUTE_MS, change);
-      return students.text;
+      return students.text.includes('Ours. ');
     };
-    expect([textAfter({}), textAfter({}), textAfter({ boardEdition: 2 })]).toEqual(['', 'Ours. ', '']);
+    expect([{}, {}, { textEdition: 2 }].map(keepsOursAfter)).toEqual([false, true, false]);
   });
 });
 
 test('while the class votes by hand, they cast no vote, but still write', () => {
-  const kinds = kindsOf(new Class(6, { ...BOARD, question: QUESTION }, { handVotes: true }).run(MINUTE_MS));
+  const kinds = kindsOf(new Class(6, { ...TEXT, question: QUESTION }, { handVotes: true }).run(MINUTE_MS));
   expect(kinds).toContain('type');
   expect(kinds).not.toContain('answer');
 });

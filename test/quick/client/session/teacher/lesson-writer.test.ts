@@ -6,10 +6,10 @@ import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 
 const LARGE = 'x'.repeat(MAX_LINK_MESSAGE_BYTES);
 
-test('LEAD-1 without the server, nodes get a result that is too large for a link without its largest parts', () => {
-  const fitted = (recorded: string, story: string) =>
-    fitForLink({ ...INITIAL_ROOM_STATE, recorded, result: { ...NO_RESULT, result: 'Ours.', story } });
-  expect(fitted('small', 'small')).toMatchObject({ recorded: 'small', result: { story: 'small' } });
-  expect(fitted(LARGE, 'small')).toMatchObject({ recorded: null, result: { story: 'small' } });
-  expect(fitted(LARGE, LARGE)).toMatchObject({ recorded: null, result: { result: 'Ours.', story: null } });
+test('LEAD-1 without the server, nodes get a result that is too large for a link without its ‘What if?’', () => {
+  const fitted = (recorded: string, result: string) =>
+    fitForLink({ ...INITIAL_ROOM_STATE, recorded, result: { ...NO_RESULT, result } });
+  expect(fitted('small', 'Ours.')).toMatchObject({ recorded: 'small', result: { result: 'Ours.' } });
+  expect(fitted(LARGE, 'Ours.')).toMatchObject({ recorded: null, result: { result: 'Ours.' } });
+  expect(fitted(LARGE, LARGE)).toBeUndefined();
 });

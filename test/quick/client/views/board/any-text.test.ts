@@ -9,46 +9,26 @@ import {
   MAX_PARTS_SHOWN,
   MAX_WORD_LENGTH,
 } from '#client/views/board/drawn-text.ts';
-import { snapshotBoard, type BoardContext } from '#client/pages/student/board/open-board.ts';
-import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN } from '#client/pages/student/board/view-model.ts';
 import { MAX_MARKS_SHOWN } from '#src/node/trace/combining-marks.ts';
 import type { ComparedPart } from '#src/protocols/merge/comparison/comparison.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/protocols/merge/engines.ts';
-import { MAX_TYPED_LENGTH, type BoardAction } from '#src/protocols/merge/edit.ts';
-import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
+import type { BoardAction } from '#src/protocols/merge/edit.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import { MAX_OPERATION_BYTES } from '#src/protocols/merge/effect.ts';
-import { COMPARISONS_IN_THREAD } from '../../../../support/merge/comparisons-in-thread.ts';
 import { anyWords } from '../../../../support/merge/any-text.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { FATAL_KEY, throwingEngine, WAYS_TO_THROW } from '../../../../support/merge/throwing-engine.ts';
-import { until } from '../../../../support/until.ts';
 import { BoardClass } from './board-class.ts';
 import { FakeBoard, FakeTextarea } from './fake-textarea.ts';
 
 const type = (text: string): BoardAction => ({ do: 'type', key: 'note', position: 0, text });
 const count = (key: string): BoardAction => ({ do: 'increment', key, by: 1 });
-const counters = (prefix: string, length: number) => Array.from({ length }, (_, nth) => count(`${prefix}${nth}`));
 
 /** Every node is linked to the first. */
 function linkedClass(nodes: number, engines = OUR_ENGINES): BoardClass {
   const boards = new BoardClass(nodes, undefined, engines);
   for (let index = 1; index < nodes; index++) boards.link(0, index);
   return boards;
-}
-
-/** The page of the first node, which is called Heron and is alone in the room, once all edits have arrived. */
-function phoneOf(boards: BoardClass, formerNameOf: BoardContext['formerNameOf'] = () => undefined) {
-  boards.time.runFor(3_000);
-  const self = boards.members[0]!.id;
-  const names = new Map([[self, 'Heron']]);
-  return snapshotBoard(boards.board(0), {
-    self,
-    names,
-    formerNameOf,
-    comparisons: COMPARISONS_IN_THREAD,
-    missingEngines: [],
-  });
 }
 
 describe('an engine that fails', () => {
@@ -60,7 +40,7 @@ describe('an engine that fails', () => {
   test.each([
     ...WAYS_TO_THROW.map((moment) => [moment, throwingEngine(moment)] as const),
     ['sending', oversized] as const,
-  ])('GUARD-1 BOARD-20 VIEW-13 while %s leaves the others in step, and the phone says so', (_, failing) => {
+  ])('GUARD-1 BOARD-20 while %s stops with its reason, and leaves the others in step', (moment, failing) => {
     const boards = linkedClass(2, [...OUR_ENGINES, failing]);
     for (const action of [count(FATAL_KEY), type('a')])
       for (const index of [1, 0]) {
@@ -72,46 +52,13 @@ describe('an engine that fails', () => {
         const { text, counter } = boards.board(index).engine(name)!.engine.value();
         expect([text.get('note'), counter.get(FATAL_KEY)]).toEqual(['aa', 2]);
       }
-    const { engineProblems } = phoneOf(boards);
-    expect(engineProblems).toHaveLength(1);
-    expect(engineProblems[0]).toMatchSnapshot();
+    expect(boards.board(0).engine('yjs')!.engine.failure).toBe(
+      moment === 'sending' ? 'Its operation is too large to send.' : 'out of order',
+    );
   });
 });
 
 describe('a phone’s limits', () => {
-  test('VIEW-10 a flood of fields pushes none out, leaves room for later ones, and is counted', async () => {
-    const boards = linkedClass(2);
-    boards.edit(0, count('z before'));
-    boards.edit(1, ...counters('flood', 200));
-    boards.time.runFor(1_000);
-    boards.edit(0, count('z after'));
-    const { fields, omittedFieldCount, comparer } = phoneOf(boards);
-    const others = fields.map(({ key }) => key).filter((key) => !key.startsWith('flood'));
-    expect(others).toEqual(['note', 'snacks', 'goals', 'captain', 'z after', 'z before']);
-    expect([fields.length - others.length, omittedFieldCount]).toEqual([
-      MAX_FIELDS_PER_AUTHOR,
-      200 - MAX_FIELDS_PER_AUTHOR,
-    ]);
-    const comparison = await until(() => comparer!(['lww'], {}), { what: 'the ledger' });
-    expect(comparison.fields).toHaveLength(MAX_FIELDS_PER_AUTHOR + 2);
-  });
-
-  test('VIEW-10 many authors together can’t exceed the limit either', () => {
-    const authors = MAX_FIELDS_SHOWN / MAX_FIELDS_PER_AUTHOR + 1;
-    const boards = linkedClass(authors);
-    for (let index = 0; index < authors; index++) boards.edit(index, ...counters(`${index}:`, MAX_FIELDS_PER_AUTHOR));
-    const { fields, omittedFieldCount } = phoneOf(boards);
-    expect([fields.length, omittedFieldCount]).toEqual([4 + MAX_FIELDS_SHOWN, MAX_FIELDS_PER_AUTHOR]);
-  });
-
-  test('VIEW-10 a long text shows its beginning, and says how much more there is', () => {
-    const boards = linkedClass(1, [LIGHT_ENGINES.crdt]);
-    const page = type('word '.repeat(MAX_TYPED_LENGTH / 5));
-    boards.edit(0, ...new Array<BoardAction>(MAX_LETTERS_SHOWN / MAX_TYPED_LENGTH).fill(page), type('Hello '));
-    const { values, omittedCount } = phoneOf(boards).fields[0]!;
-    expect([String(values[0]).length, omittedCount]).toEqual([MAX_LETTERS_SHOWN, 6]);
-  });
-
   test.each([
     ['a pile of marks', `a${'\u0301'.repeat(50)} b`, 53, 100_000],
     ['a text that is cut', 'x '.repeat(MAX_LETTERS_SHOWN), MAX_LETTERS_SHOWN, MAX_LETTERS_SHOWN],
@@ -172,33 +119,12 @@ describe('what is drawn of a string', () => {
   });
 });
 
-describe('an author who has left', () => {
-  function wroteAs(...names: string[]) {
-    const boards = linkedClass(2);
-    for (const name of names) {
-      boards.board(1).ownName = () => name;
-      boards.edit(1, type('a'), type('b'));
-    }
-    return { boards, id: boards.members[1]!.id };
+test('BOARD-21 an author’s latest name reaches a node that never met them', () => {
+  const boards = linkedClass(2);
+  for (const name of ['Otter', 'Vole']) {
+    boards.board(1).ownName = () => name;
+    boards.edit(1, type('a'), type('b'));
   }
-
-  test('BOARD-21 VIEW-12 has their latest name on a phone that never met them', () => {
-    const { boards, id } = wroteAs('Otter', 'Vole');
-    expect(phoneOf(boards).authorOf(id)).toMatchObject({ name: 'Vole' });
-  });
-
-  test.each([
-    ['Heron', 'Heron 2'],
-    ['Teacher', 'Student'],
-    ['\u202eOtter', 'somebody'],
-  ])('VIEW-12 can’t claim the name %j, but their words arrive', (claimed, name) => {
-    const { boards, id } = wroteAs(claimed);
-    const { authorOf, fields } = phoneOf(boards);
-    expect([authorOf(id)!.name, fields[0]!.values]).toEqual([name, ['ba']]);
-  });
-
-  test('VIEW-12 keeps the name by which a phone knew them, whatever their edits claim', () => {
-    const { boards, id } = wroteAs('Otter');
-    expect(phoneOf(boards, () => 'Vole').authorOf(id)).toMatchObject({ name: 'Vole' });
-  });
+  boards.time.runFor(3_000);
+  expect(boards.board(0).authorNames.get(boards.members[1]!.id)).toBe('Vole');
 });

@@ -1,11 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { snapshotBoard } from '#client/pages/student/board/open-board.ts';
-import { redactedText } from '#client/pages/student/board/shown-board.ts';
-import {
-  originalWriterOf,
-  chooseRestorer,
-  restoringActions,
-} from '#client/pages/teacher/service-views/board/restoring.ts';
+import { redactedText } from '#client/pages/student/board/redacted-text.ts';
+import { originalWriterOf, chooseRestorer, restoringActions } from '#client/pages/teacher/live/text/restoring.ts';
 import { clickablesOf, shownParts } from '#client/views/board/shown-parts.ts';
 import { compare, type ComparedPart } from '#src/protocols/merge/comparison/comparison.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
@@ -15,10 +10,8 @@ import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
 import { MASK } from '#src/room/hidden-text.ts';
-import type { Hidden } from '#src/room/hidden.ts';
 import { hideAuthor, hideWords } from '#src/room/hiding.ts';
 import { erasuresOf } from '#src/protocols/board/erasures.ts';
-import { COMPARISONS_IN_THREAD } from '../../../../support/merge/comparisons-in-thread.ts';
 import { BoardClass } from './board-class.ts';
 
 const [KIND, RUDE, THIRD] = [0, 1, 2];
@@ -53,17 +46,6 @@ class Writers extends BoardClass {
     const merged = this.replayed();
     return compare([merged], merged.engine).fields[0]!.results[0]!.versions[0] as ComparedPart[];
   }
-
-  phone(hidden: Hidden) {
-    return snapshotBoard(this.board(KIND), {
-      self: this.idOf(KIND),
-      names: new Map([[this.idOf(KIND), 'Dove']]),
-      formerNameOf: () => 'Mole',
-      hidden,
-      comparisons: COMPARISONS_IN_THREAD,
-      missingEngines: [],
-    });
-  }
 }
 
 describe('VIEW-19', () => {
@@ -79,33 +61,12 @@ describe('VIEW-19', () => {
     },
   );
 
-  test('a phone has nothing of a hidden author: in no kind of field, no field’s name and no sentence', () => {
-    const writers = new Writers()
-      .write(KIND, type('Rome '), { do: 'add', key: 'fruit', item: 'plum' })
-      .write(
-        RUDE,
-        type('BAD '),
-        { do: 'add', key: 'fruit', item: 'BAD 1' },
-        { do: 'add', key: 'fruit', item: 'BAD 2' },
-        { do: 'insert', key: 'snacks', position: 0, item: 'BAD' },
-        { do: 'set', key: 'captain', value: 'BAD' },
-        { do: 'increment', key: 'BAD', by: 1 },
-      );
-    const { fields, omittedFieldCount, ledgerOf } = writers.phone(
-      hideAuthor(writers.idOf(RUDE), 'Mole')(NOTHING_HIDDEN),
+  test('hidden words become dots in their author’s letters alone, and every position stays', () => {
+    const writers = new Writers().write(KIND, type('Cheese can stink. ')).write(RUDE, type('You stink.'));
+    const hidden = hideWords(writers.idOf(RUDE), 'stink')(NOTHING_HIDDEN);
+    expect(redactedText(hidden, writers.board(THIRD).engine('crdt')!.engine, key)).toBe(
+      `Cheese can stink. You ${MASK.repeat(5)}.`,
     );
-    expect(Object.fromEntries(fields.map(({ key, values }) => [key, values]))).toEqual({
-      note: [''],
-      snacks: ['(hidden)'],
-      goals: [0],
-      captain: ['(hidden)'],
-      fruit: ['(hidden)', 'plum'],
-      story: ['Rome ••• '],
-    });
-    expect(omittedFieldCount).toBe(0);
-    const { lines } = ledgerOf({ engine: 'crdt', fate: 'visible' })!;
-    expect(lines).toHaveLength(7);
-    expect(JSON.stringify(lines)).not.toContain('BAD');
   });
 
   test('an item that a classmate has moved stays its writer’s', () => {

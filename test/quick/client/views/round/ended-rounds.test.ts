@@ -19,12 +19,7 @@ test.each(TEAM_LABS)('LAB-14 no page throws or shows a hole, whenever a round of
   expect(problems).toEqual([]);
   expect(results[0]!.result).toBe(NO_RESULT);
   expect(results.at(-1)!.isDisturbed).toBe(false);
-  const { slides, story } = results.at(-1)!;
-  expect(slides).not.toBeNull();
-  // That lab's nodes only use the class's store.
-  expect(story, 'the timeline beside the slides').toHaveProperty(
-    name === 'one-lock-for-all' ? 'rows.0.states.0' : 'arrows.0',
-  );
+  expect(results.at(-1)!.slides).not.toBeNull();
 });
 
 test('LAB-15 generals who haven’t decided yet aren’t said to have stayed at home', async () => {
@@ -45,7 +40,7 @@ test('LAB-15 generals who haven’t decided yet aren’t said to have stayed at 
 
 test('LAB-15 a rumour that is still spreading isn’t said to have missed anybody', async () => {
   const { results } = await endEverywhere('rumours', { ...WHOLE, nodes: 7, endsPerStep: 5 });
-  const texts = JSON.stringify(results.map(({ result, story, own }) => [result, story, own]));
+  const texts = JSON.stringify(results.map(({ result, slides, own }) => [result, slides, own]));
   expect(new Set(results.map(({ result }) => result))).toMatchInlineSnapshot(`
     Set {
       "Ended early, before there was a result.",

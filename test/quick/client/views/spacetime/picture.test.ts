@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { strokesOf } from '#client/views/spacetime/paint.ts';
 import { MAX_DRAWN_MESSAGES, pictureOf, type DiagramInput } from '#client/views/spacetime/picture.ts';
 import type { EventBody } from '#src/node/trace/event.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
@@ -35,24 +36,30 @@ function draw(
   { from = -1, to = 10_000, ...past }: Partial<DiagramInput & { from: number; to: number }> = {},
   told = LESSON,
 ) {
-  const layout = { from, to, x: (at: number) => at, y: (row: number) => 100 * row };
   const whole = { traceIndex: told.traceIndex(), nodes, now: 500_000, selected: null, ...past };
-  const { arrows, strokes, ...rest } = pictureOf(layout, whole);
-  const marks = strokes.filter((stroke) => stroke.line === undefined && !arrows.some((arrow) => arrow === stroke));
-  return { ...rest, arrows, marks, lives: strokes.filter(({ line }) => line?.includes('H')) };
+  const picture = pictureOf({ from, to }, whole);
+  const layout = { x: (at: number) => from + at, y: (lane: number) => 100 * lane };
+  const strokes = strokesOf(picture, layout, []);
+  return {
+    ...picture,
+    marks: picture.lanes.flatMap(({ events = [] }) => events),
+    ways: strokes.filter(({ line }) => line?.includes('L')),
+    lives: strokes.filter(({ line }) => line?.includes('H')),
+  };
 }
 
 test('a message is an arrow from its sending to each receipt, a lost one breaks off; all else is a mark', () => {
-  const { marks, arrows } = draw();
+  const { marks, arrows, ways } = draw();
   expect(marks).toHaveLength(7);
-  expect(arrows.map(({ begin, end, isLost }) => [begin, { x: end.x, y: Math.round(end.y) }, isLost])).toEqual([
-    [{ x: 1_000, y: 0 }, { x: 3_000, y: 100 }, false],
-    [{ x: 1_000, y: 0 }, { x: 3_100, y: 100 }, false],
+  expect(arrows.map(({ fate }) => fate)).toEqual([undefined, undefined, 'lost']);
+  expect(ways.map(({ line, tone }) => [line, tone])).toEqual([
+    ['M1000.0 0.0L3000.0 100.0', undefined],
+    ['M1000.0 0.0L3100.0 100.0', undefined],
     // As steep as the others.
-    [{ x: 1_500, y: 0 }, { x: 1_500 + 0.55 * 2_100, y: 55 }, true],
+    [`M1500.0 0.0L${1_500 + 0.55 * 2_100}.0 55.0`, 'bad'],
   ]);
   // Its fate is not known yet.
-  expect(draw({ now: 2_000 }).arrows.map(({ isLost, isDotted }) => [isLost, isDotted])).toContainEqual([false, true]);
+  expect(draw({ now: 2_000 }).ways.at(-1)).toMatchObject({ isDotted: true, tone: undefined });
 });
 
 test('only the window is drawn, with messages that begin before it and end after it', () => {
@@ -70,20 +77,18 @@ test('an incarnation is a line, dotted while the node was paused, and broken off
     .did(B, 4_800, { type: 'start' })
     .did(B, 5_600, { type: 'pause', lengthMs: 400 })
     .did(B, 5_800, { type: 'crash' });
-  const lives = draw({ now: 6_000 }, crashed).lives.map(({ line, isDotted }) => [line, isDotted]);
-  expect(lives).toEqual([
-    ['M4800 100H5200', false],
-    ['M5200 100H5600', true],
-    ['M5600 100H5800', false],
-  ]);
+  const { lives } = draw({ from: 4_800, now: 6_000, nodes: [nodes[1]!] }, crashed);
+  const stretches = lives.map(({ line }) => line!.match(/M(\d+) 0H(?!\1)\d+/g));
+  expect(lives.map(({ isDotted }) => isDotted)).toEqual([undefined, true]);
+  expect(stretches).toEqual([['M4800 0H5200', 'M5600 0H5800'], ['M5200 0H5600']]);
 });
 
 test('what may have caused an event is bold, what is concurrent with it faint, as happened-before says', () => {
   const receive = LESSON.events[5]!;
   const { marks, arrows } = draw({ selected: receive });
   // It knows of A's start and its own. C's start and A's later events are concurrent with it.
-  const count = (weight: string) => marks.filter((mark) => mark.weight === weight).length;
-  expect(['bold', 'plain', 'faint'].map(count)).toEqual([2, 3, 2]);
+  const count = (weight?: string) => marks.filter((mark) => mark.weight === weight).length;
+  expect(['bold', undefined, 'faint'].map(count)).toEqual([2, 3, 2]);
   expect(arrows.map(({ weight }) => weight)).toEqual(['bold', 'faint', 'faint']);
 });
 
@@ -91,7 +96,7 @@ test('more messages than anybody could follow are thinned, the same ones whereve
   const crowd = new TraceBuilder();
   const sentInAll = MAX_DRAWN_MESSAGES + 100;
   for (let message = 1; message <= sentInAll; message++) crowd.did(A, 5_000 + message / 10, sent(message));
-  const drawnUpTo = (to: number) => draw({ to }, crowd).arrows.map(({ begin }) => begin.x);
+  const drawnUpTo = (to: number) => draw({ to }, crowd).arrows.map(({ at }) => at);
   expect(drawnUpTo(10_000)).toEqual(drawnUpTo(9_000));
   expect(drawnUpTo(10_000).length / sentInAll).toBeCloseTo(0.5, 1);
 });

@@ -56,13 +56,13 @@ test('a picture follows what happens until somebody moves it or selects an event
 });
 
 test('ticks are round, count from the first event, and are labelled as exactly as they need', () => {
-  const [tick] = ticksOf({ from: 16_800, to: 21_000, x: (at) => at / 4, y: () => 0 }, 10_000);
+  const [tick] = ticksOf({ from: 16_800, to: 21_000, x: (at) => at / 4 }, 10_000);
   expect(tick).toEqual({ x: 17_000 / 4, label: '7 s' });
-  const short = ticksOf({ from: 0, to: 50, x: (at) => 5 * at, y: () => 0 }, 0);
+  const short = ticksOf({ from: 0, to: 50, x: (at) => 5 * at }, 0);
   expect(short.map(({ label }) => label)).toEqual(['0 ms', '20 ms', '40 ms']);
   expect([20, 500, 5_000].map((step) => formatElapsed(65_540, step))).toEqual(['1:05.54', '1:05.5', '1:06']);
   expect(formatElapsed(3_725_000, 60_000)).toBe('1:02:05');
-  const years = ticksOf({ from: 0, to: Date.now(), x: (at) => (1_000 * at) / Date.now(), y: () => 0 }, 0);
+  const years = ticksOf({ from: 0, to: Date.now(), x: (at) => (1_000 * at) / Date.now() }, 0);
   expect(years.length).toBeLessThanOrEqual(12);
 });
 

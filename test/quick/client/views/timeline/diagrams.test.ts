@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { timelineLayoutOf } from '#client/views/timeline/timeline-layout.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
 import { labelOf, recordedBody } from '#src/lesson/lab-kit/label.ts';
 import { timelineSchema } from '#src/room/activity/timeline.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
+import { drawingsOf, faultsOf } from '../../../../support/simulated/drawing-faults.ts';
 import { tries } from '../../../../support/tries.ts';
 
 const SEEDS = tries(4, 40);
@@ -43,19 +43,10 @@ describe('LAB-21 an arrow says what it carries', () => {
     'labels of %s stay in the picture, and apart',
     async (name) => {
       for (const story of await timelinesOf(name))
-        for (const [width, height] of [
-          [358, 460],
-          [1_000, 440],
-        ] as const) {
-          const labels = timelineLayoutOf(story, width, height).arrowLabels;
-          expect(labels).not.toEqual([]);
-          for (const label of labels) {
-            expect([label.x >= 0, label.x + label.width <= width]).toEqual([true, true]);
-            const covered = labels.filter(
-              ({ x, y, width: wide }) => Math.abs(y - label.y) < 16 && x < label.x + label.width && label.x < x + wide,
-            );
-            expect(covered).toEqual([label]);
-          }
+        for (const drawing of drawingsOf(story)) {
+          const texts = JSON.stringify(drawing.marks);
+          expect(story.arrows.some(({ label }) => texts.includes(`"text":${JSON.stringify(label)}`))).toBe(true);
+          expect(faultsOf(drawing).filter((fault) => /cut off|lies on|lacks/.test(fault))).toEqual([]);
         }
     },
   );

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { liveMoment, replayMoment } from '#src/lesson/observer/class-moment.ts';
 import type { ObservedNode } from '#src/lesson/observer/observed.ts';
-import { partition } from '#src/node/network/link-rule.ts';
-import { INITIAL_ROOM_STATE, type RoomState } from '#src/room/room-state.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { AppliedFaults, EventBody } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
@@ -50,42 +49,9 @@ describe('a moment of a recording', () => {
     expect(seen(69)).toEqual(['open', 'open', { latencyMs: 50 }, {}, 'slows Owl → Fox']);
     expect(seen(81)).toEqual(['open', 'cut', { latencyMs: 50 }, { cut: true }, 'cuts']);
   });
-
-  test('two in the mesh that never had a link are none: each node keeps a few neighbours', () => {
-    /** Owl and Fox are linked, and so are Fox and Elk. `atOwl` also happens at Owl. */
-    const isPartial = (...atOwl: readonly EventBody[]) => {
-      const told = new TraceBuilder();
-      for (const id of [A, B, C]) told.did(id, 0, { type: 'start' });
-      for (const id of [A, C]) told.did(id, 1, { type: 'up', peer: B });
-      for (const peer of [A, C]) told.did(B, 1, { type: 'up', peer });
-      for (const happening of atOwl) told.did(A, 2, happening);
-      return replayMoment(told.traceIndex(), NAMES, 3).isPartialMesh;
-    };
-    const up: EventBody = { type: 'up', peer: C };
-    expect(isPartial()).toBe(true);
-    expect(isPartial(order('cuts', 1, C, { cut: true }))).toBe(false);
-    expect(isPartial(up, { type: 'down', peer: C, reason: 'closed' })).toBe(false);
-    expect(isPartial(up, { type: 'down', peer: C, reason: 'unwanted' })).toBe(true);
-  });
 });
 
 const FOLLOWER = { configuration: '1.a.1', algorithm: 'raft', role: 'follower', term: 1, leader: null };
-
-test('how long a node waits for a leader runs down from moment to moment', () => {
-  const trace = new TraceBuilder().did(A, 0, { type: 'start' }).annotate(A, 0, 'election', 'role', FOLLOWER);
-  const waits = (at: number, leftMs: number) => trace.annotate(A, at, 'election', 'waits', { leftMs, ofMs: leftMs });
-  // It gets a heartbeat from its leader, and later elections are fast again.
-  for (const [at, leftMs] of [
-    [0, 4_000],
-    [3_000, 4_000],
-    [9_000, 4_000],
-    [10_000, 0],
-  ] as const)
-    waits(at, leftMs);
-  const patienceAt = (ms: number) =>
-    replayMoment(trace.traceIndex(), NAMES, ms).nodes[0]!.electionState!.timeoutShareLeft;
-  expect([1_000, 2_999, 4_000, 7_500, 9_500, 10_500].map(patienceAt)).toEqual([0.75, 0.25025, 0.75, null, 0.875, null]);
-});
 
 describe('this moment', () => {
   const node = (id: NodeId, change: Partial<ObservedNode> = {}): ObservedNode => {
@@ -121,25 +87,5 @@ describe('this moment', () => {
     // Without a server, it still reports its state.
     expect(roleOf({ present: false, state: 'isolated' })).toBe('follower');
     expect([roleOf({ state: null }), roleOf({ state: 'crashed' })]).toEqual([undefined, undefined]);
-  });
-
-  test('OVERLAY-1 nodes keep a few neighbours where the class, with all who are away or behind a wall, is too large for a full mesh', () => {
-    const ids = Array.from({ length: 8 }, (_, index) => testNodeId(index));
-    /** The smallest limit with which all nodes are linked to each other. */
-    const sizeOf = (nodes: readonly ObservedNode[], rules: RoomState['rules'] = []) => {
-      let fullMeshUpTo = 0;
-      const isPartial = () => {
-        const roomState = { ...INITIAL_ROOM_STATE, rules, choices: { ...INITIAL_ROOM_STATE.choices, fullMeshUpTo } };
-        return liveMoment({ nodes, links: [] }, roomState, LESSON, 60).isPartialMesh;
-      };
-      while (isPartial()) fullMeshUpTo += 1;
-      return fullMeshUpTo;
-    };
-    const all = ids.map((id) => node(id));
-    const gone = [{ plugged: false }, { present: false, watched: false }, { present: false }];
-    expect(sizeOf(ids.map((id, index) => node(id, gone[index])))).toBe(8);
-    const sides = [ids.slice(0, 3), ids.slice(3)];
-    expect(sizeOf(all, [...partition(sides, 'cut')])).toBe(8);
-    expect(sizeOf(all, [...partition(sides, 'blackhole')])).toBe(8);
   });
 });

@@ -190,21 +190,18 @@ describe('what is kept', () => {
     expect(traceIndex.linkOpenAt(A, B, 15)).toBe(true);
   });
 
-  test('the last annotation of each subject stands, at any time, of so many nodes and subjects', () => {
-    const annotations = new StateAnnotations('board', 'tally', 'engine');
-    const annotation = (incarnation: TracedIncarnation, at: number, engine: string, lost = 0, kind = 'tally') =>
-      annotations.add(incarnation.did(at, { type: 'annotation', protocol: 'board', kind, detail: { engine, lost } }));
+  test('a node’s last annotation stands, at any time, of so many nodes', () => {
+    const annotations = new StateAnnotations('election', 'role');
+    const annotation = (incarnation: TracedIncarnation, at: number, term: number, kind = 'role') =>
+      annotations.add(incarnation.did(at, { type: 'annotation', protocol: 'election', kind, detail: { term } }));
     const a = new TracedIncarnation(A);
-    annotation(a, 30, 'lww', 2);
-    annotation(a, 10, 'lww', 1);
-    annotation(a, 20, 'crdt');
-    annotation(a, 25, 'crdt', 9, 'edit');
-    expect(annotations.at(A, 15)).toEqual([{ engine: 'lww', lost: 1 }]);
-    expect(annotations.at(A, 99).map(({ lost }) => lost)).toEqual([2, 0]);
-    for (let i = 0; i < 20; i++) annotation(a, i, `engine ${i}`);
-    for (let i = 1; i <= MAX_TRACKED_NODES; i++) annotation(new TracedIncarnation(testNodeId(i)), 1, 'lww');
-    const counts = [0, MAX_TRACKED_NODES - 1, MAX_TRACKED_NODES];
-    expect(counts.map((i) => annotations.at(testNodeId(i), 99).length)).toEqual([16, 1, 0]);
+    annotation(a, 30, 2);
+    annotation(a, 10, 1);
+    annotation(a, 12, 9, 'vote');
+    expect([5, 15, 99].map((at) => annotations.at(A, at))).toEqual([undefined, { term: 1 }, { term: 2 }]);
+    for (let i = 1; i <= MAX_TRACKED_NODES; i++) annotation(new TracedIncarnation(testNodeId(i)), 1, 1);
+    const lastNodes = [MAX_TRACKED_NODES - 1, MAX_TRACKED_NODES];
+    expect(lastNodes.map((i) => annotations.at(testNodeId(i), 99))).toEqual([{ term: 1 }, undefined]);
   });
 
   test('things by time are what a sorted array would be', () => {

@@ -196,7 +196,6 @@ test('CONFIG-6 the first call founds a configuration, though all begin at once',
 
 test('elections can run in slow motion', () => {
   const room = new StoreClass();
-  expect(room.annotations('waits')).toEqual([]);
   for (const rank of room.ranks)
     room.step(rank, ({ elections }) => elections.setOptions({ ...DEFAULT_OPTIONS, electionSlowness: 10 }));
   room.runFor(30_000);
@@ -205,8 +204,6 @@ test('elections can run in slow motion', () => {
   room.crash(leader);
   room.runFor(3_000);
   expect(room.leader).toBeNull();
-  expect(room.of((leader + 1) % 5).elections.view()!.timer!.leftMs).toBeGreaterThan(1_000);
-  expect(room.annotations('waits').at(-1)!.detail['ofMs']).toBeGreaterThanOrEqual(6_000);
   room.runFor(30_000);
   expect(room.leader).not.toBeNull();
 });

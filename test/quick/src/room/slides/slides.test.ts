@@ -13,12 +13,12 @@ test.each(['the', '1', 'ring'])(
   'HIDE-6 hiding a student called ‘%s’ changes no other word, even after a rename',
   (name) => {
     const cast = [{ id: ada, name }];
-    const round = { cast, story: { rows: [{ id: ada, name: ada, roleName: name }] } };
+    const round = { cast, endings: [{ names: [ada], result: name }] };
 
     const shown = withShownNames(hideAuthor(ada, 'Otter')(NOTHING_HIDDEN), round);
 
     const sentence = expect.stringMatching(/^Student \d{3} sold the 1 ring\.$/);
-    expect(shown.story).toEqual({ rows: [{ id: ada, name: shown.cast[0]!.name, roleName: name }] });
+    expect(shown.endings).toEqual([{ names: [shown.cast[0]!.name], result: name }]);
     expect(textOf(say`${who(ada)} sold the ${1} ring.`, (id) => nameIn(shown.cast, id))).toEqual(sentence);
   },
 );

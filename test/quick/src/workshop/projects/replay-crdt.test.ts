@@ -14,7 +14,7 @@ import { ALL_FIVE_STEPS, FOUR_STEPS, WRONG } from '../../../../support/student-c
 function replayed(code: string, type: CrdtType, all: readonly Edit[]) {
   const edits = all.filter(({ action }) => fieldKindOf(action) === FIELD_KIND_BY_TYPE[type]);
   const reports: ReplayReport[] = [];
-  replayCrdt({ kind: 'replay crdt', code, fields: [{ type, edits }] }, (report) => reports.push(report));
+  replayCrdt({ kind: 'replay crdt', code, type, edits }, (report) => reports.push(report));
   const report = reports.at(-1);
   if (!v.is(replayReportSchema, report) || !('outcome' in report) || !report.outcome)
     throw new Error(JSON.stringify(report));

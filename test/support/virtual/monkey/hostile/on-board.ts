@@ -1,7 +1,7 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { encodedBytes } from '#src/node/wire/frame.ts';
 import { editIdOf } from '#src/protocols/merge/edit.ts';
-import { boardOf } from '../../board-cost.ts';
+import { boardOf, openBoards } from '../../board-cost.ts';
 import type { Student } from '../../virtual-class.ts';
 import type { AttackedRoom } from './attacked-room.ts';
 import { fieldKey } from '#src/lesson/lab-kit/class-play.ts';
@@ -20,9 +20,9 @@ const SPREAD_MS: Milliseconds = 500;
 const [KEYS, KEY_EVERY_MS] = [20, 200];
 
 /** One student types, and then all write during a split that is too short for anybody to notice. */
-export async function attackFreeBoard(attacked: AttackedRoom): Promise<void> {
+export async function attackBoard(attacked: AttackedRoom): Promise<void> {
   const { room, honest, checker } = attacked;
-  await room.teacher.choose({ do: 'open free play', service: 'board' });
+  await openBoards(room);
   await waitForBoards(attacked);
   const cost = meterHonestEdits(attacked);
   async function costOfTyping(): Promise<typeof cost> {

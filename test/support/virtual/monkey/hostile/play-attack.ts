@@ -5,7 +5,7 @@ import type { Run } from '../monkey.ts';
 import { type Attack, MOMENTS } from './attack.ts';
 import { AttackedRoom } from './attacked-room.ts';
 import { attackLab } from './in-lab.ts';
-import { attackFreeBoard, attackClassLab } from './on-board.ts';
+import { attackBoard, attackClassLab } from './on-board.ts';
 
 /** The teacher and all other students behave, so whatever goes wrong is the work of the hostile one. */
 
@@ -13,7 +13,7 @@ import { attackFreeBoard, attackClassLab } from './on-board.ts';
 const PROTOCOLS = { broadcasts: 'gossip', leader: 'election' };
 
 /** Long enough for a broadcast or an election. */
-const FREE_PLAY_STEP_MS: Milliseconds = 5_000;
+const STEP_MS: Milliseconds = 5_000;
 
 export async function playAttack(attack: Attack): Promise<Run> {
   const lab = await labNamed(attack.activity);
@@ -24,8 +24,8 @@ export async function playAttack(attack: Attack): Promise<Run> {
     attacked.tell(`${attack.students} students are at ‘${attack.activity}’`);
     if (lab !== null) await attackLab(attacked, lab);
     else if (attack.activity === 'class lab') await attackClassLab(attacked);
-    else if (attack.activity === 'board') await attackFreeBoard(attacked);
-    else await attackFreePlay(attacked, attack.activity as keyof typeof PROTOCOLS);
+    else if (attack.activity === 'board') await attackBoard(attacked);
+    else await attackProtocol(attacked, attack.activity as keyof typeof PROTOCOLS);
     const { hash, timingHash } = room.world;
     return { hash, timingHash, broken: attacked.checker.broken, log: attacked.log };
   } finally {
@@ -33,12 +33,12 @@ export async function playAttack(attack: Attack): Promise<Run> {
   }
 }
 
-async function attackFreePlay(attacked: AttackedRoom, service: keyof typeof PROTOCOLS): Promise<void> {
-  if (service === 'leader') await attacked.room.teacher.choose({ do: 'open free play', service });
-  await attacked.pass(FREE_PLAY_STEP_MS);
+async function attackProtocol(attacked: AttackedRoom, activity: keyof typeof PROTOCOLS): Promise<void> {
+  if (activity === 'leader') await attacked.honest[0]!.act(({ netsplit }) => netsplit.election.use('raft'));
+  await attacked.pass(STEP_MS);
   for (const [index, moment] of MOMENTS.entries()) {
-    attacked.strike(moment, PROTOCOLS[service]);
+    attacked.strike(moment, PROTOCOLS[activity]);
     await attacked.honest[index]!.act(({ netsplit }) => netsplit.broadcast('Lunch?'));
-    await attacked.pass(FREE_PLAY_STEP_MS);
+    await attacked.pass(STEP_MS);
   }
 }

@@ -1,0 +1,1 @@
+export { ReplaySession } from '#client/session/replay/replay.svelte.ts';
