@@ -1,6 +1,7 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { site } from '../../route.ts';
+  import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import ThemeMenu from '../../ui/ThemeMenu.svelte';
   import JoinHere from '../../views/join/JoinHere.svelte';
@@ -61,7 +62,9 @@
       </p>
       {#if isWide.current}
         <div class="picture">
-          {#await loadPicture() then picture}{#if picture}<picture.default />{/if}{/await}
+          {#await loadPicture() then picture}<Boundary what="the picture"
+              >{#if picture}<picture.default />{/if}</Boundary
+            >{/await}
         </div>
       {/if}
     </div>

@@ -1,6 +1,6 @@
 import type { Hidden } from '#src/room/hidden.ts';
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
-import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import { Observer } from './observer.ts';
 import { Publisher } from '../publishing/publisher.ts';

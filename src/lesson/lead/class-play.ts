@@ -3,7 +3,7 @@ import { LinkRules } from '../../node/network/link-rule.ts';
 import { teacherRulesOf } from '../../room/faults.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { moveOn } from './class.ts';
-import { nextActivityId, replaceActivity } from './opening.ts';
+import { replaceActivity } from './opening.ts';
 import { canPhonesRunAutomerge } from './presence.ts';
 import { type BoardReports, type LeadState, type Transition, transition } from './state.ts';
 import type { LabActivity } from '../../room/activity/activity.ts';

@@ -8,7 +8,6 @@ import { headSchema, decodeEdit, type WireEdit, type BatchHead } from './message
 import { decoderOf } from '../merge/engine.ts';
 import {
   type Edit,
-  fieldIdOf,
   mergeSeen,
   replicaKeyOf,
   MAX_EDITS,

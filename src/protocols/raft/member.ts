@@ -263,7 +263,7 @@ export class RaftMember {
   }
 
   private makeHost(isFirstLeader: boolean): Host {
-    const { host, annotations, timeoutFactor } = this.options;
+    const { host, timeoutFactor } = this.options;
     const { members } = this;
     return {
       self: host.self,

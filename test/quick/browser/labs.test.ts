@@ -136,7 +136,7 @@ describe('labs with two tabs, three simulated students and a teacher', () => {
     expect(found).toMatchObject({ runs: 10, problem: null, shortest: null });
     const section = editor.getByRole('region', { name: WHAT_IF.section });
     await editor.getByRole('button', { name: EDITOR.startOver }).click();
-    await section.locator('.arrow').first().click();
+    await section.locator('.target').first().click();
     await section.getByRole('button', { name: WHAT_IF.change }).click();
     await section.getByRole('button', { name: WHAT_IF.goOn }).waitFor();
     await editor.close();
@@ -168,8 +168,12 @@ describe('labs with two tabs, three simulated students and a teacher', () => {
     // Also on a page that is opened later.
     const later = await classroom.teach();
     for (const each of [page, later]) {
+      await words(each, told[0]!).waitFor();
       await each.getByRole('button', { name: LAB.details }).click();
-      for (const says of [result, ...told]) await words(each, says).first().waitFor();
+      await each.getByRole('article').getByRole('link').waitFor();
+      await words(each, result).first().waitFor();
+      // The details don't tell the round a second time.
+      expect(await each.getByRole('article').getByRole('img').count()).toBe(0);
     }
     await later.close();
     await page.getByRole('button', { name: LAB.close }).click();

@@ -56,7 +56,7 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     expect([teacher.shows.exercise?.kind, teacher.controls!.back, await onPhone()]).toEqual(['puzzle', null, null]);
   });
 
-  test('the board’s labs go on while a plan hasn’t begun, and end in the live class', async () => {
+  test('the board’s labs go on while a plan hasn’t begun, and then the plan begins', async () => {
     const room = await openClass();
     const { teacher } = room;
     const [student] = await room.join(2);
@@ -68,11 +68,9 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
       await teacher.startRound();
       expect((await teacher.playClassSteps(0)).name).toBe(name);
       await teacher.click('last slide');
-      await teacher.next('sequel');
+      if (name !== CLASS_LABS.at(-1)) await teacher.next('sequel');
     }
-    await room.until('the live class', () => student.shows.live && student.shows.activity === null);
     expect(teacher.shows.plan!.itemIndex).toBe(-1);
-    while ((await teacher.offers()).kind !== 'step') await teacher.next();
     await teacher.next('step');
     await student.reaches('ask');
   });

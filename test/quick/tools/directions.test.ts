@@ -42,7 +42,7 @@ test.each([
   ['client/session/new.ts', "import '#signaling/rooms/room.ts';", 'over the wire'],
   ['client/pages/learn/new.ts', "import '#signaling/in-page/page-server.ts';", 'over the wire'],
   ['signaling/in-page/new.ts', "import '#client/route.ts';", 'over the wire'],
-  ['client/views/mesh/new.ts', "import '../../pages/teacher/main.ts';", 'what is built on it'],
+  ['client/views/stage/new.ts', "import '../../pages/teacher/main.ts';", 'what is built on it'],
   ['client/pages/student/new.ts', "import '../teacher/main.ts';", 'the code of another'],
   ['client/views/new.ts', "import '#src/course/labs/two-generals/lab.ts';", 'only the course'],
   ['src/lesson/plan/new.ts', "import '../../course/contents.ts';", 'what is built on it'],

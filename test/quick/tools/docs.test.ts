@@ -29,7 +29,7 @@ test('every link in the docs leads to a file, and to a heading if it names one',
   expect(broken).toEqual([]);
 });
 
-/** A path of a source file or of a folder, such as `mesh/wall.ts` or `views/mesh/`. */
+/** A path of a source file or of a folder, such as `stage/class-groups.ts` or `views/stage/`. */
 const PATH = /(?<=^|[\s`(])(?:[a-z][\w-]*\/)+(?:[\w.-]+\.(?:ts|js|svelte|md)\b|(?=[\s`]))/gm;
 
 /** Those of a build, of a test run, of a server's data, or of an example that the reader makes. */

@@ -11,7 +11,7 @@ import { NEVER_ENDS } from '#src/workshop/student-code/mistake.ts';
 import { REPOSITORY } from '../../support/repository.ts';
 import { ALL_FIVE_STEPS, COUNTER_AND_SET } from '../../support/student-code/crdts.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
-import { openLiveText, press } from '../../support/tabs/press.ts';
+import { button, openLiveText, press } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { unzippedFolder } from '../../support/temp-folder.ts';
@@ -115,6 +115,7 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
   step('offered and chosen, the code gets a column with what it made of both sides’ edits', async () => {
     await write(ALL_FIVE_STEPS);
     await press(author.page, BOARD.offerCrdt);
+    await button(projector, BOARD.showOffer(title)).waitFor();
     await press(other.page, STUDENT.unplug);
     await other.hasOpenLinks(0);
     await author.run(({ board }) => board.type('note', 0, 'Hello '));

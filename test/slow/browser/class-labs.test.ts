@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { PLACEHOLDER } from '#src/room/hidden.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
+import { DEFAULT_TASK } from '#src/lesson/lab-kit/class-play.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
 import { button, press, wallOff } from '../../support/tabs/press.ts';
@@ -245,7 +246,7 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
     expect(Object.values(round.sides)).toContainEqual([pupils[0]!.id]);
     const { page } = pupils.find(({ id }) => sideOf(round, id) === 'blue')!;
     await sees(page, 'own-side-blue');
-    await page.getByRole('textbox', { name: TASK }).fill('tent');
+    await page.getByRole('textbox', { name: DEFAULT_TASK }).fill('tent');
     await press(page, BOARD.add);
     await says('tent');
     await draws(await classroom.replay(projector), 'blue side: ‘tent’');

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { MODEL } from '../../support/student-code/raft-bugs.ts';
@@ -46,7 +47,7 @@ describe('the teacher stays in charge of the projector', () => {
   afterAll(() => classroom?.close());
 
   const menu = () => projector.getByRole('dialog', { name: HIDING.menu });
-  const board = () => projector.getByRole('article', { name: 'Yjs', exact: true });
+  const board = () => projector.getByRole('article', { name: ENGINE_WORDS.yjs.name, exact: true });
 
   async function rename(name: string): Promise<void> {
     await rude.page.getByRole('button', { name: STUDENT.rename }).click();

@@ -64,6 +64,7 @@ describe('the live class shares a text, by clicks alone', () => {
     await append(second, ' hard');
     for (const text of ['on Monday', 'hard']) await words(sides(), text).waitFor();
     expect(await sides().filter({ hasText: 'on Monday' }).filter({ hasText: 'hard' }).count()).toBe(0);
+    expect(await sides().locator('.shared').allTextContents()).toEqual(['The exam is', 'The exam is']);
     expect(await note(second).inputValue()).toBe('The exam is hard');
   });
 

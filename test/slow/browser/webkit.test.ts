@@ -17,7 +17,7 @@ import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { words } from '../../support/tabs/parts.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
 import { playedPuzzle } from '../../support/tabs/played-puzzle.ts';
-import { button, openLiveText, press, textOn } from '../../support/tabs/press.ts';
+import { openLiveText, press, textOn } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { BOARD, EDITOR, HANDBOOK_PAGE, LAB, LOBBY, REPLAY } from '../../support/tabs/controls.ts';

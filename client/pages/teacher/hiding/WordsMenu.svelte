@@ -77,7 +77,7 @@
   }
 
   function onClick(event: MouseEvent): void {
-    // The picture of the mesh captures the pointer, so only the pointerdown event has the real target. `detail` is 0
+    // The live class's picture captures the pointer, so only the pointerdown event has the real target. `detail` is 0
     // for a click from the keyboard, which has no pointerdown.
     const pressEvent = event.detail > 0 ? (lastPointerDown ?? event) : event;
     if (!(pressEvent.target instanceof Element) || event.composedPath().some((each) => each === menu)) return;
@@ -183,7 +183,7 @@
     font-size: var(--size-large);
   }
 
-  /* Words can be anywhere on the page, also in the picture of the mesh, whose names otherwise let clicks through. */
+  /* Words can be anywhere on the page, also in a slide's picture, whose names otherwise let clicks through. */
   :global(.stage-layout [data-by]) {
     cursor: pointer;
   }

@@ -54,7 +54,7 @@
       return `A node has the colour of the ${SHARED_WORDS[activity.shares].unit} that it got first.`;
     if (panel?.kind === 'sides' && panel.sides.length === 2) return 'Grey things are on both sides.';
     if (panel?.kind === 'texts')
-      return panel.rivals.length > 0 ? 'A colour is a side of the partition.' : 'A colour is an author.';
+      return panel.rivals.length > 0 ? 'Each side’s new words have its colour.' : 'A colour is an author.';
     if (panel?.kind !== 'replicas') return '';
     const { upToDateCount, nodeCount } = panel;
     return upToDateCount === nodeCount

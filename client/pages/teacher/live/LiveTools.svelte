@@ -44,9 +44,11 @@
     <PresetMenu networkTools={pageState.networkTools} {offline} hasWalls={false} />
   {:else}
     {#if panel?.kind !== 'texts'}
-      <span class="muted">Click a face, or a link to</span>
-      <Button aria-pressed={fault === 'cuts'} onclick={() => (fault = 'cuts')}>Cut</Button>
-      <Button aria-pressed={fault === 'slow'} onclick={() => (fault = 'slow')}>Slow</Button>
+      <div class="flex-row">
+        <span class="muted">Click a face, or a link to</span>
+        <Button aria-pressed={fault === 'cuts'} onclick={() => (fault = 'cuts')}>Cut</Button>
+        <Button aria-pressed={fault === 'slow'} onclick={() => (fault = 'slow')}>Slow</Button>
+      </div>
     {/if}
     <label class="flex-row">
       A hop takes

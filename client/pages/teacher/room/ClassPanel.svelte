@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { counted } from '#src/lesson/lab-kit/wording.ts';
   import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
@@ -66,9 +67,9 @@
           <NodeDisc look={lookOfObserved(node)} face={node.face} size={26} />
           <b class="truncate">{node.name}</b>
           <span class="truncate small muted">{statusText(node)}</span>
-          <span class="small mono muted links">
+          <span class="small muted links">
             {#if peerCount > 0}
-              <span aria-hidden="true">{openCount}/{peerCount}</span>
+              <span aria-hidden="true">{counted(openCount, 'link')}</span>
               <span class="visually-hidden">linked to {openCount} of {peerCount}</span>
             {/if}
           </span>

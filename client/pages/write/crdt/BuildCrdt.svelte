@@ -137,8 +137,8 @@
   <section class="stack ruled small" aria-label="More">
     {#if workbench.isSaved}
       <p>
-        This browser keeps your code. Later, in class, the page with the shared board lets you offer it. Your teacher
-        can then show what it makes of everybody’s edits.
+        This browser keeps your code. Later, when the live class shares a text, you can offer it there. Your teacher can
+        then show what it makes of everybody’s edits.
       </p>
     {/if}
     <ProjectFooter {workbench} />

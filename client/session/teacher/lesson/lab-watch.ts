@@ -7,7 +7,7 @@ import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts'
 import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import type { ActivityAnnotation, PlayedRound } from '#src/lesson/observer/played-round.ts';
 import { ownQuestion } from '#src/lesson/plan/own-question.ts';
-import { lastSlideOf, type LabActivity, type LabWithResult, withResult } from '#src/room/activity/activity.ts';
+import { lastSlideOf, type LabActivity, withResult } from '#src/room/activity/activity.ts';
 import { isSameJson } from '#src/room/audience.ts';
 import { type ActivityRecord, labOf, liveOf } from '#src/room/lesson.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';

@@ -123,6 +123,8 @@ export interface TextsPanel {
   readonly sides: readonly { readonly ids: readonly NodeId[]; readonly seen: VersionVector }[];
   /** The sides of the partition that is up, or that last write wins has lost its newest edit to. */
   readonly rivals: readonly (readonly NodeId[])[];
+  /** What each of those sides had. An edit that all of them had is older than the partition. */
+  readonly seenByRivals: readonly VersionVector[];
   /** The source code of the CRDTs that students have written and offered. */
   readonly offers: ReadonlyMap<NodeId, string>;
 }

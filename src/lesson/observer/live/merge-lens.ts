@@ -80,7 +80,13 @@ function splitView({ activity, additions, partitions, text }: ClassFacts, apart:
     panel:
       activity.shares === 'list'
         ? { kind: 'sides', sides }
-        : { kind: 'texts', ...text, sides: shown, rivals: shown.map(({ ids }) => ids) },
+        : {
+            kind: 'texts',
+            ...text,
+            sides: shown,
+            rivals: shown.map(({ ids }) => ids),
+            seenByRivals: shown.map(({ seen }) => seen),
+          },
     regions: sides,
     held: newestOfEachAuthor(sides.flatMap(({ newest }) => newest.filter(({ tone }) => tone !== undefined))),
   };
@@ -90,7 +96,9 @@ function mergedTextView(facts: ClassFacts, side: Side): LensView {
   const additions = facts.additions.filter(({ edit }) => hasSeenEdit(side.seen, edit));
   const losses = lossesAmong(facts, additions, keptByLastWrite(additions));
   const { activity, text } = facts;
-  const partitions = losses.findLast(({ cause }) => cause === 'partition')?.partitions ?? [];
+  const loss = losses.findLast(({ cause }) => cause === 'partition');
+  const partitions = loss?.partitions ?? [];
+  const seenByRivals = loss?.winner ? [loss.edit.seen, loss.winner.edit.seen] : [];
   const rivals = partitions.slice(0, MAX_SHOWN_SIDES).sort((a, b) => leftEdgeOf(activity, a) - leftEdgeOf(activity, b));
   const merges = losses.length > 0 ? ' Yjs and Automerge merge concurrent edits.' : '';
   return {
@@ -98,7 +106,7 @@ function mergedTextView(facts: ClassFacts, side: Side): LensView {
       additions.length === 0
         ? say`Type into one text together, and see what three ways of merging make of it.`
         : say`${lossOf(losses, 'edit')}${[merges]}`,
-    panel: { kind: 'texts', ...text, sides: [side], rivals },
+    panel: { kind: 'texts', ...text, sides: [side], rivals, seenByRivals },
   };
 }
 

@@ -102,4 +102,8 @@
       font-size: var(--size-large);
     }
   }
+
+  .text :global(.part.shared) {
+    color: var(--text);
+  }
 </style>

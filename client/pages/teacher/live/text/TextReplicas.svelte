@@ -6,7 +6,7 @@
   import { LIST_ENGINES } from '#src/protocols/board/shared-list.ts';
   import { isTextEdit, TEXT_FIELD_ID } from '#src/protocols/board/shared-text.ts';
   import { compare, type Comparison } from '#src/protocols/merge/comparison/comparison.ts';
-  import { hasSeenEdit, type VersionVector } from '#src/protocols/merge/edit.ts';
+  import { type Edit, hasSeenEdit, type VersionVector } from '#src/protocols/merge/edit.ts';
   import type { EngineName } from '#src/protocols/merge/engine.ts';
   import { failureSentence } from '#src/protocols/merge/words.ts';
   import type { Cast } from '#src/room/slides/words.ts';
@@ -39,10 +39,19 @@
 
   // A new `panel` arrives several times a second. The texts are only worked out again if these change.
   const edits = $derived(panel.edits);
-  const seenJson = $derived(JSON.stringify([edits.length, panel.sides.map(({ seen }) => [...seen])]));
-  const seenBySide = $derived(
-    (JSON.parse(seenJson)[1] as [never, number][][]).map((seen): VersionVector => new Map(seen)),
+  const seenJson = $derived(
+    JSON.stringify([
+      edits.length,
+      panel.sides.map(({ seen }) => [...seen]),
+      panel.seenByRivals.map((seen) => [...seen]),
+    ]),
   );
+  const vectorsAt = (index: number) =>
+    (JSON.parse(seenJson)[index] as [never, number][][]).map((seen): VersionVector => new Map(seen));
+  const seenBySide = $derived(vectorsAt(1));
+  const seenByRivals = $derived(vectorsAt(2));
+  const precedesSplit = (edit: Edit) =>
+    seenByRivals.length > 0 && seenByRivals.every((seen) => hasSeenEdit(seen, edit));
   const authorsJson = $derived(JSON.stringify([cast.map(({ id, name }) => [id, name]), panel.rivals]));
   const authorOf = $derived.by(() => {
     const [names, rivals] = JSON.parse(authorsJson) as [[NodeId, string][], NodeId[][]];
@@ -61,7 +70,9 @@
       const read = (name: EngineName) => replayed.get(name)!.read(seen, `side ${nth}`);
       const merged = names.map(read);
       if (!replays.areLedgersReady(merged)) return null;
-      comparisons.push(compare(merged, read('crdt').engine, { shouldFold: false, fieldIds: new Set([TEXT_FIELD_ID]) }));
+      comparisons.push(
+        compare(merged, read('crdt').engine, { shouldFold: false, precedesSplit, fieldIds: new Set([TEXT_FIELD_ID]) }),
+      );
     }
     return comparisons;
   }
@@ -77,7 +88,11 @@
 
   /** The result of the student's CRDT that the teacher has chosen. */
   let studentRow = $state.raw<ResultRow | null>(null);
-  const mergedEdits = $derived(edits.filter((edit) => isTextEdit(edit) && hasSeenEdit(seenBySide[0]!, edit)));
+  const mergedEdits = $derived.by(() => {
+    // It's read even while there are no edits, because only it tells that their array has grown.
+    const seen = seenBySide[0]!;
+    return edits.filter((edit) => isTextEdit(edit) && hasSeenEdit(seen, edit));
+  });
   const field = $derived(comparisons?.[0]!.fields[0]);
 
   /** Says why an engine has no text, or nothing if that's merely empty. */

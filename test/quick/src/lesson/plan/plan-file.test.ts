@@ -144,7 +144,7 @@ describe('PLAN-6 a hostile plan costs little work', () => {
   });
 });
 
-test('the board can have a task of the teacher’s own, and no other free play can', async () => {
+test('the board can have a task of the teacher’s own, and no lens can', async () => {
   const plan: Plan = { title: 'T', steps: [{ watch: 'board', task: 'What do we cook?' }] };
   expect(await planInFile(yamlOf(plan), CATALOGUE)).toEqual({ plan });
   const problem = await problemIn(fileWith('  - watch: gossip', '    task: Talk'));
