@@ -6,7 +6,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { MODEL } from '../../support/student-code/raft-bugs.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
-import { playLab, startLab } from '../../support/tabs/played-lab.ts';
+import { playLab, startLab, stepEnds } from '../../support/tabs/played-lab.ts';
 import { button, openLiveText, press, showNetwork, textOn } from '../../support/tabs/press.ts';
 import { until } from '../../support/until.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
@@ -161,6 +161,8 @@ describe('the teacher stays in charge of the projector', () => {
 
   step('HIDE-6 hiding a student after a round clears its result and the saved lesson', async () => {
     await startLab(teacher, [kind, rude], 'one-story');
+    // The saved lesson shows the board that most nodes had when the round ended, so all must have the new one.
+    await stepEnds(teacher, 1);
     const storyKey = await rude.until('the round’s story', async ({ board }) =>
       Object.keys(await board.state('crdt')).find((key) => key.startsWith('story')),
     );
