@@ -2,6 +2,7 @@ import type { GenericSchema, InferOutput, ObjectEntries, ObjectSchema } from 'va
 import type { MergeVerdict } from '../../protocols/merge/comparison/comparison.ts';
 import type { BoardEngineName, EngineName } from '../../protocols/merge/engine.ts';
 import type { LinkRule } from '../../node/network/link-rule.ts';
+import type { ChangedFiles } from '../../room/activity/changed-files.ts';
 import type { Timeline } from '../../room/activity/timeline.ts';
 import type { Cancel } from '../../node/runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
@@ -267,8 +268,8 @@ export interface PlayerView<T extends LabTypes> {
   readonly reported: Partial<T['reported']>;
   /** When the node last reported each field. */
   readonly reportedAt: { readonly [field in keyof T['reported']]?: Milliseconds };
-  /** The student's own code, if it plays instead of the lab's protocol: the changed files, as JSON. */
-  readonly ownCode: string | null;
+  /** The student's own code, if it plays instead of the lab's protocol. */
+  readonly ownCode: ChangedFiles | null;
   /**
    * The questions whose latest choice the node made for its student, each with that choice as JSON. The time had run
    * out, or the teacher or the script went on. A simulated student's own picks aren't among them.

@@ -2,6 +2,7 @@ import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Tick } from '../../node/clocks/vector-clock.ts';
 import { tickOf } from '../../node/trace/node-history.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { type ChangedFiles, parseChangedFiles } from '../../room/activity/changed-files.ts';
 import type { AnyLab, AnyLabTypes, PlayerGroup, PlayerView, IsLinked } from './lab.ts';
 import { REPORT_KIND, parseReport } from './report.ts';
 
@@ -185,7 +186,11 @@ export class RoundState {
       record.cachedView = null;
     }
     if (event.kind === 'out') this.goneNodes.add(node);
-    if (event.kind === 'own code') keepLatest(record.facts, 'own code', String(detail['code']));
+    if (event.kind === 'own code') {
+      const code = parseChangedFiles(detail['code']);
+      if (code === null) this.rejectReport(event);
+      else keepLatest(record.facts, 'own code', code);
+    }
     if (event.kind === 'answered') keepLatest(record.facts, 'answer', detail['text']);
     const question = String(detail['question']);
     const isLabQuestion = Object.hasOwn(this.lab.choices ?? {}, question);
@@ -195,11 +200,14 @@ export class RoundState {
       keepLatest(record.nodeChoiceByQuestion, question, detail['isByNode'] === true ? detail['choice'] : null);
     if (event.kind !== REPORT_KIND) return;
     const report = parseReport(detail, this.lab);
-    // Nobody waits for a node that reports nonsense, as if it had left.
-    if (report === null) {
-      this.goneNodes.add(node);
-      this.onInvalidReport(event);
-    } else for (const [field, value] of Object.entries(report)) keepLatest(record.reported, field, value);
+    if (report === null) this.rejectReport(event);
+    else for (const [field, value] of Object.entries(report)) keepLatest(record.reported, field, value);
+  }
+
+  /** Nobody waits for a node that reports nonsense, as if it had left. */
+  private rejectReport(event: TraceEvent): void {
+    this.goneNodes.add(event.node);
+    this.onInvalidReport(event);
   }
 
   /** Each student's latest prediction for this round, if it's one of the question's answers. */
@@ -287,7 +295,7 @@ export class RoundState {
       secret: this.round.secrets[id],
       reported: Object.fromEntries([...reported].map(([field, { value }]) => [field, value])),
       reportedAt: Object.fromEntries([...reported].map(([field, { at }]) => [field, at])),
-      ownCode: (facts.get('own code')?.value as string | undefined) ?? null,
+      ownCode: (facts.get('own code')?.value as ChangedFiles | undefined) ?? null,
       nodeChoices: Object.fromEntries(
         [...nodeChoiceByQuestion].flatMap(([question, { value }]) =>
           typeof value === 'string' ? [[question, value]] : [],

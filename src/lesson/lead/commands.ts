@@ -118,9 +118,8 @@ function runLabCommand(state: LeadState, command: Command, activity: LabActivity
       return playAgain(state, activity, openLab, state.room.code);
     case 'play code': {
       if (command.author === null) return playAgain(state, activity, openLab, null);
-      const changedFiles = reports.playerView(command.author)?.ownCode;
-      if (!changedFiles) return failure(state, 'This student’s code hasn’t played in this round.');
-      const changed = JSON.parse(changedFiles) as SharedCode['changed'];
+      const changed = reports.playerView(command.author)?.ownCode;
+      if (!changed) return failure(state, 'This student’s code hasn’t played in this round.');
       return playAgain(state, activity, openLab, { by: command.author, changed });
     }
     default:

@@ -11,6 +11,7 @@ import { type Activity, type LabResult, type LabWithResult, PHASES } from './act
 import { faceSchema } from '../../node/faces.ts';
 import { slidesSchema, wordsSchema } from '../slides/slide.ts';
 import { MAX_CLOCK_OFFSET_MS } from '../../node/network/node-condition.ts';
+import { type ChangedFiles, isChangedFiles } from './changed-files.ts';
 import { MAX_SIDE_SIZE, MAX_TASK_LENGTH } from './class-round.ts';
 
 /**
@@ -23,10 +24,6 @@ export const MAX_ACTIVITY_TEXT_LENGTH = 500;
 /** The limit of every short list or record: settings, answers, measurements and broken properties. */
 const MAX_ENTRIES = 20;
 const MAX_STEPS = 100;
-
-/** The limits of a student's code. The longest protocol of a lab has eight files of up to 12,000 characters. */
-const MAX_FILES = 20;
-const MAX_CODE_LENGTH = 40_000;
 
 /** The limit of `recorded`, the data for repeating a round, in characters of JSON. Every tab downloads it. */
 export const MAX_RECORDED_LENGTH = 200_000;
@@ -160,7 +157,8 @@ export const labResultSchema: v.GenericSchema<unknown, LabResult> = v.strictObje
 
 export const sharedCodeSchema = v.strictObject({
   by: nodeIdSchema,
-  changed: boundedRecord(MAX_FILES, v.record(text, v.pipe(v.string(), v.maxLength(MAX_CODE_LENGTH)))),
+  // It's checked as a whole, because a refusal names the field that is wrong, and a student has chosen these names.
+  changed: v.custom<ChangedFiles>(isChangedFiles, 'not a lab’s files'),
 });
 
 export const recordedSchema = v.custom<Json>(

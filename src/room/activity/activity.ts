@@ -3,6 +3,7 @@ import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { LiveClass } from '../live/live-class.ts';
 import type { Slide } from '../slides/slide.ts';
 import type { Cast, Words } from '../slides/words.ts';
+import type { ChangedFiles } from './changed-files.ts';
 import type { ClassRound } from './class-round.ts';
 
 /**
@@ -59,8 +60,7 @@ export interface Measurement {
 /** A student's version of the lab's protocol, which the whole class runs. */
 export interface SharedCode {
   readonly by: NodeId;
-  /** The files that differ from the lab's. */
-  readonly changed: { readonly [file: string]: string };
+  readonly changed: ChangedFiles;
 }
 
 /** How a round ended in one team. `outcome`, `result`, `broken` and `story` mean the same as in `LabResult`. */

@@ -209,7 +209,7 @@ test.each(TEAM_LABS)('the headline and the table of $name count the same', async
     });
     if (groups.length === 0) return;
     const [first, ...others] = groups;
-    const seen = way === 'own code' ? [first!.map((one) => ({ ...one, ownCode: '{}' })), ...others] : groups;
+    const seen = way === 'own code' ? [first!.map((one) => ({ ...one, ownCode: {} })), ...others] : groups;
     const activity = { ...BLANK_LAB, settings: settings as LabWithResult['settings'] };
     const { result, measures, own } = resultOf(lab, activity, seen as unknown as PlayerGroups<AnyLabTypes>, false);
     const where = `‘${variant}’ with ${size}, ${way}`;

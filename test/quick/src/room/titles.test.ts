@@ -62,3 +62,9 @@ test('the sentence names the field, and the place of its rule or group', () => {
     ]
   `);
 });
+
+test('the sentence doesn’t quote a student’s code', () => {
+  const change = { do: 'lesson', since: 0, code: { by: otter, changed: { 'Rude words': 1 } } };
+  const [issue] = v.safeParse(roomChangeSchema, change, { abortEarly: true }).issues!;
+  expect(whatIsWrong(issue)).toMatchInlineSnapshot(`"changed is not a lab’s files"`);
+});

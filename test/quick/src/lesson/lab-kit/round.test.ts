@@ -43,6 +43,18 @@ test('a node whose page was reloaded has been down, though nobody was told', () 
   expect(roundState.playerView(A)).toMatchObject({ downAt: 5, upAt: 5, isUp: true });
 });
 
+test.for([
+  { code: '{"commit.ts":"// mine"}', ownCode: { 'commit.ts': '// mine' }, gone: [] },
+  { code: '{"commit.ts":1}', ownCode: null, gone: [A] },
+  { code: '{"Rude words":""}', ownCode: null, gone: [A] },
+  { code: 'not JSON', ownCode: null, gone: [A] },
+])('LAB-12 a student’s code is checked as it arrives: $code', ({ code, ownCode, gone }) => {
+  const roundState = roundStateOf();
+  const detail = { round: 2, code };
+  roundState.add(new TracedIncarnation(A).did(1, { type: 'annotation', protocol: lab.name, kind: 'own code', detail }));
+  expect({ ownCode: roundState.playerView(A)!.ownCode, gone: roundState.gone }).toEqual({ ownCode, gone });
+});
+
 test('a student’s changed answer replaces the first, in whichever order the two arrive', () => {
   const student = new TracedIncarnation(A);
   const events = ['Yes', 'No'].map((text, nth) =>
