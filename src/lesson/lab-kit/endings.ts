@@ -1,6 +1,6 @@
 import type { TeamEnding, LabActivity } from '../../room/activity/activity.ts';
 import { canMakeItsPoint } from './director.ts';
-import type { AnyLab, AnyLabTypes, PlayerGroups } from './lab.ts';
+import { type AnyLab, type AnyLabTypes, hasOwnCode, type PlayerGroups } from './lab.ts';
 
 /**
  * A large class plays a lab in several teams, and each has an ending of its own: a result, the answer to the lab's
@@ -13,7 +13,8 @@ export const teamsOf = (lab: AnyLab, groups: PlayerGroups<AnyLabTypes>): readonl
   lab.groups ? [groups] : groups.map((group) => [group]);
 
 /**
- * Sorts the teams' endings. A team that has lost a node that it needed is no example for the class, so it comes last.
+ * Sorts the teams' endings. A team that has lost a node that it needed is no example for the class, so it comes late.
+ * One in which a student's code ran comes last.
  * @param groupsOf the groups of an ending's team, without the nodes that have left
  */
 export function examplesFirst<Each extends Pick<TeamEnding, 'outcome' | 'slides'>>(
@@ -23,9 +24,11 @@ export function examplesFirst<Each extends Pick<TeamEnding, 'outcome' | 'slides'
   groupsOf: (ending: Each) => PlayerGroups<AnyLabTypes>,
   rightAnswers: readonly string[],
 ): readonly Each[] {
-  const examples = endings.filter((ending) => canMakeItsPoint(lab, startingGroups, groupsOf(ending)));
-  const others = endings.filter((ending) => !examples.includes(ending));
-  return [examples, others].flatMap((some) => typicalFirst(some, rightAnswers));
+  const withOwnCode = endings.filter((ending) => hasOwnCode(groupsOf(ending)));
+  const ordinary = endings.filter((ending) => !withOwnCode.includes(ending));
+  const examples = ordinary.filter((ending) => canMakeItsPoint(lab, startingGroups, groupsOf(ending)));
+  const others = ordinary.filter((ending) => !examples.includes(ending));
+  return [examples, others, withOwnCode].flatMap((some) => typicalFirst(some, rightAnswers));
 }
 
 /** The most common outcome comes first. In a tie, a right answer does, and then the ending with the most slides. */

@@ -298,6 +298,18 @@ export type PlayerGroups<T extends LabTypes> = readonly [PlayerGroup<T>, ...Play
 export const hasGroups = (groups: readonly PlayerGroup<AnyLabTypes>[]): groups is PlayerGroups<AnyLabTypes> =>
   groups.length > 0;
 
+export const hasOwnCode = (groups: readonly PlayerGroup<AnyLabTypes>[]): boolean =>
+  groups.flat().some(({ ownCode }) => ownCode !== null);
+
+/**
+ * The groups that stand for the class in its result, slides and plots. A lab only explains its own protocol, so a group
+ * in which a student's code runs is left out, unless there's no other.
+ */
+export function countedGroups<Groups extends readonly PlayerGroup<AnyLabTypes>[]>(groups: Groups) {
+  const others = groups.filter((group) => !hasOwnCode([group]));
+  return hasGroups(others) ? others : groups;
+}
+
 /** The actions on nodes that a step of the script can use. */
 export interface Orders<T extends LabTypes> {
   choose<Q extends keyof T['choices']>(id: NodeId, question: Q, choice: T['choices'][Q]): void;

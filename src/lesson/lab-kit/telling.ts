@@ -2,7 +2,18 @@ import type { NodeId } from '../../node/vocabulary.ts';
 import type { Actor, Panel, Slide, TallyPicture, Thing } from '../../room/slides/slide.ts';
 import { looksTheSame } from '../../room/slides/view.ts';
 import { say, who, type Words } from '../../room/slides/words.ts';
-import type { AnyLab, AnyLabTypes, Concept, Facts, Imagine, LabTypes, PlayerGroups, Seen, Telling } from './lab.ts';
+import {
+  type AnyLab,
+  type AnyLabTypes,
+  type Concept,
+  type Facts,
+  hasOwnCode,
+  type Imagine,
+  type LabTypes,
+  type PlayerGroups,
+  type Seen,
+  type Telling,
+} from './lab.ts';
 import type { LabActivity } from '../../room/activity/activity.ts';
 
 /** For labs that find their facts once, and tell them as slides. */
@@ -104,8 +115,8 @@ export function slidesOf(lab: AnyLab, seen: Seen<AnyLabTypes>, imagine: Imagine<
   if (!telling || !pictures || !concept) return null;
   const facts = telling.analyse(seen);
   // A lab's sentences only explain its own protocol.
-  const hasOwnCode = seen.groups.flat().some(({ ownCode }) => ownCode !== null);
-  const told = hasOwnCode ? [] : telling.tell(facts, imagine);
+  const ranOwnCode = hasOwnCode(seen.groups);
+  const told = ranOwnCode ? [] : telling.tell(facts, imagine);
   if (reachesIdea(told)) return told;
 
   const real = told.length > 0 ? told : [{ says: [facts.summary], panels: [] }];
@@ -116,7 +127,7 @@ export function slidesOf(lab: AnyLab, seen: Seen<AnyLabTypes>, imagine: Imagine<
     const slides = example ? telling.tell(telling.analyse(example), imagine) : [];
     if (!reachesIdea(slides)) continue;
     const imagined = slides.map((slide) => ({ ...slide, panels: slide.panels.map(asPlayedAgain) }));
-    const says = hasOwnCode
+    const says = ranOwnCode
       ? say`Some of you ran your own code. Here is the lab’s protocol, simulated in your names.`
       : say`Your round didn’t show all of it. So the simulator has played it again, in your names.`;
     return [...real, { says, panels: [] }, ...imagined];

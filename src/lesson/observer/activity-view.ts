@@ -93,7 +93,7 @@ export interface TeacherActivityView {
   readonly authors: readonly { readonly id: NodeId; readonly name: string }[];
   /** The name of the student whose code everybody runs. */
   readonly sharedBy: string | null;
-  /** False if the round is left out of the plots, because the teacher stepped in or a student's own code ran. */
+  /** False if the round is left out of the plots, because the teacher stepped in or students' code ran in every group. */
   readonly isCounted: boolean;
   /** False if a round has lost nodes that it needs. It can only be played again. */
   readonly canEnd: boolean;

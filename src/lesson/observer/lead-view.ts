@@ -6,7 +6,9 @@ import {
   type PlayerGroup,
   type PlayerGroups,
   type PlayerView,
+  countedGroups,
   hasGroups,
+  hasOwnCode,
   type ScriptStep,
 } from '../lab-kit/lab.ts';
 import { finishedGroups, scriptOf } from '../lab-kit/director.ts';
@@ -108,9 +110,10 @@ export function leadView({
   const openChoices = activity.phase === 'play' ? roundState.openChoices.filter(({ id }) => !isAsleep(id)) : [];
   const unanswered = activity.phase === 'ask' ? expectedStudents.filter(({ id }) => !answersById.has(id)) : [];
   const codeAuthors = groups.flat().filter(({ ownCode }) => ownCode !== null);
-  const measures = isOver ? (activity.measures ?? measurementsOf(lab, activity, groups)) : [];
-  // A round is left out of the charts if the teacher injected a fault by hand, or a student's own code ran.
-  const isCounted = !activity.isDisturbed && codeAuthors.length === 0;
+  const counted = countedGroups(groups);
+  const measures = isOver ? (activity.measures ?? measurementsOf(lab, activity, counted)) : [];
+  // A round is left out of the charts if the teacher injected a fault by hand, or students' code ran in every group.
+  const isCounted = !activity.isDisturbed && !hasOwnCode(counted);
   const thisRound = { ...activity, isCounted };
   // The script is the round's list of steps. A replayed run of the simulator has no question and no script.
   const script = activity.question ? scriptOf(lab, activity.settings) : [];
@@ -222,10 +225,10 @@ export function leadView({
     why: lab.explanation,
     variants: Object.entries(lab.variants).map(([label, settings]) => ({ label, settings })),
     measures,
-    plot: isOver && lab.chart?.kind !== 'table' ? plotOf(lab, thisRound, groups, measures, rounds) : null,
-    dots: isOver ? scatterPlotOf(lab, groups) : null,
+    plot: isOver && lab.chart?.kind !== 'table' ? plotOf(lab, thisRound, counted, measures, rounds) : null,
+    dots: isOver ? scatterPlotOf(lab, counted) : null,
     table: isOver ? tableOf(lab, thisRound, measures, rounds) : null,
-    simulatedRun: isOver ? simulatedRunOf(lab, activity, groups) : null,
+    simulatedRun: isOver ? simulatedRunOf(lab, activity, counted) : null,
   };
 }
 
@@ -255,7 +258,8 @@ function latestReportOf(
 
 /**
  * A round's result. If `isEarly`, the teacher didn't wait for the last step. The round then confirms no answer, and
- * counts as disturbed, which keeps it out of the charts.
+ * counts as disturbed, which keeps it out of the charts. A group in which a student's code ran still gets its personal
+ * results, and learns which properties it broke.
  */
 export function resultOf(
   lab: AnyLab,
@@ -264,12 +268,13 @@ export function resultOf(
   isEarly: boolean,
 ): Pick<LabWithResult, 'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed'> {
   const { settings, question } = activity;
-  const result = lab.result(groups, settings);
+  const counted = countedGroups(groups);
+  const result = lab.result(counted, settings);
   const personalResults = [...ownResultsOf(lab, groups, settings)].map(([id, words]) => [
     id,
     words.map((part) => (typeof part === 'string' ? shortened(part, MAX_ACTIVITY_TEXT_LENGTH) : part)),
   ]);
-  const outcome = lab.outcome(groups, settings);
+  const outcome = lab.outcome(counted, settings);
   return {
     // The room's state rejects long texts, and a node's report could make this one long.
     result: shortened(isEarly ? `Ended early. ${result}` : result, MAX_ACTIVITY_TEXT_LENGTH),
@@ -280,7 +285,7 @@ export function resultOf(
       isEarly && kind !== 'always' ? [] : name,
     ),
     isDisturbed: isEarly || activity.isDisturbed,
-    measures: measurementsOf(lab, activity, groups),
+    measures: measurementsOf(lab, activity, counted),
     own: Object.fromEntries(personalResults),
   };
 }

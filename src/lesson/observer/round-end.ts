@@ -5,6 +5,7 @@ import {
   type Imagine,
   type PlayerGroup,
   type PlayerGroups,
+  countedGroups,
   hasGroups,
   rightAnswersOf,
 } from '../lab-kit/lab.ts';
@@ -83,7 +84,7 @@ export async function endRound(ended: EndedRound): Promise<RoundEnd> {
     const { outcome, result, broken } = resultOf(lab, activity, team, isEarly);
     const run = await runOrNothing(round, team[0]);
     runs.set(team, run);
-    const slides = slidesOrNothing(round, team, run, NOTHING_IMAGINED);
+    const slides = slidesOrNothing(round, countedGroups(team), run, NOTHING_IMAGINED);
     teamEndings.push({ team: teamIndexOf(team[0]), outcome, result, broken, story: null, slides });
   }
   // Groups of fixed sizes (`lab.groups`), such as pairs, share one ending, so unfinished ones get none of their own.
@@ -100,13 +101,13 @@ export async function endRound(ended: EndedRound): Promise<RoundEnd> {
     ...groupsWithoutResult.map((group) => ({ team: teamIndexOf(group), ...unfinished })),
   ];
   const { team: typicalTeam, ...typicalEnding } = endings[0]!;
-  const typicalGroups = groupsOf(endings[0]!);
+  const typicalGroups = countedGroups(groupsOf(endings[0]!));
   return {
     outcome: {
       ...resultOf(lab, activity, groupsWithResult, isEarly),
       ...typicalEnding,
       cast,
-      slides: slidesOrNothing(round, typicalGroups, runs.get(typicalGroups), round.imagine),
+      slides: slidesOrNothing(round, typicalGroups, runs.get(groupsOf(endings[0]!)), round.imagine),
       endings: endings.length > 1 ? [{ ...typicalEnding, team: typicalTeam, slides: null }, ...endings.slice(1)] : [],
     },
     typicalGroups,

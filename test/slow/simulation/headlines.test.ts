@@ -5,6 +5,7 @@ import { withSystemModels } from '#src/course/system-models/with-system-models.t
 import {
   type AnyLab,
   type AnyLabTypes,
+  countedGroups,
   pickRandom,
   type PlayerGroups,
   defaultSettings,
@@ -219,7 +220,9 @@ test.each(TEAM_LABS)('the headline and the table of $name count the same', async
       const numbers = sentence.exec(result!)?.slice(1).map(Number);
       if (numbers === undefined) continue;
       compared++;
-      for (const [measure, said] of Object.entries(counts(numbers, groups.flat().length))) {
+      for (const [measure, said] of Object.entries(
+        counts(numbers, countedGroups(seen as typeof groups).flat().length),
+      )) {
         const found = measures!.find((one) => one.name === measure);
         if (!found || !isSame(said, found)) problems.push(`${where}: ${result} But ${measure} is ${found?.value}.`);
       }

@@ -90,7 +90,8 @@
       {/if}
     {:else if codeAuthorNames.length > 0}
       <p data-testid="authors" class="muted">
-        {shortNameList(codeAuthorNames)} used their own code, so this round isn’t in the plots.
+        {shortNameList(codeAuthorNames)} used their own code, so
+        {activity.isCounted ? 'the slides and plots only show the other groups' : 'this round isn’t in the plots'}.
       </p>
       {#if controls}
         {#each activity.authors as { id, name } (id)}

@@ -32,11 +32,11 @@
     return panels.length > 0 && panels.every(({ isImagined }) => isImagined);
   });
   /**
-   * The slide below which broken properties are named. If a student's code ran, only the first is about the class's round.
+   * The slide below which broken properties are named. If students' code ran in every group, only the first is about the class's round.
    * Otherwise the slides show what broke, unless the teacher has interfered. That comes last, as it may give the answer away.
    */
   const brokenSlideIndex = $derived.by(() => {
-    if (activity.sharedBy || activity.authors.length > 0) return 0;
+    if (activity.sharedBy || (activity.authors.length > 0 && !activity.isCounted)) return 0;
     return activity.isDisturbed ? (activity.slides?.length ?? 0) - 1 : null;
   });
 

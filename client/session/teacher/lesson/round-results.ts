@@ -1,4 +1,4 @@
-import { type AnyLab, hasGroups } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, hasGroups, hasOwnCode } from '#src/lesson/lab-kit/lab.ts';
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 import type { RoundOutcome } from '#src/lesson/lead/state.ts';
 import { endRound } from '#src/lesson/observer/round-end.ts';
@@ -66,7 +66,7 @@ export async function conclude(room: TaughtRoom, watch: LabWatch, roundNumber: n
     onError: (error) => reportError(error),
   });
   // The simulator only knows the lab's own protocol, so it can't repeat a round in which a student's code ran.
-  const isRepeatable = typicalGroups.length > 0 && groups.flat().every(({ ownCode }) => ownCode === null);
+  const isRepeatable = typicalGroups.length > 0 && !hasOwnCode(typicalGroups);
   const round = { ...activity, groups: typicalGroups.map(([{ group }]) => group) };
   return { outcome, repeatable: isRepeatable ? { lab, round } : null };
 }
