@@ -7,6 +7,10 @@ export const ANSWERS = { few: 'Half of you, or fewer', most: 'Most, but not all'
 export const hasNews = ({ reported }: Pick<PlayerView<LabTypes>, 'reported'>): boolean =>
   Boolean(reported.heard ?? reported.answeredBy);
 
+/** A node's word only counts if it has started the news, or names a teller that has it on its list. */
+export const wasTold = ({ indexInGroup, secret, reported: { heard } }: PlayerView<LabTypes>): boolean =>
+  heard !== undefined && (indexInGroup === 0 || secret.listedBy.some((id) => id === heard.from));
+
 /** Reports come in any order, so a node that another has reached is waited for, even if it hasn't said so yet. */
 export function hasDiedOut(players: PlayerGroup<LabTypes>): boolean {
   const reachedIds = new Set(
@@ -34,18 +38,19 @@ export interface NewsFacts extends Facts {
 
 export function analyse({ groups: [players] }: Pick<Seen<LabTypes>, 'groups'>): NewsFacts {
   const toldByNode = new Map(players.map(({ id, reported }) => [id, reported.told ?? []]));
-  const hearers = players.flatMap(({ id, indexInGroup, reported: { heard, toldAgainBy = [] } }) => {
+  const hearers = players.filter(wasTold).flatMap(({ id, indexInGroup, secret, reported }) => {
+    const { heard, toldAgainBy = [] } = reported;
     if (!heard) return [];
     // A message only counts if both of its ends have reported it, or its sender has left.
     const hasTold = (teller: NodeId) =>
-      teller !== id && (toldByNode.get(teller)?.includes(id) ?? players[0].group.includes(teller));
+      secret.listedBy.includes(teller) && (toldByNode.get(teller)?.includes(id) ?? true);
     const toldBy = heard.from && hasTold(heard.from) ? heard.from : undefined;
     const others = [...new Set(toldAgainBy)].filter(
       (teller) => teller !== toldBy && toldByNode.has(teller) && hasTold(teller),
     );
     return { id, hops: indexInGroup === 0 ? 0 : Math.max(1, heard.hops), toldBy, toldAgainBy: others };
   });
-  const missed = players.filter(({ reported }) => !reported.heard);
+  const missed = players.filter((player) => !wasTold(player));
   const ifMissed = hearers.length > missed.length ? ANSWERS.most : ANSWERS.few;
   return {
     players,

@@ -10,7 +10,7 @@ import { always, eventually } from '../../../lesson/lab-kit/property.ts';
 import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { shuffled } from '../../../node/runtime/shuffled.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import { analyse, ANSWERS, hasDiedOut, hasNews } from './facts.ts';
+import { analyse, ANSWERS, hasDiedOut, hasNews, wasTold } from './facts.ts';
 import { labels, pictures } from './pictures.ts';
 import { FANOUT, type LabTypes, MAX_NEIGHBOURS, pushPull } from './push-pull.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -51,10 +51,15 @@ export default {
   // In a small class, chance often misses nobody. So one node is on nobody's list, like a server that has only just joined.
   secrets(group, random, _settings, isLinked) {
     const leftOut = pickRandom(group.slice(1), random);
-    return group.map((self) => {
+    const lists = group.map((self) => {
       const linked = group.filter((id) => id !== self && id !== leftOut && isLinked(self, id));
-      return { neighbours: shuffled(linked, random).slice(0, MAX_NEIGHBOURS), isLeftOut: self === leftOut };
+      return shuffled(linked, random).slice(0, MAX_NEIGHBOURS);
     });
+    return group.map((self, index) => ({
+      neighbours: lists[index]!,
+      listedBy: group.filter((_, other) => lists[other]!.includes(self)),
+      isLeftOut: self === leftOut,
+    }));
   },
   describeSecret: (secret) => (secret.isLeftOut ? 'on nobody’s list' : null),
   choices: { tell: neighbourChoice, ask: neighbourChoice },
@@ -85,7 +90,7 @@ export default {
     eventually('Everybody gets the news', (players) => !hasAllMembers(players) || players.every(hasNews)),
   ],
   measures: {
-    told: { label: 'Nodes that were told', share: (players) => players.map(({ reported }) => Boolean(reported.heard)) },
+    told: { label: 'Nodes that were told', share: (players) => players.map(wasTold) },
     knowing: {
       label: 'Nodes with the news after asking',
       theory: () => 1,

@@ -54,8 +54,11 @@ type Cue = (typeof CUES)[number];
 
 export type LabTypes = {
   settings: Record<never, never>;
-  /** `isLeftOut` is for the one node that the lab has put on nobody's list of neighbours. */
-  secret: { neighbours: NodeId[]; isLeftOut: boolean };
+  /**
+   * `listedBy` has the nodes that have this one among their neighbours. Only they may tell it the news. `isLeftOut` is
+   * for the one node that the lab has put on nobody's list.
+   */
+  secret: { neighbours: NodeId[]; listedBy: NodeId[]; isLeftOut: boolean };
   choices: { cue: Cue; tell: NodeId; ask: NodeId };
   persisted: Omit<Reports, 'reached'> & { cue: Cue };
   reported: Reports;
@@ -154,6 +157,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     news(from, { hops }, answer) {
       // The class counts what telling alone has achieved, so a message that comes after that is dropped.
       if (persisted.cue === 'ask') return;
+      if (!secret.listedBy.includes(from)) return;
       if (!persisted.heard) hear({ from, hops });
       else if (from !== persisted.heard.from) {
         const toldAgainBy = [...new Set(persisted.toldAgainBy).add(from)].slice(0, MAX_REPEATS);

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { raftByHand } from '#src/course/labs/one-decision/raft.ts';
+import { analyse, ANSWERS } from '#src/course/labs/spread-the-news/facts.ts';
+import spreadTheNews from '#src/course/labs/spread-the-news/lab.ts';
 import whoKnewWhat from '#src/course/labs/who-knew-what/lab.ts';
 import { type AnyLab, CUE } from '#src/lesson/lab-kit/lab.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
@@ -73,4 +75,24 @@ test('LAB-27 if nobody taps, nodes send empty notes and guess nothing, but keep 
     hasComparedRight: null,
   });
   expect(group.map((id) => reported.vector[id])).toEqual([2, 2, 1]);
+});
+
+test('a node only takes the news from one that has it on its list', () => {
+  const persisted = {};
+  const host = {
+    secret: { neighbours: [], listedBy: [BEN] },
+    persisted,
+    persist: (fields: object) => Object.assign(persisted, fields),
+    report() {},
+  };
+  const player = spreadTheNews.protocol.create(host as never);
+  for (const teller of [ADA, BEN]) player.news!(teller, { hops: 1 }, noAnswer);
+  expect(persisted).toEqual({ heard: { from: BEN, hops: 1 }, told: [] });
+});
+
+test('the node on nobody’s list can’t make the class’s answer ‘all’ by saying that it was told', () => {
+  const [players] = playRound(spreadTheNews, {}, 1, { nodes: 4, reportLossShare: 0 }).groups;
+  const heard = { from: players![0].id, hops: 1 };
+  const lying = players!.map((player) => ({ ...player, reported: { heard, ...player.reported } }));
+  expect(analyse({ groups: [lying] } as never).outcome).toBe(ANSWERS.most);
 });

@@ -143,6 +143,16 @@ describe('messages', () => {
     expect(underWay).toEqual([0, 1, 1, 0]);
   });
 
+  test('TRACE-6 one has only arrived if both of its ends have reported it', () => {
+    const send = new TracedIncarnation(A).did(100, sendTo(B));
+    const receiptAt = (node: typeof A) => new TracedIncarnation(node).did(150, receiptFrom(A), { [A]: 1 });
+    const arrivalsOf = (...events: TraceEvent[]) =>
+      flightsAt(traceIndexOf(events), 120).map(({ arrivesAt }) => arrivesAt);
+    expect(arrivalsOf(send, receiptAt(B))).toEqual([150]);
+    expect(arrivalsOf(receiptAt(B))).toEqual([]);
+    expect(arrivalsOf(send, receiptAt(testNodeId(2)))).toEqual([null]);
+  });
+
   test('TRACE-18 a lab’s own slow links count, too', () => {
     const traceIndex = new TraceIndex();
     traceIndex.setLabLatencies([{ from: A, to: B, latencyMs: 12_000 }]);
