@@ -153,9 +153,13 @@ export function areConcurrent(a: Edit, b: Edit): boolean {
   return !hasSeenEdit(a.seen, b) && !hasSeenEdit(b.seen, a);
 }
 
+export function replicaKeyIn(id: EditId): ReplicaKey {
+  return id.slice(0, id.lastIndexOf('/')) as ReplicaKey;
+}
+
 export function hasSeenId(seen: VersionVector, id: EditId): boolean {
-  const lastSlash = id.lastIndexOf('/');
-  return (seen.get(id.slice(0, lastSlash) as ReplicaKey) ?? 0) >= Number(id.slice(lastSlash + 1));
+  const key = replicaKeyIn(id);
+  return (seen.get(key) ?? 0) >= Number(id.slice(key.length + 1));
 }
 
 export const replicaSchema = v.object({

@@ -1,6 +1,6 @@
 import { compareHybrid, HybridClock } from '../../node/clocks/hybrid.ts';
 import type { EngineContext } from './engine.ts';
-import { fieldKindOf, type BoardAction, type FieldKind } from './edit.ts';
+import { fieldKindOf, type BoardAction, type EditId, type FieldKind } from './edit.ts';
 import { WholeValues, type FieldVersion } from './whole-values.ts';
 
 /**
@@ -21,6 +21,10 @@ export class LastWriteWins extends WholeValues {
   /** Only removals from sets leave tombstones. Everything else is simply overwritten. */
   override get tombstoneCount(): number {
     return [...this.currentVersions.values()].flat().filter(({ edit }) => edit.action.do === 'remove').length;
+  }
+
+  protected override canCoexist(ids: readonly EditId[]): boolean {
+    return ids.length <= 1;
   }
 
   /** Plain values, and the items of a set, are written without reading what was there. */

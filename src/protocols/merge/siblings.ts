@@ -1,5 +1,5 @@
 import type { FieldContent } from './engine.ts';
-import { hasSeenId, type FieldKind } from './edit.ts';
+import { type EditId, hasSeenId, type FieldKind, replicaKeyIn } from './edit.ts';
 import { WholeValues, type FieldVersion } from './whole-values.ts';
 
 /**
@@ -30,6 +30,11 @@ export class Siblings extends WholeValues {
   /** A sibling is a whole version, so a removal leaves no trace. That's why removed items can return. */
   override get tombstoneCount(): number {
     return 0;
+  }
+
+  /** A replica has seen its own earlier writes, so no two siblings are by the same one. */
+  protected override canCoexist(ids: readonly EditId[]): boolean {
+    return new Set(ids.map(replicaKeyIn)).size === ids.length;
   }
 
   protected override readsBeforeWriting(): boolean {

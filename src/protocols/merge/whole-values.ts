@@ -71,6 +71,9 @@ export abstract class WholeValues extends MergeEngine {
   /** The versions that stay when `incoming` arrives. Every replica must return them in the same order. */
   protected abstract survivors(versions: readonly FieldVersion[], incoming: FieldVersion): readonly FieldVersion[];
 
+  /** Whether `survivors` can leave these versions side by side, so that a write can have read them all. */
+  protected abstract canCoexist(ids: readonly EditId[]): boolean;
+
   /** Whether edits of this kind read the field before they write it. */
   protected abstract readsBeforeWriting(kind: FieldKind): boolean;
 
@@ -108,7 +111,11 @@ export abstract class WholeValues extends MergeEngine {
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
     const decoded = decodeOperation(operation);
     if (decoded === null || (decoded.at === null) !== (this.clock === null)) return false;
-    if (!this.write(edit, decoded.over, decoded.at)) return false;
+    // Every replica has to join the versions that a write names, so it may only name what it can have read.
+    const canHaveRead = this.readsBeforeWriting(fieldKindOf(edit.action))
+      ? this.canCoexist(decoded.over)
+      : decoded.over.length === 0;
+    if (!canHaveRead || !this.write(edit, decoded.over, decoded.at)) return false;
     if (decoded.at !== null) this.clock!.receive(decoded.at);
     return true;
   }
@@ -188,6 +195,12 @@ function joinVersions(kind: FieldKind, versions: readonly Rope<Piece>[]): Rope<P
 /** Most writes read some replica's newest version. This leaves one or two for each replica in a class of thirty. */
 const MAX_CACHED_VERSIONS = 64;
 
+/**
+ * A rebuild keeps one in this many of its versions for good, so no long way is gone twice. Whichever old versions
+ * writes name, they then cost about twice this many steps each.
+ */
+export const CHECKPOINT_EVERY = 32;
+
 interface VersionRecipe {
   readonly action: BoardAction;
   /** The ids of the versions that the write has read. */
@@ -203,6 +216,7 @@ export class VersionHistory {
   private readonly recipes = new Map<EditId, VersionRecipe>();
   /** The cached versions. The least recently used comes first. */
   private readonly cache = new Map<EditId, Rope<Piece>>();
+  private readonly checkpoints = new Map<EditId, Rope<Piece>>();
 
   /** Returns false, without any effect, unless all `baseIds` are writes of the same field that the author had seen. */
   add(edit: Edit, baseIds: readonly EditId[]): boolean {
@@ -217,27 +231,35 @@ export class VersionHistory {
   }
 
   valueWrittenBy(id: EditId): Rope<Piece> {
-    const version = this.cache.get(id) ?? this.rebuild(id);
+    const version = this.stored(id) ?? this.rebuild(id);
     this.cache.delete(id);
     this.cache.set(id, version);
     if (this.cache.size > MAX_CACHED_VERSIONS) this.cache.delete(this.cache.keys().next().value!);
     return version;
   }
 
+  private stored(id: EditId): Rope<Piece> | undefined {
+    return this.cache.get(id) ?? this.checkpoints.get(id);
+  }
+
   private rebuild(id: EditId): Rope<Piece> {
     const uncachedIds = new Set([id]);
     // The loop also visits ids added during it.
     for (const writeId of uncachedIds)
-      for (const baseId of this.recipes.get(writeId)!.baseIds) if (!this.cache.has(baseId)) uncachedIds.add(baseId);
+      for (const baseId of this.recipes.get(writeId)!.baseIds) if (!this.stored(baseId)) uncachedIds.add(baseId);
     const writes = Array.from(uncachedIds, (writeId) => ({ id: writeId, ...this.recipes.get(writeId)! }));
     writes.sort((a, b) => a.arrivalIndex - b.arrivalIndex);
     /** Versions are freed after their last use, so a long history doesn't fill the memory. */
     const lastReader = new Map<EditId, EditId>();
     for (const { id: reader, baseIds } of writes) for (const baseId of baseIds) lastReader.set(baseId, reader);
     const rebuilt = new Map<EditId, Rope<Piece>>();
-    for (const { id: writeId, action, baseIds } of writes) {
-      const bases = baseIds.map((baseId) => (this.cache.get(baseId) ?? rebuilt.get(baseId))!);
-      rebuilt.set(writeId, applyToRope(action, writeId, joinVersions(fieldKindOf(action), bases)));
+    for (const [index, { id: writeId, action, baseIds }] of writes.entries()) {
+      const bases = baseIds.map((baseId) => (this.stored(baseId) ?? rebuilt.get(baseId))!);
+      const version = applyToRope(action, writeId, joinVersions(fieldKindOf(action), bases));
+      rebuilt.set(writeId, version);
+      // The last ones are left out, or each of many writes over one old version could get a checkpoint of its own.
+      const isCheckpoint = (index + 1) % CHECKPOINT_EVERY === 0 && index + CHECKPOINT_EVERY < writes.length;
+      if (isCheckpoint) this.checkpoints.set(writeId, version);
       for (const baseId of baseIds) if (lastReader.get(baseId) === writeId) rebuilt.delete(baseId);
     }
     return rebuilt.get(id)!;

@@ -18,6 +18,7 @@ import {
   replicaKeyOf,
   fieldKindOf,
   hasSeenId,
+  MAX_ERASED_LENGTH,
   type BoardAction,
   type Edit,
   type EditId,
@@ -25,6 +26,7 @@ import {
   type ReplicaKey,
   type Scalar,
 } from '../edit.ts';
+import { unpackedSizeOf } from './unpacked-size.ts';
 
 /**
  * Automerge is a megabyte of WebAssembly, so it's only loaded when a lesson needs it. The engine's constructor is given
@@ -177,7 +179,7 @@ export class AutomergeEngine extends MergeEngine {
 
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
     if (!this.admitField(edit)) return false;
-    const change = readChange(this.automerge, operation);
+    const change = readChange(this.automerge, edit.action, operation);
     // No change that creates a field's object is ever sent, so each replica makes it itself.
     this.createFieldObject(edit.action);
     if (change === null || !this.isApplicable(edit, change)) return false;
@@ -471,9 +473,18 @@ function objectIdOf(field: string): string {
   return `1@${actorIdOf(field)}`;
 }
 
-/** Null for an invalid or damaged change. Automerge itself throws halfway through, and ignores the checksum. */
-function readChange(automerge: AutomergeLibrary, operation: EngineOperation): DecodedChange | null {
+/**
+ * Null for an invalid or damaged change. Automerge itself throws halfway through, and ignores the checksum. Null also if
+ * it unpacks to much more than its size: only erased letters take no bytes, and no key is named more than twice.
+ */
+function readChange(
+  automerge: AutomergeLibrary,
+  action: BoardAction,
+  operation: EngineOperation,
+): DecodedChange | null {
+  const erasedCount = action.do === 'erase' ? Math.min(action.count, MAX_ERASED_LENGTH) : 0;
   try {
+    if (unpackedSizeOf(operation) > 2 * operation.length + erasedCount) return null;
     const change = automerge.decodeChange(operation);
     // A change begins with four magic bytes, followed by the first four bytes of its hash.
     const checksum = operation.slice(4, 8);

@@ -151,7 +151,7 @@ export class YjsEngine extends MergeEngine {
       const atom = this.atomsByClient.get(client)?.[clock];
       return atom !== undefined && hasSeenId(edit.seen, atom.edit);
     };
-    if (!isNextUpdate(doc, client, update, wasSeen, /* mayDelete */ edit.action.do !== 'insert')) return false;
+    if (!isNextUpdate(doc, client, update, wasSeen, edit.action)) return false;
     this.withAuthorship(client, edit, () => Y.applyUpdate(doc, update));
     return true;
   }
@@ -265,14 +265,15 @@ function captureUpdate(doc: Y.Doc, change: () => void): Uint8Array | null {
 
 /**
  * Whether an update continues its client's previous ones, and only refers to items that its author had seen. Yjs
- * itself throws halfway through unreadable updates, and keeps impossible ones waiting for ever.
+ * itself throws halfway through unreadable updates, and keeps impossible ones waiting for ever. It also does whatever
+ * work an update asks for, so that may only add one item, no longer than its action's, and delete nothing twice.
  */
 function isNextUpdate(
   doc: Y.Doc,
   client: number,
   update: Uint8Array,
   wasSeen: (id: Y.ID) => boolean,
-  mayDelete: boolean,
+  action: BoardAction,
 ): boolean {
   let nextClock = Y.getState(doc.store, client);
   const isKnown = (id: Y.ID) => (id.client === client ? id.clock < nextClock : wasSeen(id));
@@ -280,7 +281,9 @@ function isNextUpdate(
     const { structs, ds: deleteSet } = Y.decodeUpdate(update);
     // An edit that changes nothing has no update. But Yjs reads any bytes that begin with two zeros as an empty one.
     if (structs.length === 0 && deleteSet.clients.size === 0) return false;
-    if (deleteSet.clients.size > 0 && !mayDelete) return false;
+    if (deleteSet.clients.size > 0 && action.do === 'insert') return false;
+    const maxLength = action.do === 'type' ? action.text.length : 1;
+    if (structs.length > 1 || structs.some(({ length }) => length > maxLength)) return false;
     for (const struct of structs) {
       const { id, length } = struct;
       if (id.client !== client || id.clock !== nextClock || length < 1 || struct instanceof Y.Skip) return false;
@@ -289,7 +292,10 @@ function isNextUpdate(
       nextClock += length;
     }
     return [...deleteSet.clients].every(([owner, deleted]) =>
-      deleted.every(({ clock, len }) => len >= 1 && isKnown(Y.createID(owner, clock + len - 1))),
+      deleted.every(({ clock, len }, index) => {
+        const end = clock + len;
+        return len >= 1 && end <= (deleted[index + 1]?.clock ?? end) && isKnown(Y.createID(owner, end - 1));
+      }),
     );
   } catch {
     return false;

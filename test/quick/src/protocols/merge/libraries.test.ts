@@ -20,6 +20,8 @@ import {
 
 const onYjs: MakeEngine = (world) => new YjsEngine(world);
 const onAutomerge: MakeEngine = (world) => new AutomergeEngine(world, automerge);
+const leb128 = (value: number): number[] =>
+  value < 0x80 ? [value] : [0x80 + (value % 0x80), ...leb128(Math.floor(value / 0x80))];
 const two = (make: MakeEngine) => new MergeClass({ make, replicas: 2 });
 
 describe.each([
@@ -105,6 +107,19 @@ describe('Yjs', () => {
     expect(atoms(lower.engine, 'counter')).toHaveLength(increments);
   });
 
+  test('YJS-1 an update may only add one item, no longer than its action’s, and delete nothing twice', () => {
+    const mesh = two(onYjs);
+    mesh.editAndSync(0, type(0, 'ab'));
+    const { edit } = mesh.at(0).edit(type(0, 'c'));
+    // Written by hand in Yjs's first format. An item that is already erased only has its type, 0, and a length.
+    const client = leb128(clientIdOf(edit.author));
+    const isTaken = (...bytes: number[]) => mesh.at(1).engine.receive(edit, Uint8Array.from(bytes));
+    expect(isTaken(1, 1, ...client, 2, 0, ...leb128(100_000), 0)).toBe(false);
+    expect(isTaken(1, 2, ...client, 2, 0, 1, 0, 1, 0)).toBe(false);
+    expect(isTaken(0, 1, ...client, 2, 0, 2, 0, 2)).toBe(false);
+    expect(isTaken(1, 1, ...client, 2, 0, 1, 1, ...client, 2, 0, 1, 1, 1)).toBe(true);
+  });
+
   test('the same replica has the same client number, another another', () => {
     const numbers = Array.from({ length: 1_000 }, (_, index) =>
       clientIdOf({ node: testNodeId(index % 100), incarnation: 1 + Math.floor(index / 100) }),
@@ -180,6 +195,15 @@ describe('Automerge', () => {
       return engine.read(`counter f${nth}`, 'counter').contents.length;
     });
     expect(taken.slice(-2)).toEqual([1, 0]);
+  });
+
+  test('AUTOMERGE-9 a small change that unpacks to many operations is refused, unless its edit erases as many', () => {
+    const mesh = two(onAutomerge);
+    mesh.editAndSync(0, type(0, 'x'.repeat(1_000)));
+    const { edit, operation } = mesh.at(0).edit(erase(0, 1_000));
+    const { engine } = mesh.at(1);
+    expect(engine.receive({ ...edit, action: erase(0, 1) }, operation!)).toBe(false);
+    expect(engine.receive(edit, operation!)).toBe(true);
   });
 
   test('AUTOMERGE-6 what changes another field than its edit names is refused and changes nothing', () => {
