@@ -1,5 +1,5 @@
 import { isSameJson, roomStateFor, updateBetween } from '#src/room/audience.ts';
-import type { RoomState } from '#src/room/room-state.ts';
+import type { StudentRoomState } from '#src/room/room-state.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
 import { type ServerContext, disconnectTab, socketOfSeat, connectedTabs } from './server-context.ts';
 import type { Room } from '../rooms/room.ts';
@@ -35,7 +35,7 @@ export function notifyTabs(context: ServerContext, before: Room, after: Room): v
 }
 
 /** A student doesn't get what is meant for the teacher or for others, such as their secrets in a lab. */
-export function visibleState({ id, kind, isTeacher }: Seating, { roomState }: Room): RoomState {
+export function visibleState({ id, kind, isTeacher }: Seating, { roomState }: Room): StudentRoomState {
   return isTeacher ? roomState : roomStateFor(id, roomState, kind === 'node' ? 'node' : 'observer');
 }
 

@@ -1,5 +1,5 @@
 import type { LeadQuestion, ServerToTab } from '#src/room/control-plane.ts';
-import type { RoomState } from '#src/room/room-state.ts';
+import type { StudentRoomState } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { type Rate, TokenBucket } from '#src/node/network/token-bucket.ts';
@@ -71,7 +71,7 @@ export class SocketData {
   /** Undefined while the tab is in no room. Only `setSeating` changes it. */
   seating: Seating | undefined;
   /** The room's state as the tab has it. Undefined while it's in no room. */
-  sentState: RoomState | undefined;
+  sentState: StudentRoomState | undefined;
 
   constructor(ipPrefix: string, rate: Rate, now: Milliseconds) {
     this.ipPrefix = ipPrefix;

@@ -1,39 +1,50 @@
 import type { LinkRule } from '../node/network/link-rule.ts';
 import type { NodeId } from '../node/vocabulary.ts';
 import { type Activity, type LabActivity, type LabResult, lastSlideOf } from './activity/activity.ts';
+import type { StudentActivity, StudentLab, StudentLive, StudentResult } from './activity/student-activity.ts';
 import type { LiveClass } from './live/live-class.ts';
-import { labOf, liveOf, NO_ATTACHMENTS, NO_LESSON } from './lesson.ts';
-import type { RoomState, RoomUpdate } from './room-state.ts';
+import { labOf } from './lesson.ts';
+import type { RoomState, RoomUpdate, StudentRoomState } from './room-state.ts';
 
 /** Which part of the room's state a student's tab gets, and how little of that has to be sent after a change. */
 
 /** Above this many link rules of the teacher's, each node only gets those about its own links. */
 const MAX_UNFILTERED_RULES = 500;
 
+type Role = 'node' | 'observer';
+
 /**
- * The state as a student's tab gets it. It lacks the plan with its notes, a question's solution, what the lab tells
- * other nodes alone, and other students' results. Where the projector is looking is left out, too, so a press that only
- * shows another slide changes nothing here, except that the last one sets `slide`.
+ * The state as a student's tab gets it. It's built field by field, so whatever is added to the room's state or to an
+ * activity stays with the teacher until it's listed here. Where the projector is looking isn't listed, so a press that
+ * only shows another slide changes nothing here, except that the last one sets `slide`.
  *
  * @param role an `observer` watches the whole class, so it gets the rules of all links
  */
-export function roomStateFor(id: NodeId, roomState: RoomState, role: 'node' | 'observer' = 'node'): RoomState {
-  const { lesson, rules, result, recorded, code, upcoming } = roomState;
-  const ownOf = (all: readonly LinkRule[]) => all.filter(({ from, to }) => from === id || to === id);
-  const isOfClass = role === 'observer' || belongsToClass(id, roomState);
-  const live = role === 'node' ? liveOf(lesson) : null;
-  const shown = isOfClass || !showsResult(lesson.activity) ? lesson.activity : null;
-  const activity = live ? liveFor(id, live) : shown;
-  const lab = labOf({ ...lesson, activity });
-  const links = lab && role === 'node' ? ownOf(lab.links) : (lab?.links ?? []);
+export function roomStateFor(id: NodeId, roomState: RoomState, role: Role = 'node'): StudentRoomState {
+  const { lesson, rules, result } = roomState;
+  const isShown = role === 'observer' || belongsToClass(id, roomState) || !showsResult(lesson.activity);
+  const lab = isShown ? labOf(lesson) : null;
   return {
-    ...roomState,
-    ...NO_ATTACHMENTS,
-    lesson: { ...NO_LESSON, activity: lab ? { ...labFor(id, lab), links, slide: slideFor(lab, roomState) } : activity },
-    ...(lab && { result: result && resultFor(id, lab, result), recorded, code }),
-    upcoming,
-    rules: rules.length > MAX_UNFILTERED_RULES && role === 'node' ? ownOf(rules) : rules,
+    version: roomState.version,
+    lead: roomState.lead,
+    lesson: { activity: isShown ? activityFor(id, roomState, role) : null },
+    result: lab && result && resultFor(id, lab, result),
+    recorded: lab && roomState.recorded,
+    code: lab && roomState.code,
+    upcoming: roomState.upcoming,
+    rules: rules.length > MAX_UNFILTERED_RULES ? rulesFor(id, rules, role) : rules,
+    wall: roomState.wall,
+    conditions: roomState.conditions,
+    choices: roomState.choices,
+    pulls: roomState.pulls,
+    heals: roomState.heals,
+    title: roomState.title,
+    at: roomState.at,
   };
+}
+
+function rulesFor(id: NodeId, rules: readonly LinkRule[], role: Role): LinkRule[] {
+  return rules.filter(({ from, to }) => role === 'observer' || from === id || to === id);
 }
 
 /** A newcomer may belong to the next class, so it sees no result that it hasn't been there for. */
@@ -47,22 +58,47 @@ export function showsResult(activity: Activity | null): boolean {
   return activity?.kind === 'lab' && activity.phase === 'result';
 }
 
-/** A node only knows its own links, and whether the teacher has unplugged it. */
-function liveFor(id: NodeId, live: LiveClass): LiveClass {
-  const links = live.links.filter(({ ends }) => ends.includes(id));
-  const unplugged = live.unplugged.filter((each) => each === id);
-  return { ...live, lens: 'gossip', hasHealed: false, seats: [], cuts: [], slow: [], otherCuts: [], unplugged, links };
+function activityFor(id: NodeId, { lesson: { activity }, result }: RoomState, role: Role): StudentActivity | null {
+  if (activity?.kind === 'lab') return labFor(id, activity, result, role);
+  if (activity?.kind === 'live') return liveFor(id, activity);
+  return activity && { kind: activity.kind, exercise: activity.exercise };
 }
 
-function labFor(id: NodeId, lab: LabActivity): LabActivity {
-  const teams = lab.teams.filter((team) => team.includes(id));
+/** A node only knows its own links, and whether the teacher has unplugged it. */
+function liveFor(id: NodeId, live: LiveClass): StudentLive {
   return {
-    ...lab,
-    teams,
+    kind: live.kind,
+    id: live.id,
+    shares: live.shares,
+    hopMs: live.hopMs,
+    phonesRunAutomerge: live.phonesRunAutomerge,
+    election: live.election,
+    unplugged: live.unplugged.filter((each) => each === id),
+    links: live.links.filter(({ ends }) => ends.includes(id)),
+  };
+}
+
+function labFor(id: NodeId, lab: LabActivity, result: LabResult | null, role: Role): StudentLab {
+  return {
+    kind: lab.kind,
+    lab: lab.lab,
+    number: lab.number,
+    askedIn: lab.askedIn,
+    phase: lab.phase,
+    step: lab.step,
+    settings: lab.settings,
+    question: lab.question,
+    size: lab.size,
+    playsOverOverlay: lab.playsOverOverlay,
+    classRound: lab.classRound,
+    groups: lab.groups,
+    gone: lab.gone,
+    answers: lab.answers,
+    slide: slideFor(lab, result),
+    teams: lab.teams.filter((team) => team.includes(id)),
     cues: entryOf(id, lab.cues),
     secrets: entryOf(id, lab.secrets),
-    solution: null,
-    hasActed: true,
+    links: rulesFor(id, lab.links, role),
   };
 }
 
@@ -70,13 +106,21 @@ function labFor(id: NodeId, lab: LabActivity): LabActivity {
  * The index of a result's last slide once the projector has shown it, and 0 before. The slides travel with their result,
  * and a phone holds them back until then (SLIDE-5).
  */
-function slideFor({ slide }: LabActivity, { result }: RoomState): number {
+function slideFor({ slide }: LabActivity, result: LabResult | null): number {
   return slide >= lastSlideOf(result) ? lastSlideOf(result) : 0;
 }
 
-function resultFor(id: NodeId, { groups }: LabActivity, result: LabResult): LabResult {
-  const endings = result.endings.filter(({ team }) => groups[team]?.includes(id));
-  return { ...result, endings, own: entryOf(id, result.own) };
+function resultFor(id: NodeId, { groups }: LabActivity, result: LabResult): StudentResult {
+  return {
+    result: result.result,
+    outcome: result.outcome,
+    broken: result.broken,
+    story: result.story,
+    slides: result.slides,
+    cast: result.cast,
+    endings: result.endings.filter(({ team }) => groups[team]?.includes(id)),
+    own: entryOf(id, result.own),
+  };
 }
 
 function entryOf<Value>(id: NodeId, byNode: { readonly [id: NodeId]: Value }): { readonly [id: NodeId]: Value } {
@@ -85,7 +129,7 @@ function entryOf<Value>(id: NodeId, byNode: { readonly [id: NodeId]: Value }): {
 }
 
 /** What `withUpdate` needs to make `after` out of `before`. */
-export function updateBetween(before: RoomState, after: RoomState): RoomUpdate {
+export function updateBetween(before: StudentRoomState, after: StudentRoomState): RoomUpdate {
   const { lesson, ...others } = changedFields(before, after);
   if (lesson === undefined) return others;
   const [was, is] = [before.lesson.activity, lesson.activity];

@@ -14,7 +14,7 @@ import type {
   Signal,
 } from '../node/wire/signaling-messages.ts';
 import type { RemoteMessage, RemoteRequest } from './remote.ts';
-import type { LeadRequest, RoomChange, RoomState, RoomUpdate } from './room-state.ts';
+import type { LeadRequest, RoomChange, RoomUpdate, StudentRoomState } from './room-state.ts';
 import type { NodeOrder } from '../node/network/node-condition.ts';
 
 /**
@@ -36,7 +36,8 @@ export interface Admission {
   readonly ice: IceAdvice;
   /** Addresses where others on the network can open this room, the most likely first. */
   readonly joinUrls: readonly string[];
-  readonly roomState: RoomState;
+  /** A teacher's page gets the whole `RoomState`. */
+  readonly roomState: StudentRoomState;
 }
 
 /** The longest reason that a student's tab can give for refusing an order. The teacher sees it. */

@@ -1,6 +1,6 @@
 import { type LinkRule, partition } from '../node/network/link-rule.ts';
 import type { NodeId } from '../node/vocabulary.ts';
-import type { RoomState, Wall } from './room-state.ts';
+import type { RoomState, StudentRoomState, Wall } from './room-state.ts';
 import { labOf, liveOf } from './lesson.ts';
 
 /**
@@ -11,7 +11,7 @@ import { labOf, liveOf } from './lesson.ts';
 
 /** The faults of the teacher, a class lab and the live class's plugs, as one node applies them. A team lab's `links` come on top. */
 export function faultsOf(
-  { rules, wall, conditions, lesson }: RoomState,
+  { rules, wall, conditions, lesson }: StudentRoomState,
   self: NodeId,
 ): Pick<RoomState, 'rules' | 'conditions'> {
   const rulesAgainst = (others: readonly NodeId[], style: Wall['style']) =>
@@ -45,7 +45,7 @@ export function separates({ groups }: Wall, a: NodeId, b: NodeId): boolean {
 }
 
 /** A class lab's split, if it stands. */
-export function classWallOf({ lesson }: Pick<RoomState, 'lesson'>): Wall | null {
+export function classWallOf({ lesson }: Pick<StudentRoomState, 'lesson'>): Wall | null {
   const round = labOf(lesson)?.classRound;
   if (!round?.wall) return null;
   return { groups: [[...round.sides.blue], [...round.sides.pink]], style: 'cut' };

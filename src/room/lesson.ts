@@ -1,5 +1,6 @@
 import type { Json, Milliseconds, NodeId } from '../node/vocabulary.ts';
 import type { Activity, LabActivity, LabResult, SharedCode } from './activity/activity.ts';
+import type { StudentLab, StudentLesson, StudentLive } from './activity/student-activity.ts';
 import type { LiveClass } from './live/live-class.ts';
 import type { SomeOptions } from './protocol-options.ts';
 
@@ -84,6 +85,14 @@ export const NO_ATTACHMENTS: Attachments = {
 };
 
 /** The open lab or question, if there is one. */
-export const labOf = ({ activity }: Lesson): LabActivity | null => (activity?.kind === 'lab' ? activity : null);
+export function labOf(lesson: Lesson): LabActivity | null;
+export function labOf(lesson: StudentLesson): StudentLab | null;
+export function labOf({ activity }: StudentLesson): StudentLab | null {
+  return activity?.kind === 'lab' ? activity : null;
+}
 
-export const liveOf = ({ activity }: Lesson): LiveClass | null => (activity?.kind === 'live' ? activity : null);
+export function liveOf(lesson: Lesson): LiveClass | null;
+export function liveOf(lesson: StudentLesson): StudentLive | null;
+export function liveOf({ activity }: StudentLesson): StudentLive | null {
+  return activity?.kind === 'live' ? activity : null;
+}

@@ -1,7 +1,7 @@
 import type { NodeId } from '../node/vocabulary.ts';
 import type { Founding } from './founding.ts';
 import type { Hidden } from './hidden.ts';
-import type { LiveClass } from './live/live-class.ts';
+import type { StudentLive } from './activity/student-activity.ts';
 
 /**
  * The options that a teacher sets for the protocols. They're part of the room's state, so all nodes share them. The
@@ -66,7 +66,7 @@ export interface NodeOptions extends ProtocolOptions {
   /** A round counts on the links that are open now, so the node closes none of them. */
   readonly keepsLinks?: boolean;
   /** Set in the live class. The node's only team is then itself and its neighbours in the grid. */
-  readonly live?: LiveClass | null;
+  readonly live?: StudentLive | null;
 }
 
 /** A change of some options. Those that it leaves out keep their values. */

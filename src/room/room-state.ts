@@ -1,5 +1,6 @@
 import type * as v from 'valibot';
 import type { Activity } from './activity/activity.ts';
+import type { StudentLesson, StudentResult } from './activity/student-activity.ts';
 import { NO_ATTACHMENTS, NO_LESSON } from './lesson.ts';
 import { DEFAULT_OPTIONS } from './protocol-options.ts';
 import type { leadRequestSchema, roomChangeSchema, roomStateSchema } from './room-schemas.ts';
@@ -18,6 +19,28 @@ export const MAX_ROOM_STATE_CHARACTERS = 1024 * 1024;
 export const MAX_CHANGE_CHARACTERS = MAX_ROOM_STATE_CHARACTERS + 1_024;
 
 export type RoomState = v.InferOutput<typeof roomStateSchema>;
+
+/** What a student's tab gets. A `RoomState` has all of it, so code that needs no more serves both. */
+export interface StudentRoomState extends Pick<
+  RoomState,
+  | 'version'
+  | 'lead'
+  | 'recorded'
+  | 'code'
+  | 'upcoming'
+  | 'rules'
+  | 'wall'
+  | 'conditions'
+  | 'choices'
+  | 'pulls'
+  | 'heals'
+  | 'title'
+  | 'at'
+> {
+  readonly lesson: StudentLesson;
+  readonly result: StudentResult | null;
+}
+
 export type RoomChange = v.InferOutput<typeof roomChangeSchema>;
 export type LessonWrite = Extract<RoomChange, { do: 'lesson' }>;
 export type LeadRequest = v.InferOutput<typeof leadRequestSchema>;
@@ -27,9 +50,9 @@ export type Wall = NonNullable<RoomState['wall']>;
  * The fields that differ from the state that the server last sent to this tab. If the lesson only differs in some fields
  * of the same activity, `activity` has those, so its question and its groups travel once.
  */
-export type RoomUpdate = Partial<RoomState> & { readonly activity?: Partial<Activity> };
+export type RoomUpdate = Partial<StudentRoomState> & { readonly activity?: Partial<Activity> };
 
-export function withUpdate(before: RoomState, { activity, ...fields }: RoomUpdate): RoomState {
+export function withUpdate<State extends StudentRoomState>(before: State, { activity, ...fields }: RoomUpdate): State {
   const lesson = activity
     ? { ...before.lesson, activity: { ...before.lesson.activity, ...activity } as Activity }
     : before.lesson;

@@ -1,4 +1,4 @@
-import type { RoomState } from '#src/room/room-state.ts';
+import type { StudentRoomState } from '#src/room/room-state.ts';
 import type { SignalingClient, SignalingListener } from '#client/platform/signaling/signaling-client.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import type { Identity } from '../support/entering.ts';
@@ -31,7 +31,7 @@ function same(actual: unknown, expected: unknown): void {
 /** A tab that has entered the room, and notes what it hears. */
 async function tabIn(harness: ServerLinkHarness, role: 'node' | 'observer') {
   const heard: string[] = [];
-  const roomStates: RoomState[] = [];
+  const roomStates: StudentRoomState[] = [];
   const ignore = () => {};
   const { id, keys } = harness.newIdentity();
   const client = harness.newClient({

@@ -1,7 +1,7 @@
 import { io, type Socket } from 'socket.io-client';
 import { site, type SignalingSocket } from '../../route.ts';
 import type { OrderAnswer, Admission, ServerToTab, TabToServer } from '#src/room/control-plane.ts';
-import { type RoomState, withUpdate } from '#src/room/room-state.ts';
+import { type StudentRoomState, withUpdate } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import { challengeOf } from '#src/room/identity/tickets.ts';
 import type { KeyPair } from '#src/node/runtime/key-pair.ts';
@@ -37,7 +37,7 @@ export interface SignalingListener extends Pick<
   connected(): void;
   disconnected(): void;
   /** The room's state holds the lesson, the faults and the options. The server sends its changes in the event `network`. */
-  receiveRoomState(roomState: RoomState): void;
+  receiveRoomState(roomState: StudentRoomState): void;
   /** A WebRTC signal from another tab. The nonce says which attempt to connect it belongs to. */
   signal(from: NodeId, nonce: string, signal: Signal): void;
   /** Carries out a teacher's order for this node, such as to crash. The teacher's request waits for the answer. */
@@ -90,7 +90,7 @@ export class SignalingClient implements SignalSender {
   #socket: ServerSocket;
   #hasEntered = false;
   /** The room's state as the server has last sent it, which its updates build on. Null until this socket has entered. */
-  #serverState: RoomState | null = null;
+  #serverState: StudentRoomState | null = null;
 
   constructor(listener: SignalingListener, socket: SignalingSocket) {
     this.#socket = socket as ServerSocket;

@@ -1,6 +1,6 @@
 import type { OrderAnswer, Admission } from '#src/room/control-plane.ts';
 import { shownName } from '#src/room/hidden.ts';
-import { type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
+import { type StudentRoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
@@ -47,7 +47,7 @@ const SUPERSEDED: Refusal = { code: 'superseded', message: SUPERSEDED_TEXT };
 /** What the leading page sends straight to a node while the server is down. */
 export interface TeacherMessage {
   /** The node's part of the room's state, with a version number. */
-  readonly roomState?: RoomState;
+  readonly roomState?: StudentRoomState;
   /** An order to do something once, such as to crash. */
   readonly act?: NodeOrder;
 }
@@ -57,7 +57,7 @@ export interface TeacherMessage {
  * state, and `telemetry` with traffic about trace events. `willChoose` says whether, in a class of that size, the node
  * will pick a few neighbours instead of linking to all.
  */
-export interface RoomConnectionOptions extends Pick<
+export interface RoomConnectionOptions<State extends StudentRoomState = StudentRoomState> extends Pick<
   MeshOptions,
   'room' | 'changed' | 'reported' | 'telemetry' | 'willChoose'
 > {
@@ -72,7 +72,7 @@ export interface RoomConnectionOptions extends Pick<
   readonly onReady?: () => void;
   /** Called whenever the server admits the tab, for the first time or again. */
   readonly onAdmitted?: () => void;
-  readonly onRoomState?: (roomState: RoomState) => void;
+  onRoomState?(roomState: State): void;
   /** Carries out a teacher's order, such as a crash. Returns null, or a sentence that says why it failed. */
   readonly carryOutOrder?: (act: NodeOrder) => string | null | Promise<string | null>;
   /** The server has lost its connection to that node. */
@@ -89,8 +89,10 @@ export interface RoomConnectionOptions extends Pick<
  * A tab's presence in a room: claims an identity, joins, and rejoins whenever the server returns. It passes the
  * server's news about members on to the mesh, which holds the tab's WebRTC links. The methods from `connected` to `out`
  * handle the server's events (`SignalingListener`), and most are named after them.
+ *
+ * @typeParam State is the whole `RoomState` in a tab that has the teacher's key
  */
-export class RoomConnection implements SignalingListener {
+export class RoomConnection<State extends StudentRoomState = StudentRoomState> implements SignalingListener {
   readonly code: RoomCode;
   readonly timers: Device['timers'];
   readonly signaling: SignalingClient;
@@ -101,11 +103,11 @@ export class RoomConnection implements SignalingListener {
   roomInfo: RoomInfo | null = null;
   /** The server's reply when it last let this tab in. */
   admission: Admission | null = null;
-  roomState: RoomState = INITIAL_ROOM_STATE;
+  roomState = INITIAL_ROOM_STATE as StudentRoomState as State;
   /** Undefined until the tab has been admitted and the detector's code has loaded. */
   wakeDetector: WakeDetector | undefined;
 
-  #options: RoomConnectionOptions;
+  #options: RoomConnectionOptions<State>;
   /** True once it's certain that no other tab uses the same identity. */
   #hasClaimedIdentity = false;
   #cancelRetry: Cancel | null = null;
@@ -115,7 +117,7 @@ export class RoomConnection implements SignalingListener {
   /** Resolves once the tab has its ticket (its key, signed by the server), and so can sign messages. */
   readonly whenAdmitted = new Promise<void>((resolve) => (this.#resolveWhenAdmitted = resolve));
 
-  constructor(options: RoomConnectionOptions) {
+  constructor(options: RoomConnectionOptions<State>) {
     const { room, kind, device, changed, reported, telemetry, willChoose } = options;
     this.#options = options;
     this.code = room;
@@ -269,10 +271,10 @@ export class RoomConnection implements SignalingListener {
     this.mesh.receiveSignal('server', from, nonce, signal);
   }
 
-  receiveRoomState(roomState: RoomState): void {
+  receiveRoomState(roomState: StudentRoomState): void {
     if (roomState.version <= this.roomState.version) return;
-    this.roomState = roomState;
-    this.#options.onRoomState?.(roomState);
+    this.roomState = roomState as State;
+    this.#options.onRoomState?.(this.roomState);
     this.#options.changed();
   }
 

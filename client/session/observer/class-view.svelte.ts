@@ -1,3 +1,4 @@
+import type { StudentRoomState } from '#src/room/room-state.ts';
 import type { Hidden } from '#src/room/hidden.ts';
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
@@ -25,7 +26,10 @@ export interface ClassSnapshot {
   readonly formerNameOf?: (id: NodeId) => string | undefined;
 }
 
-export function classSnapshotOf(observer: Observer, observed: ObservedMesh): ClassSnapshot {
+export function classSnapshotOf<State extends StudentRoomState>(
+  observer: Observer<State>,
+  observed: ObservedMesh,
+): ClassSnapshot {
   const { traceIndex } = observer.collector;
   return {
     classMoment: liveMoment(observed, observer.roomState, traceIndex, trueTime()),
@@ -48,13 +52,13 @@ export interface WholeClassSnapshot extends ClassSnapshot {
 export class WholeClassView {
   snapshot: WholeClassSnapshot;
 
-  #observer: Observer;
+  #observer: Observer<StudentRoomState>;
   #publisher = new Publisher(() => {
     this.snapshot = this.#takeSnapshot();
   });
 
   constructor(room: RoomCode, name: string) {
-    this.#observer = new Observer({ room, name, onChange: () => this.#publisher.publishSoon() });
+    this.#observer = new Observer<StudentRoomState>({ room, name, onChange: () => this.#publisher.publishSoon() });
     this.snapshot = $state.raw(this.#takeSnapshot());
   }
 

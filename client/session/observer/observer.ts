@@ -1,6 +1,6 @@
 import { isFullMesh } from '#src/room/protocol-options.ts';
 import { teacherRulesOf } from '#src/room/faults.ts';
-import type { RoomState } from '#src/room/room-state.ts';
+import type { RoomState, StudentRoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { DeviceReport, LinkReport } from '#src/node/wire/link-messages.ts';
@@ -37,7 +37,10 @@ export interface BoardReading {
   recordedTexts(): string[];
 }
 
-export interface ObserverOptions extends Pick<RoomConnectionOptions, 'onReady' | 'onAdmitted' | 'onRoomState'> {
+export interface ObserverOptions<State extends StudentRoomState> extends Pick<
+  RoomConnectionOptions<State>,
+  'onReady' | 'onAdmitted' | 'onRoomState'
+> {
   readonly room: RoomCode;
   /** The room's secret key, which only a teacher's page has. */
   readonly key?: string;
@@ -46,11 +49,11 @@ export interface ObserverOptions extends Pick<RoomConnectionOptions, 'onReady' |
   readonly usesBrowserStorage?: boolean;
   readonly onChange: () => void;
   /** Only a teacher's page shows the board. */
-  readonly startBoardReading?: (observer: Observer) => BoardReading;
+  readonly startBoardReading?: (observer: Observer<State>) => BoardReading;
   /** Called when a link to a node has opened. */
   readonly onLinked?: (id: NodeId) => void;
   /** Adds what this page has written to the lesson, and the server hasn't confirmed yet. */
-  readonly withOwnWrites?: (roomState: RoomState) => RoomState;
+  readonly withOwnWrites?: (roomState: State) => State;
   /** Returns undefined unless the leading page simulates that student. A habit is a quirk, such as coming late. */
   readonly simulatedStudentOf?: (id: NodeId) => { readonly habit: Habit | null } | undefined;
 }
@@ -59,8 +62,8 @@ export interface ObserverOptions extends Pick<RoomConnectionOptions, 'onReady' |
  * Watches the whole mesh from outside, for the teacher's page or a student's view of the class. It's linked to every
  * node, and collects their reports and trace events. It isn't a node itself, and changes nothing.
  */
-export class Observer {
-  readonly roomConnection: RoomConnection;
+export class Observer<State extends StudentRoomState = RoomState> {
+  readonly roomConnection: RoomConnection<State>;
   readonly collector = new EventCollector({
     trueTime,
     linkedNodes: () => this.linkedNodes(),
@@ -84,12 +87,12 @@ export class Observer {
   /** The same reports, by reporting node and then by the node at the other end of the link. */
   #linkReports = new Map<NodeId, ReadonlyMap<NodeId, LinkReport['links'][number]>>();
   readonly room: RoomCode;
-  readonly #simulatedStudentOf: NonNullable<ObserverOptions['simulatedStudentOf']>;
-  readonly #withOwnWrites: NonNullable<ObserverOptions['withOwnWrites']>;
+  readonly #simulatedStudentOf: NonNullable<ObserverOptions<State>['simulatedStudentOf']>;
+  readonly #withOwnWrites: NonNullable<ObserverOptions<State>['withOwnWrites']>;
   readonly #boardReading: BoardReading | undefined;
   #eventListener: ((event: TraceEvent) => void) | null = null;
 
-  constructor(options: ObserverOptions) {
+  constructor(options: ObserverOptions<State>) {
     const { room, key, name, usesBrowserStorage = false, onChange } = options;
     this.room = room;
     this.#simulatedStudentOf = options.simulatedStudentOf ?? (() => undefined);
@@ -162,7 +165,7 @@ export class Observer {
     if (member?.role === 'node') this.sleepers.onMessage(id, member.incarnation, isHidden);
   }
 
-  get roomState(): RoomState {
+  get roomState(): State {
     return this.#withOwnWrites(this.roomConnection.roomState);
   }
 

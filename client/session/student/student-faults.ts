@@ -1,4 +1,4 @@
-import type { RoomState } from '#src/room/room-state.ts';
+import type { StudentRoomState } from '#src/room/room-state.ts';
 import { isTeamLabOpen, LAB_IS_OPEN_TEXT, type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
 import { mention } from '#src/room/titles/node-titles.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
@@ -76,7 +76,7 @@ export class StudentFaults {
     return answer.ok ? null : answer.refusal.message;
   }
 
-  applyRoomState(roomState: RoomState): void {
+  applyRoomState(roomState: StudentRoomState): void {
     const { heals, pulls } = roomState;
     const { mesh, timers } = this.#tab.roomConnection;
     const hasNewHeal = heals > this.#healCount;

@@ -1,4 +1,4 @@
-import type { RoomState } from '#src/room/room-state.ts';
+import type { StudentRoomState } from '#src/room/room-state.ts';
 import { isFullMesh, type NodeOptions } from '#src/room/protocol-options.ts';
 import { RuledTransport } from '#src/node/network/ruled-transport.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
@@ -196,7 +196,7 @@ export class StudentNode {
     this.studentFaults.setOwnPlug(plugged);
   }
 
-  applyRoomState(roomState: RoomState): void {
+  applyRoomState(roomState: StudentRoomState): void {
     this.teacherOrders.applyRoomState(roomState);
     this.#redrawAndReport();
   }

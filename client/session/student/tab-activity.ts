@@ -10,8 +10,9 @@ import { assignmentOf, RoundState } from '#src/lesson/lab-kit/round.ts';
 import type { Board } from '#src/protocols/board/board.ts';
 import type { ConsensusProtocols } from '#src/protocols/consensus.ts';
 import type { KvOutcome } from '#src/protocols/store/commands.ts';
-import { type LabWithResult, OWN_QUESTION, withResult } from '#src/room/activity/activity.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { NO_RESULT, OWN_QUESTION } from '#src/room/activity/activity.ts';
+import type { StudentLab, StudentResult } from '#src/room/activity/student-activity.ts';
+import { type Attachments, labOf } from '#src/room/lesson.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
 import type { NodeServices } from '#src/lesson/lab-kit/services.ts';
@@ -58,7 +59,7 @@ export interface ActivityTab {
  */
 export class TabActivity {
   readonly #tab: ActivityTab;
-  #activity: LabWithResult | null = null;
+  #activity: (StudentLab & StudentResult & Pick<Attachments, 'code' | 'recorded'>) | null = null;
   #lab: AnyLab | null = null;
   /** Loaded for the first lab that uses it. */
   #simulator: typeof import('../loading/simulator.ts') | null = null;
@@ -104,7 +105,8 @@ export class TabActivity {
   apply(): void {
     const { roomState } = this.#tab.roomConnection;
     const lab = labOf(roomState.lesson);
-    const activity = lab && withResult(lab, roomState);
+    const { result, code, recorded } = roomState;
+    const activity = lab && { ...lab, ...(result ?? NO_RESULT), code, recorded };
     // A phone may have slept through a whole vote. An answer to an earlier question mustn't be judged by this one.
     if (activity?.askedIn !== this.#activity?.askedIn) this.#chosenAnswer = null;
     const isNewRound = activity?.number !== this.#activity?.number;

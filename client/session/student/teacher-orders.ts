@@ -2,7 +2,7 @@ import { faultsOf } from '#src/room/faults.ts';
 import { labOf, liveOf } from '#src/room/lesson.ts';
 import { hopsOf } from '#src/room/live/hops.ts';
 import type { OrderRefusal } from '#src/room/order-refusals.ts';
-import { type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
+import { type StudentRoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { NodeOrder, NodeCondition } from '#src/node/network/node-condition.ts';
 import type { NodeOptions } from '#src/room/protocol-options.ts';
 import type { RuledTransport } from '#src/node/network/ruled-transport.ts';
@@ -41,7 +41,7 @@ const NO_FAULTS_JSON = JSON.stringify(activeFaultsOf('' as NodeId, INITIAL_ROOM_
  */
 export class TeacherOrders {
   /** Its `rules` and `conditions` include this node's share of the walls. */
-  roomState: RoomState = INITIAL_ROOM_STATE;
+  roomState: StudentRoomState = INITIAL_ROOM_STATE;
   options: NodeOptions = INITIAL_ROOM_STATE.choices;
   /** The sum of all jumps of the wall clock that the teacher has ordered. */
   jumpedMs: Milliseconds = 0;
@@ -62,7 +62,7 @@ export class TeacherOrders {
     return this.roomState.conditions.find(({ id }) => id === self) ?? {};
   }
 
-  applyRoomState(sharedState: RoomState): void {
+  applyRoomState(sharedState: StudentRoomState): void {
     const { transport, lifecycle } = this.#tab;
     const roomState = { ...sharedState, ...faultsOf(sharedState, transport.self) };
     const { version, rules, lesson, title, at } = roomState;

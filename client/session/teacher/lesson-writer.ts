@@ -1,7 +1,13 @@
 import { roomStateFor } from '#src/room/audience.ts';
 import { hasLeadPassedSince, withLesson } from '#src/room/change.ts';
 import type { LessonChange } from '#src/room/lesson.ts';
-import { type LeadRequest, MAX_CHANGE_CHARACTERS, type RoomChange, type RoomState } from '#src/room/room-state.ts';
+import {
+  type LeadRequest,
+  MAX_CHANGE_CHARACTERS,
+  type RoomChange,
+  type RoomState,
+  type StudentRoomState,
+} from '#src/room/room-state.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { encodeLinkMessage, MAX_LINK_MESSAGE_BYTES } from '#src/node/wire/link-messages.ts';
@@ -31,7 +37,7 @@ export class LessonWriter {
   /** Why the server refuses this page's lesson. */
   problem: string | null = null;
   readonly #observer: Observer;
-  readonly #connection: RoomConnection;
+  readonly #connection: RoomConnection<RoomState>;
   readonly #usesBrowserStorage: boolean;
   readonly #onChange: () => void;
   /** The writes that are on their way to the server, and those that were made since. Each is merged into one. */
@@ -203,7 +209,7 @@ export class LessonWriter {
 }
 
 /** A link refuses large messages, so a large round goes without ‘What if?’. */
-export function fitForLink(roomState: RoomState): RoomState | undefined {
+export function fitForLink(roomState: StudentRoomState): StudentRoomState | undefined {
   return [roomState, { ...roomState, recorded: null }].find(
     (each) =>
       encodeLinkMessage({ type: 'teach', body: { roomState: each } as unknown as Json }).length <=

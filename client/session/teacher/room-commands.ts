@@ -45,7 +45,7 @@ export class RoomCommands {
   onTeacherChange: () => void = () => {};
   /** Passes a command on to the leading page. */
   forwardToLead: (command: OfflineCommand) => Promise<Refusal | null> = () => Promise.resolve(NO_LEAD);
-  readonly #connection: RoomConnection;
+  readonly #connection: RoomConnection<RoomState>;
   readonly #writer: LessonWriter;
   readonly #undoStack = new UndoStack();
   /** The newest state, and the last one before the teacher's latest change. Steps of a lab don't count as changes. */

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { type LinkRule, LinkRules, partition, type LinkFaults } from '../../node/network/link-rule.ts';
 import { classWallOf, teacherRulesOf } from '../../room/faults.ts';
 import { labOf } from '../../room/lesson.ts';
-import type { RoomState } from '../../room/room-state.ts';
+import type { StudentRoomState } from '../../room/room-state.ts';
 import type { NodeCondition } from '../../node/network/node-condition.ts';
 import { type RaftRole, ROLES } from '../../protocols/raft/roles.ts';
 import type { ActiveFaults, AppliedFaults } from '../../node/trace/event.ts';
@@ -61,7 +61,7 @@ export interface ObservedMesh {
 
 export function liveMoment(
   { nodes, links }: ObservedMesh,
-  roomState: RoomState,
+  roomState: StudentRoomState,
   traceIndex: TraceIndex,
   now: Milliseconds,
 ): ClassMoment {
@@ -85,7 +85,7 @@ export function liveMoment(
   };
 }
 
-function liveCondition(node: ObservedNode, { conditions, pulls, choices }: RoomState): AppliedFaults {
+function liveCondition(node: ObservedNode, { conditions, pulls, choices }: StudentRoomState): AppliedFaults {
   const condition = faultsOf(conditions.find(({ id }) => id === node.id));
   // A pull is one student's unplugging of another. If the server is down, a pull that has ended stays in the room's
   // state, so it only counts while the node says that it's unplugged.
@@ -94,14 +94,14 @@ function liveCondition(node: ObservedNode, { conditions, pulls, choices }: RoomS
 }
 
 /** The teacher's link rules, and those with which the activity splits the class. */
-const rulesWithActivityCuts = memoized((roomState: RoomState) => {
+const rulesWithActivityCuts = memoized((roomState: StudentRoomState) => {
   // A lab's other rules would clutter the view.
   const cuts = activityRulesOf(roomState).filter(({ cut, blackhole }) => cut === true || blackhole === true);
   return new LinkRules({ version: roomState.version, rules: [...teacherRulesOf(roomState), ...cuts] });
 });
 
 /** The faults that the open lab gives to links. */
-export const activityRulesOf = memoized((roomState: RoomState): readonly LinkRule[] => {
+export const activityRulesOf = memoized((roomState: StudentRoomState): readonly LinkRule[] => {
   const wall = classWallOf(roomState);
   return wall ? partition(wall.groups, wall.style) : (labOf(roomState.lesson)?.links ?? []);
 });

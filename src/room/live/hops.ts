@@ -7,7 +7,10 @@ import type { LiveClass, LiveLink } from './live-class.ts';
 const SLOW_LINK_MS: Milliseconds = 3_000;
 
 /** The nodes that this one may talk to, and how long a message to each is held back. */
-export function hopsOf({ links, hopMs }: LiveClass, self: NodeId): ReadonlyMap<NodeId, Milliseconds> {
+export function hopsOf(
+  { links, hopMs }: Pick<LiveClass, 'links' | 'hopMs'>,
+  self: NodeId,
+): ReadonlyMap<NodeId, Milliseconds> {
   const own = links.filter(({ ends, state }) => state !== 'cut' && ends.includes(self));
   return new Map(own.map((link) => [otherEnd(link, self), hopMs + (link.isSlow ? SLOW_LINK_MS : 0)]));
 }

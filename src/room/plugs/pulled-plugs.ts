@@ -2,7 +2,8 @@ import * as v from 'valibot';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
-import { type Lesson, labOf } from '../lesson.ts';
+import type { StudentLesson } from '../activity/student-activity.ts';
+import { labOf } from '../lesson.ts';
 import type { ProtocolOptions } from '../protocol-options.ts';
 
 /**
@@ -30,7 +31,7 @@ export type Pull = v.InferOutput<typeof pullSchema>;
 
 /** The parts of the room's state that say whether students may cause faults. */
 export interface PullSettings {
-  readonly lesson: Lesson;
+  readonly lesson: StudentLesson;
   readonly choices: ProtocolOptions;
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_LIMITS } from '#signaling/limits/limits.ts';
 import { DEFAULT_ROOM_NAME } from '#signaling/rooms/stored-room.ts';
+import { roomStateFor } from '#src/room/audience.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { TicketSigner } from '#src/room/identity/tickets.ts';
 import { fromBase64 } from '#src/node/wire/base64.ts';
@@ -37,7 +38,7 @@ test('a tab that enters gets the roster, and the others get it as one delta', as
     removed: [],
     ice: { stunPort: server.stunPort, relay: expect.objectContaining({ isOnThisComputer: true }), servers: OWN_ICE },
     joinUrls: server.urls.map((url) => `${url}/r/${code}`),
-    roomState: INITIAL_ROOM_STATE,
+    roomState: roomStateFor(second.id, INITIAL_ROOM_STATE),
   });
   await settled(first);
   expect([first.heard.member, second.heard.member]).toEqual([[lynx], []]);

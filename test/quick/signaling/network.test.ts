@@ -28,11 +28,12 @@ test('SIG-70 a change reaches everyone in the room, and whoever enters later; no
   await screen.enter(code, { role: 'observer', key });
   const rules = [{ cut: true, from: a.id, to: b.id }];
   const title = `cuts @${a.id} → @${b.id}`;
-  const update = { version: 1, editedIn: 1, rules, title, at: expect.any(Number) };
+  const update = { version: 1, rules, title, at: expect.any(Number) };
+  const forTeacher = { ...update, editedIn: 1 };
   for (let i = 0; i < 2; i++) expect(await teacher.change({ do: 'links', rules })).toEqual({ ok: true });
   await settled(a, screen, teacher);
-  expect([a, screen, teacher].map(({ heard }) => heard.network)).toEqual([[update], [update], [update]]);
-  expect(await tab(server).enter(code)).toMatchObject({ roomState: { ...INITIAL_ROOM_STATE, ...update } });
+  expect([a, screen, teacher].map(({ heard }) => heard.network)).toEqual([[update], [forTeacher], [forTeacher]]);
+  expect(await tab(server).enter(code)).toMatchObject({ roomState: update });
 });
 
 test('SIG-76 a wall travels as two lists', async () => {
@@ -128,7 +129,7 @@ describe('SIG-75 a lesson', () => {
     await settled(...tabs);
     const known = tabs.map(({ roomState }) => labOf(roomState.lesson)!.secrets);
     expect(known).toEqual([{ [a.id]: secrets[a.id] }, { [b.id]: secrets[b.id] }, {}, {}, secrets]);
-    expect(tabs.map(({ roomState }) => roomState.plan)).toEqual([null, null, null, null, plan]);
+    expect(tabs.map(({ roomState }) => roomState.plan)).toEqual([undefined, undefined, undefined, undefined, plan]);
   });
 
   test('SIG-76 sends a round’s groups once, however many steps it has', async () => {
@@ -147,7 +148,7 @@ describe('SIG-75 a lesson', () => {
     await teacher.openLab(lab, { result });
     await teacher.change({ ...labChange({ ...lab, slide: 1 }), result });
     await settled(a);
-    expect(a.heard.network.at(-2)).toMatchObject({ result });
+    expect(a.heard.network.at(-2)).toMatchObject({ result: { result: result.result } });
     expect(Object.keys(a.heard.network.at(-1)!)).toEqual(['version']);
   });
 });
@@ -179,7 +180,9 @@ test.each<[string, string, 'network' | 'act', (a: Tab, b: Tab) => unknown]>([
   expect(answer.ok || answer.refusal.message).toMatchSnapshot();
   await settled(a);
   expect([a.heard.network, a.heard.act]).toEqual([[], []]);
-  expect(await tab(server).enter(code)).toMatchObject({ roomState: INITIAL_ROOM_STATE });
+  expect(await tab(server).enter(code)).toMatchObject({
+    roomState: { version: INITIAL_ROOM_STATE.version, rules: [] },
+  });
 });
 
 test('SIG-71 who is no node of the room now is unknown-node, by its id', async () => {

@@ -88,13 +88,14 @@ test('PULL-2 everybody is told who did it, whatever the puller claims, and the p
   await settled(b, c);
   const { title } = b.heard.network.at(-1)!;
   expect(title).toBe(`lets @${a.id} unplug @${b.id}`);
-  const told = { pulls: [{ id: b.id, by: a.id, byName: 'Node 0' }], title, editedIn };
+  const told = { pulls: [{ id: b.id, by: a.id, byName: 'Node 0' }], title };
   for (const { roomState } of [b, c]) expect(roomState).toMatchObject(told);
   await pass(PULL_MS - 1);
   expect(await pulled()).toEqual([b.id]);
   await pass(1);
   await settled(b);
-  expect(b.roomState).toMatchObject({ pulls: [], editedIn });
+  expect(b.roomState.pulls).toEqual([]);
+  expect(await currentState()).toMatchObject({ editedIn });
 });
 
 test('PULL-3 a node rests after each pull, and is left alone after a few, however many gang up on it', async () => {

@@ -4,7 +4,7 @@ import { type IncomingMessage, request } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { linkToServer, SignalingClient } from '#client/platform/signaling/signaling-client.ts';
 import type { Admission } from '#src/room/control-plane.ts';
-import { type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
+import { type StudentRoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { RoomMember, Refusal } from '#src/node/wire/signaling-messages.ts';
 import { newIdentity } from '../entering.ts';
@@ -25,7 +25,7 @@ export class Tab {
   readonly #teaches: boolean;
   readonly client: SignalingClient;
   members = new Map<NodeId, RoomMember>();
-  roomState: RoomState = INITIAL_ROOM_STATE;
+  roomState: StudentRoomState = INITIAL_ROOM_STATE;
   heard: string[] = [];
   isInside = false;
   out: Refusal | null = null;

@@ -83,6 +83,7 @@ export class Tab {
     out: [],
   };
   /** The state of its admission, with all updates since. */
+  /** Only a teacher's tab gets all of it. */
   roomState: RoomState = INITIAL_ROOM_STATE;
 
   constructor({ port }: Listening, { id, keys }: Identity, extraHeaders: Record<string, string> = {}) {
@@ -109,7 +110,7 @@ export class Tab {
     const usual = { version: SIGNALING_VERSION, name: 'Otter', role: 'node', incarnation: 1, plugged: true };
     return new Promise((resolve) =>
       this.socket.emit('enter', { room, ...proof, ...usual, ...more }, (answer: ServerReply<Admission>) => {
-        if (answer.ok) this.roomState = answer.roomState;
+        if (answer.ok) this.roomState = answer.roomState as RoomState;
         resolve(answer);
       }),
     );

@@ -40,7 +40,8 @@ test('the first three lessons fit into 45 minutes, and the chapter into two lect
 test('PLAN-4 no node gets the solution of a question', () => {
   const activity = { ...BLANK_LAB, lab: OWN_QUESTION, solution: { right: ['No'], why: 'Messages get lost.' } };
   const document = { ...INITIAL_ROOM_STATE, lesson: { ...NO_LESSON, activity } };
-  expect(roomStateFor(testNodeId(1), document).lesson.activity).toEqual({ ...activity, solution: null });
+  expect(roomStateFor(testNodeId(1), document).lesson.activity).toMatchObject({ lab: OWN_QUESTION });
+  expect(JSON.stringify(roomStateFor(testNodeId(1), document))).not.toContain(activity.solution.why);
 });
 
 test.each([

@@ -3,7 +3,7 @@ import { OWN_QUESTION, PHASES } from '#src/room/activity/activity.ts';
 import { roomStateFor } from '#src/room/audience.ts';
 import { labOf, liveOf } from '#src/room/lesson.ts';
 import { partitionsOf } from '#src/room/live/seating.ts';
-import type { RoomState } from '#src/room/room-state.ts';
+import type { RoomState, StudentRoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { StudentPage } from '../pages/student.ts';
@@ -180,7 +180,7 @@ export const EVENTUALLY = {
   'all screens agree': (room) => {
     const { roomState } = room.server;
     const nameOf = (lab: { name: string; phase: string } | null) => lab && `${lab.name} ${lab.phase}`;
-    const wantedIn = ({ lesson }: RoomState) =>
+    const wantedIn = ({ lesson }: StudentRoomState) =>
       nameOf(labOf(lesson) && { ...labOf(lesson)!, name: labOf(lesson)!.lab });
     const phone = openPhones(room).find(({ id, shows }) => {
       const own = roomStateFor(id, roomState);
