@@ -73,7 +73,7 @@ export interface ClassSeen {
   readonly edits: readonly Edit[];
   /** The same edits, and any beyond their authors' limits, each with the operations that its author signed. */
   readonly records: readonly EditRecord[];
-  /** The nodes whose pages run. */
+  /** The nodes that are there, unless they're known to be asleep or crashed. */
   readonly awake: readonly NodeId[];
   /** When the edit was really made, whatever its author's clock said. */
   madeAt(edit: Edit): Milliseconds;

@@ -43,7 +43,7 @@ export interface LeadViewInput {
   readonly activity: LabWithResult;
   readonly roundState: RoundState;
   readonly nodes: readonly (Pick<ObservedNode, 'id' | 'name' | 'isSimulated'> &
-    Partial<Pick<ObservedNode, 'state' | 'face' | 'plugged'>>)[];
+    Partial<Pick<ObservedNode, 'state' | 'face' | 'plugged' | 'present'>>)[];
   /** The name of a node that has left the room. */
   readonly formerNameOf?: (id: NodeId) => string | undefined;
   /** The players without whom an earlier round of this question couldn't go on. */

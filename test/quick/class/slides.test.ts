@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { textOf } from '#src/room/slides/words.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
 test('SLIDE-5 SIG-76 a phone shows the slides when the projector has shown the last, and no slide sends it much', async () => {
@@ -44,3 +45,19 @@ test.each(['two-generals', 'rumours'])(
     expect(shown()).toEqual([false, false, false]);
   },
 );
+
+test('a reloaded teacher’s page counts the whole class, also before it has linked to everybody again', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  await room.join(4, { playsAlong: false });
+  await teacher.startLab('one-list-two-sides');
+  await teacher.reaches('play');
+  const countText = () => textOf(teacher.shows.activity?.liveSlide?.panels[0]!.verdict?.says ?? [], String);
+  const before = countText();
+
+  await teacher.reload();
+  await room.until('the count', () => countText() !== '');
+
+  expect(teacher.shows.nodes.map(({ state }) => state)).toContain(null);
+  expect(countText()).toBe(before);
+});
