@@ -7,7 +7,6 @@ const ORDER_REFUSALS = [
   'This tab is closing.',
   'This node has crashed already.',
   'This node is paused.',
-  'This is not asked now.',
   'This tab is still fetching its board.',
   'This board is full.',
   'There is no more room on this board.',

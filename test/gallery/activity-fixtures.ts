@@ -127,6 +127,8 @@ const asked: StudentActivityView = {
   chosen: null,
   answerCounts: null,
   role: null,
+  leftRound: null,
+  offersPlug: false,
   choices: [],
   result: null,
   own: null,

@@ -96,10 +96,6 @@ export const attacks: Soak = async ({ minutes, first, tell }) => {
       }
     };
 
-    const startOver = async (): Promise<void> => {
-      await teacher.callConsole('next', []);
-    };
-
     const playRound = async (name: string) => {
       const play = async () => {
         await startLab(teacher, students, name);
@@ -108,7 +104,7 @@ export const attacks: Soak = async ({ minutes, first, tell }) => {
           void teacher.callConsole('endRound', []).catch(() => {});
         };
         const ending = setTimeout(endNow, PATIENCE_MS);
-        return playToTheEnd(teacher, students, { startOver }).finally(() => clearTimeout(ending));
+        return playToTheEnd(teacher, students).finally(() => clearTimeout(ending));
       };
       const end = await play().catch(String);
       const result = typeof end === 'string' ? null : end.result;

@@ -5,7 +5,7 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { Classroom, Student } from '../support/tabs/classroom.ts';
 import { lessonOf, playToTheEnd, startLab } from '../support/tabs/played-lab.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
-import { none, told, type Soak } from './soak.ts';
+import { none, type Soak } from './soak.ts';
 
 /** Simulated students fill the class up to the size that a lab needs. */
 const STUDENTS = 3;
@@ -56,11 +56,7 @@ export const lessons: Soak = async ({ trials, first, tell }) => {
     const observer = new Student(teacher.page);
     const students = await classroom.join(STUDENTS);
     const pages = [observer, ...students];
-    let [results, startedOver, errors] = [0, 0, 0];
-    const startOver = async (): Promise<void> => {
-      startedOver += 1;
-      await teacher.callConsole('next', []);
-    };
+    let [results, errors] = [0, 0];
     for (let trial = first; trial < first + trials; trial++) {
       const random = new Random(`lessons ${trial}`);
       // The two lengths have no common factor, so in time every lab meets every kind of trouble.
@@ -70,7 +66,7 @@ export const lessons: Soak = async ({ trials, first, tell }) => {
       const student = students[random.below(STUDENTS)]!;
       const began = performance.now();
       await startLab(teacher, students, name);
-      const playing = playToTheEnd(teacher, students, { startOver }).catch(String);
+      const playing = playToTheEnd(teacher, students).catch(String);
       const afterMs = random.below(TROUBLE_WITHIN_MS);
       await delay(afterMs);
       await strike({ classroom, teacher, student, trial });
@@ -94,11 +90,7 @@ export const lessons: Soak = async ({ trials, first, tell }) => {
         }
       if ((await lessonOf(teacher)) !== null) await teacher.callConsole('close', []);
     }
-    return [
-      none('rounds without a result', trials - results),
-      told('rounds that had to start over', startedOver),
-      none('errors that pages reported', errors),
-    ];
+    return [none('rounds without a result', trials - results), none('errors that pages reported', errors)];
   } finally {
     await classroom.close();
   }

@@ -121,7 +121,7 @@ async function playLab({ teacher, phone }: PhoneInClass, name: string) {
   await answer.tap();
   await delay(READING_MS);
   await startRound(teacher);
-  const round = playToTheEnd(teacher, [phone.student], { startOver: next, deadlineMs: ROUND_MS });
+  const round = playToTheEnd(teacher, [phone.student], { deadlineMs: ROUND_MS });
   const [onPhone, onTeacher] = await Promise.all([
     busyTimeOf(phone.page, () => round),
     busyTimeOf(teacher.page, () => round),

@@ -42,8 +42,7 @@ export const results: Soak = async ({ labs, tell }) => {
     await teacher.page.getByRole('button', { name: LAB.anyNext }).waitFor();
     await save('question');
     await startRound(teacher);
-    const startOver = async () => void (await teacher.callConsole('next', []));
-    await playToTheEnd(teacher, [], { deadlineMs: ROUND_MS, startOver });
+    await playToTheEnd(teacher, [], { deadlineMs: ROUND_MS });
     // The simulator may still be searching for a round to explain, and until then the steps aren't known.
     await nextButton(teacher.page).waitFor({ timeout: ROUND_MS });
     for (let lesson = await lessonOf(teacher); lesson?.moment; lesson = await lessonOf(teacher)) {

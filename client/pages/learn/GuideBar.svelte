@@ -50,12 +50,11 @@
         };
       // The round is running.
       case 'stop waiting':
+      case 'leave behind':
       case 'end early':
         return {
           text: isMyTurn ? 'Your turn.' : roundStep ? `Now: ${roundStep.label}` : 'The round is ending…',
         };
-      case 'start over':
-        return { text: 'This round has lost a node that it needs.', buttonLabel: 'Start over' };
       case 'class step':
         return { text: 'Go on when you’re ready.', buttonLabel: nextMove.label };
       case 'sequel':

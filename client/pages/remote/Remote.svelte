@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { isTooSoonFor, nextButtonText } from '#src/lesson/lead/press.ts';
+  import { cutsShort, isTooSoonFor, nextButtonText } from '#src/lesson/lead/press.ts';
   import type { RoomCode } from '#src/node/vocabulary.ts';
   import { RemoteSession } from '../../session/remote/remote.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -83,7 +83,7 @@
     <button
       type="button"
       class="next"
-      class:waiting={!controls?.next || controls.next.kind === 'end early'}
+      class:waiting={!controls?.next || cutsShort(controls.next)}
       class:confirming={controls?.confirmation?.isForNext}
       data-testid="next"
       disabled={!isConnected || !controls || nextButtonText(controls) === null}

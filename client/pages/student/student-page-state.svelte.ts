@@ -19,9 +19,14 @@ export class StudentPageState {
     return this.#snapshot().self.plugged;
   }
 
+  /** A plug that is out can always be put back. */
+  get offersPlug(): boolean {
+    return !this.plugged || this.#snapshot().activity?.offersPlug !== false;
+  }
+
   /** Takes the node off the network, or puts it back. It does nothing while somebody else has unplugged the node. */
   togglePlug(): void {
-    if (this.#snapshot().imposedFaults.unplugged) return;
+    if (this.#snapshot().imposedFaults.unplugged || !this.offersPlug) return;
     if (this.plugged) this.#actions().unplug();
     else this.#actions().plug();
   }

@@ -13,6 +13,7 @@ import type { KvOutcome } from '#src/protocols/store/commands.ts';
 import { NO_RESULT, OWN_QUESTION } from '#src/room/activity/activity.ts';
 import type { StudentLab, StudentResult } from '#src/room/activity/student-activity.ts';
 import { type Attachments, labOf } from '#src/room/lesson.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
 import type { NodeServices } from '#src/lesson/lab-kit/services.ts';
@@ -34,6 +35,8 @@ import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-downlo
 import { fetchLab } from '../loading/guarded-lab.ts';
 import type { ClassStep } from '#src/lesson/lab-kit/class-play.ts';
 import { briefingSlideOf } from '#src/lesson/lab-kit/telling.ts';
+
+const ATTEMPT_EVERY_MS = 200;
 
 /** The parts of `StudentNode` that an activity needs. */
 export interface ActivityTab {
@@ -75,6 +78,7 @@ export class TabActivity {
   /** What this node's own events say about the running round. */
   #roundState: RoundState | null = null;
   #chosenAnswer: string | null = null;
+  #cancelAttempt: Cancel | undefined;
   /** How often a lab has been asked for. Only the latest request is retried. */
   #fetchCount = 0;
   /** By the kind of message: what to do when this node next sends one, such as a crash that the lab has planned. */
@@ -177,6 +181,18 @@ export class TabActivity {
     return isAccepted;
   }
 
+  /** Makes a choice for the lab's script, as soon as the protocol asks for it in this step. It's only ordered once. */
+  decideWhenAsked(question: string, choice: Json): void {
+    const placeOf = () => `${this.#activity?.number} ${this.#activity?.phase} ${this.#activity?.step}`;
+    const orderedAt = placeOf();
+    const attempt = (): void => {
+      if (placeOf() !== orderedAt || this.decide(question, choice, /* isByNode */ true)) return;
+      this.#cancelAttempt = this.#tab.roomConnection.timers.after(ATTEMPT_EVERY_MS, attempt);
+    };
+    this.#cancelAttempt?.();
+    attempt();
+  }
+
   /** The question comes with the activity, so it's shown before the lab has loaded. */
   view(): StudentActivityView | null {
     const activity = this.#activity;
@@ -228,6 +244,8 @@ export class TabActivity {
       answerCounts,
       chosen: this.#chosenAnswer,
       role: playerView && lab && !activity.gone.includes(self) ? lab.role(playerView, settings, nameOf) : null,
+      leftRound: whyLeftRound(activity, self),
+      offersPlug: activity.classRound !== null || phase === 'result' || lab?.toleratesUnplugging === true,
       choices: firstPerQuestion(openChoices).flatMap((open) => buttonsOf(lab!, open, playerView, nameOf)),
       choicesEndAt: timesLeftMs.length > 0 ? trueTime() + Math.min(...timesLeftMs) : null,
       nodeChoiceLabels: playerView && lab ? nodeChoiceLabelsOf(lab, playerView, nameOf) : [],
@@ -390,7 +408,7 @@ export class TabActivity {
         get isSimulated() {
           return device.choosesByItself();
         },
-        choiceTime: () => (device.isSimulated ? 'usual' : this.#tab.roomConnection.roomState.choices.choiceTime),
+        choiceTime: () => this.#tab.roomConnection.roomState.choices.choiceTime,
         services: () => this.#servicesFor(lab, node),
         ownPlayer: this.#ownPlayer(lab, node),
         onChange: () => this.#tab.changed('now'),
@@ -409,6 +427,13 @@ export class TabActivity {
     const assignment = activity.groups.length > 0 ? assignmentOf(activity, this.#tab.roomConnection.mesh.self) : null;
     node.dispatch(() => protocol.assign(assignment));
   }
+}
+
+function whyLeftRound({ groups, gone, leftBehind }: StudentLab, self: NodeId): StudentActivityView['leftRound'] {
+  const group = groups.find((ids) => ids.includes(self));
+  if (!group || !gone.includes(self)) return null;
+  if (!leftBehind.includes(self)) return 'node was away';
+  return group.every((id) => leftBehind.includes(id)) ? 'team was stuck' : 'team lost a node';
 }
 
 /**

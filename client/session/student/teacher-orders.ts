@@ -130,9 +130,8 @@ export class TeacherOrders {
         lifecycle.pause(order.ms);
         break;
       case 'decide':
-        return activity?.decide(order.question, order.choice as Json, /* isByNode */ true)
-          ? null
-          : 'This is not asked now.';
+        activity?.decideWhenAsked(order.question, order.choice as Json);
+        break;
       case 'crash':
         // `onceSent` is a kind of message. With it, the crash waits until the node has sent one.
         if (order.onceSent === undefined) this.#crash(order);
@@ -185,7 +184,7 @@ function refusalOf(order: NodeOrder, state: NodeLifecycle<unknown>['state']): Or
     case 'stopped':
       return 'This tab is closing.';
     case 'crashed':
-      return order.do === 'jump' || order.do === 'restart' ? null : 'This node has crashed already.';
+      return ['jump', 'restart', 'decide'].includes(order.do) ? null : 'This node has crashed already.';
     case 'paused':
       return order.do === 'edit' ? 'This node is paused.' : null;
     case 'up':

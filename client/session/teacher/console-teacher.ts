@@ -155,6 +155,7 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
         if (activity !== null && observer.roomState.lesson.activity === null) await lesson.simulatedSettled();
       },
       back: async () => (await lessonLoaded).perform('back'),
+      stopWaiting: async () => (await lessonLoaded).perform('stop waiting'),
       endRound: async () => (await lessonLoaded).perform('end early'),
       close: async () => {
         const lesson = await lessonLoaded;
@@ -183,7 +184,7 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
         const view = (await lessonLoaded).openLabView();
         if (view === null) return null;
         const { back } = observer.roomState.lesson;
-        const { name, phase, answeredCount, answers, steps, canEnd, result, measures } = view;
+        const { name, phase, answeredCount, answers, steps, result, measures } = view;
         const { outcome, broken, concept, authors, sharedBy, isCounted, endings, groups, unfolding } = view;
         const wholeClass = { names: groups.flat().map((player) => player.name), outcome };
         return {
@@ -198,10 +199,11 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
           back,
           question: view.question,
           answered: answeredCount,
-          canEnd,
           result,
           answers: Object.fromEntries(answers.map(({ text, count }) => [text, count])),
           steps: steps.map(({ label, isDone }) => ({ says: label, done: isDone })),
+          /** The students who have a move open. */
+          waitingFor: view.awaitedNames,
           /** The answers that turned out to be right. */
           right: phase === 'result' ? answers.flatMap((answer) => (answer.isRight ? answer.text : [])) : [],
           outcome,

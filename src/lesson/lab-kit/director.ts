@@ -1,7 +1,7 @@
 import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import type { LabActivity } from '../../room/activity/activity.ts';
-import type { Json, Milliseconds } from '../../node/vocabulary.ts';
+import type { Json } from '../../node/vocabulary.ts';
 import { type AnyLab, type AnyLabTypes, type PlayerGroup, hasAllMembers, type Orders, type ScriptStep } from './lab.ts';
 import type { RoundReports } from './round.ts';
 
@@ -9,9 +9,6 @@ import type { RoundReports } from './round.ts';
  * Runs a lab's script, both in a real class and in the simulator. A script is a list of steps. Each may give orders to
  * nodes when it begins (`onStart`), such as to crash, and ends when `until` holds for every group of players.
  */
-
-/** A step that takes longer than this is assumed never to end. The tests hold every lab to it. */
-export const MAX_STEP_MS: Milliseconds = 180_000;
 
 /** How far a round has got: its step with its cues, the lab's link rules that apply now, and who has left. */
 export type RoundProgress = Pick<LabActivity, 'step' | 'cues' | 'links' | 'gone'>;
@@ -49,6 +46,17 @@ export const scriptOf = (lab: AnyLab, settings: object): readonly ScriptStep<Any
   { label: 'All players are here', until: () => true },
   ...lab.script(settings),
 ];
+
+/** The groups that are through the current step. There are none if those alone couldn't make the lab's point. */
+export function groupsToGoOnWith(
+  lab: AnyLab,
+  { settings, step, groups }: Pick<LabActivity, 'settings' | 'step' | 'groups'>,
+  reports: Pick<RoundReports, 'isReady' | 'groups'>,
+): readonly PlayerGroup<AnyLabTypes>[] {
+  const { until } = scriptOf(lab, settings)[step]!;
+  const through = reports.groups().filter((group) => group.every(({ id }) => reports.isReady(id)) && until(group));
+  return canMakeItsPoint(lab, groups, through) ? through : [];
+}
 
 /** Whether a group has nothing left to do: `until` holds from here on, and no later step gives orders or cues. */
 export const hasFinished = (lab: AnyLab, settings: object, step: number, group: PlayerGroup<AnyLabTypes>): boolean =>

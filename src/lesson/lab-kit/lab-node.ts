@@ -8,7 +8,7 @@ import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 import type { ChoiceTime } from '../../room/protocol-options.ts';
 import { CAUSE, type Cause, causeOf } from './cause.ts';
-import { type AnyLab, type LabHost, type LabTypes, type Player, type SeenMessage, CUE } from './lab.ts';
+import { type AnyLab, type LabHost, type LabTypes, type Player, type SeenMessage, canNodeChoose, CUE } from './lab.ts';
 import { detailOfReport, REPORT_KIND, type ReportedFields } from './report.ts';
 import type { Assignment } from './round.ts';
 import { type NodeServices, openServices, type RoundServices } from './services.ts';
@@ -29,6 +29,9 @@ const MAX_EARLY_MESSAGES = 256;
 
 /** Simulated students take about as long to decide as a quick real one. */
 const THINK_TIME_MS = { min: 500, max: 2_500 };
+
+/** A hurried node pauses before each further move, because a protocol may ask again as soon as it has an answer. */
+const HURRIED_CHOICE_MS: Milliseconds = 200;
 
 /** The time limit of a choice, given the one that its protocol asks for. Null if there's none. */
 const timeLimitOf = (withinMs: Milliseconds, choiceTime: ChoiceTime): Milliseconds | null =>
@@ -247,7 +250,6 @@ export class LabNode implements Protocol<Envelope> {
   /**
    * Decides an open question.
    *
-   * @param choice null lets the node decide by itself. If the question is open several times, it decides them all
    * @param isByNode whether the choice isn't the student's own, as when the lab's script orders it
    * @returns false if no such question is open, or it doesn't offer this choice
    */
@@ -325,6 +327,14 @@ class RunningRound {
     this.assignment = assignment;
     this.asking.recheck();
     this.takeCue();
+    this.chooseIfHurried();
+  }
+
+  private chooseIfHurried(): void {
+    if (!this.assignment.isHurried) return;
+    for (const open of [...this.openQuestions])
+      if (canNodeChoose(this.lab, open.question) && this.openQuestions.has(open))
+        open.choose(open.fallback(), /* isByNode */ true);
   }
 
   private takeCue(): void {
@@ -343,10 +353,9 @@ class RunningRound {
   }
 
   choose(question: string, choice: Json, isByNode: boolean): boolean {
-    const matching = [...this.openQuestions].filter((open) => open.question === question);
-    const decided = choice === null ? matching : matching.filter(({ options }) => isAmong(options, choice)).slice(0, 1);
-    for (const open of decided) open.choose(choice ?? open.fallback(), isByNode || choice === null);
-    return decided.length > 0;
+    const open = [...this.openQuestions].find((each) => each.question === question && isAmong(each.options, choice));
+    open?.choose(choice, isByNode);
+    return open !== undefined;
   }
 
   receive(from: NodeId, message: Envelope, cause: Cause): void {
@@ -509,6 +518,7 @@ class RunningRound {
     this.recordWhetherOpen(question);
     environment.onChange?.();
     if (question === CUE) this.after(0, () => this.takeCue());
+    if (this.assignment.isHurried) this.after(HURRIED_CHOICE_MS, () => this.chooseIfHurried());
     const letNodeChoose = () => choose(fallback(), /* isByNode */ true);
     if (limitMs !== null) this.after(limitMs, letNodeChoose);
 
@@ -533,7 +543,10 @@ class RunningRound {
   }
 
   private choiceTimeFor(question: string): ChoiceTime {
-    return this.lab.choices?.[question]?.hasFixedLimit ? 'usual' : (this.environment.choiceTime?.() ?? 'usual');
+    const { isSimulated, choiceTime } = this.environment;
+    const countdown = this.lab.choices?.[question]?.countdown;
+    if (isSimulated || countdown === 'fixed') return 'usual';
+    return countdown === 'adjustable' ? (choiceTime?.() ?? 'usual') : 'unlimited';
   }
 
   /**
@@ -550,7 +563,7 @@ class RunningRound {
 
   /**
    * Lets the teacher see which students still have to choose. Simulated students never keep the class waiting. Nor does
-   * a button that breaks the rules, so no node is ever told to press one for its student.
+   * a button that breaks the rules.
    */
   private recordWhetherOpen(question: string): void {
     if (this.environment.isSimulated || this.lab.choices?.[question]?.breaksRules) return;

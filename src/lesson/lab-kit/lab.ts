@@ -133,8 +133,8 @@ interface BasicHost<T extends LabTypes> {
   ): Cancel;
 
   /**
-   * Lets this node's student choose one of the options in `from`. After `withinMs`, `otherwise()` decides instead. The
-   * teacher can give students more time, or go on sooner.
+   * Lets this node's student choose one of the options in `from`. If the teacher goes on first, `otherwise()` decides
+   * instead. So it does after `withinMs`, if the lab gives the choice a `countdown` or the student is simulated.
    */
   choose<Q extends keyof T['choices']>(
     question: Q,
@@ -218,8 +218,12 @@ export interface Choice<T extends LabTypes, Value> {
   readonly isOpinion?: true;
   /** Only a player with a secret is asked this, so the projector doesn't say whom it's waiting for. */
   readonly isSecret?: true;
-  /** The protocol counts on this choice's time limit, so the teacher can't double it or switch it off. */
-  readonly hasFixedLimit?: true;
+  /**
+   * Set this if others wait for the move: the student then only has the time that the protocol asks for. The teacher can
+   * double an `adjustable` countdown or switch it off, and a `fixed` one is for a protocol whose timers count on it.
+   * Without a countdown, the move stays open until the teacher goes on.
+   */
+  readonly countdown?: 'adjustable' | 'fixed';
   /** A simulated student's choice; undefined for none. Without this, the script or a timeout decides. */
   readonly simulatedChoice?: (
     from: readonly Value[],
@@ -227,6 +231,12 @@ export interface Choice<T extends LabTypes, Value> {
     settings: T['settings'],
   ) => Value | undefined;
 }
+
+/** Whether a node can make this move for its student. Only the script or a timeout makes the others. */
+export const canNodeChoose = (lab: AnyLab, question: string): boolean => {
+  const choice = lab.choices?.[question];
+  return choice?.simulatedChoice !== undefined && !choice.breaksRules;
+};
 
 export const pickRandom = <Value>(options: readonly Value[], random: () => number): Value =>
   options[Math.floor(options.length * random())]!;
@@ -662,6 +672,8 @@ export interface Lab<T extends LabTypes> {
    * `secrets` to tell each its neighbours.
    */
   readonly playsOverOverlay?: true;
+  /** The protocol goes on without a node that is unplugged, so phones offer their plugs during the lab. */
+  readonly toleratesUnplugging?: true;
   /**
    * Whether a group can still finish with those who are left. It replaces the rules of `groups` and `specialRoleCount`
    * on who mustn't leave. A group that can't finish doesn't count, and if none can, the round starts over.

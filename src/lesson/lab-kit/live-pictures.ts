@@ -74,3 +74,19 @@ export function ownPicture(
   const own = { ...pictures.actorOf(self, settings), ...pictures.secretsOf?.(self) };
   return { kind: 'stage', rows: peers.length > 0 ? [peers, [own]] : [[own]], arrows };
 }
+
+/** No report says that a student has pulled their own plug. Only the teacher's page knows, so it adds that to a picture. */
+export function withUnplugged<Picture extends Panel['picture']>(
+  picture: Picture,
+  isUnplugged: (id: string) => boolean,
+): Picture {
+  const marked = (actor: Actor): Actor => (isUnplugged(actor.id) ? { ...actor, state: 'unplugged' } : actor);
+  if (picture.kind === 'stage') return { ...picture, rows: picture.rows.map((row) => row.map(marked)) };
+  if (picture.kind !== 'spread') return picture;
+  const { reached, missed } = picture;
+  return {
+    ...picture,
+    reached: reached.map((node) => ({ ...node, actor: marked(node.actor) })),
+    missed: missed && { ...missed, actors: missed.actors.map(marked) },
+  };
+}

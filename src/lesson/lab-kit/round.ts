@@ -21,6 +21,8 @@ export interface Round {
   readonly secrets: { readonly [id: NodeId]: Json };
   /** What the script's current step tells each node. */
   readonly cues?: { readonly [id: NodeId]: string };
+  /** The nodes that make their students' moves in the current step. */
+  readonly hurried?: readonly NodeId[];
 }
 
 /** The part of a round that one node is told. No other node's secret is in it. */
@@ -29,6 +31,7 @@ export interface Assignment extends Pick<Round, 'number' | 'settings' | 'gone'> 
   readonly group: readonly NodeId[] | null;
   readonly secret: Json | undefined;
   readonly cue?: string | undefined;
+  readonly isHurried?: boolean;
 }
 
 /** How many play together in a large class: enough for a majority of five, and few enough to follow everybody. */
@@ -100,9 +103,9 @@ export function newRound(
 }
 
 export function assignmentOf(round: Round, id: NodeId): Assignment {
-  const { number, settings, groups, gone, secrets, cues } = round;
+  const { number, settings, groups, gone, secrets, cues, hurried = [] } = round;
   const group = groups.find((each) => each.includes(id) && !gone.includes(id)) ?? null;
-  return { number, settings, group, gone, secret: secrets[id], cue: cues?.[id] };
+  return { number, settings, group, gone, secret: secrets[id], cue: cues?.[id], isHurried: hurried.includes(id) };
 }
 
 /**
@@ -123,8 +126,8 @@ class NodeRecord {
   /** For each question, its latest choice as JSON if the node made it, and null if the student did. */
   readonly nodeChoiceByQuestion = new Map<string, LatestValue>();
   /**
-   * The node's last crash or pause ('down'), its last return ('up'), its student's prediction ('answer'), and its
-   * student's version of the protocol ('own code').
+   * The node's last crash or pause ('down'), its last return ('up'), when it last joined the round ('ready'), its
+   * student's prediction ('answer'), and its student's version of the protocol ('own code').
    */
   readonly facts = new Map<string, LatestValue>();
   /** The node's tick when it joined this round, or Infinity until then. Earlier crashes don't count. */
@@ -135,8 +138,17 @@ class NodeRecord {
   cachedView: PlayerView<AnyLabTypes> | null = null;
 }
 
+export interface AskedChoice {
+  readonly id: NodeId;
+  readonly question: string;
+  readonly isOpen: boolean;
+}
+
 /** A `RoundState` for those who only read it. */
-export type RoundReports = Pick<RoundState, 'answers' | 'openChoices' | 'playerView' | 'gone' | 'areReady' | 'groups'>;
+export type RoundReports = Pick<
+  RoundState,
+  'answers' | 'choices' | 'openChoices' | 'playerView' | 'gone' | 'areReady' | 'isReady' | 'groups'
+>;
 
 /**
  * What is known about a round: the newest value of everything that its nodes have reported. Events may arrive
@@ -184,6 +196,7 @@ export class RoundState {
       record.startTick = Math.min(tickOf(event), record.startTick);
       record.hasReturned ||= Boolean(detail['isBack']);
       record.cachedView = null;
+      keepLatest(record.facts, 'ready', true);
     }
     if (event.kind === 'out') this.goneNodes.add(node);
     if (event.kind === 'own code') {
@@ -219,13 +232,22 @@ export class RoundState {
     return new Map(answers);
   }
 
-  /** The choices that protocols have asked their students to make, and that are still open. */
-  get openChoices(): readonly { readonly id: NodeId; readonly question: string }[] {
-    return [...this.nodes].flatMap(([id, { isOpenByQuestion }]) =>
-      this.goneNodes.has(id)
-        ? []
-        : [...isOpenByQuestion].flatMap(([question, { value }]) => (value === true ? { id, question } : [])),
-    );
+  /** The choices that players have been asked to make. A node that restarts forgets those that were open. */
+  get choices(): readonly AskedChoice[] {
+    return this.round.groups.flat().flatMap((id) => {
+      if (this.goneNodes.has(id)) return [];
+      const { isOpenByQuestion, facts } = this.recordOf(id);
+      const joinedTick = facts.get('ready')?.tick ?? 0;
+      return [...isOpenByQuestion].map(([question, { value, tick }]) => ({
+        id,
+        question,
+        isOpen: value === true && tick > joinedTick,
+      }));
+    });
+  }
+
+  get openChoices(): readonly AskedChoice[] {
+    return this.choices.filter(({ isOpen }) => isOpen);
   }
 
   /** Null for a node that only watches. */
@@ -253,7 +275,12 @@ export class RoundState {
 
   /** Whether everyone who is still here has started the round. */
   get areReady(): boolean {
-    return this.round.groups.flat().every((id) => this.goneNodes.has(id) || this.recordOf(id).startTick < Infinity);
+    return this.round.groups.flat().every((id) => this.isReady(id));
+  }
+
+  /** Whether this node has started the round, or has left it. */
+  isReady(id: NodeId): boolean {
+    return this.goneNodes.has(id) || this.recordOf(id).startTick < Infinity;
   }
 
   /** The groups that still have everyone they need. If there are none, the round can't end. */

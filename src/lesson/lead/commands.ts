@@ -14,7 +14,7 @@ import {
   openLiveClass,
 } from './opening.ts';
 import { changeLiveClass } from './live.ts';
-import { beginEnding, sendOrders, withDefaultChoices } from './playing.ts';
+import { awaitedPlayers, beginEnding, goOnWith, hurry } from './playing.ts';
 import type { Command } from './press.ts';
 import { answerCountsOf, shownSolution } from './question.ts';
 import { continueStarting, withStartingTask } from './starting.ts';
@@ -28,7 +28,7 @@ import {
   write,
   wipingBoard,
 } from './state.ts';
-import { withHurried } from './step-clock.ts';
+import { groupsToGoOnWith } from '../lab-kit/director.ts';
 import { MAX_TASK_LENGTH } from '../../room/activity/class-round.ts';
 import { goToStep, runningClassLabOf } from './class-play.ts';
 
@@ -102,9 +102,18 @@ function runLabCommand(state: LeadState, command: Command, activity: LabActivity
       return moveOn(state, { ...activity, phase: 'result', settings }, { result });
     }
     case 'start round':
-      return continueStarting(withStartingTask(state, /* isStartOver */ activity.phase === 'play'), lab);
+      return continueStarting(withStartingTask(state, /* isStartOver */ false), lab);
+    case 'stop gathering': {
+      const { task } = state;
+      const hurriedTask = task?.kind === 'starting' ? { ...task, isHurried: true as const } : task;
+      return continueStarting({ ...state, waking: null, task: hurriedTask }, lab);
+    }
     case 'choose for them':
-      return sendOrders(withDefaultChoices(withHurried(state, reports.openChoices), reports.openChoices));
+      return hurry(state, activity, awaitedPlayers(activity, openLab));
+    case 'leave behind': {
+      const through = groupsToGoOnWith(lab, activity, reports);
+      return through.length > 0 ? goOnWith(state, activity, openLab, through) : transition(state);
+    }
     case 'end round':
       return beginEnding(state, activity, /* isEarly */ true);
     case 'show slide':

@@ -107,6 +107,7 @@ function seatNow({ attendance, now }: LeadState, seat: Seat): Seat {
   switch (availabilityOf(attendance, id)) {
     case 'ready':
     case 'stopped':
+    case 'unplugged':
       return { id, state: 'awake', isDown: isReportedDown, hasMissedHeal: false };
     case 'hidden':
     case 'suspended':

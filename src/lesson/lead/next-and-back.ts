@@ -1,13 +1,14 @@
+import { groupsToGoOnWith } from '../lab-kit/director.ts';
 import { type Item, planOf, titleOf, CLASS_LABS } from '../plan/plan.ts';
 import { type LabActivity, lastSlideOf } from '../../room/activity/activity.ts';
 import { isSameJson } from '../../room/audience.ts';
 import { labOf } from '../../room/lesson.ts';
 import { LENS_TITLES, LENSES, type LiveClass } from '../../room/live/live-class.ts';
-import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { Milliseconds } from '../../node/vocabulary.ts';
 import { hasClassEnded, isAwaitingClass } from './class.ts';
 import { runCommand } from './commands.ts';
 import { isBroken } from './live.ts';
-import { availabilityOf } from './presence.ts';
+import { awaitedPlayers } from './playing.ts';
 import {
   type Choice,
   type Command,
@@ -21,7 +22,8 @@ import {
   type Press,
 } from './press.ts';
 import { screensOf } from './screens.ts';
-import { type LeadState, type Transition, transition } from './state.ts';
+import { WAIT_FOR_ARRIVALS_MS } from './starting.ts';
+import { type LeadState, type OpenLab, type Transition, transition } from './state.ts';
 import { runningClassLabOf } from './class-play.ts';
 
 /**
@@ -31,6 +33,7 @@ import { runningClassLabOf } from './class-play.ts';
  * next lab. Opening something replaces the activity, and heals the network.
  *
  *     a lab         close the vote and show it ─► (its briefing) ─► start the round ─► (it ends by itself, or is cut short) ─► each slide of its result
+ *     its round     nodes make their students' open moves ─► leave the slower groups behind ─► end it early
  *     a question    close the vote and show it ─► show the solution
  *     a class lab   the same, but each step of its round takes a press, and so does healing its wall
  *     the live class   under each lens: split the class ─► heal it ─► the next lens
@@ -72,7 +75,14 @@ export function moves(state: LeadState): Moves {
     return { next: lookBack('forward', label, screensBack - 1), waitsFor: null, back, more };
   }
   const waitsFor = whatNextWaitsFor(state);
-  return { next: waitsFor ? null : (nextInActivity(state) ?? nextActivity(state)), waitsFor, back, more };
+  if (waitsFor) return { next: hasWaitedForStragglers(state) ? STOP_GATHERING : null, waitsFor, back, more };
+  return { next: nextInActivity(state) ?? nextActivity(state), waitsFor, back, more };
+}
+
+/** Most nodes are there within seconds. Whether the last ones are worth waiting for is the teacher's decision. */
+function hasWaitedForStragglers({ task, waking, openLab, now }: LeadState): boolean {
+  const since = waking?.since ?? (task?.kind === 'starting' ? task.startedAt : now);
+  return openLab !== null && now - since >= WAIT_FOR_ARRIVALS_MS;
 }
 
 function whatNextWaitsFor(state: LeadState): Moves['waitsFor'] {
@@ -109,10 +119,9 @@ function nextInLiveClass(live: LiveClass): Move | null {
   return lens ? changing('lens', LENS_TITLES[lens], { do: 'set', settings: { lens } }) : null;
 }
 
-function nextInLab(
-  { room, openLab, attendance }: LeadState,
-  { phase, solution, step, slide }: LabActivity,
-): Move | null {
+function nextInLab(state: LeadState, activity: LabActivity): Move | null {
+  const { room, openLab } = state;
+  const { phase, solution, step, slide } = activity;
   switch (phase) {
     case 'ask':
       return move('answers', 'Show the answers', { do: 'show answers' });
@@ -124,16 +133,10 @@ function nextInLab(
         ? move('play', 'Show the solution', { do: 'show solution' })
         : move('play', 'Play', { do: 'start round' });
     case 'play': {
-      const { lab, reports } = openLab!;
-      if (lab.classPlay)
-        return move('class step', lab.classPlay.steps[step + 1]?.label ?? 'Heal', { do: 'go to step', step: step + 1 });
-      // The round has lost nodes that it needs, and can't end.
-      if (reports.groups().length === 0) return move('start over', 'Start over', { do: 'start round' });
-      const isAwake = (id: NodeId) => !['hidden', 'suspended'].includes(availabilityOf(attendance, id));
-      // The nodes of the students who haven't chosen yet then choose for them.
-      return reports.openChoices.some(({ id }) => isAwake(id))
-        ? move('stop waiting', 'Go on without waiting', { do: 'choose for them' }, 'twice')
-        : END_EARLY;
+      const { classPlay } = openLab!.lab;
+      return classPlay
+        ? move('class step', classPlay.steps[step + 1]?.label ?? 'Heal', { do: 'go to step', step: step + 1 })
+        : nextInRound(state, activity, openLab!);
     }
     case 'result': {
       const slidesToGo = lastSlideOf(room.result) - slide;
@@ -144,6 +147,15 @@ function nextInLab(
       return slidesToGo > 0 ? move('unfold', label, { do: 'show slide', slide: slide + 1 }, guard) : null;
     }
   }
+}
+
+/** The mildest move that gets a team lab's round on. */
+function nextInRound({ unconfirmed }: LeadState, activity: LabActivity, openLab: OpenLab): Move {
+  // Whatever the nodes report between two presses, the second confirms the first.
+  const pressed = [STOP_WAITING, LEAVE_BEHIND, END_EARLY].find(({ kind }) => kind === unconfirmed?.kind);
+  if (pressed) return pressed;
+  if (awaitedPlayers(activity, openLab).length > 0) return STOP_WAITING;
+  return groupsToGoOnWith(openLab.lab, activity, openLab.reports).length > 0 ? LEAVE_BEHIND : END_EARLY;
 }
 
 function nextActivity(state: LeadState): Move | null {
@@ -176,6 +188,9 @@ function itemLabel(item: Item | undefined, catalogue: LeadState['catalogue']): s
   return 'settings' in item ? `${titleOf(item, catalogue)} (a variant)` : titleOf(item, catalogue);
 }
 
+const STOP_GATHERING = move('stop gathering', 'Go on with those who are here', { do: 'stop gathering' }, 'twice');
+const STOP_WAITING = move('stop waiting', 'Go on without waiting', { do: 'choose for them' }, 'twice');
+const LEAVE_BEHIND = move('leave behind', 'Go on with those who are through', { do: 'leave behind' }, 'twice');
 const END_EARLY = move('end early', 'End it now', { do: 'end round' }, 'twice');
 const NEW_CLASS = move('new class', 'A new class', { do: 'new class' }, 'twice');
 
@@ -192,7 +207,7 @@ function moreMoves(state: LeadState): Move[] {
   const { phase, solution, slide } = activity;
   const lastSlide = lastSlideOf(room.result);
   if (phase === 'answers' && openLab) offered.push(leaving('ask again', 'Ask again', { do: 'ask again' }));
-  if (phase === 'play' && task === null && openLab?.reports.groups().length) offered.push(END_EARLY);
+  if (phase === 'play' && task === null && openLab && !activity.classRound) offered.push(END_EARLY);
   if (runningClassLabOf(state)) offered.push(leaving('play again', 'Start again', { do: 'play again' }));
   if (phase === 'result' && !solution) offered.push(leaving('play again', 'Play it again', { do: 'play again' }));
   if (phase === 'result' && lastSlide > 0 && (slide < lastSlide || back > 0))
@@ -239,7 +254,9 @@ function moveOfChoice(state: LeadState, command: Choice) {
 
 const CONSEQUENCES: { readonly [Name in Command['do']]?: string } = {
   'end round': 'end the round early',
+  'stop gathering': 'go on with those who are here',
   'choose for them': 'go on without waiting',
+  'leave behind': 'go on without the slower teams',
   'play again': 'wipe the board on every phone',
   'new class': 'clear this class’s results',
 };

@@ -2,16 +2,16 @@ import {
   canMakeItsPoint,
   finishedGroups,
   advanceScript,
-  MAX_STEP_MS,
   ordersOf,
   type RoundProgress,
   scriptOf,
 } from '../lab-kit/director.ts';
+import { type AnyLabTypes, canNodeChoose, type PlayerGroup } from '../lab-kit/lab.ts';
 import { canonicalRules } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import { type LabActivity, NOT_PLAYED, lastSlideOf } from '../../room/activity/activity.ts';
 import { labOf } from '../../room/lesson.ts';
-import type { NodeId, Milliseconds } from '../../node/vocabulary.ts';
+import type { NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
 import { availabilityOf, isOverdue } from './presence.ts';
 import { moveOn } from './class.ts';
@@ -24,24 +24,21 @@ import {
   type Transition,
   transition,
 } from './state.ts';
-import { advanceStepClock } from './step-clock.ts';
+import { advanceStepClock, isStuck } from './step-clock.ts';
 
 /**
  * What the lead does from the first step of a lab's round to its result. It advances the lab's script (its list of
- * steps), sends each step's orders to nodes (such as ‘crash’ or ‘decide’), and goes on without players who have left or
- * fallen asleep.
+ * steps), sends each step's orders to nodes (such as ‘crash’ or ‘decide’), and goes on without players who have left,
+ * fallen asleep or unplugged themselves, and without groups that are stuck.
  *
  * Once a step's orders have been carried out, the activity's `hasActed` is set. A page that is reloaded before then, or
  * that takes the lead, sends them itself.
  */
 
-/** An order is retried several times a second, for about ten seconds: its node may not know the round yet. */
+/** An order that the server hasn't passed on is sent again, several times a second and for about ten seconds. */
 const MAX_ORDER_TRIES = 50;
 
-/** An election with two ties is quicker than this. The time in which students choose doesn't count. */
-const MAX_CUED_STEP_MS: Milliseconds = 60_000;
-
-/** After this many fresh starts in a row, a round goes on with those left. If it can't, the teacher decides. */
+/** After this many fresh starts in a row, a round goes on with those left. If it can't, it ends. */
 export const MAX_START_OVERS = 3;
 
 export function continuePlaying(before: LeadState, activity: LabActivity, openLab: OpenLab): Transition {
@@ -55,19 +52,21 @@ export function continuePlaying(before: LeadState, activity: LabActivity, openLa
 
   const absent = playersToGiveUp(state, activity, openLab);
   if (absent.length > 0) return moveOn(state, { ...activity, gone: [...reports.gone, ...absent].sort() });
-  // `canFinish` reads the nodes' reports, which a reloaded page must get first.
-  if (lab.canFinish && !reports.areReady && stepClock.waitedMs <= MAX_STEP_MS) return transition(state);
   const groups = reports.groups();
+  const goingOn = groups.filter((group) => !isStuck(stepClock, group));
+  if (goingOn.length < groups.length) return goOnWith(state, activity, openLab, goingOn);
+  // `canFinish` reads the nodes' reports, which a reloaded page must get first.
+  if (lab.canFinish && !reports.areReady) return transition(state);
   if (!canMakeItsPoint(lab, activity.groups, groups) && mayStartOver(state, openLab)) {
     // The nodes go back to the phase before `play`, while the next round is being cast.
-    const startOvers = { lostPlayers: reports.gone, count: (state.startOvers?.count ?? 0) + 1 };
+    const lostPlayers = reports.gone.filter((id) => !activity.leftBehind.includes(id));
+    const startOvers = { lostPlayers, count: (state.startOvers?.count ?? 0) + 1 };
     const restarting = withStartingTask({ ...state, startOvers, playing: null }, /* isStartOver */ true);
-    return moveOn(restarting, { ...activity, ...NOT_PLAYED, phase: 'answers', gone: reports.gone });
+    return moveOn(restarting, { ...activity, ...NOT_PLAYED, phase: 'answers', gone: lostPlayers });
   }
-  if (groups.length === 0) return transition(state);
-  const leftBehind = playersLeftBehind(activity, openLab, stepClock.waitedMs);
-  if (leftBehind.length > 0) return moveOn(state, { ...activity, gone: [...reports.gone, ...leftBehind].sort() });
-  if (stepClock.waitedMs > MAX_STEP_MS) return beginEnding(state, activity, /* isEarly */ true);
+  if (groups.length === 0) return beginEnding(state, activity, /* isEarly */ true);
+  // The rest of a group that has lost a node which it needs.
+  if (playersOutside(groups, activity, openLab).length > 0) return goOnWith(state, activity, openLab, groups);
 
   if (!activity.hasActed && playing.orderedStep !== activity.step) {
     // The orders depend on the nodes' reports, which a reloaded page must get first.
@@ -78,37 +77,63 @@ export function continuePlaying(before: LeadState, activity: LabActivity, openLa
 
   const { progress, orders, isOver } = advanceScript(lab, activity.settings, activity, reports);
   if (isOver) return beginEnding(state, activity, /* isEarly */ false);
+  // A first press that would leave groups behind was meant for the step that is over.
+  const unconfirmed = state.unconfirmed?.kind === 'leave behind' ? null : state.unconfirmed;
   if (progress.step > activity.step)
-    return moveOn(withStepOrders(state, progress.step, orders), {
+    return moveOn(withStepOrders({ ...state, unconfirmed }, progress.step, orders), {
       ...activity,
       ...progress,
+      hurried: [],
       hasActed: orders.length === 0,
     });
   if (progress !== activity && progressKeyOf(progress) !== progressKeyOf(activity))
     return moveOn(state, { ...activity, ...progress });
   if (!activity.hasActed && playing.orders.length === 0) return moveOn(state, { ...activity, hasActed: true });
-  return transition(withDefaultChoices(state, abandonedChoices(state, openLab)));
+  // The node of a hidden page still runs, so it can make the moves of a student who stays away.
+  const away = awaitedPlayers(activity, openLab).filter((id) => isOverdue(state.attendance, id, state.now));
+  return hurry(state, activity, away);
 }
 
-/**
- * Groups that follow cues go in step, so one that can't finish, or that holds up the others, leaves the round for good.
- * Otherwise it would play on without its cues and its faults.
- */
-function playersLeftBehind(activity: LabActivity, { lab, reports }: OpenLab, waitedMs: Milliseconds): NodeId[] {
-  const step = scriptOf(lab, activity.settings)[activity.step];
-  if (!step?.cue || !reports.areReady) return [];
-  const goingOn = reports.groups().filter((group) => waitedMs <= MAX_CUED_STEP_MS || step.until(group));
-  if (goingOn.length === 0) return [];
-  const accountedFor = new Set([...reports.gone, ...activity.gone, ...goingOn.flat().map(({ id }) => id)]);
+function playersOutside(
+  groups: readonly PlayerGroup<AnyLabTypes>[],
+  activity: LabActivity,
+  { reports }: OpenLab,
+): NodeId[] {
+  const accountedFor = new Set([...reports.gone, ...activity.gone, ...groups.flat().map(({ id }) => id)]);
   return activity.groups.flat().filter((id) => !accountedFor.has(id));
+}
+
+/** Groups go in step, so all others leave the round for good. They would play on without their cues and their faults. */
+export function goOnWith(
+  state: LeadState,
+  activity: LabActivity,
+  openLab: OpenLab,
+  groups: readonly PlayerGroup<AnyLabTypes>[],
+): Transition {
+  const others = playersOutside(groups, activity, openLab);
+  const gone = [...openLab.reports.gone, ...others].sort();
+  return moveOn(state, { ...activity, gone, leftBehind: [...activity.leftBehind, ...others] });
+}
+
+/** The players who have a move open that their nodes could make, and that haven't been told to. */
+export function awaitedPlayers({ hurried }: LabActivity, { lab, reports }: OpenLab): NodeId[] {
+  const awaited = reports.openChoices.filter(
+    ({ id, question }) => !hurried.includes(id) && canNodeChoose(lab, question),
+  );
+  return [...new Set(awaited.map(({ id }) => id))];
+}
+
+/** These nodes make their students' moves for the rest of the step. So nobody is hurried twice in one. */
+export function hurry(state: LeadState, activity: LabActivity, ids: readonly NodeId[]): Transition {
+  return ids.length === 0 ? transition(state) : moveOn(state, { ...activity, hurried: [...activity.hurried, ...ids] });
 }
 
 /** For comparing progress. The server reorders the fields of link rules, which is no reason to write them again. */
 const progressKeyOf = ({ links, gone }: RoundProgress): string => JSON.stringify([canonicalRules(links), gone]);
 
 /**
- * The players whose pages haven't run for too long. A `hidden` page still runs. Players whose group has finished stay,
- * so that its result counts.
+ * The players who have been away or unplugged for too long. A `hidden` page still runs. Players whose group has finished
+ * stay, so that its result counts.
  */
 function playersToGiveUp(
   { attendance, now }: LeadState,
@@ -122,19 +147,6 @@ function playersToGiveUp(
   if (overdue.length === 0) return overdue;
   const finished = finishedGroups(lab, activity, reports);
   return overdue.filter((id) => !finished.some(([{ group }]) => group.includes(id)));
-}
-
-/**
- * The open choices of students who have been away from their pages for too long. Their nodes still run, and will choose
- * as a simulated student would. Choices that only the script or a timeout makes are left alone.
- */
-function abandonedChoices(
-  { attendance, now }: LeadState,
-  { lab, reports }: OpenLab,
-): OpenLab['reports']['openChoices'] {
-  return reports.openChoices.filter(
-    ({ id, question }) => isOverdue(attendance, id, now) && lab.choices?.[question]?.simulatedChoice !== undefined,
-  );
 }
 
 /** Not if a student's own code has failed, because it would fail again, and not more than `MAX_START_OVERS` times. */
@@ -166,30 +178,18 @@ export function onConcluded(state: LeadState, round: number, outcome: RoundOutco
 }
 
 function withStepOrders(state: LeadState, step: number, orders: readonly NodeOrder[]): LeadState {
-  return state.playing ? withOrders({ ...state, playing: { ...state.playing, orderedStep: step } }, orders) : state;
-}
-
-/**
- * Orders nodes to choose for their students. Each order is tried only once: a retry might decide the next question, for
- * a student who is back by then.
- */
-export function withDefaultChoices(state: LeadState, questions: OpenLab['reports']['openChoices']): LeadState {
-  const isPending = (id: NodeId, question: string) =>
-    state.playing?.orders.some(({ order }) => order.do === 'decide' && order.id === id && order.question === question);
-  const orders = questions.flatMap(({ id, question }): NodeOrder[] =>
-    isPending(id, question) ? [] : [{ do: 'decide', id, question, choice: null }],
-  );
-  return withOrders(state, orders, /* triesLeft */ 1);
-}
-
-function withOrders(state: LeadState, orders: readonly NodeOrder[], triesLeft = MAX_ORDER_TRIES): LeadState {
   const { playing, lastOrderKey } = state;
-  if (playing === null || orders.length === 0) return state;
-  const pending = orders.map((order, i) => ({ key: lastOrderKey + 1 + i, order, triesLeft, isUnderWay: false }));
+  if (playing === null) return state;
+  const pending = orders.map((order, i) => ({
+    key: lastOrderKey + 1 + i,
+    order,
+    triesLeft: MAX_ORDER_TRIES,
+    isUnderWay: false,
+  }));
   return {
     ...state,
     lastOrderKey: lastOrderKey + orders.length,
-    playing: { ...playing, orders: [...playing.orders, ...pending] },
+    playing: { ...playing, orderedStep: step, orders: [...playing.orders, ...pending] },
   };
 }
 
@@ -218,9 +218,10 @@ export function withOrderAnswer(state: LeadState, key: number, refusal: Refusal 
   if (playing === null) return state;
   const orders = playing.orders.flatMap((pending) => {
     if (pending.key !== key) return pending;
-    // `closing` means that no answer came, so the order may have been carried out. Only a decision is safe to repeat: a
-    // node mustn't crash twice.
-    const isDone = refusal === null || (refusal.code === 'closing' && pending.order.do !== 'decide');
+    // A node gets each order once, whatever it answers. Otherwise it could use up this page's share of the server.
+    const hasArrived = refusal === null || refusal.code === 'not-done' || refusal.code === 'no-answer';
+    // After `closing`, nobody knows. Only a decision is safe to repeat: a node mustn't crash twice.
+    const isDone = hasArrived || (refusal.code === 'closing' && pending.order.do !== 'decide');
     return isDone || pending.triesLeft === 0 ? [] : { ...pending, isUnderWay: false };
   });
   return { ...state, playing: { ...playing, orders } };

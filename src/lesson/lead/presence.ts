@@ -10,6 +10,8 @@ export type Availability =
   | 'ready'
   /** Its page runs, but its node is unplugged, paused, crashed or cut off. Those faults are simulated on purpose. */
   | 'stopped'
+  /** Its student has pulled its plug in a team lab. The round treats it like a sleeper. */
+  | 'unplugged'
   /** It's in the room, but not yet linked. */
   | 'arriving'
   /** Its student isn't looking, but its node still runs. */
@@ -69,7 +71,7 @@ export const NO_ATTENDANCE: Attendance = {
 };
 
 /**
- * How long a round waits for a sleeper or a closed page. Going on without it may take another second, so the class
+ * How long a round waits for a sleeper, a pulled plug or a closed page. Going on without it may take another second, so the class
  * waits ten seconds at most.
  */
 export const MAX_ABSENCE_MS: Milliseconds = 9_000;

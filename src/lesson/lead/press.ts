@@ -43,7 +43,9 @@ export type Command =
         | 'brief'
         | 'show solution'
         | 'start round'
+        | 'stop gathering'
         | 'choose for them'
+        | 'leave behind'
         | 'end round'
         | 'ask again'
         | 'play again'
@@ -60,9 +62,10 @@ export type MoveKind =
   | 'answers'
   | 'brief'
   | 'play'
+  | 'stop gathering'
   | 'stop waiting'
+  | 'leave behind'
   | 'end early'
-  | 'start over'
   | 'unfold'
   | 'last slide'
   | 'ask again'
@@ -92,7 +95,7 @@ export interface Move {
 export interface Moves {
   /** Null if there's nothing to go on to, or not yet. */
   readonly next: Move | null;
-  /** What has to arrive before ‘Next’ can do anything. */
+  /** What has to arrive before ‘Next’ can do anything, except to stop waiting. */
   readonly waitsFor: 'a download' | 'the class' | 'the players' | 'the round’s end' | null;
   readonly back: Move | null;
   /** The moves that have buttons of their own. */
@@ -118,11 +121,15 @@ export interface Controls extends Moves {
   readonly problem: string | null;
 }
 
+/** Whether a move would cut short what is still at work. Pages don't invite to such a move. */
+export const cutsShort = (move: Move | null): boolean =>
+  move?.kind === 'stop gathering' || move?.kind === 'leave behind' || move?.kind === 'end early';
+
 /** The text of the button ‘Next’, on every page that has one. Null if it has nothing to offer. */
 export function nextButtonText({ next, waitsFor, confirmation }: Controls): string | null {
   if (confirmation?.isForNext) return confirmation.prompt;
   if (waitsFor !== null) return 'One moment…';
-  if (next?.kind === 'end early') return 'The round is running…';
+  if (cutsShort(next)) return 'The round is running…';
   return next && `Next: ${next.label}`;
 }
 

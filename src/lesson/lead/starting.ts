@@ -51,13 +51,14 @@ export function continueStarting(state: LeadState, lab: AnyLab): Transition {
   const activity = labOf(room.lesson);
   if (task?.kind !== 'starting' || activity === null || state.waking !== null) return transition(state);
   const waitsForStudents = now - task.startedAt < WAIT_FOR_ARRIVALS_MS && areStudentsArriving(attendance, now);
-  if (waitsForStudents || areSimulatedArriving(attendance, now)) return transition(state);
+  if (!task.isHurried && (waitsForStudents || areSimulatedArriving(attendance, now))) return transition(state);
 
   const simulatedNeeded = lab.classPlay
     ? MIN_WRITERS - attendance.nodes.filter(isAttending).length
     : simulatedNeededFor(lab, activity, attendance, task.isStartOver);
   // `spareCount` is how many more simulated students could join.
-  if (simulatedNeeded > 0 && attendance.simulated.spareCount > 0 && task.addAttempts < MAX_ADD_ATTEMPTS)
+  const mayAdd = !task.isHurried && attendance.simulated.spareCount > 0 && task.addAttempts < MAX_ADD_ATTEMPTS;
+  if (simulatedNeeded > 0 && mayAdd)
     return addSimulated(
       { ...state, task: { ...task, addAttempts: task.addAttempts + 1 } },
       simulatedNeeded,
@@ -72,7 +73,7 @@ export function continueStarting(state: LeadState, lab: AnyLab): Transition {
   // In a partial mesh, nodes open links to their teammates once the activity lists the teams.
   const linkingSince = task.linkingSince ?? now;
   const needsLinks = !lab.playsOverOverlay && !isFullMesh(attendance.nodes.length, room.choices);
-  if (needsLinks && now - linkingSince < WAIT_FOR_TEAM_LINKS_MS) {
+  if (needsLinks && !task.isHurried && now - linkingSince < WAIT_FOR_TEAM_LINKS_MS) {
     const linkingState = { ...state, task: { ...task, linkingSince } };
     if (JSON.stringify(teams) !== JSON.stringify(activity.teams)) return moveOn(linkingState, { ...activity, teams });
     if (!attendance.areLinked(teams)) return transition(linkingState);

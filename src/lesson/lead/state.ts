@@ -107,6 +107,8 @@ export type LeadTask =
       readonly addAttempts: number;
       /** In a large class: since when the teams are being linked. */
       readonly linkingSince: Milliseconds | null;
+      /** The teacher wants the round to begin with those who are ready. */
+      readonly isHurried?: true;
     }
   | { readonly kind: 'ending' }
   /** The sides of a class lab have met, and exchange their edits. From `mergedAt` on, only lone edits are waited for. */
@@ -121,13 +123,11 @@ export interface PendingOrder {
   readonly isUnderWay: boolean;
 }
 
-/** How long a step of the lab's script has waited for its nodes: see `step-clock.ts`. */
+/** How long the class has waited for each group in a step of the lab's script: see `step-clock.ts`. */
 export interface StepClock {
   readonly step: number;
-  readonly waitedMs: Milliseconds;
+  readonly waitedMs: ReadonlyMap<NodeId, Milliseconds>;
   readonly readAt: Milliseconds;
-  /** The players for whose choices the teacher has stopped waiting in this step. */
-  readonly hurriedIds: readonly NodeId[];
 }
 
 /** What this page does for the round that is being played. */

@@ -50,12 +50,18 @@ export interface TeacherActivityView {
   readonly chooserIds: readonly NodeId[];
   /** The names of those students, for the projector. ‘somebody’ stands for all whose choice is secret. */
   readonly awaitedNames: readonly string[];
+  /** While students make a move without a countdown: how many of those who were asked have made it. */
+  readonly moveCount: { readonly made: number; readonly asked: number } | null;
+  /** The names of the players who are unplugged, and for whom the round still waits. */
+  readonly unpluggedNames: readonly string[];
   /** The names of the players whose phones have fallen asleep, and for whom the round still waits. */
   readonly sleeperNames: readonly string[];
   /** The names of the students whose phones are asleep, and who don't play in this round. */
   readonly otherSleeperNames: readonly string[];
-  /** The names of the players that the round has gone on without. */
+  /** The names of the players that the round has gone on without. Those who only left with their group aren't named. */
   readonly dropoutNames: readonly string[];
+  /** How many groups the round has gone on without. */
+  readonly groupsLeftBehind: number;
   /** The names of the players whose loss made the round start over. */
   readonly startedOverWithout: readonly string[];
   readonly steps: readonly {
@@ -95,8 +101,6 @@ export interface TeacherActivityView {
   readonly sharedBy: string | null;
   /** False if the round is left out of the plots, because the teacher stepped in or students' code ran in every group. */
   readonly isCounted: boolean;
-  /** False if a round has lost nodes that it needs. It can only be played again. */
-  readonly canEnd: boolean;
   readonly result: string | null;
   /** A sentence that explains a result without slides. */
   readonly story: string | null;

@@ -14,7 +14,7 @@ import {
 import { finishedGroups, scriptOf } from '../lab-kit/director.ts';
 import { brokenProperties } from '../lab-kit/property.ts';
 import { measured } from '../lab-kit/measure.ts';
-import type { RoundState } from '../lab-kit/round.ts';
+import type { AskedChoice, RoundState } from '../lab-kit/round.ts';
 import { answersOf, answerCountsOf, type SettingsByName, settingValueText, variantOf } from '../lead/question.ts';
 import { isQuote } from '../../room/slides/words.ts';
 import type { LabWithResult, Measurement } from '../../room/activity/activity.ts';
@@ -25,7 +25,7 @@ import type { TableCell, ScatterPlot, Plot, SettingsTable } from './charts.ts';
 import type { LatestReport, TeacherActivityView } from './activity-view.ts';
 import type { ObservedNode } from './observed.ts';
 import { BODY, recordedBody } from '../lab-kit/label.ts';
-import { teamPicture } from '../lab-kit/live-pictures.ts';
+import { teamPicture, withUnplugged } from '../lab-kit/live-pictures.ts';
 import { ownResultsOf, briefingSlideOf } from '../lab-kit/telling.ts';
 import type { TraceIndex } from '../../node/trace/trace-index.ts';
 import { teamNameOf } from '../lab-kit/team-name.ts';
@@ -100,6 +100,7 @@ export function leadView({
   const groups = roundState.groups();
   const isOver = activity.phase === 'result';
   const isAsleep = (id: NodeId) => nodeOf(id)?.state === 'asleep';
+  const isUnplugged = (id: string) => nodeOf(id as NodeId)?.plugged === false && !isAsleep(id as NodeId);
   const namesOf = (ids: readonly NodeId[]) => ids.map((id) => nodeOf(id)?.name ?? formerNameOf?.(id) ?? 'Somebody');
   const isPlaying = activity.phase === 'play';
   const finished = isPlaying && activity.question !== null ? finishedGroups(lab, activity, roundState).flat() : [];
@@ -107,7 +108,10 @@ export function leadView({
   const unfinishedIds = isPlaying ? groups.flat().flatMap(({ id }) => (finishedIds.has(id) ? [] : id)) : [];
   const playerIds = new Set(activity.groups.flat());
   // The buttons that the round waits for students to press.
-  const openChoices = activity.phase === 'play' ? roundState.openChoices.filter(({ id }) => !isAsleep(id)) : [];
+  const openChoices =
+    activity.phase === 'play'
+      ? roundState.openChoices.filter(({ id }) => !isAsleep(id) && !activity.hurried.includes(id))
+      : [];
   const unanswered = activity.phase === 'ask' ? expectedStudents.filter(({ id }) => !answersById.has(id)) : [];
   const codeAuthors = groups.flat().filter(({ ownCode }) => ownCode !== null);
   const counted = countedGroups(groups);
@@ -131,7 +135,7 @@ export function leadView({
   const drawPicture = (group: PlayerGroup<AnyLabTypes>) => {
     messages ??= traffic ? recentMessages(lab, traffic) : [];
     const sent = messages.filter(({ from }) => group[0].group.includes(from));
-    return pictures ? teamPicture(pictures, group, activity.settings, sent) : null;
+    return pictures ? withUnplugged(teamPicture(pictures, group, activity.settings, sent), isUnplugged) : null;
   };
   const cardOf = (group: PlayerGroup<AnyLabTypes>) => ({
     get picture() {
@@ -178,9 +182,12 @@ export function leadView({
     unansweredNames: unanswered.map(({ name }) => name),
     chooserIds: openChoices.map(({ id }) => id),
     awaitedNames: chooserNamesAmong([...playerIds]),
+    moveCount: moveCountOf(lab, openChoices, roundState),
+    unpluggedNames: activity.isDisturbed ? [] : namesOf(unfinishedIds.filter(isUnplugged)),
     sleeperNames: namesOf(unfinishedIds.filter(isAsleep)),
     otherSleeperNames: nodes.flatMap(({ id, name, state }) => (state === 'asleep' && !playerIds.has(id) ? name : [])),
-    dropoutNames: namesOf(activity.gone),
+    dropoutNames: namesOf(activity.gone.filter((id) => !activity.leftBehind.includes(id))),
+    groupsLeftBehind: activity.groups.filter((ids) => ids.some((id) => activity.leftBehind.includes(id))).length,
     startedOverWithout: namesOf(lostPlayers),
     steps: steps.map(({ label, progress }, index) => ({
       label,
@@ -201,14 +208,17 @@ export function leadView({
     cards: activity.phase === 'play' ? groups.map(cardOf) : [],
     legend: lab.pictures?.legend ?? [],
     classPanels:
-      isPlaying && pictures?.ofClass && hasGroups(groups) ? pictures.ofClass(groups, activity.settings) : null,
+      isPlaying && pictures?.ofClass && hasGroups(groups)
+        ? pictures
+            .ofClass(groups, activity.settings)
+            .map((panel) => ({ ...panel, picture: withUnplugged(panel.picture, isUnplugged) }))
+        : null,
     classRound: classRound && { task: classRound.task, wall: classRound.wall },
     liveSlide: drawLiveSlide(),
     isDisturbed: activity.isDisturbed,
     sharedBy: activity.code && namesOf([activity.code.by])[0]!,
     authors: activity.code ? [] : codeAuthors.map(({ id }) => ({ id, name: nameOf(id) })),
     isCounted,
-    canEnd: activity.phase !== 'play' || groups.length > 0 || classRound !== null,
     result: activity.result,
     story: activity.story,
     slides: activity.slides,
@@ -230,6 +240,22 @@ export function leadView({
     table: isOver ? tableOf(lab, thisRound, measures, rounds) : null,
     simulatedRun: isOver ? simulatedRunOf(lab, activity, counted) : null,
   };
+}
+
+/** A secret move isn't counted, because that would tell how many have a secret. */
+function moveCountOf(
+  { choices }: AnyLab,
+  openChoices: readonly AskedChoice[],
+  roundState: RoundState,
+): TeacherActivityView['moveCount'] {
+  const awaited = openChoices.filter(
+    ({ question }) => !choices?.[question]?.countdown && !choices?.[question]?.isSecret,
+  );
+  if (awaited.length === 0) return null;
+  const questions = new Set(awaited.map(({ question }) => question));
+  const countOf = (some: readonly AskedChoice[]) => new Set(some.map(({ id }) => id)).size;
+  const asked = countOf(roundState.choices.filter(({ question }) => questions.has(question)));
+  return { made: asked - countOf(awaited), asked };
 }
 
 /** What is stored of a round that has ended. */

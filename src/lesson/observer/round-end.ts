@@ -30,7 +30,8 @@ export interface EndedRound extends Pick<TracedRound, 'lab' | 'trace' | 'rules'>
   readonly cast: Cast;
   readonly imagine: Imagine<AnyLabTypes>;
   readonly activity: LabWithResult;
-  readonly groups: PlayerGroups<AnyLabTypes>;
+  /** Those that are still in the round. There may be none. */
+  readonly groups: readonly PlayerGroup<AnyLabTypes>[];
   /** The node of somebody who learns alone, among simulated students. The slides are then about that node. */
   readonly learner?: NodeId | undefined;
   /** Gives the diagram of the simulator's run with this number, for labs whose slides are about such a run. */

@@ -43,10 +43,8 @@ const activityStorySchema = v.fallback(v.nullable(text), null);
 
 const brokenPropertyNames = v.pipe(v.array(text), v.maxLength(MAX_ENTRIES));
 
-const groups = v.pipe(
-  v.array(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ROOM_CAPACITY))),
-  v.maxLength(MAX_ROOM_CAPACITY),
-);
+const players = v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ROOM_CAPACITY));
+const groups = v.pipe(v.array(players), v.maxLength(MAX_ROOM_CAPACITY));
 
 const id = count('id', Number.MAX_SAFE_INTEGER);
 
@@ -95,7 +93,9 @@ const labFields = {
   classRound: v.optional(v.nullable(classRound), null),
   isDisturbed: v.boolean(),
   hasActed: v.boolean(),
-  gone: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ROOM_CAPACITY)),
+  gone: players,
+  leftBehind: v.optional(players, []),
+  hurried: v.optional(players, []),
   secrets: boundedRecord(MAX_ROOM_CAPACITY, v.record(nodeIdSchema, json)),
   links: v.pipe(v.array(linkRuleSchema), v.maxLength(MAX_RULES)),
   answers: v.nullable(boundedRecord(MAX_ENTRIES, v.record(text, v.number()))),

@@ -114,6 +114,10 @@ export interface LabActivity {
    * start over, they stay in this list until the next one begins.
    */
   readonly gone: readonly NodeId[];
+  /** Those of `gone` who were still there when the class went on without their group. None of them is to blame. */
+  readonly leftBehind: readonly NodeId[];
+  /** The players whom the class no longer waits for. Their nodes make their moves until this step is over. */
+  readonly hurried: readonly NodeId[];
   /** What the lab tells each node alone, such as that it's a traitor. The server sends each secret only to its node. */
   readonly secrets: { readonly [id: NodeId]: Json };
   /** The teacher changed the room's state during this round, so its numbers say nothing about the lab. */
@@ -164,6 +168,8 @@ export const NOT_PLAYED = {
   hasActed: true, // There are no orders to send yet.
   groups: [],
   gone: [],
+  leftBehind: [],
+  hurried: [],
   secrets: {},
   isDisturbed: false,
   links: [],

@@ -25,6 +25,8 @@ export type StudentLab = Pick<
   | 'classRound'
   | 'groups'
   | 'gone'
+  | 'leftBehind'
+  | 'hurried'
   | 'secrets'
   | 'links'
   | 'answers'

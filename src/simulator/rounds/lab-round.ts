@@ -1,5 +1,5 @@
 import { CAUSE } from '../../lesson/lab-kit/cause.ts';
-import { advanceScript, MAX_STEP_MS, scriptOf, type RoundProgress } from '../../lesson/lab-kit/director.ts';
+import { advanceScript, scriptOf, type RoundProgress } from '../../lesson/lab-kit/director.ts';
 import { isAbsence, isChoice, RELOAD } from '../../lesson/lab-kit/action.ts';
 import {
   pickRandom,
@@ -73,6 +73,9 @@ const NAMES =
   'Ada Ben Cleo Dan Eva Finn Gus Hana Ivo Jana Kai Lea Mia Noa Olga Paul Quinn Rosa Sam Tara Uma Vera Wim Yara'.split(
     ' ',
   );
+
+/** A step that takes longer than this is assumed never to end. The tests hold every lab to it. */
+const MAX_STEP_MS: Milliseconds = 180_000;
 
 /**
  * How often the script is checked for progress, and how soon an order (to crash, pause or choose) is retried if its

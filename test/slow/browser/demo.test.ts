@@ -110,7 +110,12 @@ describe.each(ENGINES)('a class without a server in %s', (name) => {
     await teacher.evaluate(`netsplit.teacher.open('did-it-arrive').then(() => 1)`);
     await until(() => student.evaluate(`Boolean(netsplit.lab.state()?.question)`), { what: 'the question' });
     await teacher.evaluate('netsplit.teacher.next().then(() => netsplit.teacher.next()).then(() => 1)');
-    const isOver = () => teacher.evaluate(`netsplit.teacher.lesson().then((one) => one.phase === 'result')`);
+    const isOver = async () => {
+      await student.evaluate(
+        `netsplit.lab.state()?.choices.slice(0, 1).forEach((one) => netsplit.lab.choose(one.question, one.from[0].value))`,
+      );
+      return teacher.evaluate(`netsplit.teacher.lesson().then((one) => one.phase === 'result')`);
+    };
     await until(isOver, { what: 'the result', everyMs: 200 });
     await until(() => student.evaluate(`Boolean(netsplit.lab.state()?.result)`), { what: 'the result at the student' });
     await teacher.evaluate('netsplit.teacher.close().then(() => 1)');

@@ -126,7 +126,11 @@ test('‘Try it alone’ plays the lab, and ends with the exact claim and the so
   const { page } = await open(EXAMPLE.name);
   await page.getByRole('link', { name: HANDBOOK_PAGE.tryAlone }).click();
   await page.getByRole('button', { name: EXAMPLE.answers[0]! }).click(PATIENT);
-  await words(page, EXAMPLE.precisely.claim).waitFor(PATIENT);
+  const isOver = async () => {
+    await page.evaluate(`document.querySelector('.choices button:enabled')?.click()`);
+    return words(page, EXAMPLE.precisely.claim).isVisible();
+  };
+  await until(isOver, { what: 'the claim', deadlineMs: PATIENT.timeout, everyMs: 200 });
   await page.getByRole('link', { name: EXAMPLE.concept.linkTitle }).waitFor();
 });
 

@@ -108,9 +108,7 @@ describe('students’ own code in a class', () => {
       'function create(host: LabHost<LabTypes>): Player<LabTypes> { while (true) {}',
     ]);
     await startLab(teacher, students, 'rumours');
-    // A round can't do without its first node. If that's the one with the loop, the teacher starts over.
-    const startOver = () => teacher.callConsole('next', []) as Promise<void>;
-    const { result } = await playToTheEnd(teacher, students, { startOver });
+    const { result } = await playToTheEnd(teacher, students);
     expect(result).toMatch(/\.$/);
     expect((await codeOf(last))?.problem).toMatch(/never ends/);
   });

@@ -11,7 +11,7 @@ import type { ServedPage } from '../../support/browsers/served-page.ts';
 import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { castOf } from '../../support/simulated/told-rounds.ts';
 import { faultsOn } from '../../support/tabs/camera.ts';
-import { BOARD, LAB, LIVE, START, TEACHER, WHAT_IF } from '../../support/tabs/controls.ts';
+import { BOARD, LAB, LIVE, START, STUDENT, TEACHER, WHAT_IF } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 import { labTitle } from '../../support/tabs/played-lab.ts';
 import { button, faces, press } from '../../support/tabs/press.ts';
@@ -304,8 +304,34 @@ describe('phones that sleep', () => {
     await sees(page, 'sleeping-players', sleeper.name);
     await teacher.reaches('result');
     await draw(teacher);
-    await sees(page, 'dropouts', sleeper.name);
+    // The sleeper's partner couldn't go on either, so nobody is named.
+    await sees(page, 'dropouts', 'teams');
   });
+});
+
+test('the projector counts who has moved and shows who is unplugged, and phones say why they are out', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [thinker, quitter] = await room.join(2, { playsAlong: false });
+  await room.join(7);
+  await teacher.startLab('how-long');
+  await teacher.reaches('play');
+  await room.pass(10_000);
+  await draw(thinker);
+  expect(
+    await page
+      .getByRole('timer')
+      .or(page.getByRole('switch', { name: STUDENT.plug }))
+      .count(),
+  ).toBe(0);
+  await quitter.act(({ session }) => session.unplug());
+  await room.until('the plug', () => teacher.shows.activity!.unpluggedNames.length > 0);
+  await draw(teacher);
+  await sees(page, 'moved', '6 of 8');
+  await sees(page, 'unplugged-players', quitter.name);
+  await room.until('a round without it', () => quitter.shows.activity!.leftRound);
+  await draw(quitter);
+  await part(page, 'left-round').waitFor();
 });
 
 test('a round on the board says that the teacher has cut in, and its details show what was lost', async () => {
@@ -403,7 +429,7 @@ test('PLAN-4 a plan that is over says so, and its saved lesson has the question 
   await student.act(({ session }) => session.answer('No'));
   await room.until('the answer', () => teacher.shows.activity!.answeredCount === 1);
   for (const kind of ['answers', 'play', 'step', 'answers', 'play'] as const) await teacher.next(kind);
-  const { variant, result } = await teacher.reaches('result');
+  const { variant, result } = await teacher.playWithoutWaiting();
   await teacher.skipResult();
   await teacher.next('step');
 

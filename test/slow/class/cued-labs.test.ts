@@ -83,6 +83,9 @@ test('LAB-31 the class goes on without a group in which a node never does its pa
   await room.until('the second cue', () => teacher.shows.activity!.steps[1]!.isDone);
   student.content.node.activity!.apply = () => {};
   const result = await teacher.reaches('result');
-  expect(result.dropoutNames).toHaveLength(3);
+  expect(result).toMatchObject({ dropoutNames: [], groupsLeftBehind: 1 });
   expectItsPoint(result);
+  const ownGroup = result.players.find((ids) => ids.includes(student.id))!;
+  const mate = room.students.find((each) => each !== student && ownGroup.includes(each.id))!;
+  expect((await mate.reaches('result')).leftRound).toBe('team was stuck');
 });

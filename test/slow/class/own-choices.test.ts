@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { nodeChoicesText } from '#client/pages/student/lab/own-result.ts';
 import { MIN_NODES } from '#src/lesson/lead/casting.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
@@ -36,6 +36,7 @@ test('LAB-27 only a student who has guessed is told that they were right', async
   });
 
   await tap(guesser!, 'My node can’t know');
+  await room.teacher.playWithoutWaiting();
 
   expect((await guesser!.reaches('result')).own).toContain('You were right');
   expect((await idler!.reaches('result')).own).toContain('Your node couldn’t have known that.');
@@ -46,10 +47,10 @@ test('LAB-27 a quiz that no student answers has no guesses', async () => {
   const room = await openClass();
   const students = await room.join(MIN_NODES, IDLE);
   await room.teacher.startLab('what-came-first');
+  const { measures } = await room.teacher.playWithoutWaiting();
 
   await room.until('all results', () => students.every(({ shows }) => shows.activity?.own));
   expect(students.filter(({ shows }) => shows.activity!.own!.includes('You said'))).toHaveLength(0);
-  const { measures } = await room.teacher.reaches('result');
   expect(measures.find(({ label }) => label === 'Right guesses')?.value ?? null).toBeNull();
 });
 
@@ -138,4 +139,21 @@ test('LAB-28 without a limit, a round waits until the teacher goes on, but not f
   expect(students[1].shows.activity!.choicesEndAt).toBeNull();
   await room.teacher.next('stop waiting');
   await room.teacher.reaches('result');
+});
+
+test('LEAD-14 a node gets the script’s order once, even if its student has already made that move', async () => {
+  const room = await openClass();
+  const students = await room.join(4, IDLE);
+  await room.teacher.startLab('undo-the-coffee');
+  const desk = await room.until('the desk’s move', () =>
+    students.find(({ shows }) => shows.activity?.choices[0]?.question === 'order'),
+  );
+  const carryOut = vi.spyOn(desk.content.node.teacherOrders, 'carryOut');
+  await tap(desk, 'Take the order');
+  await room.until('its next move', () => desk.shows.activity!.choices[0]?.question === 'where');
+  await tap(desk, 'Where is my order?');
+
+  await room.teacher.playWithoutWaiting();
+
+  expect(carryOut.mock.calls.filter(([order]) => order.do === 'decide')).toHaveLength(1);
 });

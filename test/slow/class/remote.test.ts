@@ -51,9 +51,16 @@ test('a double tap makes one move, whether or not the first has been answered', 
   expect(phase()).toBe('answers');
 });
 
-test('ending a round early takes a second tap, which the remote asks for', async () => {
+test('cutting a round short takes a second tap, which the remote asks for', async () => {
   const { room, remote, phase } = await classWithRemote([{ lab: 'how-long' }]);
-  for (const kind of ['answers', 'play', 'end early'] as const) await remote.next(kind);
+  for (const kind of ['answers', 'play', 'stop waiting'] as const) await remote.next(kind);
+  await room.pass(CONFIRMATION_MS.min);
+  const hurried = () => labOf(room.server.roomState.lesson)!.hurried;
+  expect([remote.session.prompter!.controls.confirmation, hurried()]).toMatchObject([{ isForNext: true }, []]);
+  await remote.tap('next');
+  await room.until('the hurry', () => hurried().length > 0, 3_000);
+
+  await remote.next('end early');
   await room.pass(CONFIRMATION_MS.min);
   expect([remote.session.prompter!.controls.confirmation, phase()]).toMatchObject([{ isForNext: true }, 'play']);
   await remote.tap('next');
@@ -161,7 +168,7 @@ test('BOOK-6 the remote has the handbook’s notes for each phase of a lab', asy
   await remote.next('play');
   await room.teacher.reaches('play');
   expect(await shown()).toEqual([2]);
-  await room.teacher.reaches('result');
+  await room.teacher.playWithoutWaiting();
   expect(await shown()).toEqual([3]);
   await room.teacher.skipResult();
   expect(await shown()).toEqual([4]);

@@ -88,10 +88,9 @@ function teachLab(room: LedClass, seen: Seen): void {
   const deadline = time.now() + MAX_LAB_MS;
   while (room.activity.number === before || room.activity.phase !== 'result') {
     const { number, phase } = room.activity;
-    const isStuck = phase === 'play' && room.reportsOf(room.leader)?.groups().length === 0;
     const isUpToDate = (labOf(room.leader.roomState.lesson) ?? room.activity) === room.activity;
     if (number === before && isUpToDate) room.open(lab);
-    else if (isUpToDate && random.next() < (phase !== 'play' ? 0.2 : isStuck ? 0.05 : 0.002)) room.press('next');
+    else if (isUpToDate && random.next() < (phase !== 'play' ? 0.2 : 0.002)) room.press('next');
     else if (random.next() < 0.001) room.press('back');
     time.runFor(200);
 

@@ -45,13 +45,13 @@ test.for(labs)('LAB-28 $name shows the same if students take much longer, and ca
   const extendedQuestions = new Set<string>();
 
   const slowOutcome = outcomeWith((question, usualMs) => {
-    if (lab.choices![question]!.hasFixedLimit) return usualMs;
+    if (lab.choices![question]!.countdown === 'fixed') return usualMs;
     extendedQuestions.add(question);
     return Math.min(SLOWDOWN * usualMs, MAX_CHOICE_MS);
   });
 
   expect(slowOutcome).toBe(outcomeWith((_question, usualMs) => usualMs));
-  // The teacher's page only orders a hidden page to choose if the lab has a `simulatedChoice`.
+  // A hurried node only chooses if the lab has a `simulatedChoice`.
   expect([...extendedQuestions].filter((question) => !lab.choices![question]!.simulatedChoice)).toEqual([]);
 });
 

@@ -53,13 +53,11 @@ const ROUND_PICTURE_AFTER_MS: Milliseconds = 10_000;
 /** A key that has had no effect by then, on a page that isn't busy, is pressed again. */
 const KEY_COUNTS_WITHIN_MS: Milliseconds = 5_000;
 
-/** After this many new starts of a round that can't finish, the teacher closes the lab. */
-const MAX_STARTS_OVER = 2;
-
 /** Enough for a round and its new starts. A step that takes longer ends the rehearsal, whatever hangs. */
-const MAX_STEP_MS: Milliseconds = (MAX_STARTS_OVER + 2) * ROUND_MS;
+const MAX_STEP_MS: Milliseconds = 4 * ROUND_MS;
 
-const isRunning = ({ next }: Glance) => next === LAB.endRound || next === LAB.stopWaiting;
+const isRunning = ({ next }: Glance) =>
+  [LAB.endRound, LAB.stopWaiting, LAB.leaveBehind].some((label) => label === next);
 
 /** Differs whenever the lesson has moved on. */
 const positionOf = (glance: Glance) =>
@@ -217,18 +215,11 @@ export class RehearsedClass {
 
   /** Resolves once the plan has left this step, or is over. */
   async #teachStep(index: number): Promise<void> {
-    let startsOver = 0;
     while (this.#now.at === index) {
       const glance = this.#now;
       if (glance.isBusy) await this.#waitUntil(() => !this.#now.isBusy, Infinity);
       else if (isRunning(glance)) await this.#watchRound();
-      else if (glance.next === LAB.startOver) {
-        const givesUp = ++startsOver > MAX_STARTS_OVER;
-        const remedy = givesUp ? 'closed the lab, which the key can’t do' : 'started over';
-        this.#step.add('stuck', `The round couldn’t finish without somebody who had left. The teacher ${remedy}.`);
-        await this.#takePicture('The round can’t finish');
-        await this.#moveOn(glance, givesUp ? () => this.#twice(() => press(this.teacher.page, LAB.close)) : undefined);
-      } else {
+      else {
         await this.#letClassWork(glance);
         await this.#takePicture(glance.next === null ? 'The end' : `Before ‘${glance.next}’`);
         if (glance.next === null) return;
@@ -267,7 +258,7 @@ export class RehearsedClass {
     this.#step.add('stuck', `The round was still running after ${inSeconds(roundMs)}, so the teacher ended it.`);
     await this.#takePicture('The round doesn’t end');
     // If somebody has to choose, the key wouldn't end the round.
-    const end = () => (offersToGoOn() ? press(this.teacher.page, LAB.endRound) : this.#pressKey());
+    const end = () => (this.#now.next !== LAB.endRound ? press(this.teacher.page, LAB.endRound) : this.#pressKey());
     await this.#moveOn(round, () => this.#twice(end));
   }
 

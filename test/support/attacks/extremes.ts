@@ -157,6 +157,7 @@ class Generator {
         return [constant([]), longest, { ...constant('different items'), build: different }, ...items];
       }
       case 'tuple':
+      case 'strict_tuple':
         return schema.items.flatMap((part, i) =>
           within(part, `${path}.${i}`, (value, heard) => this.#itemsOf(schema, path, heard).with(i, value)),
         );
@@ -225,6 +226,7 @@ class Generator {
       case 'array':
         return [this.#ordinary(schema.item, `${path}[]`, heard)];
       case 'tuple':
+      case 'strict_tuple':
         return this.#itemsOf(schema, path, heard);
       case 'record':
         return {};

@@ -6,7 +6,6 @@ import { update } from '#src/lesson/lead/lead.ts';
 import type { Attendee, Availability } from '#src/lesson/lead/presence.ts';
 import type { Press } from '#src/lesson/lead/press.ts';
 import { type LeadEffect, type LeadEvent, type LeadState, newLead } from '#src/lesson/lead/state.ts';
-import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import { ownQuestion } from '#src/lesson/plan/own-question.ts';
 import { withLead, withLesson } from '#src/room/change.ts';
 import { BLANK_LAB, type LabActivity, NO_RESULT } from '#src/room/activity/activity.ts';
@@ -231,7 +230,7 @@ export class LedClass {
   }
 
   #play(student: ModelStudent): void {
-    const { phase, number, groups, gone } = this.activity;
+    const { phase, number, groups, gone, hurried } = this.activity;
     const now = this.time.now();
     const group = groups.find((each) => each.includes(student.id));
     if (phase !== 'play' || !group || gone.includes(student.id) || now < student.linkedAt) return;
@@ -242,7 +241,8 @@ export class LedClass {
     }
     const { part } = student;
     if (part.isOut) return this.#record(student, 'out');
-    if (part.choosesAt !== null && now >= part.choosesAt && student.status === 'awake') this.#choose(student);
+    const hasTapped = now >= (part.choosesAt ?? Infinity) && student.status === 'awake';
+    if (part.choosesAt !== null && (hasTapped || hurried.includes(student.id))) this.#choose(student);
     const first = this.student(group[0]!);
     if (part.hasHeard || first?.pausedIn !== number || !first.isRunning) return;
     part.hasHeard = true;
@@ -316,7 +316,7 @@ export class LedClass {
         return void this.time.after(Math.max(0, this.#deliveredAt - this.time.now()) + 1, () => {
           if (page.load !== load) return;
           const student = this.student(order.id);
-          const refusal = student?.isRunning ? this.#obey(student, order) : REFUSED;
+          const refusal = student?.isRunning ? this.#obey(student) : REFUSED;
           if (key !== null) answer(this.between(5, 300), { type: 'ordered', key, refusal });
         });
       }
@@ -341,16 +341,11 @@ export class LedClass {
     }
   }
 
-  #obey(student: ModelStudent, order: NodeOrder): Refusal | null {
+  #obey(student: ModelStudent): Refusal | null {
     const { part } = student;
     if (part?.round !== this.activity.number || part.isOut) return REFUSED;
-    if (order.do === 'decide') {
-      if (part.choosesAt === null) return REFUSED;
-      this.#choose(student);
-    } else {
-      student.pausedIn = part.round;
-      this.carriedOut.push(`${part.round} ${student.id}`);
-    }
+    student.pausedIn = part.round;
+    this.carriedOut.push(`${part.round} ${student.id}`);
     return null;
   }
 

@@ -110,7 +110,7 @@ export const LAB = {
   finish: 'Finish',
   endRound: 'End it now',
   stopWaiting: 'Go on without waiting',
-  startOver: 'Start over',
+  leaveBehind: 'Go on with those who are through',
   skipResult: 'Skip to the end',
   result: 'The result',
   details: 'Details',

@@ -7,6 +7,9 @@ import { until } from '../until.ts';
 /** Labs play slowly enough for a class to follow. */
 const PLAYED_MS = 110_000;
 
+/** Far longer than a tab that plays along takes for a move. */
+const PATIENCE_MS = 8_000;
+
 export interface LessonState {
   readonly phase: string;
   /** The result's step. Null before the result. */
@@ -14,8 +17,7 @@ export interface LessonState {
   readonly answered: number;
   readonly answers: { readonly [answer: string]: number };
   readonly steps: readonly { readonly done: boolean }[];
-  /** False if it has lost nodes that it needs; going on then plays it again. */
-  readonly canEnd: boolean;
+  readonly waitingFor: readonly string[];
   readonly result: string | null;
   readonly outcome: string | null;
   readonly broken: readonly unknown[];
@@ -41,19 +43,17 @@ export const stepEnds = (teacher: Teacher, step: number) =>
   });
 
 interface Playing {
-  /** What the teacher does when a round can't end because somebody it needs has left. */
-  readonly startOver?: () => Promise<void>;
   readonly deadlineMs?: number;
   readonly everyMs?: number;
   /** It's called each time that the round is found to be still running. */
   readonly meanwhile?: () => Promise<void>;
 }
 
-/** Every student takes the first choice on offer until there's a result. */
+/** Every student takes the first choice on offer until there's a result. The teacher doesn't wait long for other tabs. */
 export async function playToTheEnd(
   teacher: Teacher,
   students: readonly Student[],
-  { startOver, deadlineMs = PLAYED_MS, everyMs = 500, meanwhile }: Playing = {},
+  { deadlineMs = PLAYED_MS, everyMs = 500, meanwhile }: Playing = {},
 ): Promise<LessonState> {
   const playAlong = () =>
     Promise.all(
@@ -65,9 +65,12 @@ export async function playToTheEnd(
       ),
     );
   const playing = setInterval(() => void playAlong().catch(() => {}), 1_000);
+  let waiting = { names: '', since: 0 };
   const isOver = async () => {
     const now = await lessonOf(teacher);
-    if (now?.canEnd === false) await startOver?.();
+    const names = now?.waitingFor.join() ?? '';
+    if (names !== waiting.names) waiting = { names, since: performance.now() };
+    if (names !== '' && performance.now() - waiting.since > PATIENCE_MS) await teacher.callConsole('stopWaiting', []);
     if (now?.phase === 'play') await meanwhile?.();
     return now?.phase === 'result' && now;
   };

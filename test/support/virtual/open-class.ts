@@ -3,12 +3,12 @@ import { noteEvidence, saveEvidence } from '../evidence.ts';
 import { VirtualClass } from './virtual-class.ts';
 
 /**
- * The usual way to set up a lesson in a test. Its seed is the test's title, and `NETSPLIT_SEED` gives every test
- * another one. An error in any page fails the test, and a failure leaves what each page showed.
+ * The usual way to set up a lesson in a test. Its seed is the test's title unless one is given, and `NETSPLIT_SEED`
+ * gives every test another one. An error in any page fails the test, and a failure leaves what each page showed.
  */
-export async function openClass(): Promise<VirtualClass> {
+export async function openClass(seed?: string): Promise<VirtualClass> {
   const title = expect.getState().currentTestName!;
-  const room = await VirtualClass.open(`${process.env['NETSPLIT_SEED'] ?? ''}${title}`);
+  const room = await VirtualClass.open(`${process.env['NETSPLIT_SEED'] ?? ''}${seed ?? title}`);
   onTestFinished(async ({ task }) => {
     const { world } = room;
     world.end();

@@ -477,6 +477,16 @@ export class TeacherWindow extends Tab<TeacherPage> {
     await this.next('play');
   }
 
+  /** Leads a team lab's round to its result, and waits for no student's move. */
+  async playWithoutWaiting(): Promise<TeacherActivityView> {
+    const isOver = () => this.shows.activity?.phase === 'result';
+    for (;;) {
+      await this.room.until('an open move, or the result', () => isOver() || this.nextMove?.kind === 'stop waiting');
+      if (isOver()) return this.reaches('result');
+      await this.next('stop waiting');
+    }
+  }
+
   /** Gives the class this long for each remaining step of a class lab, and heals its wall. */
   async playClassSteps(stepMs: Milliseconds): Promise<TeacherActivityView> {
     while ((await this.offers()).kind === 'class step') {

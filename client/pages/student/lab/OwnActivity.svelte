@@ -2,7 +2,7 @@
   import Boundary from '../../../ui/Boundary.svelte';
   import { isLearningAlone } from '../learning-alone.ts';
   import Countdown from './Countdown.svelte';
-  import { answerFeedback, nodeChoicesText, teamScopeHint } from './own-result.ts';
+  import { answerFeedback, LEFT_ROUND_TEXTS, nodeChoicesText, teamScopeHint } from './own-result.ts';
   import BrokenProperties from '../../../views/round/BrokenProperties.svelte';
   import type { StudentActivityView } from '../../../session/student/snapshot/activity-view.ts';
   import type { ServerStatus } from '../../../session/connection/room-connection.ts';
@@ -32,7 +32,7 @@
 
   /** In the phase 'ask', students answer. In 'answers', the projector shows how the class has answered. */
   const isQuestionShown = $derived(activity.phase === 'ask' || activity.phase === 'answers');
-  const teamHint = $derived(isOnLearnPage ? null : teamScopeHint(activity));
+  const teamHint = $derived(isOnLearnPage || activity.leftRound ? null : teamScopeHint(activity));
   const nodeChoices = $derived(nodeChoicesText(activity));
   /** The round is over, but the projector hasn't told the answer yet. */
   const isUntold = $derived(activity.slides?.length === 0);
@@ -43,7 +43,14 @@
   const isBoardShown = $derived(activity.role?.editableTextKey !== undefined);
 </script>
 
-{#snippet aboutOwnCode()}
+{#snippet aboutOwnNode()}
+  {#if activity.leftRound && !activity.ownCode?.problem}
+    <p data-testid="left-round" role="status">
+      {LEFT_ROUND_TEXTS[activity.leftRound]} You can play again in the next round.
+    </p>
+  {:else if nodeChoices !== null}
+    <p role="status">{nodeChoices}</p>
+  {/if}
   <!-- `ownCode` is set if code that the student wrote runs in place of the lab's protocol. -->
   {#if activity.ownCode?.problem}
     <p class="alarm"><b>Your code stopped.</b> {activity.ownCode.problem}</p>
@@ -106,8 +113,7 @@
   {:else if isUntold}
     <h2 id="lesson">{ownResult ?? 'The round is over.'}</h2>
     {@render ownView()}
-    {#if nodeChoices !== null}<p role="status">{nodeChoices}</p>{/if}
-    {@render aboutOwnCode()}
+    {@render aboutOwnNode()}
     <!-- The question is about the lab's protocol, so what other code has broken gives no answer away. -->
     {#if activity.ownCode}<BrokenProperties names={brokenProperties} />{/if}
     <p data-testid="untold" class="muted" role="status">
@@ -116,15 +122,14 @@
   {:else}
     {#if activity.result === null && activity.role !== null}<p data-testid="own-role" class="muted">You are</p>{/if}
     <h2 id="lesson">
-      {ownResult ?? activity.result ?? activity.role?.title ?? 'You look on in this round.'}
+      {ownResult ?? activity.result ?? activity.role?.title ?? 'You’re watching this round.'}
     </h2>
     {#if activity.result === null && activity.role !== null}
       {@render ownView()}
       <p class="role">{activity.role.text}</p>
     {/if}
-    {#if nodeChoices !== null}<p role="status">{nodeChoices}</p>{/if}
     {#if activity.hasSimulatorFailed}<SimulatorFailed />{/if}
-    {@render aboutOwnCode()}
+    {@render aboutOwnNode()}
     {#if activity.result !== null}
       {#if ownResult !== null}<p data-testid="result-of-{activity.isInTeam ? 'team' : 'class'}">
           <b>{activity.isInTeam ? 'Your team' : 'The whole class'}:</b>

@@ -59,3 +59,10 @@ export function teamScopeHint({
   if (result === null) return `Your node only knows about ${team}. The projector shows the whole class.`;
   return isInTeam ? `These numbers are ${team}’s. If the projector shows another team, its numbers may differ.` : null;
 }
+
+export const LEFT_ROUND_TEXTS: { readonly [why in NonNullable<StudentActivityView['leftRound']>]: string } = {
+  'node was away': 'Your node was unplugged, asleep or reloaded, so the round went on without it.',
+  'team lost a node': 'Your team lost a node and couldn’t finish, so the class went on without your team.',
+  'team was stuck':
+    'Your team was stuck, so the class went on without it. That can happen if one node is cut off, or breaks the protocol.',
+};

@@ -55,7 +55,7 @@
         <Button onclick={() => actions.restart(/* keepDisk */ false)}>Restart with an empty disk</Button>
       {/if}
     </div>
-  {:else}
+  {:else if pageState.offersPlug}
     <!-- If the teacher or a classmate has pulled the plug, it's held: the student can't put it back. -->
     <Plug
       plugged={pageState.plugged}

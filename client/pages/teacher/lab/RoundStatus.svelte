@@ -18,6 +18,11 @@
   }
   const { activity, areTeamsShown = false, isVoteByHand = false }: Props = $props();
   const { phase, sleeperNames, otherSleeperNames, dropoutNames, startedOverWithout, awaitedNames } = $derived(activity);
+  const { moveCount, unpluggedNames, groupsLeftBehind } = $derived(activity);
+  /** If a whole team is out, no name is given, because that would blame somebody for it. */
+  const wentOnWithout = $derived(
+    groupsLeftBehind > 0 ? `${groupsLeftBehind} of the ${activity.players.length} teams` : shortNameList(dropoutNames),
+  );
 
   /** The class votes in the phase 'ask', and sees everybody's votes in 'answers'. */
   const isAsking = $derived(phase === 'ask' || phase === 'answers');
@@ -74,9 +79,6 @@
     {#if activity.answeredCount > 0 && activity.outcome !== null}
       <p class="count"><b>{rightAnswerCount(activity.answers)}</b> of {activity.answeredCount} got it right</p>
     {/if}
-  {:else if !activity.canEnd}
-    <p role="status"><b>This round can’t finish</b></p>
-    <p>Somebody it needs has left, fallen asleep or reloaded their page. Start over with everybody who is here.</p>
   {:else if phase === 'play'}
     {#if !areTeamsShown}
       <p class="count"><b>{currentStep?.label}</b></p>
@@ -85,8 +87,17 @@
         <p class="count"><b>{value}</b> {label}</p>
       {/if}
     {/if}
-    {#if awaitedNames.length > 0}
+    <!-- A lab's own picture of the class has its own count, in which simulated students are included. -->
+    {#if moveCount && moveCount.asked > 1 && !activity.classPanels}
+      <p class="count" data-testid="moved"><b>{moveCount.made}</b> of {moveCount.asked} have chosen</p>
+    {:else if awaitedNames.length > 0}
       <p>Waiting for {shortNameList(awaitedNames)} to choose.</p>
+    {/if}
+    {#if unpluggedNames.length > 0}
+      <p data-testid="unplugged-players" role="status">
+        <b>{shortNameList(unpluggedNames)} {unpluggedNames.length === 1 ? 'is' : 'are'} unplugged.</b>
+        Plug in, or the round goes on without you in ten seconds.
+      </p>
     {/if}
     {#if sleeperNames.length > 0}
       <p data-testid="sleeping-players" role="status">
@@ -105,8 +116,8 @@
   {:else if activity.slides && activity.unfolding && activity.endings[0]}
     <p class="muted">The slides are about team {activity.endings[0].team + 1} of {activity.endings.length}.</p>
   {/if}
-  {#if dropoutNames.length > 0 && !isAsking && !isPastFirstResultStep}
-    <p data-testid="dropouts" class="muted">The round went on without {shortNameList(dropoutNames)}.</p>
+  {#if wentOnWithout && !isAsking && !isPastFirstResultStep}
+    <p data-testid="dropouts" class="muted">The round went on without {wentOnWithout}.</p>
   {/if}
   {#if phase !== 'result'}
     {#if startedOverWithout.length > 0}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { type Controls, isTooSoonFor, nextButtonText } from '#src/lesson/lead/press.ts';
+  import { type Controls, cutsShort, isTooSoonFor, nextButtonText } from '#src/lesson/lead/press.ts';
   import Button from '../../../ui/Button.svelte';
 
   /** The ‘Next’ button, which does the same as Page Down on a presentation clicker. */
@@ -8,7 +8,7 @@
 </script>
 
 <Button
-  look={next?.kind === 'end early' ? 'normal' : 'main'}
+  look={cutsShort(next) ? 'normal' : 'main'}
   title={waitsFor ? `Waiting for ${waitsFor}` : '→ or Page Down'}
   data-testid={confirmation?.isForNext ? 'confirmation' : undefined}
   aria-busy={waitsFor !== null}

@@ -122,9 +122,9 @@
     onchange={(inTeams) => void optionChanges.set({ inTeams })}
   />
   <div class="flex-row wrap choice-time">
-    Students’ time for each move in a lab
+    Students’ time for moves with a countdown
     <Choice
-      label="Students’ time for each move in a lab"
+      label="Students’ time for moves with a countdown"
       options={CHOICE_TIME_OPTIONS}
       chosen={optionChanges.current.choiceTime}
       disabled={offline}

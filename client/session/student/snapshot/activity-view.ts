@@ -51,6 +51,10 @@ export interface StudentActivityView extends Pick<
   readonly answerCounts: { readonly [text: string]: number } | null;
   /** Null before the round, and for students who watch. */
   readonly role: Role | null;
+  /** Why the round has gone on without this student. Null if it hasn't. */
+  readonly leftRound: 'node was away' | 'team lost a node' | 'team was stuck' | null;
+  /** False in a team lab whose protocol couldn't go on without this node. */
+  readonly offersPlug: boolean;
   /** The decisions that the student can make for their node now, one for each button. */
   readonly choices: readonly {
     readonly question: string;

@@ -1,4 +1,5 @@
-import type { Availability, Presence } from '#src/lesson/lead/presence.ts';
+import type { Attendee, Availability, Presence } from '#src/lesson/lead/presence.ts';
+import { isTeamLabOpen } from '#src/room/plugs/pulled-plugs.ts';
 import { MAX_SIMULATED_STUDENTS } from '../../simulated/settings.ts';
 import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import type { SleepDepth } from '#src/lesson/observer/sleepers.ts';
@@ -7,12 +8,20 @@ import type { TaughtRoom } from '../taught-room.ts';
 /** Sums up which nodes can take part in a lab, for the state machine that leads the class (`src/lesson/lead/`). */
 export function classPresence({ observer, simulatedStudents }: TaughtRoom): Presence {
   const isServerConnected = observer.roomConnection.signaling.connected;
-  const nodes = observer.nodes().map((node) => ({
-    id: node.id,
-    isSimulated: node.isSimulated,
-    isDown: !node.plugged || node.state === 'crashed',
-    availability: availabilityOf(node, observer.sleepers.depthOf(node.id), isServerConnected),
-  }));
+  const { roomState } = observer;
+  // A plug that the teacher has pulled stays out for as long as the teacher likes.
+  const dropsOut = ({ id, plugged }: ObservedNode) =>
+    !plugged && isTeamLabOpen(roomState) && !roomState.conditions.some((each) => each.id === id && each.unplugged);
+  const nodes = observer.nodes().map((node): Attendee => {
+    const availability = availabilityOf(node, observer.sleepers.depthOf(node.id), isServerConnected);
+    return {
+      id: node.id,
+      isSimulated: node.isSimulated,
+      isDown: !node.plugged || node.state === 'crashed',
+      availability:
+        ['ready', 'stopped', 'hidden'].includes(availability) && dropsOut(node) ? 'unplugged' : availability,
+    };
+  });
   const { count, handVotes: areStaying } = simulatedStudents.settings;
   const idsInRoom = nodes.flatMap(({ id, availability }) => (availability === 'gone' ? [] : id));
   // `pendingCount` simulated students are still joining, and `spareCount` more could. Without the server, nobody can.

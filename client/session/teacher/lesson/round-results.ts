@@ -1,4 +1,4 @@
-import { type AnyLab, hasGroups, hasOwnCode } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, hasOwnCode } from '#src/lesson/lab-kit/lab.ts';
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 import type { RoundOutcome } from '#src/lesson/lead/state.ts';
 import { endRound } from '#src/lesson/observer/round-end.ts';
@@ -42,12 +42,12 @@ export async function waitForLastReports({ observer }: TaughtRoom, senders: () =
   while (!collector.hasReceived(frontier, senders()) && timers.now() < deadline) await wait(CHECK_REPORTS_EVERY_MS);
 }
 
-/** Works out the result of the open lab's round. Null if that has been replaced, or has no groups. */
+/** Works out the result of the open lab's round. Null if that has been replaced. */
 export async function conclude(room: TaughtRoom, watch: LabWatch, roundNumber: number): Promise<Conclusion | null> {
   const { observer, hasProjector } = room;
   const [activity, { openLab }] = [labOf(observer.roomState.lesson), watch];
   const groups = openLab?.reports.groups() ?? [];
-  if (openLab === null || activity?.number !== roundNumber || !hasGroups(groups)) return null;
+  if (openLab === null || activity?.number !== roundNumber) return null;
   const { lab } = openLab;
   // Without the server, the simulator may not load. The slides then lack its worlds.
   const simulator = lab.telling && (await orNull(room, SIMULATOR_TIMEOUT_MS, loadImagine()));

@@ -95,10 +95,16 @@ export default {
   },
   choices: {
     policy: {
+      countdown: 'adjustable',
       label: (policy) => (policy === 'answer' ? 'Answer from my own list' : 'Refuse to answer'),
       simulatedChoice: pickRandom,
     },
-    clerk: { label: (id, nameOf) => `Go to ${nameOf(id)}`, faceOf: (id) => id, simulatedChoice: pickRandom },
+    clerk: {
+      countdown: 'adjustable',
+      label: (id, nameOf) => `Go to ${nameOf(id)}`,
+      faceOf: (id) => id,
+      simulatedChoice: pickRandom,
+    },
     opinion: YES_OR_NO,
   },
   script: (settings) => [

@@ -79,17 +79,17 @@ export default {
   // The shop closes after a fixed time. By then, the bank must be silent, and customers must have paid by card.
   choices: {
     pays: {
-      hasFixedLimit: true,
+      countdown: 'fixed',
       label: (payment) => (payment === 'cash' ? 'Pay cash' : 'Pay by card'),
       simulatedChoice: (_from, random) => randomPayment(random),
     },
     shedsLoad: {
-      hasFixedLimit: true,
+      countdown: 'fixed',
       label: (sheds) => (sheds ? 'Send them away at once' : 'Let them queue'),
       simulatedChoice: () => false,
     },
-    signMs: { hasFixedLimit: true, label: (ms) => `For ${ms / 1_000} seconds`, simulatedChoice: () => SIGN_MS.long },
-    unplug: { hasFixedLimit: true, label: () => 'Pull the plug', simulatedChoice: () => true },
+    signMs: { countdown: 'fixed', label: (ms) => `For ${ms / 1_000} seconds`, simulatedChoice: () => SIGN_MS.long },
+    unplug: { countdown: 'fixed', label: () => 'Pull the plug', simulatedChoice: () => true },
   },
   script: () => [
     { label: 'You all go shopping', until: ([, bank]) => bank.reported.isSilent === true },

@@ -97,7 +97,7 @@ export default {
       simulatedChoice: (from, random, { count }) => (count === 'with marks' ? pickRandom(from, random) : 'anyone'),
     },
     // The inspector has to count before the others stop paying.
-    count: { hasFixedLimit: true, label: () => 'Count the money', simulatedChoice: () => true },
+    count: { countdown: 'fixed', label: () => 'Count the money', simulatedChoice: () => true },
   },
   // The round starts over if somebody leaves, because their money would be missing.
   needsEverybody: true,

@@ -15,12 +15,13 @@ import { AdaptiveDetector, PhiDetector } from './detectors.ts';
 const messages = defineMessages({ ready: { body: {}, answer: {} }, beat: { body: {} } });
 
 /**
- * The sender reports its number of pauses, and that they're over. A watcher reports its detector (such as '2 s' for a
- * fixed timeout, or 'phi'), whether it suspects the sender now, and its false alarms.
+ * The sender reports its number of pauses, that they're over, and afterwards that it has crashed. A watcher reports its
+ * detector (such as '2 s' for a fixed timeout, or 'phi'), whether it suspects the sender now, and its false alarms.
  */
 const reports = {
   pauseCount: v.number(),
   hasFinishedPauses: v.boolean(),
+  hasCrashed: v.boolean(),
   detectorName: v.pipe(v.string(), v.regex(/^(adaptive|phi|[\d.]+ s)$/)),
   suspects: v.boolean(),
   falseAlarmCount: v.number(),
@@ -92,7 +93,7 @@ function sender(host: LabHost<LabTypes>): Player<LabTypes> {
   return {
     start() {
       // After the pauses, the sender crashes for good. If its page was reloaded before that, it starts again.
-      if (host.persisted.hasFinishedPauses) return;
+      if (host.persisted.hasFinishedPauses) return host.report({ hasCrashed: true });
       if (host.persisted.split) return begin(host.persisted.split);
       host.choose('pauses', ['many', 'few'], begin, { withinMs: CHOOSE_WITHIN_MS, otherwise: () => 'many' });
     },

@@ -74,8 +74,8 @@ export default {
     {
       label: 'The node crashes',
       onStart: (orders, [sender]) => orders.crash(sender.id, DOWN_MS, { keepDisk: true }),
-      // A reload of the sender's page also sets `downAt`, so only a time after the pauses counts.
-      until: ([sender]) => sender.downAt !== null && sender.downAt >= (sender.reportedAt.hasFinishedPauses ?? 0),
+      // The sender may be back before the other teams are through.
+      until: ([sender]) => !sender.isUp || sender.reported.hasCrashed === true,
     },
     {
       label: 'It has crashed. When will your timeout say ‘Dead!’?',

@@ -49,38 +49,49 @@ export interface DecisionFacts extends Facts {
 export const hasMajority = (support: Support | undefined): boolean => (support?.supporters.length ?? 0) >= MAJORITY;
 
 export function groupFactsOf(players: PlayerGroup<LabTypes>): GroupFacts {
-  const supportOf = (leader: NodeId, ids: readonly NodeId[]) => ({
+  /** A leader's claim only counts where its supporter reports the same. A node that has left can't be asked any more. */
+  const supportOf = (leader: NodeId, claimed: readonly NodeId[], agrees: (supporter: Member) => unknown): Support => ({
     leader,
-    supporters: players[0].group.filter((id) => ids.includes(id)),
+    supporters: players[0].group.filter((id) => {
+      const supporter = players.find((player) => player.id === id);
+      return claimed.includes(id) && (id === leader || !supporter || agrees(supporter));
+    }),
   });
   const elections = players.flatMap(({ id, reported: { wins = [], unpluggedInTerm } }) =>
-    wins.map(({ term, voters }) => ({ ...supportOf(id, voters), term, wasUnplugged: term === unpluggedInTerm })),
+    wins.flatMap(({ term, voters }) => {
+      const hasVoted = ({ reported }: Member) => reported.votes?.some((vote) => vote.term === term && vote.for === id);
+      const support = supportOf(id, voters, hasVoted);
+      // A student's own code may win with fewer than a majority, and the lab's properties have to see that.
+      const isBorneOut = support.supporters.length >= Math.min(MAJORITY, voters.length);
+      return isBorneOut ? { ...support, term, wasUnplugged: term === unpluggedInTerm } : [];
+    }),
   );
-  // Whatever a leader claims, nothing has reached it from the other side.
-  const bookingOf = (side: readonly Member[], otherSide: readonly Member[]) =>
+  const bookingOf = (side: readonly Member[]) =>
     side
       .flatMap(({ id, reported: { storedBy } }) =>
-        storedBy
-          ? supportOf(
-              id,
-              storedBy.filter((each) => !otherSide.some((other) => other.id === each)),
-            )
-          : [],
+        storedBy ? supportOf(id, storedBy, ({ reported }) => reported.confirmed?.includes(id)) : [],
       )
       .sort((a, b) => b.supporters.length - a.supporters.length)[0];
-  const [large, small] = [largeSideOf(players), smallSideOf(players)];
   return {
     players,
     elections: elections.sort((a, b) => a.term - b.term),
-    large: bookingOf(large, small),
-    small: bookingOf(small, large),
+    large: bookingOf(largeSideOf(players)),
+    small: bookingOf(smallSideOf(players)),
   };
 }
 
-/** Whether a node holds a booking as final that comes from this side. A leader that has left has no side any more. */
+/**
+ * Whether nodes hold a booking as final that comes from an elected leader of this side. A leader that has left has no
+ * side any more.
+ */
 export function hasBooked(players: PlayerGroup<LabTypes>, side: 'large side' | 'small side'): boolean {
-  const sideOf = (id: NodeId) => players.find((player) => player.id === id)?.reported.side ?? 'large side';
-  const witnesses = players.filter(({ reported: { bookedBy } }) => bookedBy && sideOf(bookedBy) === side);
+  const { elections } = groupFactsOf(players);
+  const isLeaderOfSide = (id: NodeId) => {
+    const booker = players.find((player) => player.id === id);
+    if (!booker) return side === 'large side';
+    return booker.reported.side === side && elections.some((won) => won.leader === id && hasMajority(won));
+  };
+  const witnesses = players.filter(({ reported: { bookedBy } }) => bookedBy && isLeaderOfSide(bookedBy));
   // One node alone can report anything.
   return witnesses.length > 1;
 }

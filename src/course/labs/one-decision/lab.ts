@@ -103,7 +103,7 @@ function roleOf(self: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): Rol
     );
   if (move === 'pull') return asFollower(`${nameOf(leader)} leads. Pull its plug, all together!`);
   if (move === 'confirm') return asFollower(`${nameOf(leader)} wants to book the bus.`);
-  if (hasPulled) return asFollower('The plug comes out once the others have pulled, too.');
+  if (hasPulled) return asFollower(`The plug comes out once ${MAJORITY} of you have pulled.`);
   if (bookedBy) return asFollower('The bus is booked.');
   if (booking && cue === 'book')
     return asFollower(`Your node has confirmed the booking. It only counts once ${MAJORITY} have.`);
@@ -111,7 +111,7 @@ function roleOf(self: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): Rol
 }
 
 /** The election's timeouts count on the time limits. */
-const tap = { hasFixedLimit: true, simulatedChoice: pickRandom } as const;
+const tap = { countdown: 'fixed', simulatedChoice: pickRandom } as const;
 
 export default {
   name: 'one-decision',
@@ -128,6 +128,7 @@ export default {
   briefing,
   groups: () => [GROUP_SIZE],
   seatsEverybody: true,
+  toleratesUnplugging: true,
   canFinish,
   // The links stay open, so nobody is told of a fault, and no server is needed to mend it.
   links: (group) =>

@@ -50,11 +50,11 @@ const actorOf = (player: Member): Actor => ({
   state: isUnplugged(player) ? 'unplugged' : undefined,
 });
 
-/** A node that has left keeps its seat, because a majority is still one of all seven. */
+/** To the others, a node that has left the round has crashed. It keeps its seat, as a majority is still one of all seven. */
 export function seated(players: PlayerGroup<LabTypes>, draw: (player: PlayerView<LabTypes>) => Actor): Actor[] {
   return players[0].group.map((id) => {
     const player = players.find((each) => each.id === id);
-    return player ? draw(player) : { id, state: 'asleep' };
+    return player ? draw(player) : { id, state: 'crashed' };
   });
 }
 
@@ -64,7 +64,7 @@ export function walledRow(
   actors: readonly Actor[],
 ): Pick<SeatRow, 'actors' | 'wallBefore'> {
   const largeIds = new Set<string>(largeSideOf(players).map(({ id }) => id));
-  const placeOf = ({ id, state }: Actor) => (largeIds.has(id) ? 0 : state === 'asleep' ? 1 : 2);
+  const placeOf = ({ id, state }: Actor) => (largeIds.has(id) ? 0 : state === 'crashed' ? 1 : 2);
   const sorted = actors.toSorted((a, b) => placeOf(a) - placeOf(b));
   return { actors: sorted, wallBefore: sorted[MAJORITY]?.id };
 }
@@ -81,10 +81,9 @@ function ballotOf(players: PlayerGroup<LabTypes>) {
   const choiceOf = ({ reported }: Member) => (reported.term === term ? reported.votedFor : undefined);
   const rivals = players.filter((player) => choiceOf(player) === player.id).slice(0, RIVAL_TONES.length);
   const votesFor = (rival: Member): Words => {
-    // A vote is reported by both of its ends, and either may be first. The deciding one only counts once it's there.
+    // The deciding vote only counts once it has arrived.
     const given = players.filter((player) => choiceOf(player) === rival.id).length;
-    const received = rival.reported.voters?.length ?? 0;
-    const count = Math.max(Math.min(given, isCandidate(rival) ? MAJORITY - 1 : GROUP_SIZE), received);
+    const count = Math.min(given, isCandidate(rival) ? MAJORITY - 1 : GROUP_SIZE);
     return count === 1 ? say`1 vote` : say`${count} votes`;
   };
   const actors = seated(players, (player) => {
@@ -269,5 +268,6 @@ export const labels: ArrowLabels<LabTypes> = {
   vote: ({ isGranted }) => (isGranted ? 'yes' : 'no'),
   appendEntries: 'heartbeat',
   appended: ({ term, isStored }) => (isStored ? 'confirmed' : `it’s term ${term}`),
+  choosing: 'choosing',
   pull: 'pulls the plug',
 };

@@ -36,7 +36,9 @@ const messages = defineMessages({
   /** It's also the leader's heartbeat. */
   appendEntries: { body: { term: termSchema, booker: v.nullable(nodeIdSchema), isCommitted: v.boolean() } },
   appended: { body: { term: termSchema, isStored: v.boolean() } },
-  /** This isn't Raft's: a student pulls at the leader's plug. */
+  /** This isn't Raft's, whose nodes vote at once: a voter's student is still choosing. */
+  choosing: { body: { term: termSchema } },
+  /** Nor is this: a student pulls at the leader's plug. */
   pull: { body: {} },
 });
 
@@ -56,6 +58,9 @@ const reports = {
   candidates: idsSchema,
   /** The votes that it has got in this term. */
   voters: idsSchema,
+  /** Every vote that it has given, and the leaders whose bookings it has confirmed. */
+  votes: arrayUpTo(v.object({ term: termSchema, for: nodeIdSchema }), MAX_TERM),
+  confirmed: idsSchema,
   /** The elections that it has won. */
   wins: arrayUpTo(v.object({ term: termSchema, voters: idsSchema }), MAX_TERM),
   /** The move that its student is asked for. */
@@ -75,7 +80,10 @@ type Reports = Reported<typeof reports>;
 export type LabTypes = {
   settings: Record<never, never>;
   choices: { cue: Cue } & { [move in Move]: NodeId };
-  persisted: Pick<Reports, 'cue' | 'term' | 'votedFor' | 'booking' | 'bookedBy' | 'wins' | 'termAtPull'>;
+  persisted: Pick<
+    Reports,
+    'cue' | 'term' | 'votedFor' | 'votes' | 'confirmed' | 'booking' | 'bookedBy' | 'wins' | 'termAtPull'
+  >;
   reported: Reports;
   messages: Messages<typeof messages>;
 };
@@ -85,7 +93,8 @@ export type LabTypes = {
  * confirmations, but are only offered what the rules allow.
  *
  * Two things differ from the paper. The log has one entry, so a new leader stamps it with its own term, where Raft would
- * append an empty entry behind it. And a voter resets its timeout when it's asked, because its student needs time.
+ * append an empty entry behind it. And students need time: a voter resets its timeout when it's asked, and a candidate
+ * waits for as long as a voter says that it's choosing.
  */
 export const raftByHand: LabProtocol<LabTypes> = {
   lane: 'datagram',
@@ -108,9 +117,8 @@ const newTermState = () => ({
   refusers: new Set<NodeId>(),
   storedBy: new Set<NodeId>(),
   hasPulled: false,
-  /** For a leader: when each follower began to pull. */
-  pulledAt: new Map<NodeId, Milliseconds>(),
-  isUnplugged: false,
+  /** For a leader: the followers that pull at its plug. */
+  pullers: new Set<NodeId>(),
 });
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
@@ -143,15 +151,23 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     host.after(delayMs, () => term === currentTerm() && callback());
   }
 
+  const placeIn = (term: number) => (group.indexOf(self) + (GROUP_SIZE - 2) * term) % GROUP_SIZE;
+
   /**
    * Raft draws its timeouts at random. Here they go by seat: two nodes time out together, so that there's a contest.
    * After a tie and behind the wall, one is first.
    */
   function resetTimeout(ticks: number): void {
-    const place = (group.indexOf(self) + (GROUP_SIZE - 2) * currentTerm()) % GROUP_SIZE;
+    const place = placeIn(currentTerm());
     const isContest = ticks < TIMEOUT_TICKS.election && (persisted.cue === 'elect' || persisted.cue === 'unplug');
     cancelTimeout();
     countDown(ticks + TIMEOUT_TICKS.stagger * (isContest ? Math.max(0, place - 1) : place));
+  }
+
+  /** Once no voter is choosing any more, a tie is a tie. Of two rivals, the one with the earlier place stands again. */
+  function waitForVoters(): void {
+    cancelTimeout();
+    countDown(TIMEOUT_TICKS.leader + TIMEOUT_TICKS.stagger * placeIn(currentTerm() - 1));
   }
 
   /** It counts ticks, so a phone that has slept hears from its leader before it gives up on it. */
@@ -199,8 +215,9 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   }
 
   function voteFor(votedFor: NodeId): void {
-    host.persist({ votedFor });
-    host.report({ votedFor });
+    const votes = [...(persisted.votes ?? []), { term: currentTerm(), for: votedFor }];
+    host.persist({ votedFor, votes });
+    host.report({ votedFor, votes });
     for (const id of state.candidates) host.send(id, 'vote', { term: currentTerm(), isGranted: id === votedFor });
   }
 
@@ -259,6 +276,11 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     const isStored = lastLogTerm() === currentTerm();
     const confirm = () => {
       if (!isStored) store(by);
+      if (!persisted.confirmed?.includes(leader)) {
+        const confirmed = [...(persisted.confirmed ?? []), leader];
+        host.persist({ confirmed });
+        host.report({ confirmed });
+      }
       host.send(leader, 'appended', { term: currentTerm(), isStored: true });
     };
     if (isCommitted) {
@@ -303,6 +325,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       const isEligible = observeTerm(request.term) && request.lastLogTerm >= lastLogTerm();
       if (!isEligible || persisted.votedFor)
         return host.send(from, 'vote', { term: currentTerm(), isGranted: isEligible && persisted.votedFor === from });
+      host.send(from, 'choosing', { term: currentTerm() });
       if (state.candidates.has(from)) return;
       host.report({ candidates: [...state.candidates.add(from)] });
       if (state.candidates.size > 1) return;
@@ -313,6 +336,9 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       if (!observeTerm(term) || persisted.votedFor !== self) return;
       if (isGranted) countVote(from);
       else state.refusers.add(from);
+    },
+    choosing(_from, { term }) {
+      if (observeTerm(term) && state.role === 'candidate') waitForVoters();
     },
     appendEntries(from, { term, booker, isCommitted }) {
       if (!observeTerm(term)) return host.send(from, 'appended', { term: currentTerm(), isStored: false });
@@ -327,13 +353,10 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     appended(from, { term, isStored }) {
       if (observeTerm(term) && state.role === 'leader' && isStored && !state.storedBy.has(from)) countStored(from);
     },
-    /** The plug comes out once all followers have pulled, or have had the time to. The lab then cuts this node's links. */
+    /** The plug comes out once a majority pulls. The lab then cuts this node's links. */
     pull(from) {
-      const { pulledAt, role, isUnplugged } = state;
-      if (role !== 'leader' || isUnplugged || !isTimeToPull()) return;
-      if (!pulledAt.has(from)) pulledAt.set(from, host.monotonic());
-      state.isUnplugged = pulledAt.size === others.length || host.monotonic() - pulledAt.get(from)! >= TAP_WITHIN_MS;
-      if (state.isUnplugged) host.report({ unpluggedInTerm: currentTerm() });
+      if (state.role !== 'leader' || !isTimeToPull() || isMajority(state.pullers)) return;
+      if (isMajority(state.pullers.add(from))) host.report({ unpluggedInTerm: currentTerm() });
     },
   };
 }

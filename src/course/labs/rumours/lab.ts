@@ -58,8 +58,13 @@ export default {
       ? []
       : players.flatMap((a, i) => players.slice(i + 1).flatMap((b) => linkRulesBetween(a.id, b.id, { loss }))),
   choices: {
-    rumour: { label: (rumour) => rumour, simulatedChoice: pickRandom },
-    callee: { label: (id, nameOf) => nameOf(id), faceOf: (id) => id, simulatedChoice: pickRandom },
+    rumour: { countdown: 'adjustable', label: (rumour) => rumour, simulatedChoice: pickRandom },
+    callee: {
+      countdown: 'adjustable',
+      label: (id, nameOf) => nameOf(id),
+      faceOf: (id) => id,
+      simulatedChoice: pickRandom,
+    },
   },
   script: ({ way }) => [
     {

@@ -54,6 +54,7 @@ export default {
   hasDroppedOut: ({ reported }) => reported.hasRestarted === true,
   choices: {
     workMs: {
+      countdown: 'adjustable',
       label: (ms) => `${ms === WORK_MS ? 'All my work' : 'Only what’s urgent'}: ${secondsText(ms / 1_000)}`,
       simulatedChoice: () => WORK_MS,
     },

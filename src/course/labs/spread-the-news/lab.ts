@@ -47,6 +47,7 @@ export default {
     answers: [ANSWERS.few, markedRight(ANSWERS.most), ANSWERS.all],
   }),
   playsOverOverlay: true,
+  toleratesUnplugging: true,
   canFinish: (players) => players[0].indexInGroup === 0 || players.some(hasNews),
   // In a small class, chance often misses nobody. So one node is on nobody's list, like a server that has only just joined.
   secrets(group, random, _settings, isLinked) {
@@ -62,7 +63,7 @@ export default {
     }));
   },
   describeSecret: (secret) => (secret.isLeftOut ? 'on nobody’s list' : null),
-  choices: { tell: neighbourChoice, ask: neighbourChoice },
+  choices: { tell: { ...neighbourChoice, countdown: 'adjustable' }, ask: neighbourChoice },
   script: () => [
     { label: 'When the news reaches you, pick two to tell', cue: () => 'tell', until: hasDiedOut },
     {

@@ -78,7 +78,7 @@ export default {
   needsEverybody: true,
   choices: {
     hour: { label: (hour) => `${hour} o’clock`, simulatedChoice: pickRandom },
-    home: { label: () => 'I’m going home', simulatedChoice: pickRandom },
+    home: { countdown: 'adjustable', label: () => 'I’m going home', simulatedChoice: pickRandom },
   },
   script: ({ rule }) => [
     {

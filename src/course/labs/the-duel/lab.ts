@@ -101,7 +101,7 @@ export default {
   choices: {
     opinion: YES_OR_NO,
     // Proposers give up after a fixed time, and need most of it to compete.
-    colour: { hasFixedLimit: true, label: (colour) => `Propose ${colour}`, simulatedChoice: pickRandom },
+    colour: { countdown: 'fixed', label: (colour) => `Propose ${colour}`, simulatedChoice: pickRandom },
     delay: { label: (id, nameOf) => `Delay ${nameOf(id)}`, simulatedChoice: pickRandom },
   },
   script: ({ crashes, saboteurs }) => [

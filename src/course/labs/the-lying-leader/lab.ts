@@ -69,9 +69,22 @@ export default {
   groups: () => [GROUP_SIZE],
   seatsEverybody: true,
   choices: {
-    confidant: { label: (id, nameOf) => nameOf(id), faceOf: (id) => id, simulatedChoice: pickRandom },
-    order: { label: (dish) => `Order ${dish}`, simulatedChoice: (from, random) => pickRandom(from, random) },
-    lie: { label: (lie) => LIE_LABELS[lie], simulatedChoice: (from, random) => pickRandom(from, random) },
+    confidant: {
+      countdown: 'adjustable',
+      label: (id, nameOf) => nameOf(id),
+      faceOf: (id) => id,
+      simulatedChoice: pickRandom,
+    },
+    order: {
+      countdown: 'adjustable',
+      label: (dish) => `Order ${dish}`,
+      simulatedChoice: (from, random) => pickRandom(from, random),
+    },
+    lie: {
+      countdown: 'adjustable',
+      label: (lie) => LIE_LABELS[lie],
+      simulatedChoice: (from, random) => pickRandom(from, random),
+    },
   },
   script: ({ leader }) => [
     {

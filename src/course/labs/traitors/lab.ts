@@ -111,7 +111,7 @@ export default {
   choices: {
     opinion: { ...YES_OR_NO, isSecret: true },
     // Lieutenants only wait for a fixed time, and a loyal commander's order must reach them by then.
-    order: { hasFixedLimit: true, label: (attack) => `Order: ${orderWord(attack)}`, simulatedChoice: () => true },
+    order: { countdown: 'fixed', label: (attack) => `Order: ${orderWord(attack)}`, simulatedChoice: () => true },
     // What a traitor tells one lieutenant. It's secret, so the projector doesn't show who is being asked. The last
     // option is always the lie, and a simulated student that chooses undefined stays silent.
     say: {

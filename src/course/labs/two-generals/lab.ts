@@ -46,7 +46,7 @@ export default {
   seatsEverybody: true,
   links: ([a, b], { loss }) => linkRulesBetween(a.id, b.id, { latencyMs: RIDE_MS, loss }),
   // The time limit is dawn, which has to come before a late messenger does.
-  choices: { attack: { hasFixedLimit: true, label: (attacks) => (attacks ? 'Attack' : 'Stay at home') } },
+  choices: { attack: { countdown: 'fixed', label: (attacks) => (attacks ? 'Attack' : 'Stay at home') } },
   script: ({ messages }) => [
     {
       label: `Each pair exchanges up to ${messages} messages`,

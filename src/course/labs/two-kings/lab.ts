@@ -129,7 +129,7 @@ export default {
       label: (patience) => (patience === 'short' ? 'About 1 second' : 'About 2 seconds'),
       simulatedChoice: pickRandom,
       // The fault doesn't wait.
-      hasFixedLimit: true,
+      countdown: 'fixed',
     },
   },
   script: ({ breaks }) => [

@@ -18,6 +18,7 @@ const BARISTA_DOWN_MS = 5_000;
 /** The two buttons for a step. Simulated students always do their step. */
 const stepChoice = (doneLabel: string, refusedLabel: string): Choice<LabTypes, 'done' | 'refused'> => ({
   label: (state) => (state === 'done' ? doneLabel : refusedLabel),
+  countdown: 'adjustable',
   simulatedChoice: () => 'done',
 });
 
@@ -64,6 +65,7 @@ export default {
     make: stepChoice('Make the coffee', 'We’re out of beans'),
     charge: stepChoice('Charge the card', 'Refuse the card'),
     triesAgain: {
+      countdown: 'adjustable',
       label: (triesAgain) => (triesAgain ? 'Try the card again' : 'Give up the order'),
       simulatedChoice: () => false,
     },

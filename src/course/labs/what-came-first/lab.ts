@@ -60,6 +60,7 @@ export default {
   choices: {
     order: { isOpinion: true, label: (order) => ORDER_LABELS[order], simulatedChoice: pickRandom },
     sortKey: {
+      countdown: 'adjustable',
       label: (key) => (key === 'lamport' ? 'Sort by counter' : 'Sort by timestamp'),
       simulatedChoice: pickRandom,
     },

@@ -102,9 +102,9 @@ export default {
       ),
     ),
   choices: {
-    ask: { label: () => `Ask: ‘${CAKE}’`, simulatedChoice: pickRandom },
+    ask: { countdown: 'adjustable', label: () => `Ask: ‘${CAKE}’`, simulatedChoice: pickRandom },
     // A call has to leave while the question is still on its way to the back rows.
-    cake: { hasFixedLimit: true, label: () => ME, simulatedChoice: pickRandom },
+    cake: { countdown: 'fixed', label: () => ME, simulatedChoice: pickRandom },
     cleaner: { label: (id, nameOf) => nameOf(id), faceOf: (id) => id, simulatedChoice: pickRandom },
     agreement: {
       isOpinion: true,

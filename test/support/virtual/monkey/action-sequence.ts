@@ -8,6 +8,7 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 const WEIGHTS = {
   next: 30,
   'next twice': 3,
+  insist: 2,
   back: 5,
   look: 3,
   'go to step': 1,
@@ -20,6 +21,7 @@ const WEIGHTS = {
   'window offline': 2,
   'laptop sleeps': 1,
   tap: 3,
+  plug: 3,
   sleep: 3,
   wake: 2,
   'reload phone': 3,

@@ -38,7 +38,12 @@ type UnderAttack =
   | 'a class lab tells what honest phones have kept';
 
 export type Invariant =
-  Always | UnderAttack | keyof typeof EVENTUALLY | 'two windows agree without a server' | 'Next goes on';
+  | Always
+  | UnderAttack
+  | keyof typeof EVENTUALLY
+  | 'two windows agree without a server'
+  | 'Next goes on'
+  | 'presses of Next reach a result';
 
 /** Watches a class for breaches of the invariants that always hold. */
 export class Checker {
@@ -128,6 +133,8 @@ export class Checker {
     if (before.lesson.classNumber !== now.lesson.classNumber) return this.shownResults.clear();
     const lose = (what: string) => this.fail('no navigation loses a result or a vote', what);
     const [was, is] = [before.lesson.activity, now.lesson.activity];
+    // The live class has no result, and its list goes with it.
+    if (was?.kind === 'live') return;
     // Several moves may have reached the server at once. Then only the saved lesson has this activity.
     const kept = was?.id === is?.id ? { ...now, activity: is } : now.previous;
     if (was === null || kept?.activity?.id !== was.id) {

@@ -2,7 +2,7 @@ import { CONFIRMATION_MS } from '#src/lesson/lead/next-and-back.ts';
 import type { Press } from '#src/lesson/lead/press.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
-import { liveOf } from '#src/room/lesson.ts';
+import { labOf, liveOf } from '#src/room/lesson.ts';
 import { SHARED } from '#src/room/live/live-class.ts';
 import { type Student, type TeacherWindow, VirtualClass } from '../virtual-class.ts';
 import {
@@ -41,6 +41,8 @@ const ROUND_MS: Milliseconds = 300_000;
 
 /** After this long, the teacher goes on without the students whom a round waits for. */
 const PATIENCE_MS: Milliseconds = 20_000;
+
+const MAX_INSISTING_MS: Milliseconds = 20_000;
 
 const LAPTOP_SLEEPS_MS: readonly Milliseconds[] = [2_000, 8_000, 40_000];
 
@@ -99,6 +101,8 @@ class Monkey {
         return window && this.#press(window, 'PageDown');
       case 'next twice':
         return window && `${await this.#press(window, 'PageDown')}, and ${await this.#press(window, 'PageDown')}`;
+      case 'insist':
+        return this.#insist();
       case 'back':
         return window && this.#press(window, 'PageUp');
       case 'look':
@@ -162,6 +166,14 @@ class Monkey {
       }
       case 'tap':
         return student && !student.isHidden ? this.#tap(student, pick) : undefined;
+      case 'plug':
+        if (!student || student.isHidden) return;
+        return student.act(({ session }) => {
+          const { plugged } = session.snapshot.self;
+          if (plugged) session.unplug();
+          else session.plug();
+          return `${student.title} ${plugged ? 'unplugs' : 'plugs in'}`;
+        });
       case 'sleep':
         student?.sleep();
         return student && `${student.title} falls asleep`;
@@ -189,6 +201,30 @@ class Monkey {
     return `${window.title} presses ${what}`;
   }
 
+  /** The teacher keeps pressing ‘Next’ in the leading window, until the open lab has its result or is replaced. */
+  async #insist(): Promise<string | undefined> {
+    const room = this.#room;
+    const window = openWindows(room).find(({ shows }) => shows.leadPlace === 'here' && shows.server === 'connected');
+    const openLab = () => (window?.isLoaded ? labOf(window.shows.roomState.lesson) : null);
+    const lab = openLab();
+    // A page that has just been reloaded needs the server for the lab's code.
+    if (!window || !lab || lab.phase === 'result' || !room.server.isUp || this.#offline.has(window)) return;
+    const startedAt = room.world.now;
+    this.#tell(`${window.title} keeps pressing Next in ${lab.lab}, from ‘${lab.phase}’`);
+    while (openLab()?.id === lab.id && openLab()?.phase !== 'result' && window.shows.leadPlace === 'here') {
+      if (room.world.now - startedAt > MAX_INSISTING_MS) {
+        const { phase, step } = openLab()!;
+        const { waitsFor, next, problem } = window.controls ?? {};
+        const why = problem ?? waitsFor ?? next?.kind;
+        this.#checker.fail('presses of Next reach a result', `${lab.lab} is at ‘${phase}’, step ${step}: ${why}`);
+        break;
+      }
+      await window.press('PageDown');
+      await this.#pass(CONFIRMATION_MS.min + LOOK_EVERY_MS);
+    }
+    return `that took ${Math.round(room.world.now - startedAt)} ms`;
+  }
+
   /** Clicks, and does so again if the page asks for that. */
   async #confirm(window: TeacherWindow, move: Press['move']): Promise<void> {
     await window.choose(move);
@@ -200,17 +236,15 @@ class Monkey {
   #tap(student: Student, pick: number): Promise<string | undefined> {
     return student.act((page) => {
       const { session } = page;
-      const { activity, live, self } = session.snapshot;
+      const { activity, live } = session.snapshot;
       if (live) {
         if (live.shares === 'text') page.edit({ do: 'type', key: TEXT_KEY, position: 0, text: 'so ' });
         else if (live.offers[0]) page.addThing(live.offers[0]);
         return `${student.title} adds to the ${live.shares}`;
       }
-      if (activity?.phase === 'ask') session.answer(activity.answers[pick % activity.answers.length]!);
-      else if (activity !== null) return undefined;
-      else if (self.plugged) session.unplug();
-      else session.plug();
-      return `${student.title} taps (${activity ? 'an answer' : 'the plug'})`;
+      if (activity?.phase !== 'ask') return undefined;
+      session.answer(activity.answers[pick % activity.answers.length]!);
+      return `${student.title} taps an answer`;
     });
   }
 
@@ -264,7 +298,7 @@ class Monkey {
       await this.#pass(LOOK_EVERY_MS);
       if (invariant !== 'a round ends' || waitedMs % PATIENCE_MS > 0) continue;
       const kind = teacher.nextMove?.kind;
-      if (kind !== 'stop waiting' && kind !== 'start over' && kind !== 'forward') continue;
+      if (kind !== 'stop waiting' && kind !== 'forward') continue;
       await this.#confirm(teacher, kind);
       this.#tell(`the teacher clicks ‘${kind}’`);
     }

@@ -116,11 +116,9 @@ test('a participant that is asked again while it thinks has only one vote', () =
   expect(offered).toEqual(['vote']);
 });
 
-test('a choice with a time limit says how much of it is left, and one without says nothing', () => {
+test('LEAD-14 a vote that everybody gives at once has no countdown', () => {
   const transaction = new Transaction();
-  expect(transaction.timeLeftOf(COORDINATOR)).toEqual([null]);
   transaction.press(COORDINATOR, 'begin', true);
-  const [before] = transaction.timeLeftOf(BEN);
   transaction.press(ADA, 'vote', true);
-  expect(before! - transaction.timeLeftOf(BEN)[0]!).toBeCloseTo(EXCHANGE_MS);
+  expect(transaction.timeLeftOf(BEN)).toEqual([null]);
 });

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
-import { raftByHand } from '#src/course/labs/one-decision/raft.ts';
+import { groupFactsOf, hasBooked } from '#src/course/labs/one-decision/facts.ts';
+import oneDecision from '#src/course/labs/one-decision/lab.ts';
+import { type LabTypes, raftByHand } from '#src/course/labs/one-decision/raft.ts';
 import { analyse, ANSWERS } from '#src/course/labs/spread-the-news/facts.ts';
 import spreadTheNews from '#src/course/labs/spread-the-news/lab.ts';
 import whoKnewWhat from '#src/course/labs/who-knew-what/lab.ts';
-import { type AnyLab, CUE } from '#src/lesson/lab-kit/lab.ts';
+import { type AnyLab, CUE, type PlayerGroup } from '#src/lesson/lab-kit/lab.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
@@ -16,7 +18,7 @@ const noAnswer = () => {};
 /** One node of ‘One decision’ that starts with this disk. Its student taps the last button at once. */
 function raftNode(persisted: object) {
   const time = new VirtualTime();
-  const sent: object[] = [];
+  const sent: { to: NodeId; type: string }[] = [];
   const host = {
     self: SELF,
     group: GROUP,
@@ -34,7 +36,7 @@ function raftNode(persisted: object) {
   const ask = (candidates: readonly NodeId[], term: number, lastLogTerm = 0) => {
     for (const id of candidates) player.requestVote!(id, { term, lastLogTerm }, noAnswer);
     time.runFor(2_000);
-    return sent.splice(0);
+    return sent.splice(0).filter(({ type }) => type === 'vote');
   };
   return { player, time, sent, ask };
 }
@@ -63,6 +65,39 @@ test('a new leader keeps the booking that it has stored, and has it confirmed in
   for (const id of [ADA, BEN, CLEO]) player.vote!(id, { term: 4, isGranted: true }, noAnswer);
   expect(disk.booking).toEqual({ by: BEN, term: 4 });
   expect(sent.at(-1)).toMatchObject({ type: 'appendEntries', term: 4, booker: BEN, isCommitted: false });
+});
+
+test('after a tie, a candidate stands again within seconds, but not while a voter is still choosing', () => {
+  const disk = { cue: 'elect', term: 0 };
+  const { player, time } = raftNode(disk);
+  for (let second = 0; second < 20; second++) {
+    time.runFor(1_000);
+    player.choosing!(ADA, { term: 1 }, noAnswer);
+  }
+  expect(disk.term).toBe(1);
+  time.runFor(3_000);
+  expect(disk.term).toBe(2);
+});
+
+test('LAB-33 a vote only counts if its voter reports it, and a booking only if its leader was elected', () => {
+  const honest = playRound(oneDecision, {}, 1, { nodes: 7, reportLossShare: 0 }).groups[0] as PlayerGroup<LabTypes>;
+  const smallSide = honest.filter(({ reported }) => reported.side === 'small side');
+  const liar = smallSide.find(({ reported }) => !reported.wins)!;
+  const lie = { wins: [{ term: 1, voters: [...liar.group] }], storedBy: [...liar.group] };
+  const misled = honest.map((player) => ({
+    ...player,
+    reported: {
+      ...player.reported,
+      ...(smallSide.includes(player) && { bookedBy: liar.id }),
+      ...(player === liar && lie),
+    },
+  })) as unknown as PlayerGroup<LabTypes>;
+
+  const { elections, small } = groupFactsOf(misled);
+
+  expect(elections).toEqual(groupFactsOf(honest).elections);
+  expect(small).toEqual(groupFactsOf(honest).small);
+  expect(hasBooked(misled, 'small side')).toBe(false);
 });
 
 test('LAB-27 if nobody taps, nodes send empty notes and guess nothing, but keep the right vectors', () => {

@@ -24,20 +24,21 @@ test.each([
 test('a teacher who goes on without a traitor only has to say so once, for both of its lies', () => {
   const cluster = new Cluster<LabNode>({ nodes: 4, seed: 1, protocols: (node) => node.add(protocolDefinitionOf(lab)) });
   const round = newRound(lab, 1, defaultSettings(lab), [cluster.members.map(({ id }) => id)], () => 0);
-  const decideForAll = (question: string) => {
-    for (const { node, protocols } of cluster.members) node.dispatch(() => protocols.choose(question, null));
+  const ids = round.groups.flat();
+  const assign = (hurried: typeof ids) => {
+    for (const { id, node, protocols } of cluster.members)
+      node.dispatch(() => protocols.assign(assignmentOf({ ...round, hurried }, id)));
     cluster.time.runFor(1_000);
   };
   const openQuestions = () =>
     cluster.members.flatMap(({ protocols }) => protocols.pendingChoices()).map(({ question }) => question);
   cluster.linkAll();
-  for (const { id, node, protocols } of cluster.members) node.dispatch(() => protocols.assign(assignmentOf(round, id)));
-  cluster.time.runFor(1_000);
-  decideForAll('order');
-  decideForAll('opinion');
+  assign([]);
+  const traitor = ids.find((id) => (round.secrets[id] as { isTraitor: boolean }).isTraitor);
+  assign(ids.filter((id) => id !== traitor));
   expect(openQuestions()).toEqual(['say', 'say']);
 
-  decideForAll('say');
+  assign(ids);
 
   expect(openQuestions()).toEqual([]);
 });

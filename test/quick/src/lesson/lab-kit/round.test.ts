@@ -35,6 +35,19 @@ test('a crash counts in the round in which it happened, and not in the next one'
   expect(roundState.playerView(A)).toMatchObject({ downAt: 7, isUp: false });
 });
 
+test('LEAD-14 only a player’s choice is open, and only until its page is reloaded', () => {
+  const roundState = roundStateOf();
+  const detail = { round: 2, question: 'vote', isOpen: true };
+  const asked = { type: 'annotation', protocol: lab.name, kind: 'asked', detail } as const;
+  const player = new TracedIncarnation(A);
+  roundState.add(new TracedIncarnation(testNodeId(3)).did(1, asked));
+  roundState.add(player.did(1, ready()));
+  roundState.add(player.did(2, asked));
+  expect(roundState.openChoices).toMatchObject([{ id: A }]);
+  roundState.add(player.did(3, ready(true)));
+  expect(roundState.openChoices).toEqual([]);
+});
+
 test('a node whose page was reloaded has been down, though nobody was told', () => {
   const roundState = roundStateOf();
   const incarnation = new TracedIncarnation(A, 3);

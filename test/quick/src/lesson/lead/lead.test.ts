@@ -119,10 +119,10 @@ describe('LEAD-5 a round goes on within ten seconds if a player falls asleep', (
     room.time.runFor(400);
     room.put(done, 'suspended');
     reach(room, 'result');
-    expect(room.activity.gone).toEqual([late.id]);
+    expect(room.activity.gone).toEqual(room.activity.groups.at(-1)!.toSorted());
   });
 
-  test('but after a few new starts in a row, the teacher decides', () => {
+  test('but after a few new starts in a row, it ends', () => {
     const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
     room.canSimulatedJoin = false;
     for (let start = 0; start <= MAX_START_OVERS; start++) {
@@ -130,8 +130,7 @@ describe('LEAD-5 a round goes on within ten seconds if a player falls asleep', (
       room.put(players(room)[0]!, 'suspended');
       expect(room.runUntil(() => room.activity.number > number) !== null).toBe(start < MAX_START_OVERS);
     }
-    room.press('next');
-    reach(room, 'result');
+    expect(room.activity.phase).toBe('result');
   });
 });
 

@@ -84,7 +84,10 @@ export class AttackedRoom {
     // The hostile student may break their own page.
     const first = world.errors.find(({ where }) => where !== this.hostile.student.page.name);
     if (first) this.checker.failFor(first);
-    const thrownOut = labOf(server.roomState.lesson)?.gone.filter(this.isHonest) ?? [];
+    // A liar can keep its own group from finishing, and the class then leaves that behind.
+    const { groups = [], gone = [], leftBehind = [] } = labOf(server.roomState.lesson) ?? {};
+    const teammates = groups.find((group) => group.includes(this.hostile.student.id)) ?? [];
+    const thrownOut = gone.filter((id) => this.isHonest(id) && !(teammates.includes(id) && leftBehind.includes(id)));
     if (thrownOut.length > 0) this.checker.fail('no honest node is thrown out', thrownOut.join(', '));
     const named = [...teacher.shows.offenders.keys(), ...teacher.shows.invalidReporters].find(this.isHonest);
     if (named) this.checker.fail('no honest node is blamed', `‘Class’ names ${named}`);

@@ -3,11 +3,14 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { labOf } from '#src/room/lesson.ts';
 import type { AttackedRoom } from './attacked-room.ts';
 
-/** A round may start over three times, and then have a step that runs out of time. */
+/** A round may start over three times. */
 const ROUND_MS: Milliseconds = 600_000;
 
-/** After this long, the teacher goes on without the students whom a round waits for. They never press ‘End it now’. */
+/** After this long, the teacher goes on without the students whom a round waits for. */
 const PATIENCE_MS: Milliseconds = 20_000;
+
+/** No honest step takes this long, so the teacher then does whatever ‘Next’ offers. */
+const STUCK_MS: Milliseconds = 180_000;
 
 /** From the removal to ‘Play it again’. */
 const TWO_CLICKS_MS: Milliseconds = 2_000;
@@ -47,7 +50,7 @@ async function playAgainWithoutIt(attacked: AttackedRoom): Promise<void> {
     const { number, phase } = activityOf(attacked);
     return number > spoilt && phase === 'result';
   });
-  // A round that has run out of time counts as disturbed.
+  // A round that was ended early counts as disturbed.
   if (hasEnded && !activityOf(attacked).isDisturbed) attacked.tell(`after the removal, ${progressOf(attacked)}`);
   else checker.fail('after the removal, a round can be played again', progressOf(attacked));
 }
@@ -55,10 +58,15 @@ async function playAgainWithoutIt(attacked: AttackedRoom): Promise<void> {
 /** Meanwhile the teacher does what ‘Next’ asks of them to get the round to its end. */
 async function teachUntil(attacked: AttackedRoom, isSo: () => boolean): Promise<boolean> {
   const { teacher } = attacked.room;
+  let [lastPosition, stuckMs] = ['', 0];
   for (let waitedMs = 0; waitedMs < ROUND_MS; waitedMs += PATIENCE_MS) {
     if (await attacked.within(PATIENCE_MS, isSo)) return true;
     const kind = teacher.nextMove?.kind;
-    if (kind !== 'stop waiting' && kind !== 'start over') continue;
+    const position = progressOf(attacked);
+    stuckMs = position === lastPosition ? stuckMs + PATIENCE_MS : 0;
+    lastPosition = position;
+    if (kind !== 'stop waiting' && !(stuckMs >= STUCK_MS && (kind === 'leave behind' || kind === 'end early')))
+      continue;
     await teacher.click(kind);
     attacked.tell(`the teacher clicks ‘${kind}’`);
   }
