@@ -43,7 +43,7 @@ export interface ProtocolOptions {
   readonly causal: boolean;
   /** Labs are played in teams, even if the class is small enough to play as a whole. */
   readonly inTeams: boolean;
-  /** It applies to real students, from their next choice on, unless that choice `hasFixedLimit`. */
+  /** It applies to real students, from their next choice on, if its `countdown` is `adjustable`. */
   readonly choiceTime: ChoiceTime;
   /** The node (`by`) that was last told to start a Raft cluster and lead it. Null if the class doesn't run Raft. */
   readonly election: ({ readonly algorithm: 'raft' } & Founding) | null;

@@ -1,5 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { MAX_REASON_LENGTH, type OrderAnswer } from '#src/room/control-plane.ts';
+import { roomStateFor } from '#src/room/audience.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { NO_RESULT } from '#src/room/activity/activity.ts';
 import { labOf } from '#src/room/lesson.ts';
@@ -33,7 +34,10 @@ test('SIG-70 a change reaches everyone in the room, and whoever enters later; no
   for (let i = 0; i < 2; i++) expect(await teacher.change({ do: 'links', rules })).toEqual({ ok: true });
   await settled(a, screen, teacher);
   expect([a, screen, teacher].map(({ heard }) => heard.network)).toEqual([[update], [forTeacher], [forTeacher]]);
-  expect(await tab(server).enter(code)).toMatchObject({ roomState: update });
+  const late = tab(server);
+  expect(await late.enter(code)).toMatchObject({
+    roomState: { ...roomStateFor(late.id, INITIAL_ROOM_STATE), ...update },
+  });
 });
 
 test('SIG-76 a wall travels as two lists', async () => {
@@ -148,7 +152,8 @@ describe('SIG-75 a lesson', () => {
     await teacher.openLab(lab, { result });
     await teacher.change({ ...labChange({ ...lab, slide: 1 }), result });
     await settled(a);
-    expect(a.heard.network.at(-2)).toMatchObject({ result: { result: result.result } });
+    const { measures: _measures, ...shown } = result;
+    expect(a.heard.network.at(-2)).toMatchObject({ result: shown });
     expect(Object.keys(a.heard.network.at(-1)!)).toEqual(['version']);
   });
 });
