@@ -148,7 +148,7 @@ async function checkLab(
     seeds,
   };
   // Some labs run algorithms under system models themselves. `withSystemModels` adds the code for that.
-  const lab = withSystemModels((await load()).default);
+  const lab = withSystemModels(await load());
   const { measures, problems, hash } = compareWithTheory(lab, options);
   const formatValue = (value: number | null) => (value === null ? 'none' : value.toFixed(4));
   measures.forEach(({ variant, measure, value, theory, differsFromTheory }, i) => {
@@ -199,7 +199,7 @@ async function printLabSuccessRates(values: {
   const nameWidth = Math.max(...labs.map(({ name }) => name.length));
   for (const { name, load } of labs)
     for (const nodes of classSizes) {
-      const { failedClasses, moveShare, opinionShare } = playClasses(withSystemModels((await load()).default), {
+      const { failedClasses, moveShare, opinionShare } = playClasses(withSystemModels(await load()), {
         nodes,
         firstSeed,
         seeds,

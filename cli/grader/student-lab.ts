@@ -1,4 +1,4 @@
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { studentLab } from '#src/workshop/student-code/lab/calls.ts';
 import type { ProtocolCode } from '#client/sandbox/requests.ts';
 import { refuseAsync } from '#client/sandbox/script.ts';
@@ -10,7 +10,7 @@ import { QuickJsSandbox } from './sandbox/sandbox.ts';
 const MAX_NODES = 16;
 
 export interface StudentLab {
-  readonly lab: AnyLab;
+  readonly lab: TeamLab;
   readonly sandbox: QuickJsSandbox;
 }
 
@@ -18,7 +18,7 @@ export interface StudentLab {
  * A copy of a lab whose nodes run a student's protocol in QuickJS. The student's files replace the lab's own, except
  * those that describe the lab and its checks. Call `sandbox.beginRun()` before each run.
  */
-export async function loadStudentLab(builtInLab: AnyLab, studentFiles: ProtocolCode): Promise<StudentLab> {
+export async function loadStudentLab(builtInLab: TeamLab, studentFiles: ProtocolCode): Promise<StudentLab> {
   const protocolFiles = Object.entries(studentFiles).filter(([file]) => !NON_PROTOCOL_FILES.includes(file));
   const code = Object.fromEntries([...(await sourcesOf(builtInLab.name)), ...protocolFiles]);
   // A simulation can't wait for promises, so this throws if the code has `async`.

@@ -1,4 +1,4 @@
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { CRDT_FILE } from '#src/workshop/student-code/crdt/contract.ts';
 import type { Raft } from '#src/protocols/raft/contract.ts';
 import { loadCrdts, type CrdtExports } from '#src/workshop/student-code/crdt/calls.ts';
@@ -23,7 +23,7 @@ import { StudentCodeError, FILE_AND_LINE, refuseAsync, STUDENTS_FOLDER, toScript
 /** Compiles and runs students' code, with a guard against endless loops. Only call this in a sandbox or a test. */
 
 /** For simulated runs: the same lab, but with the student's protocol in `code` instead of its own. */
-export function compileLab(builtIn: AnyLab, code: ProtocolCode): AnyLab {
+export function compileLab(builtIn: TeamLab, code: ProtocolCode): TeamLab {
   const load = labLoader(builtIn.name, code);
   resetLoopGuard();
   const messageFieldNames = outlineOf(load().messages);
@@ -31,7 +31,7 @@ export function compileLab(builtIn: AnyLab, code: ProtocolCode): AnyLab {
 }
 
 /** Loads a lab from the text of its unchanged files, because the sandbox can't import them. */
-export function builtInLab(name: string, files: ProtocolCode): AnyLab {
+export function builtInLab(name: string, files: ProtocolCode): TeamLab {
   return labLinkerOf(name, files, toScript)(PROTOCOL_GLOBALS);
 }
 
@@ -68,7 +68,7 @@ function labLinkerOf(
   name: string,
   code: ProtocolCode,
   scriptOf: typeof guardedScript,
-): (globals: StudentGlobals) => AnyLab {
+): (globals: StudentGlobals) => TeamLab {
   const modules = new Map(
     Object.entries(code).map(([file, text]) => [file, evaluateModule(file, scriptOf(file, text))]),
   );

@@ -1,5 +1,5 @@
 import * as valibot from 'valibot';
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab, DefinedLab } from '#src/lesson/lab-kit/kinds.ts';
 import type { StudentGlobals, CompiledModule } from '#src/workshop/student-code/globals.ts';
 
 /**
@@ -38,7 +38,7 @@ export function linkLab(
   name: string,
   moduleOf: (file: string) => CompiledModule | undefined,
   globals: StudentGlobals,
-): AnyLab {
+): TeamLab {
   const folder = `src/course/labs/${name}/`;
   const exportsByPath = new Map<string, object>();
   const load = (path: string): object => {
@@ -53,7 +53,7 @@ export function linkLab(
     runLabFile?.(exports, load, globals);
     return exports;
   };
-  return (load('./lab.ts') as { default: AnyLab }).default;
+  return { ...(load('./lab.ts') as { default: DefinedLab }).default, name, title: name };
 }
 
 /** The same path without `.` and `..`. The grader runs this in QuickJS, which has no `URL`. */

@@ -1,4 +1,5 @@
-import type { AnyLab, AnyLabTypes, LabHost, Player } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes, LabHost, Player } from '#src/lesson/lab-kit/protocol.ts';
 import { delegate } from '#src/lesson/lab-kit/signatures.ts';
 import type { Signer } from '#src/node/runtime/environment.ts';
 import { SECRET_KEY_BYTES } from '#src/node/runtime/key-pair.ts';
@@ -14,7 +15,7 @@ import type { ProtocolCode } from './requests.ts';
  */
 
 interface SandboxedPlayerOptions extends Pick<ConnectionOptions, 'runAsStep' | 'onFailed'> {
-  readonly lab: AnyLab;
+  readonly lab: TeamLab;
   /** The files that the student has changed. The others are the lab's own. */
   readonly changedFiles: ProtocolCode;
   readonly host: LabHost<AnyLabTypes>;

@@ -1,19 +1,17 @@
-import type { AnyLab } from '../lesson/lab-kit/lab.ts';
+import type { TeamLab, DefinedLab, LabNames } from '../lesson/lab-kit/kinds.ts';
 
 /**
  * The table of contents of the course. A lab is an experiment that a class predicts and then plays, and a new one is a
  * folder in `labs/` and an entry here.
  */
 
-interface ListedLab {
-  /** The name of its folder. */
-  readonly name: string;
-  readonly title: string;
+export interface ListedLab extends LabNames {
   /** The topic as a question, which lists of labs show with the title. */
   readonly teaser: string;
   /** An estimate, for a lab that is longer or shorter than most. */
   readonly minutes?: number;
-  readonly load: () => Promise<{ readonly default: AnyLab }>;
+  /** Rejects if the lab can't be downloaded. */
+  readonly load: () => Promise<TeamLab>;
   /**
    * The view ‘What if …?’ replays a round with one message changed. If the lab's protocol sends no messages, pages show
    * this sentence instead.
@@ -33,6 +31,14 @@ interface Chapter {
   readonly labs: readonly ListedLab[];
 }
 
+type Entry = Omit<ListedLab, 'load'> & { readonly module: () => Promise<{ readonly default: DefinedLab }> };
+
+/** A lab's own files have neither its name nor its title. It gets them here. */
+const listed = ({ module, ...entry }: Entry): ListedLab => ({
+  ...entry,
+  load: async () => ({ ...(await module()).default, name: entry.name, title: entry.title }),
+});
+
 /** They come together, so that a class can go on to the next one without the server. */
 const loadClassLabs = () =>
   Promise.all([
@@ -47,7 +53,7 @@ const CLASS_LAB = {
     'This lab has no ‘What if …?’, because it sends no messages of its own: your nodes used the class’s board.',
 } as const;
 
-export const CHAPTERS: readonly Chapter[] = [
+const CONTENTS: readonly { readonly title: string; readonly labs: readonly Entry[] }[] = [
   {
     title: 'The first lesson',
     labs: [
@@ -56,21 +62,21 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'Spread the news',
         teaser: 'Each tells two. Does everybody hear it?',
         minutes: 10,
-        load: () => import('./labs/spread-the-news/lab.ts'),
+        module: () => import('./labs/spread-the-news/lab.ts'),
       },
       {
         name: 'who-knew-what',
         title: 'Who knew what?',
         teaser: 'Had the later writer heard of your note?',
         minutes: 10,
-        load: () => import('./labs/who-knew-what/lab.ts'),
+        module: () => import('./labs/who-knew-what/lab.ts'),
       },
       {
         name: 'one-list-two-sides',
         title: 'One list, two sides',
         teaser: 'Whose things are left when the wall falls?',
         minutes: 10,
-        load: async () => (await loadClassLabs())[0],
+        module: async () => (await loadClassLabs())[0],
         ...CLASS_LAB,
       },
       {
@@ -78,7 +84,7 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'One decision',
         teaser: 'Which side of a wall can book the bus?',
         minutes: 10,
-        load: () => import('./labs/one-decision/lab.ts'),
+        module: () => import('./labs/one-decision/lab.ts'),
       },
     ],
   },
@@ -89,49 +95,49 @@ export const CHAPTERS: readonly Chapter[] = [
         name: 'did-it-arrive',
         title: 'Did it arrive?',
         teaser: 'No answer came. What happened?',
-        load: () => import('./labs/did-it-arrive/lab.ts'),
+        module: () => import('./labs/did-it-arrive/lab.ts'),
       },
       {
         name: 'two-generals',
         title: 'Two generals',
         teaser: 'How many messages make it safe?',
-        load: () => import('./labs/two-generals/lab.ts'),
+        module: () => import('./labs/two-generals/lab.ts'),
       },
       {
         name: 'how-long',
         title: 'How long do you wait?',
         teaser: 'Dead, or just slow?',
-        load: () => import('./labs/how-long/lab.ts'),
+        module: () => import('./labs/how-long/lab.ts'),
       },
       {
         name: 'slow-server',
         title: 'The slow server',
         teaser: 'What do impatient callers do to it?',
-        load: () => import('./labs/slow-server/lab.ts'),
+        module: () => import('./labs/slow-server/lab.ts'),
       },
       {
         name: 'cash-only',
         title: 'Cash only',
         teaser: 'Can one silent bank close a shop?',
-        load: () => import('./labs/cash-only/lab.ts'),
+        module: () => import('./labs/cash-only/lab.ts'),
       },
       {
         name: 'one-slow-in-twenty',
         title: 'One slow in twenty',
         teaser: 'How often does the whole class wait?',
-        load: () => import('./labs/one-slow-in-twenty/lab.ts'),
+        module: () => import('./labs/one-slow-in-twenty/lab.ts'),
       },
       {
         name: 'many-hands',
         title: 'Many hands',
         teaser: 'Are many always faster than one?',
-        load: () => import('./labs/many-hands/lab.ts'),
+        module: () => import('./labs/many-hands/lab.ts'),
       },
       {
         name: 'rumours',
         title: 'Rumours',
         teaser: 'How soon does everyone know?',
-        load: () => import('./labs/rumours/lab.ts'),
+        module: () => import('./labs/rumours/lab.ts'),
       },
     ],
   },
@@ -142,43 +148,43 @@ export const CHAPTERS: readonly Chapter[] = [
         name: 'whose-clock',
         title: 'Whose clock is right?',
         teaser: 'Can you tell that yours is wrong?',
-        load: () => import('./labs/whose-clock/lab.ts'),
+        module: () => import('./labs/whose-clock/lab.ts'),
       },
       {
         name: 'who-wants-cake',
         title: 'Who wants cake?',
         teaser: 'What if an answer overtakes its question?',
-        load: () => import('./labs/who-wants-cake/lab.ts'),
+        module: () => import('./labs/who-wants-cake/lab.ts'),
       },
       {
         name: 'fool-the-inspector',
         title: 'Fool the inspector',
         teaser: 'Everyone is honest. Can the sum be wrong?',
-        load: () => import('./labs/fool-the-inspector/lab.ts'),
+        module: () => import('./labs/fool-the-inspector/lab.ts'),
       },
       {
         name: 'wait-out-the-doubt',
         title: 'Wait it out',
         teaser: 'What does a bad clock cost?',
-        load: () => import('./labs/wait-out-the-doubt/lab.ts'),
+        module: () => import('./labs/wait-out-the-doubt/lab.ts'),
       },
       {
         name: 'eight-fallacies',
         title: 'Eight fallacies',
         teaser: 'What do programmers take for granted?',
-        load: () => import('./labs/eight-fallacies/lab.ts'),
+        module: () => import('./labs/eight-fallacies/lab.ts'),
       },
       {
         name: 'sleeping-holder',
         title: 'Asleep with the lock',
         teaser: 'Is it still yours when you wake up?',
-        load: () => import('./labs/sleeping-holder/lab.ts'),
+        module: () => import('./labs/sleeping-holder/lab.ts'),
       },
       {
         name: 'who-is-there',
         title: 'Who’s there?',
         teaser: 'Can a living leader be voted dead?',
-        load: () => import('./labs/who-is-there/lab.ts'),
+        module: () => import('./labs/who-is-there/lab.ts'),
       },
     ],
   },
@@ -189,43 +195,43 @@ export const CHAPTERS: readonly Chapter[] = [
         name: 'two-kings',
         title: 'Two kings',
         teaser: 'Who leads a split class?',
-        load: () => import('./labs/two-kings/lab.ts'),
+        module: () => import('./labs/two-kings/lab.ts'),
       },
       {
         name: 'the-duel',
         title: 'The duel',
         teaser: 'Can two colours both win a majority?',
-        load: () => import('./labs/the-duel/lab.ts'),
+        module: () => import('./labs/the-duel/lab.ts'),
       },
       {
         name: 'traitors',
         title: 'Traitors',
         teaser: 'Can three agree if one of them lies?',
-        load: () => import('./labs/traitors/lab.ts'),
+        module: () => import('./labs/traitors/lab.ts'),
       },
       {
         name: 'the-lying-leader',
         title: 'The lying leader',
         teaser: 'Can a liar split you, and what does it cost to stop it?',
-        load: () => import('./labs/the-lying-leader/lab.ts'),
+        module: () => import('./labs/the-lying-leader/lab.ts'),
       },
       {
         name: 'all-or-nothing',
         title: 'All or nothing',
         teaser: 'The coordinator is gone. May you back out?',
-        load: () => import('./labs/all-or-nothing/lab.ts'),
+        module: () => import('./labs/all-or-nothing/lab.ts'),
       },
       {
         name: 'undo-the-coffee',
         title: 'Undo the coffee',
         teaser: 'The card is refused. What about the coffee?',
-        load: () => import('./labs/undo-the-coffee/lab.ts'),
+        module: () => import('./labs/undo-the-coffee/lab.ts'),
       },
       {
         name: 'pick-your-model',
         title: 'Pick your model',
         teaser: 'What can an algorithm promise?',
-        load: () => import('./labs/pick-your-model/lab.ts'),
+        module: () => import('./labs/pick-your-model/lab.ts'),
         whyNoWhatIf:
           'This lab has no ‘What if …?’, because your nodes sent each other no messages: each of them ran simulations.',
       },
@@ -238,13 +244,13 @@ export const CHAPTERS: readonly Chapter[] = [
         name: 'the-vanished-write',
         title: 'The write that vanished',
         teaser: 'Whose edit survives?',
-        load: () => import('./labs/the-vanished-write/lab.ts'),
+        module: () => import('./labs/the-vanished-write/lab.ts'),
       },
       {
         name: 'the-sides-disagree',
         title: 'The sides disagree',
         teaser: 'Two captains. Whom does a CRDT keep?',
-        load: async () => (await loadClassLabs())[1],
+        module: async () => (await loadClassLabs())[1],
         ...CLASS_LAB,
       },
       {
@@ -252,62 +258,62 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'A wrong clock',
         teaser: 'Does the last write really win?',
         minutes: 5,
-        load: async () => (await loadClassLabs())[2],
+        module: async () => (await loadClassLabs())[2],
         ...CLASS_LAB,
       },
       {
         name: 'count-the-goals',
         title: 'Count the goals',
         teaser: 'Will 30 taps make 30?',
-        load: () => import('./labs/count-the-goals/lab.ts'),
+        module: () => import('./labs/count-the-goals/lab.ts'),
       },
       {
         name: 'one-story',
         title: 'One story',
         teaser: 'How much vanishes even without a split?',
-        load: () => import('./labs/one-story/lab.ts'),
+        module: () => import('./labs/one-story/lab.ts'),
       },
       {
         name: 'mend-the-typo',
         title: 'Mend the typo',
         teaser: 'If every edit is kept, is the text right?',
-        load: () => import('./labs/mend-the-typo/lab.ts'),
+        module: () => import('./labs/mend-the-typo/lab.ts'),
       },
       {
         name: 'the-playlist',
         title: 'The playlist',
         teaser: 'How often will the song play?',
-        load: () => import('./labs/the-playlist/lab.ts'),
+        module: () => import('./labs/the-playlist/lab.ts'),
       },
       {
         name: 'the-last-seat',
         title: 'The last seat',
         teaser: 'All boards agree. Is all well?',
-        load: () => import('./labs/the-last-seat/lab.ts'),
+        module: () => import('./labs/the-last-seat/lab.ts'),
       },
       {
         name: 'where-is-my-post',
         title: 'Where is my post?',
         teaser: 'How can it vanish, and come back?',
-        load: () => import('./labs/where-is-my-post/lab.ts'),
+        module: () => import('./labs/where-is-my-post/lab.ts'),
       },
       {
         name: 'the-cloakroom',
         title: 'The cloakroom',
         teaser: 'One of you goes home. What has to move?',
-        load: () => import('./labs/the-cloakroom/lab.ts'),
+        module: () => import('./labs/the-cloakroom/lab.ts'),
       },
       {
         name: 'two-cash-machines',
         title: 'Two cash machines',
         teaser: 'Pay out, or turn customers away?',
-        load: () => import('./labs/two-cash-machines/lab.ts'),
+        module: () => import('./labs/two-cash-machines/lab.ts'),
       },
       {
         name: 'one-lock-for-all',
         title: 'One lock for all',
         teaser: 'How many are woken for nothing?',
-        load: () => import('./labs/one-lock-for-all/lab.ts'),
+        module: () => import('./labs/one-lock-for-all/lab.ts'),
         whyNoWhatIf:
           'This lab has no ‘What if …?’, because it sends no messages of its own: your nodes only used the class’s store.',
       },
@@ -315,23 +321,28 @@ export const CHAPTERS: readonly Chapter[] = [
         name: 'answer-or-refuse',
         title: 'Answer or refuse?',
         teaser: 'An old price, or none at all?',
-        load: () => import('./labs/answer-or-refuse/lab.ts'),
+        module: () => import('./labs/answer-or-refuse/lab.ts'),
       },
     ],
   },
 ];
 
-const VARIANTS_WITH_PROTOCOLS: readonly ListedLab[] = [
+const VARIANTS_WITH_PROTOCOLS: readonly Entry[] = [
   {
     name: 'what-came-first',
     title: 'Which came first?',
     teaser: 'Can an answer come before its question?',
-    load: () => import('./labs/what-came-first/lab.ts'),
+    module: () => import('./labs/what-came-first/lab.ts'),
     variantOf: 'who-knew-what',
   },
 ];
 
-export const LABS: readonly ListedLab[] = [...CHAPTERS.flatMap(({ labs }) => labs), ...VARIANTS_WITH_PROTOCOLS];
+export const CHAPTERS: readonly Chapter[] = CONTENTS.map(({ title, labs }) => ({ title, labs: labs.map(listed) }));
+
+export const LABS: readonly ListedLab[] = [
+  ...CHAPTERS.flatMap(({ labs }) => labs),
+  ...VARIANTS_WITH_PROTOCOLS.map(listed),
+];
 
 export const variantLabsOf = (name: string): readonly ListedLab[] => LABS.filter(({ variantOf }) => variantOf === name);
 /** The labs in which teams run a protocol, which the simulator can play and students can rewrite. */
@@ -345,7 +356,6 @@ export function whyNoWhatIf(name: string): string | undefined {
  * Rejects if the lab can't be loaded.
  * @returns null if no lab has that name: it may be newer than this page
  */
-export async function labNamed(name: string): Promise<AnyLab | null> {
-  const listed = LABS.find((lab) => lab.name === name);
-  return listed ? (await listed.load()).default : null;
+export async function labNamed(name: string): Promise<TeamLab | null> {
+  return LABS.find((lab) => lab.name === name)?.load() ?? null;
 }

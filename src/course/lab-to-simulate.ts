@@ -1,9 +1,9 @@
-import type { AnyLab } from '../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../lesson/lab-kit/kinds.ts';
 import { labNamed } from './contents.ts';
 import { withSystemModels } from './system-models/with-system-models.ts';
 
 /** Loads a lab for the simulator, with the system models that it needs, if any. Null if no lab has that name. */
-export async function labToSimulate(name: string): Promise<AnyLab | null> {
+export async function labToSimulate(name: string): Promise<TeamLab | null> {
   const lab = await labNamed(name);
   return lab && withSystemModels(lab);
 }

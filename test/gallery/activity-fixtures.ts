@@ -2,22 +2,26 @@ import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import type { StudentActivityView } from '#client/session/student/snapshot/activity-view.ts';
 import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
-import howLong from '#src/course/labs/how-long/lab.ts';
-import { type AnyLab, defaultSettings, answerTextOf } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/question.ts';
 import { ALGORITHMS, DELAYS, FAILURES } from '#src/lesson/lab-kit/system-models.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import pickYourModel from '#src/course/labs/pick-your-model/lab.ts';
 import type { RoundState } from '#src/lesson/lab-kit/round.ts';
-import twoGenerals from '#src/course/labs/two-generals/lab.ts';
 import { type LabWithResult, BLANK_LAB, withResult } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { ownPicture } from '#src/lesson/lab-kit/live-pictures.ts';
-import { ownResultsOf, slidesOf } from '#src/lesson/lab-kit/telling.ts';
+import { ownResultsOf, slidesOf, factsOf } from '#src/lesson/lab-kit/telling.ts';
 import { FACES } from '#src/node/faces.ts';
 import { textOf } from '#src/room/slides/words.ts';
 import { imagineIn } from '#src/simulator/what-if/imagine.ts';
 import { ANIMALS, idOf } from './names.ts';
+import { courseLab } from '../support/simulated/course-lab.ts';
+import { NO_HISTORY } from '#src/lesson/lab-kit/history.ts';
+
+const howLong = await courseLab('how-long');
+const pickYourModel = await courseLab('pick-your-model');
+const twoGenerals = await courseLab('two-generals');
 
 /** Real labs, played by simulated students, as the class sees them and as one student does. */
 
@@ -31,10 +35,10 @@ const nodes = ANIMALS.slice(0, CLASS).map((name, i) => ({
 }));
 const nameOf = (id: NodeId) => nodes.find((node) => node.id === id)!.name;
 
-const simulated = (lab: AnyLab) =>
+const simulated = (lab: TeamLab) =>
   playRound(withSystemModels(lab), defaultSettings(lab), 1, { nodes: CLASS, reportLossShare: 0, keepsTrace: true });
 
-function played(lab: AnyLab, { groups: made }: Pick<ReturnType<typeof simulated>, 'groups'> = simulated(lab)) {
+function played(lab: TeamLab, { groups: made }: Pick<ReturnType<typeof simulated>, 'groups'> = simulated(lab)) {
   const settings = defaultSettings(lab);
   // The simulator makes its own ids.
   const drawn = made.flat().map(({ id }) => id);
@@ -46,9 +50,9 @@ function played(lab: AnyLab, { groups: made }: Pick<ReturnType<typeof simulated>
   const question = { title: lab.title, setup, text, answers: answers.map(answerTextOf) };
   const counts = Object.fromEntries(question.answers.map((text, i) => [text, COUNTS[i] ?? 0]));
   const asked: LabWithResult = withResult({ ...BLANK_LAB, lab: lab.name, number: 1, settings, question, size: CLASS });
-  const result = lab.result(groups as never, settings);
+  const result = factsOf(lab, groups as never, settings).summary;
 
-  const seen = { groups: groups as never, settings, historyOf: () => ({ messages: [], reports: [] }) };
+  const seen = { groups: groups as never, settings, historyOf: () => NO_HISTORY };
   const slides = slidesOf(lab, seen, imagineIn(lab));
 
   const view = (
@@ -108,7 +112,7 @@ export const ACTIVITIES: ReadonlyMap<string, () => TeacherActivityView> = new Ma
 
 const { question, counts: shown, result } = generals;
 const general = generals.groups[0]![1];
-const role = twoGenerals.role(general as never, generals.settings as never, nameOf);
+const role = twoGenerals.look.role(general as never, generals.settings as never, nameOf);
 const asked: StudentActivityView = {
   title: question.title,
   setup: question.setup,
@@ -157,7 +161,7 @@ const answered: StudentActivityView = { ...asked, chosen: '4' };
 const choices = [true, false].map((value) => ({
   question: 'attack',
   value,
-  label: twoGenerals.choices.attack.label(value),
+  label: twoGenerals.choices['attack']!.label(value, nameOf),
 }));
 
 export const OWN_ACTIVITIES: ReadonlyMap<string, StudentActivityView> = new Map<string, StudentActivityView>([
@@ -172,7 +176,7 @@ export const OWN_ACTIVITIES: ReadonlyMap<string, StudentActivityView> = new Map<
       answerCounts: shown,
       role,
       choices,
-      ownPicture: ownPicture(twoGenerals.pictures, general, generals.settings, []),
+      ownPicture: ownPicture(twoGenerals.look, general, generals.settings, []),
     },
   ],
   ['node-chose', { ...answered, phase: 'play', answerCounts: shown, role, nodeChoiceLabels: [choices[0]!.label] }],

@@ -1,7 +1,7 @@
 import type { BoardActions, OpenBoard } from '#client/pages/student/board/board-session.svelte.ts';
 import type { StudentActivityView } from '#client/session/student/snapshot/activity-view.ts';
 import { classAuthors } from '#client/views/board/authors.ts';
-import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
+import type { BoardFocus } from '#src/lesson/lab-kit/services.ts';
 import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
 import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
 import type { BoardAction, EditId } from '#src/protocols/merge/edit.ts';

@@ -1,6 +1,9 @@
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
-import { type AnyLab, type AnyLabTypes, type PlayerGroups, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import type { PlayerGroups } from '#src/lesson/lab-kit/players.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { runOf } from '#src/course/system-models/run.ts';
 import { ALGORITHMS, DELAYS, FAILURES } from '#src/lesson/lab-kit/system-models.ts';
 import { SIMULATIONS } from '#src/course/simulations.ts';
@@ -10,6 +13,7 @@ import { consoleEventOf } from '#src/node/trace/console-event.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { sequenceOf } from '../support/virtual/monkey/action-sequence.ts';
 import { type Soak, told } from './soak.ts';
+import { factsOf } from '#src/lesson/lab-kit/telling.ts';
 
 /**
  * Prints a line for each of some hundred seeded runs. If a change was meant to change no behaviour, `diff` finds nothing
@@ -44,7 +48,7 @@ async function* simulatedRounds(): AsyncGenerator<string> {
   }
 }
 
-function playSimulated(lab: AnyLab, changes: object, seed: number): string {
+function playSimulated(lab: TeamLab, changes: object, seed: number): string {
   const settings = { ...defaultSettings(lab), ...changes };
   const hash = new TraceHash();
   const { groups, stuckStep } = playRound(lab, settings, seed, {
@@ -54,7 +58,9 @@ function playSimulated(lab: AnyLab, changes: object, seed: number): string {
     onEvent: (event) => hash.addText(occurrenceOf(event)),
   });
   const result =
-    stuckStep === null && groups.length > 0 ? lab.result(groups as PlayerGroups<AnyLabTypes>, settings) : stuckStep;
+    stuckStep === null && groups.length > 0
+      ? factsOf(lab, groups as PlayerGroups<AnyLabTypes>, settings).summary
+      : stuckStep;
   return `${hash.hex} ${JSON.stringify(result)}`;
 }
 

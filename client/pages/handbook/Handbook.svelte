@@ -28,8 +28,8 @@
     <p class="muted" role="status">Fetching the handbook…</p>
   {:then loaded}
     <Boundary what="this page">
-      {#if 'default' in loaded}
-        <LabPage lab={loaded.default} />
+      {#if 'name' in loaded}
+        <LabPage lab={loaded} />
       {:else if name === LIVE_PAGE}
         <LivePage pages={loaded} />
       {:else if name === TERM_PAGE}

@@ -1,4 +1,4 @@
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import type { Upcoming } from '#src/room/lesson.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
@@ -67,7 +67,7 @@ export class FetchAhead {
       retryDownload(this.#connection.timers, DOWNLOAD_RETRY_MS, async () =>
         upcoming === this.#upcoming ? download() : null,
       );
-    const labs: AnyLab[] = [];
+    const labs: TeamLab[] = [];
     for (const name of upcoming.labs) {
       const lab = await retried(() => fetchLab(name));
       if (lab !== null) labs.push(lab);
@@ -78,7 +78,7 @@ export class FetchAhead {
   }
 }
 
-function needsOf(upcoming: Upcoming, labs: readonly AnyLab[]): PlanNeeds {
+function needsOf(upcoming: Upcoming, labs: readonly TeamLab[]): PlanNeeds {
   const hasBoardLab = labs.some(({ uses }) => uses?.board);
   return {
     ...upcoming,

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import type { AnyLab, Setting } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { Setting } from '#src/lesson/lab-kit/question.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import type { LabWithResult } from '#src/room/activity/activity.ts';
 import { labWithResultSchema } from '#src/room/activity/activity-schema.ts';
@@ -46,7 +47,7 @@ interface ActivityVersion extends ActivityAnnotation {
   /** When this version began. */
   readonly at: Milliseconds;
   /** Null between labs, and if this page can't show the lab. Then `activity` is null, too. */
-  readonly lab: AnyLab | null;
+  readonly lab: TeamLab | null;
 }
 
 /** Unreadable versions of the activity are left out, so that the rest can be shown. */
@@ -147,7 +148,7 @@ export class ReplayedActivity {
   }
 
   /** What the nodes had reported in the round by `at`. Playback only adds the events since the last call. */
-  #roundStateAt(lab: AnyLab, activity: LabWithResult, version: ActivityVersion, at: Milliseconds): RoundState {
+  #roundStateAt(lab: TeamLab, activity: LabWithResult, version: ActivityVersion, at: Milliseconds): RoundState {
     const events = this.#events;
     const previous = this.#cache;
     const canContinue = previous?.version === version && (events[previous.nextIndex - 1]?.at ?? -Infinity) <= at;
@@ -160,7 +161,7 @@ export class ReplayedActivity {
 }
 
 /** Whether an activity is safe to show. Labs trust their settings and players, but a file can claim anything. */
-function canShow(lab: AnyLab, activity: LabWithResult): boolean {
+function canShow(lab: TeamLab, activity: LabWithResult): boolean {
   const players = activity.groups.flat();
   if (players.length > MAX_ROOM_CAPACITY || new Set(players).size < players.length) return false;
   const settings = Object.entries(lab.settings) as [string, Setting<Json>][];

@@ -5,7 +5,10 @@ import {
   type LabNode,
   isAmong,
 } from '#src/lesson/lab-kit/lab-node.ts';
-import { type AnyLab, type AnyLabTypes, type PlayerView, rightAnswersOf } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import type { PlayerView } from '#src/lesson/lab-kit/players.ts';
+import { rightAnswersOf } from '#src/lesson/lab-kit/question.ts';
 import { assignmentOf, RoundState } from '#src/lesson/lab-kit/round.ts';
 import type { Board } from '#src/protocols/board/board.ts';
 import type { ConsensusProtocols } from '#src/protocols/consensus.ts';
@@ -35,6 +38,7 @@ import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-downlo
 import { fetchLab } from '../loading/guarded-lab.ts';
 import type { ClassStep } from '#src/lesson/lab-kit/class-play.ts';
 import { briefingSlideOf } from '#src/lesson/lab-kit/telling.ts';
+import { hasFixedSize } from '#src/lesson/lab-kit/group-size.ts';
 
 const ATTEMPT_EVERY_MS = 200;
 
@@ -63,7 +67,7 @@ export interface ActivityTab {
 export class TabActivity {
   readonly #tab: ActivityTab;
   #activity: (StudentLab & StudentResult & Pick<Attachments, 'code' | 'recorded'>) | null = null;
-  #lab: AnyLab | null = null;
+  #lab: TeamLab | null = null;
   /** Loaded for the first lab that uses it. */
   #simulator: typeof import('../loading/simulator.ts') | null = null;
   /** The number of the last round in which a run of the simulator threw. */
@@ -212,14 +216,18 @@ export class TabActivity {
     const recorded = activity.recorded as RecordedRound | null;
     const isOwnTeamRecorded = !team || recorded?.groups.flat().includes(self);
     // A student who isn't in a team reads the result of a typical one, and isn't told which team that is.
-    const players = team ?? (lab?.groups ? activity.groups.flat() : (activity.groups[0] ?? []));
+    const players = team ?? (lab && hasFixedSize(lab) ? activity.groups.flat() : (activity.groups[0] ?? []));
     const { mesh, self: ownMember } = this.#tab.roomConnection;
     const castMemberOf = (id: NodeId) => ({
       id,
       name: nameOf(id),
       face: (id === self ? ownMember : mesh.member(id))?.face,
     });
-    const pictures = this.#tab.device.isSimulated ? undefined : lab?.pictures;
+    const pictures = this.#tab.device.isSimulated
+      ? undefined
+      : lab?.classPlay || !lab?.steps(settings).length
+        ? undefined
+        : lab.look;
     const ownWords = activity.own[self];
     const isTold = activity.slide >= (activity.slides?.length ?? 0) - 1;
     const { hidden } = this.#tab.roomConnection.roomState.choices;
@@ -243,13 +251,13 @@ export class TabActivity {
       result: ending.result,
       answerCounts,
       chosen: this.#chosenAnswer,
-      role: playerView && lab && !activity.gone.includes(self) ? lab.role(playerView, settings, nameOf) : null,
+      role: playerView && lab && !activity.gone.includes(self) ? lab.look.role(playerView, settings, nameOf) : null,
       leftRound: whyLeftRound(activity, self),
-      offersPlug: activity.classRound !== null || phase === 'result' || lab?.toleratesUnplugging === true,
+      offersPlug: activity.classRound !== null || phase === 'result' || lab?.group.toleratesUnplugging === true,
       choices: firstPerQuestion(openChoices).flatMap((open) => buttonsOf(lab!, open, playerView, nameOf)),
       choicesEndAt: timesLeftMs.length > 0 ? trueTime() + Math.min(...timesLeftMs) : null,
       nodeChoiceLabels: playerView && lab ? nodeChoiceLabelsOf(lab, playerView, nameOf) : [],
-      team: lab && teamNameOf(activity.groups, self, lab.groups !== undefined),
+      team: lab && teamNameOf(activity.groups, self, hasFixedSize(lab)),
       own: ownWords ? textOf(withShownQuotes(hidden, ownWords), nameOf) : null,
       isInTeam: activity.endings.length > 0,
       rightAnswers: phase === 'result' && lab ? rightAnswersOf(lab.question(activity.settings, activity.size)) : [],
@@ -323,7 +331,7 @@ export class TabActivity {
   }
 
   /** Returns a function that starts the student's own code, which is read anew for each round, as it may be edited. */
-  #ownPlayer(lab: AnyLab, node: Node): NonNullable<LabEnvironment['ownPlayer']> {
+  #ownPlayer(lab: TeamLab, node: Node): NonNullable<LabEnvironment['ownPlayer']> {
     const { code: room, identityHolder } = this.#tab.roomConnection;
     return (host, round, signer) => {
       const changedFiles = this.#codeFor(lab.name);
@@ -368,7 +376,7 @@ export class TabActivity {
   }
 
   /** What the lab uses besides messages (the tree, the board or the simulator), as far as it has loaded. */
-  #servicesFor({ uses = {} }: AnyLab, node: Node): NodeServices {
+  #servicesFor({ uses = {} }: TeamLab, node: Node): NodeServices {
     const tree = uses.tree && this.#tab.loadedConsensus?.kv.retryingTree;
     const board = uses.board && this.#tab.board;
     const simulatorModule = uses.simulator && this.#simulator;
@@ -444,12 +452,12 @@ const firstPerQuestion = (openChoices: readonly PendingChoice[]): readonly Pendi
   openChoices.filter(({ question }, i) => openChoices.findIndex((each) => each.question === question) === i);
 
 function buttonsOf(
-  lab: AnyLab,
+  lab: TeamLab,
   { question, options }: PendingChoice,
   self: PlayerView<AnyLabTypes> | null | undefined,
   nameOf: (id: NodeId) => string,
 ): StudentActivityView['choices'] {
-  const { label, faceOf, allOptions } = lab.choices![question]!;
+  const { label, faceOf, allOptions } = lab.choices[question]!;
   const usual: readonly Json[] = (self && allOptions?.(self)) ?? [];
   // A student's own code may offer others.
   return [...usual, ...options.filter((value) => !isAmong(usual, value))].map((value) => ({
@@ -461,7 +469,7 @@ function buttonsOf(
   }));
 }
 
-const nodeChoiceLabelsOf = (lab: AnyLab, { nodeChoices }: PlayerView<AnyLabTypes>, nameOf: (id: NodeId) => string) =>
+const nodeChoiceLabelsOf = (lab: TeamLab, { nodeChoices }: PlayerView<AnyLabTypes>, nameOf: (id: NodeId) => string) =>
   Object.entries(nodeChoices).map(([question, json = 'null']) =>
-    json === 'null' ? null : lab.choices![question]!.label(JSON.parse(json), nameOf),
+    json === 'null' ? null : lab.choices[question]!.label(JSON.parse(json), nameOf),
   );

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
+  import type { BoardFocus } from '#src/lesson/lab-kit/services.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
   import { boardsOf } from '#src/lesson/observer/class-boards.ts';
   import type { ClassSnapshot } from '../../session/observer/class-view.svelte.ts';

@@ -1,5 +1,5 @@
 import { splitKey } from '#src/lesson/lab-kit/board-round.ts';
-import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
+import type { BoardFocus } from '#src/lesson/lab-kit/services.ts';
 import {
   compare,
   type ComparedPart,

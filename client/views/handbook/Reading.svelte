@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PlaceInBook } from '#src/course/handbook/entry.ts';
-  import type { Concept } from '#src/lesson/lab-kit/lab.ts';
+  import type { Concept } from '#src/lesson/lab-kit/question.ts';
 
   /** A lab's source, and its place in the textbook. */
   const { concept, book }: { concept: Concept | null; book: PlaceInBook } = $props();

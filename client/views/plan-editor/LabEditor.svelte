@@ -1,6 +1,7 @@
 <script lang="ts">
   import { labNamed, LABS } from '#src/course/contents.ts';
-  import { type AnyLab, type Setting, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+  import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+  import { type Setting, defaultSettings } from '#src/lesson/lab-kit/question.ts';
   import { TOPIC_OF } from '#src/course/bundled-plans.ts';
   import type { LabItem } from '#src/lesson/plan/plan.ts';
   import type { Json } from '#src/node/vocabulary.ts';
@@ -20,7 +21,7 @@
   const DEFAULT_VARIANT = 'The usual settings';
 
   /** The plan only keeps the settings that differ from the lab's defaults, so that its file stays short. */
-  function changeSettings(lab: AnyLab, newSettings: { readonly [setting: string]: Json | undefined }): void {
+  function changeSettings(lab: TeamLab, newSettings: { readonly [setting: string]: Json | undefined }): void {
     const defaults = defaultSettings(lab);
     const changed = Object.entries(newSettings).filter(([setting, value]) => value !== defaults[setting]);
     onchange({ lab: name, ...(changed.length > 0 && { settings: Object.fromEntries(changed) as typeof defaults }) });

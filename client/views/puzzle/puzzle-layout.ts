@@ -1,4 +1,4 @@
-import { sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import type { Timeline } from '#src/room/activity/timeline.ts';
 import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';

@@ -1,5 +1,6 @@
 import type { ClassPlay, TimeFormat } from '../../lesson/lab-kit/class-play.ts';
-import { type AnyLab, type Concept, markedRight } from '../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import { type Concept, markedRight } from '../../lesson/lab-kit/question.ts';
 import { NO_TEAM_PLAY } from '../../lesson/lab-kit/no-team-play.ts';
 import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
 import type { Side } from '../../room/activity/class-round.ts';
@@ -122,8 +123,6 @@ const classPlay: ClassPlay<ListFacts> = {
 
 export default {
   ...NO_TEAM_PLAY,
-  name: 'a-wrong-clock',
-  title: 'A wrong clock',
   classPlay,
   question: () => ({
     setup: `Each addition saves the whole list, and the last write wins. Behind a wall, blue adds things first, and pink a minute later. The blue clocks are ${FAST_MINUTES} minutes fast.`,
@@ -133,4 +132,4 @@ export default {
   concept: () => CONCEPT,
   explanation:
     'A node can’t know when another one really wrote. It only sees a timestamp from that node’s clock. If one clock is further ahead than the writes are apart, the earlier write wins, and no error is reported.',
-} satisfies AnyLab;
+} satisfies Omit<TeamLab, 'name' | 'title'>;

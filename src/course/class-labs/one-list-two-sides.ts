@@ -1,5 +1,6 @@
 import type { ClassPlay } from '../../lesson/lab-kit/class-play.ts';
-import { type AnyLab, type Concept, markedRight } from '../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import { type Concept, markedRight } from '../../lesson/lab-kit/question.ts';
 import { NO_TEAM_PLAY } from '../../lesson/lab-kit/no-team-play.ts';
 import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
 import type { Side } from '../../room/activity/class-round.ts';
@@ -227,8 +228,6 @@ const classPlay: ClassPlay<ListFacts> = {
 
 export default {
   ...NO_TEAM_PLAY,
-  name: 'one-list-two-sides',
-  title: 'One list, two sides',
   classPlay,
   question: () => ({
     setup:
@@ -240,4 +239,4 @@ export default {
   concept: () => CONCEPT,
   explanation:
     'Neither side could hear the other, so each saved a list without the other’s things. If the whole list is one value, only one of them can stay. If each thing is a value of its own, additions don’t compete. Both ways are CRDTs: they promise equal copies, and not that every edit stays.',
-} satisfies AnyLab;
+} satisfies Omit<TeamLab, 'name' | 'title'>;

@@ -1,5 +1,6 @@
 import { type ClassPlay, type ClassStep, fieldKey, sideOf, type TimeFormat } from '../../lesson/lab-kit/class-play.ts';
-import { type AnyLab, type Concept, markedRight } from '../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import { type Concept, markedRight } from '../../lesson/lab-kit/question.ts';
 import { NO_TEAM_PLAY } from '../../lesson/lab-kit/no-team-play.ts';
 import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
 import { listed } from '../../lesson/lab-kit/wording.ts';
@@ -313,8 +314,6 @@ const classPlay: ClassPlay<DisputeFacts> = {
 
 export default {
   ...NO_TEAM_PLAY,
-  name: 'the-sides-disagree',
-  title: 'The sides disagree',
   classPlay,
   question: () => ({
     setup:
@@ -325,4 +324,4 @@ export default {
   concept: () => CONCEPT,
   explanation:
     'Neither side knew of the other’s edit, so neither edit was meant to replace the other. A CRDT has to decide without asking anybody. Any fixed rule makes the copies equal, as long as it doesn’t depend on the order of arrival, so libraries differ in what they keep.',
-} satisfies AnyLab;
+} satisfies Omit<TeamLab, 'name' | 'title'>;

@@ -1,4 +1,5 @@
-import { type AnyLab, defaultSettings } from '../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '../../lesson/lab-kit/question.ts';
 import { variantOf } from '../../lesson/lead/question.ts';
 import { TOPIC_OF } from '../bundled-plans.ts';
 import { LABS } from '../contents.ts';
@@ -9,7 +10,7 @@ import { questionOf } from './sample-question.ts';
 export const LIVE_PAGE = 'live';
 
 /** A lab's page: its entry, and all that can be read from the lab itself. */
-export function pageOf(lab: AnyLab) {
+export function pageOf(lab: TeamLab) {
   const { name, title, explanation } = lab;
   const settings = defaultSettings(lab);
   return {
@@ -18,16 +19,16 @@ export function pageOf(lab: AnyLab) {
     name,
     title,
     explanation,
-    steps: (lab.classPlay?.steps ?? lab.script(settings)).map(({ label }) => label),
+    steps: (lab.classPlay?.steps ?? lab.steps(settings)).map(({ label }) => label),
     topic: TOPIC_OF.get(name)!,
-    concept: lab.concept!(settings),
-    picture: lab.classPlay?.setUp ?? lab.pictures!.setUp(settings),
+    concept: lab.concept(settings),
+    picture: lab.classPlay?.setUp ?? lab.look.setUp(settings),
     /** What a plan's settings change, in words. Null if they change nothing. */
     variantOf: (changes: object = {}) => variantOf(lab, { ...settings, ...changes }),
     variants: Object.entries(lab.variants).map(([label, changes]) => ({
       label,
       ...questionOf(lab, changes),
-      concept: lab.concept!({ ...settings, ...changes }),
+      concept: lab.concept({ ...settings, ...changes }),
     })),
   };
 }
@@ -36,7 +37,5 @@ export type LabPage = ReturnType<typeof pageOf>;
 
 /** By the names of their labs. */
 export async function loadAllPages(): Promise<ReadonlyMap<string, LabPage>> {
-  return new Map(
-    await Promise.all(LABS.map(async ({ name, load }) => [name, pageOf((await load()).default)] as const)),
-  );
+  return new Map(await Promise.all(LABS.map(async ({ name, load }) => [name, pageOf(await load())] as const)));
 }

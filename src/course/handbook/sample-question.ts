@@ -1,15 +1,16 @@
-import { type AnyLab, answerTextOf, defaultSettings, rightAnswersOf } from '../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import { answerTextOf, defaultSettings, rightAnswersOf } from '../../lesson/lab-kit/question.ts';
 import { teamSize } from '../../lesson/lab-kit/round.ts';
 
 /** Some questions depend on how many play. The handbook shows what a class of this size is asked. */
 export const SAMPLE_CLASS_SIZE = 28;
 
 /** The whole class if the lab forms its own groups. Otherwise one team stands for all. */
-export const sampleSizeOf = (lab: AnyLab): number =>
-  lab.playsOverOverlay || lab.groups ? SAMPLE_CLASS_SIZE : teamSize(SAMPLE_CLASS_SIZE);
+export const sampleSizeOf = (lab: TeamLab): number =>
+  lab.group.size !== undefined ? SAMPLE_CLASS_SIZE : teamSize(SAMPLE_CLASS_SIZE);
 
 /** @param changes the settings of a variant */
-export function questionOf(lab: AnyLab, changes: object = {}) {
+export function questionOf(lab: TeamLab, changes: object = {}) {
   const asked = lab.question({ ...defaultSettings(lab), ...changes }, sampleSizeOf(lab));
   return { ...asked, answers: asked.answers.map(answerTextOf), right: rightAnswersOf(asked) };
 }

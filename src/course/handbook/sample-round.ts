@@ -1,6 +1,8 @@
 import type { TimeFormat } from '../../lesson/lab-kit/class-play.ts';
-import { type AnyLab, defaultSettings, hasGroups } from '../../lesson/lab-kit/lab.ts';
-import { showsItsCase, slidesOf } from '../../lesson/lab-kit/telling.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '../../lesson/lab-kit/question.ts';
+import { hasGroups } from '../../lesson/lab-kit/players.ts';
+import { showsItsCase, slidesOf, factsOf } from '../../lesson/lab-kit/telling.ts';
 import { type Crdts, KeptReplays } from '../../lesson/observer/kept-replays.ts';
 import { FACES } from '../../node/faces.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
@@ -27,21 +29,21 @@ const THINGS = 'tent map rope tea torch boots cards stove soap apples guitar hat
 const castOf = (players: readonly NodeId[]): Cast => players.map((id, i) => ({ id, name: FACES[i]!, face: FACES[i] }));
 
 /** The first round that makes the lab's point. */
-export function sampleTeamRound(lab: AnyLab): SampleRound {
+export function sampleTeamRound(lab: TeamLab): SampleRound {
   const settings = defaultSettings(lab);
   const conditions = { nodes: sampleSizeOf(lab), reportLossShare: 0, keepsTrace: true };
   for (let seed = 1; seed <= MAX_SEEDS; seed++) {
     const { groups, players, seenOf } = playRound(lab, settings, seed, conditions);
     if (!hasGroups(groups)) continue;
-    const [seen, outcome] = [seenOf(groups), lab.outcome(groups, settings)];
-    if (questionOf(lab).right.includes(outcome) && showsItsCase(lab.telling!, seen))
+    const [seen, outcome] = [seenOf(groups), factsOf(lab, groups, settings).outcome];
+    if (questionOf(lab).right.includes(outcome) && showsItsCase(lab.slides, seen))
       return { slides: slidesOf(lab, seen, imagineIn(lab))!, cast: castOf(players), outcome };
   }
   throw new Error(`None of ${MAX_SEEDS} simulated rounds made the point of ‘${lab.title}’.`);
 }
 
 /** It pauses after each edit that it merges. */
-export function* sampleClassRound(lab: AnyLab, crdts: Crdts, timeOf: TimeFormat): Generator<void, SampleRound> {
+export function* sampleClassRound(lab: TeamLab, crdts: Crdts, timeOf: TimeFormat): Generator<void, SampleRound> {
   const play = lab.classPlay!;
   const { round, seen, players } = playClassRound(play, sampleSizeOf(lab), THINGS);
   const merged = yield* new KeptReplays().merge(crdts, play.comparedEdits(round, seen.edits));

@@ -1,12 +1,9 @@
 import allOrNothing from '../labs/all-or-nothing/lab.ts';
 import { protocolDefinitionOf, type LabNode } from '../../lesson/lab-kit/lab-node.ts';
-import {
-  type AnyLab,
-  type AnyLabTypes,
-  type PlayerGroup,
-  type PlayerView,
-  defaultSettings,
-} from '../../lesson/lab-kit/lab.ts';
+import type { DefinedLab } from '../../lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '../../lesson/lab-kit/protocol.ts';
+import type { PlayerGroup, PlayerView } from '../../lesson/lab-kit/players.ts';
+import { defaultSettings } from '../../lesson/lab-kit/question.ts';
 import { assignmentOf, RoundState } from '../../lesson/lab-kit/round.ts';
 import theDuel from '../labs/the-duel/lab.ts';
 import { PROPOSERS } from '../labs/the-duel/paxos.ts';
@@ -16,6 +13,7 @@ import { type LabWithResult, BLANK_LAB, withResult } from '../../room/activity/a
 import type { Json } from '../../node/vocabulary.ts';
 import type { ModelTrial } from './trial.ts';
 import { FAULTS_BEGIN_AT, MAX_WRITE_MS } from './world.ts';
+import { chosenColours } from '../labs/the-duel/facts.ts';
 
 /**
  * The trials of the algorithms that labs implement: Paxos, two-phase commit and two elections. A trial starts an
@@ -32,7 +30,8 @@ interface LabSpecification extends Pick<ModelTrial<LabNode>, 'nodeCount' | 'maxS
   readonly isDone: (survivors: PlayerGroup<AnyLabTypes>) => boolean;
 }
 
-function labTrial(lab: AnyLab, specification: LabSpecification): ModelTrial<LabNode> {
+function labTrial(name: string, defined: DefinedLab, specification: LabSpecification): ModelTrial<LabNode> {
+  const lab = { ...defined, name, title: name };
   // `activity` is what a teacher's page would tell the nodes: round 1 of this lab is being played. `round` collects
   // their reports.
   let activity: LabWithResult = withResult({ ...BLANK_LAB, lab: lab.name, number: 1, phase: 'play' });
@@ -73,21 +72,20 @@ function labTrial(lab: AnyLab, specification: LabSpecification): ModelTrial<LabN
 
 /** Paxos chooses among colours. Safety: no two are chosen. Liveness: in the end, every proposer knows the colour. */
 export const paxosTrial = () =>
-  labTrial(theDuel, {
+  labTrial('the-duel', theDuel, {
     nodeCount: 5,
     maxStopped: 1,
     deadlineMs: 20_000,
     // A proposer whose ballot has failed waits for a random time before it retries.
     settings: { asks: 'all', retry: 'after a while' },
-    // The lab has a statistic named `two`. Its function `share` returns whether a group has chosen two colours.
-    isUnsafe: theDuel.measures.two.share,
+    isUnsafe: (all) => chosenColours(all).size > 1,
     isDone: (survivors) =>
       survivors.every(({ indexInGroup, reported }) => indexInGroup >= PROPOSERS || reported.chosenColour !== undefined),
   });
 
 /** Safety: all commit, or nobody does. Liveness: in the end, every voter knows which. */
 export const commitTrial = () =>
-  labTrial(allOrNothing, {
+  labTrial('all-or-nothing', allOrNothing, {
     nodeCount: 5,
     maxStopped: 2,
     deadlineMs: 60_000,
@@ -110,7 +108,7 @@ const leaderOf = ({ isUp, upAt, reported, reportedAt }: PlayerView<AnyLabTypes>)
 
 /** Safety: at most one living node has followers. Liveness: in the end, all follow one leader. */
 export const electionTrial = (algorithm: TwoKingsTypes['settings']['by']) =>
-  labTrial(twoKings, {
+  labTrial('two-kings', twoKings, {
     nodeCount: 5,
     maxStopped: 2,
     deadlineMs: 15_000,

@@ -7,7 +7,8 @@ import {
   VOTE_REQUEST,
 } from '../../lesson/lab-kit/system-models.ts';
 import { PROPOSERS } from '../labs/the-duel/paxos.ts';
-import type { AnyLabTypes, Message, Report } from '../../lesson/lab-kit/lab.ts';
+import type { AnyLabTypes } from '../../lesson/lab-kit/protocol.ts';
+import type { Message } from '../../lesson/lab-kit/history.ts';
 import { drawTimeline, type Story } from '../../lesson/lab-kit/story.ts';
 import { MAX_MOMENTS, type Timeline } from '../../room/activity/timeline.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
@@ -179,11 +180,7 @@ class RunTimeline {
       }),
     );
     // `drawTimeline` is made for a lab's round, so the beliefs pose as the reports of that round's nodes.
-    const reports = beliefs.map(({ node: id, at, label }): Report<AnyLabTypes> => ({
-      id,
-      at,
-      reported: { label },
-    }));
+    const reports = beliefs.map(({ node: id, at, label }) => ({ id, at, reported: { label } }));
     const story: Story = {
       shownNodes: ids
         .filter((id) => involved.has(id))
@@ -197,7 +194,7 @@ class RunTimeline {
       stateLabel: (_id, { label }) => (label as string | null) ?? null,
     };
     // The run has no lab, no link rules and (the `[]` below) no players.
-    const round = { lab: {}, trace, rules: [], nameOf };
+    const round = { lab: { look: { messages: {} } }, trace, rules: [], nameOf };
     return { ...drawTimeline(round, [], { messages, reports, nameOf }, story), omittedNodeCount: 0 };
   }
 

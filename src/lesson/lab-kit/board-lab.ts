@@ -1,5 +1,7 @@
 import type { LinkRule, LinkFaults } from '../../node/network/link-rule.ts';
-import type { AnyLabTypes, PlayerGroup, LabTypes, PlayerView, ScriptStep } from './lab.ts';
+import type { AnyLabTypes, LabTypes } from './protocol.ts';
+import type { PlayerGroup, PlayerView } from './players.ts';
+import type { ScriptStep } from './steps.ts';
 import { counted } from './wording.ts';
 
 /**

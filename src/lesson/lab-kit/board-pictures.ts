@@ -1,6 +1,8 @@
 import type { ListsPicture, Panel, Thing, Tone } from '../../room/slides/slide.ts';
 import { say, type Words } from '../../room/slides/words.ts';
-import type { LabTypes, Pictures, PlayerView } from './lab.ts';
+import type { LabTypes } from './protocol.ts';
+import type { Pictures } from './look.ts';
+import type { PlayerView } from './players.ts';
 
 /** The pictures that all labs on merging share: each copy of a document is a box, with what it holds. */
 

@@ -3,7 +3,7 @@ import type { BoardValue, EngineName } from '../../protocols/merge/engine.ts';
 import { EditRefused, editIdOf, type BoardAction, type Edit } from '../../protocols/merge/edit.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { crc32, encodeBody } from '../../node/wire/frame.ts';
-import { defineMessages, type LabHost, type Messages, type Player } from './lab.ts';
+import { defineMessages, type LabHost, type Messages, type Player } from './protocol.ts';
 import type { WithBoard } from './services.ts';
 
 /**

@@ -1,4 +1,7 @@
-import type { AnyLab, AnyLabTypes, PlayerGroup, Message, GroupHistory } from './lab.ts';
+import type { TeamLab } from './kinds.ts';
+import type { AnyLabTypes } from './protocol.ts';
+import type { PlayerGroup } from './players.ts';
+import type { Message, GroupHistory } from './history.ts';
 import { MAX_ARROWS, MAX_ROWS } from '../../room/activity/timeline.ts';
 import { ownResultsOf } from './telling.ts';
 import { textOf } from '../../room/slides/words.ts';
@@ -20,15 +23,15 @@ export interface PageText {
 
 /** Every text that the pages of a group's students show during a round. The students' personal results come last. */
 export function pageTextsOf(
-  lab: AnyLab,
+  lab: TeamLab,
   settings: object,
   group: PlayerGroup<AnyLabTypes>,
   { reports, nameOf }: GroupHistory<AnyLabTypes>,
 ): readonly PageText[] {
-  // `lab.role` gives the text on a student's page, from the state that the node has reported.
+  // `lab.look.role` gives the text on a student's page, from the state that the node has reported.
   const duringRound = reports.flatMap(({ id, at, reported }) => {
     const player = group.find((each) => each.id === id);
-    return player ? { id, at, text: lab.role({ ...player, reported }, settings, nameOf).text } : [];
+    return player ? { id, at, text: lab.look.role({ ...player, reported }, settings, nameOf).text } : [];
   });
   const results = [...ownResultsOf(lab, [group], settings)].flatMap(([id, words]) => {
     const at = reports.findLast((report) => report.id === id)?.at;

@@ -1,4 +1,5 @@
-import { CUE, type LabHost, type LabTypes } from './lab.ts';
+import { CUE } from './choice.ts';
+import type { LabHost, LabTypes } from './protocol.ts';
 
 /**
  * A cue tells a node which part of a round the class has got to, as a teacher would: ‘Now read your note.’ It's part of the

@@ -2,8 +2,12 @@ import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import type { LabActivity } from '../../room/activity/activity.ts';
 import type { Json } from '../../node/vocabulary.ts';
-import { type AnyLab, type AnyLabTypes, type PlayerGroup, hasAllMembers, type Orders, type ScriptStep } from './lab.ts';
+import type { TeamLab } from './kinds.ts';
+import type { AnyLabTypes } from './protocol.ts';
+import { type PlayerGroup, hasAllMembers } from './players.ts';
+import type { Orders, ScriptStep } from './steps.ts';
 import type { RoundReports } from './round.ts';
+import { hasFixedSize } from './group-size.ts';
 
 /**
  * Runs a lab's script, both in a real class and in the simulator. A script is a list of steps. Each may give orders to
@@ -22,7 +26,7 @@ export interface Advance {
   readonly isOver: boolean;
 }
 
-export function advanceScript(lab: AnyLab, settings: object, before: RoundProgress, reports: RoundReports): Advance {
+export function advanceScript(lab: TeamLab, settings: object, before: RoundProgress, reports: RoundReports): Advance {
   const groups = reports.groups();
   const script = scriptOf(lab, settings);
   // A page that was reloaded must get every node's events again, or it would conclude that nothing has happened.
@@ -42,14 +46,14 @@ export function advanceScript(lab: AnyLab, settings: object, before: RoundProgre
 }
 
 /** The lab's script, after a step that only waits for the players. `advanceScript` ends no step until all are ready. */
-export const scriptOf = (lab: AnyLab, settings: object): readonly ScriptStep<AnyLabTypes>[] => [
+export const scriptOf = (lab: TeamLab, settings: object): readonly ScriptStep<AnyLabTypes>[] => [
   { label: 'All players are here', until: () => true },
-  ...lab.script(settings),
+  ...lab.steps(settings),
 ];
 
 /** The groups that are through the current step. There are none if those alone couldn't make the lab's point. */
 export function groupsToGoOnWith(
-  lab: AnyLab,
+  lab: TeamLab,
   { settings, step, groups }: Pick<LabActivity, 'settings' | 'step' | 'groups'>,
   reports: Pick<RoundReports, 'isReady' | 'groups'>,
 ): readonly PlayerGroup<AnyLabTypes>[] {
@@ -59,7 +63,7 @@ export function groupsToGoOnWith(
 }
 
 /** Whether a group has nothing left to do: `until` holds from here on, and no later step gives orders or cues. */
-export const hasFinished = (lab: AnyLab, settings: object, step: number, group: PlayerGroup<AnyLabTypes>): boolean =>
+export const hasFinished = (lab: TeamLab, settings: object, step: number, group: PlayerGroup<AnyLabTypes>): boolean =>
   scriptOf(lab, settings)
     .slice(step)
     .every(({ onStart, cue, until }, stepsAhead) => (stepsAhead === 0 || !(onStart ?? cue)) && until(group));
@@ -69,7 +73,7 @@ export const hasFinished = (lab: AnyLab, settings: object, step: number, group: 
  * until every node has started the round (`areReady`), because no step ends before that.
  */
 export const finishedGroups = (
-  lab: AnyLab,
+  lab: TeamLab,
   { settings, step }: Pick<LabActivity, 'settings' | 'step'>,
   reports: Pick<RoundReports, 'areReady' | 'groups'>,
 ): readonly PlayerGroup<AnyLabTypes>[] =>
@@ -80,21 +84,20 @@ export const finishedGroups = (
  * so it needs a group of each size.
  */
 export function canMakeItsPoint(
-  lab: AnyLab,
+  lab: TeamLab,
   startingGroups: LabActivity['groups'],
   remainingGroups: readonly PlayerGroup<AnyLabTypes>[],
 ): boolean {
-  // Only a lab with groups of fixed sizes has `groups`.
-  if (lab.groups)
+  if (hasFixedSize(lab))
     return startingGroups.every(({ length }) => remainingGroups.some(([{ group }]) => group.length === length));
   const hasEverybody = (group: PlayerGroup<AnyLabTypes>) =>
-    hasAllMembers(group) && !group.some((self) => lab.hasDroppedOut?.(self));
-  return remainingGroups.some((group) => !lab.needsEverybody || hasEverybody(group));
+    hasAllMembers(group) && !group.some((self) => lab.group.hasDroppedOut?.(self));
+  return remainingGroups.some((group) => lab.group.needs !== 'everybody' || hasEverybody(group));
 }
 
 /** The faults that the lab gives to links now, as link rules. */
 export const linksOf = (
-  lab: AnyLab,
+  lab: TeamLab,
   groups: readonly PlayerGroup<AnyLabTypes>[],
   settings: object,
 ): readonly LinkRule[] => {

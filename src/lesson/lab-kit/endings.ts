@@ -1,6 +1,9 @@
 import type { TeamEnding, LabActivity } from '../../room/activity/activity.ts';
 import { canMakeItsPoint } from './director.ts';
-import { type AnyLab, type AnyLabTypes, hasOwnCode, type PlayerGroups } from './lab.ts';
+import type { TeamLab } from './kinds.ts';
+import type { AnyLabTypes } from './protocol.ts';
+import { hasOwnCode, type PlayerGroups } from './players.ts';
+import { hasFixedSize } from './group-size.ts';
 
 /**
  * A large class plays a lab in several teams, and each has an ending of its own: a result, the answer to the lab's
@@ -9,8 +12,8 @@ import { type AnyLab, type AnyLabTypes, hasOwnCode, type PlayerGroups } from './
  */
 
 /** The sets of groups that get one ending each. If the lab sets group sizes, such as pairs, all share one ending. */
-export const teamsOf = (lab: AnyLab, groups: PlayerGroups<AnyLabTypes>): readonly PlayerGroups<AnyLabTypes>[] =>
-  lab.groups ? [groups] : groups.map((group) => [group]);
+export const teamsOf = (lab: TeamLab, groups: PlayerGroups<AnyLabTypes>): readonly PlayerGroups<AnyLabTypes>[] =>
+  hasFixedSize(lab) ? [groups] : groups.map((group) => [group]);
 
 /**
  * Sorts the teams' endings. A team that has lost a node that it needed is no example for the class, so it comes late.
@@ -18,7 +21,7 @@ export const teamsOf = (lab: AnyLab, groups: PlayerGroups<AnyLabTypes>): readonl
  * @param groupsOf the groups of an ending's team, without the nodes that have left
  */
 export function examplesFirst<Each extends Pick<TeamEnding, 'outcome' | 'slides'>>(
-  lab: AnyLab,
+  lab: TeamLab,
   startingGroups: LabActivity['groups'],
   endings: readonly Each[],
   groupsOf: (ending: Each) => PlayerGroups<AnyLabTypes>,

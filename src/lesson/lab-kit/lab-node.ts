@@ -8,8 +8,11 @@ import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 import type { ChoiceTime } from '../../room/protocol-options.ts';
 import { CAUSE, type Cause, causeOf } from './cause.ts';
-import { type AnyLab, type LabHost, type LabTypes, type Player, type SeenMessage, canNodeChoose, CUE } from './lab.ts';
-import { detailOfReport, REPORT_KIND, type ReportedFields } from './report.ts';
+import type { TeamLab } from './kinds.ts';
+import type { LabHost, LabTypes, Player } from './protocol.ts';
+import type { SeenMessage } from './history.ts';
+import { canNodeChoose, CUE } from './choice.ts';
+import { detailOfReport, REPORT_KIND, type ReportedFields, CRASHED } from './report.ts';
 import type { Assignment } from './round.ts';
 import { type NodeServices, openServices, type RoundServices } from './services.ts';
 import { hasSignedInRound, signInRound } from './signatures.ts';
@@ -78,6 +81,7 @@ interface OpenQuestion extends Omit<PendingChoice, 'remainingMs'> {
    * student would choose, or else the first option.
    */
   readonly fallback: () => Json;
+  readonly withdraw: Cancel;
 }
 
 /** What a tab or the simulator gives a lab's node. By default, a real student plays the lab's built-in protocol. */
@@ -122,7 +126,7 @@ export interface OwnPlayer {
   readonly code: string;
 }
 
-function envelopeSchemaOf({ protocol: { messages } }: AnyLab): v.GenericSchema<unknown, Envelope> {
+function envelopeSchemaOf({ messages }: TeamLab): v.GenericSchema<unknown, Envelope> {
   const envelope = (type: string, body: v.ObjectEntries) =>
     v.object({
       type: v.literal(type),
@@ -138,13 +142,13 @@ function envelopeSchemaOf({ protocol: { messages } }: AnyLab): v.GenericSchema<u
 }
 
 export function protocolDefinitionOf(
-  lab: AnyLab,
+  lab: TeamLab,
   environment: LabEnvironment = {},
 ): ProtocolDefinition<Envelope, LabNode> {
   return {
     name: lab.name,
     version: PROTOCOL_VERSION,
-    lane: lab.protocol.lane,
+    lane: lab.lane,
     schema: envelopeSchemaOf(lab),
     create: (host) => new LabNode(lab, host, environment),
   };
@@ -163,7 +167,7 @@ const nodeChoicesKeyOf = (round: number) => `${diskPrefixOf(round)}/node choices
 type NodeChoices = { readonly [question: string]: string | null };
 
 export class LabNode implements Protocol<Envelope> {
-  private readonly lab: AnyLab;
+  private readonly lab: TeamLab;
   private readonly host: Host<Envelope>;
   private readonly environment: LabEnvironment;
   /** Undefined until the node first hears from the room. */
@@ -172,7 +176,7 @@ export class LabNode implements Protocol<Envelope> {
   /** Messages of rounds that this node hasn't heard of yet. `number` is the sender's own number for the message. */
   private earlyMessages: { readonly from: NodeId; readonly message: Envelope; readonly number: number }[] = [];
 
-  constructor(lab: AnyLab, host: Host<Envelope>, environment: LabEnvironment) {
+  constructor(lab: TeamLab, host: Host<Envelope>, environment: LabEnvironment) {
     this.lab = lab;
     this.host = host;
     this.environment = environment;
@@ -213,14 +217,16 @@ export class LabNode implements Protocol<Envelope> {
     // A reloaded page has to learn again what its node chose. Without `afterMs`, that isn't taken for a new choice.
     for (const [question, choice] of Object.entries((host.disk.get(nodeChoicesKeyOf(round)) ?? {}) as NodeChoices))
       if (choice !== null) host.record('chose', { round, question, choice, isByNode: true });
-    // Unless its protocol resumes, a restarted node has forgotten what the others count on.
-    if (hasRestarted && !lab.protocol.resumesAfterRestart) return host.record('out', { round });
+    // Unless its protocol resumes, a restarted node has forgotten what the others count on. Nobody counts on a crashed one.
+    const hasCrashed = reportedBefore?.[CRASHED] === true;
+    if (hasRestarted && !hasCrashed && !lab.resumesAfterRestart) return host.record('out', { round });
     if (!hasRestarted) host.disk.put(diskPrefixOf(round), {});
     // The seed is recorded, so that the round can be repeated.
     const seed = environment.overrides?.seed ?? `${host.random()}`;
     host.record('ready', { round, isBack: hasRestarted, seed });
     // The last reports may have been lost with the page, so the node repeats them all.
     if (hasRestarted) host.record(REPORT_KIND, { round, ...detailOfReport(reportedBefore) });
+    if (hasCrashed) return;
     this.runningRound = new RunningRound(lab, host, environment, assignment, group, new Random(seed).next);
     this.runningRound.start();
   }
@@ -269,7 +275,7 @@ export class LabNode implements Protocol<Envelope> {
 class RunningRound {
   /** By sender and receiver. Only those that the lab draws are kept. */
   readonly lastMessages = new Map<string, SeenMessage<LabTypes>>();
-  private readonly lab: AnyLab;
+  private readonly lab: TeamLab;
   private readonly host: Host<Envelope>;
   private readonly environment: LabEnvironment;
   private readonly services: RoundServices;
@@ -284,9 +290,11 @@ class RunningRound {
   /** The message that has led to what the player is doing now. Timers and choices inherit it. */
   private cause: Cause = null;
   private isOver = false;
+  /** The player has called `host.crash`. The rest of its handler still runs, but does nothing. */
+  private hasCrashed = false;
 
   constructor(
-    lab: AnyLab,
+    lab: TeamLab,
     host: Host<Envelope>,
     environment: LabEnvironment,
     assignment: Assignment,
@@ -309,7 +317,7 @@ class RunningRound {
     const labHost = this.hostFor(assignment, group);
     const ownPlayer = environment.ownPlayer?.(labHost, round, host) ?? null;
     if (ownPlayer) host.record('own code', { round, code: ownPlayer.code });
-    this.player = ownPlayer?.player ?? lab.protocol.create(labHost);
+    this.player = ownPlayer?.player ?? lab.create(labHost);
   }
 
   start(): void {
@@ -325,6 +333,7 @@ class RunningRound {
   /** If somebody has left, open calls may have enough answers now. */
   assign(assignment: Assignment): void {
     this.assignment = assignment;
+    if (this.hasCrashed) return;
     this.asking.recheck();
     this.takeCue();
     this.chooseIfHurried();
@@ -333,7 +342,7 @@ class RunningRound {
   private chooseIfHurried(): void {
     if (!this.assignment.isHurried) return;
     for (const open of [...this.openQuestions])
-      if (canNodeChoose(this.lab, open.question) && this.openQuestions.has(open))
+      if (canNodeChoose(this.lab.choices[open.question]) && this.openQuestions.has(open))
         open.choose(open.fallback(), /* isByNode */ true);
   }
 
@@ -360,14 +369,15 @@ class RunningRound {
 
   receive(from: NodeId, message: Envelope, cause: Cause): void {
     // Messages from other groups, and from nodes that only watch, are ignored.
-    if (this.assignment.group?.includes(from)) this.withCause(cause, () => this.handle(from, message));
+    if (!this.hasCrashed && this.assignment.group?.includes(from))
+      this.withCause(cause, () => this.handle(from, message));
   }
 
   private handle(from: NodeId, { type, id, body }: Envelope): void {
     const { asking, player, cause: requestCause } = this;
     this.remember({ from, to: this.host.self, type, body });
     // The protocol only lists requests and one-way messages, so any other type is a reply.
-    if (!(type in this.lab.protocol.messages)) {
+    if (!(type in this.lab.messages)) {
       if (id !== null) asking.receiveReply(from, id, type.slice(0, -ANSWER_SUFFIX.length), body);
       return;
     }
@@ -394,6 +404,7 @@ class RunningRound {
    * refuse the result and blame the honest node, so such a message isn't sent (LAB-29).
    */
   private send(to: NodeId, envelope: Envelope): void {
+    if (this.hasCrashed) return;
     if (!v.safeParse(this.envelopeSchema, envelope).success) return this.recordUnsent(envelope);
     this.remember({ from: this.host.self, to, type: envelope.type, body: envelope.body });
     const body = bodyToRecord(this.lab, envelope.type, envelope.body);
@@ -401,7 +412,7 @@ class RunningRound {
   }
 
   private remember(message: SeenMessage<LabTypes>): void {
-    const carriedBy = this.environment.isSimulated ? undefined : this.lab.pictures?.carriedBy;
+    const carriedBy = this.environment.isSimulated ? undefined : this.lab.look.carriedBy;
     const { settings } = this.assignment;
     const carried = carriedBy?.(message, settings);
     if (!carried) return;
@@ -430,6 +441,12 @@ class RunningRound {
     const store = (key: string, value: Json): void => {
       this.services.beforeStoring();
       disk.put(key, value);
+    };
+    const report = (fields: ReportedFields): void => {
+      if (this.hasCrashed) return;
+      store(prefix, { ...(disk.get(prefix) as object), ...(fields as object) });
+      host.record(REPORT_KIND, { round, ...detailOfReport(fields), [CAUSE]: this.cause });
+      this.environment.onChange?.();
     };
     return {
       ...this.services.forHost,
@@ -461,10 +478,11 @@ class RunningRound {
         this.askStudent(question, options, onChoice as (choice: Json) => void, timeout),
       sign: (text) => signInRound(host, round, text),
       hasSigned: (id, text, signature) => hasSignedInRound(host, round, id, text, signature),
-      report: (fields) => {
-        store(prefix, { ...(disk.get(prefix) as object), ...(fields as object) });
-        host.record(REPORT_KIND, { round, ...detailOfReport(fields), [CAUSE]: this.cause });
-        this.environment.onChange?.();
+      report,
+      crash: () => {
+        report({ [CRASHED]: true });
+        this.hasCrashed = true;
+        for (const { withdraw } of this.openQuestions) withdraw();
       },
     };
   }
@@ -472,7 +490,7 @@ class RunningRound {
   private after(delay: Milliseconds, callback: () => void): Cancel {
     const { cause } = this;
     return this.host.after(this.environment.overrides?.actualDelayOf?.(delay) ?? delay, () => {
-      if (!this.isOver) this.withCause(cause, callback);
+      if (!this.isOver && !this.hasCrashed) this.withCause(cause, callback);
     });
   }
 
@@ -483,10 +501,11 @@ class RunningRound {
     onChoice: (choice: Json) => void,
     timeout?: { readonly withinMs: Milliseconds; readonly otherwise: () => Json },
   ): Cancel {
+    if (this.hasCrashed) return () => {};
     const { host, lab, openQuestions, environment, cause } = this;
     const { number: round, settings } = this.assignment;
     const askedAt = host.monotonic();
-    const simulate = lab.choices?.[question]?.simulatedChoice;
+    const simulate = lab.choices[question]?.simulatedChoice;
     const simulatedChoice = () => simulate?.(options, () => host.random(), settings) as Json | undefined;
     const planned = environment.overrides?.decide?.(question, options);
     const choiceTime = planned?.choiceTime ?? this.choiceTimeFor(question);
@@ -512,6 +531,7 @@ class RunningRound {
       options,
       choose,
       fallback,
+      withdraw: () => void close(null),
       endsAt: limitMs === null ? null : askedAt + limitMs,
     };
     openQuestions.add(open);
@@ -539,12 +559,12 @@ class RunningRound {
     };
     if (planned === undefined) simulateStudent();
     else this.after(planned.afterMs, () => followPlan(planned));
-    return () => void close(null);
+    return open.withdraw;
   }
 
   private choiceTimeFor(question: string): ChoiceTime {
     const { isSimulated, choiceTime } = this.environment;
-    const countdown = this.lab.choices?.[question]?.countdown;
+    const countdown = this.lab.choices[question]?.countdown;
     if (isSimulated || countdown === 'fixed') return 'usual';
     return countdown === 'adjustable' ? (choiceTime?.() ?? 'usual') : 'unlimited';
   }
@@ -566,7 +586,7 @@ class RunningRound {
    * a button that breaks the rules.
    */
   private recordWhetherOpen(question: string): void {
-    if (this.environment.isSimulated || this.lab.choices?.[question]?.breaksRules) return;
+    if (this.environment.isSimulated || this.lab.choices[question]?.breaksRules) return;
     const isOpen = [...this.openQuestions].some((open) => open.question === question);
     this.host.record('asked', { round: this.assignment.number, question, isOpen });
   }

@@ -1,6 +1,9 @@
 import type { NodeId } from '../../node/vocabulary.ts';
 import type { Actor, Arrow, StagePicture, Panel } from '../../room/slides/slide.ts';
-import type { AnyLabTypes, Pictures, PlayerGroup, PlayerView, SeenMessage } from './lab.ts';
+import type { AnyLabTypes } from './protocol.ts';
+import type { Pictures } from './look.ts';
+import type { PlayerGroup, PlayerView } from './players.ts';
+import type { SeenMessage } from './history.ts';
 import { atMost } from './telling.ts';
 
 /** The pictures of a round while it runs: a team as the projector shows it, and all that one node can see. */

@@ -1,4 +1,5 @@
-import type { LabTypes, PlayerView } from './lab.ts';
+import type { LabTypes } from './protocol.ts';
+import type { PlayerView } from './players.ts';
 
 /** Helpers for a lab's `live` value: the one number that the projector shows for each team while it plays. */
 

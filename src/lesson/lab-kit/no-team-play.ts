@@ -1,13 +1,11 @@
-import type { AnyLab } from './lab.ts';
+import { defineLabWith } from './define-lab.ts';
+import type { AnyLabTypes } from './protocol.ts';
 
 /** The members of a lab in which no teams play. Its protocol only records each student's vote. */
-export const NO_TEAM_PLAY = {
-  settings: {},
-  variants: {},
-  protocol: { lane: 'stream', messages: {}, reports: {}, create: () => ({}) },
-  script: () => [],
-  role: () => ({ title: '', text: '' }),
-  result: () => '',
-  outcome: () => '',
-  measures: {},
-} satisfies Partial<AnyLab>;
+export const NO_TEAM_PLAY = defineLabWith<AnyLabTypes>({
+  question: { setup: '', question: '', answers: [] },
+  messages: {},
+  reports: {},
+  create: () => ({}),
+  steps: [],
+});

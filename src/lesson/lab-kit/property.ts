@@ -1,42 +1,58 @@
-import type { AnyLab, AnyLabTypes, PlayerGroup, LabTypes, Property } from './lab.ts';
+import type { Words } from '../../room/slides/words.ts';
+import type { DefinedLab } from './kinds.ts';
+import type { PlayerGroup } from './players.ts';
+import type { AnyLabTypes, LabTypes } from './protocol.ts';
 
 /**
- * The three kinds of properties that a lab can name. Each is checked on what a group of players has reported when its
- * round is over. A property that isn't `isRequired` is one that the lab breaks on purpose.
+ * What must hold in a lab, by name. Slides, puzzles, the tests of students' code and the grader all use the same list,
+ * and name the property that broke. A property is checked on what a group has reported.
  */
+export interface Property<T extends LabTypes> {
+  /**
+   * - `always` is safety. It holds whatever people choose, whichever message is lost, late or repeated, and whenever a
+   *   node reloads or pauses. Once it's broken, it must stay broken, so that the end of a round shows it.
+   * - `eventually` is liveness: it holds when the round is over. That may depend on timing, so the simulator's search for
+   *   counterexamples doesn't try to break it with faults at chosen messages.
+   * - `sometimes` holds in at least some rounds. Without one, a protocol that does nothing would pass as safe.
+   */
+  readonly kind: 'always' | 'eventually' | 'sometimes';
+  /** A sentence without its full stop, such as 'Nobody buys twice'. */
+  readonly name: string;
+  /**
+   * A sentence that says how it's broken in this group, or null if it holds. The nodes that it names with `who` are its
+   * witnesses: the slides tell what led to their last reports.
+   */
+  readonly brokenBy: (group: PlayerGroup<T>) => Words | null;
+  /** Why it holds when it does, for the slide of such a round. */
+  readonly heldBecause?: string;
+  /**
+   * The lab breaks it on purpose with these settings, and no protocol is expected to do better. A round only shows the
+   * lab's right answer if it breaks, and it isn't held against a student's code.
+   */
+  readonly breaksOnPurpose?: boolean;
+}
 
-const propertyOf =
+export const holdsIn = (property: Property<AnyLabTypes>, group: PlayerGroup<AnyLabTypes>): boolean =>
+  !property.brokenBy(group);
+
+const withoutWitnesses =
   (kind: Property<LabTypes>['kind']) =>
-  <T extends LabTypes>(name: string, holds: Property<T>['holds'], { isRequired = true } = {}): Property<T> => ({
-    kind,
-    name,
-    holds,
-    isRequired,
-  });
+  <T extends LabTypes>(
+    name: string,
+    holds: (group: PlayerGroup<T>) => boolean,
+    { breaksOnPurpose = false } = {},
+  ): Property<T> => ({ kind, name, brokenBy: (group) => (holds(group) ? null : []), breaksOnPurpose });
 
-/**
- * A safety property holds whatever people choose, whichever message is lost, late or repeated, and whenever a node
- * reloads or pauses. Once it's broken, it must stay broken, so that the end of a round shows it.
- */
-export const always = propertyOf('always');
-
-/**
- * A liveness property holds when the round is over. That may depend on timing, so the simulator's search for
- * counterexamples doesn't try to break it with faults at chosen messages.
- */
-export const eventually = propertyOf('eventually');
-
-/** A property that holds in at least some rounds. Without one, a protocol that does nothing would pass as safe. */
-export const sometimes = propertyOf('sometimes');
-
-export const propertiesOf = (lab: AnyLab, settings: object): readonly Property<AnyLabTypes>[] =>
-  lab.properties?.(settings) ?? [];
+/** For a lab with its own slides, which say how a property broke. */
+export const always = withoutWitnesses('always');
+export const eventually = withoutWitnesses('eventually');
+export const sometimes = withoutWitnesses('sometimes');
 
 /** The properties that one of these groups breaks. No single round can break one that only holds `sometimes`. */
 export function brokenProperties(
-  lab: AnyLab,
+  lab: Pick<DefinedLab, 'properties'>,
   settings: object,
   groups: readonly PlayerGroup<AnyLabTypes>[],
 ): readonly Property<AnyLabTypes>[] {
-  return propertiesOf(lab, settings).filter(({ kind, holds }) => kind !== 'sometimes' && !groups.every(holds));
+  return lab.properties(settings).filter(({ kind, brokenBy }) => kind !== 'sometimes' && groups.some(brokenBy));
 }

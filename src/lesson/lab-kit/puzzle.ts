@@ -1,6 +1,8 @@
 import type { NodeId } from '../../node/vocabulary.ts';
 import type { MessageAction } from './action.ts';
-import type { AnyLabTypes, PlayerGroups, LabTypes, StateLabel } from './lab.ts';
+import type { AnyLabTypes, LabTypes } from './protocol.ts';
+import type { PlayerGroups } from './players.ts';
+import type { StateLabel } from './look.ts';
 
 /**
  * In a puzzle, a student plays the network in a small simulated round of a lab. Each move is one fault, such as losing

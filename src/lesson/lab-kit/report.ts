@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { Detail } from '../../node/runtime/host.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import { isJson } from '../../node/wire/schema.ts';
-import type { AnyLab } from './lab.ts';
+import type { TeamLab } from './kinds.ts';
 
 /**
  * A lab's protocol reports values for people to see, such as ‘has a ticket’. Each report travels as an annotation in
@@ -13,6 +13,9 @@ export type ReportedFields = { readonly [field: string]: Json | undefined };
 
 /** The kind of the annotations that hold reports. */
 export const REPORT_KIND = 'told';
+
+/** The field that `host.crash` reports, in any lab. */
+export const CRASHED = 'crashed';
 
 /** An annotation can't hold a list or an object, so those are stored as JSON, under the field's name plus this. */
 const JSON_SUFFIX = ':json';
@@ -29,12 +32,12 @@ function isWithinLimits(value: unknown): boolean {
 
 export type ReportSchema = v.GenericSchema<unknown, ReportedFields>;
 
-type ReportingLab = { readonly protocol: Pick<AnyLab['protocol'], 'reports'> };
+type ReportingLab = Pick<TeamLab, 'reports'>;
 
-const schemaCache = new WeakMap<ReportingLab['protocol']['reports'], ReportSchema>();
+const schemaCache = new WeakMap<ReportingLab['reports'], ReportSchema>();
 
 /** What a node may report in one go: any of the lab's fields. Other fields are dropped. */
-export function reportSchemaOf({ protocol: { reports } }: ReportingLab): ReportSchema {
+export function reportSchemaOf({ reports }: ReportingLab): ReportSchema {
   let schema = schemaCache.get(reports);
   if (schema === undefined) schemaCache.set(reports, (schema = newReportSchema(reports)));
   return schema;
@@ -42,7 +45,7 @@ export function reportSchemaOf({ protocol: { reports } }: ReportingLab): ReportS
 
 function newReportSchema(reports: v.ObjectEntries): ReportSchema {
   return v.pipe(
-    v.partial(v.object(reports)),
+    v.partial(v.object({ ...reports, [CRASHED]: v.literal(true) })),
     v.check((report) => Object.values(report).every(isWithinLimits), 'That’s too much to report'),
   ) as ReportSchema;
 }

@@ -3,8 +3,11 @@ import type { Tick } from '../../node/clocks/vector-clock.ts';
 import { tickOf } from '../../node/trace/node-history.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { type ChangedFiles, parseChangedFiles } from '../../room/activity/changed-files.ts';
-import type { AnyLab, AnyLabTypes, PlayerGroup, PlayerView, IsLinked } from './lab.ts';
+import type { TeamLab } from './kinds.ts';
+import type { AnyLabTypes } from './protocol.ts';
+import type { PlayerGroup, PlayerView } from './players.ts';
 import { REPORT_KIND, parseReport } from './report.ts';
+import { fixedSizesOf, hasFixedSize, playsOverOverlay } from './group-size.ts';
 
 /**
  * One round of a lab: who plays with whom, and with which settings. This file forms the groups, and collects what their
@@ -24,6 +27,9 @@ export interface Round {
   /** The nodes that make their students' moves in the current step. */
   readonly hurried?: readonly NodeId[];
 }
+
+/** Whether the link between two nodes is open when their round begins. */
+export type IsLinked = (a: NodeId, b: NodeId) => boolean;
 
 /** The part of a round that one node is told. No other node's secret is in it. */
 export interface Assignment extends Pick<Round, 'number' | 'settings' | 'gone'> {
@@ -46,26 +52,25 @@ export function teamSize(classSize: number): number {
 }
 
 /** Whether groups of these two sizes get the same question from the lab, with the same right answer. */
-export const isSameQuestion = (lab: AnyLab, settings: object, size: number, otherSize: number): boolean =>
+export const isSameQuestion = (lab: TeamLab, settings: object, size: number, otherSize: number): boolean =>
   JSON.stringify(lab.question(settings, size)) === JSON.stringify(lab.question(settings, otherSize));
 
 /** The fewest nodes that can play: the lab's special roles (such as coordinator) and one more, but at least two. */
-export const minGroupSize = (lab: AnyLab): number => Math.max(2, (lab.specialRoleCount ?? 1) + 1);
+export const minGroupSize = (lab: TeamLab): number => Math.max(2, lab.group.specialRoles + 1);
 
 /**
  * The sizes of the groups for a class of this size. Leftover nodes watch.
  * @param askedSize the group size that the lab's question was asked for. Unless the lab sets sizes, teams are near it
  */
-export function groupSizes(lab: AnyLab, settings: object, classSize: number, askedSize: number): readonly number[] {
-  if (lab.playsOverOverlay) return [classSize];
-  const fixedSizes = lab.groups?.(settings);
-  if (fixedSizes === undefined) {
+export function groupSizes(lab: TeamLab, settings: object, classSize: number, askedSize: number): readonly number[] {
+  if (playsOverOverlay(lab)) return [classSize];
+  if (!hasFixedSize(lab)) {
     const count = Math.max(1, Math.round(classSize / askedSize));
     const teams = Array.from({ length: count }, (_, i) => Math.floor((classSize + i) / count));
     // Uneven teams let everybody play, but only work if the question is the same for each of their sizes.
     if (teams.every((eachSize) => isSameQuestion(lab, settings, eachSize, askedSize))) return teams;
   }
-  const sizes = fixedSizes ?? [askedSize];
+  const sizes = hasFixedSize(lab) ? fixedSizesOf(lab, settings) : [askedSize];
   const result: number[] = [];
   for (let unassignedCount = classSize; unassignedCount > 0; unassignedCount -= result.at(-1)!) {
     const size = sizes[result.length % sizes.length]!;
@@ -88,7 +93,7 @@ export function divideIntoGroups(
 }
 
 export function newRound(
-  lab: AnyLab,
+  lab: TeamLab,
   number: number,
   settings: object,
   groups: Round['groups'],
@@ -96,7 +101,7 @@ export function newRound(
   isLinked: IsLinked = () => true,
 ): Round {
   const secrets = groups.flatMap((group) => {
-    const groupSecrets = lab.secrets?.(group, random, settings, isLinked) ?? [];
+    const groupSecrets = lab.group.secrets?.(group, random, settings, isLinked) ?? [];
     return groupSecrets.map((secret, index) => [group[index]!, secret as Json]);
   });
   return { number, settings, groups, gone: [], secrets: Object.fromEntries(secrets) };
@@ -155,7 +160,7 @@ export type RoundReports = Pick<
  * late, twice and in any order. To show any moment, a replay adds the events before it.
  */
 export class RoundState {
-  private readonly lab: AnyLab;
+  private readonly lab: TeamLab;
   private readonly round: Round;
   private readonly onInvalidReport: (event: TraceEvent) => void;
   private readonly nodes = new Map<NodeId, NodeRecord>();
@@ -164,7 +169,7 @@ export class RoundState {
   /** Checking a report takes time, so an event that is added again is skipped. */
   private readonly addedEvents = new WeakSet<TraceEvent>();
 
-  constructor(lab: AnyLab, round: Round, onInvalidReport: (event: TraceEvent) => void = () => {}) {
+  constructor(lab: TeamLab, round: Round, onInvalidReport: (event: TraceEvent) => void = () => {}) {
     this.onInvalidReport = onInvalidReport;
     this.lab = lab;
     this.round = round;
@@ -206,7 +211,7 @@ export class RoundState {
     }
     if (event.kind === 'answered') keepLatest(record.facts, 'answer', detail['text']);
     const question = String(detail['question']);
-    const isLabQuestion = Object.hasOwn(this.lab.choices ?? {}, question);
+    const isLabQuestion = Object.hasOwn(this.lab.choices, question);
     if (event.kind === 'asked' && isLabQuestion) keepLatest(record.isOpenByQuestion, question, detail['isOpen']);
     // A question that the protocol has withdrawn has no choice.
     if (event.kind === 'chose' && isLabQuestion && typeof detail['choice'] === 'string')
@@ -286,13 +291,14 @@ export class RoundState {
   /** The groups that still have everyone they need. If there are none, the round can't end. */
   groups(): readonly PlayerGroup<AnyLabTypes>[] {
     const isHere = (id: NodeId) => !this.goneNodes.has(id);
-    const { canFinish, groups: fixedSizes, specialRoleCount = 1 } = this.lab;
+    const { needs, specialRoles } = this.lab.group;
     return this.round.groups.flatMap((ids) => {
       const group = ids.filter(isHere).map((id) => this.viewOf(id, ids)) as unknown as PlayerGroup<AnyLabTypes>;
       if (group.length < minGroupSize(this.lab)) return [];
       // A group of a fixed size needs all its members. Any other group only needs its special roles, which come first.
-      const neededIds = fixedSizes ? ids : ids.slice(0, specialRoleCount);
-      return (canFinish?.(group) ?? neededIds.every(isHere)) ? [group] : [];
+      const neededIds = hasFixedSize(this.lab) ? ids : ids.slice(0, specialRoles);
+      const canFinish = typeof needs === 'function' ? needs(group) : neededIds.every(isHere);
+      return canFinish ? [group] : [];
     });
   }
 

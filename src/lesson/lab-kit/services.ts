@@ -2,12 +2,62 @@ import type { Board } from '../../protocols/board/board.ts';
 import type { TreeClient } from '../../protocols/store/client.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { type LabTree, RoundTree } from './round-tree.ts';
+import type { BoardEngineName, EngineName } from '../../protocols/merge/engine.ts';
+import type { LabTypes } from './protocol.ts';
+import type { MergeVerdict } from '../../protocols/merge/comparison/comparison.ts';
+import type { PlayerGroup } from './players.ts';
+import type { SystemModels } from './system-models.ts';
 
 /**
  * Services of the node that a lab can use besides its own messages. A lab names them in `uses`, and its protocol finds
  * them in its host, the object through which it does all I/O. For their types, it adds `services: WithTree` or the like
  * to its `LabTypes`.
  */
+
+/** The services that a lab's nodes need. `services.ts` describes them. */
+export interface UsedServices<T extends LabTypes> {
+  /** A coordination service like ZooKeeper. */
+  readonly tree?: true;
+  /** The shared board, which several merge engines replicate side by side. */
+  readonly board?: {
+    /**
+     * The merge engines that the lab's protocol reads, beside last write wins and our CRDTs. Every phone has to
+     * download and run them.
+     */
+    readonly extraMergeEngines: readonly BoardEngineName[];
+    readonly focus: (settings: T['settings']) => BoardFocus;
+  };
+  /** For a lab whose nodes each simulate whole classes. One such simulation is a run. */
+  readonly simulator?: {
+    /** The run whose time diagram is shown instead of the round's. Null if none is worth watching. */
+    readonly runToShow: (group: PlayerGroup<T>) => { readonly label: string; readonly number: number } | null;
+    /**
+     * The code that performs the runs. It's only needed here if the lab's own round is simulated, too.
+     * `withSystemModels` adds it then, so that phones don't load it with the lab.
+     */
+    readonly models?: SystemModels;
+  };
+}
+
+/**
+ * For a lab on the shared board: which merge engines (last write wins, or a CRDT) its result compares, one in each row.
+ * The comparison only has the fields that one team wrote in this round.
+ */
+export interface BoardFocus {
+  readonly comparedEngines: readonly ComparedEngine[];
+  /** How many edits set up the board before students write. Their content is drawn without an author. */
+  readonly setupEditCount: number;
+}
+
+export interface ComparedEngine {
+  readonly engine: EngineName;
+  /** What the lab's question calls this engine. */
+  readonly name?: string;
+  /** A verdict sums up what the engine's merge did to people's edits. These replace its default explanations. */
+  readonly verdictExplanations?: { readonly [verdict in MergeVerdict]?: string };
+  /** The lab's own word for a verdict, if the usual one would mislead: ‘All kept’ sounds like ‘right’. */
+  readonly verdictLabels?: { readonly [verdict in MergeVerdict]?: string };
+}
 
 /** What a tab or the simulator provides. Each service is only needed by the labs that use it. */
 export interface NodeServices {

@@ -3,18 +3,11 @@ import { MAX_ARROWS, MAX_INTERVALS, type Timeline } from '../../room/activity/ti
 import type { Flight } from '../../node/trace/messages.ts';
 import type { Annotation, TraceIndex } from '../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type {
-  AnyLab,
-  AnyLabTypes,
-  PlayerGroup,
-  Message,
-  GroupHistory,
-  Report,
-  PlayerView,
-  StateLabel,
-  PlayerGroups,
-  Seen,
-} from './lab.ts';
+import type { TeamLab } from './kinds.ts';
+import type { AnyLabTypes } from './protocol.ts';
+import type { PlayerGroup, PlayerView, PlayerGroups } from './players.ts';
+import { type Message, type GroupHistory, type Report, type Seen, NO_HISTORY, type MadeChoice } from './history.ts';
+import type { StateLabel } from './look.ts';
 import { CAUSE, causeOf } from './cause.ts';
 import { REPORT_KIND, parseReport } from './report.ts';
 import { BODY, labelOf, messageFieldsOf, recordedBody } from './label.ts';
@@ -32,8 +25,7 @@ export interface Story {
   readonly messages: readonly Message<AnyLabTypes>[];
   /** At which node, when, and the sentence that explains it. */
   readonly moments: readonly (readonly [who: NodeId, at: Milliseconds, says: string])[];
-  /** If left out, it's the lab's `badge`. */
-  readonly stateLabel?: StateLabel<AnyLabTypes>;
+  readonly stateLabel: StateLabel<AnyLabTypes>;
   /** If left out, it's a little more than the moments cover. */
   readonly timeRange?: { readonly from: Milliseconds; readonly to: Milliseconds };
   /** Lies, and other messages that did the harm. */
@@ -61,7 +53,7 @@ export interface AppliedRules {
 }
 
 export interface TracedRound {
-  readonly lab: AnyLab;
+  readonly lab: TeamLab;
   readonly number: number;
   readonly settings: object;
   readonly trace: TraceIndex;
@@ -90,7 +82,7 @@ export function historiesIn(round: TracedRound): Histories {
 
 export function seenIn(round: TracedRound, groups: PlayerGroups<AnyLabTypes>): Seen<AnyLabTypes> {
   const histories = historiesIn(round);
-  return { groups, settings: round.settings, historyOf: (group) => histories(group) ?? { messages: [], reports: [] } };
+  return { groups, settings: round.settings, historyOf: (group) => histories(group) ?? NO_HISTORY };
 }
 
 /** The story of the group with the most moments. Null if none has a story. */
@@ -171,16 +163,19 @@ function historyOf(
 
   const reportedSoFar = new Map<NodeId, object>();
   const reports: Report<AnyLabTypes>[] = [];
+  const choices: MadeChoice[] = [];
   for (const { node: id, at: recordedAt, kind, detail } of events) {
+    const at = recordedAt + correctionMsOf(id);
+    if (kind === 'chose' && typeof detail['choice'] === 'string')
+      choices.push({ id, at, question: String(detail['question']), choice: detail['choice'] });
     const fields = kind === REPORT_KIND ? parseReport(detail, lab) : null;
     if (fields === null) continue;
     const reported = { ...reportedSoFar.get(id), ...fields };
     reportedSoFar.set(id, reported);
-    const at = recordedAt + correctionMsOf(id);
-    reports.push({ id, at, reported, cause: findCause(id, detail[CAUSE], at) });
+    reports.push({ id, at, reported, fields: Object.keys(fields), cause: findCause(id, detail[CAUSE], at) });
   }
   reports.sort((a, b) => a.at - b.at);
-  return { messages, reports, nameOf };
+  return { messages, reports, choices, nameOf };
 }
 
 /** Enough passes for a chain of messages through a class. */
@@ -211,14 +206,18 @@ const SIMULTANEOUS_MS: Milliseconds = 5;
 /** The picture covers at least this long, even if its moments are closer together. */
 const MIN_LENGTH_MS: Milliseconds = 20;
 
+export type DrawnHistory = Pick<GroupHistory<AnyLabTypes>, 'messages' | 'nameOf'> & {
+  readonly reports: readonly Omit<Report<AnyLabTypes>, 'fields'>[];
+};
+
 /** @param group the players that are still here. Their secrets label their rows, if the lab reveals them */
 export function drawTimeline(
   round: Pick<TracedRound, 'rules' | 'nameOf'> & {
-    readonly lab: Pick<AnyLab, 'badge' | 'describeSecret' | 'labels'>;
+    readonly lab: { readonly look: Pick<TeamLab['look'], 'describeSecret' | 'messages'> };
     readonly trace: Pick<TraceIndex, 'runStatesDuring'>;
   },
   group: readonly PlayerView<AnyLabTypes>[],
-  history: GroupHistory<AnyLabTypes>,
+  history: DrawnHistory,
   story: Story,
 ): Omit<Timeline, 'omittedNodeCount'> {
   const { lab, trace, nameOf } = round;
@@ -249,9 +248,7 @@ export function drawTimeline(
         return { value: state === 'paused' ? state : ('down' as const), ...interval };
       })
       .filter(belongsToStory);
-    // By default, a node's state is its badge: the short text that the projector draws on it during the round.
-    const stateLabel = story.stateLabel ?? ((_id, reported) => lab.badge?.(reported) ?? null);
-    const states = statesOf(stateLabel, history, rowIds, id, to).flatMap((state) => {
+    const states = statesOf(story.stateLabel, history, rowIds, id, to).flatMap((state) => {
       const down = outages.find(
         ({ value, from: since }) => value === 'down' && since >= state.from && since < state.to,
       );
@@ -265,7 +262,7 @@ export function drawTimeline(
     // The node isn't in `group` if it has left the class.
     const player = group.find((each) => each.id === id);
     const roleName =
-      typeof storyRow === 'string' ? ((player && lab.describeSecret?.(player.secret)) ?? null) : storyRow[1];
+      typeof storyRow === 'string' ? ((player && lab.look.describeSecret?.(player.secret)) ?? null) : storyRow[1];
     return {
       id,
       name: nameOf(id),
@@ -287,7 +284,7 @@ export function drawTimeline(
     return {
       from: rowIds.indexOf(message.from),
       to: rowIds.indexOf(message.to),
-      label: labelOf(lab, message),
+      label: labelOf(lab.look.messages, message, nameOf),
       sentAt: toPictureTime(sentAt),
       arrivesAt: arrivesAt === null ? null : toPictureTime(arrivesAt),
       ...(story.wrongMessages?.includes(message) && { emphasis: 'wrong' as const }),
@@ -344,7 +341,7 @@ function timeRangeOf({ messages, moments, timeRange }: Story) {
 
 function statesOf(
   stateLabel: StateLabel<AnyLabTypes>,
-  { reports }: GroupHistory<AnyLabTypes>,
+  { reports, nameOf }: DrawnHistory,
   rowIds: readonly NodeId[],
   id: NodeId,
   end: Milliseconds,
@@ -353,7 +350,7 @@ function statesOf(
   let previousState: string | null = null;
   for (const { id: reporterId, at, reported } of reports) {
     if (reporterId !== id || at > end) continue;
-    const state = stateLabel(id, reported, rowIds);
+    const state = stateLabel(id, reported, rowIds, nameOf);
     if (state === previousState) continue;
     if (previousState !== null) states.at(-1)!.to = at;
     if (state !== null) states.push({ value: state, from: at, to: end });
@@ -368,7 +365,7 @@ const RULES_ARRIVE_WITHIN_MS: Milliseconds = 600;
 /** When the lab's link rules let nothing through between a row (`value`) and the row below it. */
 function splitsOf(
   { rules }: Pick<TracedRound, 'rules'>,
-  { messages }: GroupHistory<AnyLabTypes>,
+  { messages }: DrawnHistory,
   rowIds: readonly NodeId[],
   end: Milliseconds,
 ): readonly Interval<number>[] {

@@ -2,51 +2,67 @@ import type { NodeId } from '../../node/vocabulary.ts';
 import type { Actor, Panel, Slide, TallyPicture, Thing } from '../../room/slides/slide.ts';
 import { looksTheSame } from '../../room/slides/view.ts';
 import { say, who, type Words } from '../../room/slides/words.ts';
-import {
-  type AnyLab,
-  type AnyLabTypes,
-  type Concept,
-  type Facts,
-  hasOwnCode,
-  type Imagine,
-  type LabTypes,
-  type PlayerGroups,
-  type Seen,
-  type Telling,
-} from './lab.ts';
+import type { TeamLab, DefinedLab } from './kinds.ts';
+import type { AnyLabTypes, LabTypes } from './protocol.ts';
+import type { Concept } from './question.ts';
+import { hasOwnCode, type PlayerGroups, type PlayerView } from './players.ts';
+import { type Seen, NO_HISTORY } from './history.ts';
 import type { LabActivity } from '../../room/activity/activity.ts';
+import { hasFixedSize } from './group-size.ts';
+import type { Action } from './action.ts';
+import type { ScriptStep } from './steps.ts';
 
-/** For labs that find their facts once, and tell them as slides. */
+/** A lab finds the facts of a round once, and tells them as slides. `default-slides.ts` does that for any lab. */
 
-/** What the nodes have reported, without their messages. That's enough for an outcome, and much quicker. */
-const withoutHistory = <T extends LabTypes>(groups: PlayerGroups<T>, settings: T['settings']): Seen<T> => ({
-  groups,
-  settings,
-  historyOf: () => ({ messages: [], reports: [] }),
-});
-
-/** The members of a lab that follow from its facts. */
-export function toldBy<T extends LabTypes, F extends Facts>(telling: Telling<T, F>) {
-  const factsOf = (groups: PlayerGroups<T>, settings: T['settings']) =>
-    telling.analyse(withoutHistory(groups, settings));
-  return {
-    telling,
-    result: (groups: PlayerGroups<T>, settings: T['settings']) => factsOf(groups, settings).summary,
-    outcome: (groups: PlayerGroups<T>, settings: T['settings']) => factsOf(groups, settings).outcome,
-  };
+/** How a lab explains its rounds as slides. */
+export interface Telling<T extends LabTypes, F extends Facts = Facts> {
+  analyse(this: void, seen: Seen<T>): F;
+  /** It ends with an `ideaSlide`. If the round lacks the lab's case, it stops before, and a simulated round follows. */
+  tell(this: void, facts: F, imagine: Imagine<T>): Slide[];
+  /** A student's own part, from the facts of their group. They read it before the projector has told the answer. */
+  tellOne(this: void, facts: F, self: PlayerView<T>): Words | null;
+  /** What has to change so that a simulated round has the lab's case. */
+  readonly exampleSettings?: (settings: T['settings']) => Partial<T['settings']>;
 }
+
+/** What every lab finds in a round. Both must follow from the groups alone, without their histories. */
+export interface Facts {
+  /** Which of the question's answers the round has shown. */
+  readonly outcome: string;
+  /** What happened, in a sentence without names. */
+  readonly summary: string;
+}
+
+/** A round for the simulator. Secrets and steps are the lab's own, unless they're given here. */
+export interface World<T extends LabTypes> {
+  readonly group: readonly NodeId[];
+  readonly settings: T['settings'];
+  readonly secrets?: readonly T['secret'][];
+  readonly steps?: readonly ScriptStep<T>[];
+  readonly actions?: readonly Action[];
+  readonly seed?: number;
+}
+
+/** Plays a world. Null if that never ends, or if the page has no simulator. */
+export type Imagine<T extends LabTypes> = (world: World<T>) => Seen<T> | null;
+
+type ToldLab = Pick<DefinedLab, 'slides'>;
+
+/** The outcome and the summary of a round. They only need what the nodes have reported, so this is quick. */
+export const factsOf = ({ slides }: ToldLab, groups: PlayerGroups<AnyLabTypes>, settings: object): Facts =>
+  slides.analyse({ groups, settings, historyOf: () => NO_HISTORY });
 
 /** Each player's own result, if the lab has one for them. */
 export function ownResultsOf(
-  { telling }: AnyLab,
+  lab: ToldLab,
   groups: PlayerGroups<AnyLabTypes>,
   settings: object,
 ): ReadonlyMap<NodeId, Words> {
   const results = new Map<NodeId, Words>();
   for (const group of groups) {
-    const facts = telling?.analyse(withoutHistory([group], settings));
+    const facts = factsOf(lab, [group], settings);
     for (const player of group) {
-      const words = facts && telling?.tellOne(facts, player);
+      const words = lab.slides.tellOne(facts, player);
       if (words) results.set(player.id, words);
     }
   }
@@ -62,8 +78,8 @@ export function verdictOn(opinion: boolean | null | undefined, truth: boolean): 
 export const timesText = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
 
 export function ideaSlide({ name, definition = '', usedIn = '', citation, linkTitle }: Concept, panel: Panel): Slide {
-  const sentence = `${definition.charAt(0).toUpperCase()}${definition.slice(1)}.`;
-  return { says: [sentence], panels: [panel], idea: { name, usedIn, source: citation ?? linkTitle } };
+  const sentence = `${definition.charAt(0).toUpperCase()}${definition.slice(1)}`.replace(/([^.])$/, '$1.');
+  return { says: [sentence], panels: [panel], idea: { name, usedIn, source: citation ?? linkTitle ?? '' } };
 }
 
 const SHOWN_PERIOD_MS = 10_000;
@@ -110,9 +126,8 @@ export const showsItsCase = (telling: Telling<AnyLabTypes>, seen: Seen<AnyLabTyp
   reachesIdea(telling.tell(telling.analyse(seen), NOTHING_IMAGINED));
 
 /** The slides of a round. If it lacks its lab's case, they say what did happen, and go on with a simulated round. */
-export function slidesOf(lab: AnyLab, seen: Seen<AnyLabTypes>, imagine: Imagine<AnyLabTypes>): Slide[] | null {
-  const { telling, pictures, concept } = lab;
-  if (!telling || !pictures || !concept) return null;
+export function slidesOf(lab: TeamLab, seen: Seen<AnyLabTypes>, imagine: Imagine<AnyLabTypes>): Slide[] {
+  const { slides: telling, look, concept } = lab;
   const facts = telling.analyse(seen);
   // A lab's sentences only explain its own protocol.
   const ranOwnCode = hasOwnCode(seen.groups);
@@ -123,7 +138,7 @@ export function slidesOf(lab: AnyLab, seen: Seen<AnyLabTypes>, imagine: Imagine<
   const { group } = seen.groups[0][0];
   const settings = { ...seen.settings, ...telling.exampleSettings?.(seen.settings) };
   for (let seed = 0; seed < EXAMPLE.seeds; seed++) {
-    const example = imagine({ group: lab.groups ? group : group.slice(0, EXAMPLE.maxNodes), settings, seed });
+    const example = imagine({ group: hasFixedSize(lab) ? group : group.slice(0, EXAMPLE.maxNodes), settings, seed });
     const slides = example ? telling.tell(telling.analyse(example), imagine) : [];
     if (!reachesIdea(slides)) continue;
     const imagined = slides.map((slide) => ({ ...slide, panels: slide.panels.map(asPlayedAgain) }));
@@ -135,7 +150,7 @@ export function slidesOf(lab: AnyLab, seen: Seen<AnyLabTypes>, imagine: Imagine<
   return [
     ...real,
     ideaSlide(concept(seen.settings), {
-      picture: pictures.setUp(seen.settings),
+      picture: look.setUp(seen.settings),
       isImagined: true,
       title: say`the question’s case`,
     }),
@@ -157,5 +172,5 @@ export const asPlayedAgain = (panel: Panel): Panel => ({
 });
 
 /** The slide of the lab's briefing that the class has got to, if it's at one. */
-export const briefingSlideOf = (lab: AnyLab, { phase, step }: Pick<LabActivity, 'phase' | 'step'>): Slide | null =>
+export const briefingSlideOf = (lab: TeamLab, { phase, step }: Pick<LabActivity, 'phase' | 'step'>): Slide | null =>
   (phase === 'answers' ? lab.briefing?.[step - 1] : null) ?? null;

@@ -1,8 +1,10 @@
-import { type AnyLab, sumOf } from '../lab-kit/lab.ts';
+import type { TeamLab } from '../lab-kit/kinds.ts';
+import { sumOf } from '../lab-kit/measure.ts';
 import { divideIntoGroups, groupSizes, isSameQuestion, minGroupSize } from '../lab-kit/round.ts';
 import type { LabActivity } from '../../room/activity/activity.ts';
 import type { Random } from '../../node/runtime/random.ts';
 import { type Attendee, isAsleep, type Presence, readyNodes } from './presence.ts';
+import { fixedSizesOf } from '../lab-kit/group-size.ts';
 
 /**
  * Who plays the next round of a lab, and with whom. Only nodes that are ready (awake, linked and not stopped by a
@@ -18,7 +20,7 @@ import { type Attendee, isAsleep, type Presence, readyNodes } from './presence.t
 export const MIN_NODES = 7;
 
 /** The sizes of the groups. If the lab's question names a size, each group has exactly that. */
-function sizesFor(lab: AnyLab, { settings, size, teams }: LabActivity, nodeCount: number): readonly number[] {
+function sizesFor(lab: TeamLab, { settings, size, teams }: LabActivity, nodeCount: number): readonly number[] {
   if (nodeCount < minGroupSize(lab)) return [];
   const isOneGroup = teams.length === 0 && isSameQuestion(lab, settings, nodeCount, size);
   return groupSizes(lab, settings, nodeCount, isOneGroup ? nodeCount : size);
@@ -32,7 +34,7 @@ function sizesFor(lab: AnyLab, { settings, size, teams }: LabActivity, nodeCount
  * such as coordinator
  */
 export function simulatedNeededFor(
-  lab: AnyLab,
+  lab: TeamLab,
   activity: LabActivity,
   presence: Presence,
   isStartOver: boolean,
@@ -40,8 +42,8 @@ export function simulatedNeededFor(
   const ready = readyNodes(presence);
   const realCount = ready.filter(({ isSimulated }) => !isSimulated).length;
   const sleeperCount = presence.nodes.filter(isAsleep).length;
-  const minAdded = isStartOver ? Math.max(0, (lab.specialRoleCount ?? 1) - (ready.length - realCount)) : 0;
-  const seatCount = lab.seatsEverybody ? sumOf(lab.groups?.(activity.settings) ?? []) : 0;
+  const minAdded = isStartOver ? Math.max(0, lab.group.specialRoles - (ready.length - realCount)) : 0;
+  const seatCount = sumOf(fixedSizesOf(lab, activity.settings));
   const maxAdded = Math.max(minAdded, sleeperCount, seatCount, activity.size - ready.length);
   const playerCountWith = (simulatedCount: number) => sumOf(sizesFor(lab, activity, ready.length + simulatedCount));
   const playableCounts = Array.from({ length: maxAdded - minAdded + 1 }, (_, i) => minAdded + i).filter(
@@ -60,7 +62,7 @@ export function simulatedNeededFor(
  * keep their teams, whose links are open, so dividing the same nodes again changes nothing.
  */
 export function castGroups(
-  lab: AnyLab,
+  lab: TeamLab,
   activity: LabActivity,
   presence: Presence,
   random: Random,

@@ -1,4 +1,6 @@
-import { type AnyLab, defaultSettings, sumOf } from '../lab-kit/lab.ts';
+import type { TeamLab } from '../lab-kit/kinds.ts';
+import { defaultSettings } from '../lab-kit/question.ts';
+import { sumOf } from '../lab-kit/measure.ts';
 import { ownQuestion } from '../plan/own-question.ts';
 import { type Item, CLASS_LABS } from '../plan/plan.ts';
 import type { Activity, LabActivity } from '../../room/activity/activity.ts';
@@ -24,6 +26,7 @@ import {
 import type { ClassRound } from '../../room/activity/class-round.ts';
 import { DEFAULT_TASK } from '../lab-kit/class-play.ts';
 import { NO_SIDES } from './sides.ts';
+import { fixedSizesOf } from '../lab-kit/group-size.ts';
 
 /** Opening an activity replaces the one before, its faults and its result, in one write. */
 
@@ -172,14 +175,14 @@ export function giveUpSlowDownload(state: LeadState): Transition {
 
 export function askLabQuestion(
   state: LeadState,
-  lab: AnyLab,
+  lab: TeamLab,
   { settings, classRound }: Pick<LabActivity, 'settings' | 'classRound'>,
   planIndex: number | null = null,
 ): Transition {
   const { room, attendance, now } = state;
   const presentIds = classMembers(attendance, now).map(({ id }) => id);
   const minNodes = classRound ? MIN_NODES_TO_SPLIT : MIN_NODES;
-  const classSize = Math.max(classSizeOf(state), minNodes, sumOf(lab.groups?.(settings) ?? []));
+  const classSize = Math.max(classSizeOf(state), minNodes, sumOf(fixedSizesOf(lab, settings)));
   const activity = labQuestion(lab, settings, room.choices, presentIds, classSize, nextActivityId(state));
   const missingCount = classSize - presentIds.length - attendance.simulated.pendingCount;
   return andThen(replaceActivity(state, { ...activity, classRound }, planIndex), (opened) =>

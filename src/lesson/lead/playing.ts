@@ -6,7 +6,9 @@ import {
   type RoundProgress,
   scriptOf,
 } from '../lab-kit/director.ts';
-import { type AnyLabTypes, canNodeChoose, type PlayerGroup } from '../lab-kit/lab.ts';
+import type { AnyLabTypes } from '../lab-kit/protocol.ts';
+import { canNodeChoose } from '../lab-kit/choice.ts';
+import type { PlayerGroup } from '../lab-kit/players.ts';
 import { canonicalRules } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import { type LabActivity, NOT_PLAYED, lastSlideOf } from '../../room/activity/activity.ts';
@@ -55,8 +57,8 @@ export function continuePlaying(before: LeadState, activity: LabActivity, openLa
   const groups = reports.groups();
   const goingOn = groups.filter((group) => !isStuck(stepClock, group));
   if (goingOn.length < groups.length) return goOnWith(state, activity, openLab, goingOn);
-  // `canFinish` reads the nodes' reports, which a reloaded page must get first.
-  if (lab.canFinish && !reports.areReady) return transition(state);
+  // Such a function reads the nodes' reports, which a reloaded page must get first.
+  if (typeof lab.group.needs === 'function' && !reports.areReady) return transition(state);
   if (!canMakeItsPoint(lab, activity.groups, groups) && mayStartOver(state, openLab)) {
     // The nodes go back to the phase before `play`, while the next round is being cast.
     const lostPlayers = reports.gone.filter((id) => !activity.leftBehind.includes(id));
@@ -118,7 +120,7 @@ export function goOnWith(
 /** The players who have a move open that their nodes could make, and that haven't been told to. */
 export function awaitedPlayers({ hurried }: LabActivity, { lab, reports }: OpenLab): NodeId[] {
   const awaited = reports.openChoices.filter(
-    ({ id, question }) => !hurried.includes(id) && canNodeChoose(lab, question),
+    ({ id, question }) => !hurried.includes(id) && canNodeChoose(lab.choices[question]),
   );
   return [...new Set(awaited.map(({ id }) => id))];
 }

@@ -1,4 +1,5 @@
-import { type AnyLab, type Setting, defaultSettings, answerTextOf } from '../lab-kit/lab.ts';
+import type { TeamLab } from '../lab-kit/kinds.ts';
+import { type Setting, defaultSettings, answerTextOf } from '../lab-kit/question.ts';
 import { divideIntoGroups, groupSizes, type RoundReports, teamSize } from '../lab-kit/round.ts';
 import { ownQuestion, resultTextOf } from '../plan/own-question.ts';
 import type { QuestionItem } from '../plan/plan.ts';
@@ -6,22 +7,21 @@ import { isFullMesh, type ProtocolOptions } from '../../room/protocol-options.ts
 import { BLANK_LAB, type LabActivity, type LabResult, NO_RESULT } from '../../room/activity/activity.ts';
 import { sortByRing } from '../../protocols/membership/overlay.ts';
 import type { Json, NodeId } from '../../node/vocabulary.ts';
+import { hasFixedSize, playsOverOverlay } from '../lab-kit/group-size.ts';
 
 /** The question with which a lab begins, or one that the teacher has written, and the class's answers to it. */
 
 /** @param classSize how many nodes will play, once simulated students have joined those who are present */
 export function labQuestion(
-  lab: AnyLab,
+  lab: TeamLab,
   settings: LabActivity['settings'],
   options: Pick<ProtocolOptions, 'inTeams' | 'fullMeshUpTo'>,
   presentIds: readonly NodeId[],
   classSize: number,
   id: number,
 ): LabActivity {
-  const { playsOverOverlay = false } = lab;
-  const isInTeams = !playsOverOverlay && !lab.classPlay && (options.inTeams || !isFullMesh(classSize, options));
-  // A lab with `groups` sets its own group sizes.
-  const size = isInTeams && lab.groups === undefined ? Math.min(classSize, teamSize(classSize)) : classSize;
+  const isInTeams = !playsOverOverlay(lab) && !lab.classPlay && (options.inTeams || !isFullMesh(classSize, options));
+  const size = isInTeams && !hasFixedSize(lab) ? Math.min(classSize, teamSize(classSize)) : classSize;
   const sizes = groupSizes(lab, settings, Math.min(classSize, presentIds.length), size);
   // In the order of the overlay's ring, teams stay the same from lab to lab, so most of their links are still open.
   const teams = isInTeams ? divideIntoGroups(sizes, sortByRing(presentIds)) : [];
@@ -39,7 +39,7 @@ export function labQuestion(
     question,
     size,
     teams,
-    playsOverOverlay,
+    playsOverOverlay: playsOverOverlay(lab),
   };
 }
 
@@ -87,7 +87,7 @@ export function answerCountsOf(reports: RoundReports, activity: LabActivity): { 
 export type SettingsByName = { readonly [name: string]: Setting<Json> };
 
 /** The name of the lab's variant with these settings, or else the changed settings in words. Null for the defaults. */
-export function variantOf(lab: AnyLab, settings: LabActivity['settings']): string | null {
+export function variantOf(lab: TeamLab, settings: LabActivity['settings']): string | null {
   const defaults = defaultSettings(lab);
   const changedNames = Object.keys(defaults).filter((name) => settings[name] !== defaults[name]);
   if (changedNames.length === 0) return null;

@@ -1,6 +1,6 @@
 import { linksOf } from '../lab-kit/director.ts';
-import type { AnyLab, IsLinked } from '../lab-kit/lab.ts';
-import { newRound, RoundState, minGroupSize } from '../lab-kit/round.ts';
+import type { TeamLab } from '../lab-kit/kinds.ts';
+import { type IsLinked, newRound, RoundState, minGroupSize } from '../lab-kit/round.ts';
 import { isFullMesh } from '../../room/protocol-options.ts';
 import { type LabActivity, NOT_PLAYED } from '../../room/activity/activity.ts';
 import { labOf } from '../../room/lesson.ts';
@@ -14,6 +14,7 @@ import { addSimulated, moveOn } from './class.ts';
 import { nextActivityId, replaceActivity } from './opening.ts';
 import { failure, type LeadState, type LeadTask, type Transition, transition, wipingBoard } from './state.ts';
 import { beginClassRound } from './class-play.ts';
+import { hasFixedSize, playsOverOverlay } from '../lab-kit/group-size.ts';
 
 /**
  * What the lead does between a press of ‘Play’ and the first step of a lab's round: it waits for latecomers,
@@ -46,7 +47,7 @@ export function withStartingTask(state: LeadState, isStartOver: boolean): LeadSt
   };
 }
 
-export function continueStarting(state: LeadState, lab: AnyLab): Transition {
+export function continueStarting(state: LeadState, lab: TeamLab): Transition {
   const { room, attendance, now, task } = state;
   const activity = labOf(room.lesson);
   if (task?.kind !== 'starting' || activity === null || state.waking !== null) return transition(state);
@@ -72,7 +73,7 @@ export function continueStarting(state: LeadState, lab: AnyLab): Transition {
 
   // In a partial mesh, nodes open links to their teammates once the activity lists the teams.
   const linkingSince = task.linkingSince ?? now;
-  const needsLinks = !lab.playsOverOverlay && !isFullMesh(attendance.nodes.length, room.choices);
+  const needsLinks = !playsOverOverlay(lab) && !isFullMesh(attendance.nodes.length, room.choices);
   if (needsLinks && !task.isHurried && now - linkingSince < WAIT_FOR_TEAM_LINKS_MS) {
     const linkingState = { ...state, task: { ...task, linkingSince } };
     if (JSON.stringify(teams) !== JSON.stringify(activity.teams)) return moveOn(linkingState, { ...activity, teams });
@@ -85,7 +86,7 @@ function beginRound(
   state: LeadState,
   task: StartingTask,
   activity: LabActivity,
-  lab: AnyLab,
+  lab: TeamLab,
   teams: LabActivity['teams'],
   random: Random,
 ): Transition {
@@ -109,11 +110,11 @@ function beginRound(
 
 /**
  * The lab's question names a number of players, and fewer nodes are ready. So the class gets the question again, for
- * the real number. That's impossible if the lab has fixed group sizes (`lab.groups`).
+ * the real number. That's impossible if the lab has fixed group sizes.
  */
-function askAgain(state: LeadState, { settings, size }: LabActivity, lab: AnyLab): Transition {
+function askAgain(state: LeadState, { settings, size }: LabActivity, lab: TeamLab): Transition {
   const ready = readyNodes(state.attendance).map(({ id }) => id);
-  if (lab.groups || ready.length < minGroupSize(lab))
+  if (hasFixedSize(lab) || ready.length < minGroupSize(lab))
     return failure({ ...state, task: null }, 'too-few: Too few nodes are here to play.');
   const revised = labQuestion(lab, settings, state.room.choices, ready, ready.length, nextActivityId(state));
   const reason = `Only ${ready.length} of ${size} nodes are ready, so the question has changed.`;

@@ -1,4 +1,4 @@
-import type { AnyLab } from '../lab-kit/lab.ts';
+import type { TeamLab } from '../lab-kit/kinds.ts';
 import type { RoundReports } from '../lab-kit/round.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import type { Catalogue, LabItem } from '../plan/plan.ts';
@@ -30,7 +30,7 @@ export interface RoundOutcome extends LabResult {
 export type LabToOpen = LabItem & { readonly isInSeries?: true };
 
 export interface OpenLab {
-  readonly lab: AnyLab;
+  readonly lab: TeamLab;
   readonly reports: RoundReports;
 }
 
@@ -59,7 +59,7 @@ export interface Observation {
   readonly room: RoomState;
   readonly presence: Presence;
   /** The labs that have been downloaded, by name. */
-  readonly labs: ReadonlyMap<string, AnyLab>;
+  readonly labs: ReadonlyMap<string, TeamLab>;
   /** Null if no lab is open, or if it's still loading. */
   readonly openLab: OpenLab | null;
   /** Null until a class lab is open, and this code has loaded. */

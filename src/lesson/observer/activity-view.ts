@@ -1,4 +1,6 @@
-import type { Concept, BoardFocus, LiveValue } from '../lab-kit/lab.ts';
+import type { Concept } from '../lab-kit/question.ts';
+import type { BoardFocus } from '../lab-kit/services.ts';
+import type { LiveValue } from '../lab-kit/look.ts';
 import type { TeamEnding, LabWithResult, Measurement, Phase as ActivityPhase } from '../../room/activity/activity.ts';
 import type { Panel, StagePicture, Slide, Thing } from '../../room/slides/slide.ts';
 import type { Cast } from '../../room/slides/words.ts';
@@ -75,8 +77,6 @@ export interface TeacherActivityView {
     readonly id: NodeId;
     readonly name: string;
     readonly isSimulated: boolean;
-    /** An icon's name or a short text to draw on the node. */
-    readonly badge: string | null;
     /** Its role, such as 'The ticket shop'. */
     readonly roleTitle: string;
     /** Its secret, as the lab reveals it after the round. */

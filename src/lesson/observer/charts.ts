@@ -1,4 +1,4 @@
-import type { Dot } from '../lab-kit/lab.ts';
+import type { Dot } from '../lab-kit/measure.ts';
 import type { LabActivity, Measurement } from '../../room/activity/activity.ts';
 
 /** A lab's measurements as plain data, for the three ways to draw them. */

@@ -1,19 +1,18 @@
+import { answerTextOf } from '../lab-kit/question.ts';
+import type { TeamLab } from '../lab-kit/kinds.ts';
+import type { AnyLabTypes } from '../lab-kit/protocol.ts';
+import { type Chart, measured } from '../lab-kit/measure.ts';
 import {
-  answerTextOf,
-  type AnyLab,
-  type AnyLabTypes,
-  type Chart,
   type PlayerGroup,
   type PlayerGroups,
   type PlayerView,
   countedGroups,
   hasGroups,
   hasOwnCode,
-  type ScriptStep,
-} from '../lab-kit/lab.ts';
+} from '../lab-kit/players.ts';
+import type { ScriptStep } from '../lab-kit/steps.ts';
 import { finishedGroups, scriptOf } from '../lab-kit/director.ts';
 import { brokenProperties } from '../lab-kit/property.ts';
-import { measured } from '../lab-kit/measure.ts';
 import type { AskedChoice, RoundState } from '../lab-kit/round.ts';
 import { answersOf, answerCountsOf, type SettingsByName, settingValueText, variantOf } from '../lead/question.ts';
 import { isQuote } from '../../room/slides/words.ts';
@@ -26,11 +25,12 @@ import type { LatestReport, TeacherActivityView } from './activity-view.ts';
 import type { ObservedNode } from './observed.ts';
 import { BODY, recordedBody } from '../lab-kit/label.ts';
 import { teamPicture, withUnplugged } from '../lab-kit/live-pictures.ts';
-import { ownResultsOf, briefingSlideOf } from '../lab-kit/telling.ts';
+import { ownResultsOf, briefingSlideOf, factsOf } from '../lab-kit/telling.ts';
 import type { TraceIndex } from '../../node/trace/trace-index.ts';
 import { teamNameOf } from '../lab-kit/team-name.ts';
 import { type PlayedRound, ROUND_FIELDS, type RoundResult } from './played-round.ts';
 import { classSeenIn, liveSlideOf, withEditsWhere } from './class-lab-board.ts';
+import { hasFixedSize } from '../lab-kit/group-size.ts';
 
 /**
  * Works out what the teacher's page shows of the activity (the open lab or question), and a round's result and charts.
@@ -39,7 +39,7 @@ import { classSeenIn, liveSlideOf, withEditsWhere } from './class-lab-board.ts';
  */
 
 export interface LeadViewInput {
-  readonly lab: AnyLab;
+  readonly lab: TeamLab;
   readonly activity: LabWithResult;
   readonly roundState: RoundState;
   readonly nodes: readonly (Pick<ObservedNode, 'id' | 'name' | 'isSimulated'> &
@@ -59,7 +59,7 @@ export interface LeadViewInput {
 /** A message stays in a team's picture for this long, so that a class can read it. */
 const MESSAGE_SHOWN_MS: Milliseconds = 3_000;
 
-function recentMessages(lab: AnyLab, { trace, now }: NonNullable<LeadViewInput['traffic']>) {
+function recentMessages(lab: TeamLab, { trace, now }: NonNullable<LeadViewInput['traffic']>) {
   return trace
     .flightsDuring(now - MESSAGE_SHOWN_MS, now)
     .filter(({ protocol }) => protocol === lab.name)
@@ -121,7 +121,7 @@ export function leadView({
   const thisRound = { ...activity, isCounted };
   // The script is the round's list of steps. A replayed run of the simulator has no question and no script.
   const script = activity.question ? scriptOf(lab, activity.settings) : [];
-  const isSecret = (question: string) => lab.choices?.[question]?.isSecret === true;
+  const isSecret = (question: string) => lab.choices[question]?.isSecret === true;
   const chooserNamesAmong = (ids: readonly NodeId[]) => {
     const theirChoices = openChoices.filter(({ id }) => ids.includes(id));
     const namedIds = new Set(theirChoices.flatMap(({ id, question }) => (isSecret(question) ? [] : id)));
@@ -130,7 +130,7 @@ export function leadView({
       ...(theirChoices.some(({ question }) => isSecret(question)) ? ['somebody'] : []),
     ];
   };
-  const pictures = activity.question ? lab.pictures : undefined;
+  const pictures = activity.question ? lab.look : undefined;
   let messages: ReturnType<typeof recentMessages> | undefined;
   const drawPicture = (group: PlayerGroup<AnyLabTypes>) => {
     messages ??= traffic ? recentMessages(lab, traffic) : [];
@@ -141,8 +141,8 @@ export function leadView({
     get picture() {
       return drawPicture(group);
     },
-    name: teamNameOf(activity.groups, group[0].id, lab.groups !== undefined),
-    live: lab.live?.(group, activity.settings) ?? null,
+    name: teamNameOf(activity.groups, group[0].id, hasFixedSize(lab)),
+    live: lab.look.live?.(group, activity.settings) ?? null,
     isDone: activity.step > 0 && (script[activity.step]?.until(group) ?? false),
   });
   const [{ classPlay }, { classRound }] = [lab, activity];
@@ -169,7 +169,7 @@ export function leadView({
     setupPicture: pictures?.setUp(activity.settings) ?? classPlay?.setUp ?? null,
     settings: activity.settings,
     size: activity.size,
-    teamCount: lab.groups ? 0 : activity.teams.length,
+    teamCount: hasFixedSize(lab) ? 0 : activity.teams.length,
     answers: lab.question(activity.settings, activity.size).answers.map((answer) => {
       const text = answerTextOf(answer);
       // A lab marks a right answer by wrapping its text in an object.
@@ -199,14 +199,13 @@ export function leadView({
         id: player.id,
         name: nameOf(player.id),
         isSimulated: nodeOf(player.id)?.isSimulated ?? false,
-        badge: shortened(lab.badge?.(player.reported) ?? '') || null,
-        roleTitle: shortened(lab.role(player, activity.settings, nameOf).title),
-        revealedSecret: isOver ? (lab.describeSecret?.(player.secret) ?? null) : null,
+        roleTitle: shortened(lab.look.role(player, activity.settings, nameOf).title),
+        revealedSecret: isOver ? (lab.look.describeSecret?.(player.secret) ?? null) : null,
         latestReport: latestReportOf(player, isSecret),
       })),
     ),
     cards: activity.phase === 'play' ? groups.map(cardOf) : [],
-    legend: lab.pictures?.legend ?? [],
+    legend: lab.look.legend ?? [],
     classPanels:
       isPlaying && pictures?.ofClass && hasGroups(groups)
         ? pictures
@@ -231,7 +230,7 @@ export function leadView({
     })),
     outcome: activity.outcome,
     broken: activity.broken,
-    concept: isOver ? (lab.concept?.(activity.settings) ?? null) : null,
+    concept: isOver ? (lab.concept(activity.settings) ?? null) : null,
     why: lab.explanation,
     variants: Object.entries(lab.variants).map(([label, settings]) => ({ label, settings })),
     measures,
@@ -244,7 +243,7 @@ export function leadView({
 
 /** A secret move isn't counted, because that would tell how many have a secret. */
 function moveCountOf(
-  { choices }: AnyLab,
+  { choices }: TeamLab,
   openChoices: readonly AskedChoice[],
   roundState: RoundState,
 ): TeacherActivityView['moveCount'] {
@@ -259,7 +258,7 @@ function moveCountOf(
 }
 
 /** What is stored of a round that has ended. */
-export function playedRound(view: TeacherActivityView, lab: AnyLab, at: Milliseconds): PlayedRound {
+export function playedRound(view: TeacherActivityView, lab: TeamLab, at: Milliseconds): PlayedRound {
   const storedFields = Object.fromEntries(ROUND_FIELDS.map((field) => [field, view[field]])) as unknown as RoundResult;
   const settingTexts = Object.entries(lab.settings as SettingsByName).map(
     ([setting, { label, values: allowed }]) => [label, settingValueText(view.settings[setting]!, allowed)] as const,
@@ -288,19 +287,19 @@ function latestReportOf(
  * results, and learns which properties it broke.
  */
 export function resultOf(
-  lab: AnyLab,
+  lab: TeamLab,
   activity: Pick<LabWithResult, 'settings' | 'question' | 'isDisturbed'>,
   groups: PlayerGroups<AnyLabTypes>,
   isEarly: boolean,
 ): Pick<LabWithResult, 'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed'> {
   const { settings, question } = activity;
   const counted = countedGroups(groups);
-  const result = lab.result(counted, settings);
+  const result = factsOf(lab, counted, settings).summary;
   const personalResults = [...ownResultsOf(lab, groups, settings)].map(([id, words]) => [
     id,
     words.map((part) => (typeof part === 'string' ? shortened(part, MAX_ACTIVITY_TEXT_LENGTH) : part)),
   ]);
-  const outcome = lab.outcome(counted, settings);
+  const outcome = factsOf(lab, counted, settings).outcome;
   return {
     // The room's state rejects long texts, and a node's report could make this one long.
     result: shortened(isEarly ? `Ended early. ${result}` : result, MAX_ACTIVITY_TEXT_LENGTH),
@@ -317,7 +316,7 @@ export function resultOf(
 }
 
 function measurementsOf(
-  lab: AnyLab,
+  lab: TeamLab,
   { settings }: Pick<LabWithResult, 'settings'>,
   groups: readonly PlayerGroup<AnyLabTypes>[],
 ): readonly Measurement[] {
@@ -329,7 +328,7 @@ function measurementsOf(
   });
 }
 
-function scatterPlotOf({ chart }: AnyLab, groups: readonly PlayerGroup<AnyLabTypes>[]): ScatterPlot | null {
+function scatterPlotOf({ chart }: TeamLab, groups: readonly PlayerGroup<AnyLabTypes>[]): ScatterPlot | null {
   if (chart?.kind !== 'dots') return null;
   const { xLabel, yLabel, dotOf } = chart;
   return { x: xLabel, y: yLabel, points: groups.flatMap((group) => group.flatMap((self) => dotOf(self, group) ?? [])) };
@@ -337,7 +336,7 @@ function scatterPlotOf({ chart }: AnyLab, groups: readonly PlayerGroup<AnyLabTyp
 
 /** Each cell shows the newest round with its settings. */
 function tableOf(
-  { name, settings: allSettings, measures: labMeasures, chart: table }: AnyLab,
+  { name, settings: allSettings, measures: labMeasures, chart: table }: TeamLab,
   { settings, number, isCounted: isCurrentCounted }: LabWithResult & Pick<TeacherActivityView, 'isCounted'>,
   measures: readonly Measurement[],
   rounds: readonly PlayedRound[],
@@ -382,7 +381,7 @@ function tableOf(
 
 /** A simulated run to replay, with everything that determines it. */
 function simulatedRunOf(
-  lab: AnyLab,
+  lab: TeamLab,
   { settings }: LabWithResult,
   [firstGroup]: readonly PlayerGroup<AnyLabTypes>[],
 ): TeacherActivityView['simulatedRun'] {
@@ -397,7 +396,7 @@ function simulatedRunOf(
  * else the first.
  */
 function plotOf(
-  lab: AnyLab,
+  lab: TeamLab,
   { settings, number, isCounted: isCurrentCounted }: LabWithResult & Pick<TeacherActivityView, 'isCounted'>,
   groups: readonly PlayerGroup<AnyLabTypes>[],
   measures: readonly Measurement[],

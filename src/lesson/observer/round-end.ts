@@ -1,14 +1,9 @@
 import * as v from 'valibot';
 import { hasFinished, scriptOf } from '../lab-kit/director.ts';
-import {
-  type AnyLabTypes,
-  type Imagine,
-  type PlayerGroup,
-  type PlayerGroups,
-  countedGroups,
-  hasGroups,
-  rightAnswersOf,
-} from '../lab-kit/lab.ts';
+import type { AnyLabTypes } from '../lab-kit/protocol.ts';
+import { type Imagine, NOTHING_IMAGINED, slidesOf } from '../lab-kit/telling.ts';
+import { type PlayerGroup, type PlayerGroups, countedGroups, hasGroups } from '../lab-kit/players.ts';
+import { rightAnswersOf } from '../lab-kit/question.ts';
 import { historiesIn, type TracedRound, seenIn } from '../lab-kit/story.ts';
 import type { RoundOutcome } from '../lead/state.ts';
 import type { TeamEnding, LabWithResult } from '../../room/activity/activity.ts';
@@ -17,8 +12,8 @@ import { examplesFirst, teamsOf } from '../lab-kit/endings.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { type Slide, slidesSchema } from '../../room/slides/slide.ts';
 import type { Cast } from '../../room/slides/words.ts';
-import { NOTHING_IMAGINED, slidesOf } from '../lab-kit/telling.ts';
 import { resultOf } from './lead-view.ts';
+import { hasFixedSize } from '../lab-kit/group-size.ts';
 
 /**
  * Works out how a round of a lab has ended: its result, and the slides that explain
@@ -88,8 +83,8 @@ export async function endRound(ended: EndedRound): Promise<RoundEnd> {
     const slides = slidesOrNothing(round, countedGroups(team), run, NOTHING_IMAGINED);
     teamEndings.push({ team: teamIndexOf(team[0]), outcome, result, broken, story: null, slides });
   }
-  // Groups of fixed sizes (`lab.groups`), such as pairs, share one ending, so unfinished ones get none of their own.
-  const groupsWithoutResult = lab.groups ? [] : groups.filter((group) => !groupsWithResult.includes(group));
+  // Groups of fixed sizes, such as pairs, share one ending, so unfinished ones get none of their own.
+  const groupsWithoutResult = hasFixedSize(lab) ? [] : groups.filter((group) => !groupsWithResult.includes(group));
   const groupsOf = ({ team }: TeamEnding) => teams.find(([first]) => teamIndexOf(first) === team)!;
   const endings = [
     ...examplesFirst(
@@ -136,7 +131,7 @@ function slidesOrNothing(
   const seen = { ...seenIn(round, groups), learner: round.learner, run };
   try {
     const slides = slidesOf(round.lab, seen, imagine);
-    return slides && checkedSlides(slides);
+    return checkedSlides(slides);
   } catch (error) {
     round.onError(error);
     return null;

@@ -1,4 +1,4 @@
-import type { Setting } from '../lab-kit/lab.ts';
+import type { Setting } from '../lab-kit/question.ts';
 import { EXAMPLES } from '../../protocols/merge/comparison/examples.ts';
 import { shortened } from '../../node/trace/shortened.ts';
 import type { Json } from '../../node/vocabulary.ts';

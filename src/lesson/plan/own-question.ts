@@ -1,6 +1,7 @@
-import { type Lab, markedRight } from '../lab-kit/lab.ts';
+import { markedRight } from '../lab-kit/question.ts';
 import { OWN_QUESTION, type QuestionSolution } from '../../room/activity/activity.ts';
 import { NO_TEAM_PLAY } from '../lab-kit/no-team-play.ts';
+import type { TeamLab } from '../lab-kit/kinds.ts';
 
 /**
  * A question that the teacher has written is run as a lab that only has its opening question, and no experiment. So
@@ -13,24 +14,15 @@ export interface QuestionSettings extends Partial<QuestionSolution> {
   readonly answers: readonly string[];
 }
 
-interface LabTypes {
-  readonly settings: QuestionSettings;
-  readonly reported: Record<never, never>;
-  readonly messages: Record<never, never>;
-}
-
-export const ownQuestion: Lab<LabTypes> = {
+export const ownQuestion: TeamLab = {
   ...NO_TEAM_PLAY,
   name: OWN_QUESTION,
   title: 'Question',
-  question: ({ question, answers, right: rightAnswers = [] }) => ({
+  question: ({ question, answers, right: rightAnswers = [] }: QuestionSettings) => ({
     setup: '',
     question,
     answers: answers.map((answer) => (rightAnswers.includes(answer) ? markedRight(answer) : answer)),
   }),
-  // The teacher writes the settings, so there are none to choose from.
-  settings: {} as Lab<LabTypes>['settings'],
-  explanation: '',
 };
 
 /** The sentence that ends a question. A poll has no right answer, so it says what most people chose. */

@@ -3,7 +3,8 @@ import { LENS_TITLES, LENSES } from '../../room/live/live-class.ts';
 import type { LabActivity } from '../../room/activity/activity.ts';
 import { NO_ATTACHMENTS, type Upcoming } from '../../room/lesson.ts';
 import type { RoomState } from '../../room/room-state.ts';
-import { type AnyLab, sumOf } from '../lab-kit/lab.ts';
+import type { TeamLab } from '../lab-kit/kinds.ts';
+import { sumOf } from '../lab-kit/measure.ts';
 
 /**
  * The labs and puzzles that a plan may name. They're in `src/course/`, which this folder mustn't import, so callers
@@ -18,7 +19,7 @@ export interface Catalogue {
   }[];
   /** The keys are the puzzles' names. */
   readonly puzzles: ReadonlyMap<string, { readonly title: string }>;
-  readonly labNamed: (name: string) => Promise<AnyLab | null>;
+  readonly labNamed: (name: string) => Promise<TeamLab | null>;
 }
 
 /** A lesson that somebody has prepared: a short list of what the teacher would otherwise pick by hand. */

@@ -1,5 +1,5 @@
 import { type ClassPlay, type ClassSeen, DEFAULT_TASK, firstOffered } from '../../lesson/lab-kit/class-play.ts';
-import { linkRulesBetween } from '../../lesson/lab-kit/lab.ts';
+import { linkRulesBetween } from '../../lesson/lab-kit/steps.ts';
 import { NO_SIDES, sidesFor } from '../../lesson/lead/sides.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { type Board, boardProtocolOf } from '../../protocols/board/board.ts';

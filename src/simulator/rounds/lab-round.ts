@@ -1,16 +1,21 @@
 import { CAUSE } from '../../lesson/lab-kit/cause.ts';
 import { advanceScript, scriptOf, type RoundProgress } from '../../lesson/lab-kit/director.ts';
 import { isAbsence, isChoice, RELOAD } from '../../lesson/lab-kit/action.ts';
+import { pickRandom, CUE } from '../../lesson/lab-kit/choice.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '../../lesson/lab-kit/protocol.ts';
+import type { PlayerGroup, PlayerGroups } from '../../lesson/lab-kit/players.ts';
+import type { Seen } from '../../lesson/lab-kit/history.ts';
 import {
-  pickRandom,
-  type AnyLab,
-  type AnyLabTypes,
-  type PlayerGroup,
-  type PlayerGroups,
-  type Seen,
-  CUE,
   type IsLinked,
-} from '../../lesson/lab-kit/lab.ts';
+  assignmentOf,
+  divideIntoGroups,
+  groupSizes,
+  newRound,
+  RoundState,
+  teamSize,
+  type Round,
+} from '../../lesson/lab-kit/round.ts';
 import {
   type PlannedChoice,
   protocolDefinitionOf,
@@ -26,15 +31,6 @@ import { boardProtocolOf } from '../../protocols/board/board.ts';
 import type { BoardEngineName } from '../../protocols/merge/engine.ts';
 import { type EngineFactory, OUR_ENGINES_BY_NAME } from '../../protocols/merge/engines.ts';
 import { YjsEngine } from '../../protocols/merge/yjs/yjs-engine.ts';
-import {
-  assignmentOf,
-  divideIntoGroups,
-  groupSizes,
-  newRound,
-  RoundState,
-  teamSize,
-  type Round,
-} from '../../lesson/lab-kit/round.ts';
 import { type AppliedRules, seenIn, storyOf, type TracedRound, type StoryBuilder } from '../../lesson/lab-kit/story.ts';
 import { DEFAULT_OPTIONS, isFullMesh } from '../../room/protocol-options.ts';
 import type { Timeline } from '../../room/activity/timeline.ts';
@@ -52,6 +48,7 @@ import type { RecordedIncarnation } from './recorded-round.ts';
 import { type NumberedMessage, Steering, type SteeringOptions } from './steering.ts';
 import { TraceHash } from '../trace-hash.ts';
 import { ringSuccessors } from '../../protocols/membership/overlay.ts';
+import { playsOverOverlay } from '../../lesson/lab-kit/group-size.ts';
 
 /**
  * Plays one round of a lab in the simulator. Each student's node runs the lab's protocol in a group, and reports its
@@ -221,7 +218,7 @@ export interface AskedQuestion {
 }
 
 export function playRound(
-  lab: AnyLab,
+  lab: TeamLab,
   settings: object,
   seed: number,
   conditions: RoundConditions,
@@ -231,7 +228,7 @@ export function playRound(
 
 /** Does for one opened lab what the teacher's page and the server do in a real class. */
 class SimulatedActivity {
-  private readonly lab: AnyLab;
+  private readonly lab: TeamLab;
   private readonly settings: object;
   private readonly conditions: RoundConditions;
   private readonly random: Random;
@@ -262,10 +259,11 @@ class SimulatedActivity {
   /** The script's current step, the faults that it has put on links, and the nodes that have left. */
   private progress: RoundProgress = { step: 0, cues: {}, links: [], gone: [] };
 
-  constructor(lab: AnyLab, settings: object, seed: number, conditions: RoundConditions) {
+  constructor(lab: TeamLab, settings: object, seed: number, conditions: RoundConditions) {
     this.lab = lab;
     // A real class's recorded round keeps its settings, even with `isBrief`.
-    this.settings = conditions.isBrief && !conditions.recorded ? { ...settings, ...lab.shortRoundSettings } : settings;
+    this.settings =
+      conditions.isBrief && !conditions.recorded ? { ...settings, ...lab.simulatedWith?.briefly } : settings;
     this.conditions = conditions;
     this.random = new Random(`${lab.name} ${JSON.stringify(settings)} ${seed}`);
     // The labels of the forks are part of the seed, so renaming one would change every run.
@@ -420,7 +418,7 @@ class SimulatedActivity {
 
   /** The members of a group are all linked, unless that's a whole large class. Then it has the overlay's rings. */
   private linksAmong(ids: readonly NodeId[]): IsLinked {
-    if (!this.isLargeClass || !this.lab.playsOverOverlay) return () => true;
+    if (!this.isLargeClass || !playsOverOverlay(this.lab)) return () => true;
     const othersOf = (self: NodeId) => ids.filter((id) => id !== self);
     const successors = new Map(ids.map((id) => [id, ringSuccessors(id, othersOf(id), DEFAULT_OPTIONS, () => true)]));
     return (a, b) => successors.get(a)!.has(b) || successors.get(b)!.has(a);

@@ -1,18 +1,11 @@
-import {
-  type AnyLab,
-  type AnyLabTypes,
-  type PlayerGroup,
-  type PlayerGroups,
-  type Measure,
-  defaultSettings,
-  meanOf,
-  hasGroups,
-  rightAnswersOf,
-} from '../../lesson/lab-kit/lab.ts';
-import { measuredForTheory, type Measured } from '../../lesson/lab-kit/measure.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '../../lesson/lab-kit/protocol.ts';
+import { type PlayerGroup, type PlayerGroups, hasGroups } from '../../lesson/lab-kit/players.ts';
+import { type Measure, meanOf, measuredForTheory, type Measured } from '../../lesson/lab-kit/measure.ts';
+import { defaultSettings, rightAnswersOf } from '../../lesson/lab-kit/question.ts';
 import { naturalLog } from '../../node/network/distribution.ts';
 import type { Action } from '../../lesson/lab-kit/action.ts';
-import { NOTHING_IMAGINED, showsItsCase, slidesOf } from '../../lesson/lab-kit/telling.ts';
+import { NOTHING_IMAGINED, showsItsCase, slidesOf, factsOf } from '../../lesson/lab-kit/telling.ts';
 import { canMakeItsPoint } from '../../lesson/lab-kit/director.ts';
 import { examplesFirst, teamsOf } from '../../lesson/lab-kit/endings.ts';
 import { groupSizes, teamSize } from '../../lesson/lab-kit/round.ts';
@@ -20,6 +13,7 @@ import { DEFAULT_OPTIONS, isFullMesh } from '../../room/protocol-options.ts';
 import type { TeamEnding } from '../../room/activity/activity.ts';
 import { type RoundConditions, type SimulatedRoundResult, playRound, DISRUPTIONS } from './lab-round.ts';
 import { TraceHash } from '../trace-hash.ts';
+import { hasFixedSize } from '../../lesson/lab-kit/group-size.ts';
 
 /**
  * Tests a lab statistically: over many simulated rounds, its measures (shares or means) must match theory, and the
@@ -70,7 +64,7 @@ function faultyConditions(nodes: number, seed: number): RoundConditions {
 }
 
 /** Plays every variant of a lab with many seeds, and compares its measures with theory. */
-export function compareWithTheory(lab: AnyLab, options: SamplingOptions) {
+export function compareWithTheory(lab: TeamLab, options: SamplingOptions) {
   const { nodes, firstSeed, seeds } = options;
   const measures: MeasureCheck[] = [];
   /** Rounds that never ended, or that the same seed played differently. */
@@ -101,7 +95,7 @@ export function compareWithTheory(lab: AnyLab, options: SamplingOptions) {
 
 /** Plays every variant of a lab with many seeds, and counts the answers that the rounds show. */
 export function countOutcomesByVariant(
-  lab: AnyLab,
+  lab: TeamLab,
   { nodes, firstSeed, seeds }: SamplingOptions,
 ): readonly VariantOutcomes[] {
   return Object.entries({ [DEFAULT_VARIANT]: {}, ...lab.variants }).map(([variant, overrides]) => {
@@ -111,7 +105,7 @@ export function countOutcomesByVariant(
       playRound(lab, settings, firstSeed + i, { ...NO_FAULTS, nodes, keepsTrace: true }),
     );
     const explained = played.filter(
-      ({ groups, seenOf }) => hasGroups(groups) && showsItsCase(lab.telling!, seenOf(groups)),
+      ({ groups, seenOf }) => hasGroups(groups) && showsItsCase(lab.slides, seenOf(groups)),
     );
     return {
       variant,
@@ -143,7 +137,7 @@ const ABSENCES = [null, 'leave', 'crash'] as const;
  * Plays a round as a real class would: some students are slow to choose, a class that is too large for a full mesh
  * plays in teams, and a round starts over if it has lost a node that it needs. Null if the round never ended.
  */
-export function playClass(lab: AnyLab, settings: object, nodes: number, seed: number): SimulatedClassResult | null {
+export function playClass(lab: TeamLab, settings: object, nodes: number, seed: number): SimulatedClassResult | null {
   const play = (presentCount: number, actions: readonly Action[]) => {
     const inTeams = !isFullMesh(presentCount, DEFAULT_OPTIONS);
     const played = playRound(lab, settings, seed, {
@@ -155,7 +149,7 @@ export function playClass(lab: AnyLab, settings: object, nodes: number, seed: nu
       keepsTrace: true,
     });
     // `size` nodes play together. A lab that has `groups` sets their sizes itself, and counts them all as one team.
-    return { ...played, presentCount, size: inTeams && !lab.groups ? teamSize(presentCount) : presentCount };
+    return { ...played, presentCount, size: inTeams && !hasFixedSize(lab) ? teamSize(presentCount) : presentCount };
   };
   const absence = ABSENCES[seed % ABSENCES.length];
   const lastGroupSize = groupSizes(
@@ -169,29 +163,29 @@ export function playClass(lab: AnyLab, settings: object, nodes: number, seed: nu
   const firstAttempt = play(nodes, absence ? [{ do: absence, place: indexInGroup }] : []);
   const mustStartOver = !canMakeItsPoint(lab, firstAttempt.startingGroups, firstAttempt.groups);
   const { startingGroups, groups, stuckStep, seenOf, size, questions, players, presentCount } = mustStartOver
-    ? play(absence === 'leave' && !lab.seatsEverybody ? nodes - 1 : nodes, [])
+    ? play(absence === 'leave' && !hasFixedSize(lab) ? nodes - 1 : nodes, [])
     : firstAttempt;
   if (stuckStep !== null || groups.length === 0) return null;
   const endings = teamsOf(lab, groups as PlayerGroups<AnyLabTypes>).map((team) => ({
     team,
-    outcome: lab.outcome(team, settings),
+    outcome: factsOf(lab, team, settings).outcome,
     slides: slidesOf(lab, seenOf(team), NOTHING_IMAGINED),
   }));
   // Of the teams' endings, take the one that the class is shown first.
   const rightAnswers = rightAnswersOf(lab.question(settings, size));
   const { team, outcome } = examplesFirst(lab, startingGroups, endings, (ending) => ending.team, rightAnswers)[0]!;
   const isRight = rightAnswers.includes(outcome);
-  const isExplained = showsItsCase(lab.telling!, seenOf(team));
+  const isExplained = showsItsCase(lab.slides, seenOf(team));
   // The simulator doesn't fill the last group, as a real class would.
-  const studentCount = lab.seatsEverybody ? players.length : presentCount;
+  const studentCount = hasFixedSize(lab) ? players.length : presentCount;
   const shareAsked = (asked: typeof questions) => new Set(asked.map(({ place }) => place)).size / studentCount;
   // A single button that no simulated student presses is the script's.
   const offered = questions.filter(
-    ({ question, alternatives }) => alternatives.length > 1 || lab.choices?.[question]?.simulatedChoice,
+    ({ question, alternatives }) => alternatives.length > 1 || lab.choices[question]?.simulatedChoice,
   );
-  const moveShare = shareAsked(offered.filter(({ question }) => !lab.choices?.[question]?.isOpinion));
+  const moveShare = shareAsked(offered.filter(({ question }) => !lab.choices[question]?.isOpinion));
   const opinionShare = shareAsked(offered) - moveShare;
-  return { outcome, result: lab.result(team, settings), isRight, isExplained, moveShare, opinionShare };
+  return { outcome, result: factsOf(lab, team, settings).summary, isRight, isExplained, moveShare, opinionShare };
 }
 
 /** The class sizes in which every lab should work: a seminar, and a class that is large enough to play in teams. */
@@ -204,7 +198,7 @@ export const MIN_RIGHT_ANSWER_SHARE = 0.95;
  * Plays many classes with a lab's default settings. The `failedClasses` didn't see the right answer together with its
  * cause, and each says what it saw instead. The shares are means over the classes.
  */
-export function playClasses(lab: AnyLab, { nodes, firstSeed, seeds }: SamplingOptions) {
+export function playClasses(lab: TeamLab, { nodes, firstSeed, seeds }: SamplingOptions) {
   const endings = Array.from({ length: seeds }, (_, i) => playClass(lab, defaultSettings(lab), nodes, firstSeed + i));
   const failedClasses = endings.flatMap((ending, i) => {
     const seed = firstSeed + i;
@@ -226,11 +220,11 @@ export interface OutcomeCounts {
   readonly outcomes: { readonly [answer: string]: number };
 }
 
-function countOutcomes(lab: AnyLab, settings: object, played: readonly SimulatedRoundResult[]): OutcomeCounts {
+function countOutcomes(lab: TeamLab, settings: object, played: readonly SimulatedRoundResult[]): OutcomeCounts {
   const outcomes: { [answer: string]: number } = {};
   const ended = played.filter(({ stuckStep, groups }) => stuckStep === null && groups.length > 0);
   for (const { groups } of ended) {
-    const outcome = lab.outcome(groups as PlayerGroups<AnyLabTypes>, settings);
+    const outcome = factsOf(lab, groups as PlayerGroups<AnyLabTypes>, settings).outcome;
     outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   }
   return { roundCount: ended.length, outcomes };
@@ -238,7 +232,7 @@ function countOutcomes(lab: AnyLab, settings: object, played: readonly Simulated
 
 /** Counts the outcomes of up to `maxRounds` rounds, and stops early once `shouldStop` returns true. */
 export function sampleOutcomes(
-  lab: AnyLab,
+  lab: TeamLab,
   settings: object,
   nodes: number,
   maxRounds: number,

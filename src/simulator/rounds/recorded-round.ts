@@ -1,5 +1,7 @@
 import * as v from 'valibot';
-import type { AnyLab, AnyLabTypes, PlayerGroups } from '../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '../../lesson/lab-kit/protocol.ts';
+import type { PlayerGroups } from '../../lesson/lab-kit/players.ts';
 import { CHOICE_TIMES } from '../../room/protocol-options.ts';
 import type { PlannedChoice } from '../../lesson/lab-kit/lab-node.ts';
 import { type Round, RoundState } from '../../lesson/lab-kit/round.ts';
@@ -7,6 +9,7 @@ import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Annotation, TraceIndex } from '../../node/trace/trace-index.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { isJson } from '../../node/wire/schema.ts';
+import { factsOf } from '../../lesson/lab-kit/telling.ts';
 
 /**
  * Extracts, from the trace of a real class, everything that chance and people decided in one round of a lab. With that,
@@ -87,7 +90,7 @@ const seedSchema = v.pipe(v.string(), v.maxLength(MAX_SEED_LENGTH));
 
 /** Returns null if the round had no result. */
 export function extractRound(
-  lab: AnyLab,
+  lab: TeamLab,
   round: Round,
   trace: TraceIndex,
   endedAt: Milliseconds,
@@ -148,7 +151,7 @@ export function extractRound(
     nodes: Object.fromEntries(ids.map((id) => [id, extractNode(id)])),
     journeys,
     durationMs: endedAt - beganAt,
-    result: lab.result(playerGroups as PlayerGroups<AnyLabTypes>, round.settings),
+    result: factsOf(lab, playerGroups as PlayerGroups<AnyLabTypes>, round.settings).summary,
   };
 }
 

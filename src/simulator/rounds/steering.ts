@@ -1,5 +1,5 @@
 import { type Action, isMessageAction, type MessageAction } from '../../lesson/lab-kit/action.ts';
-import type { AnyLab } from '../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
 import type { Departure } from '../../node/network/memory-network.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
@@ -68,7 +68,7 @@ const withRecordedDuplicate = (
 ): readonly Milliseconds[] => (copyAfterMs === undefined ? arrivals : arrivals.flatMap((at) => [at, at + copyAfterMs]));
 
 export class Steering {
-  private readonly lab: AnyLab;
+  private readonly lab: TeamLab;
   private readonly faults: readonly MessageAction[];
   private readonly loss: number;
   private readonly lossRandom: RandomByLabel;
@@ -81,7 +81,7 @@ export class Steering {
   /** Each message's number in this round, by its sender and the sender's own number for it, which a restart resets. */
   private readonly numberBySenderKey = new Map<string, number>();
 
-  constructor(lab: AnyLab, { actions = [], loss = 0, recorded }: SteeringOptions, lossRandom: RandomByLabel) {
+  constructor(lab: TeamLab, { actions = [], loss = 0, recorded }: SteeringOptions, lossRandom: RandomByLabel) {
     this.lab = lab;
     this.recorded = recorded;
     this.faults = actions.filter(isMessageAction);

@@ -5,7 +5,8 @@ import {
   type MessageAction,
   possibleFaults,
 } from '../../lesson/lab-kit/action.ts';
-import { type AnyLab, meanOf } from '../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import { meanOf } from '../../lesson/lab-kit/measure.ts';
 import { MESSAGE_FAULTS } from '../../node/network/fault.ts';
 import { Random } from '../../node/runtime/random.ts';
 import type { AskedQuestion } from '../rounds/lab-round.ts';
@@ -23,7 +24,7 @@ import type { NumberedMessage } from '../rounds/steering.ts';
 /** Random numbers pick faults by their index, so another order would change the runs. */
 const FAULT_ORDER = [...MESSAGE_FAULTS, ...NODE_FAULTS];
 
-function fairFaultsAt(message: number, { protocol: { lane, resumesAfterRestart } }: AnyLab): readonly MessageAction[] {
+function fairFaultsAt(message: number, { lane, resumesAfterRestart }: TeamLab): readonly MessageAction[] {
   const faults = possibleFaults(message, {
     isLost: false,
     isStream: lane === 'stream',
@@ -36,7 +37,7 @@ function fairFaultsAt(message: number, { protocol: { lane, resumesAfterRestart }
  * Every fair fault at these messages. The first fault of each kind, message type and link comes before any second one,
  * in case there's no time for all.
  */
-export function fairFaults(lab: AnyLab, messages: readonly NumberedMessage[]): readonly MessageAction[] {
+export function fairFaults(lab: TeamLab, messages: readonly NumberedMessage[]): readonly MessageAction[] {
   const countByKey = new Map<string, number>();
   return messages
     .flatMap(({ number, from, to, type }) =>
@@ -56,8 +57,8 @@ export function fairFaults(lab: AnyLab, messages: readonly NumberedMessage[]): r
 const MAX_STUDENTS_PER_QUESTION = 2;
 
 /** Every answer that students may give to these questions, both at once and late. `place` is a student's index. */
-export function fairChoices(lab: AnyLab, questions: readonly AskedQuestion[]): readonly ChoiceAction[] {
-  return Object.entries(lab.choices ?? {}).flatMap(([name, choice]) =>
+export function fairChoices(lab: TeamLab, questions: readonly AskedQuestion[]): readonly ChoiceAction[] {
+  return Object.entries(lab.choices).flatMap(([name, choice]) =>
     questions
       .filter(({ question }) => question === name && !choice?.breaksRules && !choice?.isOpinion)
       .slice(0, MAX_STUDENTS_PER_QUESTION)

@@ -1,4 +1,6 @@
-import type { AnyLabTypes, PlayerGroup, GroupHistory, Report } from '../../lesson/lab-kit/lab.ts';
+import type { AnyLabTypes } from '../../lesson/lab-kit/protocol.ts';
+import type { PlayerGroup } from '../../lesson/lab-kit/players.ts';
+import type { GroupHistory, Report } from '../../lesson/lab-kit/history.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Story } from '../../lesson/lab-kit/story.ts';
 

@@ -1,14 +1,10 @@
 import { type Action, isAbsence, isMessageAction, isChoice } from '../../lesson/lab-kit/action.ts';
-import {
-  type AnyLab,
-  type AnyLabTypes,
-  type PlayerGroup,
-  type Measure,
-  defaultSettings,
-  type Property,
-} from '../../lesson/lab-kit/lab.ts';
-import { measuredForTheory, type Measured } from '../../lesson/lab-kit/measure.ts';
-import { brokenProperties, propertiesOf } from '../../lesson/lab-kit/property.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '../../lesson/lab-kit/protocol.ts';
+import type { PlayerGroup } from '../../lesson/lab-kit/players.ts';
+import { type Measure, measuredForTheory, type Measured } from '../../lesson/lab-kit/measure.ts';
+import { defaultSettings } from '../../lesson/lab-kit/question.ts';
+import { type Property, brokenProperties } from '../../lesson/lab-kit/property.ts';
 import { minGroupSize } from '../../lesson/lab-kit/round.ts';
 import type { Timeline } from '../../room/activity/timeline.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
@@ -20,6 +16,7 @@ import { type RoundConditions, type SimulatedRoundResult, playRound, DISRUPTIONS
 import { plainStory } from './plain-story.ts';
 import type { SimulatedRound } from '../what-if/what-if.ts';
 import type { Story } from '../../lesson/lab-kit/story.ts';
+import { fixedSizesOf, hasFixedSize } from '../../lesson/lab-kit/group-size.ts';
 
 /**
  * Searches for a small counterexample to a student's version of a lab's protocol. A lab has properties, which must
@@ -130,8 +127,8 @@ const STUCK = 'stuck';
 const LIMIT_TOLERANCE = 0.02;
 
 export class CounterexampleSearch {
-  private readonly lab: AnyLab;
-  private readonly builtInLab: AnyLab;
+  private readonly lab: TeamLab;
+  private readonly builtInLab: TeamLab;
   private readonly beforeRun: () => void;
   private readonly nodeCount: number;
   private readonly variants: readonly string[];
@@ -141,7 +138,7 @@ export class CounterexampleSearch {
   private readonly builtInRuns = new Map<string, SearchRun[]>();
 
   /** `lab` has the student's protocol, and `beforeRun` is called before each simulated round. */
-  constructor(lab: AnyLab, builtInLab: AnyLab, beforeRun: () => void = () => {}) {
+  constructor(lab: TeamLab, builtInLab: TeamLab, beforeRun: () => void = () => {}) {
     this.beforeRun = beforeRun;
     this.lab = lab;
     this.builtInLab = builtInLab;
@@ -228,7 +225,8 @@ export class CounterexampleSearch {
     return this.variants.flatMap((variant) => {
       const runs = this.runsOf(variant);
       if (runs.length === 0) return [];
-      return this.requiredProperties(variant).map(({ name, kind, holds }) => {
+      return this.requiredProperties(variant).map(({ name, kind, brokenBy }) => {
+        const holds = (group: PlayerGroup<AnyLabTypes>) => !brokenBy(group);
         const isWitness = (run: SearchRun) =>
           kind === 'sometimes' ? run.groups.some(holds) : run.violations.has(name);
         return { variant, name, kind, witnessCount: runs.filter(isWitness).length, runs: runs.length };
@@ -248,7 +246,7 @@ export class CounterexampleSearch {
     const showsFlaw = (run: SearchRun) => flaw.sentenceFor(run) !== null;
     const failingRuns = this.runsOf(variant).filter(showsFlaw);
     // If a lab has `groups`, that lists the sizes of its groups.
-    const minNodes = this.lab.groups?.(this.settingsOf(variant))[0] ?? this.fewestNodes(variant);
+    const minNodes = fixedSizesOf(this.lab, this.settingsOf(variant))[0] ?? this.fewestNodes(variant);
     for (let nodes = minNodes; nodes <= this.nodeCountFor(variant); nodes++) {
       const smaller = Array.from({ length: SEEDS_TO_TRY }, (_, seed) =>
         this.playRun(variant, seed, { ...CALM, nodes }),
@@ -297,7 +295,7 @@ export class CounterexampleSearch {
       variant,
       property: property?.name ?? null,
       sentenceFor: ({ violations }) => violations.get(name) ?? null,
-      isShownBy: (group) => property?.holds(group) === false,
+      isShownBy: (group) => Boolean(property?.brokenBy(group)),
     };
   }
 
@@ -312,9 +310,9 @@ export class CounterexampleSearch {
       if (groups.length === 0) continue;
       const properties = this.requiredProperties(variant)
         .filter(({ kind }) => kind === 'sometimes')
-        .map(({ name, holds }) => ({
+        .map(({ name, brokenBy }) => ({
           property: name,
-          isAchieved: (someGroups: SearchRun['groups']) => someGroups.some(holds),
+          isAchieved: (someGroups: SearchRun['groups']) => !someGroups.every(brokenBy),
           description: `‘${name}’ never came true. With the lab’s own protocol, it does.`,
         }));
       const measures = Object.values(this.lab.measures)
@@ -492,9 +490,10 @@ export class CounterexampleSearch {
     const violations = new Map<string, string>();
     if (stuckStep !== null) violations.set(STUCK, `It waits for ever at ‘${stuckStep}’.`);
     else
-      for (const { name, kind, isRequired } of brokenProperties(this.lab, settings, groups))
+      for (const { name, kind, breaksOnPurpose } of brokenProperties(this.lab, settings, groups))
         // Aimed faults may prevent progress, so aimed runs only count against safety properties.
-        if (isRequired && (kind === 'always' || !isAimed(conditions))) violations.set(name, `It breaks ‘${name}’.`);
+        if (!breaksOnPurpose && (kind === 'always' || !isAimed(conditions)))
+          violations.set(name, `It breaks ‘${name}’.`);
     return {
       variant,
       seed,
@@ -508,7 +507,7 @@ export class CounterexampleSearch {
 
   /** `totalMessageCount` includes the messages of the services that the lab uses, such as Raft. */
   private playCalm(
-    lab: AnyLab,
+    lab: TeamLab,
     variant: string,
     nodes: number,
   ): SimulatedRoundResult & { readonly totalMessageCount: number } {
@@ -518,7 +517,7 @@ export class CounterexampleSearch {
     return { ...played, totalMessageCount };
   }
 
-  private playRound(lab: AnyLab, settings: object, seed: number, conditions: RoundConditions): SimulatedRoundResult {
+  private playRound(lab: TeamLab, settings: object, seed: number, conditions: RoundConditions): SimulatedRoundResult {
     this.beforeRun();
     return playRound(lab, settings, seed, conditions);
   }
@@ -528,7 +527,7 @@ export class CounterexampleSearch {
   }
 
   private requiredProperties(variant: string): readonly Property<AnyLabTypes>[] {
-    return propertiesOf(this.lab, this.settingsOf(variant)).filter(({ isRequired }) => isRequired);
+    return this.lab.properties(this.settingsOf(variant)).filter(({ breaksOnPurpose }) => !breaksOnPurpose);
   }
 
   private settingsOf(variant: string): object {
@@ -536,18 +535,18 @@ export class CounterexampleSearch {
   }
 
   private fewestNodes(variant: string): number {
-    return this.lab.groups ? this.nodesForAllGroups(variant) : minGroupSize(this.lab);
+    return hasFixedSize(this.lab) ? this.nodesForAllGroups(variant) : minGroupSize(this.lab);
   }
 
   /** Enough nodes for the special roles, such as a coordinator, and for a majority and a minority among the others. */
   private nodesForQuorums(variant: string): number {
-    const enough = (this.lab.specialRoleCount ?? 1) + MIN_NODES;
-    return this.lab.groups ? this.nodesForAllGroups(variant) : Math.min(enough, this.nodeCount);
+    const enough = this.lab.group.specialRoles + MIN_NODES;
+    return hasFixedSize(this.lab) ? this.nodesForAllGroups(variant) : Math.min(enough, this.nodeCount);
   }
 
   /** How many nodes fill one group of each size that the lab asks for. 0 if all nodes play in one group. */
   private nodesForAllGroups(variant: string): number {
-    return (this.lab.groups?.(this.settingsOf(variant)) ?? []).reduce((a, b) => a + b, 0);
+    return fixedSizesOf(this.lab, this.settingsOf(variant)).reduce((a, b) => a + b, 0);
   }
 
   private nodeCountFor(variant: string): number {
@@ -570,7 +569,7 @@ function isWorse({ studentCodeLimits }: Measure<AnyLabTypes>, settings: object, 
 /** An action as a sentence. Null for an action at a message that was never sent. */
 function describeAction(
   action: Action,
-  lab: AnyLab,
+  lab: TeamLab,
   { messages, players, nameOf }: SimulatedRoundResult,
 ): string | null {
   if (isMessageAction(action)) {
@@ -578,7 +577,7 @@ function describeAction(
     return message ? describeFault(action, message, nameOf) : null;
   }
   if (isChoice(action)) {
-    const label = lab.choices?.[action.question]?.label(action.choice, nameOf);
+    const label = lab.choices[action.question]?.label(action.choice, nameOf);
     const name = nameOf(players[action.place]!);
     return action.pace === 'late'
       ? `${name} hesitated, and then pressed ‘${label}’.`

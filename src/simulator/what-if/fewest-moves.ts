@@ -1,4 +1,4 @@
-import type { AnyLab } from '../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
 import type { MessageAction } from '../../lesson/lab-kit/action.ts';
 import type { AnyPuzzle } from '../../lesson/lab-kit/puzzle.ts';
 import { legalMoves, tryPuzzle } from './puzzle.ts';
@@ -14,7 +14,7 @@ type PuzzleAttempt = ReturnType<typeof tryPuzzle>;
  * A shortest solution of a puzzle, by breadth-first search. Null if it takes more than `maxMoves` moves. A list of
  * moves isn't extended if another list has led to the same events in the same order, whatever their times.
  */
-export function fewestMoves(puzzle: AnyPuzzle, lab: AnyLab, maxMoves: number): readonly MessageAction[] | null {
+export function fewestMoves(puzzle: AnyPuzzle, lab: TeamLab, maxMoves: number): readonly MessageAction[] | null {
   const seenEventOrders = new Set<string>();
   let frontier: readonly (readonly MessageAction[])[] = [[]];
   for (let moveCount = 0; moveCount <= maxMoves; moveCount++) {
@@ -43,5 +43,5 @@ function eventOrderKey({ messages, groups }: PuzzleAttempt): string {
 }
 
 /** A move renumbers all later messages, so a list is only extended at messages after the last changed one. */
-const movesAfter = (moves: readonly MessageAction[], { messages }: PuzzleAttempt, puzzle: AnyPuzzle, lab: AnyLab) =>
+const movesAfter = (moves: readonly MessageAction[], { messages }: PuzzleAttempt, puzzle: AnyPuzzle, lab: TeamLab) =>
   messages.slice((moves.at(-1)?.message ?? -1) + 1).flatMap((message) => legalMoves(message, puzzle, lab));

@@ -1,11 +1,8 @@
 import { type MessageAction, possibleFaults } from '../../lesson/lab-kit/action.ts';
-import {
-  type AnyLab,
-  type AnyLabTypes,
-  type PlayerGroups,
-  hasAllMembers,
-  defaultSettings,
-} from '../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '../../lesson/lab-kit/protocol.ts';
+import { type PlayerGroups, hasAllMembers } from '../../lesson/lab-kit/players.ts';
+import { defaultSettings } from '../../lesson/lab-kit/question.ts';
 import { brokenProperties } from '../../lesson/lab-kit/property.ts';
 import type { AnyPuzzle } from '../../lesson/lab-kit/puzzle.ts';
 import { MAX_ARROWS, type Timeline } from '../../room/activity/timeline.ts';
@@ -14,6 +11,7 @@ import { changeMoment, timeRangeAround } from '../../lesson/lab-kit/change-story
 import { type SimulatedRoundResult, playRound } from '../rounds/lab-round.ts';
 import type { NumberedMessage } from '../rounds/steering.ts';
 import type { StoryBuilder } from '../../lesson/lab-kit/story.ts';
+import { factsOf } from '../../lesson/lab-kit/telling.ts';
 
 /**
  * Plays a puzzle: a small simulated round of a lab, with a goal such as making a shop sell a ticket twice. The player
@@ -48,7 +46,7 @@ export interface PlayedPuzzle {
 type PuzzleAttempt = SimulatedRoundResult & { readonly isSolved: boolean };
 
 /** Plays the puzzle with these moves, and draws the round. Null if no node has sent anything. */
-export function playPuzzle(puzzle: AnyPuzzle, lab: AnyLab, changes: readonly MessageAction[]): PlayedPuzzle | null {
+export function playPuzzle(puzzle: AnyPuzzle, lab: TeamLab, changes: readonly MessageAction[]): PlayedPuzzle | null {
   const attempt = tryPuzzle(puzzle, lab, changes, /* keepsTrace */ true);
   const { isSolved, nameOf } = attempt;
   const story = attempt.storyOf(storyWithAllMessages(puzzle, lab, changes));
@@ -60,14 +58,15 @@ export function playPuzzle(puzzle: AnyPuzzle, lab: AnyLab, changes: readonly Mes
     return { number: sent.number, from, to, says: label, sentAt, isLost: sent.lost !== null, moves };
   });
   const groups = finalGroups(attempt);
-  const result = groups && (puzzle.result?.(groups, nameOf) ?? lab.result(groups, puzzleSettings(puzzle, lab)));
+  const result =
+    groups && (puzzle.result?.(groups, nameOf) ?? factsOf(lab, groups, puzzleSettings(puzzle, lab)).summary);
   return { isSolved, result, story, messages: messages.sort((a, b) => a.number - b.number) };
 }
 
 /** Says whether these moves solve the puzzle. Without `keepsTrace`, it's much quicker than `playPuzzle`. */
 export function tryPuzzle(
   puzzle: AnyPuzzle,
-  lab: AnyLab,
+  lab: TeamLab,
   changes: readonly MessageAction[],
   keepsTrace = false,
 ): PuzzleAttempt {
@@ -91,9 +90,9 @@ export function tryPuzzle(
 export function legalMoves(
   { number, lost }: NumberedMessage,
   { allowedMoves }: AnyPuzzle,
-  lab: AnyLab,
+  lab: TeamLab,
 ): MessageAction[] {
-  const { lane, resumesAfterRestart } = lab.protocol;
+  const { lane, resumesAfterRestart } = lab;
   // Unless the protocol recovers from its disk, a node that crashes has left the round, and that's never a solution.
   const mayCrash = Boolean(resumesAfterRestart);
   const faults = possibleFaults(number, { isLost: lost !== null, isStream: lane === 'stream', mayCrash });
@@ -101,7 +100,7 @@ export function legalMoves(
 }
 
 /** It has every message, because the player may change any of them. */
-function storyWithAllMessages(puzzle: AnyPuzzle, lab: AnyLab, changes: readonly MessageAction[]): StoryBuilder {
+function storyWithAllMessages(puzzle: AnyPuzzle, lab: TeamLab, changes: readonly MessageAction[]): StoryBuilder {
   return (group, history, settings) => {
     const messages = history.messages.slice(0, MAX_ARROWS);
     if (messages.length === 0) return null;
@@ -111,7 +110,7 @@ function storyWithAllMessages(puzzle: AnyPuzzle, lab: AnyLab, changes: readonly 
     });
     /** Each node's role before anything has happened, such as 'the ticket shop'. */
     const roles = group.map((player) => {
-      const { title } = lab.role({ ...player, reported: {} }, settings, history.nameOf);
+      const { title } = lab.look.role({ ...player, reported: {} }, settings, history.nameOf);
       return title.replace(/^./, (first) => first.toLowerCase());
     });
     const hasAllMessages = messages.length === history.messages.length;
@@ -119,11 +118,11 @@ function storyWithAllMessages(puzzle: AnyPuzzle, lab: AnyLab, changes: readonly 
       // A row names its node's role, unless all have the same, or the row will say what the lab told only this node
       // (its secret), such as that it's the slow phone.
       shownNodes: group.map(({ id, secret }, index) =>
-        new Set(roles).size === 1 || lab.describeSecret?.(secret) ? id : [id, roles[index]!],
+        new Set(roles).size === 1 || lab.look.describeSecret?.(secret) ? id : [id, roles[index]!],
       ),
       messages,
       moments,
-      stateLabel: puzzle.stateLabel ?? lab.stateLabel ?? (() => null),
+      stateLabel: puzzle.stateLabel ?? lab.look.stateLabel,
       // Unless messages were cut off, the diagram extends to the last report of a node's state.
       timeRange: timeRangeAround(messages, hasAllMessages ? history.reports.map(({ at }) => at).slice(-1) : []),
     };
@@ -136,13 +135,13 @@ function finalGroups({ stuckStep, groups }: SimulatedRoundResult): PlayerGroups<
   return hasEnded ? (groups as PlayerGroups<AnyLabTypes>) : null;
 }
 
-function reachesGoal(puzzle: AnyPuzzle, lab: AnyLab, groups: PlayerGroups<AnyLabTypes>, settings: object): boolean {
+function reachesGoal(puzzle: AnyPuzzle, lab: TeamLab, groups: PlayerGroups<AnyLabTypes>, settings: object): boolean {
   if ('isSolved' in puzzle) return puzzle.isSolved(groups, settings);
   // Otherwise the goal is to break the lab's property of this name.
   return brokenProperties(lab, settings, groups).some(({ name }) => name === puzzle.propertyToBreak);
 }
 
-const puzzleSettings = ({ settings }: AnyPuzzle, lab: AnyLab): object => ({
+const puzzleSettings = ({ settings }: AnyPuzzle, lab: TeamLab): object => ({
   ...defaultSettings(lab),
   ...(settings as object),
 });

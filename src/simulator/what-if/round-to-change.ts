@@ -1,8 +1,10 @@
-import { type AnyLab, defaultSettings } from '../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '../../lesson/lab-kit/question.ts';
 import { isSameQuestion, minGroupSize } from '../../lesson/lab-kit/round.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import type { RecordedRound } from '../rounds/recorded-round.ts';
 import { reproduceRound, type SimulatedRound, type WhatIfResult, whatIf } from './what-if.ts';
+import { fixedSizesOf } from '../../lesson/lab-kit/group-size.ts';
 
 /**
  * Chooses the round for ‘What if?’, which lets a class replay its round of a lab with some messages changed. That is
@@ -42,11 +44,11 @@ const MAX_NODES = { plain: 24, withServices: 8 };
 const SEARCH_LIMITS = { rounds: 12, messages: 8_000 };
 
 /** Returns null if neither the class's own round nor a simulated one ends with something to change. */
-export function roundToChange(lab: AnyLab, classRound: ClassRound): RoundToChange | null {
+export function roundToChange(lab: TeamLab, classRound: ClassRound): RoundToChange | null {
   return replayedRound(lab, classRound) ?? similarRound(lab, classRound);
 }
 
-function replayedRound(lab: AnyLab, { recorded }: ClassRound): RoundToChange | null {
+function replayedRound(lab: TeamLab, { recorded }: ClassRound): RoundToChange | null {
   try {
     const reproduced = recorded && reproduceRound(lab, recorded);
     if (!reproduced || !hasSomethingToChange(lab, reproduced.replay)) return null;
@@ -57,7 +59,7 @@ function replayedRound(lab: AnyLab, { recorded }: ClassRound): RoundToChange | n
   }
 }
 
-function similarRound(lab: AnyLab, classRound: ClassRound): RoundToChange | null {
+function similarRound(lab: TeamLab, classRound: ClassRound): RoundToChange | null {
   // A recording's file may name settings that the lab doesn't have, or values that it doesn't allow.
   const validSettings = Object.entries(classRound.settings).filter(([name, value]) =>
     lab.settings[name]?.values.includes(value),
@@ -65,7 +67,7 @@ function similarRound(lab: AnyLab, classRound: ClassRound): RoundToChange | null
   const settings = { ...defaultSettings(lab), ...Object.fromEntries(validSettings) };
   const classSize = classRound.names.length;
   // If a lab has `groups`, that lists the sizes of its groups.
-  const minNodes = lab.groups?.(settings)[0] ?? minGroupSize(lab);
+  const minNodes = fixedSizesOf(lab, settings)[0] ?? minGroupSize(lab);
   const nodes = Math.max(minNodes, Math.min(classSize, lab.uses ? MAX_NODES.withServices : MAX_NODES.plain));
   // A repeated name would make sentences ambiguous, so it's left empty, and the simulator picks another.
   const names = classRound.names.slice(0, nodes).map((name, index, all) => (all.indexOf(name) === index ? name : ''));
@@ -75,7 +77,7 @@ function similarRound(lab: AnyLab, classRound: ClassRound): RoundToChange | null
   let fallback: RoundToChange | null = null;
   for (let seed = 0, messageCount = 0; seed < SEARCH_LIMITS.rounds && messageCount < SEARCH_LIMITS.messages; seed++) {
     // `isBrief` takes short cuts that save time, but it would put `shortRoundSettings` in place of the class's.
-    const round = { settings, nodes, names, seed, changes: [], isBrief: lab.shortRoundSettings === undefined };
+    const round = { settings, nodes, names, seed, changes: [], isBrief: lab.simulatedWith?.briefly === undefined };
     const replay = whatIf(lab, round);
     messageCount += replay.messages.length;
     if (!hasSomethingToChange(lab, replay)) continue;
@@ -94,7 +96,7 @@ function similarRound(lab: AnyLab, classRound: ClassRound): RoundToChange | null
  * Whether the round has ended, and its `story`, a time diagram, has the arrow of a numbered message to select. A lab
  * without messages needs no arrow.
  */
-function hasSomethingToChange(lab: AnyLab, { result, story }: WhatIfResult): boolean {
-  const sendsMessages = Object.keys(lab.protocol.messages).length > 0;
+function hasSomethingToChange(lab: TeamLab, { result, story }: WhatIfResult): boolean {
+  const sendsMessages = Object.keys(lab.messages).length > 0;
   return result !== null && (!sendsMessages || (story?.arrows ?? []).some(({ number }) => number !== undefined));
 }

@@ -1,9 +1,14 @@
-import { type AnyLab, type AnyLabTypes, defaultSettings, type PlayerGroups } from '../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '../../lesson/lab-kit/protocol.ts';
+import { defaultSettings } from '../../lesson/lab-kit/question.ts';
+import type { PlayerGroups } from '../../lesson/lab-kit/players.ts';
 import type { Timeline } from '../../room/activity/timeline.ts';
 import { changeStory, type PageText, pageTextsOf } from '../../lesson/lab-kit/change-story.ts';
 import { type RoundConditions, type SimulatedRoundResult, playRound } from '../rounds/lab-round.ts';
 import type { RecordedRound } from '../rounds/recorded-round.ts';
 import type { MessageAction } from '../../lesson/lab-kit/action.ts';
+import { factsOf } from '../../lesson/lab-kit/telling.ts';
+import { fixedSizesOf } from '../../lesson/lab-kit/group-size.ts';
 
 /**
  * ‘What if?’ replays a round of a lab with changes: faults at single messages, such as losing message 3. It returns how
@@ -51,7 +56,7 @@ export interface WhatIfResult {
  *
  * @param baseline the round to compare with. The story says what differs from it, or else shows the first fault
  */
-export function whatIf(lab: AnyLab, round: SimulatedRound, baseline?: SimulatedRound): WhatIfResult {
+export function whatIf(lab: TeamLab, round: SimulatedRound, baseline?: SimulatedRound): WhatIfResult {
   const baselineTexts = baseline && play(lab, baseline, baseline.changes, []).pageTexts;
   // The change 'deliver' undoes a loss, so it's no fault. Without a baseline, the story ignores such changes.
   const isNoFault = (change: MessageAction) => change.do === 'deliver';
@@ -59,14 +64,14 @@ export function whatIf(lab: AnyLab, round: SimulatedRound, baseline?: SimulatedR
 }
 
 /** Only the lab's sentence about the round, which is quicker than `whatIf`. Null if the round never ended. */
-export function resultSentence(lab: AnyLab, round: SimulatedRound): string | null {
+export function resultSentence(lab: TeamLab, round: SimulatedRound): string | null {
   const finalGroups = groupsAtEnd(playRound(lab, round.settings, round.seed, roundConditions(lab, round)));
-  return finalGroups && lab.result(finalGroups, round.settings);
+  return finalGroups && factsOf(lab, finalGroups, round.settings).summary;
 }
 
 /** Replays a real class's round without changes. Null if the simulator can't reproduce the recorded result. */
 export function reproduceRound(
-  lab: AnyLab,
+  lab: TeamLab,
   recorded: RecordedRound,
 ): { readonly round: SimulatedRound; readonly replay: WhatIfResult } | null {
   for (const attempt of [recorded, withPunctualTimers(recorded)]) {
@@ -88,7 +93,7 @@ function withPunctualTimers(recorded: RecordedRound): RecordedRound {
 }
 
 function roundConditions(
-  lab: AnyLab,
+  lab: TeamLab,
   { changes, settings: _settings, seed: _seed, ...conditions }: SimulatedRound,
 ): RoundConditions {
   return {
@@ -113,7 +118,7 @@ const groupsAtEnd = ({ stuckStep, groups }: SimulatedRoundResult) =>
  * @param baselineTexts what students' pages showed in that round
  */
 function play(
-  lab: AnyLab,
+  lab: TeamLab,
   round: SimulatedRound,
   baselineChanges: readonly MessageAction[],
   baselineTexts: readonly PageText[] | null,
@@ -135,15 +140,15 @@ function play(
     // The change happened in another group.
     if (firstDiff && !message) return null;
     const change = firstDiff && message ? { fault: firstDiff, message, isUndone: isUndone(firstDiff) } : null;
-    return changeStory(group, history, pageTexts, change, baselineTexts, lab.stateLabel);
+    return changeStory(group, history, pageTexts, change, baselineTexts, lab.look.stateLabel);
   });
   const { messages, nameOf } = played;
   const finalGroups = groupsAtEnd(played);
   const replay = {
-    result: finalGroups && lab.result(finalGroups, settings),
-    outcome: finalGroups && lab.outcome(finalGroups, settings),
+    result: finalGroups && factsOf(lab, finalGroups, settings).summary,
+    outcome: finalGroups && factsOf(lab, finalGroups, settings).outcome,
     story,
-    isStream: lab.protocol.lane === 'stream',
+    isStream: lab.lane === 'stream',
     messages: messages.map(({ number, from, to, type, lost }) => ({
       number,
       type,
@@ -158,15 +163,11 @@ function play(
 /** A class that's small enough to follow each message. */
 const SMALL_CLASS_SIZE = 3;
 
-/**
- * `groups` gives the sizes of the groups into which a lab divides the class, and one group is enough. A lab without
- * groups needs a node for each special role (such as a server), and two more.
- */
-const minNodeCount = ({ groups, specialRoleCount = 0 }: AnyLab, settings: object) =>
-  groups?.(settings as never)[0] ?? specialRoleCount + 2;
+/** One group is enough. If the lab sets no size, that has a node for each special role (such as a server), and two more. */
+const minNodeCount = (lab: TeamLab, settings: object) => fixedSizesOf(lab, settings)[0] ?? lab.group.specialRoles + 2;
 
 /** The round with which the editor's ‘What if?’ begins. */
-export function smallestRound(lab: AnyLab): SimulatedRound {
-  const settings = { ...defaultSettings(lab), ...lab.editorSettings };
+export function smallestRound(lab: TeamLab): SimulatedRound {
+  const settings = { ...defaultSettings(lab), ...lab.simulatedWith?.inEditor };
   return { settings, nodes: Math.max(SMALL_CLASS_SIZE, minNodeCount(lab, settings)), seed: 1, changes: [] };
 }

@@ -2,7 +2,6 @@ import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { type Assumptions, GUARANTEE_TEXTS } from '#src/lesson/lab-kit/system-models.ts';
-import pickYourModel from '#src/course/labs/pick-your-model/lab.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf, openLabOf, playToTheEnd, stepEnds } from '../../support/tabs/played-lab.ts';
@@ -10,6 +9,9 @@ import { playAndClose, type ShownResult, showsAgain } from '../../support/tabs/r
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { LAB, REPLAY, TEACHER } from '../../support/tabs/controls.ts';
 import { words } from '../../support/tabs/parts.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
+
+const pickYourModel = await courseLab('pick-your-model');
 
 /** Together with two students, they fill groups of two, three and four. */
 const SIMULATED_COUNT = 10;
@@ -50,7 +52,7 @@ describe('every lab, from the question to the result', () => {
     await words(page, LAB.allSettings).click();
     const cellOf = (assumed: Assumptions) => page.getByRole('button', { name: LAB.cell(Object.values(assumed)) });
     const percentOf = async (measure: 'safe' | 'live') => {
-      const text = await cellOf(settings).getByTitle(pickYourModel.measures[measure].label).innerText();
+      const text = await cellOf(settings).getByTitle(pickYourModel.measures[measure]!.label).innerText();
       return Number(text.match(/\d+/g)?.at(-1));
     };
     expect(await percentOf('safe')).toBe(Math.round(100 * measures['safe']!.value));
@@ -63,7 +65,7 @@ describe('every lab, from the question to the result', () => {
     await replay.close();
     const notPlayed = { algorithm: 'Raft', delays: 'bounded', failures: 'stop' } as const;
     await cellOf(notPlayed).filter({ hasNotText: /\d/ }).click();
-    await words(page, pickYourModel.question(notPlayed).setup).waitFor();
+    await words(page, pickYourModel.question(notPlayed, 0).setup).waitFor();
   });
 
   test('a teacher’s page that is reloaded in the middle brings its simulated students back, and goes on', async () => {

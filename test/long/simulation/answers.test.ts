@@ -14,7 +14,7 @@ const TIMEOUT_MS = 900_000;
 test.each(TEAM_LABS)(
   'LAB-11 what usually happens in $name is marked as right, and rounds say why it happened',
   async ({ load }) => {
-    const lab = withSystemModels((await load()).default);
+    const lab = withSystemModels(await load());
     for (const [nodes, seeds] of ROUNDS)
       for (const { variant, roundCount, outcomes, rightAnswers, explainedCount } of countOutcomesByVariant(lab, {
         nodes,

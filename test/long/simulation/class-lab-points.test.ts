@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
-import oneList from '#src/course/class-labs/one-list-two-sides.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { TwoSidedClass } from '../../support/merge/two-sided-class.ts';
 import { keptByLibraries } from '../../support/merge/listed-things.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
+
+const oneList = await courseLab('one-list-two-sides');
 
 const CLASS_COUNT = 100;
 const TURN_MS = 15_000;

@@ -5,7 +5,8 @@ import { sourcesOf } from '#client/sandbox/sources.ts';
 import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
-import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { LAB_CODE_FORMAT } from '#client/sandbox/own-code.ts';
 import { BUGS, MODEL, RARE, withBug } from '../../support/student-code/raft-bugs.ts';
@@ -13,6 +14,8 @@ import { grade } from '../../support/student-code/grading.ts';
 import { SUBMISSIONS } from '../../support/student-code/submissions.ts';
 import { tempFolder } from '../../support/temp-folder.ts';
 import { changed, EXERCISES } from '../../support/student-code/exercises.ts';
+import { fixedSizesOf } from '#src/lesson/lab-kit/group-size.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 
 /** Grades as a teacher does, with all runs. That takes a quarter of an hour. */
 
@@ -76,11 +79,8 @@ test.for(TEAM_LABS)('GRADER-4 $name: every variant plays in the sandbox exactly 
   const { lab, sandbox } = await loadStudentLab(usual, {});
   for (const variant of [{}, ...Object.values(usual.variants)]) {
     const settings = { ...defaultSettings(usual), ...variant };
-    const nodes = Math.max(
-      6,
-      (usual.groups?.(settings) ?? []).reduce((sum, size) => sum + size, 0),
-    );
-    const played = (which: AnyLab) => {
+    const nodes = Math.max(6, sumOf(fixedSizesOf(usual, settings)));
+    const played = (which: TeamLab) => {
       sandbox.beginRun();
       const conditions = {
         nodes,

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
-import lab from '#src/course/labs/the-lying-leader/lab.ts';
 import { LIES, type Lie } from '#src/course/labs/the-lying-leader/messages.ts';
 import { pbft } from '#src/course/labs/the-lying-leader/pbft.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
+import { measured } from '#src/lesson/lab-kit/measure.ts';
+
+const lab = await courseLab('the-lying-leader');
 
 /** Lies from the second order on, without hesitation, and may switch to another lie later. */
 function lyingAtOnce(lies: readonly Lie[], everyMs: number): typeof pbft {
@@ -27,12 +30,12 @@ test.each([...LIES.map((lie) => [lie]), [...LIES]])(
   'the-lying-leader: a leader that tells %s splits nobody, and every order is served',
   (...lies) => {
     for (let seed = 1; seed <= 3; seed++) {
-      const { groups, stuckStep } = playRound({ ...lab, protocol: lyingAtOnce(lies, 700) }, { leader: 'lies' }, seed, {
+      const { groups, stuckStep } = playRound({ ...lab, ...lyingAtOnce(lies, 700) }, { leader: 'lies' }, seed, {
         nodes: 4,
         reportLossShare: 0,
       });
       expect(stuckStep).toBe(null);
-      expect(groups.map(lab.measures.split.share)).toEqual([false]);
+      expect(measured(lab.measures['split']!, {}, groups)?.values).toEqual([0]);
     }
   },
 );

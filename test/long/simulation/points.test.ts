@@ -29,7 +29,7 @@ test.each(TEAM_LABS.flatMap((lab) => CLASS_SIZES.map((nodes) => ({ ...lab, nodes
   'LAB-25 classes of $nodes with people’s habits see the point of $name in their own round',
   async ({ name, load, nodes }) => {
     const seeds = HEAVY.has(name) ? HEAVY_CLASSES : CLASSES;
-    const { failedClasses: misses } = playClasses(withSystemModels((await load()).default), {
+    const { failedClasses: misses } = playClasses(withSystemModels(await load()), {
       nodes,
       firstSeed: 1,
       seeds,

@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import board from '#src/course/labs/count-the-goals/lab.ts';
 import { TOTAL_TAPS } from '#src/course/labs/count-the-goals/goals.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { measuredForTheory } from '#src/lesson/lab-kit/measure.ts';
 import { differsFromTheory } from '#src/simulator/rounds/lab-statistics.ts';
-import { NOTHING_IMAGINED, slidesOf } from '#src/lesson/lab-kit/telling.ts';
+import { NOTHING_IMAGINED, slidesOf, factsOf } from '#src/lesson/lab-kit/telling.ts';
 import { playRound, DISRUPTIONS } from '#src/simulator/rounds/lab-round.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
+import { playsOverOverlay } from '#src/lesson/lab-kit/group-size.ts';
+
+const board = await courseLab('count-the-goals');
 
 const NODES = 150;
 
@@ -15,7 +18,7 @@ test.for(TEAM_LABS)(
   'LAB-13 a lecture plays $name in teams while students leave and reload, and its numbers fit the theory',
   { timeout: 600_000 },
   async ({ load }) => {
-    const lab = withSystemModels((await load()).default);
+    const lab = withSystemModels(await load());
     const settings = defaultSettings(lab);
     const played = DISRUPTIONS.slice(0, 3).map((surprise, seed) =>
       playRound(lab, settings, seed + 1, {
@@ -31,8 +34,8 @@ test.for(TEAM_LABS)(
     expect(played[0]!.groups.flat().length).toBeGreaterThan(0.95 * NODES);
     const teams = played.flatMap(({ groups }) => groups);
     for (const team of teams) {
-      expect(team.length).toBeLessThanOrEqual(lab.playsOverOverlay ? NODES : 12);
-      expect(lab.result([team], settings)).toMatch(/\p{L}/u);
+      expect(team.length).toBeLessThanOrEqual(playsOverOverlay(lab) ? NODES : 12);
+      expect(factsOf(lab, [team], settings).summary).toMatch(/\p{L}/u);
     }
     for (const [name, measure] of Object.entries(lab.measures)) {
       const found = measuredForTheory(measure, settings, teams);

@@ -32,7 +32,7 @@ test.each(TEAM_LABS)('WRITE-1 the empty protocol of $name runs, and isn’t done
 });
 
 test.each(TEAM_LABS)('WRITE-6 $name: its own protocol does nothing that it isn’t known for', async ({ load }) => {
-  const lab = withSystemModels((await load()).default);
+  const lab = withSystemModels(await load());
   const search = new CounterexampleSearch(lab, lab);
   for (let run = 0; run < 200; run++) search.playRandom(run);
   expect(search.shortest(() => null)?.builtInFailsToo ?? true).toBe(true);

@@ -5,7 +5,7 @@ import { UNREADABLE_RESULT } from '#client/session/loading/guarded-lab.ts';
 import { LOOK_WORDS } from '#client/views/marks/node-look.ts';
 import { labNamed } from '#src/course/contents.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
-import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/question.ts';
 import type { WhatIfResult } from '#src/simulator/what-if/what-if.ts';
 import { Classroom, fullMesh, withoutFrames, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf, playLab, playToTheEnd } from '../../support/tabs/played-lab.ts';

@@ -131,7 +131,7 @@ test('‘Try it alone’ plays the lab, and ends with the exact claim and the so
     return words(page, EXAMPLE.precisely.claim).isVisible();
   };
   await until(isOver, { what: 'the claim', deadlineMs: PATIENT.timeout, everyMs: 200 });
-  await page.getByRole('link', { name: EXAMPLE.concept.linkTitle }).waitFor();
+  await page.getByRole('link', { name: EXAMPLE.concept.linkTitle! }).waitFor();
 });
 
 test('‘Teach it’ opens a room, which goes on without phones, and the saved lesson leads on to the exam', async () => {

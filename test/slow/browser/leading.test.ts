@@ -1,6 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
 import { TEAM_LABS } from '#src/course/contents.ts';
-import twoGenerals from '#src/course/labs/two-generals/lab.ts';
 import { sample } from '../../support/sample.ts';
 import { servicesOf, SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
@@ -12,6 +11,10 @@ import { LAB, START, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { button, press, pressTwice, showNetwork } from '../../support/tabs/press.ts';
 import { click, offers } from '../../support/tabs/taught-plan.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
+import { hasFixedSize } from '#src/lesson/lab-kit/group-size.ts';
+
+const twoGenerals = await courseLab('two-generals');
 
 /** What the teacher's page says and offers when a lesson meets trouble. `quick/class/leading.test.ts` has the logic. */
 
@@ -91,7 +94,7 @@ test('LEAD-3 ‘Back’ only shows the question, and ‘Ask again’ asks it ane
 /** The server takes 60 changes at once from one page, and a lab takes four. On an idle machine, this test is that fast. */
 const LABS_AT_ONCE = 12;
 
-const ENDED_LABS = sample(SIMULATED_LABS, (lab) => [servicesOf(lab), lab.groups !== undefined]).map(({ name }) => name);
+const ENDED_LABS = sample(SIMULATED_LABS, (lab) => [servicesOf(lab), hasFixedSize(lab)]).map(({ name }) => name);
 
 const LAB_BATCHES = Array.from({ length: Math.ceil(ENDED_LABS.length / LABS_AT_ONCE) }, (_, nth) =>
   ENDED_LABS.slice(nth * LABS_AT_ONCE, (nth + 1) * LABS_AT_ONCE),

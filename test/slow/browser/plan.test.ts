@@ -1,6 +1,5 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
@@ -12,6 +11,9 @@ import { sees, words } from '../../support/tabs/parts.ts';
 import { button, download, showPlans } from '../../support/tabs/press.ts';
 import { DEFAULT_TASK } from '#src/lesson/lab-kit/class-play.ts';
 import { draws } from '../../support/tabs/class-labs.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
+
+const didItArrive = await courseLab('did-it-arrive');
 
 const QUESTION = 'Is the network reliable?';
 const WHY = 'Messages get lost, and nobody is told.';

@@ -1,6 +1,5 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
@@ -10,6 +9,9 @@ import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { LAB, TEACHER } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
+
+const didItArrive = await courseLab('did-it-arrive');
 
 const SMALL = { width: 1280, height: 720 };
 

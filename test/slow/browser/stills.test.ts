@@ -15,12 +15,14 @@ import { BOARD, LAB, LIVE, START, STUDENT, TEACHER, WHAT_IF } from '../../suppor
 import { part, sees, words } from '../../support/tabs/parts.ts';
 import { labTitle } from '../../support/tabs/played-lab.ts';
 import { button, faces, press } from '../../support/tabs/press.ts';
-import { tries } from '../../support/tries.ts';
 import { until } from '../../support/until.ts';
 import { add, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, TeacherWindow } from '../../support/virtual/virtual-class.ts';
-import oneList from '#src/course/class-labs/one-list-two-sides.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
+import { tries } from '../../support/tries.ts';
+
+const oneList = await courseLab('one-list-two-sides');
 
 /** What the real components draw at moments of a virtual lesson. No test here waits for a round in real time. */
 

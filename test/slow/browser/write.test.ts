@@ -1,7 +1,6 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import ticketLab from '#src/course/labs/did-it-arrive/lab.ts';
 import { launch, type AnyBrowser, type Tab } from '../../support/tabs/both-browsers.ts';
 import { startTestServer, type TestServer } from '../../support/server/server.ts';
 import { sample } from '../../support/sample.ts';
@@ -9,6 +8,10 @@ import { PLAYS_ALL } from '../../support/tries.ts';
 import { until } from '../../support/until.ts';
 import { ATTACKS, escapes } from '../../support/student-code/hostile-protocols.ts';
 import { changed, EXERCISES } from '../../support/student-code/exercises.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
+
+const ticketLab = await courseLab('did-it-arrive');
 
 interface Found {
   readonly runs: number;
@@ -95,7 +98,7 @@ describe.each(ENGINES)('students’ code in %s', (name) => {
 
   test('a student who mends the bug is told so', async () => {
     const textOf = (selector: string) => tab.evaluate(`document.querySelector('${selector}')?.textContent`);
-    const neverTrue = ticketLab.properties().find(({ kind }) => kind === 'sometimes')!;
+    const neverTrue = ticketLab.properties(defaultSettings(ticketLab)).find(({ kind }) => kind === 'sometimes')!;
     await open('did-it-arrive');
     await tab.evaluate("netsplit.write.begin('built-in')");
     const builtIn = (await tab.evaluate('netsplit.write.source()')) as string;

@@ -108,7 +108,7 @@ test.for(CLASS_ROUNDS)(
     }
 
     let thingCount = 0;
-    for (const { offers } of (await load()).default.classPlay!.steps) {
+    for (const { offers } of (await load()).classPlay!.steps) {
       await room.pass(3_000);
       // A step offers two buttons at most, and everybody presses both.
       for (const student of [...students, ...students]) {
@@ -147,7 +147,7 @@ const NEVER_DRAWN: { readonly [lab: string]: RegExp } = {
   'the-vanished-write': /^\.messages\.lacks\..+\.(line|text)$/,
 };
 
-test.for(SIMULATED_LABS)('no message or report of $name has room for a student’s words', ({ name, protocol }) => {
+test.for(SIMULATED_LABS)('no message or report of $name has room for a student’s words', ({ name, ...protocol }) => {
   const paths = freeTextsIn(protocol);
   expect(paths.filter((path) => !NEVER_DRAWN[name]?.test(path))).toEqual([]);
   expect(paths.length > 0).toBe(name in NEVER_DRAWN);

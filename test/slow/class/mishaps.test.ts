@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { FIRST_LESSON } from '#src/course/bundled-plans.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { CONFIRMATION_MS } from '#src/lesson/lead/next-and-back.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { labOf } from '#src/room/lesson.ts';
@@ -82,7 +82,7 @@ const labs = SIMULATED_LABS.filter(({ name }) => PLAYS_ALL || [...firstLabs, 'ho
 
 describe.for(labs)('LEAD-13 in $name, nobody waits long if a student', (lab) => {
   const all = lab
-    .script(defaultSettings(lab))
+    .steps(defaultSettings(lab))
     .flatMap((_, index) => Object.keys(MISHAPS).map((what) => ({ what, step: index + 1 }) as Mishap));
   const mishaps = firstLabs.includes(lab.name)
     ? all.filter(({ what, step }) => PLAYS_ALL || what !== 'stops tapping' || step === 1)

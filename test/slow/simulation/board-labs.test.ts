@@ -5,14 +5,13 @@ import * as Y from 'yjs';
 import { compareRound, editsOfTeam } from '#client/views/board/round-board.ts';
 import { replayFor } from '#src/protocols/merge/comparison/aligned-replay.ts';
 import { splitKey } from '#src/lesson/lab-kit/board-round.ts';
-import goals from '#src/course/labs/count-the-goals/lab.ts';
-import { type AnyLab, type AnyLabTypes, type PlayerGroup, defaultSettings, sumOf } from '#src/lesson/lab-kit/lab.ts';
-import typo from '#src/course/labs/mend-the-typo/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import type { PlayerGroup } from '#src/lesson/lab-kit/players.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import { newestFirst } from '#src/course/labs/mend-the-typo/mending.ts';
-import oneStory from '#src/course/labs/one-story/lab.ts';
-import seat from '#src/course/labs/the-last-seat/lab.ts';
 import { isCutOff } from '#src/course/labs/the-last-seat/facts.ts';
-import playlist from '#src/course/labs/the-playlist/lab.ts';
 import type { ComparedPart } from '#src/protocols/merge/comparison/comparison.ts';
 import { editIdOf, hasSeenEdit, type Edit } from '#src/protocols/merge/edit.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
@@ -24,6 +23,13 @@ import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round
 import { BARE } from '../../support/merge/bare-libraries.ts';
 import { EVERY_ENGINE } from '../../support/merge/every-engine.ts';
 import { tries } from '../../support/tries.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
+
+const goals = await courseLab('count-the-goals');
+const typo = await courseLab('mend-the-typo');
+const oneStory = await courseLab('one-story');
+const seat = await courseLab('the-last-seat');
+const playlist = await courseLab('the-playlist');
 
 /** What a lab on the board reports, beside what its picture shows, and what theory or the bare libraries say. */
 
@@ -32,7 +38,7 @@ const PINNED_SEEDS = [41, 60];
 const SEEDS = [...new Set([...Array.from({ length: tries(8, 60) }, (_, nth) => nth + 1), ...PINNED_SEEDS])];
 
 /** Returns the round of each team. */
-function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<RoundConditions> = {}) {
+function play(lab: TeamLab, variant: object, seed: number, conditions: Partial<RoundConditions> = {}) {
   const settings = { ...defaultSettings(lab), ...variant };
   const focus = lab.uses!.board!.focus(settings);
   const boards = new WatchedBoards();
@@ -211,16 +217,16 @@ test.each([
 
 test('Raft doesn’t sell the seat again if its owner’s node is down while others still ask', () => {
   const ownerIn = (all: PlayerGroup<AnyLabTypes>) => all.find(({ id, reported }) => reported['owner'] === id);
-  const crashing: AnyLab = {
-    ...(seat as AnyLab),
-    script: () => [
+  const crashing: TeamLab = {
+    ...seat,
+    steps: () => [
       { label: 'Somebody gets the seat', until: (all) => ownerIn(all) !== undefined },
       {
         label: 'Its node crashes',
         onStart: (room, all) => room.crash(ownerIn(all)!.id, 8_000, { keepDisk: true }),
         until: () => true,
       },
-      ...(seat as AnyLab).script(defaultSettings(seat)),
+      ...seat.steps(defaultSettings(seat)),
     ],
   };
   const { all } = play(crashing, {}, 4)[0]!;

@@ -9,16 +9,18 @@ import { timeOfDay } from '#client/platform/time-words.ts';
 import { FRAMES, layOut, layOutForPhone } from '#client/views/slides/layout/panels.ts';
 import { LIBRARY_NAMES } from '#src/course/class-labs/merging.ts';
 import { fieldKey, sideOf } from '#src/lesson/lab-kit/class-play.ts';
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Slide } from '#src/room/slides/slide.ts';
 import { fatesOn, keptByLibraries, listsOn, quotesIn, mergeSlideOf } from '../../support/merge/listed-things.ts';
 import { TwoSidedClass } from '../../support/merge/two-sided-class.ts';
 import { faultsOf } from '../../support/simulated/drawing-faults.ts';
 import { castOf, castsOf } from '../../support/simulated/told-rounds.ts';
-import oneList from '#src/course/class-labs/one-list-two-sides.ts';
-import sidesDisagree from '#src/course/class-labs/the-sides-disagree.ts';
-import wrongClock from '#src/course/class-labs/a-wrong-clock.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
+
+const oneList = await courseLab('one-list-two-sides');
+const sidesDisagree = await courseLab('the-sides-disagree');
+const wrongClock = await courseLab('a-wrong-clock');
 
 /** SIDES-8: whatever a class does, each count and each sentence agrees with the oracle. */
 
@@ -67,7 +69,7 @@ function takeTurns(mesh: TwoSidedClass, random: Random, act: (rank: number) => v
   }
 }
 
-function checkList(mesh: TwoSidedClass, lab: AnyLab): void {
+function checkList(mesh: TwoSidedClass, lab: TeamLab): void {
   const { slides, ownOf, outcome, summary } = mesh.conclude();
   expectToFit(mesh, slides);
   const key = fieldKey(mesh.round, 'apart');
@@ -240,7 +242,7 @@ test.each(sample(CLASSES, ([, size]) => [size!]))(
       takeTurns(mesh, random, (rank) => mesh.add(rank, `thing ${written++}`));
       expectStepToFit(mesh);
     };
-    const playList = (lab: AnyLab) => {
+    const playList = (lab: TeamLab) => {
       mesh.open(lab);
       for (const index of lab.classPlay!.steps.keys()) {
         if (index > 0) mesh.next();
@@ -275,7 +277,7 @@ if (PLAYS_ALL)
 test('a phone shows the slides of ‘One list, two sides’ in letters of 13 pixels or more', () => {
   const mesh = new TwoSidedClass(28, 1).open(oneList);
   const random = new Random('phone');
-  for (const _turn of oneList.classPlay.steps.slice(1)) {
+  for (const _turn of oneList.classPlay!.steps.slice(1)) {
     mesh.next();
     takeTurns(mesh, random, (rank) => mesh.add(rank, `thing ${rank}`));
   }

@@ -7,7 +7,7 @@ test.each(TEAM_LABS)('the editor of $name offers its settings, and all that it u
   const texts = [...(await sourcesOf(name))].flatMap(([file, text]) => (NON_PROTOCOL_FILES.includes(file) ? [] : text));
   const { hostMembers } = labHelp(() => texts);
   const offered = (...path: string[]) => hostMembers(path).map((member) => member.name);
-  const { default: lab } = await load();
+  const lab = await load();
   expect(offered('settings').sort()).toEqual(Object.keys(lab.settings).sort());
   const used = [...texts.join('\n').matchAll(/(?<![/\w])host\.(\w+)/g)].map(([, member]) => member);
   expect(offered()).toEqual(expect.arrayContaining(used));

@@ -2,19 +2,17 @@ import { expect, test } from 'vitest';
 import { resultOf } from '#src/lesson/observer/lead-view.ts';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import {
-  type AnyLab,
-  type AnyLabTypes,
-  countedGroups,
-  pickRandom,
-  type PlayerGroups,
-  defaultSettings,
-  sumOf,
-} from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import { countedGroups, type PlayerGroups } from '#src/lesson/lab-kit/players.ts';
+import { pickRandom } from '#src/lesson/lab-kit/choice.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import { type LabWithResult, type Measurement, BLANK_LAB } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
 import { tries } from '../../support/tries.ts';
+import { fixedSizesOf } from '#src/lesson/lab-kit/group-size.ts';
 
 /** A class's headline and its table count the same nodes, whoever decided, left or wrote the code. */
 
@@ -176,14 +174,14 @@ const WAYS = ['as usual', 'people decide', 'own code', 'ended early', 'somebody 
 type Way = (typeof WAYS)[number];
 
 /** The same lab, if people choose anything, or if the teacher ends it before a certain step. */
-function played(lab: AnyLab, way: Way, step: number): AnyLab {
-  const choices = Object.entries(lab.choices ?? {}).map(([name, choice]) => [
+function played(lab: TeamLab, way: Way, step: number): TeamLab {
+  const choices = Object.entries(lab.choices).map(([name, choice]) => [
     name,
     { ...choice, simulatedChoice: pickRandom },
   ]);
   if (way === 'people decide') return { ...lab, choices: Object.fromEntries(choices) };
   if (way !== 'ended early') return lab;
-  return { ...lab, script: (settings) => lab.script(settings).slice(0, step % lab.script(settings).length) };
+  return { ...lab, steps: (settings) => lab.steps(settings).slice(0, step % lab.steps(settings).length) };
 }
 
 /** Headlines are rounded. */
@@ -193,7 +191,7 @@ const isSame = (said: number, { value, isShare }: Measurement) => Math.abs(said 
 const EVERY = tries(17, 1);
 
 test.each(TEAM_LABS)('the headline and the table of $name count the same', async ({ name, load }) => {
-  const lab: AnyLab = withSystemModels((await load()).default);
+  const lab: TeamLab = withSystemModels(await load());
   const cases = Object.entries({ [DEFAULT_VARIANT]: {}, ...lab.variants }).flatMap(([variant, some]) =>
     SIZES.flatMap((size) => WAYS.map((way) => ({ variant, some, size, way }))),
   );
@@ -203,7 +201,7 @@ test.each(TEAM_LABS)('the headline and the table of $name count the same', async
     if ((i + TEAM_LABS.findIndex((one) => one.name === name)) % EVERY > 0) return;
     const settings = { ...defaultSettings(lab), ...some };
     const { groups } = playRound(played(lab, way, i), settings, i, {
-      nodes: Math.max(size, MIN_NODES, sumOf(lab.groups?.(settings) ?? [])),
+      nodes: Math.max(size, MIN_NODES, sumOf(fixedSizesOf(lab, settings))),
       reportLossShare: 0,
       isBrief: true,
       actions: way === 'somebody leaves' ? [{ do: 'leave', place: -1 }] : [],

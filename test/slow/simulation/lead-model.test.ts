@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { hasFinished } from '#src/lesson/lab-kit/director.ts';
-import { pickRandom } from '#src/lesson/lab-kit/lab.ts';
+import { pickRandom } from '#src/lesson/lab-kit/choice.ts';
 import { MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
 import { labOf } from '#src/room/lesson.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';

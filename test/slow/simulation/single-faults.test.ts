@@ -1,8 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { CounterexampleSearch } from '#src/simulator/search/search.ts';
 import { isChoice } from '#src/lesson/lab-kit/action.ts';
-import { propertiesOf } from '#src/lesson/lab-kit/property.ts';
 import type { AimedRun } from '#src/simulator/search/aimed-runs.ts';
 import { sample } from '../../support/sample.ts';
 import { servicesOf, SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
@@ -22,7 +21,7 @@ const stretchOf = (index: number) => Math.floor(index / 25);
 const table: { [lab: string]: { 'safe variants: all': number; 'other variants: tried': number; of: number } } = {};
 afterAll(() => console.table(table));
 
-test.for(sample(SIMULATED_LABS, (lab) => [servicesOf(lab), lab.protocol.lane]))(
+test.for(sample(SIMULATED_LABS, (lab) => [servicesOf(lab), lab.lane]))(
   'WRITE-8 $name survives every fair single fault, and whatever people choose',
   (lab) => {
     const search = new CounterexampleSearch(lab, lab);
@@ -33,7 +32,9 @@ test.for(sample(SIMULATED_LABS, (lab) => [servicesOf(lab), lab.protocol.lane]))(
     const row = (table[lab.name] = { 'safe variants: all': 0, 'other variants: tried': 0, of: 0 });
     const broken = search.calmRuns().flatMap(({ variant, nodes, faults, choices, totalMessageCount }) => {
       const settings = { ...defaultSettings(lab), ...lab.variants[variant] };
-      const isSafe = propertiesOf(lab, settings).some(({ kind, isRequired }) => kind === 'always' && isRequired);
+      const isSafe = lab
+        .properties(settings)
+        .some(({ kind, breaksOnPurpose }) => kind === 'always' && !breaksOnPurpose);
       const affordable = faults.slice(0, (isSafe ? MAX_MESSAGES_IF_SAFE : MAX_MESSAGES) / totalMessageCount);
       const tried = sample(affordable, (fault, index) => [fault.do, stretchOf(index)]);
       const isComplete = isSafe && tried.length === faults.length;

@@ -4,7 +4,10 @@ import { labNamed, CHAPTERS } from '#src/course/contents.ts';
 import type { LockFacts } from '#src/course/labs/one-lock-for-all/facts.ts';
 import { tell as tellOfLock } from '#src/course/labs/one-lock-for-all/slides.ts';
 import { SPLIT_LINGERS_MS } from '#src/course/labs/the-last-seat/booking.ts';
-import { type AnyLab, type AnyLabTypes, defaultSettings, type ScriptStep } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
+import type { ScriptStep } from '#src/lesson/lab-kit/steps.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Panel, StagePicture } from '#src/room/slides/slide.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
@@ -18,12 +21,12 @@ import { tries } from '../../support/tries.ts';
 
 /** Lays out every picture of many simulated rounds. `slow/browser/stills.test.ts` measures some with the real font. */
 
-function classesOf(lab: AnyLab): ToldClass[] {
+function classesOf(lab: TeamLab): ToldClass[] {
   const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
   return [
     ...[4, 7].flatMap((nodes) => seeds(tries(4, 30)).map((seed) => ({ nodes, seed }))),
     ...[24, 28].flatMap((nodes) => seeds(tries(1, 6)).map((seed) => ({ nodes, seed }))),
-    ...seeds(tries(lab.groups || lab.playsOverOverlay ? 1 : 0, 2)).map((seed) => ({ nodes: 150, seed })),
+    ...seeds(tries(lab.group.size ? 1 : 0, 2)).map((seed) => ({ nodes: 150, seed })),
     ...Object.values(lab.variants).flatMap((changes) =>
       seeds(tries(2, 10)).map((seed) => ({ nodes: 8, seed, changes })),
     ),
@@ -54,7 +57,7 @@ test.for(RARE_ROUNDS)(
 );
 
 /** The sentences of the first team's slides whose pictures a phone lays out too wide. */
-function tooWideOnPhone(lab: AnyLab, nodes: number, isTooWide: (width: number) => boolean): string[] {
+function tooWideOnPhone(lab: TeamLab, nodes: number, isTooWide: (width: number) => boolean): string[] {
   const { players, teams } = tellRound(lab, { nodes, seed: 1 });
   const cast = castOf(players, false);
   const tooWide = teams[0]!.slides.filter(({ panels, seenBy }) =>
@@ -67,7 +70,7 @@ function tooWideOnPhone(lab: AnyLab, nodes: number, isTooWide: (width: number) =
 const FIRST_TEAM_LABS = CHAPTERS[0]!.labs.filter(({ isClassLab }) => !isClassLab);
 
 test.for(FIRST_TEAM_LABS)('a phone shows the slides of $name in letters of 13 pixels or more', async ({ load }) => {
-  expect(tooWideOnPhone((await load()).default, 28, (width) => width > FRAMES.questionOnPhone.width)).toEqual([]);
+  expect(tooWideOnPhone(await load(), 28, (width) => width > FRAMES.questionOnPhone.width)).toEqual([]);
 });
 
 test.for(SIMULATED_LABS)('no slide of $name needs a projector’s whole width on a phone', (lab) => {
@@ -153,9 +156,9 @@ test.for([5, 7, 8])(
 
 test.for([{}, RACE])('a proposer whose bare majority has lost an acceptor asks the others (%j)', async (changes) => {
   const lab = (await labNamed('the-duel'))!;
-  const [step] = lab.script(defaultSettings(lab));
+  const [step] = lab.steps(defaultSettings(lab));
   const onStart: ScriptStep<AnyLabTypes>['onStart'] = (orders, group) => orders.pause(group[4]!.id, 60_000);
-  const { groups } = tellRound({ ...lab, script: () => [{ ...step!, onStart }] }, { nodes: 7, seed: 1, changes });
+  const { groups } = tellRound({ ...lab, steps: () => [{ ...step!, onStart }] }, { nodes: 7, seed: 1, changes });
   expect(groups[0]!.filter(({ reported }) => reported.chosenColour)).toHaveLength(2);
 });
 
@@ -173,9 +176,9 @@ test('a proposer that restarts after its rival is ready still asks its bare majo
       until: ([{ upAt }]) => upAt !== null,
     },
   ];
-  const choices = { ...lab.choices, colour: { ...lab.choices!['colour']!, simulatedChoice: () => undefined } };
-  const script: AnyLab['script'] = (settings) => [...restart, ...lab.script(settings)];
-  const { seen } = tellRound({ ...lab, choices, script }, { nodes: 7, seed: 1, changes: RACE }).teams[0]!;
+  const choices = { ...lab.choices, colour: { ...lab.choices['colour']!, simulatedChoice: () => undefined } };
+  const steps: TeamLab['steps'] = (settings) => [...restart, ...lab.steps(settings)];
+  const { seen } = tellRound({ ...lab, choices, steps }, { nodes: 7, seed: 1, changes: RACE }).teams[0]!;
   const [group] = seen.groups;
   const asked = seen.historyOf(group).messages.filter(({ from, type }) => from === group[0].id && type === 'prepare');
   expect(new Set(asked.map(({ to }) => to)).size).toBe(3);
@@ -193,7 +196,7 @@ test.for([
 
 test('a release that woke all but the next holder isn’t shown as the example of a herd', () => {
   const lab = SIMULATED_LABS.find(({ name }) => name === 'one-lock-for-all')!;
-  const facts = lab.telling!.analyse(tellRound(lab, { nodes: 7, seed: 1 }).teams[0]!.seen) as LockFacts;
+  const facts = lab.slides.analyse(tellRound(lab, { nodes: 7, seed: 1 }).teams[0]!.seen) as LockFacts;
   const reachesIdea = (told: LockFacts) => tellOfLock(told).some(({ idea }) => idea);
   const releases = facts.releases.map((release) => ({
     ...release,

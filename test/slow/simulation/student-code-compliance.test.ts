@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import * as v from 'valibot';
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { labNamed } from '#src/course/contents.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { type Place, PLACES } from '../../support/student-code/places.ts';
@@ -35,9 +35,9 @@ describe('in the page, in the grader and in a live class', () => {
   async function generals(start: string, answer = 'answer({ number: number + 1 })') {
     const usual = (await labNamed('two-generals'))!;
     const fields = { number: v.number() };
-    const lab: AnyLab = {
+    const lab: TeamLab = {
       ...usual,
-      protocol: { ...usual.protocol, messages: { plan: { body: fields, answer: fields } } },
+      messages: { plan: { body: fields, answer: fields } },
     };
     const code = `import * as v from 'valibot'; let shared = 0; export const RIDE_MS = 600;
       const start = (host, other) => { ${start} }, reply = (number, answer) => ${answer};

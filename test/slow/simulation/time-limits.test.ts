@@ -1,12 +1,9 @@
 import { expect, test } from 'vitest';
-import {
-  type AnyLab,
-  defaultSettings,
-  type LabHost,
-  type AnyLabTypes,
-  type PlayerGroups,
-} from '#src/lesson/lab-kit/lab.ts';
-import { ownResultsOf } from '#src/lesson/lab-kit/telling.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
+import type { LabHost, AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import type { PlayerGroups } from '#src/lesson/lab-kit/players.ts';
+import { ownResultsOf, factsOf } from '#src/lesson/lab-kit/telling.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 
@@ -24,35 +21,35 @@ type LimitOf = (question: string, usualMs: number) => number;
 const labs = SIMULATED_LABS.filter(({ choices }) => choices);
 
 /** The lab for students who leave every choice with a time limit to their nodes. */
-function withIdleStudents(lab: AnyLab, limitOf: LimitOf): AnyLab {
+function withIdleStudents(lab: TeamLab, limitOf: LimitOf): TeamLab {
   const create = (host: LabHost<AnyLabTypes>) => {
     const choose: typeof host.choose = (question, options, onChoice, limit) =>
       limit
         ? host.after(limitOf(String(question), limit.withinMs), () => onChoice(limit.otherwise()))
         : host.choose(question, options, onChoice);
-    return lab.protocol.create({ ...host, choose });
+    return lab.create({ ...host, choose });
   };
-  return { ...lab, protocol: { ...lab.protocol, create } };
+  return { ...lab, create };
 }
 
 test.for(labs)('LAB-28 $name shows the same if students take much longer, and can choose for them', (lab) => {
-  const settings = { ...defaultSettings(lab), ...lab.shortRoundSettings, ...SETTINGS_THAT_RACE[lab.name] };
+  const settings = { ...defaultSettings(lab), ...lab.simulatedWith?.briefly, ...SETTINGS_THAT_RACE[lab.name] };
   const outcomeWith = (limitOf: LimitOf) => {
     const { stuckStep, groups } = playRound(withIdleStudents(lab, limitOf), settings, 1, CLASS);
     expect(stuckStep).toBeNull();
-    return lab.outcome(groups as PlayerGroups<AnyLabTypes>, settings);
+    return factsOf(lab, groups as PlayerGroups<AnyLabTypes>, settings).outcome;
   };
   const extendedQuestions = new Set<string>();
 
   const slowOutcome = outcomeWith((question, usualMs) => {
-    if (lab.choices![question]!.countdown === 'fixed') return usualMs;
+    if (lab.choices[question]!.countdown === 'fixed') return usualMs;
     extendedQuestions.add(question);
     return Math.min(SLOWDOWN * usualMs, MAX_CHOICE_MS);
   });
 
   expect(slowOutcome).toBe(outcomeWith((_question, usualMs) => usualMs));
   // A hurried node only chooses if the lab has a `simulatedChoice`.
-  expect([...extendedQuestions].filter((question) => !lab.choices![question]!.simulatedChoice)).toEqual([]);
+  expect([...extendedQuestions].filter((question) => !lab.choices[question]!.simulatedChoice)).toEqual([]);
 });
 
 test('LAB-27 no customer in ‘Eight fallacies’ spots a fault without guessing', () => {

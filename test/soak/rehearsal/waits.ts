@@ -1,5 +1,5 @@
 import { finishedGroups, advanceScript } from '#src/lesson/lab-kit/director.ts';
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import type { LabActivity } from '#src/room/activity/activity.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -55,7 +55,7 @@ export class WaitTimer {
   }
 }
 
-export function roundStateOf(lab: AnyLab, activity: LabActivity, events: readonly TraceEvent[]): RoundState {
+export function roundStateOf(lab: TeamLab, activity: LabActivity, events: readonly TraceEvent[]): RoundState {
   const state = new RoundState(lab, activity);
   for (const event of events) state.add(event);
   return state;
@@ -67,7 +67,7 @@ export function roundStateOf(lab: AnyLab, activity: LabActivity, events: readonl
  * @param isQuiet nobody has reported anything since the last look
  */
 export function awaitedInRound(
-  lab: AnyLab,
+  lab: TeamLab,
   activity: LabActivity,
   events: readonly TraceEvent[],
   absent: readonly NodeId[],

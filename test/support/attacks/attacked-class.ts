@@ -1,7 +1,6 @@
 import { advanceScript, type RoundProgress } from '#src/lesson/lab-kit/director.ts';
 import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
-import lockLab from '#src/course/labs/one-lock-for-all/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { assignmentOf, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { SENDERS_FAULTS } from '#src/lesson/observer/offenders.ts';
 import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
@@ -18,12 +17,15 @@ import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Extreme } from './extremes.ts';
 import { forgive } from './forgiving.ts';
 import { Liar, LIE_EVERY_MS } from './liar.ts';
+import { courseLab } from '../simulated/course-lab.ts';
+
+const lockLab = await courseLab('one-lock-for-all');
 
 /** After the removal. */
 export const RECOVERS_WITHIN_MS: Milliseconds = 15_000;
 
 /** It needs the store, so it's the lab with most to lose. */
-const LAB: AnyLab = lockLab;
+const LAB: TeamLab = lockLab;
 const LAB_ENDS_WITHIN_MS: Milliseconds = 120_000;
 
 const NODES = 5;

@@ -1,5 +1,5 @@
 import { type LabNode, protocolDefinitionOf } from '#src/lesson/lab-kit/lab-node.ts';
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { MAX_FIELD_LENGTH, parseReport, REPORT_KIND } from '#src/lesson/lab-kit/report.ts';
 import { assignmentOf, type Round } from '#src/lesson/lab-kit/round.ts';
 import type { Host } from '#src/node/runtime/host.ts';
@@ -9,6 +9,7 @@ import type { Cluster } from '#src/simulator/cluster.ts';
 import { playRound, type SimulatedRoundResult } from '#src/simulator/rounds/lab-round.ts';
 import { extremesOf, Overheard, STRANGER } from './extremes.ts';
 import { Liar, LIE_EVERY_MS } from './liar.ts';
+import { fixedSizesOf } from '#src/lesson/lab-kit/group-size.ts';
 
 /** Without the hostile node. Some variants need more. */
 const MIN_NODES = 7;
@@ -32,11 +33,11 @@ interface AttackResult extends SimulatedRoundResult {
  *
  * @param place the hostile node's in the first group, which decides its role
  */
-export function playAfterAttack(lab: AnyLab, settings: object, place: number): AttackResult {
+export function playAfterAttack(lab: TeamLab, settings: object, place: number): AttackResult {
   const offences = new Set<string>();
   let hostileId: NodeId | undefined;
   const result = playRound(lab, settings, place, {
-    nodes: 1 + Math.max(MIN_NODES, ...(lab.groups?.(settings) ?? [])),
+    nodes: 1 + Math.max(MIN_NODES, ...fixedSizesOf(lab, settings)),
     reportLossShare: 0,
     isBrief: true,
     onEvent(event) {
@@ -73,7 +74,7 @@ export function playAfterAttack(lab: AnyLab, settings: object, place: number): A
  * get merged, so one with a stranger in it is followed by many more, each with another stranger.
  */
 function attackNewRounds(
-  lab: AnyLab,
+  lab: TeamLab,
   { members, time }: Cluster<LabNode>,
   round: Round,
   hostileId: NodeId,
@@ -83,7 +84,7 @@ function attackNewRounds(
   // Three cover the special roles and an ordinary one.
   const victims = group.filter((id) => id !== hostileId).slice(0, 3);
   const extremes = extremesOf(liar.definition.schema, victims, MAX_FIELD_LENGTH + 1).filter(
-    ({ type, field }) => type in lab.protocol.messages && field.startsWith('.body.'),
+    ({ type, field }) => type in lab.messages && field.startsWith('.body.'),
   );
   const floodedTypes = new Set<string>();
   for (const [index, extreme] of extremes.entries()) {

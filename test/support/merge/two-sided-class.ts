@@ -1,4 +1,4 @@
-import type { Words } from '#src/room/slides/words.ts';
+import { type Words, textOf } from '#src/room/slides/words.ts';
 import * as v from 'valibot';
 import { runToEnd } from '#client/platform/time/slices.ts';
 import { type BoardAction, type Edit, editIdOf, hasSeenEdit } from '#src/protocols/merge/edit.ts';
@@ -19,13 +19,12 @@ import {
   type OwnCopy,
   sideOf,
 } from '#src/lesson/lab-kit/class-play.ts';
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { NO_SIDES, sidesFor } from '#src/lesson/lead/sides.ts';
 import { checkedSlides } from '#src/lesson/observer/round-end.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { ClassRound } from '#src/room/activity/class-round.ts';
 import { type Slide, wordsSchema } from '#src/room/slides/slide.ts';
-import { textOf } from '#src/room/slides/words.ts';
 import { type Crdts, KeptReplays } from '#src/lesson/observer/kept-replays.ts';
 
 const CRDTS = new Map(COMPARED_CRDTS.map((name) => [name, EVERY_ENGINE[name]]));
@@ -102,7 +101,7 @@ export class TwoSidedClass extends RankedClass<Board> {
     this.#applyFaults();
   }
 
-  open({ classPlay }: AnyLab): this {
+  open({ classPlay }: TeamLab): this {
     [this.#play, this.#stepIndex] = [classPlay!, -1];
     this.round = { ...this.round, number: this.round.number + 1, given: null };
     this.next();

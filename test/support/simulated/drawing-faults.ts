@@ -1,4 +1,4 @@
-import { textWidthPx } from '#client/views/marks/text-width.ts';
+import { textWidthPx } from '#src/room/slides/text-width.ts';
 import type { Mark } from '#client/views/slides/layout/marks.ts';
 import { type Drawing, layOutDiagram } from '#client/views/slides/layout/panels.ts';
 import { castOf, timePictureOf } from '#client/views/timeline/time-picture.ts';

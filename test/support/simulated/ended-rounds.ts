@@ -9,7 +9,10 @@ import { endRound } from '#src/lesson/observer/round-end.ts';
 import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import type { RoundProgress } from '#src/lesson/lab-kit/director.ts';
-import { type AnyLab, defaultSettings, sumOf, answerTextOf, hasGroups } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/question.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
+import { hasGroups } from '#src/lesson/lab-kit/players.ts';
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 import { type Round, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { type AppliedRules, storyOf } from '#src/lesson/lab-kit/story.ts';
@@ -24,6 +27,7 @@ import type { TraceEvent } from '#src/node/trace/event.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { changeStory } from '#src/lesson/lab-kit/change-story.ts';
+import { fixedSizesOf } from '#src/lesson/lab-kit/group-size.ts';
 
 /**
  * Plays a round in the simulator, and then ends it at many moments: each time, the teacher's page only knows the events
@@ -109,14 +113,14 @@ interface Played {
   readonly nameOf: (id: NodeId) => string;
 }
 
-function record(lab: AnyLab, { variant, seed, nodes, ...plan }: Plan): Played {
+function record(lab: TeamLab, { variant, seed, nodes, ...plan }: Plan): Played {
   const settings = { ...defaultSettings(lab), ...lab.variants[variant] };
   const events: TraceEvent[] = [];
   const looks: Moment[] = [];
   let round!: Round;
   const { nameOf } = playRound(lab, settings, seed, {
     ...plan,
-    nodes: Math.max(nodes, sumOf(lab.groups?.(settings) ?? [])),
+    nodes: Math.max(nodes, sumOf(fixedSizesOf(lab, settings))),
     reportLossShare: 0,
     isBrief: true,
     onEvent: (event) => void ((!('protocol' in event) || event.protocol === lab.name) && events.push(event)),
@@ -143,20 +147,20 @@ function momentsOf({ looks, events }: Played, endsPerStep: number): Moment[] {
 }
 
 /** A student's page shows its node's role anew after every report. */
-function checkEveryRole(lab: AnyLab, { round, events, nameOf }: Played, complain: (problem: string) => void): void {
+function checkEveryRole(lab: TeamLab, { round, events, nameOf }: Played, complain: (problem: string) => void): void {
   const roundState = new RoundState(lab, round);
   for (const event of events) {
     roundState.add(event);
     const self = event.type === 'annotation' && roundState.playerView(event.node);
     if (!self) continue;
-    const shown = [lab.role(self, round.settings, nameOf), lab.badge?.(self.reported)];
+    const shown = lab.look.role(self, round.settings, nameOf);
     for (const hole of holesIn(shown)) complain(`a student’s role: ${hole}`);
   }
 }
 
 /** What the teacher's page knows, and what all pages make of it. */
 class Page {
-  readonly #lab: AnyLab;
+  readonly #lab: TeamLab;
   readonly #played: Played;
   readonly #lagging: NodeId | undefined;
   readonly #reloadedAt: Milliseconds;
@@ -168,7 +172,7 @@ class Page {
   #moment: Moment = { events: 0, progress: BLANK_LAB };
   #now: Milliseconds = 0;
 
-  constructor(lab: AnyLab, played: Played, { lagging, isReloaded = false }: Plan) {
+  constructor(lab: TeamLab, played: Played, { lagging, isReloaded = false }: Plan) {
     this.#lab = lab;
     this.#played = played;
     this.#reloadedAt = isReloaded ? played.events[played.events.length >> 1]!.at : 0;
@@ -196,7 +200,7 @@ class Page {
     const roundState = this.#stateOf(round);
     const roles = new Map<string, NodeId[]>();
     for (const id of round.groups.flat()) {
-      const { title } = this.#lab.role(roundState.playerView(id)!, round.settings, nameOf);
+      const { title } = this.#lab.look.role(roundState.playerView(id)!, round.settings, nameOf);
       roles.set(title, [...(roles.get(title) ?? []), id]);
     }
     const ways = [...roles.values()].flatMap((ids) => [ids.slice(0, 1), ids.slice(-1), ids.slice(1), ids]);
@@ -217,7 +221,7 @@ class Page {
 
     // ‘What if …?’ and ‘Try it’ also ask for the story of a round that got stuck.
     const story = storyOf({ ...round, lab, trace, rules, nameOf }, groups, (group, history) =>
-      changeStory(group, history, [], null, null, lab.stateLabel),
+      changeStory(group, history, [], null, null, lab.look.stateLabel),
     );
     if (story) check('the time diagram', timePictureOf(story, { widthPx: 1_000 }));
 

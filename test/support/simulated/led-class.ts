@@ -1,12 +1,13 @@
 import * as v from 'valibot';
-import type { AnyLab, AnyLabTypes, PlayerGroup } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import type { PlayerGroup } from '#src/lesson/lab-kit/players.ts';
 import { REPORT_KIND } from '#src/lesson/lab-kit/report.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import { update } from '#src/lesson/lead/lead.ts';
 import type { Attendee, Availability } from '#src/lesson/lead/presence.ts';
 import type { Press } from '#src/lesson/lead/press.ts';
 import { type LeadEffect, type LeadEvent, type LeadState, newLead } from '#src/lesson/lead/state.ts';
-import { ownQuestion } from '#src/lesson/plan/own-question.ts';
 import { withLead, withLesson } from '#src/room/change.ts';
 import { BLANK_LAB, type LabActivity, NO_RESULT } from '#src/room/activity/activity.ts';
 import { labOf, type LessonChange } from '#src/room/lesson.ts';
@@ -18,6 +19,8 @@ import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Refusal } from '#src/node/wire/signaling-messages.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
 import { testNodeId } from '../node-ids.ts';
+import { defineLabWith } from '#src/lesson/lab-kit/define-lab.ts';
+import type { LabDefinition } from '#src/lesson/lab-kit/contract.ts';
 
 /**
  * A model of everything around the lead: a server, teacher's pages and students, in virtual time. The lead is the real
@@ -35,22 +38,24 @@ const SLOW_WRITE_MS: Milliseconds = 1_000;
 const REFUSED: Refusal = { code: 'unknown-node', message: 'The node couldn’t do this.' };
 
 /** Everybody chooses, the script pauses the first node of each group, and then everybody hears from that node. */
-function modelLab(name: string, fields: Partial<AnyLab>): AnyLab {
+function modelLab(name: string, fields: Partial<LabDefinition<AnyLabTypes>>): TeamLab {
   const allHave = (field: string) => (group: PlayerGroup<AnyLabTypes>) =>
     group.every(({ reported }) => reported[field]);
-  return {
-    ...(ownQuestion as AnyLab),
-    name,
-    protocol: { ...ownQuestion.protocol, reports: { hasChosen: v.boolean(), hasHeard: v.boolean() } },
+  const lab = defineLabWith<AnyLabTypes>({
+    messages: {},
+    reports: { hasChosen: v.boolean(), hasHeard: v.boolean() },
+    create: () => ({}),
     question: () => ({ setup: '', question: 'Will it work?', answers: ['Yes', 'No'] }),
     links: ([first, second]) => [{ from: first.id, to: second.id, loss: 0.1, latencyMs: 200 }],
     choices: { side: { label: String, simulatedChoice: () => 'left' } },
-    script: () => [
+    steps: [
       { label: 'Everybody chooses', until: allHave('hasChosen') },
       { label: 'The first is paused', onStart: (room, [first]) => room.pause(first.id, 1), until: allHave('hasHeard') },
     ],
     ...fields,
-  };
+    group: { specialRoles: 1, ...fields.group },
+  });
+  return { ...lab, name, title: name };
 }
 
 export const MODEL_LABS = {
@@ -58,9 +63,9 @@ export const MODEL_LABS = {
   counted: modelLab('counted', {
     question: (_settings, size) => ({ setup: '', question: `Will all ${size} hear it?`, answers: ['Yes', 'No'] }),
   }),
-  pairs: modelLab('pairs', { groups: () => [2] }),
-  allNeeded: modelLab('all-needed', { needsEverybody: true }),
-  compared: modelLab('compared', { groups: () => [3, 4] }),
+  pairs: modelLab('pairs', { group: { size: 2 } }),
+  allNeeded: modelLab('all-needed', { group: { needs: 'everybody' } }),
+  compared: modelLab('compared', { group: { size: () => [3, 4] } }),
 };
 
 const LABS_BY_NAME = new Map(Object.values(MODEL_LABS).map((lab) => [lab.name, lab]));
@@ -167,7 +172,7 @@ export class LedClass {
     this.#dispatch(this.leader, { type: 'press', press: { move, seen: null } });
   }
 
-  open(lab: AnyLab): void {
+  open(lab: TeamLab): void {
     this.press({ do: 'open', item: { lab: lab.name } });
   }
 
@@ -377,4 +382,4 @@ export class LedClass {
   }
 }
 
-export const labNamed = (name: string): AnyLab | undefined => LABS_BY_NAME.get(name);
+export const labNamed = (name: string): TeamLab | undefined => LABS_BY_NAME.get(name);

@@ -1,4 +1,6 @@
-import type { AnyLab, AnyLabTypes, Seen } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import type { Seen } from '#src/lesson/lab-kit/history.ts';
 import type { ToldClass } from './told-rounds.ts';
 
 /** Rounds with a slide or a picture that the usual seeds don't bring about. Add one when you write such a slide. */
@@ -8,7 +10,7 @@ export interface RareRound extends ToldClass {
   /** Words of that slide. If the round with `seed` lacks them, the next seeds are tried. */
   readonly shows: string;
   /** Replaces members of the lab, to bring about what takes a rude student or an impatient teacher. */
-  readonly arranged?: (lab: AnyLab) => Partial<AnyLab>;
+  readonly arranged?: (lab: TeamLab) => Partial<TeamLab>;
 }
 
 /** As if every node had reported this, too. */
@@ -26,9 +28,9 @@ export const RARE_ROUNDS: readonly RareRound[] = [
     shows: 'when the round was ended',
     nodes: 12,
     seed: 1,
-    arranged: ({ script }) => ({
-      script: (settings) => [
-        { ...script(settings)[0]!, until: (group) => group.filter(({ reported }) => reported['heard']).length > 1 },
+    arranged: ({ steps }) => ({
+      steps: (settings) => [
+        { ...steps(settings)[0]!, until: (group) => group.filter(({ reported }) => reported['heard']).length > 1 },
       ],
     }),
   },
@@ -64,7 +66,9 @@ export const RARE_ROUNDS: readonly RareRound[] = [
     nodes: 7,
     seed: 1,
     changes: { ties: 'obey' },
-    arranged: () => ({ secrets: (group) => group.map((_id, index) => ({ isTraitor: index === 1 })) }),
+    arranged: ({ group }) => ({
+      group: { ...group, secrets: (ids) => ids.map((_id, index) => ({ isTraitor: index === 1 })) },
+    }),
   },
   {
     name: 'the-lying-leader',

@@ -1,5 +1,8 @@
 import { FRAMES, layOut, layOutForPhone, layOutLegend, teamGrid, titleOf } from '#client/views/slides/layout/panels.ts';
-import type { AnyLab, AnyLabTypes, Message, PlayerGroups, Seen } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import type { Message, Seen } from '#src/lesson/lab-kit/history.ts';
+import type { PlayerGroups } from '#src/lesson/lab-kit/players.ts';
 import { ownPicture, teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
 import { asPlayedAgain } from '#src/lesson/lab-kit/telling.ts';
 import type { Panel, StagePicture, Thing } from '#src/room/slides/slide.ts';
@@ -42,9 +45,9 @@ function legendFaultsOf(legend: readonly Thing[] | undefined, { rows, arrows }: 
   return [...faultsOf(layOutLegend(legend)), ...unexplained.map(({ sign }) => `‘${sign}’ isn’t explained`)];
 }
 
-function* slideFindings(lab: AnyLab, round: ToldRound): Generator<Finding> {
+function* slideFindings(lab: TeamLab, round: ToldRound): Generator<Finding> {
   for (const frame of [FRAMES.question, FRAMES.questionOnPhone])
-    yield ['the question', faultsOf(layOut([{ picture: lab.pictures!.setUp(round.settings) }], frame, { cast: [] }))];
+    yield ['the question', faultsOf(layOut([{ picture: lab.look.setUp(round.settings) }], frame, { cast: [] }))];
   for (const { seen, slides } of round.teams) {
     yield ['the last slide', slides.at(-1)!.idea ? [] : ['it has no idea']];
     for (const { says, panels, seenBy, idea } of slides) {
@@ -70,8 +73,8 @@ function lastMessagesOf(id: string, messages: readonly Message<AnyLabTypes>[]): 
   return [...new Map(own.map((message) => [`${message.from} ${message.to}`, message])).values()];
 }
 
-function* liveFindings({ pictures }: AnyLab, round: ToldRound): Generator<Finding> {
-  const { ofClass, legend } = pictures!;
+function* liveFindings({ look: pictures }: TeamLab, round: ToldRound): Generator<Finding> {
+  const { ofClass, legend } = pictures;
   const { settings, seen } = round;
   // Most pictures stay the same for several moments.
   const drawn = new Set<string>();
@@ -101,5 +104,5 @@ function* liveFindings({ pictures }: AnyLab, round: ToldRound): Generator<Findin
   }
 }
 
-export const faultsOfRound = (lab: AnyLab, round: ToldRound): Finding[] =>
+export const faultsOfRound = (lab: TeamLab, round: ToldRound): Finding[] =>
   [...slideFindings(lab, round), ...liveFindings(lab, round)].filter(([, faults]) => faults.length > 0);

@@ -1,13 +1,11 @@
 import * as v from 'valibot';
 import { teamsOf } from '#src/lesson/lab-kit/endings.ts';
-import {
-  type AnyLab,
-  type AnyLabTypes,
-  defaultSettings,
-  type PlayerGroups,
-  type Seen,
-  sumOf,
-} from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
+import type { PlayerGroups } from '#src/lesson/lab-kit/players.ts';
+import type { Seen } from '#src/lesson/lab-kit/history.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import { slidesOf } from '#src/lesson/lab-kit/telling.ts';
 import { FACES } from '#src/node/faces.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
@@ -16,6 +14,7 @@ import { slidesSchema } from '#src/room/slides/slide.ts';
 import type { Cast } from '#src/room/slides/words.ts';
 import { playRound, type RoundConditions } from '#src/simulator/rounds/lab-round.ts';
 import { imagineIn } from '#src/simulator/what-if/imagine.ts';
+import { fixedSizesOf } from '#src/lesson/lab-kit/group-size.ts';
 
 /** Simulated rounds of the labs, told as slides. */
 
@@ -40,11 +39,11 @@ export interface ToldClass extends Pick<RoundConditions, 'actions' | 'hasUnevenL
 }
 
 /** Each team's slides, as the room's state would have them. */
-export function tellRound(lab: AnyLab, { changes, nodes, seed, altered = (seen) => seen, ...conditions }: ToldClass) {
+export function tellRound(lab: TeamLab, { changes, nodes, seed, altered = (seen) => seen, ...conditions }: ToldClass) {
   const settings = { ...defaultSettings(lab), ...changes };
   const { groups, players, seenOf } = playRound(lab, settings, seed, {
     ...conditions,
-    nodes: Math.max(nodes, sumOf(lab.groups?.(settings).slice(0, 1) ?? [])),
+    nodes: Math.max(nodes, sumOf(fixedSizesOf(lab, settings).slice(0, 1) ?? [])),
     inTeams: !isFullMesh(nodes, DEFAULT_OPTIONS),
     studentsChooseByHabit: seed % 2 === 0,
     reportLossShare: 0,

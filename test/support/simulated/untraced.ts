@@ -1,8 +1,11 @@
-import type { AnyLab, AnyLabTypes, Seen } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import type { Seen } from '#src/lesson/lab-kit/history.ts';
 import type { Arrow, Panel, Slide } from '#src/room/slides/slide.ts';
 import { arrowsIn } from '#src/room/slides/view.ts';
 import { isQuote, textOf, type Words } from '#src/room/slides/words.ts';
 import { type Round, roundOf, type Rule, type Traced } from './traced/rules.ts';
+import { factsOf } from '#src/lesson/lab-kit/telling.ts';
 
 /** Checks a slide's solid panels against the trace of their round, without the lab's own `analyse`. */
 
@@ -49,7 +52,7 @@ function untracedNumbers(rules: readonly Rule[], claims: readonly Claim[]): stri
 
 /** Every arrow must be a message of the trace, with what it carried and what became of it. */
 function untracedArrows(
-  lab: AnyLab,
+  lab: TeamLab,
   panel: Panel,
   round: Round,
   asSent: Traced['asSent'] = (arrow) => [arrow],
@@ -59,7 +62,7 @@ function untracedArrows(
       (message) =>
         message.from === from &&
         message.to === to &&
-        JSON.stringify(lab.pictures!.carriedBy(message, round.settings)) === JSON.stringify(carries) &&
+        JSON.stringify(lab.look.carriedBy(message, round.settings)) === JSON.stringify(carries) &&
         (fate === 'flying' || (fate === 'lost') === (message.arrivesAt === null)),
     );
   return arrowsIn(panel).flatMap((arrow) =>
@@ -71,12 +74,13 @@ const uncheckedParts = ({ picture: { kind } }: Panel) =>
   kind === 'chart' || kind === 'tally' ? [`a ${kind} that nothing checks`] : [];
 
 /** The parts that don't follow from the trace. The sentence counts, too, unless it states the idea or imagines. */
-export function untracedParts(lab: AnyLab, { says, panels, idea }: Slide, seen: Seen<AnyLabTypes>): string[] {
+export function untracedParts(lab: TeamLab, { says, panels, idea }: Slide, seen: Seen<AnyLabTypes>): string[] {
   const round = roundOf(seen);
   const { numbers, asSent, wrongParts = uncheckedParts } = TRACED[`./traced/${lab.name}.ts`]!;
   const solid = panels.filter(({ isImagined }) => !isImagined);
   // `headlines.test.ts` checks the summary.
-  const isChecked = !idea && solid.length === panels.length && says[0] !== lab.result(seen.groups, seen.settings);
+  const isChecked =
+    !idea && solid.length === panels.length && says[0] !== factsOf(lab, seen.groups, seen.settings).summary;
   return solid.flatMap((panel) => [
     ...untracedNumbers(numbers(round, panel), claimsIn([panel, isChecked && { says }])),
     ...untracedArrows(lab, panel, round, asSent),

@@ -10,7 +10,8 @@ import type { CodeRunner } from '#client/sandbox/port-transport.ts';
 import type { CodeProblem, ProtocolCode } from '#client/sandbox/requests.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { protocolDefinitionOf, type LabEnvironment, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
-import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { assignmentOf, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
 import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
@@ -29,7 +30,7 @@ export interface Place {
   /** Null if the Raft has done its job. Otherwise, what its author is told. */
   raft(code: string): Promise<CodeProblem | string | null>;
   /** What two nodes have reported after some seconds, or why the code was stopped. */
-  lab(lab: AnyLab, changed: ProtocolCode): Promise<CodeProblem | readonly object[]>;
+  lab(lab: TeamLab, changed: ProtocolCode): Promise<CodeProblem | readonly object[]>;
 }
 
 const ROUND_MS: Milliseconds = 2_000;
@@ -42,7 +43,7 @@ function playRaft(raft: Raft): string | null {
   return brokenRule?.message ?? (facts.some(({ kind }) => kind === 'is answered') ? null : 'No client got an answer.');
 }
 
-function beginRound(lab: AnyLab, environmentOf: (node: Node) => LabEnvironment = () => ({})) {
+function beginRound(lab: TeamLab, environmentOf: (node: Node) => LabEnvironment = () => ({})) {
   const pair = new RankedClass<LabNode>({
     nodes: 2,
     protocols: (node) => node.add(protocolDefinitionOf(lab, environmentOf(node))),
@@ -59,7 +60,7 @@ function beginRound(lab: AnyLab, environmentOf: (node: Node) => LabEnvironment =
   return { pair, reports };
 }
 
-function playLab(lab: AnyLab): readonly object[] {
+function playLab(lab: TeamLab): readonly object[] {
   const { pair, reports } = beginRound(lab);
   pair.runFor(ROUND_MS);
   return reports();

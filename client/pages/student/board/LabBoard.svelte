@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { splitKey } from '#src/lesson/lab-kit/board-round.ts';
-  import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
+  import type { BoardFocus } from '#src/lesson/lab-kit/services.ts';
   import type { StudentActivityView } from '../../../session/student/snapshot/activity-view.ts';
   import LazyComponent from '../../../ui/LazyComponent.svelte';
   import SharedText from './SharedText.svelte';

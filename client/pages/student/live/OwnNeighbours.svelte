@@ -8,7 +8,7 @@
   import { scissorsPiece } from '../../../views/live/tiles.ts';
   import NodeMark from '../../../views/marks/NodeMark.svelte';
   import { lineBetween } from '../../../views/marks/geometry.ts';
-  import { fitText } from '../../../views/marks/text-width.ts';
+  import { fitText } from '#src/room/slides/text-width.ts';
   import Marks from '../../../views/slides/Marks.svelte';
 
   /** A student's node among its neighbours, each on the side on which the projector has it. A tap on one offers its faults. */

@@ -13,7 +13,7 @@
 </script>
 
 <script lang="ts">
-  import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
+  import type { BoardFocus } from '#src/lesson/lab-kit/services.ts';
   import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
   import { replayFor } from '#src/protocols/merge/comparison/aligned-replay.ts';
   import { replay } from '#src/protocols/merge/comparison/replay.ts';

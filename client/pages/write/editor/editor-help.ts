@@ -1,4 +1,4 @@
-import labText from '#src/lesson/lab-kit/lab.ts?raw';
+import protocolText from '#src/lesson/lab-kit/protocol.ts?raw';
 import treeText from '#src/lesson/lab-kit/round-tree.ts?raw';
 import servicesText from '#src/lesson/lab-kit/services.ts?raw';
 import modelsText from '#src/lesson/lab-kit/system-models.ts?raw';
@@ -38,7 +38,7 @@ export function crdtHelp(): EditorHelp {
 
 /** @param protocolSources the current text of the protocol's files, which declare its types in `LabTypes` */
 export function labHelp(protocolSources: () => readonly string[]): EditorHelp {
-  const labKitTypes = new TypeDeclarations([boardText, treeText, modelsText, servicesText, labText]);
+  const labKitTypes = new TypeDeclarations([boardText, treeText, modelsText, servicesText, protocolText]);
   const hostMembers = (path: readonly string[]) =>
     new TypeDeclarations(protocolSources(), labKitTypes).membersAt('LabHost<LabTypes>', path);
   const reference = () => {

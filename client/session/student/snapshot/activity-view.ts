@@ -1,4 +1,4 @@
-import type { Role } from '#src/lesson/lab-kit/lab.ts';
+import type { Role } from '#src/lesson/lab-kit/look.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import type { Panel } from '#src/room/slides/slide.ts';

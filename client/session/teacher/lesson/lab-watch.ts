@@ -1,4 +1,4 @@
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import type { AppliedRules } from '#src/lesson/lab-kit/story.ts';
 import { recordOf } from '#src/lesson/lead/screens.ts';
@@ -30,7 +30,7 @@ const REPORT_LAG_MS = 400;
  */
 export class LabWatch {
   /** The loaded labs, by name. A teacher's own question is run as a built-in lab, `ownQuestion`. */
-  readonly labs = new Map<string, AnyLab>([[ownQuestion.name, ownQuestion]]);
+  readonly labs = new Map<string, TeamLab>([[ownQuestion.name, ownQuestion]]);
   readonly #room: TaughtRoom;
   readonly #onChange: () => void;
   /** The oldest first. */
@@ -57,7 +57,7 @@ export class LabWatch {
     const lab = this.labs.get(name) ?? (await fetchLab(name));
     if (lab !== null) this.labs.set(name, lab);
     // The round's end tries again.
-    if (lab?.telling) loadImagine().catch(() => {});
+    if (lab && !lab.classPlay) loadImagine().catch(() => {});
   }
 
   /** Null if no lab is open, or if it's still loading. */
@@ -147,7 +147,7 @@ export class LabWatch {
   }
 
   /** For a new round, recent events are read again, because this page may have been reloaded in the middle of it. */
-  #withReports(activity: LabActivity): { readonly lab: AnyLab; readonly reports: RoundState } | null {
+  #withReports(activity: LabActivity): { readonly lab: TeamLab; readonly reports: RoundState } | null {
     const lab = this.labs.get(activity.lab);
     if (lab === undefined) {
       void this.#loadUntilHere(activity.lab);
@@ -164,7 +164,7 @@ export class LabWatch {
     return { lab, reports };
   }
 
-  #newReports(lab: AnyLab, activity: LabActivity): RoundState {
+  #newReports(lab: TeamLab, activity: LabActivity): RoundState {
     const { observer } = this.#room;
     const reports = new RoundState(lab, activity, ({ node }) => {
       // While the whole class runs one student's code, its bugs aren't the fault of the nodes that run it.

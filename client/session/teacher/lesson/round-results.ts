@@ -1,4 +1,5 @@
-import { type AnyLab, hasOwnCode } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { hasOwnCode } from '#src/lesson/lab-kit/players.ts';
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 import type { RoundOutcome } from '#src/lesson/lead/state.ts';
 import { endRound } from '#src/lesson/observer/round-end.ts';
@@ -27,7 +28,7 @@ const SIMULATOR_TIMEOUT_MS: Milliseconds = 2_000;
 export interface Conclusion {
   readonly outcome: RoundOutcome;
   /** The round with only the groups whose result the class sees. Null if the simulator can't play it. */
-  readonly repeatable: { readonly lab: AnyLab; readonly round: LabActivity } | null;
+  readonly repeatable: { readonly lab: TeamLab; readonly round: LabActivity } | null;
 }
 
 /** Waits for every event that a known one depends on, from the players that can still send them. */
@@ -50,7 +51,7 @@ export async function conclude(room: TaughtRoom, watch: LabWatch, roundNumber: n
   if (openLab === null || activity?.number !== roundNumber) return null;
   const { lab } = openLab;
   // Without the server, the simulator may not load. The slides then lack its worlds.
-  const simulator = lab.telling && (await orNull(room, SIMULATOR_TIMEOUT_MS, loadImagine()));
+  const simulator = await orNull(room, SIMULATOR_TIMEOUT_MS, loadImagine());
   const { outcome, typicalGroups } = await endRound({
     lab,
     activity: withResult(activity),

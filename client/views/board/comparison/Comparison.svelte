@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
+  import type { BoardFocus } from '#src/lesson/lab-kit/services.ts';
   import type { Comparer } from '#src/protocols/merge/comparison/comparison.ts';
   import type { EngineName } from '#src/protocols/merge/engine.ts';
   import { ENGINE_WORDS, failureSentence } from '#src/protocols/merge/words.ts';

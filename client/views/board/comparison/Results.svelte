@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ComparedEngine } from '#src/lesson/lab-kit/lab.ts';
+  import type { ComparedEngine } from '#src/lesson/lab-kit/services.ts';
   import type { ComparedField, Comparison } from '#src/protocols/merge/comparison/comparison.ts';
   import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
   import type { AuthorOf } from '../authors.ts';

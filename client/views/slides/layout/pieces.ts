@@ -1,7 +1,7 @@
 import type { Actor, Thing } from '#src/room/slides/slide.ts';
 import { type Cast, nameIn, textOf, type Words, isQuote, type Quote } from '#src/room/slides/words.ts';
 import type { Box, Point } from '../../marks/geometry.ts';
-import { fitText, textWidthPx } from '../../marks/text-width.ts';
+import { fitText, textWidthPx } from '#src/room/slides/text-width.ts';
 import type { DrawnSign, Ink, Mark, Paint } from './marks.ts';
 import type { AuthoredText } from '#src/room/hidden.ts';
 import { safeToDraw } from '../../board/drawn-text.ts';

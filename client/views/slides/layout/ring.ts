@@ -1,6 +1,6 @@
 import type { RingPicture } from '#src/room/slides/slide.ts';
 import { centreOf, heightOf, type Point, widthOf } from '../../marks/geometry.ts';
-import { fitText } from '../../marks/text-width.ts';
+import { fitText } from '#src/room/slides/text-width.ts';
 import { arrowPaths } from '../../marks/arrow.ts';
 import { pathThrough } from './arrows.ts';
 import type { Ink } from './marks.ts';

@@ -1,6 +1,6 @@
 import type { TimePicture, TimeLane } from '#src/room/slides/slide.ts';
 import type { Box, Point } from '../../marks/geometry.ts';
-import { fitText } from '../../marks/text-width.ts';
+import { fitText } from '#src/room/slides/text-width.ts';
 import { drawArrows, pathThrough, trackBetween } from './arrows.ts';
 import type { Ink } from './marks.ts';
 import {

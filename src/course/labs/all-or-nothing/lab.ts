@@ -1,8 +1,7 @@
-import { linkRulesBetween, settingWithDefault, markedRight, type Lab, YES_OR_NO } from '../../../lesson/lab-kit/lab.ts';
+import { linkRulesBetween, setting, markedRight, YES_OR_NO, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always, sometimes } from '../../../lesson/lab-kit/property.ts';
 import { commit, type LabTypes } from './commit.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, DOWN_MS, payers } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -14,16 +13,14 @@ import { concept, tell, tellOne } from './slides.ts';
  * when its node last crashed and came back.
  */
 
-export default {
-  name: 'all-or-nothing',
-  title: 'All or nothing',
-  protocol: commit,
+export default defineLabWith<LabTypes>({
+  ...commit,
   settings: {
-    keepsDisk: settingWithDefault('The coordinator keeps its disk', [true, false], true),
-    givesUp: settingWithDefault('Simulated students who back out', [0, 0.05, 0.5], 0),
+    keepsDisk: setting('The coordinator keeps its disk', [true, false], true),
+    givesUp: setting('Simulated students who back out', [0, 0.05, 0.5], 0),
     // This is off by default: in most classes somebody tries a ‘no’, which ends the round before anybody is blocked.
-    mayVoteNo: settingWithDefault('You may vote no', [false, true], false),
-    asks: settingWithDefault(
+    mayVoteNo: setting('You may vote no', [false, true], false),
+    asks: setting(
       'A participant in doubt asks',
       ['all, but one is cut off', 'all', 'only the coordinator'],
       'all, but one is cut off',
@@ -43,7 +40,7 @@ export default {
   }),
   choices: {
     opinion: YES_OR_NO,
-    begin: { label: () => 'Ask everyone to pay' },
+    begin: { simulatedChoice: null, label: () => 'Ask everyone to pay' },
     vote: { label: (yes) => (yes ? 'Yes, I’ll pay' : 'No'), simulatedChoice: () => true },
     giveUp: {
       label: () => 'Back out',
@@ -51,15 +48,17 @@ export default {
       simulatedChoice: (_from, random, { givesUp }) => (random() < givesUp ? true : undefined),
     },
   },
-  // The round starts over if somebody leaves: without that vote, the coordinator aborts, and nobody is blocked.
-  needsEverybody: true,
-
+  group: {
+    specialRoles: 1,
+    // The round starts over if somebody leaves: without that vote, the coordinator aborts, and nobody is blocked.
+    needs: 'everybody',
+  },
   // The coordinator tells the first participant first. Blocking only shows if the others can't ask that one.
   links: ([, first, ...others], { asks }) =>
     asks === 'all, but one is cut off'
       ? others.flatMap(({ id }) => linkRulesBetween(first.id, id, { blackhole: true }))
       : [],
-  script: ({ keepsDisk }) => [
+  steps: ({ keepsDisk }) => [
     {
       label: 'All vote. One hears the outcome, before a crash',
       onStart: (orders, [{ id }]) => {
@@ -79,28 +78,29 @@ export default {
         others.every(({ reported }) => reported.votedYes === undefined || reported.didCommit !== undefined),
     },
   ],
-  live: (players) => [reportedCountText(players.slice(1), 'votedYes'), 'have promised to pay'],
-  role: ({ indexInGroup, group, reported }, _settings, nameOf) => {
-    if (indexInGroup === 0)
-      return {
-        title: 'The coordinator',
-        text: `You ask everyone to pay. ${reported.opinion === undefined ? 'If one vote never comes, may you call it all off?' : 'If all say yes, you tell them to do it.'}`,
-      };
-    const title = 'A participant';
-    if (reported.didCommit !== undefined)
-      return { title, text: reported.didCommit ? 'You have paid.' : 'You haven’t paid.' };
-    const text = reported.votedYes
-      ? `You promised to pay if everyone does. ${nameOf(group[0]!)} hasn’t told you the outcome yet.`
-      : 'Will you pay?';
-    return { title, text };
+  look: {
+    ...pictures,
+    live: (players) => [reportedCountText(players.slice(1), 'votedYes'), 'have promised to pay'],
+    role: ({ indexInGroup, group, reported }, _settings, nameOf) => {
+      if (indexInGroup === 0)
+        return {
+          title: 'The coordinator',
+          text: `You ask everyone to pay. ${reported.opinion === undefined ? 'If one vote never comes, may you call it all off?' : 'If all say yes, you tell them to do it.'}`,
+        };
+      const title = 'A participant';
+      if (reported.didCommit !== undefined)
+        return { title, text: reported.didCommit ? 'You have paid.' : 'You haven’t paid.' };
+      const text = reported.votedYes
+        ? `You promised to pay if everyone does. ${nameOf(group[0]!)} hasn’t told you the outcome yet.`
+        : 'Will you pay?';
+      return { title, text };
+    },
+    messages: labels,
+    stateLabel,
   },
-  badge: ({ votedYes, didCommit }) => (votedYes && didCommit === undefined ? 'lock' : null),
-  ...toldBy({ analyse, tell, tellOne, exampleSettings: () => ({ mayVoteNo: false }) }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne, exampleSettings: () => ({ mayVoteNo: false }) },
   concept,
-  properties: () => [
+  properties: [
     always(
       'All pay, or nobody does',
       (players) =>
@@ -146,4 +146,4 @@ export default {
   },
   explanation:
     'You promised to accept either outcome, so you can’t decide alone. You may ask the others, but if all whom you reach are in doubt too, you must wait. Here, participants ask for the outcome. In most books, the coordinator sends it unasked.',
-} satisfies Lab<LabTypes>;
+});

@@ -1,4 +1,4 @@
-import { type ArrowLabels, bodyIfType, type SeenMessage, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, bodyIfType, type SeenMessage, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import type { LabTypes } from './commit.ts';
@@ -32,7 +32,7 @@ export function carriedBy(message: SeenMessage<LabTypes>): Thing | null {
   return message.type === 'prepare' ? { sign: 'letter', text: say`will you?` } : null;
 }
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ asks }) => ({
     kind: 'stage',
     rows: [
@@ -64,7 +64,7 @@ export const pictures: Pictures<LabTypes> = {
   carriedBy,
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   prepare: 'will you pay?',
   'prepare-answer': ({ yes }) => (yes ? 'I promise' : 'no'),
   outcome: 'must I pay?',

@@ -72,7 +72,7 @@ function tellAskingAround(facts: CommitFacts, parts: Parts): Slide[] {
 /** The simulator lets the informed participant vote no, and crashes the coordinator before it has told anybody. */
 function tellDoubt(facts: CommitFacts, { witness, informed }: Parts, imagine: Imagine<LabTypes>): Slide[] {
   const leader = facts.players[0].id;
-  const script: ScriptStep<LabTypes>[] = [
+  const steps: ScriptStep<LabTypes>[] = [
     {
       label: 'All vote',
       onStart: (orders) => orders.choose(leader, 'begin', true),
@@ -87,7 +87,7 @@ function tellDoubt(facts: CommitFacts, { witness, informed }: Parts, imagine: Im
   const seen = imagine({
     group: [leader, informed, witness.id],
     settings: { ...facts.settings, mayVoteNo: true },
-    script,
+    steps,
     actions: [{ do: 'decide', place: 1, question: 'vote', choice: false, pace: 'at once' }],
   });
   const pictureOf = (world: CommitFacts, self: Actor) =>

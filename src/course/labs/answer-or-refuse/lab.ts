@@ -2,15 +2,13 @@ import {
   hasAllMembers,
   linkRulesBetween,
   markedRight,
-  pickRandom,
-  settingWithDefault,
-  type Lab,
+  setting,
   type PlayerGroup,
-  type Question,
+  type Prediction,
   YES_OR_NO,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { bakery, visitCountFor } from './bakery.ts';
 import { type LabTypes, INITIAL_PRICE, SHARED_PRICE, NEW_PRICE } from './clerk.ts';
 import { REMEDIES, mayBeStale, clerksOf, customersOf, heardOldPrice, wereRefused, analyse } from './facts.ts';
@@ -37,7 +35,7 @@ const isCut = (players: PlayerGroup<LabTypes>) =>
 const haveVisited = (players: PlayerGroup<LabTypes>, count: number) =>
   customersOf(players).every(({ reported: { visitCount = 0 } }) => visitCount >= count);
 
-function question(settings: LabTypes['settings']): Question {
+function question(settings: LabTypes['settings']): Prediction {
   const situation = 'Two clerks each keep the price of cake, and the line between them stays cut.';
   if (mayBeStale(settings))
     return {
@@ -65,13 +63,11 @@ function clerkText({ isAsked, policy }: Partial<LabTypes['reported']>, { alone }
   return `You can’t reach the other clerk. You ${policy === 'answer' ? 'answer from your own list' : 'refuse to answer'}.`;
 }
 
-export default {
-  name: 'answer-or-refuse',
-  title: 'Answer or refuse?',
-  protocol: bakery,
+export default defineLabWith<LabTypes>({
+  ...bakery,
   settings: {
-    counts: settingWithDefault('A new price counts', ['at once', 'when both have it'], 'at once'),
-    alone: settingWithDefault(
+    counts: setting('A new price counts', ['at once', 'when both have it'], 'at once'),
+    alone: setting(
       'When the line is cut',
       ['both answer at first', 'one answers', 'each decides'],
       'both answer at first',
@@ -83,8 +79,10 @@ export default {
     'Only one clerk answers': { alone: 'one answers' },
   },
   question,
-  // The round has no result if a clerk or the baker leaves.
-  specialRoleCount: 3,
+  group: {
+    // The round has no result if a clerk or the baker leaves.
+    specialRoles: 3,
+  },
   links: (players) => {
     const [first, second, ...others] = players;
     const lineFault = isCut(players) ? { blackhole: true } : { latencyMs: LINE_LATENCY_MS };
@@ -97,17 +95,15 @@ export default {
     policy: {
       countdown: 'adjustable',
       label: (policy) => (policy === 'answer' ? 'Answer from my own list' : 'Refuse to answer'),
-      simulatedChoice: pickRandom,
     },
     clerk: {
       countdown: 'adjustable',
       label: (id, nameOf) => `Go to ${nameOf(id)}`,
       faceOf: (id) => id,
-      simulatedChoice: pickRandom,
     },
     opinion: YES_OR_NO,
   },
-  script: (settings) => [
+  steps: (settings) => [
     { label: 'The bakery opens', until: isCut },
     {
       label: 'The line between the clerks is cut',
@@ -119,36 +115,37 @@ export default {
         haveVisited(players, visitCountFor(settings)) && clerksOf(players).every(({ reported }) => !reported.isAsked),
     },
   ],
-  // The number that the projector shows during the round, and its label.
-  live: (players) => [
-    players.flatMap(({ reported }) => reported.quotes ?? []).filter(({ price }) => price === null).length,
-    'questions refused',
-  ],
-  role: ({ indexInGroup, reported }, settings) => {
-    const { isAsked, visitCount } = reported;
-    if (indexInGroup < 2) return { title: 'A clerk', text: clerkText(reported, settings) };
-    if (indexInGroup === 2)
-      return {
-        title: 'The baker',
-        text: isAsked ? `You want €${NEW_PRICE} for cake. Which clerk do you tell?` : 'You set the price of cake.',
-      };
-    const task = visitCount
-      ? 'The clerks may refuse now. Which one do you ask this time?'
-      : 'What does cake cost? Ask a clerk.';
-    return { title: 'A customer', text: isAsked ? task : 'You want to know what cake costs. Wait for the others.' };
+  look: {
+    ...pictures,
+    // The number that the projector shows during the round, and its label.
+    live: (players) => [
+      players.flatMap(({ reported }) => reported.quotes ?? []).filter(({ price }) => price === null).length,
+      'questions refused',
+    ],
+    role: ({ indexInGroup, reported }, settings) => {
+      const { isAsked, visitCount } = reported;
+      if (indexInGroup < 2) return { title: 'A clerk', text: clerkText(reported, settings) };
+      if (indexInGroup === 2)
+        return {
+          title: 'The baker',
+          text: isAsked ? `You want €${NEW_PRICE} for cake. Which clerk do you tell?` : 'You set the price of cake.',
+        };
+      const task = visitCount
+        ? 'The clerks may refuse now. Which one do you ask this time?'
+        : 'What does cake cost? Ask a clerk.';
+      return { title: 'A customer', text: isAsked ? task : 'You want to know what cake costs. Wait for the others.' };
+    },
+    stateLabel,
+    messages: labels,
   },
-  badge: ({ policy }) => (policy === 'refuse' ? 'red' : null),
   hasEarlyResult: (players) =>
     clerksOf(players).every(({ reported }) => reported.policy) &&
     customersOf(players).every(({ reported }) => reported.visitCount),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  stateLabel,
-  labels,
+  slides: { analyse, tell, tellOne },
   concept,
   properties: (settings) => [
     always('Nobody is told an old price for cake', (players) => !heardOldPrice(players).includes(true), {
-      isRequired: !mayBeStale(settings),
+      breaksOnPurpose: mayBeStale(settings),
     }),
   ],
   measures: {
@@ -179,4 +176,4 @@ export default {
   },
   explanation:
     'A cut-off clerk can’t know whether the other has confirmed a new price. So either a read may miss that write, which breaks linearizability, or somebody must be refused. Telling both clerks only helps a baker who can still reach both. Even with a working line, a price that both must confirm takes longer. The lab sends its first customer to both clerks.',
-} satisfies Lab<LabTypes>;
+});

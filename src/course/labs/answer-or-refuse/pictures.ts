@@ -1,4 +1,4 @@
-import { bodyIfType, type ArrowLabels, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { bodyIfType, type MessageLooks, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import { tallyOf } from '../../../lesson/lab-kit/telling.ts';
 import type { Actor, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
@@ -19,7 +19,7 @@ export const clerkWith = (id: string, price?: number): Actor => ({
   holds: price === undefined ? [] : [priceTag(price)],
 });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: () => ({
     kind: 'stage',
     rows: [
@@ -60,7 +60,7 @@ export const pictures: Pictures<LabTypes> = {
   ],
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   raise: ({ cake }) => `cake: €${cake}`,
   'raise-answer': ({ isAccepted }) => (isAccepted ? 'confirmed' : 'I refuse'),
   copy: ({ cake }) => `cake: €${cake}`,

@@ -1,14 +1,13 @@
 import {
   hasAllMembers,
   linkRulesBetween,
-  settingWithDefault,
+  setting,
   markedRight,
   type PlayerGroup,
-  type Lab,
-  type Question,
+  type Prediction,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, ANSWERS, stuckTillCountOf, tillsText } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -44,7 +43,7 @@ const SETUP_OF_GUARD: { readonly [guard in Settings['guard']]: string } = {
   'a sign': `For a card, a till asks the bank, but gives up after ${BANK_TIMEOUT_MS / 1_000} seconds. Then a sign says ‘cash only’ for a while.`,
 };
 
-const question = ({ guard }: Settings): Question => {
+const question = ({ guard }: Settings): Prediction => {
   const setup = `A shop has ${TILL_COUNT} tills. ${SETUP_OF_GUARD[guard]}`;
   if (guard === 'none')
     return {
@@ -61,20 +60,20 @@ const question = ({ guard }: Settings): Question => {
 
 const thingsText = (count: number) => `${count} ${count === 1 ? 'thing' : 'things'}`;
 
-export default {
-  name: 'cash-only',
-  title: 'Cash only',
-  protocol: tills,
+export default defineLabWith<LabTypes>({
+  ...tills,
   settings: {
-    guard: settingWithDefault('Against a silent bank', ['none', 'a till for cards', 'a sign'], 'none'),
+    guard: setting('Against a silent bank', ['none', 'a till for cards', 'a sign'], 'none'),
   },
   variants: {
     'One till for cards': { guard: 'a till for cards' },
     'A sign says ‘cash only’': { guard: 'a sign' },
   },
   question,
-  // The round has no result if the shop or the bank leaves.
-  specialRoleCount: 2,
+  group: {
+    // The round has no result if the shop or the bank leaves.
+    specialRoles: 2,
+  },
   links: ([shop, bank]) => (bank.reported.isSilent ? linkRulesBetween(shop.id, bank.id, { blackhole: true }) : []),
   // The shop closes after a fixed time. By then, the bank must be silent, and customers must have paid by card.
   choices: {
@@ -91,7 +90,7 @@ export default {
     signMs: { countdown: 'fixed', label: (ms) => `For ${ms / 1_000} seconds`, simulatedChoice: () => SIGN_MS.long },
     unplug: { countdown: 'fixed', label: () => 'Pull the plug', simulatedChoice: () => true },
   },
-  script: () => [
+  steps: [
     { label: 'You all go shopping', until: ([, bank]) => bank.reported.isSilent === true },
     {
       label: 'The bank doesn’t answer',
@@ -99,45 +98,46 @@ export default {
         players[0].reported.isOpen === false || (stuckTillCountOf(players) === TILL_COUNT && isNobodyServed(players)),
     },
   ],
-  live: ([shop]) => [shop.reported.stuckTillCount ?? 0, 'tills stuck'],
-  role: ({ indexInGroup, reported }, { guard }) => {
-    const { stuckTillCount, hasSign, isSilent, isServed, purchaseCount = 0 } = reported;
-    if (indexInGroup === 0 && !reported.hasPolicy) {
+  look: {
+    ...pictures,
+    live: ([shop]) => [shop.reported.stuckTillCount ?? 0, 'tills stuck'],
+    role: ({ indexInGroup, reported }, { guard }) => {
+      const { stuckTillCount, hasSign, isSilent, isServed, purchaseCount = 0 } = reported;
+      if (indexInGroup === 0 && !reported.hasPolicy) {
+        const text =
+          guard === 'a sign'
+            ? 'If the bank is silent, how long do you refuse cards before you try it again?'
+            : 'What do you do with customers if every till that could serve them is stuck?';
+        return { title: 'The shop', text };
+      }
+      if (indexInGroup === 0) {
+        const text = hasSign
+          ? 'Your sign says ‘cash only’.'
+          : stuckTillCount
+            ? `The bank doesn’t answer. ${tillsText(stuckTillCount)} got stuck.`
+            : `You have ${TILL_COUNT} tills. For each card, they ask the bank.`;
+        return { title: 'The shop', text };
+      }
+      if (indexInGroup === 1)
+        return {
+          title: 'The bank',
+          text: isSilent
+            ? 'Nobody can reach you.'
+            : 'You say yes to every card. Soon you have to go offline. You choose the moment.',
+        };
       const text =
-        guard === 'a sign'
-          ? 'If the bank is silent, how long do you refuse cards before you try it again?'
-          : 'What do you do with customers if every till that could serve them is stuck?';
-      return { title: 'The shop', text };
-    }
-    if (indexInGroup === 0) {
-      const text = hasSign
-        ? 'Your sign says ‘cash only’.'
-        : stuckTillCount
-          ? `The bank doesn’t answer. ${tillsText(stuckTillCount)} got stuck.`
-          : `You have ${TILL_COUNT} tills. For each card, they ask the bank.`;
-      return { title: 'The shop', text };
-    }
-    if (indexInGroup === 1)
-      return {
-        title: 'The bank',
-        text: isSilent
-          ? 'Nobody can reach you.'
-          : 'You say yes to every card. Soon you have to go offline. You choose the moment.',
-      };
-    const text =
-      isServed === false
-        ? 'Nobody served you. Try again?'
-        : purchaseCount > 0
-          ? `You’ve bought ${thingsText(purchaseCount)}. How do you pay for the next one?`
-          : 'You go shopping. How do you pay?';
-    return { title: 'A customer', text };
+        isServed === false
+          ? 'Nobody served you. Try again?'
+          : purchaseCount > 0
+            ? `You’ve bought ${thingsText(purchaseCount)}. How do you pay for the next one?`
+            : 'You go shopping. How do you pay?';
+      return { title: 'A customer', text };
+    },
+    messages: labels,
+    stateLabel,
   },
-  badge: ({ isServed, isSilent }) => (isServed === false || isSilent ? 'red' : isServed ? 'green' : null),
   hasEarlyResult: (players) => stuckTillCountOf(players) > 0 || players[0].reported.hasSign !== undefined,
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
   concept,
   properties: ({ guard }) => [
     guard === 'a sign'
@@ -146,7 +146,7 @@ export default {
           'At most one till is stuck',
           (players) => !wasSilentBankAsked(players) || stuckTillCountOf(players) <= 1,
           {
-            isRequired: guard !== 'none',
+            breaksOnPurpose: guard === 'none',
           },
         ),
   ],
@@ -173,4 +173,4 @@ export default {
   },
   explanation:
     'A till that waits for the bank serves nobody else. So a few cards can stop everyone, even those with cash, unless you limit how many tills may wait, or stop calling a bank that doesn’t answer.',
-} satisfies Lab<LabTypes>;
+});

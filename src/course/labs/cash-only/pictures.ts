@@ -1,4 +1,4 @@
-import { type ArrowLabels, bodyIfType, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, bodyIfType, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, StagePicture, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import { type LabTypes, TILL_COUNT } from './tills.ts';
@@ -41,7 +41,7 @@ export const withBulkhead = (floor: StagePicture): StagePicture => ({
   wallBefore: floor.rows.flat().at(-1)?.id,
 });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ guard }) =>
     guard === 'a till for cards'
       ? shopFloor('bank', ANY_CASH_PAYER, [CASH_ONLY, CASH_ONLY], [CARDS_ONLY])
@@ -67,7 +67,7 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   buy: ({ payment }) => (payment === 'cash' ? 'with cash' : 'by card'),
   'buy-answer': ({ isSold }) => (isSold ? 'sold' : 'not sold'),
   charge: 'is this card good?',

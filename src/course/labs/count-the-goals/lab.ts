@@ -7,15 +7,14 @@ import {
 } from '../../../lesson/lab-kit/board-lab.ts';
 import {
   hasAllMembers,
-  settingWithDefault,
+  setting,
   markedRight,
   sumOf,
-  type BoardFocus,
   type PlayerGroup,
-  type Lab,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
+import type { BoardFocus } from '../../../lesson/lab-kit/services.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { goals, TOTAL_TAPS, tapQuotaOf, type LabTypes } from './goals.ts';
 import { analyse, ANSWERS, hasDuplicates, LATENCY_MS, scoresOf } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
@@ -43,10 +42,8 @@ const COUNTER_ROW: BoardFocus['comparedEngines'][number] = {
   verdictExplanations: { kept: 'Each of you only changes your own count. The score is their sum.' },
 };
 
-export default {
-  name: 'count-the-goals',
-  title: 'Count the goals',
-  protocol: goals,
+export default defineLabWith<LabTypes>({
+  ...goals,
   uses: {
     board: {
       extraMergeEngines: ['yjs'],
@@ -70,7 +67,7 @@ export default {
             },
     },
   },
-  settings: { messages: settingWithDefault('Messages', ['are slow', 'come twice'], 'are slow') },
+  settings: { messages: setting('Messages', ['are slow', 'come twice'], 'are slow') },
   variants: { 'You send ‘add 1’, and messages come twice': { messages: 'come twice' } },
   question: (settings) => {
     const rightAnswer = hasDuplicates(settings) ? ANSWERS.more : ANSWERS.fewer;
@@ -84,12 +81,13 @@ export default {
       ),
     };
   },
+  group: { specialRoles: 1 },
   links: (players, settings) =>
     hasDuplicates(settings)
       ? linkRulesFor(players, () => ({ duplicate: DUPLICATE_SHARE }))
       : faultsWhileWriting(players, () => ({ latencyMs: LATENCY_MS })),
   choices: { goal: { label: () => 'Goal! +1', simulatedChoice: () => true } },
-  script: (settings) => [
+  steps: (settings) => [
     ...boardScript<LabTypes>('Count your goals', 'The last messages arrive'),
     ...(hasDuplicates(settings)
       ? [
@@ -100,19 +98,21 @@ export default {
         ]
       : []),
   ],
-  // The number that the projector shows during the round, and its label.
-  live: (players) => [players.flatMap(({ reported }) => reported.writtenScores ?? []).length, 'taps so far'],
-  role: (
-    { indexInGroup, group, reported: { writtenScores = [], lwwScore = 0, addOneScore = 0, isDone } },
-    settings,
-  ) => ({
-    title: 'A fan',
-    text: `${isDone ? 'Done. You tapped' : 'Tap for each goal, quickly! You’ve tapped'} ${writtenScores.length} of ${countText(tapQuotaOf(indexInGroup, group.length), 'time')}.\nThe score on your phone: ${hasDuplicates(settings) ? addOneScore : lwwScore}`,
-  }),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  look: {
+    ...pictures,
+    // The number that the projector shows during the round, and its label.
+    live: (players) => [players.flatMap(({ reported }) => reported.writtenScores ?? []).length, 'taps so far'],
+    role: (
+      { indexInGroup, group, reported: { writtenScores = [], lwwScore = 0, addOneScore = 0, isDone } },
+      settings,
+    ) => ({
+      title: 'A fan',
+      text: `${isDone ? 'Done. You tapped' : 'Tap for each goal, quickly! You’ve tapped'} ${writtenScores.length} of ${countText(tapQuotaOf(indexInGroup, group.length), 'time')}.\nThe score on your phone: ${hasDuplicates(settings) ? addOneScore : lwwScore}`,
+    }),
+    messages: labels,
+    stateLabel,
+  },
+  slides: { analyse, tell, tellOne },
   concept,
   properties: (settings) => [
     eventually('An entry for each node counts every tap once', (players) => {
@@ -150,4 +150,4 @@ export default {
   },
   explanation:
     'If two of you read the same score and add 1, one goal is overwritten. Sending ‘add 1’ mends that, until a message comes twice. A count for each phone, a simple CRDT, survives both: nobody else writes yours, and hearing it again changes nothing.',
-} satisfies Lab<LabTypes>;
+});

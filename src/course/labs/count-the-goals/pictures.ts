@@ -1,5 +1,5 @@
 import { box, boxes, pill, repeated, turnTally } from '../../../lesson/lab-kit/board-pictures.ts';
-import { bodyIfType, type ArrowLabels, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { bodyIfType, type MessageLooks, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import { hasDuplicates } from './facts.ts';
@@ -7,7 +7,7 @@ import type { LabTypes } from './goals.ts';
 
 export const goal = (count: number): Thing => pill(`my goal #${count}`, 'blue');
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   ...turnTally<LabTypes>('finished tapping', ({ isDone }) => isDone === true),
   setUp: (settings) => ({
     kind: 'stage',
@@ -37,7 +37,7 @@ export const pictures: Pictures<LabTypes> = {
     ]),
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   goal: ({ count }) => `my goal number ${count}`,
   total: ({ count }) => `I counted ${count}`,
 };

@@ -1,16 +1,17 @@
 import {
   pickRandom,
   linkRulesBetween,
-  settingWithDefault,
+  setting,
   markedRight,
   type PlayerGroup,
-  type Lab,
   type PlayerView,
   meanOf,
   type Role,
+  defineLabWith,
+  type ScriptStep,
 } from '../../../lesson/lab-kit/lab.ts';
 import { always, sometimes } from '../../../lesson/lab-kit/property.ts';
-import { toldBy, timesText } from '../../../lesson/lab-kit/telling.ts';
+import { timesText } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, ANSWERS, buyersOf, hasFirstRequestArrived, hasMetSilence, soldTo, totalSold } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -108,14 +109,12 @@ function roleOf(self: PlayerView<LabTypes>): Role {
 const haveAllEnded = (players: PlayerGroup<LabTypes>) =>
   buyersOf(players).every(({ reported }) => reported.hasTicket !== undefined);
 
-export default {
-  name: 'did-it-arrive',
-  title: 'Did it arrive?',
-  protocol: ticketShop,
+export default defineLabWith<LabTypes>({
+  ...ticketShop,
   settings: {
-    loss: settingWithDefault('Messages lost each way', [0, 0.1, 0.3, 0.5], 0.3),
-    remembers: settingWithDefault('The shop recognises repeats', [false, true], false),
-    falls: settingWithDefault('The shop crashes', [false, true], false),
+    loss: setting('Messages lost each way', [0, 0.1, 0.3, 0.5], 0.3),
+    remembers: setting('The shop recognises repeats', [false, true], false),
+    falls: setting('The shop crashes', [false, true], false),
   },
   variants: {
     'The shop recognises repeats': { remembers: true },
@@ -138,6 +137,7 @@ export default {
       answers: Object.values(ANSWERS).map((text) => (text === right ? markedRight(text) : text)),
     };
   },
+  group: { specialRoles: 1 },
   links: ([shop, ...buyers], settings) =>
     buyers.flatMap((buyer) => {
       const { id } = buyer;
@@ -151,9 +151,8 @@ export default {
   choices: {
     attemptLimit: {
       label: (limit) => ['No, never', 'Yes, once'][limit - 1] ?? `Yes, up to ${limit - 1} times`,
-      simulatedChoice: pickRandom,
     },
-    receipt: { isOpinion: true, label: (guess) => GUESS_LABELS[guess], simulatedChoice: pickRandom },
+    receipt: { isOpinion: true, label: (guess) => GUESS_LABELS[guess] },
     // A buyer's guess at what became of its first request.
     fate: {
       isOpinion: true,
@@ -161,7 +160,7 @@ export default {
       simulatedChoice: (_from, random) => pickRandom(SILENCE_CAUSES, random),
     },
   },
-  script: ({ falls }) => [
+  steps: ({ falls }) => [
     { label: 'Everyone buys a ticket', until: (players) => totalSold(players) > 0 || haveAllEnded(players) },
     ...(falls
       ? [
@@ -169,7 +168,7 @@ export default {
             label: 'The shop crashes and restarts',
             onStart: (orders, [shop]) => orders.crash(shop.id, SHOP_DOWN_MS, { keepDisk: true }),
             until: ([shop]) => shop.upAt !== null && shop.downAt !== null,
-          } satisfies ReturnType<Lab<LabTypes>['script']>[number],
+          } satisfies ScriptStep<LabTypes>,
         ]
       : []),
     {
@@ -182,17 +181,18 @@ export default {
         buyersOf(players).every((buyer) => !hasMetSilence(buyer) || buyer.reported.guess !== undefined),
     },
   ],
-  // The number that the projector shows during the round, and its label.
-  live: ([shop]) => [(shop.reported.ticketsSold ?? []).reduce((sum, count) => sum + count, 0), 'tickets sold'],
-  role: roleOf,
-  badge: ({ hasTicket }) => (hasTicket === undefined ? null : hasTicket ? 'green' : 'red'),
+  look: {
+    ...pictures,
+    // The number that the projector shows during the round, and its label.
+    live: ([shop]) => [(shop.reported.ticketsSold ?? []).reduce((sum, count) => sum + count, 0), 'tickets sold'],
+    role: roleOf,
+    messages: labels,
+    stateLabel,
+  },
   hasEarlyResult: (players) => totalSold(players) > 0,
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
   concept,
-  properties: () => [
+  properties: [
     // With the built-in shop, this only holds if it deduplicates. With a student's shop, it must hold in every variant.
     always('Nobody buys twice', (players) => buyersOf(players).every((buyer) => soldTo(players, buyer) <= 1)),
     sometimes('A buyer gets a ticket', (players) => buyersOf(players).some(({ reported }) => reported.hasTicket)),
@@ -228,4 +228,4 @@ export default {
   },
   explanation:
     'A lost request and a lost reply look the same. If you try again, you may buy twice, unless the shop recognises repeats by their number. The lab gives one buyer a slow link, and that buyer has to try again.',
-} satisfies Lab<LabTypes>;
+});

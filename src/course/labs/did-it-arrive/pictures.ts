@@ -1,4 +1,4 @@
-import { type ArrowLabels, type Pictures, sumOf } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, type OwnPictures, sumOf } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import { FIRST_ORDER, type LabTypes } from './ticket-shop.ts';
@@ -13,7 +13,7 @@ export const orderThing = ({ remembers }: LabTypes['settings'], number = FIRST_O
 
 export const shopActor = (id: string, ...holds: Thing[]): Actor => ({ id, sign: 'shop', role: say`Shop`, holds });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: (settings) => ({
     kind: 'stage',
     rows: [[{ id: 'you', sign: 'person', role: say`You` }, shopActor('shop')]],
@@ -39,7 +39,7 @@ export const pictures: Pictures<LabTypes> = {
   inPublic: ({ type }) => (type === 'buy' ? { sign: 'letter', text: say`order` } : null),
 };
 
-export const labels: ArrowLabels<LabTypes> = { buy: ({ attempt }) => (attempt > 1 ? 'buy, again' : 'buy') };
+export const labels: MessageLooks<LabTypes> = { buy: ({ attempt }) => (attempt > 1 ? 'buy, again' : 'buy') };
 
 /** The label on a node's row in a timeline. The shop's counts all of its buyers. */
 export function stateLabel(_id: string, { ticketsSold, hasTicket }: Partial<LabTypes['reported']>): string | null {

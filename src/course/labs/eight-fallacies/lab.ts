@@ -4,15 +4,14 @@ import {
   linkRulesBetween,
   trueOutOf,
   markedRight,
-  settingWithDefault,
+  setting,
   type PlayerGroup,
-  type Lab,
   type PlayerView,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { FALLACIES, CORRECT_TOTAL, ITEM_COUNT, LATENCY_MS, type LabTypes } from './fallacies.ts';
 import { shopping } from './shopping.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, ANSWERS } from './facts.ts';
 import { labels, pictures, stateLabel, FALLACY_LABELS } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -47,24 +46,24 @@ const symptomsOf = ({ reported, group }: PlayerView<LabTypes>, nameOf: (id: Play
     reported.hasSwitchedShop === true && `${nameOf(group[0]!)} didn’t reply, so you asked ${nameOf(group[1]!)}.`,
   ]);
 
-export default {
-  name: 'eight-fallacies',
-  title: 'Eight fallacies',
-  protocol: shopping,
-  settings: { faults: settingWithDefault('Faults to guess', [3, FALLACIES.length], 3) },
+export default defineLabWith<LabTypes>({
+  ...shopping,
+  settings: { faults: setting('Faults to guess', [3, FALLACIES.length], 3) },
   variants: { 'All eight faults': { faults: FALLACIES.length } },
-  question: () => ({
+  question: {
     setup: `You fetch ${ITEM_COUNT} items from a shop, and ask for each when you have the one before. The link has bandwidth to spare, and a message takes at least ${LATENCY_MS / 1_000} seconds to arrive.`,
     question: `How long does it take to fetch all ${ITEM_COUNT} items?`,
     answers: [ANSWERS.instant, ANSWERS.oneWay, markedRight(ANSWERS.roundTrips)],
-  }),
-  // There is no result if one of the two shops leaves.
-  specialRoleCount: 2,
-  secrets: (group, random, { faults }) => {
-    // The question is about latency, so every class meets that fault.
-    const others = shuffled(FALLACIES, random).filter((fallacy) => fallacy !== 'latency');
-    const order = shuffled(['latency' as const, ...others.slice(0, faults - 1)], random);
-    return group.map((_id, index) => ({ order: index < 2 ? order : [] }));
+  },
+  group: {
+    // There is no result if one of the two shops leaves.
+    specialRoles: 2,
+    secrets: (group, random, { faults }) => {
+      // The question is about latency, so every class meets that fault.
+      const others = shuffled(FALLACIES, random).filter((fallacy) => fallacy !== 'latency');
+      const order = shuffled(['latency' as const, ...others.slice(0, faults - 1)], random);
+      return group.map((_id, index) => ({ order: index < 2 ? order : [] }));
+    },
   },
   links: (players) => {
     const [shop, secondShop] = players;
@@ -80,16 +79,16 @@ export default {
     return rule ? customers(players).flatMap(({ id }) => linkRulesBetween(shop.id, id, rule)) : [];
   },
   choices: {
-    begin: { label: (round) => `Begin round ${round + 1}` },
-    batchSize: { label: (size) => `${size} items per request`, simulatedChoice: pickRandom },
-    isSure: { isOpinion: true, label: (isSure) => (isSure ? 'Yes' : 'No'), simulatedChoice: pickRandom },
+    begin: { simulatedChoice: null, label: (round) => `Begin round ${round + 1}` },
+    batchSize: { label: (size) => `${size} items per request` },
+    isSure: { isOpinion: true, label: (isSure) => (isSure ? 'Yes' : 'No') },
     guess: {
       isOpinion: true,
       label: (fallacy) => FALLACY_LABELS[fallacy],
       simulatedChoice: (from, random) => pickRandom(from, random),
     },
   },
-  script: ({ faults }) =>
+  steps: ({ faults }) =>
     Array.from({ length: faults }, (_fault, round) => ({
       label: `Fault ${round + 1} of ${faults}: guess it from the clues on your phone`,
       // The teacher's page makes this choice for the second shop. By then, `links` has switched to this round's fault.
@@ -97,42 +96,44 @@ export default {
       until: (players) =>
         haveHeardFallacies(players, round + 1) && (players[1].reported.finishedRoundCount ?? 0) > round,
     })),
-  // The number that the projector shows while the class plays, and its label.
-  live: (players) => [totalReported(players, 'rightGuessCount'), 'fallacies named'],
-  role: (self, { faults }, nameOf) => {
-    const { indexInGroup, reported } = self;
-    if (indexInGroup < 2) {
-      const text = reported.isChoosing
-        ? 'You only see requests. If a customer asks for the next item, can you be sure that it got the last price right?'
-        : `You have a list of ${ITEM_COUNT} items, and answer every request that reaches you.`;
-      return { title: 'A shop', text };
-    }
-    if (reported.isChoosing)
+  look: {
+    ...pictures,
+    // The number that the projector shows while the class plays, and its label.
+    live: (players) => [totalReported(players, 'rightGuessCount'), 'fallacies named'],
+    role: (self, { faults }, nameOf) => {
+      const { indexInGroup, reported } = self;
+      if (indexInGroup < 2) {
+        const text = reported.isChoosing
+          ? 'You only see requests. If a customer asks for the next item, can you be sure that it got the last price right?'
+          : `You have a list of ${ITEM_COUNT} items, and answer every request that reaches you.`;
+        return { title: 'A shop', text };
+      }
+      if (reported.isChoosing)
+        return {
+          title: 'A customer',
+          text: 'This time, each message took time. Fetch the list again: how many items do you ask for at once?',
+        };
+      const lastFaultText =
+        reported.lastFallacy !== undefined && `Last time: ${FALLACY_LABELS[reported.lastFallacy].toLowerCase()}.`;
+      const moral = reported.lastFallacy === 'secure' && END_TO_END_TEXT;
+      const fetchingText = (reported.revealedCount ?? 0) < faults && 'You are fetching the list.';
+      if (reported.currentGuess)
+        return {
+          title: 'A customer',
+          text: `You said: ${FALLACY_LABELS[reported.currentGuess]}. Wait for the others.`,
+        };
       return {
         title: 'A customer',
-        text: 'This time, each message took time. Fetch the list again: how many items do you ask for at once?',
+        text: reported.itemCount
+          ? `What’s wrong? ${symptomsOf(self, nameOf)}`
+          : joinSentences([lastFaultText, moral, fetchingText]),
       };
-    const lastFaultText =
-      reported.lastFallacy !== undefined && `Last time: ${FALLACY_LABELS[reported.lastFallacy].toLowerCase()}.`;
-    const moral = reported.lastFallacy === 'secure' && END_TO_END_TEXT;
-    const fetchingText = (reported.revealedCount ?? 0) < faults && 'You are fetching the list.';
-    if (reported.currentGuess)
-      return {
-        title: 'A customer',
-        text: `You said: ${FALLACY_LABELS[reported.currentGuess]}. Wait for the others.`,
-      };
-    return {
-      title: 'A customer',
-      text: reported.itemCount
-        ? `What’s wrong? ${symptomsOf(self, nameOf)}`
-        : joinSentences([lastFaultText, moral, fetchingText]),
-    };
+    },
+    messages: labels,
+    stateLabel,
   },
   hasEarlyResult: (players) => customers(players).some(({ reported }) => reported.revealedCount),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
   concept,
   measures: {
     named: {
@@ -158,4 +159,4 @@ export default {
   },
   explanation:
     'Each request waits for a round trip, however little it asks for. That messages take no time is one of eight false beliefs about networks, and each fault that the lab arranged disproved one of them.',
-} satisfies Lab<LabTypes>;
+});

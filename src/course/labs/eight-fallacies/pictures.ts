@@ -1,4 +1,4 @@
-import { type ArrowLabels, bodyIfType, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, bodyIfType, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, Thing, TimePicture, ListsPicture } from '../../../room/slides/slide.ts';
 import { say, type Words, who } from '../../../room/slides/words.ts';
 import { ITEM_COUNT, type LabTypes, FALLACIES, type Fallacy } from './fallacies.ts';
@@ -70,7 +70,7 @@ export function allEight(marked: Fallacy | undefined): ListsPicture {
   };
 }
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: () =>
     roundTrips('shop', { id: 'you', sign: 'person', role: say`You`, holds: [THE_REST] }, FIRST_REQUESTS, say`wait`),
   topRowCount: 2,
@@ -99,7 +99,7 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   get: ({ from, count }) => (count === 1 ? `item ${from}?` : `${count} items?`),
   'get-answer': 'here it is',
 };

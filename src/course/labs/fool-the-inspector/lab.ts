@@ -1,16 +1,15 @@
 import {
   hasAllMembers,
-  type Lab,
   linkRulesBetween,
   markedRight,
   pickRandom,
   type PlayerGroup,
-  type Question,
-  settingWithDefault,
+  type Prediction,
+  setting,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import { analyse, ANSWERS, eurosCountedTwice, eurosMissed } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
@@ -48,7 +47,7 @@ const QUESTION_SETUPS: { readonly [count in Settings['count']]: string } = {
     'You pay each other over links that keep order (FIFO). At your first mark, you count your money and send everyone a mark. You add each euro that then comes ahead of its payer’s mark.',
 };
 
-const question = ({ count }: Settings): Question => ({
+const question = ({ count }: Settings): Prediction => ({
   setup: QUESTION_SETUPS[count],
   question: 'Everyone tells the truth. Can the sum be wrong?',
   answers: ANSWERS.map((answer) => (answer === RIGHT_ANSWERS[count] ? markedRight(answer) : answer)),
@@ -77,12 +76,10 @@ function expectedErrors({ count }: Settings, size: number): { missed: number; do
   };
 }
 
-export default {
-  name: 'fool-the-inspector',
-  title: 'Fool the inspector',
-  protocol: snapshot,
+export default defineLabWith<LabTypes>({
+  ...snapshot,
   settings: {
-    count: settingWithDefault('How you’re counted', ['one by one', 'all at once', 'with marks'], 'one by one'),
+    count: setting('How you’re counted', ['one by one', 'all at once', 'with marks'], 'one by one'),
   },
   variants: {
     'Everyone is asked at the same moment': { count: 'all at once' },
@@ -99,9 +96,12 @@ export default {
     // The inspector has to count before the others stop paying.
     count: { countdown: 'fixed', label: () => 'Count the money', simulatedChoice: () => true },
   },
-  // The round starts over if somebody leaves, because their money would be missing.
-  needsEverybody: true,
-  script: () => [
+  group: {
+    specialRoles: 1,
+    // The round starts over if somebody leaves, because their money would be missing.
+    needs: 'everybody',
+  },
+  steps: [
     {
       label: 'Can you make money appear? Choose who gets your money',
       until: ([inspector]) => inspector.reported.recordedCash !== undefined,
@@ -112,41 +112,43 @@ export default {
       progress: (players) => (players[0].reported.sumCount ?? 0) / players.length,
     },
   ],
-  // The number that the projector shows during the round, and its label.
-  live: (players) => [reportedCountText(players, 'recordedCash'), 'have been counted'],
-  role: ({ indexInGroup, group, reported }, { count }) => {
-    const { cash = INITIAL_CASH, recordedCash, payeeChoice, sumCount = 0, total = 0 } = reported;
-    const isCounted = recordedCash !== undefined;
-    if (indexInGroup === 0)
+  look: {
+    ...pictures,
+    // The number that the projector shows during the round, and its label.
+    live: (players) => [reportedCountText(players, 'recordedCash'), 'have been counted'],
+    role: ({ indexInGroup, group, reported }, { count }) => {
+      const { cash = INITIAL_CASH, recordedCash, payeeChoice, sumCount = 0, total = 0 } = reported;
+      const isCounted = recordedCash !== undefined;
+      if (indexInGroup === 0)
+        return {
+          title: 'The inspector',
+          text: isCounted
+            ? `You’ve counted ${sumCount} of ${group.length}: €${total}.`
+            : 'The others try to fool you. When your button appears, pick the moment to count.',
+        };
+      const orderText =
+        count === 'one by one' ? ` The inspector begins with number 1, and ends with number ${group.length}.` : '';
+      const payeeText = payeeChoice
+        ? ` You pay ${payeeChoice}.`
+        : `${orderText} How do you pay to make the sum too high?`;
       return {
-        title: 'The inspector',
-        text: isCounted
-          ? `You’ve counted ${sumCount} of ${group.length}: €${total}.`
-          : 'The others try to fool you. When your button appears, pick the moment to count.',
+        title: `Number ${indexInGroup + 1} of ${group.length}`,
+        text: `You have €${cash}.${isCounted ? ` You were counted with €${recordedCash}.` : payeeText}`,
       };
-    const orderText =
-      count === 'one by one' ? ` The inspector begins with number 1, and ends with number ${group.length}.` : '';
-    const payeeText = payeeChoice
-      ? ` You pay ${payeeChoice}.`
-      : `${orderText} How do you pay to make the sum too high?`;
-    return {
-      title: `Number ${indexInGroup + 1} of ${group.length}`,
-      text: `You have €${cash}.${isCounted ? ` You were counted with €${recordedCash}.` : payeeText}`,
-    };
+    },
+    messages: labels,
+    stateLabel,
   },
-  badge: ({ total, recordedCash }) =>
-    total === undefined ? (recordedCash === undefined ? null : 'green') : `${total}`,
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
   concept,
   properties: ({ count }) => {
-    const isRequired = count === 'with marks';
+    const breaksOnPurpose = count !== 'with marks';
     return [
-      always('No euro is missed', (players) => !hasAllMembers(players) || eurosMissed(players) <= 0, { isRequired }),
+      always('No euro is missed', (players) => !hasAllMembers(players) || eurosMissed(players) <= 0, {
+        breaksOnPurpose,
+      }),
       always('No euro is counted twice', (players) => !hasAllMembers(players) || eurosCountedTwice(players) <= 0, {
-        isRequired,
+        breaksOnPurpose,
       }),
     ];
   },
@@ -170,4 +172,4 @@ export default {
   },
   explanation:
     'A euro that is paid after the cut and received before it is counted twice: the cut is inconsistent. A euro in flight is missed unless channel state is recorded. Marks prevent both, if links lose nothing, and keep messages in order (FIFO).',
-} satisfies Lab<LabTypes>;
+});

@@ -1,4 +1,4 @@
-import type { ArrowLabels, Pictures } from '../../../lesson/lab-kit/lab.ts';
+import type { MessageLooks, OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import type { LabTypes } from './snapshot.ts';
@@ -14,7 +14,7 @@ export const inspectorWith = (id: string, ...holds: Thing[]): Actor => ({
   holds,
 });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ count }) => {
     const payers: Actor[] = [
       { id: 'you', sign: 'person', role: say`You` },
@@ -43,7 +43,7 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   // As a function, it has a euro's body recorded, which says on which side of the cut it was paid.
   euro: () => '€1',
   count: 'how much?',

@@ -2,15 +2,14 @@ import {
   meanOf,
   pickRandom,
   linkRulesBetween,
-  settingWithDefault,
+  setting,
   markedRight,
   type PlayerGroup,
-  type Lab,
   type PlayerView,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { HEARTBEAT_MS, heartbeats, LONGEST_PAUSE_MS, PAUSES_MS, TIMEOUTS_MS, type LabTypes } from './heartbeats.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, detectionSeconds, falseAlarmsOf, NONE_ANSWER, timeoutSecondsOf, timeoutTextOf } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -39,17 +38,16 @@ const detectionTimes = (players: PlayerGroup<LabTypes>, subset: readonly PlayerV
 
 const falseAlarmsText = (count: number) => `${count} false ${count === 1 ? 'alarm' : 'alarms'}`;
 
-export default {
-  name: 'how-long',
-  title: 'How long do you wait?',
-  protocol: heartbeats,
-  settings: { link: settingWithDefault('Link', ['calm', 'congested'], 'calm') },
+export default defineLabWith<LabTypes>({
+  ...heartbeats,
+  settings: { link: setting('Link', ['calm', 'congested'], 'calm') },
   variants: { 'Over a congested link': { link: 'congested' } },
   question: ({ link }) => ({
     setup: `A node sends ${1_000 / HEARTBEAT_MS} heartbeats (‘I’m alive’) a second${link === 'calm' ? '' : `, each up to ${(2 * CONGESTED_LATENCY_MS) / 1_000} s late`}. It stalls at times, once for ${LONGEST_PAUSE_MS / 1_000} seconds. Later it crashes. If a silence outlasts your timeout, you declare it dead.`,
     question: 'Which timeout detects the crash within a second, without false alarms?',
     answers: [...TIMEOUTS_MS.map((ms) => `${ms / 1_000} s`), markedRight(NONE_ANSWER)],
   }),
+  group: { specialRoles: 1 },
   links: ([sender, ...others], { link }) =>
     link === 'calm'
       ? []
@@ -66,7 +64,7 @@ export default {
       simulatedChoice: () => 'many',
     },
   },
-  script: () => [
+  steps: [
     {
       label: 'The node sends heartbeats, and sometimes stalls',
       until: ([sender]) => sender.reported.hasFinishedPauses === true,
@@ -82,32 +80,33 @@ export default {
       until: (players) => players[0].isUp || detectionTimes(players).length === watchers(players).length,
     },
   ],
-  // The number that the projector shows during the round, and its label.
-  live: (players) => [reportedCountText(players.slice(1), 'suspects'), 'suspect a crash'],
-  role: (self) => {
-    if (self.indexInGroup === 0)
+  look: {
+    ...pictures,
+    // The number that the projector shows during the round, and its label.
+    live: (players) => [reportedCountText(players.slice(1), 'suspects'), 'suspect a crash'],
+    role: (self) => {
+      if (self.indexInGroup === 0)
+        return {
+          title: 'The heartbeat sender',
+          text:
+            self.reported.pauseCount === undefined
+              ? 'You have to clean up your memory, and can’t send heartbeats meanwhile. How do you split that work?'
+              : 'You send heartbeats, except while you clean up. The others watch whether you are alive.',
+        };
+      const belief = `You ${self.reported.suspects ? 'have declared the sender dead' : 'think that the sender is alive'}`;
       return {
-        title: 'The heartbeat sender',
+        title: 'A watcher',
         text:
-          self.reported.pauseCount === undefined
-            ? 'You have to clean up your memory, and can’t send heartbeats meanwhile. How do you split that work?'
-            : 'You send heartbeats, except while you clean up. The others watch whether you are alive.',
+          self.reported.detectorName === undefined
+            ? 'After how long a silence do you declare the sender dead?'
+            : `Your timeout: ${timeoutTextOf(self)}. ${belief}. ${falseAlarmsText(falseAlarmsOf(self))} so far.`,
       };
-    const belief = `You ${self.reported.suspects ? 'have declared the sender dead' : 'think that the sender is alive'}`;
-    return {
-      title: 'A watcher',
-      text:
-        self.reported.detectorName === undefined
-          ? 'After how long a silence do you declare the sender dead?'
-          : `Your timeout: ${timeoutTextOf(self)}. ${belief}. ${falseAlarmsText(falseAlarmsOf(self))} so far.`,
-    };
+    },
+    messages: labels,
+    stateLabel,
   },
-  badge: ({ suspects }) => (suspects ? 'red' : null),
   hasEarlyResult: (players) => detectionTimes(players).length > 0,
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
   concept,
   measures: {
     alarms: {
@@ -140,4 +139,4 @@ export default {
   },
   explanation:
     'Until it ends, a stall looks like a crash. A longer wait is wrong less often, but without a known bound on delays, no wait is sure. The lab arranges the stalls and the crash.',
-} satisfies Lab<LabTypes>;
+});

@@ -1,4 +1,4 @@
-import type { ArrowLabels, Pictures } from '../../../lesson/lab-kit/lab.ts';
+import type { MessageLooks, OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Thing, TimePicture } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import { timeoutSecondsOf } from './facts.ts';
@@ -20,7 +20,7 @@ export const FLIGHT_SECONDS = 0.3;
 export const heartbeatsAt = (from: string, to: string, times: readonly number[]): TimePicture['arrows'] =>
   times.map((at) => ({ from, to, carries: HEARTBEAT, at, arrivesAt: at + FLIGHT_SECONDS }));
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: () => ({
     kind: 'time',
     until: 9,
@@ -51,7 +51,7 @@ export const pictures: Pictures<LabTypes> = {
   carriedBy: ({ type }) => (type === 'beat' ? HEARTBEAT : null),
 };
 
-export const labels: ArrowLabels<LabTypes> = { beat: 'heartbeat' };
+export const labels: MessageLooks<LabTypes> = { beat: 'heartbeat' };
 
 export const stateLabel = (_id: string, { detectorName, suspects }: Partial<LabTypes['reported']>) =>
   detectorName === undefined ? null : `thinks: ${suspects ? 'dead' : 'alive'}`;

@@ -1,14 +1,6 @@
-import {
-  hasAllMembers,
-  pickRandom,
-  settingWithDefault,
-  markedRight,
-  type PlayerGroup,
-  type Lab,
-} from '../../../lesson/lab-kit/lab.ts';
+import { hasAllMembers, setting, markedRight, type PlayerGroup, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { always, eventually } from '../../../lesson/lab-kit/property.ts';
 import { BOXES_PER_NODE, countVotes, HELP_AFTER_MS, VOTES_PER_BOX, type LabTypes } from './count-votes.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import {
   analyse,
   answerFor,
@@ -62,16 +54,10 @@ const CONCLUSION_LABELS = { slow: 'That phone is slow', crashed: 'It has crashed
 
 const boxesText = (count: number) => `${count} ${count === 1 ? 'box' : 'boxes'}`;
 
-export default {
-  name: 'many-hands',
-  title: 'Many hands',
-  protocol: countVotes,
+export default defineLabWith<LabTypes>({
+  ...countVotes,
   settings: {
-    gives: settingWithDefault(
-      'How boxes are given out',
-      ['equal shares', 'one at a time', 'the last ones twice'],
-      'equal shares',
-    ),
+    gives: setting('How boxes are given out', ['equal shares', 'one at a time', 'the last ones twice'], 'equal shares'),
   },
   variants: {
     'Take one box at a time': { gives: 'one at a time' },
@@ -84,27 +70,49 @@ export default {
       text === answerFor(expectedSeconds(settings, size)) ? markedRight(text) : text,
     ),
   }),
-  // One node is told that it's slow. It's never the office, at index 0.
-  secrets: (group, random) => {
-    const slowIndex = 1 + Math.floor((group.length - 1) * random());
-    return group.map((_id, index) => ({ isSlow: index === slowIndex }));
+  group: {
+    specialRoles: 1,
+    // One node is told that it's slow. It's never the office, at index 0.
+    secrets: (group, random) => {
+      const slowIndex = 1 + Math.floor((group.length - 1) * random());
+      return group.map((_id, index) => ({ isSlow: index === slowIndex }));
+    },
+    needs: 'everybody',
   },
-  describeSecret: ({ isSlow }) => (isSlow ? 'the slow phone' : null),
+  look: {
+    ...pictures,
+    describeSecret: ({ isSlow }) => (isSlow ? 'the slow phone' : null),
+    live: ([office]) => [office.reported.countedBoxes ?? 0, 'boxes counted'],
+    role: ({ indexInGroup, group, reported: { countedBoxes = 0, box, openQuestion } }) => {
+      if (openQuestion) return { title: indexInGroup === 0 ? 'The office' : 'A counter', text: PROMPTS[openQuestion] };
+      if (indexInGroup === 0)
+        return {
+          title: 'The office',
+          text: `You hand out the boxes, and add up the votes. ${countedBoxes} of ${boxCountFor(group.length)} boxes are counted.`,
+        };
+      const text =
+        box === undefined
+          ? 'You’ll soon get a box of votes.'
+          : box === null
+            ? `You’ve counted ${boxesText(countedBoxes)}, and there’s none left for you.`
+            : `Your phone is counting box ${box + 1}.`;
+      return { title: 'A counter', text };
+    },
+    messages: labels,
+    stateLabel,
+  },
   choices: {
     help: { label: (helps) => (helps ? 'Offer to help' : 'Save my battery'), simulatedChoice: () => true },
     copies: {
       label: (copies) => (copies ? 'Give volunteers a copy' : 'Wait, and waste no work'),
-      simulatedChoice: pickRandom,
     },
     conclusion: {
       isOpinion: true,
       isSecret: true,
       label: (conclusion) => CONCLUSION_LABELS[conclusion],
-      simulatedChoice: pickRandom,
     },
   },
-  needsEverybody: true,
-  script: () => [
+  steps: [
     {
       label: 'Everyone counts votes',
       until: (players) =>
@@ -113,28 +121,8 @@ export default {
       progress: (players) => (players[0].reported.countedBoxes ?? 0) / totalBoxesOf(players),
     },
   ],
-  live: ([office]) => [office.reported.countedBoxes ?? 0, 'boxes counted'],
-  role: ({ indexInGroup, group, reported: { countedBoxes = 0, box, openQuestion } }) => {
-    if (openQuestion) return { title: indexInGroup === 0 ? 'The office' : 'A counter', text: PROMPTS[openQuestion] };
-    if (indexInGroup === 0)
-      return {
-        title: 'The office',
-        text: `You hand out the boxes, and add up the votes. ${countedBoxes} of ${boxCountFor(group.length)} boxes are counted.`,
-      };
-    const text =
-      box === undefined
-        ? 'You’ll soon get a box of votes.'
-        : box === null
-          ? `You’ve counted ${boxesText(countedBoxes)}, and there’s none left for you.`
-          : `Your phone is counting box ${box + 1}.`;
-    return { title: 'A counter', text };
-  },
-  badge: ({ box, countedBoxes = 0 }) => (box === undefined ? null : `${countedBoxes}`),
   hasEarlyResult: ([office]) => (office.reported.countedBoxes ?? 0) > 0,
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
   concept,
   properties: ({ gives }) => [
     always(
@@ -167,4 +155,4 @@ export default {
   },
   explanation:
     'Everyone waits for the slowest. With small pieces of work, a slow phone gets fewer of them. If the last ones are given out twice, you don’t have to wait for it at all. The lab slows one phone down on purpose.',
-} satisfies Lab<LabTypes>;
+});

@@ -1,4 +1,4 @@
-import { type ArrowLabels, bodyIfType, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, bodyIfType, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import type { LabTypes } from './count-votes.ts';
@@ -10,7 +10,7 @@ export const IDLE: Thing = { sign: 'coffee', text: say`idle` };
 
 export const office = (id: string): Actor => ({ id, sign: 'bank', role: say`Office` });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: () => ({
     kind: 'stage',
     rows: [
@@ -42,7 +42,7 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = { count: ({ box }) => `box ${box + 1}`, 'count-answer': 'done' };
+export const labels: MessageLooks<LabTypes> = { count: ({ box }) => `box ${box + 1}`, 'count-answer': 'done' };
 
 export const stateLabel = (_id: string, { box }: Partial<LabTypes['reported']>) =>
   box === undefined ? null : box === null ? 'no box left' : 'counting';

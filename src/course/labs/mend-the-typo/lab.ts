@@ -1,14 +1,7 @@
 import { ALL_ISOLATED, boardScript, faultsWhileWriting } from '../../../lesson/lab-kit/board-lab.ts';
-import {
-  pickRandom,
-  settingWithDefault,
-  markedRight,
-  type PlayerGroup,
-  type Lab,
-} from '../../../lesson/lab-kit/lab.ts';
+import { setting, markedRight, type PlayerGroup, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { mending, pairOf, TYPO, type LabTypes } from './mending.ts';
 import { analyse, isTypoTask, MENDED, PAIR_ANSWERS, TOO_MANY_LS } from './facts.ts';
 import { pictures, stateLabel } from './pictures.ts';
@@ -29,10 +22,8 @@ const haveAllMadeEdits = (players: PlayerGroup<LabTypes>, editsEach: number) =>
   players.every(({ reported }) => reported.ownEditCount === editsEach) &&
   players[0].reported.editCount === editsEach * players.length;
 
-export default {
-  name: 'mend-the-typo',
-  title: 'Mend the typo',
-  protocol: mending,
+export default defineLabWith<LabTypes>({
+  ...mending,
   uses: {
     board: {
       extraMergeEngines: ['automerge'],
@@ -67,7 +58,7 @@ export default {
       }),
     },
   },
-  settings: { task: settingWithDefault('What you all do', ['mend a typo', 'add to a list'], 'mend a typo') },
+  settings: { task: setting('What you all do', ['mend a typo', 'add to a list'], 'mend a typo') },
   variants: { 'Everybody adds to the top of a list': { task: 'add to a list' } },
   question: (settings) =>
     isTypoTask(settings)
@@ -82,30 +73,33 @@ export default {
           question: 'Will your two words still stand together?',
           answers: [PAIR_ANSWERS.always, markedRight(PAIR_ANSWERS.depends), PAIR_ANSWERS.never],
         },
+  group: { specialRoles: 1 },
   links: (players) => faultsWhileWriting(players, ALL_ISOLATED),
   choices: {
     mend: { label: () => 'Add the missing l', simulatedChoice: () => true },
-    word: { label: (word) => `Put ‘${word}’ on top`, simulatedChoice: pickRandom },
+    word: { label: (word) => `Put ‘${word}’ on top` },
   },
-  script: (settings) =>
+  steps: (settings) =>
     boardScript(
       `You can’t hear each other. ${isTypoTask(settings) ? 'Mend the typo' : 'Add your two words'}`,
       'You’re connected again, and the boards merge',
     ),
-  // The number that the projector shows during the round, and its label.
-  live: (players) => [totalReported(players, 'ownEditCount'), 'edits made'],
-  role: ({ indexInGroup, reported: { crdtText = TYPO, listTop = [], isDone } }, settings) =>
-    isTypoTask(settings)
-      ? { title: 'A proofreader', text: `Your board says ‘${crdtText}’.${isDone ? '' : ' Mend it!'}` }
-      : {
-          title: 'A shopper',
-          text: isDone
-            ? `Your list begins: ${listTop.join(', ')}.`
-            : `You need ${pairOf(indexInGroup).join(' ')}. Put both words on top of your list, the last one first.`,
-        },
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  stateLabel,
+  look: {
+    ...pictures,
+    // The number that the projector shows during the round, and its label.
+    live: (players) => [totalReported(players, 'ownEditCount'), 'edits made'],
+    role: ({ indexInGroup, reported: { crdtText = TYPO, listTop = [], isDone } }, settings) =>
+      isTypoTask(settings)
+        ? { title: 'A proofreader', text: `Your board says ‘${crdtText}’.${isDone ? '' : ' Mend it!'}` }
+        : {
+            title: 'A shopper',
+            text: isDone
+              ? `Your list begins: ${listTop.join(', ')}.`
+              : `You need ${pairOf(indexInGroup).join(' ')}. Put both words on top of your list, the last one first.`,
+          },
+    stateLabel,
+  },
+  slides: { analyse, tell, tellOne },
   concept,
   properties: (settings) =>
     isTypoTask(settings)
@@ -144,4 +138,4 @@ export default {
   },
   explanation:
     'A CRDT promises that boards which have the same edits are the same, in whatever order those came. It doesn’t know what an edit was for, so the result can be one that none of you wanted.',
-} satisfies Lab<LabTypes>;
+});

@@ -1,5 +1,5 @@
 import { box, boxes, pill, struckOut, turnTally } from '../../../lesson/lab-kit/board-pictures.ts';
-import type { Pictures } from '../../../lesson/lab-kit/lab.ts';
+import type { OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import { shortened } from '../../../lesson/lab-kit/label.ts';
 import type { Thing, Tone } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
@@ -13,7 +13,7 @@ export const listWithPair = (indexInGroup: number, tone: Tone): Thing[] => [
   pill('milk'),
 ];
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   ...turnTally<LabTypes>('edited their own board', ({ ownEditCount = 0 }) => ownEditCount > 0),
   setUp: (settings) =>
     isTypoTask(settings)

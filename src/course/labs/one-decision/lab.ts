@@ -1,14 +1,12 @@
 import {
-  type Lab,
   linkRulesBetween,
   markedRight,
-  pickRandom,
   type PlayerGroup,
   type PlayerView,
   type Role,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import {
   analyse,
@@ -111,25 +109,18 @@ function roleOf(self: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): Rol
 }
 
 /** The election's timeouts count on the time limits. */
-const tap = { countdown: 'fixed', simulatedChoice: pickRandom } as const;
+const tap = { countdown: 'fixed' } as const;
 
-export default {
-  name: 'one-decision',
-  title: 'One decision',
-  protocol: raftByHand,
-  settings: {},
-  variants: {},
-  question: () => ({
+export default defineLabWith<LabTypes>({
+  ...raftByHand,
+  question: {
     setup:
       'Your group of seven nodes must book one bus, and never two. So you elect a leader to do it. Electing and booking each take a majority of all. Then a wall splits you, and no message gets through.',
     question: 'Which side will be able to book the bus?',
     answers: [markedRight(ANSWERS.large), ANSWERS.small, ANSWERS.both, ANSWERS.neither],
-  }),
+  },
   briefing,
-  groups: () => [GROUP_SIZE],
-  seatsEverybody: true,
-  toleratesUnplugging: true,
-  canFinish,
+  group: { size: GROUP_SIZE, specialRoles: 1, toleratesUnplugging: true, needs: canFinish },
   // The links stay open, so nobody is told of a fault, and no server is needed to mend it.
   links: (group) =>
     group.flatMap((a, i) =>
@@ -141,7 +132,7 @@ export default {
     book: { ...tap, label: () => 'Book the bus' },
     confirm: { ...tap, label: () => 'Confirm the booking' },
   },
-  script: () => [
+  steps: [
     {
       label: 'Candidates raise a hand. It takes 4 votes of 7 to get the crown',
       cue: () => 'elect',
@@ -161,16 +152,18 @@ export default {
       until: (group) => group.every(knowsBooking),
     },
   ],
-  live: (group) => [groupFactsOf(group).elections.length, 'elections won'],
-  role: (self, _settings, nameOf) => roleOf(self, nameOf),
+  look: {
+    ...pictures,
+    live: (group) => [groupFactsOf(group).elections.length, 'elections won'],
+    role: (self, _settings, nameOf) => roleOf(self, nameOf),
+    messages: labels,
+    stateLabel: (id, { leader, term }) =>
+      leader ? `${leader === id ? 'leads' : 'follows'} in term ${term}` : 'no leader',
+  },
   hasEarlyResult: (group) => hasBooked(group, 'large side'),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel: (id, { leader, term }) =>
-    leader ? `${leader === id ? 'leads' : 'follows'} in term ${term}` : 'no leader',
+  slides: { analyse, tell, tellOne },
   concept,
-  properties: () => [
+  properties: [
     always('No term has two leaders', (group) => {
       const terms = groupFactsOf(group).elections.map(({ term }) => term);
       return new Set(terms).size === terms.length;
@@ -183,4 +176,4 @@ export default {
   },
   explanation:
     'An election and a booking each take a majority of all nodes, and only one side of a wall can have that. An old leader may still believe that it leads, but it can decide nothing. The lab deals the timeouts, and puts the leader on the smaller side.',
-} satisfies Lab<LabTypes>;
+});

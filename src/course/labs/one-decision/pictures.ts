@@ -1,7 +1,7 @@
 import {
-  type ArrowLabels,
+  type MessageLooks,
   bodyIfType,
-  type Pictures,
+  type OwnPictures,
   type PlayerGroup,
   type PlayerView,
   type PlayerGroups,
@@ -250,7 +250,7 @@ export function splitStrangers(
   };
 }
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: () => splitStrangers('person', null, [say`four`, say`three`]),
   topRowCount: 0,
   actorOf,
@@ -263,7 +263,7 @@ export const pictures: Pictures<LabTypes> = {
   ofClass,
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   requestVote: ({ term }) => `vote in term ${term}?`,
   vote: ({ isGranted }) => (isGranted ? 'yes' : 'no'),
   appendEntries: 'heartbeat',

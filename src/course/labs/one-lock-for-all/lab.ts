@@ -1,15 +1,15 @@
 import {
   hasAllMembers,
   markedRight,
-  settingWithDefault,
-  type Lab,
+  setting,
   type PlayerGroup,
   type PlayerView,
   YES_OR_NO,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
-import { timesText, toldBy } from '../../../lesson/lab-kit/telling.ts';
+import { timesText } from '../../../lesson/lab-kit/telling.ts';
 import { totalNotifications, customersOf, answerOptions, herdNotificationCount, analyse } from './facts.ts';
 import { pictures, stateLabel } from './pictures.ts';
 import { type LabTypes, SHORT_WORK_MS, BARISTA_COUNT, queue } from './queue.ts';
@@ -58,15 +58,13 @@ function roleText(
   return notificationCount ? `You’ve been notified ${timesText(notificationCount)}.` : 'You haven’t been notified yet.';
 }
 
-export default {
-  name: 'one-lock-for-all',
-  title: 'One lock for all',
-  protocol: queue,
+export default defineLabWith<LabTypes>({
+  ...queue,
   // The nodes share a tree of names, as in ZooKeeper.
   uses: { tree: true },
   settings: {
-    watches: settingWithDefault('What you watch while you wait', ['the lock', 'the one before'], 'the lock'),
-    about: settingWithDefault('What you wait for', ['one lock', 'a leader', 'baristas'], 'one lock'),
+    watches: setting('What you watch while you wait', ['the lock', 'the one before'], 'the lock'),
+    about: setting('What you wait for', ['one lock', 'a leader', 'baristas'], 'one lock'),
   },
   variants: {
     'Only the next in line is notified': { watches: 'the one before' },
@@ -93,10 +91,13 @@ export default {
       answers: answerOptions(size).map((count) => (count === rightAnswer ? markedRight(`${count}`) : `${count}`)),
     };
   },
-  // The round starts over if a player leaves, or `hasDroppedOut`.
-  needsEverybody: true,
-  // The lab only crashes the leader or a barista. Any other node that restarts before its turn has dropped out.
-  hasDroppedOut: ({ reported }) => reported.hasRestarted === true && !reported.hasServingRole && !reported.hasHadLock,
+  group: {
+    specialRoles: 1,
+    // The round starts over if a player leaves, or `hasDroppedOut`.
+    needs: 'everybody',
+    // The lab only crashes the leader or a barista. Any other node that restarts before its turn has dropped out.
+    hasDroppedOut: ({ reported }) => reported.hasRestarted === true && !reported.hasServingRole && !reported.hasHadLock,
+  },
   choices: {
     workMs: {
       label: (ms) => `${ms === SHORT_WORK_MS ? 'Only what’s urgent' : 'All my work'}: ${ms / 1_000} seconds`,
@@ -104,7 +105,7 @@ export default {
     },
     opinion: YES_OR_NO,
   },
-  script: ({ about }) => {
+  steps: ({ about }) => {
     if (about === 'one lock')
       return [
         {
@@ -148,16 +149,17 @@ export default {
       },
     ];
   },
-  // The number that the projector shows during the round, and its label.
-  live: (players) => [totalReported(players, 'notificationCount'), 'notifications'],
-  role: ({ reported, indexInGroup }, { about }) => ({
-    title: about === 'baristas' ? (indexInGroup < BARISTA_COUNT ? 'A barista' : 'A customer') : 'One of the queue',
-    text: roleText(reported, about),
-  }),
-  badge: ({ holdsLock }) => (holdsLock ? 'lock' : null),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  stateLabel,
+  look: {
+    ...pictures,
+    // The number that the projector shows during the round, and its label.
+    live: (players) => [totalReported(players, 'notificationCount'), 'notifications'],
+    role: ({ reported, indexInGroup }, { about }) => ({
+      title: about === 'baristas' ? (indexInGroup < BARISTA_COUNT ? 'A barista' : 'A customer') : 'One of the queue',
+      text: roleText(reported, about),
+    }),
+    stateLabel,
+  },
+  slides: { analyse, tell, tellOne },
   concept,
   properties: ({ about }) =>
     about === 'a leader'
@@ -182,4 +184,4 @@ export default {
   },
   explanation:
     'Only one can get the lock, so if everyone is notified, most wake up for nothing. In a queue, only the next in line is woken.',
-} satisfies Lab<LabTypes>;
+});

@@ -1,4 +1,4 @@
-import { sumOf, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { sumOf, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import { tallyOf } from '../../../lesson/lab-kit/telling.ts';
 import type { Actor, Arrow, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
@@ -20,7 +20,7 @@ const MAX_DRAWN_NOTIFICATIONS = 20;
 
 const watchArrow = (from: string, to: string): Arrow => ({ from, to, carries: { sign: 'eye', text: say`watches` } });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ about, watches }) => {
     const watched = {
       'one lock': { id: 'first', sign: 'person', holds: [LOCK] },

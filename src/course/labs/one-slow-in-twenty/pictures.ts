@@ -1,4 +1,4 @@
-import type { ArrowLabels, Pictures } from '../../../lesson/lab-kit/lab.ts';
+import type { MessageLooks, OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import type { LabTypes } from './ask-all.ts';
@@ -8,7 +8,7 @@ export const REPLY: Thing = { sign: 'letter', text: say`reply`, tone: 'blue' };
 export const SLOW: Thing = { sign: 'wait', text: say`slow`, tone: 'bad' };
 export const QUICK: Thing = { text: say`quick`, tone: 'good' };
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: () => {
     const nodes: Actor[] = [
       { id: 'one', sign: 'server', role: say`A node` },
@@ -34,7 +34,7 @@ export const pictures: Pictures<LabTypes> = {
   carriedBy: ({ type }) => (type.startsWith('prepare') ? null : type.endsWith('-answer') ? REPLY : REQUEST),
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   'question-answer': 'reply',
   extra: 'extra question',
   'extra-answer': 'reply',

@@ -1,14 +1,7 @@
 import { boardScript, faultsWhileWriting } from '../../../lesson/lab-kit/board-lab.ts';
-import {
-  pickRandom,
-  settingWithDefault,
-  markedRight,
-  type PlayerGroup,
-  type Lab,
-} from '../../../lesson/lab-kit/lab.ts';
+import { setting, markedRight, type PlayerGroup, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, ANSWERS, shareLost, UNIT_NAMES } from './facts.ts';
 import { pictures, stateLabel } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -22,10 +15,8 @@ import { beginningOf, typing, type LabTypes } from './typing.ts';
 
 const lostInCrdt = (players: PlayerGroup<LabTypes>) => totalReported(players, 'ownLostInCrdt');
 
-export default {
-  name: 'one-story',
-  title: 'One story',
-  protocol: typing,
+export default defineLabWith<LabTypes>({
+  ...typing,
   uses: {
     board: {
       // Last write wins and our own CRDT, which every board runs, are enough.
@@ -43,43 +34,46 @@ export default {
     },
   },
   settings: {
-    delayS: settingWithDefault('Seconds that a message takes', [1, 5], 1),
-    writeS: settingWithDefault('Seconds to write', [10, 25, 60], 25),
+    delayS: setting('Seconds that a message takes', [1, 5], 1),
+    writeS: setting('Seconds to write', [10, 25, 60], 25),
   },
-  shortRoundSettings: { writeS: 10 },
+  simulatedWith: { briefly: { writeS: 10 } },
   variants: { 'Messages take 5 seconds': { delayS: 5 } },
   question: ({ delayS, writeS }) => ({
     setup: `You all keep typing in one story, for ${writeS} seconds. Each edit saves the whole text as your phone has it, and the last save wins. No message is lost, but each takes ${delayS === 1 ? 'a second' : `${delayS} seconds`}.`,
     question: 'How much of what you type will vanish?',
     answers: [ANSWERS.nothing, ANSWERS.little, markedRight(ANSWERS.much)],
   }),
+  group: { specialRoles: 1 },
   links: (players, { delayS }) => faultsWhileWriting(players, () => ({ latencyMs: 1_000 * delayS })),
-  choices: { words: { label: (words) => `Add ‘${words}’`, simulatedChoice: pickRandom } },
-  script: ({ writeS }) =>
+  choices: { words: { label: (words) => `Add ‘${words}’` } },
+  steps: ({ writeS }) =>
     boardScript<LabTypes>(
       'Write your story',
       'The last words arrive',
       // The progress of the writing step, from 0 to 1.
       ([{ reported }]) => 1 - (reported.secondsLeft ?? writeS) / writeS,
     ),
-  live: (players) => [totalReported(players, 'ownLetterCount'), 'letters typed'],
-  role: ({ indexInGroup, reported: { key, secondsLeft } }) => {
-    const title = 'An author';
-    if (secondsLeft === undefined) return { title, text: 'The story begins in a moment.' };
-    if (secondsLeft === 0) return { title, text: 'Time is up.' };
-    return {
-      title,
-      text: `Type below, in the paragraph ‘${beginningOf(indexInGroup)} …’, or tap to add words.\n${secondsLeft} seconds left.`,
-      // The student's page lets them type in the board's text with this key.
-      editableTextKey: key,
-    };
+  look: {
+    ...pictures,
+    live: (players) => [totalReported(players, 'ownLetterCount'), 'letters typed'],
+    role: ({ indexInGroup, reported: { key, secondsLeft } }) => {
+      const title = 'An author';
+      if (secondsLeft === undefined) return { title, text: 'The story begins in a moment.' };
+      if (secondsLeft === 0) return { title, text: 'Time is up.' };
+      return {
+        title,
+        text: `Type below, in the paragraph ‘${beginningOf(indexInGroup)} …’, or tap to add words.\n${secondsLeft} seconds left.`,
+        // The student's page lets them type in the board's text with this key.
+        editableTextKey: key,
+      };
+    },
+    stateLabel,
   },
   hasEarlyResult: ([{ reported }]) => (reported.letterCount ?? 0) > 0,
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
   concept,
-  properties: () => [eventually('With an id for each letter, nothing is lost', (players) => lostInCrdt(players) === 0)],
+  properties: [eventually('With an id for each letter, nothing is lost', (players) => lostInCrdt(players) === 0)],
   measures: {
     text: {
       label: 'Per cent lost with one value for the whole text',
@@ -102,4 +96,4 @@ export default {
   },
   explanation:
     'A write replaces its whole value, along with what others have just put there. The smaller the value, the rarer that is. Two real authors seldom write in one paragraph at once, so many apps get away with that. Your phone showed the CRDT’s text while you typed, and the same edits were merged in all three ways.',
-} satisfies Lab<LabTypes>;
+});

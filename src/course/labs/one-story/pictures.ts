@@ -1,6 +1,6 @@
 import { countText } from '../../../lesson/lab-kit/board-lab.ts';
 import { box, boxes, pill, turnTally } from '../../../lesson/lab-kit/board-pictures.ts';
-import type { Pictures } from '../../../lesson/lab-kit/lab.ts';
+import type { OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { say } from '../../../room/slides/words.ts';
 import type { LabTypes } from './typing.ts';
@@ -9,7 +9,7 @@ export const OLD_TEXT = pill('the story so far');
 
 const AUTHORS = turnTally<LabTypes>('added to the story', ({ ownLetterCount = 0 }) => ownLetterCount > 0);
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   ...AUTHORS,
   ofClass: (groups, settings) => {
     const title = say`${[countText(totalReported(groups.flat(), 'ownLetterCount'), 'letter')]} typed so far`;

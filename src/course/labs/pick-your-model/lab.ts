@@ -1,10 +1,10 @@
 import {
-  settingWithDefault,
+  setting,
   trueOutOf,
   markedRight,
   type PlayerGroup,
-  type Lab,
   YES_OR_NO,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import {
@@ -15,7 +15,6 @@ import {
   isSafe,
   type Assumptions,
 } from '../../../lesson/lab-kit/system-models.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, answerFor, ANSWERS, totalOf } from './facts.ts';
 import { pictures } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -68,15 +67,13 @@ function runToShow(players: PlayerGroup<LabTypes>) {
   return unfinished ? { label: 'Watch a run that didn’t finish', number: unfinished.reported.unfinishedRun! } : null;
 }
 
-export default {
-  name: 'pick-your-model',
-  title: 'Pick your model',
-  protocol: trials,
+export default defineLabWith<LabTypes>({
+  ...trials,
   uses: { simulator: { runToShow } },
   settings: {
-    algorithm: settingWithDefault('Algorithm', ALGORITHMS, 'Raft'),
-    delays: settingWithDefault('Delays are', DELAYS, 'not bounded'),
-    failures: settingWithDefault('Nodes that fail', FAILURES, 'stop'),
+    algorithm: setting('Algorithm', ALGORITHMS, 'Raft'),
+    delays: setting('Delays are', DELAYS, 'not bounded'),
+    failures: setting('Nodes that fail', FAILURES, 'stop'),
   },
   variants: {
     'Two-phase commit': { algorithm: 'Two-phase commit' },
@@ -104,8 +101,9 @@ export default {
       answers: ANSWERS.map((text) => (text === rightAnswer ? markedRight(text) : text)),
     };
   },
+  group: { specialRoles: 1 },
   choices: { opinion: YES_OR_NO },
-  script: () => [
+  steps: [
     {
       label: `Your devices try it ${TOTAL_RUNS} times in a simulator`,
       progress: (players) => totalOf(players, 'runCount') / TOTAL_RUNS,
@@ -116,19 +114,20 @@ export default {
         ),
     },
   ],
-  // The number that the projector shows during the round, and its label. It has nothing to do with liveness.
-  live: (players) => [totalReported(players, 'runCount'), 'runs simulated'],
-  role: ({ reported, indexInGroup, group }) => ({
-    title: 'A simulator',
-    text:
-      reported.opinion === undefined
-        ? 'Suppose that nothing bad happens in any of your runs. Does that prove that it never can?'
-        : `Your device has simulated ${reported.runCount ?? 0} of its ${runQuotaOf(indexInGroup, group.length)} runs.`,
-  }),
-  badge: ({ runCount }) => (runCount === undefined ? null : String(runCount)),
+  look: {
+    ...pictures,
+    // The number that the projector shows during the round, and its label. It has nothing to do with liveness.
+    live: (players) => [totalReported(players, 'runCount'), 'runs simulated'],
+    role: ({ reported, indexInGroup, group }) => ({
+      title: 'A simulator',
+      text:
+        reported.opinion === undefined
+          ? 'Suppose that nothing bad happens in any of your runs. Does that prove that it never can?'
+          : `Your device has simulated ${reported.runCount ?? 0} of its ${runQuotaOf(indexInGroup, group.length)} runs.`,
+    }),
+  },
   hasEarlyResult: (players) => totalOf(players, 'runCount') > 0,
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
+  slides: { analyse, tell, tellOne },
   concept,
   measures: {
     safe: {
@@ -145,7 +144,6 @@ export default {
     },
   },
   chart: { kind: 'table', rowSetting: 'algorithm', columnSettings: ['delays', 'failures'] },
-
   explanation:
     'Safety means that nothing bad ever happens, and liveness that something good finally does. What an algorithm guarantees depends on what you assume, the system model. If messages may take any time, a node that works can seem dead, so the others may start over for ever. Where delays aren’t bounded, the simulator holds each link up most of the time, for up to 15 seconds. A run that misses its deadline counts as stuck.',
-} satisfies Lab<LabTypes>;
+});

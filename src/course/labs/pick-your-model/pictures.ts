@@ -1,4 +1,4 @@
-import type { Pictures, PlayerGroup } from '../../../lesson/lab-kit/lab.ts';
+import type { OwnPictures, PlayerGroup } from '../../../lesson/lab-kit/lab.ts';
 import type { Assumptions } from '../../../lesson/lab-kit/system-models.ts';
 import type { ListsPicture, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
@@ -51,7 +51,7 @@ export function promisesKept(players: PlayerGroup<LabTypes>, assumptions: Assump
   );
 }
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: (assumptions) => promises(assumptions),
   topRowCount: 0,
   actorOf: ({ id }) => ({ id }),

@@ -1,11 +1,11 @@
+import { answerTextOf } from '../../../lesson/lab-kit/question.ts';
 import {
-  answerTextOf,
   bodyIfType,
   type Facts,
   markedRight,
   type PlayerGroup,
   type PlayerView,
-  type Question,
+  type Prediction,
   type Seen,
   sumOf,
 } from '../../../lesson/lab-kit/lab.ts';
@@ -100,7 +100,7 @@ const SETUPS: { readonly [way in Settings['way']]: string } = {
   tree: 'In each round, everyone who knows it tells one other person. A plan says whom, so nobody is told twice.',
 };
 
-export function question(settings: Settings, size: number): Question {
+export function question(settings: Settings, size: number): Prediction {
   const { way, loss } = settings;
   const setup = `One of you knows a rumour. ${SETUPS[way]}${loss > 0 ? ` ${100 * loss}% of messages get lost.` : ''}`;
   const withRightAnswer = (texts: readonly string[], rightIndex: number) =>

@@ -1,14 +1,12 @@
 import {
   hasAllMembers,
-  pickRandom,
   linkRulesBetween,
-  settingWithDefault,
+  setting,
   type PlayerGroup,
-  type Lab,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import {
   analyse,
   callsUntilLastHeard,
@@ -36,13 +34,11 @@ import { concept, tell, tellOne } from './slides.ts';
 const isUndisturbed = (players: PlayerGroup<LabTypes>) =>
   hasAllMembers(players) && players.every(({ downAt }) => downAt === null);
 
-export default {
-  name: 'rumours',
-  title: 'Rumours',
-  protocol: gossip,
+export default defineLabWith<LabTypes>({
+  ...gossip,
   settings: {
-    loss: settingWithDefault('Messages lost', [0, 0.5], 0),
-    way: settingWithDefault('How the rumour spreads', ['tell', 'tell twice', 'compare', 'tree'], 'tell'),
+    loss: setting('Messages lost', [0, 0.5], 0),
+    way: setting('How the rumour spreads', ['tell', 'tell twice', 'compare', 'tree'], 'tell'),
   },
   variants: {
     'Half of the messages get lost': { loss: 0.5 },
@@ -52,21 +48,21 @@ export default {
     'A plan, but half of the messages get lost': { way: 'tree', loss: 0.5 },
   },
   question,
+  group: { specialRoles: 1 },
   // Loss only sets in once all nodes have begun, which is when the first one reports the rumour.
   links: (players, { loss }) =>
     loss === 0 || players[0].reported.rumour === undefined
       ? []
       : players.flatMap((a, i) => players.slice(i + 1).flatMap((b) => linkRulesBetween(a.id, b.id, { loss }))),
   choices: {
-    rumour: { countdown: 'adjustable', label: (rumour) => rumour, simulatedChoice: pickRandom },
+    rumour: { countdown: 'adjustable', label: (rumour) => rumour },
     callee: {
       countdown: 'adjustable',
       label: (id, nameOf) => nameOf(id),
       faceOf: (id) => id,
-      simulatedChoice: pickRandom,
     },
   },
-  script: ({ way }) => [
+  steps: ({ way }) => [
     {
       label: way === 'tree' ? 'One of you knows a rumour' : 'Pick whom you will call first',
       until: ([first]) => first.reported.rumour !== undefined,
@@ -77,30 +73,31 @@ export default {
       progress: (players) => 1 - uninformedCount(players) / players.length,
     },
   ],
-  // The number that the projector shows during the round, and its label.
-  live: (players) => [reportedCountText(players, 'heardInRound'), 'know the rumour'],
-  role: ({ indexInGroup, reported: { rumour, heardInRound, heardFrom, firstCallee } }, { way }, nameOf) => {
-    const title = indexInGroup === 0 ? 'The first to know' : rumour ? 'In the know' : 'Not in the know';
-    if (way !== 'tree' && !firstCallee)
-      return { title, text: 'Whom will you call first? After that, your node picks at random.' };
-    if (rumour === undefined)
-      return {
-        title,
-        text: indexInGroup === 0 ? 'Which rumour do you spread?' : 'Nobody has told you the rumour yet.',
-      };
-    const sourceText = heardFrom ? `${nameOf(heardFrom)} told you in round ${heardInRound}` : 'You tell the others';
-    return { title, text: `${sourceText}: ‘${rumour}’.` };
+  look: {
+    ...pictures,
+    // The number that the projector shows during the round, and its label.
+    live: (players) => [reportedCountText(players, 'heardInRound'), 'know the rumour'],
+    role: ({ indexInGroup, reported: { rumour, heardInRound, heardFrom, firstCallee } }, { way }, nameOf) => {
+      const title = indexInGroup === 0 ? 'The first to know' : rumour ? 'In the know' : 'Not in the know';
+      if (way !== 'tree' && !firstCallee)
+        return { title, text: 'Whom will you call first? After that, your node picks at random.' };
+      if (rumour === undefined)
+        return {
+          title,
+          text: indexInGroup === 0 ? 'Which rumour do you spread?' : 'Nobody has told you the rumour yet.',
+        };
+      const sourceText = heardFrom ? `${nameOf(heardFrom)} told you in round ${heardInRound}` : 'You tell the others';
+      return { title, text: `${sourceText}: ‘${rumour}’.` };
+    },
+    messages: labels,
+    stateLabel,
   },
-  badge: ({ heardInRound }) => (typeof heardInRound === 'number' ? `${heardInRound}` : null),
   hasEarlyResult: (players) => informedCountBy(players, lastNewRound(players)) > 1,
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
   concept,
   properties: ({ way, loss }) => [
     eventually('Everybody hears the rumour', (players) => !isUndisturbed(players) || uninformedCount(players) === 0, {
-      isRequired: loss === 0 && way !== 'tell twice',
+      breaksOnPurpose: loss > 0 || way === 'tell twice',
     }),
   ],
   measures: {
@@ -151,4 +148,4 @@ export default {
   },
   explanation:
     'At first, the number who know can double in each round. Later, most calls reach people who already know. These spare calls make up for lost ones; a fixed plan has none.',
-} satisfies Lab<LabTypes>;
+});

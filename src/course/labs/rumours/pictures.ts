@@ -1,5 +1,5 @@
 import { turnTally } from '../../../lesson/lab-kit/board-pictures.ts';
-import type { ArrowLabels, Pictures } from '../../../lesson/lab-kit/lab.ts';
+import type { MessageLooks, OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import type { LabTypes } from './gossip.ts';
@@ -9,7 +9,7 @@ export const ANY_NEWS: Thing = { sign: 'question', text: say`Any news?` };
 
 export const informed = (id: string): Actor => ({ id, tone: 'blue' });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: () => ({
     kind: 'stage',
     rows: [
@@ -27,7 +27,7 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = { ask: 'any news?', tell: ({ round }) => `rumour, round ${round}` };
+export const labels: MessageLooks<LabTypes> = { ask: 'any news?', tell: ({ round }) => `rumour, round ${round}` };
 
 export function stateLabel(_id: string, { heardInRound, currentRound }: Partial<LabTypes['reported']>): string | null {
   if (typeof heardInRound === 'number') return 'knows it';

@@ -1,14 +1,6 @@
-import {
-  hasAllMembers,
-  pickRandom,
-  settingWithDefault,
-  markedRight,
-  type PlayerGroup,
-  type Lab,
-} from '../../../lesson/lab-kit/lab.ts';
+import { hasAllMembers, setting, markedRight, type PlayerGroup, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { fencing, type LabTypes, WORK_MS } from './fencing.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, ANSWERS, hasSleeperWritten, SESSION_TIMEOUT_S } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -32,13 +24,11 @@ const isOver = (players: PlayerGroup<LabTypes>) =>
  * The lab ‘Asleep with the lock’: the holder of a lock is paused, wakes up, and writes with its old fencing token. A
  * group's first player is the storage, and the others are workers. `fencing.ts` has the protocol.
  */
-export default {
-  name: 'sleeping-holder',
-  title: 'Asleep with the lock',
-  protocol: fencing,
+export default defineLabWith<LabTypes>({
+  ...fencing,
   // The tree is the class's coordination service, like ZooKeeper. It keeps the lock.
   uses: { tree: true },
-  settings: { sleepS: settingWithDefault('Seconds asleep', [1, 14], 14) },
+  settings: { sleepS: setting('Seconds asleep', [1, 14], 14) },
   variants: { 'Asleep for only a second': { sleepS: 1 } },
   question: ({ sleepS }) => {
     const keepsLock = sleepS <= SESSION_TIMEOUT_S;
@@ -49,18 +39,21 @@ export default {
       answers: [keepsLock ? markedRight(saved) : saved, 'It is rejected', keepsLock ? depends : markedRight(depends)],
     };
   },
-  // The round starts over if a player leaves, or loses its place in the queue by restarting.
-  needsEverybody: true,
-  hasDroppedOut: ({ reported }) => reported.hasRestarted === true,
+  group: {
+    specialRoles: 1,
+    // The round starts over if a player leaves, or loses its place in the queue by restarting.
+    needs: 'everybody',
+    hasDroppedOut: ({ reported }) => reported.hasRestarted === true,
+  },
   choices: {
     workMs: {
       countdown: 'adjustable',
       label: (ms) => `${ms === WORK_MS ? 'All my work' : 'Only what’s urgent'}: ${secondsText(ms / 1_000)}`,
       simulatedChoice: () => WORK_MS,
     },
-    belief: { isOpinion: true, label: (belief) => BELIEF_LABELS[belief], simulatedChoice: pickRandom },
+    belief: { isOpinion: true, label: (belief) => BELIEF_LABELS[belief] },
   },
-  script: ({ sleepS }) => [
+  steps: ({ sleepS }) => [
     { label: 'Somebody gets the lock', until: (players) => players.some(({ reported }) => reported.token) },
     {
       label: 'The holder falls asleep',
@@ -80,46 +73,47 @@ export default {
         !isUndisturbed(players) || players.every(({ reported }) => reported.openQuestion !== 'belief'),
     },
   ],
-  // The number that the projector shows during the round, and its caption.
-  live: (players) => [Math.max(...players.map(({ reported }) => reported.token ?? 0)), 'lock numbers were given out'],
-  role: ({ indexInGroup, reported }) => {
-    if (reported.openQuestion === 'workMs')
+  look: {
+    ...pictures,
+    // The number that the projector shows during the round, and its caption.
+    live: (players) => [Math.max(...players.map(({ reported }) => reported.token ?? 0)), 'lock numbers were given out'],
+    role: ({ indexInGroup, reported }) => {
+      if (reported.openQuestion === 'workMs')
+        return {
+          title: 'A writer',
+          text: 'You queue for the lock. How much will you do with it, while the others wait?',
+        };
+      if (reported.openQuestion === 'belief')
+        return indexInGroup === 0
+          ? {
+              title: 'The storage',
+              text: 'A write has arrived, with a lock number. Does its writer still hold the lock?',
+            }
+          : {
+              title: 'A writer',
+              text: 'You worked and wrote. Going only by what your node has heard, was the lock still yours when your write arrived?',
+            };
+      if (indexInGroup === 0)
+        return {
+          title: 'The storage',
+          text: 'You save what the others write, in two files. Only one of them checks lock numbers.',
+        };
+      if (reported.holdsLock)
+        return {
+          title: `The holder of lock number ${reported.token}`,
+          text: 'You work, and then you write. On a phone, lock the screen now and see what happens.',
+        };
       return {
         title: 'A writer',
-        text: 'You queue for the lock. How much will you do with it, while the others wait?',
+        text: reported.hasWritten ? 'You have written.' : 'You are waiting for the lock.',
       };
-    if (reported.openQuestion === 'belief')
-      return indexInGroup === 0
-        ? {
-            title: 'The storage',
-            text: 'A write has arrived, with a lock number. Does its writer still hold the lock?',
-          }
-        : {
-            title: 'A writer',
-            text: 'You worked and wrote. Going only by what your node has heard, was the lock still yours when your write arrived?',
-          };
-    if (indexInGroup === 0)
-      return {
-        title: 'The storage',
-        text: 'You save what the others write, in two files. Only one of them checks lock numbers.',
-      };
-    if (reported.holdsLock)
-      return {
-        title: `The holder of lock number ${reported.token}`,
-        text: 'You work, and then you write. On a phone, lock the screen now and see what happens.',
-      };
-    return {
-      title: 'A writer',
-      text: reported.hasWritten ? 'You have written.' : 'You are waiting for the lock.',
-    };
+    },
+    messages: labels,
+    stateLabel,
   },
-  badge: ({ holdsLock }) => (holdsLock ? 'lock' : null),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
   concept,
-  properties: () => [
+  properties: [
     always(
       'The file that checks lock numbers accepts no late write',
       (players) => !isUndisturbed(players) || !players[0].reported.checkedStaleCount,
@@ -142,4 +136,4 @@ export default {
   },
   explanation:
     'Asleep, you can’t see your lock expire, and you may doze off right after checking. Only the storage can reject an old number.',
-} satisfies Lab<LabTypes>;
+});

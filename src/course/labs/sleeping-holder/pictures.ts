@@ -1,4 +1,4 @@
-import { type ArrowLabels, bodyIfType, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, bodyIfType, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, Thing, Tone } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import { SESSION_TIMEOUT_S } from './facts.ts';
@@ -13,7 +13,7 @@ export const WAITS: Thing = { sign: 'wait', text: say`waits` };
 
 export const storage = (id: string, ...holds: Thing[]): Actor => ({ id, sign: 'storage', role: say`Storage`, holds });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ sleepS }) => {
     const losesLock = sleepS > SESSION_TIMEOUT_S;
     return {
@@ -49,7 +49,7 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   write: ({ token }) => `write, lock number ${token}`,
   'write-answer': 'done',
 };

@@ -1,15 +1,14 @@
 import {
   hasAllMembers,
-  settingWithDefault,
+  setting,
   trueOutOf,
   markedRight,
   type PlayerGroup,
-  type Lab,
-  type Question,
+  type Prediction,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { RETRY_POLICIES, TIMEOUT_MS, QUEUE_CAPACITY, SPIKE, ROUND_SECONDS, WORKERS, type LabTypes } from './calls.ts';
 import { queues } from './queues.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import {
   analyse,
   asksRoughly,
@@ -45,7 +44,7 @@ const RETRY_TEXTS: { readonly [retryRule in Settings['callers']]: string } = {
   'seldom ask again': `may call again, but only for ${percent(RETRY_POLICIES['seldom ask again'].retriesPerCall)} of your calls`,
 };
 
-const question = (settings: Settings): Question => {
+const question = (settings: Settings): Prediction => {
   const { load, callers, refuses } = settings;
   const refusal = `The server refuses a call if ${QUEUE_CAPACITY} others are already in its queue.`;
   const markRight = (correct: string, ...answers: readonly string[]) =>
@@ -79,18 +78,16 @@ const hasReachedSecond =
   ([server]: PlayerGroup<LabTypes>) =>
     (server.reported.elapsedS ?? 0) >= second;
 
-export default {
-  name: 'slow-server',
-  title: 'The slow server',
-  protocol: queues,
+export default defineLabWith<LabTypes>({
+  ...queues,
   settings: {
-    load: settingWithDefault('How busy the server is', [0.5, 0.8, 0.95], 0.95),
-    callers: settingWithDefault(
+    load: setting('How busy the server is', [0.5, 0.8, 0.95], 0.95),
+    callers: setting(
       'Callers without a reply',
       ['wait', 'ask again at once', 'ask again later', 'seldom ask again'],
       'wait',
     ),
-    refuses: settingWithDefault('The server refuses calls when queues are full', [false, true], false),
+    refuses: setting('The server refuses calls when queues are full', [false, true], false),
   },
   variants: {
     '80% busy': { load: 0.8 },
@@ -101,10 +98,11 @@ export default {
     'A load spike, and the server refuses calls': { load: 0.5, callers: 'ask again at once', refuses: true },
   },
   question,
-
-  // The round starts over if a caller leaves, because the server would be less busy than the question says.
-  needsEverybody: true,
-
+  group: {
+    specialRoles: 1,
+    // The round starts over if a caller leaves, because the server would be less busy than the question says.
+    needs: 'everybody',
+  },
   choices: {
     seesProof: {
       isOpinion: true,
@@ -112,7 +110,7 @@ export default {
       simulatedChoice: () => false,
     },
   },
-  script: ({ callers, load }) => [
+  steps: ({ callers, load }) => [
     ...(callers === 'wait'
       ? []
       : [
@@ -129,34 +127,32 @@ export default {
       progress: ([server]) => (server.reported.elapsedS ?? 0) / ROUND_SECONDS,
     },
   ],
-  live: ([server]) => [server.reported.pendingCount ?? 0, 'calls at the server'],
-  role: ({ indexInGroup, reported }) => {
-    // `lastReplyMs` is 0 before the first reply, and null if the last call timed out or was refused.
-    const { pendingCount = 0, lastReplyMs = 0, seesProof } = reported;
-    const asked = (sign: string) =>
-      seesProof === undefined ? `\nWould ${sign} prove that, on average, more calls come than the server can do?` : '';
-    if (indexInGroup === 0)
-      return {
-        title: 'The server',
-        text: `Your ${WORKERS} workers have a queue each, with ${pendingCount} calls in all.${asked('a long queue')}`,
-      };
-    const lastReplyText =
-      lastReplyMs === null
-        ? 'Your last call got no reply in time'
-        : `Your last reply took ${secondsText(lastReplyMs / 1_000)}`;
-    const seen = lastReplyMs === 0 ? 'You keep calling the server' : lastReplyText;
-    return { title: 'A caller', text: `${seen}.${asked('a slow reply')}` };
+  look: {
+    ...pictures,
+    live: ([server]) => [server.reported.pendingCount ?? 0, 'calls at the server'],
+    role: ({ indexInGroup, reported }) => {
+      // `lastReplyMs` is 0 before the first reply, and null if the last call timed out or was refused.
+      const { pendingCount = 0, lastReplyMs = 0, seesProof } = reported;
+      const asked = (sign: string) =>
+        seesProof === undefined
+          ? `\nWould ${sign} prove that, on average, more calls come than the server can do?`
+          : '';
+      if (indexInGroup === 0)
+        return {
+          title: 'The server',
+          text: `Your ${WORKERS} workers have a queue each, with ${pendingCount} calls in all.${asked('a long queue')}`,
+        };
+      const lastReplyText =
+        lastReplyMs === null
+          ? 'Your last call got no reply in time'
+          : `Your last reply took ${secondsText(lastReplyMs / 1_000)}`;
+      const seen = lastReplyMs === 0 ? 'You keep calling the server' : lastReplyText;
+      return { title: 'A caller', text: `${seen}.${asked('a slow reply')}` };
+    },
+    messages: labels,
+    stateLabel: (_id, { pendingCount }) => (pendingCount === undefined ? null : `${pendingCount} calls`),
   },
-  // What the projector draws on a node: a short text, or a red dot.
-  badge: ({ pendingCount, lastReplyMs }) => {
-    if (lastReplyMs === undefined) return pendingCount === undefined ? null : `${pendingCount}`;
-    if (lastReplyMs === 0) return null;
-    return lastReplyMs === null ? 'red' : secondsText(lastReplyMs / 1_000);
-  },
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel: (_id, { pendingCount }) => (pendingCount === undefined ? null : `${pendingCount} calls`),
+  slides: { analyse, tell, tellOne },
   concept,
   measures: {
     took: {
@@ -182,4 +178,4 @@ export default {
   },
   explanation:
     'Calls come at random. If many come together, they queue, and a busy server has little time to catch up. Halve its spare time, and replies take twice as long. Retries add more work.',
-} satisfies Lab<LabTypes>;
+});

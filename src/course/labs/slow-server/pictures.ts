@@ -1,4 +1,4 @@
-import type { ArrowLabels, Pictures } from '../../../lesson/lab-kit/lab.ts';
+import type { MessageLooks, OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, StagePicture, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
@@ -27,7 +27,7 @@ export const queueStage = (id: string, queue: Actor['queue'], caller: Actor = CA
 /** A team's small picture has room for this many calls. */
 const LIVE_ROOM = 8;
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: () =>
     queueStage('server', {
       of: [null, null, null],
@@ -52,4 +52,4 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = { answer: 'reply', refusal: 'refused' };
+export const labels: MessageLooks<LabTypes> = { answer: 'reply', refusal: 'refused' };

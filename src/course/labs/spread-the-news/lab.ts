@@ -1,13 +1,6 @@
-import {
-  type Choice,
-  hasAllMembers,
-  type Lab,
-  markedRight,
-  pickRandom,
-  type PlayerView,
-} from '../../../lesson/lab-kit/lab.ts';
+import type { Choice } from '../../../lesson/lab-kit/choice.ts';
+import { hasAllMembers, markedRight, pickRandom, type PlayerView, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { always, eventually } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { shuffled } from '../../../node/runtime/shuffled.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { analyse, ANSWERS, hasDiedOut, hasNews, wasTold } from './facts.ts';
@@ -21,7 +14,6 @@ const neighbourChoice: Choice<LabTypes, NodeId> = {
   label: (id, nameOf) => nameOf(id),
   faceOf: (id) => id,
   allOptions: ({ secret }) => secret.neighbours,
-  simulatedChoice: pickRandom,
 };
 
 function taskOf({ reported }: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): string {
@@ -34,37 +26,46 @@ function taskOf({ reported }: PlayerView<LabTypes>, nameOf: (id: NodeId) => stri
   return told.length === 0 ? 'Pick two neighbours to tell.' : 'Pick one more.';
 }
 
-export default {
-  name: 'spread-the-news',
-  title: 'Spread the news',
-  protocol: pushPull,
-  settings: {},
-  variants: {},
-  question: () => ({
+export default defineLabWith<LabTypes>({
+  ...pushPull,
+  question: {
     setup:
       'Your phone is a node, and has a list of a random few: its neighbours. One node has news: the trip is on! When a node first hears it, it tells two neighbours, and then stops.',
     question: 'In a large class, how many will hear it by telling alone?',
     answers: [ANSWERS.few, markedRight(ANSWERS.most), ANSWERS.all],
-  }),
-  playsOverOverlay: true,
-  toleratesUnplugging: true,
-  canFinish: (players) => players[0].indexInGroup === 0 || players.some(hasNews),
-  // In a small class, chance often misses nobody. So one node is on nobody's list, like a server that has only just joined.
-  secrets(group, random, _settings, isLinked) {
-    const leftOut = pickRandom(group.slice(1), random);
-    const lists = group.map((self) => {
-      const linked = group.filter((id) => id !== self && id !== leftOut && isLinked(self, id));
-      return shuffled(linked, random).slice(0, MAX_NEIGHBOURS);
-    });
-    return group.map((self, index) => ({
-      neighbours: lists[index]!,
-      listedBy: group.filter((_, other) => lists[other]!.includes(self)),
-      isLeftOut: self === leftOut,
-    }));
   },
-  describeSecret: (secret) => (secret.isLeftOut ? 'on nobody’s list' : null),
+  group: {
+    size: 'whole class',
+    specialRoles: 1,
+    toleratesUnplugging: true,
+    needs: (players) => players[0].indexInGroup === 0 || players.some(hasNews),
+    // In a small class, chance often misses nobody. So one node is on nobody's list, like a server that has only just joined.
+    secrets(group, random, _settings, isLinked) {
+      const leftOut = pickRandom(group.slice(1), random);
+      const lists = group.map((self) => {
+        const linked = group.filter((id) => id !== self && id !== leftOut && isLinked(self, id));
+        return shuffled(linked, random).slice(0, MAX_NEIGHBOURS);
+      });
+      return group.map((self, index) => ({
+        neighbours: lists[index]!,
+        listedBy: group.filter((_, other) => lists[other]!.includes(self)),
+        isLeftOut: self === leftOut,
+      }));
+    },
+  },
+  look: {
+    ...pictures,
+    describeSecret: (secret) => (secret.isLeftOut ? 'on nobody’s list' : null),
+    live: (players) => [`${players.filter(hasNews).length} of ${players.length}`, 'have the news'],
+    role: (self, _settings, nameOf) => ({
+      title: hasNews(self) ? 'A node with the news' : 'A node without news',
+      text: taskOf(self, nameOf),
+    }),
+    messages: labels,
+    stateLabel: (_id, reported) => (hasNews({ reported }) ? 'knows' : 'no news'),
+  },
   choices: { tell: { ...neighbourChoice, countdown: 'adjustable' }, ask: neighbourChoice },
-  script: () => [
+  steps: [
     { label: 'When the news reaches you, pick two to tell', cue: () => 'tell', until: hasDiedOut },
     {
       label: 'If nobody has told you, ask a neighbour',
@@ -72,19 +73,10 @@ export default {
       until: (players) => players.every(({ reported }) => reported.heard || reported.answeredBy !== undefined),
     },
   ],
-  live: (players) => [`${players.filter(hasNews).length} of ${players.length}`, 'have the news'],
-  role: (self, _settings, nameOf) => ({
-    title: hasNews(self) ? 'A node with the news' : 'A node without news',
-    text: taskOf(self, nameOf),
-  }),
-  badge: (reported) => (hasNews({ reported }) ? 'blue' : null),
   hasEarlyResult: (players) => players.filter(hasNews).length > 1,
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel: (_id, reported) => (hasNews({ reported }) ? 'knows' : 'no news'),
+  slides: { analyse, tell, tellOne },
   concept,
-  properties: () => [
+  properties: [
     always('No node tells more than two', (players) =>
       players.every(({ reported }) => (reported.told ?? []).length <= FANOUT),
     ),
@@ -101,4 +93,4 @@ export default {
   },
   explanation:
     'Telling (push) is quick at first, but later most messages go to nodes that know already, so it can miss some. Asking (pull) finds those. To make sure that even a small class sees this, the lab puts one node on nobody’s list.',
-} satisfies Lab<LabTypes>;
+});

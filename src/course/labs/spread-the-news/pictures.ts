@@ -1,4 +1,4 @@
-import { type ArrowLabels, bodyIfType, type Pictures, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, bodyIfType, type OwnPictures, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, SpreadPicture, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
@@ -26,7 +26,7 @@ export function treeOf(hearers: readonly Hearer[], { withRepeats = false } = {})
   return [...nodes.values()];
 }
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: () => ({
     kind: 'stage',
     rows: [
@@ -63,7 +63,7 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   'news-answer': 'got it',
   ask: 'any news?',
   'ask-answer': (answer) => (answer.hasNews ? 'news' : 'nothing'),

@@ -2,13 +2,13 @@ import {
   bodyIfType,
   markedRight,
   sumOf,
-  answerTextOf,
   type Facts,
   type PlayerGroup,
   type PlayerView,
-  type Question,
+  type Prediction,
   type Seen,
 } from '../../../lesson/lab-kit/lab.ts';
+import { answerTextOf } from '../../../lesson/lab-kit/question.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { COATS_EACH, PLACES_EACH, RING_SIZE, type LabTypes } from './hashing.ts';
 
@@ -30,7 +30,7 @@ export const MAX_FAIR_COATS = 25;
 
 const ONLY_LEAVERS_COATS = 'Only that person’s';
 
-export function questionFor({ rule }: Settings, size: number): Question {
+export function questionFor({ rule }: Settings, size: number): Prediction {
   const coats = COATS_EACH * size;
   const clockText = `${coats} coats hang around a large clock. The next person clockwise looks after each of them.`;
   if (rule === 'clock, 20 places each')

@@ -1,14 +1,6 @@
-import {
-  hasAllMembers,
-  pickRandom,
-  settingWithDefault,
-  sumOf,
-  type Lab,
-  type PlayerGroup,
-} from '../../../lesson/lab-kit/lab.ts';
+import { hasAllMembers, setting, sumOf, type PlayerGroup, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import {
   coatsText,
   initialCoatCounts,
@@ -62,25 +54,26 @@ function expectedLargestShare(size: number, placesEach: number): number {
   return mean;
 }
 
-export default {
-  name: 'the-cloakroom',
-  title: 'The cloakroom',
-  protocol: cloakroom,
+export default defineLabWith<LabTypes>({
+  ...cloakroom,
   settings: {
-    rule: settingWithDefault('Who keeps a coat', ['remainder', 'clock', 'clock, 20 places each'], 'remainder'),
+    rule: setting('Who keeps a coat', ['remainder', 'clock', 'clock, 20 places each'], 'remainder'),
   },
   variants: {
     'Stand around a clock': { rule: 'clock' },
     'Stand in 20 places each': { rule: 'clock, 20 places each' },
   },
   question: questionFor,
-  // A node that vanishes takes its coats along, and would be a second one to leave.
-  needsEverybody: true,
-  choices: {
-    hour: { label: (hour) => `${hour} o’clock`, simulatedChoice: pickRandom },
-    home: { countdown: 'adjustable', label: () => 'I’m going home', simulatedChoice: pickRandom },
+  group: {
+    specialRoles: 1,
+    // A node that vanishes takes its coats along, and would be a second one to leave.
+    needs: 'everybody',
   },
-  script: ({ rule }) => [
+  choices: {
+    hour: { label: (hour) => `${hour} o’clock` },
+    home: { countdown: 'adjustable', label: () => 'I’m going home' },
+  },
+  steps: ({ rule }) => [
     {
       label: rule === 'clock' ? 'Where do you stand?' : 'You get your coats',
       until: (players) => players.every(({ reported }) => reported.initialCount !== undefined),
@@ -94,39 +87,40 @@ export default {
       until: (players) => players.every(({ reported }) => reported.inFlightCount === 0),
     },
   ],
-  // The number that the projector shows during the round, and its caption.
-  live: (players) => [totalReported(players, 'movedCount'), 'coats handed on'],
-  role: ({ indexInGroup, group, reported: { initialCount, coatCount = 0, movedCount, hasLeft } }, { rule }) => {
-    const title = hasLeft ? 'Gone home' : 'An attendant';
-    if (hasLeft) return { title, text: 'You’ve gone home. The others have your coats now.' };
-    if (movedCount !== undefined)
-      return { title, text: `You gave away ${coatsText(movedCount)}, and have ${coatCount || 'none'} now.` };
-    if (initialCount === undefined)
+  look: {
+    ...pictures,
+    // The number that the projector shows during the round, and its caption.
+    live: (players) => [totalReported(players, 'movedCount'), 'coats handed on'],
+    role: ({ indexInGroup, group, reported: { initialCount, coatCount = 0, movedCount, hasLeft } }, { rule }) => {
+      const title = hasLeft ? 'Gone home' : 'An attendant';
+      if (hasLeft) return { title, text: 'You’ve gone home. The others have your coats now.' };
+      if (movedCount !== undefined)
+        return { title, text: `You gave away ${coatsText(movedCount)}, and have ${coatCount || 'none'} now.` };
+      if (initialCount === undefined)
+        return {
+          title,
+          text:
+            rule === 'clock'
+              ? 'You take a place at the clock. You’ll have the coats just before it.'
+              : 'You’re waiting for your coats.',
+        };
+      const reason =
+        rule === 'remainder' ? `: all whose numbers leave ${indexInGroup} when divided by ${group.length}` : '';
       return {
         title,
-        text:
-          rule === 'clock'
-            ? 'You take a place at the clock. You’ll have the coats just before it.'
-            : 'You’re waiting for your coats.',
+        text: `You have ${coatsText(initialCount)}${reason}. Do you want to go home? Only the first to ask may.`,
       };
-    const reason =
-      rule === 'remainder' ? `: all whose numbers leave ${indexInGroup} when divided by ${group.length}` : '';
-    return {
-      title,
-      text: `You have ${coatsText(initialCount)}${reason}. Do you want to go home? Only the first to ask may.`,
-    };
+    },
+    stateLabel,
+    messages: labels,
   },
-  badge: ({ coatCount, hasLeft }) => (coatCount === undefined || hasLeft ? null : `${coatCount}`),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  stateLabel,
-  labels,
+  slides: { analyse, tell, tellOne },
   concept,
   properties: ({ rule }) => [
     always(
       'Only the coats of the person who leaves change hands',
       (players) => !hasAllMembers(players) || totalMoved(players) <= (leaverCoatCount(players) ?? 0),
-      { isRequired: rule !== 'remainder' },
+      { breaksOnPurpose: rule === 'remainder' },
     ),
   ],
   // With empty `studentCodeLimits`, a student’s own protocol needn’t match `theory`.
@@ -178,4 +172,4 @@ export default {
   },
   explanation:
     'If a remainder decides who keeps a coat, one person less changes nearly all of them. On a ring, like a clock’s face, only the coats of the person who leaves go to somebody else.',
-} satisfies Lab<LabTypes>;
+});

@@ -1,4 +1,4 @@
-import { bodyIfType, type ArrowLabels, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { bodyIfType, type MessageLooks, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import { tallyOf } from '../../../lesson/lab-kit/telling.ts';
 import {
   type Actor,
@@ -62,7 +62,7 @@ function exampleRemainders(): StagePicture {
   };
 }
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ rule }) =>
     rule === 'remainder' ? exampleRemainders() : exampleRing(rule === 'clock' ? 1 : EXAMPLE_PLACES_EACH),
   topRowCount: 0,
@@ -85,7 +85,7 @@ export const pictures: Pictures<LabTypes> = {
   }),
 };
 
-export const labels: ArrowLabels<LabTypes> = { take: ({ ticket }) => `coat ${ticket}` };
+export const labels: MessageLooks<LabTypes> = { take: ({ ticket }) => `coat ${ticket}` };
 
 export function stateLabel(_id: string, { coatCount, hasLeft }: Partial<LabTypes['reported']>): string | null {
   if (hasLeft) return 'went home';

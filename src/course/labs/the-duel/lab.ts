@@ -1,16 +1,8 @@
 import type { NodeId } from '../../../node/vocabulary.ts';
-import {
-  pickRandom,
-  linkRulesBetween,
-  settingWithDefault,
-  markedRight,
-  type Lab,
-  YES_OR_NO,
-} from '../../../lesson/lab-kit/lab.ts';
+import { linkRulesBetween, setting, markedRight, YES_OR_NO, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText, totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always, sometimes } from '../../../lesson/lab-kit/property.ts';
 import { HEAD_START_MS, paxos, PROPOSERS, type LabTypes } from './paxos.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, chosenColours, takesTurns, totalFailedBallots } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
 import { arranged, concept, tell, tellOne } from './slides.ts';
@@ -36,18 +28,16 @@ const ACCEPTOR_DOWNTIME_MS = 2_000;
 
 const ballotsText = (count: number) => `${count} ${count === 1 ? 'ballot' : 'ballots'}`;
 
-export default {
-  name: 'the-duel',
-  title: 'The duel',
-  protocol: paxos,
+export default defineLabWith<LabTypes>({
+  ...paxos,
   settings: {
-    asks: settingWithDefault('A proposer asks', ['a majority, in turn', 'a majority', 'all'], 'a majority, in turn'),
-    retry: settingWithDefault('A refused proposer tries again', ['at once', 'after a while'], 'at once'),
-    crashes: settingWithDefault('Acceptors crash, and restart', [false, true], false),
-    loss: settingWithDefault('Lost messages', [0, 0.1, 0.3], 0),
-    saboteurs: settingWithDefault('Saboteurs', [0, 1, 3], 0),
+    asks: setting('A proposer asks', ['a majority, in turn', 'a majority', 'all'], 'a majority, in turn'),
+    retry: setting('A refused proposer tries again', ['at once', 'after a while'], 'at once'),
+    crashes: setting('Acceptors crash, and restart', [false, true], false),
+    loss: setting('Lost messages', [0, 0.1, 0.3], 0),
+    saboteurs: setting('Saboteurs', [0, 1, 3], 0),
   },
-  editorSettings: { asks: 'a majority' },
+  simulatedWith: { inEditor: { asks: 'a majority' } },
   variants: {
     'Both start at the same time': { asks: 'a majority' },
     'Both ask all acceptors, which crash but keep their disks': OPEN_DUEL,
@@ -85,8 +75,10 @@ export default {
       answers: ['0', '1', '2'].map((answer) => (answer === rightAnswer ? markedRight(answer) : answer)),
     };
   },
-  // If one of the proposers leaves, the round has no result.
-  specialRoleCount: PROPOSERS,
+  group: {
+    // If one of the proposers leaves, the round has no result.
+    specialRoles: PROPOSERS,
+  },
   links: (players, { asks, loss, saboteurs }) => {
     const link = asks === 'all' ? UNEVEN_LINK : EVEN_LINK;
     const delayedIds = players.flatMap(({ reported }) => reported.delayedNode ?? []);
@@ -101,10 +93,10 @@ export default {
   choices: {
     opinion: YES_OR_NO,
     // Proposers give up after a fixed time, and need most of it to compete.
-    colour: { countdown: 'fixed', label: (colour) => `Propose ${colour}`, simulatedChoice: pickRandom },
-    delay: { label: (id, nameOf) => `Delay ${nameOf(id)}`, simulatedChoice: pickRandom },
+    colour: { countdown: 'fixed', label: (colour) => `Propose ${colour}` },
+    delay: { label: (id, nameOf) => `Delay ${nameOf(id)}` },
   },
-  script: ({ crashes, saboteurs }) => [
+  steps: ({ crashes, saboteurs }) => [
     {
       label: crashes ? 'Two propose. Acceptors crash, and restart' : 'Two proposers try to win a majority',
       onStart: (actions, players) => {
@@ -119,62 +111,62 @@ export default {
         ),
     },
   ],
-  live: (players, settings) =>
-    takesTurns(settings)
-      ? [reportedCountText(players.slice(PROPOSERS), 'acceptedColour'), 'have accepted a colour']
-      : [totalReported(players, 'failedBallots'), 'failed ballots'],
-  role: ({ indexInGroup, reported }, settings, nameOf) => {
-    const { saboteurs } = settings;
-    if (indexInGroup >= PROPOSERS + saboteurs && reported.opinion === undefined)
+  look: {
+    ...pictures,
+    live: (players, settings) =>
+      takesTurns(settings)
+        ? [reportedCountText(players.slice(PROPOSERS), 'acceptedColour'), 'have accepted a colour']
+        : [totalReported(players, 'failedBallots'), 'failed ballots'],
+    role: ({ indexInGroup, reported }, settings, nameOf) => {
+      const { saboteurs } = settings;
+      if (indexInGroup >= PROPOSERS + saboteurs && reported.opinion === undefined)
+        return {
+          title: 'An acceptor',
+          text: 'You only hear from proposers. Once you accept a colour, do you know that it’s chosen?',
+        };
+      if (indexInGroup >= PROPOSERS + saboteurs)
+        return {
+          title: 'An acceptor',
+          text: takesTurns(settings)
+            ? 'You accept the newest proposal, and tell its colour to whoever asks.'
+            : 'You accept a colour, unless you have promised somebody a higher number (a ‘ballot’).',
+        };
+      if (indexInGroup >= PROPOSERS)
+        return {
+          title: 'A saboteur',
+          text: `Keep them from agreeing. ${reported.delayedNode === undefined ? 'Which node do you delay?' : `You are delaying ${nameOf(reported.delayedNode)}.`}`,
+        };
       return {
-        title: 'An acceptor',
-        text: 'You only hear from proposers. Once you accept a colour, do you know that it’s chosen?',
+        title: 'A proposer',
+        text:
+          reported.chosenColour === undefined
+            ? `You want your colour to be chosen.${reported.failedBallots ? ` ${ballotsText(reported.failedBallots)} failed.` : ''}`
+            : `You agreed on ${reported.chosenColour}.`,
       };
-    if (indexInGroup >= PROPOSERS + saboteurs)
-      return {
-        title: 'An acceptor',
-        text: takesTurns(settings)
-          ? 'You accept the newest proposal, and tell its colour to whoever asks.'
-          : 'You accept a colour, unless you have promised somebody a higher number (a ‘ballot’).',
-      };
-    if (indexInGroup >= PROPOSERS)
-      return {
-        title: 'A saboteur',
-        text: `Keep them from agreeing. ${reported.delayedNode === undefined ? 'Which node do you delay?' : `You are delaying ${nameOf(reported.delayedNode)}.`}`,
-      };
-    return {
-      title: 'A proposer',
-      text:
-        reported.chosenColour === undefined
-          ? `You want your colour to be chosen.${reported.failedBallots ? ` ${ballotsText(reported.failedBallots)} failed.` : ''}`
-          : `You agreed on ${reported.chosenColour}.`,
-    };
+    },
+    messages: labels,
+    stateLabel,
   },
-  badge: ({ chosenColour }) => chosenColour ?? null,
   // Whether the round has a result if the teacher ends it now.
   hasEarlyResult: (players) => chosenColours(players).size > 0,
-  ...toldBy({
+  slides: {
     analyse,
     tell,
     tellOne,
     exampleSettings: arranged,
-  }),
-  pictures,
-  labels,
-  stateLabel,
+  },
   concept,
   properties: ({ retry, loss, saboteurs }) => [
     always('At most one colour is chosen', (players) => chosenColours(players).size <= 1),
     // At least some rounds must choose a colour. A student's own protocol must only do so under good conditions.
     sometimes('A colour is chosen', (players) => chosenColours(players).size > 0, {
-      isRequired: retry === 'after a while' && loss === 0 && saboteurs === 0,
+      breaksOnPurpose: retry !== 'after a while' || loss > 0 || saboteurs > 0,
     }),
   ],
   measures: {
     two: {
       label: 'Classes that chose two colours',
       theory: () => 0,
-
       share: (players) => chosenColours(players).size > 1,
     },
     none: { label: 'Classes that chose none', share: (players) => chosenColours(players).size === 0 },
@@ -182,4 +174,4 @@ export default {
   },
   explanation:
     'Majorities overlap, and a proposer must copy the highest-numbered proposal that it hears of, so two colours are never chosen. Without turns, acceptors must also promise to refuse lower numbers, and proposers can then outbid each other for ever.',
-} satisfies Lab<LabTypes>;
+});

@@ -1,4 +1,4 @@
-import { type ArrowLabels, bodyIfType, type SeenMessage, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, bodyIfType, type SeenMessage, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, StagePicture, Thing } from '../../../room/slides/slide.ts';
 import { say, type Words } from '../../../room/slides/words.ts';
 import { takesTurns } from './facts.ts';
@@ -61,7 +61,7 @@ const bothAsking = (settings: Settings): StagePicture => ({
   ],
 });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: (settings) => (takesTurns(settings) ? afterFirstTurn(settings) : bothAsking(settings)),
   topRowCount: PROPOSERS,
   actorOf: ({ id, indexInGroup, isUp, reported: { chosenColour, acceptedColour } }, { saboteurs }) => {
@@ -83,7 +83,7 @@ export function stateLabel(_id: string, { wantedColour, chosenColour, acceptedCo
   return acceptedColour ? `accepted ${acceptedColour}` : wantedColour ? `wants ${wantedColour}` : null;
 }
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   'ready-answer': 'OK',
   prepare: ({ ballot }) => `prepare ${ballot}`,
   accept: ({ ballot, colour }) => `accept ${ballot}: ${colour}`,

@@ -5,10 +5,9 @@ import {
   faultsWhileWriting,
   type FaultPattern,
 } from '../../../lesson/lab-kit/board-lab.ts';
-import { settingWithDefault, markedRight, type PlayerGroup, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import { setting, markedRight, type PlayerGroup, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always, eventually } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { booking, type LabTypes } from './booking.ts';
 import { analyse, ANSWERS, bookingCountOf, isCutOff, ownersOf } from './facts.ts';
@@ -46,10 +45,8 @@ function wallOf(players: PlayerGroup<LabTypes>, { apart }: LabTypes['settings'],
 const haveRaftAnswers = (players: PlayerGroup<LabTypes>) =>
   players.every(({ reported }) => reported.gotSeatFromBoard === undefined || reported.owner !== undefined);
 
-export default {
-  name: 'the-last-seat',
-  title: 'The last seat',
-  protocol: booking,
+export default defineLabWith<LabTypes>({
+  ...booking,
   uses: {
     board: {
       // Nodes only merge the board in the two ways that are built in, and load no library for it.
@@ -74,7 +71,7 @@ export default {
     },
     tree: true,
   },
-  settings: { apart: settingWithDefault('Who is cut off', ['a third of you', 'everybody'], 'a third of you') },
+  settings: { apart: setting('Who is cut off', ['a third of you', 'everybody'], 'a third of you') },
   variants: { 'You’re all cut off from each other': { apart: 'everybody' } },
   question: ({ apart }) => ({
     setup: `${apart === 'everybody' ? 'You’re all cut off from each other' : 'A third of you are cut off'}, and you all try to book the last seat. A phone books it if its own copy of the bookings, its board, says that it’s free. Then the boards merge, keep every edit, and agree.`,
@@ -83,31 +80,37 @@ export default {
   }),
   links: wallOf,
   choices: { book: { label: () => 'Book the seat', simulatedChoice: () => true } },
-  // The round starts over if somebody leaves: often only two nodes get the seat, and the result needs both.
-  needsEverybody: true,
-
-  script: () => [
+  group: {
+    specialRoles: 1,
+    // The round starts over if somebody leaves: often only two nodes get the seat, and the result needs both.
+    needs: 'everybody',
+  },
+  steps: [
     ...boardScript<LabTypes>('The class is split. Book the seat', 'You’re connected again, and the boards merge'),
     { label: 'The last of you get their answers', until: haveRaftAnswers },
   ],
-  live: (players) => [reportedCountText(players, 'gotSeatFromBoard'), 'have tried to book'],
-  role: ({ id, reported: { gotSeatFromBoard, owner } }) => {
-    const answerText = (isYours: boolean) => (isYours ? 'The seat is yours.' : 'Sold out.');
-    return {
-      title: 'A passenger',
-      text:
-        gotSeatFromBoard === undefined
-          ? `Be quick! One tap books in two ways: on your own board, and through Raft, which asks a majority first.`
-          : `Your board: ${answerText(gotSeatFromBoard)}\nRaft: ${owner === undefined ? 'No answer yet.' : answerText(owner === id)}`,
-    };
+  look: {
+    ...pictures,
+    live: (players) => [reportedCountText(players, 'gotSeatFromBoard'), 'have tried to book'],
+    role: ({ id, reported: { gotSeatFromBoard, owner } }) => {
+      const answerText = (isYours: boolean) => (isYours ? 'The seat is yours.' : 'Sold out.');
+      return {
+        title: 'A passenger',
+        text:
+          gotSeatFromBoard === undefined
+            ? `Be quick! One tap books in two ways: on your own board, and through Raft, which asks a majority first.`
+            : `Your board: ${answerText(gotSeatFromBoard)}\nRaft: ${owner === undefined ? 'No answer yet.' : answerText(owner === id)}`,
+      };
+    },
+    stateLabel,
   },
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
   concept,
-  properties: () => [
+  properties: [
     // The lab breaks this on purpose, so it isn't required of a student's own protocol.
-    always('The boards sell the seat at most once', (players) => bookingCountOf(players) <= 1, { isRequired: false }),
+    always('The boards sell the seat at most once', (players) => bookingCountOf(players) <= 1, {
+      breaksOnPurpose: true,
+    }),
     always('Raft sells the seat at most once', (players) => ownersOf(players).length <= 1),
     eventually(
       'All boards agree',
@@ -130,4 +133,4 @@ export default {
   chart: { kind: 'bars', label: 'How often the seat was sold', barNames: { board: 'the boards', raft: 'Raft' } },
   explanation:
     'Each booking was right on its own board, and no merge can take back a ‘yes’. To sell a seat only once, you have to ask before you answer: the seat’s one owner or, to survive its crash, a majority. Anybody who is cut off from those must wait. If you don’t tap, your node tries for you, so that each side books.',
-} satisfies Lab<LabTypes>;
+});

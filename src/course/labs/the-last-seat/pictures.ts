@@ -1,6 +1,6 @@
 import { isWriting } from '../../../lesson/lab-kit/board-lab.ts';
 import { box, boxes, pill, turnTally } from '../../../lesson/lab-kit/board-pictures.ts';
-import type { Pictures, PlayerGroup } from '../../../lesson/lab-kit/lab.ts';
+import type { OwnPictures, PlayerGroup } from '../../../lesson/lab-kit/lab.ts';
 import type { SeatsPicture, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import type { LabTypes } from './booking.ts';
@@ -24,7 +24,7 @@ const teamRowOf = (players: PlayerGroup<LabTypes>): SeatsPicture['rows'][number]
     : undefined,
 });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   ...TALLY,
   ofClass: (groups, settings) =>
     settings.apart === 'everybody' ||

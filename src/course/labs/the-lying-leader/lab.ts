@@ -1,17 +1,16 @@
 import {
   pickRandom,
-  settingWithDefault,
+  setting,
   markedRight,
   type PlayerGroup,
-  type Lab,
   type PlayerView,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { honestReplicas, haveListsDiverged, listOf } from './lists.ts';
 import { GROUP_SIZE, type Lie, type LabTypes } from './messages.ts';
 import { pbft } from './pbft.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, ANSWERS, firstOrderCost } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -44,12 +43,10 @@ const servedCount = (players: PlayerGroup<LabTypes>, self: PlayerView<LabTypes>)
 const isLeaderReplaced = (players: PlayerGroup<LabTypes>) =>
   honestReplicas(players).some(({ reported }) => (reported.view ?? 0) > 0);
 
-export default {
-  name: 'the-lying-leader',
-  title: 'The lying leader',
-  protocol: pbft,
+export default defineLabWith<LabTypes>({
+  ...pbft,
   settings: {
-    leader: settingWithDefault('The first leader', ['tells two stories', 'lies', 'is honest'], 'tells two stories'),
+    leader: setting('The first leader', ['tells two stories', 'lies', 'is honest'], 'tells two stories'),
   },
   variants: { 'An honest leader': { leader: 'is honest' }, 'The leader chooses how to lie': { leader: 'lies' } },
   question: ({ leader }) =>
@@ -66,14 +63,12 @@ export default {
           question: 'How many messages does one order take?',
           answers: ['6', '12', markedRight(`${expectedMessages(GROUP_SIZE)}`), '48'],
         },
-  groups: () => [GROUP_SIZE],
-  seatsEverybody: true,
+  group: { size: GROUP_SIZE, specialRoles: 1 },
   choices: {
     confidant: {
       countdown: 'adjustable',
       label: (id, nameOf) => nameOf(id),
       faceOf: (id) => id,
-      simulatedChoice: pickRandom,
     },
     order: {
       countdown: 'adjustable',
@@ -86,7 +81,7 @@ export default {
       simulatedChoice: (from, random) => pickRandom(from, random),
     },
   },
-  script: ({ leader }) => [
+  steps: ({ leader }) => [
     {
       label: 'Order a dish. Your nodes vote on its place in the list',
       until: (players) => players.every((self) => servedCount(players, self) > 0),
@@ -96,33 +91,33 @@ export default {
       until: (players) => honestReplicas(players).every((self) => servedCount(players, self) >= ORDERS_WANTED),
     },
   ],
-  live: (players) => [totalReported(players, 'firstOrderMessages'), 'messages for the first order'],
-  role: (self, { leader }, nameOf) => {
-    const { indexInGroup, group, reported } = self;
-    const listText = `Your list: ${dishNamesOf(self).join(', ') || 'nothing yet'}.`;
-    if (indexInGroup === 0 && leader === 'tells two stories' && !reported.confidant)
-      return {
-        title: 'The lying leader',
-        text: 'From the second order on, you tell two of the others ‘cake’. Who shall hear the truth?',
-      };
-    if (indexInGroup === 0 && leader !== 'is honest' && listOf(self).length > 0)
-      return {
-        title: 'The lying leader',
-        text: `${leader === 'lies' ? 'Can you make the others’ lists differ?' : 'You tell one of the others the true order, and two of them ‘cake’.'} ${listText}`,
-      };
-    const leaderName = nameOf(group[(reported.view ?? 0) % GROUP_SIZE]!);
-    return indexInGroup === 0
-      ? { title: 'The first leader', text: listText }
-      : { title: 'One of the group', text: `${leaderName} leads. ${listText}` };
+  look: {
+    ...pictures,
+    live: (players) => [totalReported(players, 'firstOrderMessages'), 'messages for the first order'],
+    role: (self, { leader }, nameOf) => {
+      const { indexInGroup, group, reported } = self;
+      const listText = `Your list: ${dishNamesOf(self).join(', ') || 'nothing yet'}.`;
+      if (indexInGroup === 0 && leader === 'tells two stories' && !reported.confidant)
+        return {
+          title: 'The lying leader',
+          text: 'From the second order on, you tell two of the others ‘cake’. Who shall hear the truth?',
+        };
+      if (indexInGroup === 0 && leader !== 'is honest' && listOf(self).length > 0)
+        return {
+          title: 'The lying leader',
+          text: `${leader === 'lies' ? 'Can you make the others’ lists differ?' : 'You tell one of the others the true order, and two of them ‘cake’.'} ${listText}`,
+        };
+      const leaderName = nameOf(group[(reported.view ?? 0) % GROUP_SIZE]!);
+      return indexInGroup === 0
+        ? { title: 'The first leader', text: listText }
+        : { title: 'One of the group', text: `${leaderName} leads. ${listText}` };
+    },
+    messages: labels,
+    stateLabel,
   },
-  // The projector draws a green dot on a node that has moved on to a later PBFT view, and so to a new leader.
-  badge: ({ view }) => (view ? 'green' : null),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
   concept,
-  properties: () => [always('The honest lists never differ', (players) => !haveListsDiverged(players))],
+  properties: [always('The honest lists never differ', (players) => !haveListsDiverged(players))],
   measures: {
     messages: {
       label: 'Messages for one order',
@@ -141,4 +136,4 @@ export default {
     },
   },
   explanation: `You all compare what the leader said, so one liar in four can’t make your lists differ. That holds however late messages are, but you only get on while they come in time. With PBFT, 24 of you would need ${expectedMessages(24).toLocaleString('en')} messages.`,
-} satisfies Lab<LabTypes>;
+});

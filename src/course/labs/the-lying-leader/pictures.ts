@@ -1,4 +1,4 @@
-import { type ArrowLabels, bodyIfType, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, bodyIfType, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import { dishOf, onMenu, type Vote } from './facts.ts';
@@ -12,7 +12,7 @@ export const voteThing = ({ phase, dish }: Pick<Vote, 'phase' | 'dish'>): Thing 
 /** A new leader's first message has the signed votes for whatever was prepared. */
 export const SIGNED_VOTES: Thing = { sign: 'yes', text: say`signed votes` };
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp({ leader }) {
     const lies = leader !== 'is honest';
     const ids = ['left', 'middle', 'right'];
@@ -54,7 +54,7 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   request: ({ order }) => `I want ${dishOf(order)}`,
   propose: ({ order }) => `next: ${dishOf(order)}`,
   prepare: ({ order }) => `I heard ${dishOf(order)}`,

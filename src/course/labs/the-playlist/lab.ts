@@ -1,14 +1,8 @@
 import { ALL_ISOLATED, boardScript, SPLIT_IN_TWO, faultsWhileWriting } from '../../../lesson/lab-kit/board-lab.ts';
-import {
-  pickRandom,
-  settingWithDefault,
-  markedRight,
-  type PlayerGroup,
-  type Lab,
-} from '../../../lesson/lab-kit/lab.ts';
+import { setting, markedRight, type PlayerGroup, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
-import { timesText, toldBy } from '../../../lesson/lab-kit/telling.ts';
+import { timesText } from '../../../lesson/lab-kit/telling.ts';
 import { FOLDERS, moves, otherFolder, ROOT, MOVED_SONG, SONGS, type LabTypes } from './moves.ts';
 import { analyse, FOLDER_ANSWERS, isCycle, movesSong, ORDINALS, SONG_ANSWERS } from './facts.ts';
 import { pictures, stateLabel } from './pictures.ts';
@@ -24,10 +18,8 @@ import { concept, tell, tellOne } from './slides.ts';
 const haveAllMoved = (players: PlayerGroup<LabTypes>) =>
   players.every(({ reported }) => reported.hasMoved) && players[0].reported.editCount === players.length;
 
-export default {
-  name: 'the-playlist',
-  title: 'The playlist',
-  protocol: moves,
+export default defineLabWith<LabTypes>({
+  ...moves,
   uses: {
     board: {
       // Every node runs Yjs, and also our own CRDT, whose list can move an item. `movableCopies` counts the song in ours.
@@ -61,7 +53,7 @@ export default {
             },
     },
   },
-  settings: { moved: settingWithDefault('What you move', ['a song', 'folders'], 'a song') },
+  settings: { moved: setting('What you move', ['a song', 'folders'], 'a song') },
   variants: { 'Two folders are moved into each other': { moved: 'folders' } },
   question: (settings) =>
     movesSong(settings)
@@ -75,43 +67,47 @@ export default {
           question: 'Where are the two folders then?',
           answers: [FOLDER_ANSWERS.bothInRoot, FOLDER_ANSWERS.nested, markedRight(FOLDER_ANSWERS.outOfReach)],
         },
+  group: { specialRoles: 1 },
   links: (players, settings) => faultsWhileWriting(players, movesSong(settings) ? ALL_ISOLATED : SPLIT_IN_TWO),
   choices: {
     // The types allow null, which stands for no choice in time. No button has that value.
-    position: { label: (position) => `Play it ${ORDINALS[position ?? 0]}`, simulatedChoice: pickRandom },
+    position: { label: (position) => `Play it ${ORDINALS[position ?? 0]}` },
     folder: {
       label: (folder) => `Move ${folder} into ${otherFolder(folder ?? 'Photos')}`,
-      simulatedChoice: pickRandom,
     },
   },
-  script: (settings) =>
+  steps: (settings) =>
     boardScript(
       movesSong(settings) ? `You can’t hear each other. Move ${MOVED_SONG} up` : 'The class is split. Move your folder',
       'You’re connected again, and the boards merge',
     ),
-  live: (players) => [reportedCountText(players, 'hasMoved'), 'have made a move'],
-  role: ({ reported: { yjsCopies = 1, parents, isDone } }, settings) =>
-    movesSong(settings)
-      ? {
-          title: 'A DJ',
-          text: isDone
-            ? `Your list plays ${MOVED_SONG} ${timesText(yjsCopies)}.`
-            : `You want to hear ${MOVED_SONG} sooner. When should it play?`,
-        }
-      : {
-          title: 'A photographer',
-          text: isDone
-            ? FOLDERS.map((folder) => `${folder} is in ${parents?.[folder] ?? ROOT}.`).join(' ')
-            : 'Tidy up your folders. The first tap on your side makes the move.',
-        },
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  stateLabel,
+  look: {
+    ...pictures,
+    live: (players) => [reportedCountText(players, 'hasMoved'), 'have made a move'],
+    role: ({ reported: { yjsCopies = 1, parents, isDone } }, settings) =>
+      movesSong(settings)
+        ? {
+            title: 'A DJ',
+            text: isDone
+              ? `Your list plays ${MOVED_SONG} ${timesText(yjsCopies)}.`
+              : `You want to hear ${MOVED_SONG} sooner. When should it play?`,
+          }
+        : {
+            title: 'A photographer',
+            text: isDone
+              ? FOLDERS.map((folder) => `${folder} is in ${parents?.[folder] ?? ROOT}.`).join(' ')
+              : 'Tidy up your folders. The first tap on your side makes the move.',
+          },
+    stateLabel,
+  },
+  slides: { analyse, tell, tellOne },
   concept,
   properties: (settings) => [
     movesSong(settings)
       ? eventually('A list that can move items has the song once', ([{ reported }]) => reported.movableCopies === 1)
-      : eventually(`Every folder can be reached from ${ROOT}`, (players) => !isCycle(players), { isRequired: false }),
+      : eventually(`Every folder can be reached from ${ROOT}`, (players) => !isCycle(players), {
+          breaksOnPurpose: true,
+        }),
   ],
   measures: {
     yjs: {
@@ -136,4 +132,4 @@ export default {
   chart: { kind: 'bars', label: 'How often the song plays', barNames: { yjs: 'Yjs', movable: 'with moves' } },
   explanation:
     'The library Yjs merged your edits. It doesn’t know what a move is, so an app builds it from other edits, and Yjs keeps them all. Loro has moves of its own, for lists and for trees: if two of them clash, only one counts.',
-} satisfies Lab<LabTypes>;
+});

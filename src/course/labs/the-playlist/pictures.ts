@@ -1,5 +1,5 @@
 import { box, boxes, pill, struckOut, turnTally } from '../../../lesson/lab-kit/board-pictures.ts';
-import type { Pictures } from '../../../lesson/lab-kit/lab.ts';
+import type { OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import { timesText } from '../../../lesson/lab-kit/telling.ts';
 import type { Panel, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
@@ -24,7 +24,7 @@ export function folderBoxes(parents: Partial<LabTypes['reported']['parents']>): 
   return boxes([ROOT, ...FOLDERS].map(boxOf));
 }
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   ...turnTally<LabTypes>('had their turn', ({ isDone }) => isDone === true),
   setUp: (settings) =>
     movesSong(settings)

@@ -1,16 +1,15 @@
 import {
   hasAllMembers,
   pickRandom,
-  settingWithDefault,
+  setting,
   markedRight,
   type PlayerGroup,
-  type Lab,
   type PlayerView,
   type ScriptStep,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { CLOCK_AHEAD_MS, notebook, type LabTypes } from './notebook.ts';
 import {
   analyse,
@@ -59,16 +58,10 @@ function taskOf({ indexInGroup, reported: { captains, hasChosen, hasPaid } }: Pl
   return `Your copy says that ${namesText} is captain, and that you ${hasPaid ? 'have' : 'haven’t'} paid.`;
 }
 
-export default {
-  name: 'the-vanished-write',
-  title: 'The write that vanished',
-  protocol: notebook,
+export default defineLabWith<LabTypes>({
+  ...notebook,
   settings: {
-    merge: settingWithDefault(
-      'How copies merge',
-      ['the last write wins', 'keep both', 'a CRDT'],
-      'the last write wins',
-    ),
+    merge: setting('How copies merge', ['the last write wins', 'keep both', 'a CRDT'], 'the last write wins'),
   },
   variants: {
     'Keep all versions, and choose later': { merge: 'keep both' },
@@ -92,39 +85,43 @@ export default {
       answers: Object.values(CAPTAIN_ANSWERS).map((text) => (text === rightAnswer ? markedRight(text) : text)),
     };
   },
-  // Only the node with the fast clock is told of it. The class learns it when the round is over.
-  secrets: (group, random) => {
-    const fastNode = pickRandom(group, random);
-    return group.map((id) => ({ hasFastClock: id === fastNode }));
+  group: {
+    specialRoles: 1,
+    // Only the node with the fast clock is told of it. The class learns it when the round is over.
+    secrets: (group, random) => {
+      const fastNode = pickRandom(group, random);
+      return group.map((id) => ({ hasFastClock: id === fastNode }));
+    },
+    needs: 'everybody',
   },
-  describeSecret: ({ hasFastClock }) => (hasFastClock ? `clock ${CLOCK_AHEAD_MS / 1_000} s fast` : null),
+  look: {
+    ...pictures,
+    describeSecret: ({ hasFastClock }) => (hasFastClock ? `clock ${CLOCK_AHEAD_MS / 1_000} s fast` : null),
+    // A node reports `stampedAt`, its write's timestamp, when it writes.
+    live: (players) => [reportedCountText(players, 'stampedAt'), 'have written'],
+    role: (self) => ({ title: 'One of the team', text: taskOf(self) }),
+    messages: labels,
+    stateLabel,
+  },
   links: (players) => {
     if (!players[0].reported.hasBegun || haveSidesSynced(players)) return [];
     return linkRulesFor(players, (from, to, size) => SPLIT_IN_TWO(from, to, size) ?? WORKING_LINK);
   },
   choices: {
-    captain: { label: (name) => `${name} is captain`, simulatedChoice: pickRandom },
-    sibling: { label: (name) => `${name} stays captain`, simulatedChoice: pickRandom },
+    captain: { label: (name) => `${name} is captain` },
+    sibling: { label: (name) => `${name} stays captain` },
   },
-  needsEverybody: true,
-  script: ({ merge }) => [
+  steps: ({ merge }) => [
     { label: 'You each name a captain', until: (players) => players[0].reported.hasBegun === true },
     { label: 'The class is split, and both sides write', until: haveSidesSynced },
     { label: 'The split is over, and the copies merge', until: haveSynced },
     ...(merge === 'keep both' ? [CHOOSING_STEP] : []),
   ],
-  // A node reports `stampedAt`, its write's timestamp, when it writes.
-  live: (players) => [reportedCountText(players, 'stampedAt'), 'have written'],
-  role: (self) => ({ title: 'One of the team', text: taskOf(self) }),
-  badge: ({ captains: names = [] }) => (names.length > 1 ? `${names.length}?` : (names[0] ?? null)),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
   concept,
   properties: ({ merge }) => [
     always('No write is lost', (players) => !hasAllMembers(players) || totalLost(players) === 0, {
-      isRequired: merge === 'keep both',
+      breaksOnPurpose: merge !== 'keep both',
     }),
   ],
   measures: {
@@ -156,4 +153,4 @@ export default {
   },
   explanation:
     'If the last write wins, ‘last’ means the latest timestamp. All other writes vanish silently. To keep them, keep all versions and choose later, or give each writer a line of its own. The lab lets the fast clock write first, so that it can’t win by really being last.',
-} satisfies Lab<LabTypes>;
+});

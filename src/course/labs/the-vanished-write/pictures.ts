@@ -1,5 +1,5 @@
 import { box, boxes, pill, turnTally } from '../../../lesson/lab-kit/board-pictures.ts';
-import type { ArrowLabels, Pictures } from '../../../lesson/lab-kit/lab.ts';
+import type { MessageLooks, OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Thing, Tone } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import { CLOCK_AHEAD_MS, type LabTypes } from './notebook.ts';
@@ -9,7 +9,7 @@ export const captainLine = (name: string, tone?: Tone): Thing => pill(`Captain: 
 const PICKING = turnTally<LabTypes>('picked a captain', ({ hasChosen }) => hasChosen === true);
 const WRITING = turnTally<LabTypes>('wrote in their own copy', ({ captains }) => captains !== undefined);
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   ...PICKING,
   ofClass: (groups, settings) =>
     (groups.every(([first]) => first.reported.hasBegun) ? WRITING : PICKING).ofClass(groups, settings),
@@ -31,7 +31,7 @@ export const pictures: Pictures<LabTypes> = {
     ]),
 };
 
-export const labels: ArrowLabels<LabTypes> = { lacks: 'my copy', compare: 'any news?' };
+export const labels: MessageLooks<LabTypes> = { lacks: 'my copy', compare: 'any news?' };
 
 export const stateLabel = (_id: string, { captains = [] }: Partial<LabTypes['reported']>): string | null =>
   captains.length > 1 ? `${captains.length} names` : (captains[0] ?? null);

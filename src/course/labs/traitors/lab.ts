@@ -1,18 +1,17 @@
 import {
   pickRandom,
-  settingWithDefault,
+  setting,
   markedRight,
   type PlayerGroup,
-  type Lab,
   YES_OR_NO,
   type PlayerView,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { orders } from './orders.ts';
 import type { LabTypes } from './terms.ts';
 import { shuffled } from '../../../node/runtime/shuffled.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, doLoyalDisagree } from './facts.ts';
 import { labels, ordersText, orderWord, pictures } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -48,15 +47,13 @@ const owesOpinion = ({
 }: Pick<PlayerView<LabTypes>, 'indexInGroup' | 'secret' | 'reported'>) =>
   indexInGroup > 0 && !secret.isTraitor && reported.opinion === undefined;
 
-export default {
-  name: 'traitors',
-  title: 'Traitors',
-  protocol: orders,
+export default defineLabWith<LabTypes>({
+  ...orders,
   settings: {
-    signed: settingWithDefault('Orders are signed', [false, true], false),
-    ties: settingWithDefault('In a tie', ['stay', 'obey'], 'stay'),
-    lies: settingWithDefault('What traitors say', ['any', 'contrary', 'none'], 'contrary'),
-    traitors: settingWithDefault('Traitors in each group', [1, 2, 3, 4], 1),
+    signed: setting('Orders are signed', [false, true], false),
+    ties: setting('In a tie', ['stay', 'obey'], 'stay'),
+    lies: setting('What traitors say', ['any', 'contrary', 'none'], 'contrary'),
+    traitors: setting('Traitors in each group', [1, 2, 3, 4], 1),
   },
   variants: {
     'In a tie, obey the commander': { ties: 'obey' },
@@ -93,21 +90,45 @@ export default {
       ),
     };
   },
-  groups: ({ traitors }) => (traitors > 1 ? [LARGE_GROUP] : [3, 4]),
-  seatsEverybody: true,
-  secrets: (group, random, { traitors, lies, ties, signed }) => {
-    // With many traitors, the worst case is more interesting: the commander is one of them.
-    const [commander, ...others] = group;
-    const severalTraitors = [commander!, ...shuffled(others, random)].slice(0, traitors);
-    // A traitor whose lies can work gets the place from which it can split a group of three.
-    const candidates = lies === 'none' || (signed && lies === 'any') ? group : ties === 'obey' ? [commander!] : others;
-    const traitorIds = traitors > 1 ? severalTraitors : [pickRandom(candidates, random)];
-    const loyal = group.filter((id) => !traitorIds.includes(id));
-    // Several traitors work together: they all tell this half to attack, and the other half to stay.
-    const toldToAttack = loyal.slice(0, loyal.length / 2);
-    return group.map((id) => (traitorIds.includes(id) ? { isTraitor: true, toldToAttack } : { isTraitor: false }));
+  group: {
+    size: ({ traitors }) => (traitors > 1 ? [LARGE_GROUP] : [3, 4]),
+    specialRoles: 1,
+    secrets: (group, random, { traitors, lies, ties, signed }) => {
+      // With many traitors, the worst case is more interesting: the commander is one of them.
+      const [commander, ...others] = group;
+      const severalTraitors = [commander!, ...shuffled(others, random)].slice(0, traitors);
+      // A traitor whose lies can work gets the place from which it can split a group of three.
+      const candidates =
+        lies === 'none' || (signed && lies === 'any') ? group : ties === 'obey' ? [commander!] : others;
+      const traitorIds = traitors > 1 ? severalTraitors : [pickRandom(candidates, random)];
+      const loyal = group.filter((id) => !traitorIds.includes(id));
+      // Several traitors work together: they all tell this half to attack, and the other half to stay.
+      const toldToAttack = loyal.slice(0, loyal.length / 2);
+      return group.map((id) => (traitorIds.includes(id) ? { isTraitor: true, toldToAttack } : { isTraitor: false }));
+    },
   },
-  describeSecret: ({ isTraitor }) => (isTraitor ? 'traitor' : null),
+  look: {
+    ...pictures,
+    describeSecret: ({ isTraitor }) => (isTraitor ? 'traitor' : null),
+    live: (players) => [reportedCountText(players.slice(1), 'receivedOrders'), 'have compared orders'],
+    role: ({ indexInGroup, group, secret, reported }, _settings, nameOf) => ({
+      title: indexInGroup === 0 ? 'The commander' : 'A lieutenant',
+      text: [
+        secret.isTraitor ? 'You are a traitor, and nobody else knows.' : 'You are loyal.',
+        indexInGroup === 0 ? 'You give the order.' : `${nameOf(group[0]!)} gives the order.`,
+        reported.receivedOrders === undefined
+          ? ''
+          : `You heard: ${ordersText(reported.receivedOrders)}. So you ${orderWord(reported.attacks === true)}.`,
+        owesOpinion({ indexInGroup, secret, reported })
+          ? 'If a lieutenant contradicts the commander, can you tell from that which of them lies?'
+          : '',
+      ]
+        .filter((sentence) => sentence !== '')
+        .join(' '),
+    }),
+    messages: labels,
+    stateLabel: (_id, { attacks }) => (attacks === undefined ? null : attacks ? 'attacks' : 'stays'),
+  },
   choices: {
     opinion: { ...YES_OR_NO, isSecret: true },
     // Lieutenants only wait for a fixed time, and a loyal commander's order must reach them by then.
@@ -121,43 +142,25 @@ export default {
         lies === 'none' ? undefined : lies === 'any' && random() >= LIE_CHANCE ? options[0] : options.at(-1),
     },
   },
-  script: () => [
+  steps: [
     {
       label: 'Orders are given and passed on',
       until: (group) => group.every((player) => player.reported.attacks !== undefined && !owesOpinion(player)),
     },
   ],
-  live: (players) => [reportedCountText(players.slice(1), 'receivedOrders'), 'have compared orders'],
-  role: ({ indexInGroup, group, secret, reported }, _settings, nameOf) => ({
-    title: indexInGroup === 0 ? 'The commander' : 'A lieutenant',
-    text: [
-      secret.isTraitor ? 'You are a traitor, and nobody else knows.' : 'You are loyal.',
-      indexInGroup === 0 ? 'You give the order.' : `${nameOf(group[0]!)} gives the order.`,
-      reported.receivedOrders === undefined
-        ? ''
-        : `You heard: ${ordersText(reported.receivedOrders)}. So you ${orderWord(reported.attacks === true)}.`,
-      owesOpinion({ indexInGroup, secret, reported })
-        ? 'If a lieutenant contradicts the commander, can you tell from that which of them lies?'
-        : '',
-    ]
-      .filter((sentence) => sentence !== '')
-      .join(' '),
-  }),
-  badge: ({ attacks }) => (attacks ? 'sword' : null),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel: (_id, { attacks }) => (attacks === undefined ? null : attacks ? 'attacks' : 'stays'),
+  slides: { analyse, tell, tellOne },
   concept,
   properties: ({ signed, traitors }) => {
     const agreeIn = (size: number) => (group: PlayerGroup<LabTypes>) =>
       group.length !== size || !doLoyalDisagree(group);
     if (traitors > 1)
       return [
-        always('The loyal members agree', agreeIn(LARGE_GROUP), { isRequired: traitors <= maxTraitorsIn(LARGE_GROUP) }),
+        always('The loyal members agree', agreeIn(LARGE_GROUP), {
+          breaksOnPurpose: traitors > maxTraitorsIn(LARGE_GROUP),
+        }),
       ];
     return [
-      always('In groups of three, the loyal members agree', agreeIn(3), { isRequired: signed }),
+      always('In groups of three, the loyal members agree', agreeIn(3), { breaksOnPurpose: !signed }),
       always('In groups of four, the loyal members agree', agreeIn(4)),
     ];
   },
@@ -183,4 +186,4 @@ export default {
   },
   explanation:
     'Among three, you hear two stories and can’t tell who is lying. A fourth member gives you a majority. To stand f traitors, a group needs 3f + 1 members: 4 for one, 7 for two, 10 for three. With signatures fewer will do, but only if every message arrives within a known time.',
-} satisfies Lab<LabTypes>;
+});

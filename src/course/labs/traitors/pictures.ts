@@ -1,4 +1,4 @@
-import { type ArrowLabels, bodyIfType, type Pictures, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, bodyIfType, type OwnPictures, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, Thing, StagePicture } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import type { LabTypes } from './terms.ts';
@@ -42,7 +42,7 @@ const LYING_COMMANDER: StagePicture = {
   ],
 };
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ traitors }) => (traitors > 1 ? LYING_COMMANDER : LYING_LIEUTENANT),
   topRowCount: 1,
   // A decision would give away the true order, and the traitor, who has heard everybody first.
@@ -68,4 +68,4 @@ export function ordersText(receivedOrders: readonly (boolean | null)[]): string 
   return `attack ${attackCount} times, stay ${receivedOrders.length - attackCount} times`;
 }
 
-export const labels: ArrowLabels<LabTypes> = { order: ({ attack }) => orderWord(attack) };
+export const labels: MessageLooks<LabTypes> = { order: ({ attack }) => orderWord(attack) };

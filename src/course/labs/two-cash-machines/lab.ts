@@ -3,14 +3,14 @@ import {
   linkRulesBetween,
   markedRight,
   pickRandom,
-  settingWithDefault,
-  type Lab,
+  setting,
   type PlayerGroup,
   YES_OR_NO,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { timesText, toldBy } from '../../../lesson/lab-kit/telling.ts';
+import { timesText } from '../../../lesson/lab-kit/telling.ts';
 import { MIN_VISITS, type LabTypes, ACCOUNT_EUROS, WITHDRAWAL_EUROS, account } from './account.ts';
 import { customersOf, totalPaid, maxPaid, overdraft, totalRefused, analyse } from './facts.ts';
 import { pictures, labels, stateLabel } from './pictures.ts';
@@ -30,11 +30,9 @@ const areCustomersDone = (players: PlayerGroup<LabTypes>) =>
 const requestCountFor = (size: number) => Math.max(MIN_VISITS, size - 2);
 const expectedRefusals = (limit: number, size: number) => requestCountFor(size) - maxPaid(limit) / WITHDRAWAL_EUROS;
 
-export default {
-  name: 'two-cash-machines',
-  title: 'Two cash machines',
-  protocol: account,
-  settings: { limit: settingWithDefault('What each machine may pay out on its own, in €', LIMITS_EUROS, 80) },
+export default defineLabWith<LabTypes>({
+  ...account,
+  settings: { limit: setting('What each machine may pay out on its own, in €', LIMITS_EUROS, 80) },
   variants: {
     'A limit of €50 for each machine': { limit: 50 },
     'No money until the machines can talk': { limit: 0 },
@@ -59,8 +57,10 @@ export default {
             .map((option) => (option === expectedRefusals(limit, size) ? markedRight(`${option}`) : `${option}`)),
         };
   },
-  // If one of the two machines leaves, the round has no result.
-  specialRoleCount: 2,
+  group: {
+    // If one of the two machines leaves, the round has no result.
+    specialRoles: 2,
+  },
   links: (players) =>
     areCustomersDone(players) ? [] : linkRulesBetween(players[0].id, players[1].id, { blackhole: true }),
   choices: {
@@ -71,7 +71,7 @@ export default {
     },
     opinion: YES_OR_NO,
   },
-  script: () => [
+  steps: [
     { label: 'You all want money', until: areCustomersDone },
     {
       label: 'The machines are connected again, and compare',
@@ -79,32 +79,34 @@ export default {
         players.slice(0, 2).every(({ reported }) => reported.balance !== undefined && !reported.isAsked),
     },
   ],
-  live: (players) => [`€${totalReported(players.slice(0, 2), 'paid')}`, 'paid out'],
-  role: ({ indexInGroup, reported }, { limit }) => {
-    if (indexInGroup < 2)
-      return {
-        title: 'A cash machine',
-        text: reported.isAsked
-          ? `The account has €${ACCOUNT_EUROS}, and each machine may pay out €${limit}. If you keep to that, can you be sure that it’s never overdrawn?`
-          : `You’ve paid out €${reported.paid ?? 0} of the €${limit} you may pay out on your own.`,
-      };
-    const refusals = reported.refusedCount ? ` Both machines turned you down ${timesText(reported.refusedCount)}.` : '';
-    const task = reported.isDone ? '' : ` Which machine do you ask for €${WITHDRAWAL_EUROS}?`;
-    return { title: 'A customer', text: `You have €${reported.receivedEuros ?? 0}.${refusals}${task}` };
+  look: {
+    ...pictures,
+    live: (players) => [`€${totalReported(players.slice(0, 2), 'paid')}`, 'paid out'],
+    role: ({ indexInGroup, reported }, { limit }) => {
+      if (indexInGroup < 2)
+        return {
+          title: 'A cash machine',
+          text: reported.isAsked
+            ? `The account has €${ACCOUNT_EUROS}, and each machine may pay out €${limit}. If you keep to that, can you be sure that it’s never overdrawn?`
+            : `You’ve paid out €${reported.paid ?? 0} of the €${limit} you may pay out on your own.`,
+        };
+      const refusals = reported.refusedCount
+        ? ` Both machines turned you down ${timesText(reported.refusedCount)}.`
+        : '';
+      const task = reported.isDone ? '' : ` Which machine do you ask for €${WITHDRAWAL_EUROS}?`;
+      return { title: 'A customer', text: `You have €${reported.receivedEuros ?? 0}.${refusals}${task}` };
+    },
+    stateLabel,
+    messages: labels,
   },
-  // The colour of the dot that the projector draws on a customer.
-  badge: ({ receivedEuros }) => (receivedEuros === undefined ? null : receivedEuros > 0 ? 'green' : 'red'),
   // Whether the round has a result if the teacher ends it now.
   hasEarlyResult: (players) => totalPaid(players) + totalRefused(players) > 0,
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  stateLabel,
-  labels,
+  slides: { analyse, tell, tellOne },
   concept,
   properties: ({ limit }) => [
     always('The account is never overdrawn', (players) => totalPaid(players) <= ACCOUNT_EUROS, {
       // An overdraft that the limits allow isn't held against a student's own protocol.
-      isRequired: maxPaid(limit) <= ACCOUNT_EUROS,
+      breaksOnPurpose: maxPaid(limit) > ACCOUNT_EUROS,
     }),
     ...(maxPaid(limit) > ACCOUNT_EUROS
       ? [always<LabTypes>('The machines keep to their limits', (players) => totalPaid(players) <= maxPaid(limit))]
@@ -127,4 +129,4 @@ export default {
   },
   explanation:
     'A cut-off machine can pay and risk an overdraft, or refuse and lose the customer. If the machines’ limits add up to no more than the balance, there is no risk. That’s called escrow.',
-} satisfies Lab<LabTypes>;
+});

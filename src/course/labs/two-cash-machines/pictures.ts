@@ -1,4 +1,4 @@
-import { bodyIfType, type ArrowLabels, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { bodyIfType, type MessageLooks, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import { tallyOf } from '../../../lesson/lab-kit/telling.ts';
 import type { Actor, StagePicture, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
@@ -28,7 +28,7 @@ export function bankOf(balance: number, first: Actor, second: Actor): StagePictu
   };
 }
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ limit }) => {
     const machineOf = (id: string): Actor => ({ ...machineWith(id, { text: say`may pay €${limit}` }), sign: 'server' });
     return bankOf(ACCOUNT_EUROS, machineOf('first'), machineOf('second'));
@@ -54,7 +54,7 @@ export const pictures: Pictures<LabTypes> = {
   ],
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   withdraw: ({ visit }) => `visit ${visit + 1}: €${WITHDRAWAL_EUROS}?`,
   'withdraw-answer': ({ pays }) => (pays ? `€${WITHDRAWAL_EUROS}` : 'no'),
   compare: 'what did you pay?',

@@ -1,7 +1,6 @@
-import { linkRulesBetween, settingWithDefault, markedRight, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import { linkRulesBetween, setting, markedRight, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { generals, RIDE_MS, type LabTypes } from './generals.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, attackerCount, NO_NUMBER_IS_ENOUGH } from './facts.ts';
 import { decisionLabel, labels, pictures } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -12,14 +11,12 @@ import { concept, tell, tellOne } from './slides.ts';
  * have sent or received the last one.
  */
 
-export default {
-  name: 'two-generals',
-  title: 'Two generals',
-  protocol: generals,
+export default defineLabWith<LabTypes>({
+  ...generals,
   settings: {
-    messages: settingWithDefault('Messages in the plan', [1, 2, 4, 8], 4),
-    loss: settingWithDefault('Messengers caught', [0, 0.1, 0.3, 0.5], 0.3),
-    isLate: settingWithDefault('The last messenger is late', [false, true], false),
+    messages: setting('Messages in the plan', [1, 2, 4, 8], 4),
+    loss: setting('Messengers caught', [0, 0.1, 0.3, 0.5], 0.3),
+    isLate: setting('The last messenger is late', [false, true], false),
   },
   variants: {
     'Two messages': { messages: 2 },
@@ -41,13 +38,13 @@ export default {
       ],
     };
   },
-  // The sizes of the groups into which the class is divided.
-  groups: () => [2],
-  seatsEverybody: true,
+  group: { size: 2, specialRoles: 1 },
   links: ([a, b], { loss }) => linkRulesBetween(a.id, b.id, { latencyMs: RIDE_MS, loss }),
   // The time limit is dawn, which has to come before a late messenger does.
-  choices: { attack: { countdown: 'fixed', label: (attacks) => (attacks ? 'Attack' : 'Stay at home') } },
-  script: ({ messages }) => [
+  choices: {
+    attack: { simulatedChoice: null, countdown: 'fixed', label: (attacks) => (attacks ? 'Attack' : 'Stay at home') },
+  },
+  steps: ({ messages }) => [
     {
       label: `Each pair exchanges up to ${messages} messages`,
       until: ([a]) => a.reported.lastSent !== undefined,
@@ -57,31 +54,31 @@ export default {
       until: (pair) => pair.every(({ reported }) => reported.attacks !== undefined),
     },
   ],
-  live: (pair) => [`${pair.filter(({ reported }) => reported.attacks !== undefined).length} of 2`, 'have decided'],
-  role: ({ id, group, indexInGroup, reported }, { messages }, nameOf) => {
-    const partner = nameOf(group.find((other) => other !== id)!);
-    const { lastSent = 0, lastReceived = 0 } = reported;
-    const progressText =
-      lastReceived > lastSent
-        ? `You got message ${lastReceived}`
-        : lastSent > 0
-          ? `You sent message ${lastSent}`
-          : 'No message has reached you yet';
-    return {
-      title: indexInGroup === 0 ? 'General A' : 'General B',
-      text: `Your partner is ${partner}. The plan: attack if you have sent or received message ${messages}. ${progressText}. Unless you press a button, you follow the plan.`,
-    };
+  look: {
+    ...pictures,
+    live: (pair) => [`${pair.filter(({ reported }) => reported.attacks !== undefined).length} of 2`, 'have decided'],
+    role: ({ id, group, indexInGroup, reported }, { messages }, nameOf) => {
+      const partner = nameOf(group.find((other) => other !== id)!);
+      const { lastSent = 0, lastReceived = 0 } = reported;
+      const progressText =
+        lastReceived > lastSent
+          ? `You got message ${lastReceived}`
+          : lastSent > 0
+            ? `You sent message ${lastSent}`
+            : 'No message has reached you yet';
+      return {
+        title: indexInGroup === 0 ? 'General A' : 'General B',
+        text: `Your partner is ${partner}. The plan: attack if you have sent or received message ${messages}. ${progressText}. Unless you press a button, you follow the plan.`,
+      };
+    },
+    messages: labels,
+    stateLabel: (id, reported) => decisionLabel(id, reported) ?? 'waits',
   },
-  // A badge is the symbol that the projector draws on a node.
-  badge: ({ attacks }) => (attacks ? 'sword' : null),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel: (id, reported) => decisionLabel(id, reported) ?? 'waits',
+  slides: { analyse, tell, tellOne },
   concept,
-  properties: () => [
+  properties: [
     // No protocol can promise this and still attack: that is the Two Generals’ Problem.
-    always('No general attacks alone', (pair) => attackerCount(pair) !== 1, { isRequired: false }),
+    always('No general attacks alone', (pair) => attackerCount(pair) !== 1, { breaksOnPurpose: true }),
   ],
   measures: {
     together: {
@@ -99,4 +96,4 @@ export default {
   },
   explanation:
     'If messages can be lost or late, the last sender never knows whether theirs arrived. One more message only creates a new last one.',
-} satisfies Lab<LabTypes>;
+});

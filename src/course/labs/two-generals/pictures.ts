@@ -1,4 +1,4 @@
-import { type ArrowLabels, bodyIfType, type Pictures, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, bodyIfType, type OwnPictures, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, Arrow, Thing, TimePicture } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import type { LabTypes } from './generals.ts';
@@ -26,7 +26,7 @@ export const conversation = (
   arrows: arrows.map((arrow, i) => ({ ...arrow, at: i + 0.1, arrivesAt: i + 1 })),
 });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ loss, isLate }) =>
     conversation(
       [
@@ -57,7 +57,7 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = { plan: ({ number }) => `message ${number}` };
+export const labels: MessageLooks<LabTypes> = { plan: ({ number }) => `message ${number}` };
 
 export const decisionLabel = (_id: string, { attacks }: Partial<LabTypes['reported']>) =>
   attacks === undefined ? null : attacks ? 'attacks' : 'stays home';

@@ -1,13 +1,11 @@
 import type { NodeId } from '../../../node/vocabulary.ts';
 import {
   linkRulesBetween,
-  settingWithDefault,
+  setting,
   markedRight,
-  pickRandom,
   type PlayerGroup,
-  type Lab,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always, eventually, sometimes } from '../../../lesson/lab-kit/property.ts';
 import { elections } from './elections.ts';
@@ -63,15 +61,13 @@ const ELECTION_TEXTS: { readonly [by in LabTypes['settings']['by']]: string } = 
 const withRightAnswer = (answers: readonly string[], truth: string) =>
   answers.map((answer) => (answer === truth ? markedRight(answer) : answer));
 
-export default {
-  name: 'two-kings',
-  title: 'Two kings',
-  protocol: elections,
+export default defineLabWith<LabTypes>({
+  ...elections,
   settings: {
     // These values stand for the naive election, the bully algorithm and Raft.
-    by: settingWithDefault('What decides who leads', ['no heartbeat', 'the highest id', 'a majority'], 'no heartbeat'),
-    breaks: settingWithDefault('What breaks', ['the class', 'the leader', 'a pause'], 'the class'),
-    asks: settingWithDefault('You predict', ['who leads', LOG_QUESTION], 'who leads'),
+    by: setting('What decides who leads', ['no heartbeat', 'the highest id', 'a majority'], 'no heartbeat'),
+    breaks: setting('What breaks', ['the class', 'the leader', 'a pause'], 'the class'),
+    asks: setting('You predict', ['who leads', LOG_QUESTION], 'who leads'),
   },
   variants: {
     'The highest id leads': { by: 'the highest id' },
@@ -112,8 +108,6 @@ export default {
           ),
         };
   },
-  // No node has a special role, so the round goes on whoever leaves.
-  specialRoleCount: 0,
   // The split begins when all have a first leader, and heals when all have reported their leader after the fault.
   links: (all, { breaks }) => {
     if (breaks !== 'the class' || !haveFirstLeader(all) || haveReportedAfterFault(all)) return [];
@@ -127,12 +121,11 @@ export default {
   choices: {
     patience: {
       label: (patience) => (patience === 'short' ? 'About 1 second' : 'About 2 seconds'),
-      simulatedChoice: pickRandom,
       // The fault doesn't wait.
       countdown: 'fixed',
     },
   },
-  script: ({ breaks }) => [
+  steps: ({ breaks }) => [
     {
       label: 'One of you leads. Choose how long you’d wait for a silent leader',
       until: orHalfHasLeft(haveFirstLeader),
@@ -153,33 +146,32 @@ export default {
     },
     { label: 'Everyone follows one leader', until: orHalfHasLeft(haveOneLeader) },
   ],
-  // The count that the projector shows during the round, and its caption.
-  live: (all) => [reportedCountText(all, 'leads'), 'believe that they lead'],
-  role: ({ id, group, reported: { leader, leads, patience } }, { by }, nameOf) => {
-    const idText = `Your id is ${group.toSorted().indexOf(id) + 1} of ${group.length}.`;
-    const task = 'If a leader falls silent, how long will you wait before you try to take over?';
-    const statusText = leads
-      ? 'You lead, and keep saying so.'
-      : leader
-        ? `You follow ${nameOf(leader)} now.`
-        : 'You can’t hear a leader.';
-    return {
-      title: leads ? 'The leader' : leader ? 'A follower' : 'A node without a leader',
-      text: [patience ? statusText : task, ...(by === 'the highest id' ? [idText] : [])].join(' '),
-    };
+  look: {
+    ...pictures,
+    // The count that the projector shows during the round, and its caption.
+    live: (all) => [reportedCountText(all, 'leads'), 'believe that they lead'],
+    role: ({ id, group, reported: { leader, leads, patience } }, { by }, nameOf) => {
+      const idText = `Your id is ${group.toSorted().indexOf(id) + 1} of ${group.length}.`;
+      const task = 'If a leader falls silent, how long will you wait before you try to take over?';
+      const statusText = leads
+        ? 'You lead, and keep saying so.'
+        : leader
+          ? `You follow ${nameOf(leader)} now.`
+          : 'You can’t hear a leader.';
+      return {
+        title: leads ? 'The leader' : leader ? 'A follower' : 'A node without a leader',
+        text: [patience ? statusText : task, ...(by === 'the highest id' ? [idText] : [])].join(' '),
+      };
+    },
+    stateLabel,
+    messages: labels,
   },
-  /** Followers of the first leader are blue, those of any other are green, and a node without a leader is red. */
-  badge: ({ leader, leads, firstLeader = leader }) =>
-    leads ? '♚' : leader ? (leader === firstLeader ? 'blue' : 'green') : leader === null ? 'red' : null,
   /** Whether there's a result if the teacher ends the round now. Logs only show their losses after the split. */
   hasEarlyResult: (all, { asks }) =>
     asks !== LOG_QUESTION && haveFirstLeader(all) && neverDown(all).length > 0 && haveReportedAfterFault(all),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  stateLabel,
-  labels,
+  slides: { analyse, tell, tellOne },
   concept,
-  properties: () => [
+  properties: [
     always('No two nodes win the same election', (all) => !isAnyTermWonTwice(all)),
     // Nodes report their leaders long after the fault, but while a split still lasts.
     eventually(
@@ -225,4 +217,4 @@ export default {
   },
   explanation:
     'A node that hears no leader can’t tell a crash from a split. If it simply takes over, both sides get a leader. If it needs a majority, only one side can elect. An old leader may still believe that it leads, but it can commit nothing. The lab always puts the first leader on the smaller side.',
-} satisfies Lab<LabTypes>;
+});

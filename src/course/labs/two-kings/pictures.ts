@@ -1,7 +1,7 @@
 import {
-  type ArrowLabels,
+  type MessageLooks,
   hasAllMembers,
-  type Pictures,
+  type OwnPictures,
   type PlayerGroup,
   type PlayerView,
   type StateLabel,
@@ -23,7 +23,7 @@ export function followerOf({ id, reported }: Player, leader: NodeId | null | und
   return leader ? { id, leads: leader === id, tone: leader === firstLeader ? 'pink' : 'blue' } : { id };
 }
 
-const actorOf: Pictures<LabTypes>['actorOf'] = (player, { breaks }) =>
+const actorOf: OwnPictures<LabTypes>['actorOf'] = (player, { breaks }) =>
   player.isUp
     ? followerOf(player, player.reported.leader)
     : { id: player.id, state: breaks === 'a pause' ? 'asleep' : 'crashed' };
@@ -62,7 +62,7 @@ export function leadersText(side: readonly Actor[]): Words {
 
 export const stranger = (id: string): Actor => ({ id, sign: 'person' });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp({ breaks }) {
     const leader: Actor = { ...stranger('leader'), leads: true, role: say`Leader` };
     const others = (id: string, role: Words): Actor => ({ id, sign: 'people', role });
@@ -101,7 +101,7 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   leads: 'I lead',
   heartbeat: ({ term }) => `I lead, term ${term}`,
   vote: ({ term }) => `vote for me, term ${term}`,

@@ -1,7 +1,7 @@
-import { markedRight, settingWithDefault, type Choice, type Lab, YES_OR_NO } from '../../../lesson/lab-kit/lab.ts';
+import { markedRight, setting, YES_OR_NO, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
+import type { Choice } from '../../../lesson/lab-kit/choice.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { ANSWERS, countInState, isHalfDone, analyse } from './facts.ts';
 import { pictures, labels, stateLabel } from './pictures.ts';
 import { type LabTypes, saga } from './saga.ts';
@@ -34,14 +34,12 @@ const QUESTION_TEXTS = {
   opinion: 'Your node has heard nothing yet. Can it be sure that no coffee has been made?',
 };
 
-export default {
-  name: 'undo-the-coffee',
-  title: 'Undo the coffee',
-  protocol: saga,
+export default defineLabWith<LabTypes>({
+  ...saga,
   settings: {
-    conductor: settingWithDefault('One node knows the whole order', [false, true], false),
-    refused: settingWithDefault('The card is refused', [true, false], true),
-    undoing: settingWithDefault('Undoing a step', ['works', 'comes twice', 'fails at first'], 'works'),
+    conductor: setting('One node knows the whole order', [false, true], false),
+    refused: setting('The card is refused', [true, false], true),
+    undoing: setting('Undoing a step', ['works', 'comes twice', 'fails at first'], 'works'),
   },
   variants: {
     'One node conducts the order': { conductor: true },
@@ -57,9 +55,11 @@ export default {
       ? [ANSWERS.rolledBack, ANSWERS.kept, markedRight(ANSWERS.compensated)]
       : [markedRight(ANSWERS.atOnce), 'After the payment', 'After the last step'],
   }),
-  // The size of each team.
-  groups: () => [4],
-  seatsEverybody: true,
+  group: {
+    // The size of each team.
+    size: 4,
+    specialRoles: 1,
+  },
   choices: {
     order: stepChoice('Take the order', 'Refuse the order'),
     make: stepChoice('Make the coffee', 'We’re out of beans'),
@@ -71,9 +71,9 @@ export default {
     },
     opinion: YES_OR_NO,
     deliver: stepChoice('Deliver the coffee', 'Nobody opens the door'),
-    where: { label: () => 'Where is my order?' },
+    where: { simulatedChoice: null, label: () => 'Where is my order?' },
   },
-  script: ({ refused }) => [
+  steps: ({ refused }) => [
     { label: 'The coffee is made', until: ([, barista]) => barista.reported.state !== undefined },
     {
       label: 'The customer asks where the order is',
@@ -93,19 +93,20 @@ export default {
       until: (team) => team[0].reported.state === 'undone' || countInState(team, 'done') === team.length,
     },
   ],
-  // The count that the projector shows during the round, and its caption.
-  live: (team) => [totalReported(team, 'undoCount'), 'steps undone'],
-  role: ({ indexInGroup, reported }) => ({
-    title: ['The front desk', 'The barista', 'The till', 'The courier'][indexInGroup]!,
-    text: reported.openQuestion ? QUESTION_TEXTS[reported.openQuestion] : STATE_TEXTS[reported.state ?? 'open'],
-  }),
-  badge: ({ state }) => (state === 'done' ? 'cup' : null),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  stateLabel,
-  labels,
+  look: {
+    ...pictures,
+    // The count that the projector shows during the round, and its caption.
+    live: (team) => [totalReported(team, 'undoCount'), 'steps undone'],
+    role: ({ indexInGroup, reported }) => ({
+      title: ['The front desk', 'The barista', 'The till', 'The courier'][indexInGroup]!,
+      text: reported.openQuestion ? QUESTION_TEXTS[reported.openQuestion] : STATE_TEXTS[reported.state ?? 'open'],
+    }),
+    stateLabel,
+    messages: labels,
+  },
+  slides: { analyse, tell, tellOne },
   concept,
-  properties: () => [
+  properties: [
     always('No order ends half done', (team) => !isHalfDone(team)),
     always('No step is undone twice', (team) => team.every(({ reported: { undoCount = 0 } }) => undoCount <= 1)),
   ],
@@ -131,4 +132,4 @@ export default {
   },
   explanation:
     'Nothing is locked, so everyone can see an order that’s half done, even if nobody crashes. If a step fails, new steps compensate for the earlier ones, in reverse order. Such a chain is a saga. With one node in charge, it’s called orchestration, and otherwise choreography. In this lab, a refused card never works on a second try.',
-} satisfies Lab<LabTypes>;
+});

@@ -1,4 +1,4 @@
-import type { ArrowLabels, Pictures, PlayerGroup } from '../../../lesson/lab-kit/lab.ts';
+import type { MessageLooks, OwnPictures, PlayerGroup } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import { countInState } from './facts.ts';
@@ -37,7 +37,7 @@ function orderOf(team: PlayerGroup<LabTypes>): Thing {
   return countInState(team, 'done') === team.length ? DELIVERED : OPEN;
 }
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ refused }) => {
     const states: State[] = refused ? ['done', 'done', 'refused'] : ['done'];
     return {
@@ -58,6 +58,6 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = { do: 'your turn', undo: 'undo it' };
+export const labels: MessageLooks<LabTypes> = { do: 'your turn', undo: 'undo it' };
 
 export const stateLabel = (_id: string, { state }: Partial<LabTypes['reported']>): string | null => state ?? null;

@@ -1,14 +1,13 @@
 import {
-  type Lab,
   markedRight,
   type Measure,
   pickRandom,
   type PlayerGroup,
-  settingWithDefault,
+  setting,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { commitWait, type LabTypes, WAIT_FACTORS } from './commit-wait.ts';
 import { analyse, laterWriters, secondsText } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
@@ -49,31 +48,32 @@ const wrongOrderMeasure = (wait: number, label: string): Measure<LabTypes> => ({
     randomWriters(all).flatMap(({ reported }) => (reported.previousWait === wait ? [!reported.isLater] : [])),
 });
 
-export default {
-  name: 'wait-out-the-doubt',
-  title: 'Wait it out',
-  protocol: commitWait,
-  settings: { errorMs: settingWithDefault('How wrong clocks can be, in ms', [100, 500], 500) },
+export default defineLabWith<LabTypes>({
+  ...commitWait,
+  settings: { errorMs: setting('How wrong clocks can be, in ms', [100, 500], 500) },
   variants: { 'Better clocks': { errorMs: 100 } },
   question: ({ errorMs }) => ({
     setup: `Your clocks are up to ${secondsText(errorMs)} fast or slow. In turn, you write to one file, stamp the write by your clock, wait, and tell the next writer. The latest stamp wins.`,
     question: 'What’s the shortest wait after which the next write always wins?',
     answers: ['0 s', secondsText(errorMs), markedRight(secondsText(2 * errorMs)), 'No wait is enough'],
   }),
-  // Only its own node is told a clock's offset, as a share of `errorMs` from -1 (slow) to 1 (fast).
-  secrets: (group, random) =>
-    group.map((_id, indexInGroup) => {
-      if (indexInGroup > 1 || !hasWorstCase(group.length)) return { offsetShare: 2 * random() - 1 };
-      const largeOffset = 1 - random() / 10;
-      return indexInGroup === 0 ? { offsetShare: largeOffset, isInAHurry: true } : { offsetShare: -largeOffset };
-    }),
+  group: {
+    specialRoles: 1,
+    // Only its own node is told a clock's offset, as a share of `errorMs` from -1 (slow) to 1 (fast).
+    secrets: (group, random) =>
+      group.map((_id, indexInGroup) => {
+        if (indexInGroup > 1 || !hasWorstCase(group.length)) return { offsetShare: 2 * random() - 1 };
+        const largeOffset = 1 - random() / 10;
+        return indexInGroup === 0 ? { offsetShare: largeOffset, isInAHurry: true } : { offsetShare: -largeOffset };
+      }),
+  },
   choices: {
     wait: {
       label: (wait) => (wait === 0 ? 'Don’t wait' : `Wait ${wait} × the error`),
       simulatedChoice: (options, random) => pickRandom(options, random),
     },
   },
-  script: () => [
+  steps: [
     {
       label: 'How long do you wait?',
       until: (all) => all.every(({ reported }) => reported.wait !== undefined),
@@ -83,22 +83,23 @@ export default {
       until: ([first]) => first.reported.isOver === true,
     },
   ],
-  // The count that the projector shows during the round, and its caption.
-  live: (all) => [reportedCountText(all, 'wait'), 'have chosen a wait'],
-  role: ({ reported: { hasChalk, wait }, secret }, { errorMs }) => ({
-    title: hasChalk ? 'The current writer' : 'A writer',
-    text:
-      wait === undefined
-        ? `A clock’s error is up to ${secondsText(errorMs)}. ${secret.isInAHurry ? 'You’re in a hurry. ' : ''}How long will you keep the next writer waiting?`
-        : `You ${wait === 0 ? 'don’t wait' : `wait ${secondsText(wait * errorMs)}`} after writing.`,
-  }),
-  badge: ({ hasChalk, isLater }) => (hasChalk ? 'lock' : isLater === undefined ? null : isLater ? 'green' : 'red'),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  look: {
+    ...pictures,
+    // The count that the projector shows during the round, and its caption.
+    live: (all) => [reportedCountText(all, 'wait'), 'have chosen a wait'],
+    role: ({ reported: { hasChalk, wait }, secret }, { errorMs }) => ({
+      title: hasChalk ? 'The current writer' : 'A writer',
+      text:
+        wait === undefined
+          ? `A clock’s error is up to ${secondsText(errorMs)}. ${secret.isInAHurry ? 'You’re in a hurry. ' : ''}How long will you keep the next writer waiting?`
+          : `You ${wait === 0 ? 'don’t wait' : `wait ${secondsText(wait * errorMs)}`} after writing.`,
+    }),
+    messages: labels,
+    stateLabel,
+  },
+  slides: { analyse, tell, tellOne },
   concept,
-  properties: () => [
+  properties: [
     always('After a wait of twice the error, the next write gets a later time', (all) =>
       laterWriters(all).every(({ reported }) => reported.previousWait !== 2 || reported.isLater),
     ),
@@ -110,4 +111,4 @@ export default {
   },
   explanation:
     'Your clock may be fast and the next one slow: together, that’s twice the error. So wait that long (a commit wait), and your time is past on every clock. Better clocks mean shorter waits. In teams of five or more, the lab gives the first writer a very fast clock and no safe wait, and the second a very slow clock.',
-} satisfies Lab<LabTypes>;
+});

@@ -1,4 +1,4 @@
-import type { ArrowLabels, Pictures } from '../../../lesson/lab-kit/lab.ts';
+import type { MessageLooks, OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import { minutesAndSeconds } from '../../../lesson/lab-kit/label.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import type { Thing } from '../../../room/slides/slide.ts';
@@ -12,7 +12,7 @@ export const seconds = (ms: Milliseconds): Words => [secondsText(ms)];
 
 const doubtfulClock = (errorMs: Milliseconds): Thing => ({ sign: 'clock', text: say`±${seconds(errorMs)}` });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ errorMs }) => {
     const holds = [doubtfulClock(errorMs)];
     return {
@@ -53,7 +53,9 @@ export const pictures: Pictures<LabTypes> = {
   carriedBy: ({ type }) => (type === 'chalk' ? TURN : null),
 };
 
-export const labels: ArrowLabels<LabTypes> = { chalk: ({ timestamp }) => `I wrote at ${minutesAndSeconds(timestamp)}` };
+export const labels: MessageLooks<LabTypes> = {
+  chalk: ({ timestamp }) => `I wrote at ${minutesAndSeconds(timestamp)}`,
+};
 
 export function stateLabel(_id: string, { hasChalk, isLater }: Partial<LabTypes['reported']>): string | null {
   if (hasChalk) return 'waiting';

@@ -1,7 +1,6 @@
-import { type Lab, markedRight, pickRandom, settingWithDefault } from '../../../lesson/lab-kit/lab.ts';
+import { markedRight, pickRandom, setting, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { analyse, ANSWERS, reversedAnswers, SHARE_BY_PREDICTION } from './facts.ts';
 import { labels, ORDER_LABELS, pictures, stateLabel } from './pictures.ts';
 import { concept, tell, tellOne } from './slides.ts';
@@ -26,12 +25,10 @@ const CLOCK_TEXTS: { readonly [clocks in LabTypes['settings']['clocks']]: string
   'all off': 'Each clock is up to half a second fast or slow.',
 };
 
-export default {
-  name: 'what-came-first',
-  title: 'Which came first?',
-  protocol: stamps,
+export default defineLabWith<LabTypes>({
+  ...stamps,
   settings: {
-    clocks: settingWithDefault('Clocks', ['all right', 'one ahead', 'all off'], 'one ahead'),
+    clocks: setting('Clocks', ['all right', 'one ahead', 'all off'], 'one ahead'),
   },
   variants: { 'Every clock is up to half a second wrong': { clocks: 'all off' } },
   question: ({ clocks }) => {
@@ -49,25 +46,27 @@ export default {
       answers: Object.keys(SHARE_BY_PREDICTION).map((text) => (text === rightText ? markedRight(text) : text)),
     };
   },
-  // Each node is only told its own clock's offsets: one for the setting 'one ahead', and one for 'all off'.
-  secrets: (group, random) => {
-    const fastNode = pickRandom(group, random);
-    return group.map((id) => {
-      const offsetMs = 2 * MAX_OFFSET_MS * random() - MAX_OFFSET_MS;
-      return { oneAheadMs: id === fastNode ? AHEAD_MS : 0, allOffMs: offsetMs };
-    });
+  group: {
+    specialRoles: 1,
+    // Each node is only told its own clock's offsets: one for the setting 'one ahead', and one for 'all off'.
+    secrets: (group, random) => {
+      const fastNode = pickRandom(group, random);
+      return group.map((id) => {
+        const offsetMs = 2 * MAX_OFFSET_MS * random() - MAX_OFFSET_MS;
+        return { oneAheadMs: id === fastNode ? AHEAD_MS : 0, allOffMs: offsetMs };
+      });
+    },
+    // The round starts over if somebody leaves.
+    needs: 'everybody',
   },
   choices: {
-    order: { isOpinion: true, label: (order) => ORDER_LABELS[order], simulatedChoice: pickRandom },
+    order: { isOpinion: true, label: (order) => ORDER_LABELS[order] },
     sortKey: {
       countdown: 'adjustable',
       label: (key) => (key === 'lamport' ? 'Sort by counter' : 'Sort by timestamp'),
-      simulatedChoice: pickRandom,
     },
   },
-  // The round starts over if somebody leaves.
-  needsEverybody: true,
-  script: () => [
+  steps: [
     {
       label: 'Everyone asks everyone',
       // A node reports `peer` when its quiz begins.
@@ -82,41 +81,42 @@ export default {
       until: (all) => all.every(({ reported }) => reported.sortKey !== undefined),
     },
   ],
-  live: (all) => [totalReported(all, 'answerCount'), 'answers so far'],
-  role: ({ id, group, reported }, _settings, nameOf) => {
-    // In the quiz's two events, this node asked or answered (`ownAction`) its `peer`, and `other` did so to `otherPeer`.
-    const { ownAction, peer, other, otherAction, otherPeer, answerCount = 0 } = reported;
-    if (!peer || !other || !otherPeer)
+  look: {
+    ...pictures,
+    live: (all) => [totalReported(all, 'answerCount'), 'answers so far'],
+    role: ({ id, group, reported }, _settings, nameOf) => {
+      // In the quiz's two events, this node asked or answered (`ownAction`) its `peer`, and `other` did so to `otherPeer`.
+      const { ownAction, peer, other, otherAction, otherPeer, answerCount = 0 } = reported;
+      if (!peer || !other || !otherPeer)
+        return {
+          title: 'An asker',
+          text: `You asked everyone a question. ${answerCount} of ${group.length - 1} answers have arrived.`,
+        };
+      if (reported.guess !== undefined)
+        return {
+          title: 'An asker',
+          text: 'Each message has its sender’s timestamp, and a counter above all that its sender had seen. How do you sort yours?',
+        };
       return {
         title: 'An asker',
-        text: `You asked everyone a question. ${answerCount} of ${group.length - 1} answers have arrived.`,
+        text: [
+          `Yours: you ${ownAction} ${nameOf(peer)}. Theirs: ${nameOf(other)} ${otherAction} ${otherPeer === id ? 'you' : nameOf(otherPeer)}.`,
+          'A row counts what was known then. Which could have caused the other?',
+        ].join('\n'),
       };
-    if (reported.guess !== undefined)
-      return {
-        title: 'An asker',
-        text: 'Each message has its sender’s timestamp, and a counter above all that its sender had seen. How do you sort yours?',
-      };
-    return {
-      title: 'An asker',
-      text: [
-        `Yours: you ${ownAction} ${nameOf(peer)}. Theirs: ${nameOf(other)} ${otherAction} ${otherPeer === id ? 'you' : nameOf(otherPeer)}.`,
-        'A row counts what was known then. Which could have caused the other?',
-      ].join('\n'),
-    };
+    },
+    messages: labels,
+    stateLabel,
   },
-  badge: ({ guess, order }) => (guess ? (guess === order ? 'green' : 'red') : null),
   hasEarlyResult: (all) => all.some(({ reported }) => reported.answerCount),
-  ...toldBy({
+  slides: {
     analyse,
     tell,
     tellOne,
     exampleSettings: ({ clocks }) => ({ clocks: clocks === 'all right' ? 'one ahead' : clocks }),
-  }),
-  pictures,
-  labels,
-  stateLabel,
+  },
   concept,
-  properties: () => [
+  properties: [
     always(
       'By Lamport clock, no answer comes before its question',
       (all) => !reversedAnswers(all, 'lamportReversals').includes(true),
@@ -153,4 +153,4 @@ export default {
   },
   explanation:
     'A timestamp only says what one clock showed. A message proves more: it was sent before it arrived, and chains of such steps make up happens-before. Events that no chain links are concurrent: neither could have influenced the other through the system’s messages. The lab adds the clocks’ errors.',
-} satisfies Lab<LabTypes>;
+});

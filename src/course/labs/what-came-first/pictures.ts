@@ -1,4 +1,4 @@
-import type { ArrowLabels, Pictures, PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import type { MessageLooks, OwnPictures, PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { minutesAndSeconds } from '../../../lesson/lab-kit/label.ts';
 import type { Panel, Thing } from '../../../room/slides/slide.ts';
 import { say, type Words } from '../../../room/slides/words.ts';
@@ -36,7 +36,7 @@ function ofNode({ id, reported }: PlayerView<LabTypes>): Panel['picture'] {
   return { kind: 'stage', rows: [[{ id, holds: [...stamps, { text: say`counter ${lamport}` }] }]], arrows: [] };
 }
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ clocks }) => ({
     kind: 'stage',
     rows: [
@@ -65,7 +65,7 @@ export const pictures: Pictures<LabTypes> = {
   ofNode,
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   ask: ({ stamp }) => `question, at ${minutesAndSeconds(stamp.wallClockMs)}`,
   'ask-answer': ({ stamp }) => `answer, at ${minutesAndSeconds(stamp.wallClockMs)}`,
 };

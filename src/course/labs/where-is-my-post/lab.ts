@@ -1,13 +1,5 @@
-import {
-  markedRight,
-  meanOf,
-  pickRandom,
-  settingWithDefault,
-  type Lab,
-  type Measure,
-} from '../../../lesson/lab-kit/lab.ts';
+import { markedRight, meanOf, setting, type Measure, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import {
   intactAuthors,
   replicaCountIn,
@@ -77,14 +69,12 @@ const missMeasure = (readQuorum: number): Measure<LabTypes> => ({
     intactAuthors(all).flatMap((author) => (author.reported.readQuorum === readQuorum ? missCountOf(author) : [])),
 });
 
-export default {
-  name: 'where-is-my-post',
-  title: 'Where is my post?',
-  protocol: quorum,
+export default defineLabWith<LabTypes>({
+  ...quorum,
   settings: {
-    has: settingWithDefault('How many have the post at first', [1, 2, 3], 2),
+    has: setting('How many have the post at first', [1, 2, 3], 2),
     // Each reload asks random replicas, or the same ones, or random ones with read repair.
-    reloads: settingWithDefault('Reloads', ['ask any', 'ask the same', 'repair'], 'ask any'),
+    reloads: setting('Reloads', ['ask any', 'ask the same', 'repair'], 'ask any'),
   },
   variants: {
     'Three have the post at first': { has: 3 },
@@ -117,14 +107,15 @@ export default {
       },
     }[settings.reloads];
   },
-  specialRoleCount: 0,
   choices: {
-    count: { label: (count) => `Ask ${count}`, simulatedChoice: pickRandom },
-    replica: { label: (id, nameOf) => `Ask ${nameOf(id)}`, faceOf: (id) => id, simulatedChoice: pickRandom },
+    count: { label: (count) => `Ask ${count}` },
+    replica: { label: (id, nameOf) => `Ask ${nameOf(id)}`, faceOf: (id) => id },
   },
-  // The round starts over if somebody leaves.
-  needsEverybody: true,
-  script: ({ reloads }) => [
+  group: {
+    // The round starts over if somebody leaves.
+    needs: 'everybody',
+  },
+  steps: ({ reloads }) => [
     {
       label: reloads === 'repair' ? 'You post something' : 'You post something. How many do you ask for it?',
       until: (all) => all.every(({ reported }) => reported.readQuorum !== undefined),
@@ -135,31 +126,32 @@ export default {
       progress: (all) => meanOf(all.map(({ reported }) => (reported.hitCounts?.length ?? 0) / RELOADS)),
     },
   ],
-  live: (all) => [
-    all.flatMap(({ reported }) => reported.hitCounts ?? []).filter((hits) => hits === 0).length,
-    'reloads missed the post',
-  ],
-  role: ({ group, reported: { readQuorum, hitCounts } }, { has, reloads }) => {
-    const title = 'The author of a post';
-    const replicaCount = replicaCountIn(group.length);
-    if (readQuorum === undefined)
-      return {
-        title,
-        text: `${Math.min(has, replicaCount)} of ${replicaCount} servers have your post. ${reloads === 'repair' ? 'Which do you ask first?' : 'Ask as few as you dare.'}`,
-      };
-    if (!hitCounts?.length) return { title, text: 'You’ve posted something.' };
-    return { title, text: `Reload ${hitCounts.length}: your post is ${hitCounts.at(-1) === 0 ? 'gone' : 'there'}.` };
+  look: {
+    ...pictures,
+    live: (all) => [
+      all.flatMap(({ reported }) => reported.hitCounts ?? []).filter((hits) => hits === 0).length,
+      'reloads missed the post',
+    ],
+    role: ({ group, reported: { readQuorum, hitCounts } }, { has, reloads }) => {
+      const title = 'The author of a post';
+      const replicaCount = replicaCountIn(group.length);
+      if (readQuorum === undefined)
+        return {
+          title,
+          text: `${Math.min(has, replicaCount)} of ${replicaCount} servers have your post. ${reloads === 'repair' ? 'Which do you ask first?' : 'Ask as few as you dare.'}`,
+        };
+      if (!hitCounts?.length) return { title, text: 'You’ve posted something.' };
+      return { title, text: `Reload ${hitCounts.length}: your post is ${hitCounts.at(-1) === 0 ? 'gone' : 'there'}.` };
+    },
+    stateLabel,
+    messages: labels,
   },
-  badge: ({ hitCounts }) => (hitCounts?.length ? (hitCounts.at(-1) === 0 ? 'red' : 'green') : null),
   /** Whether there's a result if the teacher ends the round now. It needn’t wait for somebody who hasn’t begun. */
   hasEarlyResult: (all, { reloads }) => {
     const begun = all.filter(({ reported }) => reported.readQuorum !== undefined);
     return reloads !== 'repair' && begun.length > 0 && begun.every((self) => reloadCount(self) === RELOADS);
   },
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  stateLabel,
-  labels,
+  slides: { analyse, tell, tellOne },
   concept,
   chart: {
     kind: 'bars',
@@ -202,4 +194,4 @@ export default {
   },
   explanation:
     'If 3 of 5 don’t have your post, you may happen to ask just those 3. Ask one more, and one of them must have it. In general, if w of n copies have a write, a read of r copies is sure to meet it if r + w > n. The lab makes your first reload the worst case, and lets one author also try the worst cases on both sides of that limit.',
-} satisfies Lab<LabTypes>;
+});

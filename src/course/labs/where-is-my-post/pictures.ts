@@ -1,4 +1,4 @@
-import { bodyIfType, type ArrowLabels, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { bodyIfType, type MessageLooks, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import { tallyOf } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import type { Actor, Thing, Tone } from '../../../room/slides/slide.ts';
@@ -14,7 +14,7 @@ const MISSED: Thing = { sign: 'no', text: say`missed their post`, tone: 'bad' };
 
 export const serverOf = (id: string, hasPost: boolean): Actor => ({ id, sign: 'server', holds: hasPost ? [POST] : [] });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ has }) => ({
     kind: 'stage',
     rows: [
@@ -54,7 +54,7 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   write: 'my post',
   read: 'have it?',
   'read-answer': ({ hasPost }) => (hasPost ? 'yes' : 'no'),

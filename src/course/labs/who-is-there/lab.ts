@@ -1,14 +1,12 @@
 import {
   hasAllMembers,
-  type Lab,
   markedRight,
-  pickRandom,
   type PlayerView,
-  settingWithDefault,
+  setting,
   youOrYourNode,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { beliefs, type LabTypes, majorityOf } from './beliefs.ts';
 import { analyse, ANSWERS, deadVotersOf, followersOf, isOutvoted } from './facts.ts';
 import { labels, pictures, stateLabel } from './pictures.ts';
@@ -41,13 +39,11 @@ const isDeaf = ({ indexInGroup, group }: PlayerView<LabTypes>, settings: Setting
 /** Whether a follower has voted, or the leader has reported how many followers it believes dead. */
 const hasJudged = ({ reported }: PlayerView<LabTypes>) => (reported.isDead ?? reported.believedDeadCount) !== undefined;
 
-export default {
-  name: 'who-is-there',
-  title: 'Who’s there?',
-  protocol: beliefs,
+export default defineLabWith<LabTypes>({
+  ...beliefs,
   settings: {
-    deaf: settingWithDefault('Nodes that can’t hear the leader', ['half', 'two thirds'], 'two thirds'),
-    cut: settingWithDefault('Messages get lost', ['one way', 'both ways'], 'one way'),
+    deaf: setting('Nodes that can’t hear the leader', ['half', 'two thirds'], 'two thirds'),
+    cut: setting('Messages get lost', ['one way', 'both ways'], 'one way'),
   },
   variants: {
     'Only half can’t hear the leader': { deaf: 'half' },
@@ -78,10 +74,36 @@ export default {
       ],
     };
   },
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne },
+  look: {
+    ...pictures,
+    messages: labels,
+    stateLabel,
+    // The count that the projector shows during the round, and its caption.
+    live: (all) => [reportedCountText(all.slice(1), 'isDead'), 'declare the leader dead'],
+    role: (self, _settings, nameOf) => {
+      const { indexInGroup, group, reported } = self;
+      const { leads, believedDeadCount, silentSeconds = 0, isDead } = reported;
+      if (indexInGroup === 0) {
+        const hearingText = believedDeadCount
+          ? `You can’t hear ${believedDeadCount} others, and believe that they’re dead.`
+          : 'You send heartbeats, and listen for those of your followers.';
+        const text = leads === false ? 'The majority declared you dead, so you no longer lead.' : hearingText;
+        const task = reported.feelsHeard === undefined ? ' If you hear a follower, does it hear you?' : '';
+        return { title: 'The leader', text: `${text}${task}` };
+      }
+      const leaderName = nameOf(group[0]!);
+      const hearingText =
+        silentSeconds < MIN_SHOWN_SILENCE_SECONDS
+          ? `You hear ${leaderName} every second.`
+          : `You last heard from ${leaderName} ${silentSeconds}\u00a0s ago.`;
+      const voteText =
+        isDead === undefined
+          ? `${leaderName} leads. Go by what your node hears: is it dead?`
+          : `${youOrYourNode(self, 'belief')} said that ${leaderName} was ${isDead ? 'dead' : 'alive'}.`;
+      return { title: 'A follower', text: `${voteText} ${hearingText}` };
+    },
+  },
   concept,
   links: (all, settings) =>
     followersOf(all).flatMap((follower) => {
@@ -101,12 +123,14 @@ export default {
     heard: {
       isOpinion: true,
       label: (feelsHeard) => (feelsHeard ? 'Yes, it hears me' : 'I can’t tell'),
-      simulatedChoice: pickRandom,
     },
   },
-  // The round starts over if somebody leaves.
-  needsEverybody: true,
-  script: (settings) => [
+  group: {
+    specialRoles: 1,
+    // The round starts over if somebody leaves.
+    needs: 'everybody',
+  },
+  steps: (settings) => [
     {
       label: 'Everyone says ‘I’m here’ every second',
       until: (all) => all.some(hasJudged),
@@ -124,35 +148,6 @@ export default {
         (settings.cut === 'both ways' && followersOf(all).every((follower) => isDeaf(follower, settings))),
     },
   ],
-  // The count that the projector shows during the round, and its caption.
-  live: (all) => [reportedCountText(all.slice(1), 'isDead'), 'declare the leader dead'],
-  role: (self, _settings, nameOf) => {
-    const { indexInGroup, group, reported } = self;
-    const { leads, believedDeadCount, silentSeconds = 0, isDead } = reported;
-    if (indexInGroup === 0) {
-      const hearingText = believedDeadCount
-        ? `You can’t hear ${believedDeadCount} others, and believe that they’re dead.`
-        : 'You send heartbeats, and listen for those of your followers.';
-      const text = leads === false ? 'The majority declared you dead, so you no longer lead.' : hearingText;
-      const task = reported.feelsHeard === undefined ? ' If you hear a follower, does it hear you?' : '';
-      return { title: 'The leader', text: `${text}${task}` };
-    }
-    const leaderName = nameOf(group[0]!);
-    const hearingText =
-      silentSeconds < MIN_SHOWN_SILENCE_SECONDS
-        ? `You hear ${leaderName} every second.`
-        : `You last heard from ${leaderName} ${silentSeconds}\u00a0s ago.`;
-    const voteText =
-      isDead === undefined
-        ? `${leaderName} leads. Go by what your node hears: is it dead?`
-        : `${youOrYourNode(self, 'belief')} said that ${leaderName} was ${isDead ? 'dead' : 'alive'}.`;
-    return { title: 'A follower', text: `${voteText} ${hearingText}` };
-  },
-  badge: ({ leads, silentSeconds = 0, isDead }) => {
-    if (leads !== undefined) return leads ? '♛' : '✕';
-    if (isDead === undefined) return silentSeconds < MIN_SHOWN_SILENCE_SECONDS ? null : `${silentSeconds} s`;
-    return isDead ? 'red' : 'green';
-  },
   // Whether there's a result if the teacher ends the round now.
   hasEarlyResult: (all) => deadVotersOf(all).length > 0 && (all[0].reported.leads === false || !isOutvoted(all)),
   measures: {
@@ -182,4 +177,4 @@ export default {
   },
   explanation:
     'Silence doesn’t show who failed, or which way messages get lost. So a majority of all nodes decides, and even a healthy leader must obey.',
-} satisfies Lab<LabTypes>;
+});

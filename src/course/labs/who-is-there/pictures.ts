@@ -1,4 +1,4 @@
-import { type ArrowLabels, bodyIfType, type Pictures } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, bodyIfType, type OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import type { Arrow, Thing } from '../../../room/slides/slide.ts';
 import { say } from '../../../room/slides/words.ts';
 import type { LabTypes } from './beliefs.ts';
@@ -16,7 +16,7 @@ export const heartbeat = (from: string, to: string, isLost = false): Arrow => ({
   fate: isLost ? 'lost' : undefined,
 });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ cut }) => ({
     kind: 'stage',
     rows: [
@@ -46,7 +46,7 @@ export const pictures: Pictures<LabTypes> = {
   inPublic: ({ type, to }, [leader]) => (type === 'beat' && to === leader.id ? HEARTBEAT : null),
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   beat: ({ deadVoteCount }) => (deadVoteCount > 0 ? `${deadVoteCount} say you’re dead` : 'I’m here'),
   vote: ({ isDead }) => (isDead ? 'it’s dead' : 'it’s alive'),
 };

@@ -1,6 +1,5 @@
-import { type Lab, markedRight, pickRandom, type PlayerView, type Role, sumOf } from '../../../lesson/lab-kit/lab.ts';
+import { markedRight, type PlayerView, type Role, sumOf, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { compare } from '../what-came-first/vector.ts';
 import { analyse, ANSWERS, answersOf, doVectorsTell, pairsIn } from './facts.ts';
@@ -53,45 +52,43 @@ function roleOf(self: PlayerView<LabTypes>, nameOf: (id: NodeId) => string): Rol
   );
 }
 
-export default {
-  name: 'who-knew-what',
-  title: 'Who knew what?',
-  protocol: notePassing,
-  settings: {},
-  variants: {},
-  question: () => ({
+export default defineLabWith<LabTypes>({
+  ...notePassing,
+  question: {
     setup:
       'Nodes pass notes on where the trip should go. You get one from Ada, and one that Ben wrote a minute later. All clocks are right.',
     question: 'Had Ben heard of Ada’s note?',
     answers: [ANSWERS.yes, ANSWERS.no, markedRight(ANSWERS.unknown)],
-  }),
-  briefing,
-  groups: () => [GROUP_SIZE],
-  seatsEverybody: true,
-  // Two can still pass each other a note.
-  canFinish: ({ length }) => length >= 2,
-  choices: {
-    city: { label: (city) => `${city}?`, simulatedChoice: pickRandom },
-    vector: { label: (text) => text, simulatedChoice: pickRandom },
-    hadHeard: { label: (hadHeard) => (hadHeard ? 'It had heard' : 'It hadn’t heard'), simulatedChoice: pickRandom },
   },
-  script: () =>
+  briefing,
+  group: {
+    size: GROUP_SIZE,
+    specialRoles: 1,
+    // Two can still pass each other a note.
+    needs: ({ length }) => length >= 2,
+  },
+  choices: {
+    city: { label: (city) => `${city}?` },
+    vector: { label: (text) => text },
+    hadHeard: { label: (hadHeard) => (hadHeard ? 'It had heard' : 'It hadn’t heard') },
+  },
+  steps: () =>
     CUES.map((cue) => ({
       label: STEP_LABELS[cue],
       cue: () => cue,
       until: (group) => group.every(({ reported }) => reported.finished?.includes(cue)),
     })),
-  live: (group) => [sumOf(group.map(({ reported }) => reported.written?.length ?? 0)), 'notes so far'],
-  role: (self, _settings, nameOf) => roleOf(self, nameOf),
+  look: {
+    ...pictures,
+    live: (group) => [sumOf(group.map(({ reported }) => reported.written?.length ?? 0)), 'notes so far'],
+    role: (self, _settings, nameOf) => roleOf(self, nameOf),
+    messages: labels,
+    stateLabel: (_id, { vector = {} }, rows) => vectorText(countsOf(rows, vector)),
+  },
   hasEarlyResult: (group) => group.every(({ reported }) => reported.finished?.includes('read again')),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel: (_id, { vector = {} }, rows) => vectorText(countsOf(rows, vector)),
+  slides: { analyse, tell, tellOne },
   concept,
-  properties: () => [
-    always('Vectors tell who had heard of which note', (group) => pairsIn(group).every(doVectorsTell)),
-  ],
+  properties: [always('Vectors tell who had heard of which note', (group) => pairsIn(group).every(doVectorsTell))],
   measures: {
     heard: {
       label: 'Pairs of notes whose later writer had heard of the earlier',
@@ -106,4 +103,4 @@ export default {
   },
   explanation:
     'A later time doesn’t mean that a node knew: news has to get there first. A vector counts the notes that a node knows of, so two vectors show whether one note could have influenced the other. Many textbooks also add 1 for reading, which gives larger numbers and the same verdicts. The lab decides who writes to whom, so that both cases occur.',
-} satisfies Lab<LabTypes>;
+});

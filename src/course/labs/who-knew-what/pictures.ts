@@ -1,8 +1,8 @@
 import {
-  type ArrowLabels,
+  type MessageLooks,
   bodyIfType,
   hasAllMembers,
-  type Pictures,
+  type OwnPictures,
   type PlayerGroup,
   type PlayerView,
 } from '../../../lesson/lab-kit/lab.ts';
@@ -202,7 +202,7 @@ function worldIn(title: Words, countOfAdasNotes: number, says: Words): Panel {
   return ruleOf(title, rows, says, ['Ada', 'Ben']);
 }
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: () => ({
     kind: 'stage',
     rows: [['Ada', 'Ben'].map(stranger), [stranger('You')]],
@@ -247,7 +247,7 @@ export const pictures: Pictures<LabTypes> = {
   },
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   note: ({ city }) => (city ? `${city}?` : 'an empty note'),
   'note-answer': 'got it',
 };

@@ -1,16 +1,14 @@
 import {
   hasAllMembers,
-  type Lab,
   markedRight,
-  pickRandom,
   type PlayerGroup,
   type PlayerView,
-  type Question,
-  settingWithDefault,
+  type Prediction,
+  setting,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
 import { reportedCountText } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { CAKE, chat, type LabTypes, ME } from './chat.ts';
 import { analyse, ANSWERS, misledCount, ownerCount } from './facts.ts';
@@ -39,7 +37,7 @@ const isUndisturbed = (all: PlayerGroup<LabTypes>) => hasAllMembers(all) && all.
 const { cake, cleaning, firstTapped, firstAtHost, depends } = ANSWERS;
 const TWO_CALLS = `The host asks who wants cake. Two of you tap ‘${ME}’ before seeing each other’s.`;
 
-const QUESTIONS: { readonly [order in LabTypes['settings']['order']]: Question } = {
+const QUESTIONS: { readonly [order in LabTypes['settings']['order']]: Prediction } = {
   'as it comes': {
     setup: `A chat’s host asks who cleans up, and later who wants cake. You answer ‘${ME}’ Phones send straight to each other, and show messages as they arrive. Some links are slow.`,
     question: `Which question does your ‘${ME}’ seem to answer?`,
@@ -76,13 +74,11 @@ function guestText(reported: Partial<LabTypes['reported']>, nameOf: (id: NodeId)
     : 'Watch your chat, and be ready to tap.';
 }
 
-export default {
-  name: 'who-wants-cake',
-  title: 'Who wants cake?',
-  protocol: chat,
+export default defineLabWith<LabTypes>({
+  ...chat,
   settings: {
     // As they arrive, in causal order, or in one total order.
-    order: settingWithDefault('Messages are shown', ['as it comes', 'causes first', 'one list'], 'as it comes'),
+    order: setting('Messages are shown', ['as it comes', 'causes first', 'one list'], 'as it comes'),
   },
   variants: {
     'No answer before its question': { order: 'causes first' },
@@ -102,49 +98,51 @@ export default {
       ),
     ),
   choices: {
-    ask: { countdown: 'adjustable', label: () => `Ask: ‘${CAKE}’`, simulatedChoice: pickRandom },
+    ask: { countdown: 'adjustable', label: () => `Ask: ‘${CAKE}’` },
     // A call has to leave while the question is still on its way to the back rows.
-    cake: { countdown: 'fixed', label: () => ME, simulatedChoice: pickRandom },
-    cleaner: { label: (id, nameOf) => nameOf(id), faceOf: (id) => id, simulatedChoice: pickRandom },
+    cake: { countdown: 'fixed', label: () => ME },
+    cleaner: { label: (id, nameOf) => nameOf(id), faceOf: (id) => id },
     agreement: {
       isOpinion: true,
       label: (mustAgree) => (mustAgree ? 'Yes, on every phone' : 'Not necessarily'),
-      simulatedChoice: pickRandom,
     },
   },
-  // The round starts over if somebody leaves: in a small class, their ‘Me!’ may be the only one.
-  needsEverybody: true,
-
-  script: () => [
+  group: {
+    specialRoles: 1,
+    // The round starts over if somebody leaves: in a small class, their ‘Me!’ may be the only one.
+    needs: 'everybody',
+  },
+  steps: [
     { label: 'Somebody asks about cake', until: ([asker]) => asker.reported.hasQuestion === true },
     { label: 'Watch your chat, and answer', until: (all) => all.every(hasFinished) },
   ],
-  live: (all) => [reportedCountText(all, 'hasCalled'), 'have said ‘Me!’'],
-  role: ({ indexInGroup, reported }, _settings, nameOf) =>
-    indexInGroup === 0
-      ? {
-          title: 'The host',
-          text: reported.hasQuestion
-            ? `The first ‘${ME}’ gets the cake.`
-            : 'Nobody wants to clean up. Offer them cake.',
-        }
-      : { title: 'A guest', text: guestText(reported, nameOf) },
-  badge: ({ firstCaller, isMisled }) => (firstCaller === undefined ? null : isMisled ? 'red' : 'green'),
-  ...toldBy({ analyse, tell, tellOne }),
-  pictures,
-  labels,
-  stateLabel,
+  look: {
+    ...pictures,
+    live: (all) => [reportedCountText(all, 'hasCalled'), 'have said ‘Me!’'],
+    role: ({ indexInGroup, reported }, _settings, nameOf) =>
+      indexInGroup === 0
+        ? {
+            title: 'The host',
+            text: reported.hasQuestion
+              ? `The first ‘${ME}’ gets the cake.`
+              : 'Nobody wants to clean up. Offer them cake.',
+          }
+        : { title: 'A guest', text: guestText(reported, nameOf) },
+    messages: labels,
+    stateLabel,
+  },
+  slides: { analyse, tell, tellOne },
   concept,
   // A property isn't required where the chosen `order` breaks it on purpose.
   properties: ({ order }) => [
     always('No answer is shown before its question', (all) => !isUndisturbed(all) || misledCount(all) === 0, {
-      isRequired: order !== 'as it comes',
+      breaksOnPurpose: order === 'as it comes',
     }),
     ...(order === 'as it comes'
       ? []
       : [
           always<LabTypes>('Everybody agrees whose cake it is', (all) => !isUndisturbed(all) || ownerCount(all) <= 1, {
-            isRequired: order === 'one list',
+            breaksOnPurpose: order !== 'one list',
           }),
         ]),
   ],
@@ -167,4 +165,4 @@ export default {
   },
   explanation:
     'Messages overtake each other, so an answer can arrive before its question. If each message names those before it, phones can sort that out. But only a single list makes all agree who was first. The lab slows down the host’s links to about half of the guests.',
-} satisfies Lab<LabTypes>;
+});

@@ -1,4 +1,4 @@
-import { type ArrowLabels, bodyIfType, type Pictures, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
+import { type MessageLooks, bodyIfType, type OwnPictures, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import type { Actor, ListsPicture, Thing } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { CAKE, CLEANING, type LabTypes, ME } from './chat.ts';
@@ -30,7 +30,7 @@ function linesOn({ group, reported }: PlayerView<LabTypes>): Thing[] {
   return reported.hasQuestion && !lines.includes(CAKE_LINE) ? [...lines.slice(0, -1), CAKE_LINE] : lines;
 }
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: ({ order }) => {
     if (order === 'as it comes')
       return chats({ title: say`Your phone`, things: [CLEANING_LINE, CAKE_LINE, callLine(say`You`)] });
@@ -56,7 +56,7 @@ export const pictures: Pictures<LabTypes> = {
   ofNode: (self) => chats({ title: say`Your chat`, things: linesOn(self) }),
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   message: ({ text }) => (text === CAKE ? 'cake?' : text),
   // `pass` takes a message to the sequencer.
   pass: ({ text }) => text,

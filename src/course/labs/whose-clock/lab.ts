@@ -1,13 +1,11 @@
 import {
-  type Lab,
   markedRight,
-  pickRandom,
   type PlayerGroup,
   type PlayerView,
-  type Question,
-  settingWithDefault,
+  type Prediction,
+  setting,
+  defineLabWith,
 } from '../../../lesson/lab-kit/lab.ts';
-import { toldBy } from '../../../lesson/lab-kit/telling.ts';
 import { clocks, type LabTypes, LATENCY_MS, REPLY_DELAY_MS, SET_BACK_MS, watchSecondsOf } from './clocks.ts';
 import {
   analyse,
@@ -40,7 +38,7 @@ const wallClockLossMs = ({ reported: { wallClockElapsedMs, monotonicElapsedMs } 
     ? undefined
     : monotonicElapsedMs - wallClockElapsedMs;
 
-const questionsFor = (settings: LabTypes['settings']): { readonly [measures in Quantity]: Question } => ({
+const questionsFor = (settings: LabTypes['settings']): { readonly [measures in Quantity]: Prediction } => ({
   'how wrong it is': {
     setup: `You ask a server for the time, and add half of the round trip for the reply’s way. But your request takes ${LATENCY_MS} ms, and the reply ${LATENCY_MS + REPLY_DELAY_MS} ms.`,
     question: 'How far off is the time that you work out?',
@@ -79,23 +77,22 @@ function askerText(reported: Partial<LabTypes['reported']>, settings: LabTypes['
 const endsWith = (field: keyof LabTypes['reported']) => (all: PlayerGroup<LabTypes>) =>
   haveAllReported(all, field) && all[0].reported.canTimeReplies !== undefined;
 
-export default {
-  name: 'whose-clock',
-  title: 'Whose clock is right?',
-  protocol: clocks,
+export default defineLabWith<LabTypes>({
+  ...clocks,
   settings: {
-    measures: settingWithDefault(
+    measures: setting(
       'What you measure about your clock',
       ['how wrong it is', 'how long it takes', 'how fast it runs'],
       'how wrong it is',
     ),
-    isPrecise: settingWithDefault('Drift is measured without added delays', [false, true], false),
+    isPrecise: setting('Drift is measured without added delays', [false, true], false),
   },
   variants: {
     'Somebody sets your clock back': { measures: 'how long it takes' },
     'Whose clock runs faster?': { measures: 'how fast it runs' },
   },
   question: (settings) => questionsFor(settings)[settings.measures],
+  group: { specialRoles: 1 },
   // Once all have measured with quick replies, the server's replies are delayed.
   links: (all, settings) => {
     if (isAboutRealDrift(settings)) return [];
@@ -113,15 +110,13 @@ export default {
     },
     stopwatch: {
       label: (usesStopwatch) => (usesStopwatch ? 'The stopwatch' : 'The time of day'),
-      simulatedChoice: pickRandom,
     },
     canTimeReplies: {
       isOpinion: true,
       label: (can) => (can ? 'Yes, it can' : 'No, it can’t'),
-      simulatedChoice: pickRandom,
     },
   },
-  script: (settings) => [
+  steps: (settings) => [
     { label: 'Everyone asks for the time', until: (all) => haveAllReported(all, 'quickOffsetMs') },
     ...{
       'how wrong it is': [
@@ -150,26 +145,28 @@ export default {
       ],
     }[settings.measures],
   ],
-  // The count that the projector shows during the round, and its caption.
-  live: (all) => [
-    all.filter(({ reported }) => (reported.quickOffsetMs ?? reported.wallClockElapsedMs ?? reported.ppm) !== undefined)
-      .length,
-    'clocks measured',
-  ],
-  role: ({ indexInGroup, reported }, settings) =>
-    indexInGroup === 0
-      ? {
-          title: 'The time server',
-          text: 'You reply to each request at once. Can your node tell how long a reply is on its way?',
-        }
-      : { title: 'An asker', text: askerText(reported, settings) },
-  badge: ({ adjustsClock }) => (adjustsClock === undefined ? null : adjustsClock ? 'red' : 'green'),
+  look: {
+    ...pictures,
+    // The count that the projector shows during the round, and its caption.
+    live: (all) => [
+      all.filter(
+        ({ reported }) => (reported.quickOffsetMs ?? reported.wallClockElapsedMs ?? reported.ppm) !== undefined,
+      ).length,
+      'clocks measured',
+    ],
+    role: ({ indexInGroup, reported }, settings) =>
+      indexInGroup === 0
+        ? {
+            title: 'The time server',
+            text: 'You reply to each request at once. Can your node tell how long a reply is on its way?',
+          }
+        : { title: 'An asker', text: askerText(reported, settings) },
+    messages: labels,
+    stateLabel,
+  },
   // Whether there's a result if the teacher ends the round now.
   hasEarlyResult: (all) => wallClockDurationsMs(all).length + offsetErrorsMs(all).length > 0,
-  ...toldBy({ analyse, tell, tellOne, exampleSettings: () => ({ isPrecise: false }) }),
-  pictures,
-  labels,
-  stateLabel,
+  slides: { analyse, tell, tellOne, exampleSettings: () => ({ isPrecise: false }) },
   concept,
   // The lab's statistics, which have nothing to do with the setting of the same name.
   measures: {
@@ -197,4 +194,4 @@ export default {
   },
   explanation:
     'You can measure the round trip, but not how it divides, so you can be off by up to half of it. To time things, use a monotonic clock, which nobody sets. The lab delays the messages, and only sets clocks in its own sums, never on your device.',
-} satisfies Lab<LabTypes>;
+});

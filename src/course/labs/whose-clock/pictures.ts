@@ -1,4 +1,4 @@
-import type { ArrowLabels, Pictures } from '../../../lesson/lab-kit/lab.ts';
+import type { MessageLooks, OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import { minutesAndSeconds } from '../../../lesson/lab-kit/label.ts';
 import type { Actor, Thing, TimePicture, Tone } from '../../../room/slides/slide.ts';
 import { say, type Words } from '../../../room/slides/words.ts';
@@ -46,7 +46,7 @@ export const wholeTrip = (text: Words, tone?: Tone) => ({
   thing: { text, tone },
 });
 
-export const pictures: Pictures<LabTypes> = {
+export const pictures: OwnPictures<LabTypes> = {
   setUp: (settings) => {
     const { measures } = settings;
     const server = { actor: timeServer('server') };
@@ -74,7 +74,7 @@ export const pictures: Pictures<LabTypes> = {
   carriedBy: ({ type }) => (type === 'time' ? REQUEST : REPLY),
 };
 
-export const labels: ArrowLabels<LabTypes> = {
+export const labels: MessageLooks<LabTypes> = {
   time: 'what time is it?',
   'time-answer': ({ answered }) => `it’s ${minutesAndSeconds(answered)}`,
 };

@@ -1,5 +1,7 @@
-import type { AnyLab, AnyLabTypes, Message, GroupHistory, ArrowLabels } from '../../../lesson/lab-kit/lab.ts';
-import { drawTimeline, type Story } from '../../../lesson/lab-kit/story.ts';
+import type { AnyLabTypes } from '../../../lesson/lab-kit/protocol.ts';
+import type { Message } from '../../../lesson/lab-kit/history.ts';
+import type { MessageLooks } from '../../../lesson/lab-kit/look.ts';
+import { drawTimeline, type Story, type DrawnHistory } from '../../../lesson/lab-kit/story.ts';
 import { MAX_ARROWS, type Timeline } from '../../../room/activity/timeline.ts';
 import type { WhatIfResult } from '../../../simulator/what-if/what-if.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
@@ -20,7 +22,7 @@ const MIN_MARGIN_MS: Milliseconds = 60;
 const MARGIN_SHARE = 0.12;
 
 const yesOrNo = ({ isYes }: Pick<RaftMessage, 'isYes'>) => (isYes ? 'yes' : 'no');
-const labels: ArrowLabels<AnyLabTypes> = {
+const labels: MessageLooks<AnyLabTypes> = {
   vote: 'vote?',
   append: 'append',
   command: 'command',
@@ -48,7 +50,7 @@ export function counterexampleOf({ brokenRule, facts, group, nameOf }: RaftRun):
     ...sent,
     body: { isYes: sent.isYes },
   }));
-  const history: GroupHistory<AnyLabTypes> = { messages, reports: reportsOf(facts, nameOf), nameOf };
+  const history = { messages, reports: reportsOf(facts, nameOf), nameOf };
   const story: Story = {
     shownNodes,
     messages,
@@ -58,7 +60,7 @@ export function counterexampleOf({ brokenRule, facts, group, nameOf }: RaftRun):
   };
   // There's no real lab and no trace here, so `drawTimeline` gets only the parts of them that it reads.
   const trace = { runStatesDuring: (id: NodeId) => outagesOf(facts, id) };
-  const timeline = drawTimeline({ lab: { labels } as AnyLab, trace, rules: [], nameOf }, [], history, story);
+  const timeline = drawTimeline({ lab: { look: { messages: labels } }, trace, rules: [], nameOf }, [], history, story);
   return { ...timeline, splits: splitsOf(group, timeRange), omittedNodeCount: 0 };
 }
 
@@ -104,7 +106,7 @@ function mostRelevant(
 }
 
 /** The labels on each node's row, which say that it leads, is a candidate, or has voted for another node. */
-function reportsOf(facts: readonly RaftFact[], nameOf: (id: NodeId) => string): GroupHistory<AnyLabTypes>['reports'] {
+function reportsOf(facts: readonly RaftFact[], nameOf: (id: NodeId) => string): DrawnHistory['reports'] {
   return facts.flatMap((fact) => {
     const label =
       fact.kind === 'leads'

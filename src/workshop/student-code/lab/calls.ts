@@ -1,5 +1,7 @@
 import * as v from 'valibot';
-import { type AnyLab, type AnyLabTypes, type LabHost, type Player, CUE } from '../../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../../lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes, LabHost, Player } from '../../../lesson/lab-kit/protocol.ts';
+import { CUE } from '../../../lesson/lab-kit/choice.ts';
 import { reportSchemaOf } from '../../../lesson/lab-kit/report.ts';
 import type { AllServices } from '../../../lesson/lab-kit/services.ts';
 import { ALGORITHMS, DELAYS, FAILURES } from '../../../lesson/lab-kit/system-models.ts';
@@ -34,8 +36,8 @@ const systemModelSchema = v.object({
 const checkedArgument = <Output>(callName: string, schema: v.GenericSchema<unknown, Output>, value: unknown) =>
   checked(`host.${callName} can’t be called like this.`, schema, value);
 
-function callsOf(lab: AnyLab, host: Host, dispatcher: Dispatcher): CallTable {
-  const { messages } = lab.protocol;
+function callsOf(lab: TeamLab, host: Host, dispatcher: Dispatcher): CallTable {
+  const { messages } = lab;
   const checkedMembers = (callName: string, ids: unknown) =>
     checkedArgument(callName, listSchema, ids).map((id) => checkedMember(host.group, id));
   /** A service, such as the class's shared board, is only in the host of a lab that uses it. */
@@ -73,7 +75,7 @@ function callsOf(lab: AnyLab, host: Host, dispatcher: Dispatcher): CallTable {
     /** Asks the student to pick one of `candidates`. After `withinMs`, the callback `otherwiseId` picks instead. */
     choose(callbackId, uncheckedQuestion, candidates, otherwiseId, withinMs) {
       const question = checkedArgument('choose', textSchema, uncheckedQuestion);
-      if (question !== CUE && !Object.hasOwn(lab.choices ?? {}, question))
+      if (question !== CUE && !Object.hasOwn(lab.choices, question))
         throw new Mistake(`This lab has no question ‘${question}’.`);
       const otherwise = otherwiseId === undefined ? undefined : dispatcher.remoteCallback(otherwiseId);
       const deadline = otherwise && {
@@ -89,6 +91,8 @@ function callsOf(lab: AnyLab, host: Host, dispatcher: Dispatcher): CallTable {
 
     /** A real class would silently ignore a report that doesn't fit the lab's schema, so this throws instead. */
     report: (changes) => host.report(checked('This can’t be reported.', reportSchemaOf(lab), changes)),
+
+    crash: () => host.crash(),
 
     wallClock: () => host.wallClock(),
 
@@ -139,9 +143,9 @@ export const signingCalls = (host: Pick<Host, 'sign' | 'hasSigned'>): CallTable 
 });
 
 /** One node's handlers for one round of a lab. They run a student's code, in the sandbox that `connect` leads to. */
-export function studentPlayer(lab: AnyLab, host: Host, connect: Connect): Player<AnyLabTypes> {
+export function studentPlayer(lab: TeamLab, host: Host, connect: Connect): Player<AnyLabTypes> {
   const { self, group, others, settings, secret, persisted } = host;
-  const { messages } = lab.protocol;
+  const { messages } = lab;
   const contract: HostContract = {
     // `secret` is what the lab tells this node alone, such as that it's a traitor.
     hostFields: { self, group, others, settings, secret, persisted } satisfies LabHostFields,
@@ -159,8 +163,8 @@ export function studentPlayer(lab: AnyLab, host: Host, connect: Connect): Player
  *
  * @param outline the types and field names of the student's messages, from `outlineOf`
  */
-export function studentLab(builtIn: AnyLab, outline: unknown, connectTo: (host: Host) => Connect): AnyLab {
+export function studentLab(builtIn: TeamLab, outline: unknown, connectTo: (host: Host) => Connect): TeamLab {
   const create = (host: Host) => studentPlayer(lab, host, connectTo(host));
-  const lab: AnyLab = { ...builtIn, protocol: { ...builtIn.protocol, messages: schemasOf(outline), create } };
+  const lab: TeamLab = { ...builtIn, messages: schemasOf(outline), create };
   return lab;
 }

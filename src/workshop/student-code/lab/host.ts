@@ -1,4 +1,5 @@
-import type { AnyLab, AnyLabTypes, LabHost, MessageSchemas } from '../../../lesson/lab-kit/lab.ts';
+import type { TeamLab } from '../../../lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes, LabHost, MessageSchemas } from '../../../lesson/lab-kit/protocol.ts';
 import type { AllServices } from '../../../lesson/lab-kit/services.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { type StudentGlobals, PROTOCOL_GLOBALS } from '../globals.ts';
@@ -25,10 +26,10 @@ type AnswerPairs = readonly (readonly [NodeId, object])[];
  * @param loadLab runs the lab's files with these globals, and returns the lab that they define
  */
 export function labProgram(
-  loadLab: (globals: StudentGlobals) => AnyLab,
+  loadLab: (globals: StudentGlobals) => TeamLab,
 ): StudentProgram & { readonly messages: MessageSchemas } {
   const globals = { ...PROTOCOL_GLOBALS, Math: { ...PROTOCOL_GLOBALS.Math } };
-  const { messages, create } = loadLab(globals).protocol;
+  const { messages, create } = loadLab(globals);
   return {
     messages,
     create(stub, fields: LabHostFields) {
@@ -92,6 +93,7 @@ function createHost(stub: Stub, messages: MessageSchemas, fields: LabHostFields)
     },
 
     report: (changes) => transport.post('report', [changes]),
+    crash: () => transport.post('crash', []),
     wallClock: () => transport.call('wallClock', []) as number,
     sign: (text) => transport.call('sign', [text]) as string,
     hasSigned: (id, text, signature) => transport.call('hasSigned', [id, text, signature]) as boolean,

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { MessageSchemas } from '../../../lesson/lab-kit/lab.ts';
+import type { MessageSchemas } from '../../../lesson/lab-kit/protocol.ts';
 import { checked, checkedType } from '../checks.ts';
 import { UNREADABLE } from '../mistake.ts';
 

@@ -2,11 +2,13 @@ import { expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { isChoice } from '#src/lesson/lab-kit/action.ts';
-import allOrNothing from '#src/course/labs/all-or-nothing/lab.ts';
-import twoGenerals from '#src/course/labs/two-generals/lab.ts';
 import { CounterexampleSearch } from '#src/simulator/search/search.ts';
 import { changed } from '../../../support/student-code/exercises.ts';
 import { ABORT_IS_NOT_FINAL } from '../../../support/student-code/subtle-mistakes.ts';
+import { courseLab } from '../../../support/simulated/course-lab.ts';
+
+const allOrNothing = await courseLab('all-or-nothing');
+const twoGenerals = await courseLab('two-generals');
 
 test('the lane and `recovers` say which faults are fair', () => {
   const kindsIn = (lab: typeof allOrNothing | typeof twoGenerals) =>

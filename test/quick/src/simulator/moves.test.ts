@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
-import lab from '#src/course/labs/did-it-arrive/lab.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { playClass } from '#src/simulator/rounds/lab-statistics.ts';
+import { courseLab } from '../../../support/simulated/course-lab.ts';
+
+const lab = await courseLab('did-it-arrive');
 
 const SEED_WITHOUT_ABSENCE = 3;
 

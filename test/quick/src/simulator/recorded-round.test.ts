@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest';
-import allOrNothing from '#src/course/labs/all-or-nothing/lab.ts';
-import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
-import inspector from '#src/course/labs/fool-the-inspector/lab.ts';
-import howLong from '#src/course/labs/how-long/lab.ts';
-import rumours from '#src/course/labs/rumours/lab.ts';
-import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { reproduceRound, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../../support/simulated/record-round.ts';
+import { courseLab } from '../../../support/simulated/course-lab.ts';
+
+const allOrNothing = await courseLab('all-or-nothing');
+const didItArrive = await courseLab('did-it-arrive');
+const inspector = await courseLab('fool-the-inspector');
+const howLong = await courseLab('how-long');
+const rumours = await courseLab('rumours');
 
 test('WHATIF-6 a recorded round ends in the same way again, and one message changes it', () => {
   const recorded = recordRound(didItArrive, { ...defaultSettings(didItArrive), loss: 0.5 }, 1)!;
@@ -21,7 +24,7 @@ test('WHATIF-6 a recorded round ends in the same way again, and one message chan
   expect(new Set(endings).size).toBeGreaterThan(1);
 });
 
-test.for<AnyLab>([howLong, inspector])('WHATIF-6 $name can be repeated although its timers were late', (lab) => {
+test.for<TeamLab>([howLong, inspector])('WHATIF-6 $name can be repeated although its timers were late', (lab) => {
   const recorded = recordRound(lab, defaultSettings(lab), 1, {}, (event) => ({ ...event, at: 1.005 * event.at }))!;
   expect(reproduceRound(lab, recorded)?.replay.result).toBe(recorded.result);
 });

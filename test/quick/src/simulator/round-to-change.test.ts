@@ -1,14 +1,16 @@
 import { expect, test } from 'vitest';
 import { TEAM_LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
-import twoGenerals from '#src/course/labs/two-generals/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import { type ClassRound, roundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../../support/simulated/record-round.ts';
-import rumours from '#src/course/labs/rumours/lab.ts';
+import { courseLab } from '../../../support/simulated/course-lab.ts';
+
+const didItArrive = await courseLab('did-it-arrive');
+const twoGenerals = await courseLab('two-generals');
+const rumours = await courseLab('rumours');
 
 const NAMES = ['Otter', 'Lynx', 'Heron', 'Mole', 'Wren'];
 const PLAYED: ClassRound = { settings: defaultSettings(didItArrive), names: NAMES, outcome: null, recorded: null };
@@ -65,7 +67,7 @@ test('WHATIF-8 a class that is too large or too small, or has unknown settings, 
 test.each(TEAM_LABS)(
   'WHATIF-9 pages say that $name has no ‘What if?’ only if it has no messages',
   async ({ name, load }) => {
-    const lab = withSystemModels((await load()).default);
-    expect(whyNoWhatIf(name) !== undefined).toBe(Object.keys(lab.protocol.messages).length === 0);
+    const lab = withSystemModels(await load());
+    expect(whyNoWhatIf(name) !== undefined).toBe(Object.keys(lab.messages).length === 0);
   },
 );

@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest';
-import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
-import allOrNothing from '#src/course/labs/all-or-nothing/lab.ts';
-import oneLockForAll from '#src/course/labs/one-lock-for-all/lab.ts';
-import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import type { NumberedMessage } from '#src/simulator/rounds/steering.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
+import { courseLab } from '../../../support/simulated/course-lab.ts';
 
-function messagesOf(lab: AnyLab, some: object, faults: readonly MessageAction[], more: Partial<RoundConditions> = {}) {
+const didItArrive = await courseLab('did-it-arrive');
+const allOrNothing = await courseLab('all-or-nothing');
+const oneLockForAll = await courseLab('one-lock-for-all');
+
+function messagesOf(lab: TeamLab, some: object, faults: readonly MessageAction[], more: Partial<RoundConditions> = {}) {
   const conditions = { nodes: 4, reportLossShare: 0, actions: faults, ...more };
   return playRound(lab, { ...defaultSettings(lab), ...some }, 1, conditions).messages;
 }
@@ -73,6 +76,6 @@ test.each([
 
 test('only the lab’s own messages have numbers', () => {
   const messages = messagesOf(oneLockForAll, {}, []);
-  const types = Object.keys(oneLockForAll.protocol.messages).flatMap((type) => [type, `${type}-answer`]);
+  const types = Object.keys(oneLockForAll.messages).flatMap((type) => [type, `${type}-answer`]);
   for (const { type } of messages) expect(types).toContain(type);
 });

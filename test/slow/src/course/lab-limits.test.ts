@@ -3,12 +3,14 @@ import { expect, test } from 'vitest';
 import { mending } from '#src/course/labs/mend-the-typo/mending.ts';
 import { booking } from '#src/course/labs/the-last-seat/booking.ts';
 import { account, MIN_VISITS } from '#src/course/labs/two-cash-machines/account.ts';
-import twoKings from '#src/course/labs/two-kings/lab.ts';
 import { ElectionMember } from '#src/course/labs/two-kings/member.ts';
 import { detailOfReport, MAX_FIELD_LENGTH, parseReport, type ReportedFields } from '#src/lesson/lab-kit/report.ts';
 import type { LabTree } from '#src/lesson/lab-kit/round-tree.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
+import { courseLab } from '../../../support/simulated/course-lab.ts';
+
+const twoKings = await courseLab('two-kings');
 
 /** Some lies take many messages, or come by the board or the store, so no single extreme message shows them. */
 
@@ -42,7 +44,7 @@ test('LAB-29 mend-the-typo can report the top of a list with overlong items', ()
     board: boardWith(Array(3).fill('\0'.repeat(MAX_FIELD_LENGTH))),
   });
   mending.create(host).start!();
-  expect(parseReport(detailOfReport(reported), { protocol: mending })?.['listTop']).toHaveLength(3);
+  expect(parseReport(detailOfReport(reported), mending)?.['listTop']).toHaveLength(3);
 });
 
 test('LAB-29 two-kings can report its terms, however often it was made to lead', () => {

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
@@ -9,7 +10,7 @@ import { tries } from '../../../support/tries.ts';
 import { changed, EXERCISES } from '../../../support/student-code/exercises.ts';
 
 /** Classes whose first node reloads at a random moment of the round, and the steps that never ended. */
-function stuckIn(lab: AnyLab, nodes: number): readonly string[] {
+function stuckIn(lab: TeamLab, nodes: number): readonly string[] {
   const conditions = { nodes, reportLossShare: 0, actions: [{ do: 'crash', place: 0 }] } as const;
   return Object.entries({ [DEFAULT_VARIANT]: {}, ...lab.variants }).flatMap(([round, some]) =>
     Array.from({ length: tries(4, 12) }, (_, seed) => seed).flatMap((seed) => {
@@ -65,13 +66,13 @@ test.for([
 ] as const)('if one team gets its lock %i ms late, the round ends, and holders %j sleep', async ([lateMs, tokens]) => {
   const lab = (await labToSimulate('sleeping-holder'))!;
   let late: string | undefined;
-  const create: AnyLab['protocol']['create'] = (host) => {
-    const player = lab.protocol.create(host);
+  const create: TeamLab['create'] = (host) => {
+    const player = lab.create(host);
     late ??= host.group[0];
     return { ...player, start: () => void host.after(late === host.group[0] ? lateMs : 0, () => player.start?.()) };
   };
   const conditions = { nodes: 12, inTeams: true, reportLossShare: 0, isBrief: true };
-  const slow = { ...lab, protocol: { ...lab.protocol, create } };
+  const slow = { ...lab, create };
   const { stuckStep, groups } = playRound(slow, defaultSettings(lab), 1, conditions);
   const sleepers = groups.flat().filter(({ downAt }) => downAt !== null);
   expect([stuckStep, sleepers.map(({ reported }) => reported['token'])]).toEqual([null, tokens]);

@@ -2,11 +2,14 @@ import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
-import rumours from '#src/course/labs/rumours/lab.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { timelineSchema } from '#src/room/activity/timeline.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
+import { courseLab } from '../../../support/simulated/course-lab.ts';
+import { hasFixedSize } from '#src/lesson/lab-kit/group-size.ts';
+
+const didItArrive = await courseLab('did-it-arrive');
+const rumours = await courseLab('rumours');
 
 const CALM = { settings: { ...defaultSettings(didItArrive), loss: 0 }, nodes: 4, seed: 1, changes: [] };
 
@@ -49,13 +52,13 @@ test('a change can be undone', () => {
 });
 
 test.each(TEAM_LABS)('the story of $name shows the message that was changed', async ({ load }) => {
-  const lab = withSystemModels((await load()).default);
-  const round = { settings: defaultSettings(lab), nodes: lab.groups ? 4 : 5, seed: 1, changes: [] };
+  const lab = withSystemModels(await load());
+  const round = { settings: defaultSettings(lab), nodes: hasFixedSize(lab) ? 4 : 5, seed: 1, changes: [] };
   const { messages } = whatIf(lab, round);
   // Some labs only use the services below them.
   const message = messages[Math.floor(messages.length / 2)];
   if (!message) return;
-  const fate = message.lost ? 'deliver' : lab.protocol.lane === 'stream' ? 'delay' : 'lose';
+  const fate = message.lost ? 'deliver' : lab.lane === 'stream' ? 'delay' : 'lose';
   const { story } = whatIf(lab, { ...round, changes: [{ message: message.number, do: fate }] }, round);
   expect(v.is(timelineSchema, story)).toBe(true);
   expect(story!.arrows.map(({ number }) => number)).toContain(message.number);

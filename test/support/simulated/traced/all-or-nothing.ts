@@ -1,4 +1,4 @@
-import { sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import { actorsIn } from '#src/room/slides/view.ts';
 import { are, countOf, type Traced } from './rules.ts';
 

@@ -1,4 +1,4 @@
-import { sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { wrongBoxes } from '../wrong-boxes.ts';
 import { are, type Traced } from './rules.ts';

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { AnyLabTypes, Message } from '#src/lesson/lab-kit/lab.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import type { Message } from '#src/lesson/lab-kit/history.ts';
 import { actorsIn } from '#src/room/slides/view.ts';
 import { textOf } from '#src/room/slides/words.ts';
 import { are, arrived, fieldOf, type Traced } from './rules.ts';

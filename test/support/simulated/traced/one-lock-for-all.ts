@@ -1,4 +1,4 @@
-import { sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import { actorsIn } from '#src/room/slides/view.ts';
 import { are, type Traced } from './rules.ts';
 

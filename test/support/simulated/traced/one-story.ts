@@ -1,4 +1,4 @@
-import { sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import { wrongBoxes } from '../wrong-boxes.ts';
 import { are, type Round, type Traced } from './rules.ts';
 

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { AnyLabTypes, Message, Seen } from '#src/lesson/lab-kit/lab.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import type { Message, Seen } from '#src/lesson/lab-kit/history.ts';
 import type { Actor, Panel, Arrow } from '#src/room/slides/slide.ts';
 import { textOf } from '#src/room/slides/words.ts';
 

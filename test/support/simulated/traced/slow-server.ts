@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { QUEUE_CAPACITY, SPIKE, TIMEOUT_MS, WORKERS } from '#src/course/labs/slow-server/calls.ts';
-import { sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import type { Panel } from '#src/room/slides/slide.ts';
 import { actorsIn } from '#src/room/slides/view.ts';
 import { textOf } from '#src/room/slides/words.ts';

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import { actorsIn } from '#src/room/slides/view.ts';
 import { are, countOf, fieldOf, type Rule, type Traced } from './rules.ts';
 

@@ -1,5 +1,5 @@
 import { actorsIn } from '#src/room/slides/view.ts';
-import { sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import { are, countOf, type Traced } from './rules.ts';
 
 export default {

@@ -4,7 +4,7 @@ import { encodeBody } from '#src/node/wire/frame.ts';
 import { MAX_FILE_BYTES, MAX_ACTIVITY_CHANGES, MAX_FILE_NODES } from '#client/session/replay/import-trace.ts';
 import { ReplaySession } from '#client/session/replay/replay.svelte.ts';
 import { labNamed } from '#src/course/contents.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { BLANK_LAB, withResult } from '#src/room/activity/activity.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';

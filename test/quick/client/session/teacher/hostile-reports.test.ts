@@ -5,13 +5,10 @@ import { resultOf } from '#src/lesson/observer/lead-view.ts';
 import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { TEAM_LABS } from '#src/course/contents.ts';
-import {
-  type AnyLab,
-  type AnyLabTypes,
-  type PlayerGroups,
-  defaultSettings,
-  answerTextOf,
-} from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import type { PlayerGroups } from '#src/lesson/lab-kit/players.ts';
+import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/question.ts';
 import { ownPicture, teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import { labWithResultSchema } from '#src/room/activity/activity-schema.ts';
@@ -26,6 +23,7 @@ import type { ReportedFields } from '#src/lesson/lab-kit/report.ts';
 import { actorsIn } from '#src/room/slides/view.ts';
 import { NOTHING_IMAGINED, slidesOf } from '#src/lesson/lab-kit/telling.ts';
 import { FRAMES, layOut } from '#client/views/slides/layout/panels.ts';
+import { fixedSizesOf } from '#src/lesson/lab-kit/group-size.ts';
 
 // Pages log what a lab couldn't handle, and go on.
 vi.stubGlobal('reportError', () => {});
@@ -70,7 +68,7 @@ async function play(name: string, some: Partial<RoundConditions>) {
   return { ...played, activity: { ...activity, ...result } };
 }
 
-const answersOf = (lab: AnyLab) => lab.question(defaultSettings(lab), CLASS.nodes).answers.map(answerTextOf);
+const answersOf = (lab: TeamLab) => lab.question(defaultSettings(lab), CLASS.nodes).answers.map(answerTextOf);
 const problemsOf = (activity: LabWithResult) =>
   v.safeParse(labWithResultSchema, activity).issues?.map(({ message }) => message) ?? [];
 
@@ -93,8 +91,10 @@ test.each(TEAM_LABS)('$name has a result, whatever a node reports', async ({ nam
 
 test.each(SIMULATED_LABS)('the live pictures of $name keep a node that the lab can’t read', async ({ name }) => {
   const lab = (await fetchLab(name))!;
-  const pictures = lab.pictures!;
-  const { groups, activity } = await play(name, { nodes: Math.max(4, lab.groups?.(defaultSettings(lab))[0] ?? 0) });
+  const pictures = lab.look;
+  const { groups, activity } = await play(name, {
+    nodes: Math.max(4, fixedSizesOf(lab, defaultSettings(lab))[0] ?? 0),
+  });
   const unreadable = new Proxy({}, { get: () => expect.unreachable('the lab can’t read this') });
   const [first, ...others] = groups[0]!;
   const liar = { ...first, reported: unreadable };

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { labelOf, recordedBody } from '#src/lesson/lab-kit/label.ts';
 import { timelineSchema } from '#src/room/activity/timeline.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
@@ -30,13 +30,13 @@ describe('LAB-21 an arrow says what it carries', () => {
     const message = { from: testNodeId(0), to: testNodeId(1), type: 'accept', sentAt: 0, arrivesAt: 1 };
     const labelFor = (recorded: unknown, type = 'accept') => {
       const body = recordedBody(duel, type, recorded);
-      return labelOf(duel, { ...message, type, ...(body && { body }) });
+      return labelOf(duel.look.messages, { ...message, type, ...(body && { body }) }, String);
     };
     for (const recorded of ['{', 'null', '{"ballot":"7"}', 7]) expect(labelFor(recorded)).toBe('accept');
     expect(labelFor('{}', 'constructor')).toBe('constructor');
     const long = { ballot: 7, colour: 'x'.repeat(500) };
     expect(labelFor(JSON.stringify(long))).toBe('accept');
-    expect(labelOf(duel, { ...message, body: long })).toMatch(/^accept 7: x{21}…$/);
+    expect(labelOf(duel.look.messages, { ...message, body: long }, String)).toMatch(/^accept 7: x{21}…$/);
   });
 
   test.each(['answer-or-refuse', 'where-is-my-post', 'two-kings'])(

@@ -5,7 +5,7 @@ import type { ResultWith } from '#client/session/loading/simulator.ts';
 import { NODE_FAULTS, type MessageAction } from '#src/lesson/lab-kit/action.ts';
 import { MESSAGE_FAULTS } from '#src/node/network/fault.ts';
 import { labNamed } from '#src/course/contents.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { resultSentence, whatIf } from '#src/simulator/what-if/what-if.ts';
 
 afterEach(() => vi.useRealTimers());

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import type { Operation } from '#src/simulator/checkers/history.ts';
 import { checkLinearizability } from '#src/simulator/checkers/linearizability.ts';
 import { registerModel, type CellAction } from '#src/simulator/checkers/models.ts';

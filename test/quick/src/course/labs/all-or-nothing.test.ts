@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
-import lab from '#src/course/labs/all-or-nothing/lab.ts';
 import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { assignmentOf, newRound, type Round, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import type { Json } from '#src/node/vocabulary.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
+
+const lab = await courseLab('all-or-nothing');
 
 const [COORDINATOR, ADA, BEN] = [0, 1, 2];
 

@@ -4,6 +4,7 @@ import { TEAM_LABS } from '#src/course/contents.ts';
 import { protocolDefinitionOf } from '#src/lesson/lab-kit/lab-node.ts';
 import { nodeIdSchema } from '#src/node/wire/signaling-messages.ts';
 import type { Schema } from '../../../../support/attacks/extremes.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
 
 /** The paths of all parts without a limit. A type of schema that isn't known here counts as one. */
 function unboundedIn(schema: Schema, path: string): string[] {
@@ -37,8 +38,7 @@ function unboundedIn(schema: Schema, path: string): string[] {
   }
 }
 
-const schemaOf = async (name: string) =>
-  protocolDefinitionOf((await TEAM_LABS.find((lab) => lab.name === name)!.load()).default).schema;
+const schemaOf = async (name: string) => protocolDefinitionOf(await courseLab(name)).schema;
 
 test.each(TEAM_LABS)('$name: every text, list and record in a message has a limit (LAB-29)', async ({ name }) => {
   expect(unboundedIn((await schemaOf(name)) as unknown as Schema, 'message')).toEqual([]);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
-import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { ddiaChapter } from '#src/lesson/lab-kit/sources.ts';
 
 const WIKIPEDIA = 'https://en.wikipedia.org/wiki/';
@@ -17,13 +18,14 @@ test('a chapter is cited with its number in both editions', () => {
 });
 
 test.each(LABS)('the links of $name are named after what they open', async ({ load }) => {
-  const lab: AnyLab = (await load()).default;
+  const lab: TeamLab = await load();
   for (const variant of [{}, ...Object.values(lab.variants)]) {
-    const { linkTitle, href, citation = '' } = lab.concept!({ ...defaultSettings(lab), ...variant });
+    const { linkTitle, href, citation = '' } = lab.concept({ ...defaultSettings(lab), ...variant });
     expect(linkTitle).not.toMatch(BOOKS);
     if (citation.includes('Data-Intensive'))
       expect(CHAPTERS.filter((chapter) => citation.includes(chapter))).not.toEqual([]);
-    if (!href.startsWith(WIKIPEDIA)) continue;
+    expect(href).toMatch(/^https:/);
+    if (!href?.startsWith(WIKIPEDIA)) continue;
     const article = decodeURIComponent(href.slice(WIKIPEDIA.length)).replaceAll('_', ' ').replaceAll("'", '’');
     expect(linkTitle).toBe(article);
   }

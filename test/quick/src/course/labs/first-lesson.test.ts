@@ -1,15 +1,19 @@
 import { expect, test } from 'vitest';
 import { groupFactsOf, hasBooked } from '#src/course/labs/one-decision/facts.ts';
-import oneDecision from '#src/course/labs/one-decision/lab.ts';
 import { type LabTypes, raftByHand } from '#src/course/labs/one-decision/raft.ts';
 import { analyse, ANSWERS } from '#src/course/labs/spread-the-news/facts.ts';
-import spreadTheNews from '#src/course/labs/spread-the-news/lab.ts';
-import whoKnewWhat from '#src/course/labs/who-knew-what/lab.ts';
-import { type AnyLab, CUE, type PlayerGroup } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { CUE } from '#src/lesson/lab-kit/choice.ts';
+import type { PlayerGroup } from '#src/lesson/lab-kit/players.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
+
+const oneDecision = await courseLab('one-decision');
+const spreadTheNews = await courseLab('spread-the-news');
+const whoKnewWhat = await courseLab('who-knew-what');
 
 const GROUP = [0, 1, 2, 3, 4, 5, 6].map(testNodeId);
 const [SELF, ADA, BEN, CLEO] = GROUP as [NodeId, NodeId, NodeId, NodeId];
@@ -102,7 +106,7 @@ test('LAB-33 a vote only counts if its voter reports it, and a booking only if i
 
 test('LAB-27 if nobody taps, nodes send empty notes and guess nothing, but keep the right vectors', () => {
   const idle = Object.entries(whoKnewWhat.choices).map(([name, { label }]) => [name, { label }]);
-  const lab: AnyLab = { ...whoKnewWhat, choices: Object.fromEntries(idle) };
+  const lab: TeamLab = { ...whoKnewWhat, choices: Object.fromEntries(idle) };
   const [{ group, reported }] = playRound(lab, {}, 1, { nodes: 3, reportLossShare: 0 }).groups[0]!;
   expect(reported).toMatchObject({
     written: [{ city: null }, { city: null }],
@@ -120,7 +124,7 @@ test('a node only takes the news from one that has it on its list', () => {
     persist: (fields: object) => Object.assign(persisted, fields),
     report() {},
   };
-  const player = spreadTheNews.protocol.create(host as never);
+  const player = spreadTheNews.create(host as never);
   for (const teller of [ADA, BEN]) player.news!(teller, { hops: 1 }, noAnswer);
   expect(persisted).toEqual({ heard: { from: BEN, hops: 1 }, told: [] });
 });

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import { analyse as analyseBakery } from '#src/course/labs/answer-or-refuse/facts.ts';
-import bakery from '#src/course/labs/answer-or-refuse/lab.ts';
 import { analyse as analyseLock } from '#src/course/labs/one-lock-for-all/facts.ts';
-import lock from '#src/course/labs/one-lock-for-all/lab.ts';
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { tellRound } from '../../../../support/simulated/told-rounds.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
 
-const roundOf = (lab: AnyLab, changes = {}) => tellRound(lab, { nodes: 8, seed: 1, changes }).teams[0]!.seen;
+const bakery = await courseLab('answer-or-refuse');
+const lock = await courseLab('one-lock-for-all');
+
+const roundOf = (lab: TeamLab, changes = {}) => tellRound(lab, { nodes: 8, seed: 1, changes }).teams[0]!.seen;
 
 test.for([
   [{}, 'not linearizable'],
@@ -24,7 +26,9 @@ test('the same old prices are linearizable if the write is only confirmed after 
     .map((message) =>
       message.type === 'raise-answer' ? { ...message, arrivesAt: message.sentAt + 600_000 } : message,
     );
-  expect(analyseBakery({ ...seen, historyOf: () => ({ messages: delayed, reports }) }).verdict).toBe('linearizable');
+  expect(analyseBakery({ ...seen, historyOf: () => ({ messages: delayed, reports, choices: [] }) }).verdict).toBe(
+    'linearizable',
+  );
 });
 
 test('in a herd, each release notifies all who still wait', () => {

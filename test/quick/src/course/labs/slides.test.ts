@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { describePanel } from '#client/views/slides/describe.ts';
 import { labNamed } from '#src/course/contents.ts';
-import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
-import { NOTHING_IMAGINED, slidesOf } from '#src/lesson/lab-kit/telling.ts';
+import { NOTHING_IMAGINED, slidesOf, factsOf } from '#src/lesson/lab-kit/telling.ts';
 import type { Slide } from '#src/room/slides/slide.ts';
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { nameIn, textOf } from '#src/room/slides/words.ts';
@@ -12,12 +13,12 @@ import { castOf, tellRound } from '../../../../support/simulated/told-rounds.ts'
 
 const sentencesOf = (slides: readonly Slide[]) => slides.map(({ says }) => textOf(says, () => 'X')).join('\n');
 
-const firstTeamOf = (lab: AnyLab, changes = {}, nodes = 7) => tellRound(lab, { nodes, seed: 1, changes }).teams[0]!;
+const firstTeamOf = (lab: TeamLab, changes = {}, nodes = 7) => tellRound(lab, { nodes, seed: 1, changes }).teams[0]!;
 
 /** The same lab, if every student presses this. */
-const pressing = (lab: AnyLab, question: string, choice: unknown): AnyLab => ({
+const pressing = (lab: TeamLab, question: string, choice: unknown): TeamLab => ({
   ...lab,
-  choices: { ...lab.choices, [question]: { ...lab.choices![question]!, simulatedChoice: () => choice } },
+  choices: { ...lab.choices, [question]: { ...lab.choices[question]!, simulatedChoice: () => choice } },
 });
 
 test.for(SIMULATED_LABS)('what a screen reader gets of a round of $name', (lab) => {
@@ -107,13 +108,13 @@ test('without signatures, three generals are never marked as sure to agree, and 
       right: 'Groups of four',
     });
   const { seen } = firstTeamOf(lab, { ties: 'obey' });
-  expect(lab.outcome(seen.groups, seen.settings)).toBe('Groups of four');
+  expect(factsOf(lab, seen.groups, seen.settings).outcome).toBe('Groups of four');
 });
 
 test('LAB-7 while they play, the projector shows neither the traitor nor an order', async () => {
   const lab = (await labNamed('traitors'))!;
   const { groups, settings, historyOf } = firstTeamOf(lab).seen;
-  const picture = teamPicture(lab.pictures!, groups[0], settings, historyOf(groups[0]).messages);
+  const picture = teamPicture(lab.look, groups[0], settings, historyOf(groups[0]).messages);
   expect(picture.arrows).not.toEqual([]);
   expect(JSON.stringify(picture)).not.toMatch(/lies|traitor|attack|stay|tone/);
 });

@@ -13,7 +13,7 @@ test.each(TEAM_LABS)('$name can be written with a bug, and from nothing', async 
   for (const how of ['bug', 'empty'] as const) {
     const code = await starterCodeOf(name, builtIn, how);
     expect(code).not.toEqual(builtIn);
-    expect(Object.keys(compileLab(usual, code).protocol.messages)).toEqual(Object.keys(usual.protocol.messages));
+    expect(Object.keys(compileLab(usual, code).messages)).toEqual(Object.keys(usual.messages));
   }
 });
 

@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest';
-import { defaultSettings, linkRulesBetween } from '#src/lesson/lab-kit/lab.ts';
-import eightFallacies from '#src/course/labs/eight-fallacies/lab.ts';
-import sleepingHolder from '#src/course/labs/sleeping-holder/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
+import { linkRulesBetween } from '#src/lesson/lab-kit/steps.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
+import { factsOf } from '#src/lesson/lab-kit/telling.ts';
+
+const eightFallacies = await courseLab('eight-fallacies');
+const sleepingHolder = await courseLab('sleeping-holder');
 
 test('a moment that nobody reported doesn’t stretch the picture back to 1970', () => {
   const { storyOf } = playRound(sleepingHolder, defaultSettings(sleepingHolder), 1, {
@@ -11,7 +15,12 @@ test('a moment that nobody reported doesn’t stretch the picture back to 1970',
     keepsTrace: true,
   });
   const withMomentAt = (at: number) =>
-    storyOf(([{ id }]) => ({ shownNodes: [id], messages: [], moments: [[id, at, 'It woke up.']] }));
+    storyOf(([{ id }]) => ({
+      shownNodes: [id],
+      messages: [],
+      moments: [[id, at, 'It woke up.']],
+      stateLabel: () => null,
+    }));
   expect(withMomentAt(1_000)).not.toBeNull();
   expect(withMomentAt(null as never)).toBeNull();
 });
@@ -35,7 +44,7 @@ test('if the sleeper has left, the headline doesn’t say that it wrote', () => 
     reportLossShare: 0,
     actions: [{ do: 'leave', place: -1 }],
   });
-  expect(sleepingHolder.result(groups as never, settings as never)).toMatchInlineSnapshot(
+  expect(factsOf(sleepingHolder, groups as never, settings).summary).toMatchInlineSnapshot(
     `"The round ended before anybody woke up and wrote."`,
   );
 });

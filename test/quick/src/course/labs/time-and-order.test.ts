@@ -1,16 +1,19 @@
 import { expect, test } from 'vitest';
-import inspector from '#src/course/labs/fool-the-inspector/lab.ts';
-import whatCameFirst from '#src/course/labs/what-came-first/lab.ts';
-import whoIsThere from '#src/course/labs/who-is-there/lab.ts';
-import whoWantsCake from '#src/course/labs/who-wants-cake/lab.ts';
-import { type AnyLab, linkRulesBetween } from '#src/lesson/lab-kit/lab.ts';
-import { ownResultsOf } from '#src/lesson/lab-kit/telling.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { linkRulesBetween } from '#src/lesson/lab-kit/steps.ts';
+import { ownResultsOf, factsOf } from '#src/lesson/lab-kit/telling.ts';
 import type { Slide } from '#src/room/slides/slide.ts';
 import { tellRound } from '../../../../support/simulated/told-rounds.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
 
-function play(lab: AnyLab, changes = {}, nodes = 7) {
+const inspector = await courseLab('fool-the-inspector');
+const whatCameFirst = await courseLab('what-came-first');
+const whoIsThere = await courseLab('who-is-there');
+const whoWantsCake = await courseLab('who-wants-cake');
+
+function play(lab: TeamLab, changes = {}, nodes = 7) {
   const { seen, slides } = tellRound(lab, { nodes, seed: 1, changes }).teams[0]!;
-  return { ...seen, slides, headline: lab.result(seen.groups, seen.settings) };
+  return { ...seen, slides, headline: factsOf(lab, seen.groups, seen.settings).summary };
 }
 
 const solidPanelsOf = (slides: readonly Slide[]) =>
@@ -30,7 +33,7 @@ test.each([
   [700, 6],
   [1_200, 0],
 ])('with %i ms of latency, headline and slides agree that %i answers came first', (latencyMs, count) => {
-  const lab: AnyLab = {
+  const lab: TeamLab = {
     ...whatCameFirst,
     links: (all) => all.flatMap((a, i) => all.slice(i + 1).flatMap((b) => linkRulesBetween(a.id, b.id, { latencyMs }))),
   };
@@ -42,14 +45,11 @@ test.each([
 });
 
 test('if a device’s own clock is wrong, the slides don’t say that the clocks agreed', () => {
-  const lab: AnyLab = {
+  const lab: TeamLab = {
     ...whatCameFirst,
-    protocol: {
-      ...whatCameFirst.protocol,
-      create: (host) => {
-        const wallClock = () => host.wallClock() + (host.self === host.group[0] ? 3_000 : 0);
-        return whatCameFirst.protocol.create({ ...host, wallClock } as never) as never;
-      },
+    create: (host) => {
+      const wallClock = () => host.wallClock() + (host.self === host.group[0] ? 3_000 : 0);
+      return whatCameFirst.create({ ...host, wallClock });
     },
   };
   const { headline, slides } = play(lab, { clocks: 'all right' });

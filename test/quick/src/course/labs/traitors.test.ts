@@ -1,14 +1,18 @@
 import { expect, test } from 'vitest';
-import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
 import { assignmentOf, newRound } from '#src/lesson/lab-kit/round.ts';
-import lab from '#src/course/labs/traitors/lab.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
+import { factsOf } from '#src/lesson/lab-kit/telling.ts';
 
-const withIdleCommanders: AnyLab = {
+const lab = await courseLab('traitors');
+
+const withIdleCommanders: TeamLab = {
   ...lab,
-  choices: { ...lab.choices, order: { ...lab.choices.order, simulatedChoice: () => undefined } },
+  choices: { ...lab.choices, order: { ...lab.choices['order']!, simulatedChoice: () => undefined } },
 };
 
 test.each([
@@ -18,7 +22,7 @@ test.each([
   const settings = { ...defaultSettings(lab), traitors };
   const { groups, stuckStep } = playRound(withIdleCommanders, settings, 1, { nodes, reportLossShare: 0 });
   expect(stuckStep).toBeNull();
-  expect(withIdleCommanders.outcome?.([groups[0]!, ...groups.slice(1)], settings)).toMatchSnapshot();
+  expect(factsOf(lab, [groups[0]!, ...groups.slice(1)], settings).outcome).toMatchSnapshot();
 });
 
 test('a teacher who goes on without a traitor only has to say so once, for both of its lies', () => {
@@ -45,7 +49,7 @@ test('a teacher who goes on without a traitor only has to say so once, for both 
 
 test('the round waits for what its loyal lieutenants conclude', () => {
   const choices = { ...lab.choices, opinion: { ...lab.choices.opinion, simulatedChoice: () => undefined } };
-  const { groups } = playRound({ ...lab, choices } as AnyLab, defaultSettings(lab), 1, {
+  const { groups } = playRound({ ...lab, choices } as TeamLab, defaultSettings(lab), 1, {
     nodes: 7,
     reportLossShare: 0,
   });

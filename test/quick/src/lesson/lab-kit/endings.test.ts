@@ -1,15 +1,20 @@
 import { expect, test } from 'vitest';
-import rumours from '#src/course/labs/rumours/lab.ts';
-import generals from '#src/course/labs/two-generals/lab.ts';
 import { scriptOf } from '#src/lesson/lab-kit/director.ts';
 import { examplesFirst } from '#src/lesson/lab-kit/endings.ts';
-import { type AnyLab, type AnyLabTypes, defaultSettings, type PlayerGroup } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
+import type { PlayerGroup } from '#src/lesson/lab-kit/players.ts';
 import { NOTHING_IMAGINED } from '#src/lesson/lab-kit/telling.ts';
 import { leadView } from '#src/lesson/observer/lead-view.ts';
 import { endRound } from '#src/lesson/observer/round-end.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import { BLANK_LAB, type LabWithResult, withResult } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
+
+const rumours = await courseLab('rumours');
+const generals = await courseLab('two-generals');
 
 test.for([
   { outcomes: ['wrong', 'right', 'wrong', 'right'], shown: 'right' },
@@ -19,7 +24,7 @@ test.for([
   expect(examplesFirst(rumours, [], endings, () => [] as never, ['right'])[0]!.outcome).toBe(shown);
 });
 
-test.for<{ lab: AnyLab; nodes: number }>([
+test.for<{ lab: TeamLab; nodes: number }>([
   { lab: generals, nodes: 4 },
   { lab: rumours, nodes: 12 },
 ])('LAB-40 in $lab.name, the class’s result is that of the groups without a student’s code', async ({ lab, nodes }) => {

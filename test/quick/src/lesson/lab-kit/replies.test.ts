@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
-import lab from '#src/course/labs/all-or-nothing/lab.ts';
 import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
+
+const lab = await courseLab('all-or-nothing');
 
 const [COORDINATOR, BEN, CLEO, OUTSIDER] = [0, 1, 2, 3];
 

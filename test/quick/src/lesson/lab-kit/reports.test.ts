@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import shop from '#src/course/labs/did-it-arrive/lab.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
-import { brokenProperties, propertiesOf } from '#src/lesson/lab-kit/property.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
+import { brokenProperties } from '#src/lesson/lab-kit/property.ts';
 import { PUZZLES, puzzlesOf } from '#src/course/puzzles.ts';
 import { detailOfReport, parseReport } from '#src/lesson/lab-kit/report.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
+
+const shop = await courseLab('did-it-arrive');
 
 const CLASS = { nodes: 7, reportLossShare: 0 };
 
@@ -51,12 +53,10 @@ test.each([
 test.each(TEAM_LABS)(
   'LAB-19 $name names each property once, and its puzzles break one that exists',
   async ({ name, load }) => {
-    const lab = withSystemModels((await load()).default);
+    const lab = withSystemModels(await load());
     const puzzles = await Promise.all(puzzlesOf(name).map(async (each) => (await PUZZLES.get(each)!.load()).default));
     for (const puzzle of [undefined, ...puzzles]) {
-      const names = propertiesOf(lab, { ...defaultSettings(lab), ...puzzle?.settings }).map(
-        (property) => property.name,
-      );
+      const names = lab.properties({ ...defaultSettings(lab), ...puzzle?.settings }).map((property) => property.name);
       expect(names).toEqual([
         ...new Set([...names, ...(puzzle && 'propertyToBreak' in puzzle ? [puzzle.propertyToBreak] : [])]),
       ]);

@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
-import lab from '#src/course/labs/all-or-nothing/lab.ts';
 import { labNamed, TEAM_LABS } from '#src/course/contents.ts';
 import { advanceScript } from '#src/lesson/lab-kit/director.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { divideIntoGroups, groupSizes, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
+
+const lab = await courseLab('all-or-nothing');
 
 const [A, B] = [testNodeId(1), testNodeId(2)];
 
@@ -93,14 +95,14 @@ test('a page that was reloaded in a later step waits until it has heard from eve
 test('LAB-7 a role’s title doesn’t give away its secret', async () => {
   const ids = Array.from({ length: 12 }, (_, i) => testNodeId(i));
   const labs = await Promise.all(TEAM_LABS.map(async ({ name }) => (await labNamed(name))!));
-  const withSecrets = labs.filter(({ secrets }) => secrets !== undefined);
+  const withSecrets = labs.filter(({ group }) => group.secrets !== undefined);
   const { next: random } = new Random(1);
   expect(withSecrets.length).toBeGreaterThan(3);
   for (const one of withSecrets) {
     const settings = defaultSettings(one);
     const groups = divideIntoGroups(groupSizes(one, settings, ids.length, ids.length), ids);
     const round = newRound(one, 1, settings, groups, random);
-    const titleOf = (seen: object) => one.role(seen as never, settings, String).title;
+    const titleOf = (seen: object) => one.look.role(seen as never, settings, String).title;
     for (const group of new RoundState(one, round).groups())
       for (const seen of group)
         expect(group.map(({ secret }) => titleOf({ ...seen, secret }))).toEqual(group.map(() => titleOf(seen)));

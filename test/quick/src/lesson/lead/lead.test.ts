@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { MAX_START_OVERS } from '#src/lesson/lead/playing.ts';
 import { WAIT_FOR_ARRIVALS_MS } from '#src/lesson/lead/starting.ts';
 import type { Phase } from '#src/room/activity/activity.ts';
@@ -12,7 +12,7 @@ const TEN_SECONDS = 10_000;
 const reach = (room: LedClass, phase: Phase) =>
   expect(room.runUntil(() => room.activity.phase === phase)).not.toBeNull();
 
-function ask(room: LedClass, lab: AnyLab): LedClass {
+function ask(room: LedClass, lab: TeamLab): LedClass {
   room.open(lab);
   room.time.runFor(1_000);
   room.press('next');

@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
 import { leadView, resultOf } from '#src/lesson/observer/lead-view.ts';
-import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/lab.ts';
+import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/question.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
-import shop from '#src/course/labs/did-it-arrive/lab.ts';
-import lab from '#src/course/labs/rumours/lab.ts';
-import traitors from '#src/course/labs/traitors/lab.ts';
 import { BLANK_LAB, type LabWithResult, withResult } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
+
+const shop = await courseLab('did-it-arrive');
+const lab = await courseLab('rumours');
+const traitors = await courseLab('traitors');
 
 test('a page that has missed what nodes reported shows the measures that were saved with the result', () => {
   const ids = Array.from({ length: 7 }, (_, i) => testNodeId(i));
@@ -30,7 +32,7 @@ test('a page that has missed what nodes reported shows the measures that were sa
 test('a round that the teacher ends early confirms no answer, and isn’t in the plots', () => {
   const settings = defaultSettings(shop) as LabWithResult['settings'];
   const { groups } = playRound(shop, settings, 1, { nodes: 7, reportLossShare: 0 });
-  const answers = shop.question(settings as never).answers.map(answerTextOf);
+  const answers = shop.question(settings, 7).answers.map(answerTextOf);
   const question = { title: '', setup: '', text: '', answers };
   const endedWith = (isEarly: boolean) =>
     resultOf(shop, { ...withResult(BLANK_LAB), settings, question }, groups as never, isEarly);

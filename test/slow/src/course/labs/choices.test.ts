@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { type AnyLab, defaultSettings } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../../../../support/tries.ts';
 
@@ -21,13 +22,10 @@ const CLASSES = [
 ] as const;
 
 test.each(TEAM_LABS)('LAB-1 $name ends, whatever the class chooses, and even if somebody leaves', async ({ load }) => {
-  const lab = withSystemModels((await load()).default);
+  const lab = withSystemModels(await load());
   for (const [simulatedChoice, actions] of CLASSES.slice(0, tries(2, 4))) {
-    const choices = Object.entries(lab.choices ?? {}).map(([question, choice]) => [
-      question,
-      { ...choice, simulatedChoice },
-    ]);
-    const played: AnyLab = { ...lab, choices: Object.fromEntries(choices) };
+    const choices = Object.entries(lab.choices).map(([question, choice]) => [question, { ...choice, simulatedChoice }]);
+    const played: TeamLab = { ...lab, choices: Object.fromEntries(choices) };
     const { stuckStep } = playRound(played, defaultSettings(lab), 1, { ...CLASS, actions });
     expect(stuckStep).toBeNull();
   }

@@ -1,5 +1,5 @@
 import { TEAM_LABS } from '#src/course/contents.ts';
-import { pickRandom } from '#src/lesson/lab-kit/lab.ts';
+import { pickRandom } from '#src/lesson/lab-kit/choice.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { type MoveKind, MOVES } from './moves.ts';
 

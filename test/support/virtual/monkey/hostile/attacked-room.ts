@@ -1,4 +1,5 @@
-import { type AnyLab, pickRandom } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { pickRandom } from '#src/lesson/lab-kit/choice.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -44,7 +45,7 @@ export class AttackedRoom {
   readonly isHonest = (id: NodeId): boolean => this.honest.some((student) => student.id === id);
 
   /** Begins the moves of this moment. */
-  strike(moment: Moment, ownProtocol: string, lab: AnyLab | null = null): void {
+  strike(moment: Moment, ownProtocol: string, lab: TeamLab | null = null): void {
     const { hostile, honest } = this;
     for (const { kind, pick } of this.#moves.filter((move) => move.moment === moment)) {
       const random = new Random(`move ${pick}`);

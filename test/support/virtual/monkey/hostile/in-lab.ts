@@ -1,4 +1,5 @@
-import { type AnyLab, pickRandom } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { pickRandom } from '#src/lesson/lab-kit/choice.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { labOf } from '#src/room/lesson.ts';
 import type { AttackedRoom } from './attacked-room.ts';
@@ -16,7 +17,7 @@ const STUCK_MS: Milliseconds = 180_000;
 const TWO_CLICKS_MS: Milliseconds = 2_000;
 
 /** One round of a lab or one of its variants under attack, and another after the removal. */
-export async function attackLab(attacked: AttackedRoom, lab: AnyLab): Promise<void> {
+export async function attackLab(attacked: AttackedRoom, lab: TeamLab): Promise<void> {
   const { room, hostile, checker } = attacked;
   const { teacher, world } = room;
   const settings = pickRandom([{}, ...Object.values(lab.variants)], world.random.fork('variant').next);
@@ -32,7 +33,7 @@ export async function attackLab(attacked: AttackedRoom, lab: AnyLab): Promise<vo
   await teachUntil(attacked, () => activityOf(attacked).phase === 'play');
   attacked.strike('just after the start', lab.name, lab);
   const hasEnded = () => activityOf(attacked).phase === 'result';
-  const lastStep = lab.script(activityOf(attacked).settings).length;
+  const lastStep = lab.steps(activityOf(attacked).settings).length;
   const isNearEnd = await teachUntil(attacked, () => hasEnded() || activityOf(attacked).step === lastStep);
   attacked.strike('just before the end', lab.name, lab);
   if (!isNearEnd || !(await teachUntil(attacked, hasEnded))) return checker.fail('a round ends', progressOf(attacked));

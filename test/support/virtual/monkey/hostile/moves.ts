@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import { type AnyLab, pickRandom } from '#src/lesson/lab-kit/lab.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { pickRandom } from '#src/lesson/lab-kit/choice.ts';
 import { detailOfReport, REPORT_KIND, type ReportedFields } from '#src/lesson/lab-kit/report.ts';
 import type { Detail } from '#src/node/runtime/host.ts';
 import type { Random } from '#src/node/runtime/random.ts';
@@ -20,7 +21,7 @@ interface Situation {
   readonly random: Random;
   /** The name of the protocol that it aims at. */
   readonly protocol: string;
-  readonly lab: AnyLab | null;
+  readonly lab: TeamLab | null;
   /** For fields that take an id: its own, and those of a few classmates. */
   readonly ids: readonly NodeId[];
 }
@@ -89,7 +90,7 @@ export const MOVES = {
   'reports extremes': (situation) => {
     const { hostile, lab, ids, random } = situation;
     if (lab === null) return 'no lab is open';
-    const fields = Object.entries(lab.protocol.reports as v.ObjectEntries);
+    const fields = Object.entries(lab.reports as v.ObjectEntries);
     const extremes = fields.flatMap(([field, schema]) => extremesOf(v.object({ [field]: schema }), ids));
     const someExtremes = random.next() < 0.5 ? extremes : [pickRandom(extremes, random.next)];
     return keepDoing(situation, () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fitText } from '#client/views/marks/text-width.ts';
+import { fitText } from '#src/room/slides/text-width.ts';
 
 test('a name that is too long for its room ends with an ellipsis, and half of no letter', () => {
   expect(fitText('Heron', 118, 15)).toBe('Heron');

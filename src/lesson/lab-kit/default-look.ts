@@ -1,0 +1,110 @@
+import type { NodeId } from '../../node/vocabulary.ts';
+import type { Actor, StagePicture, Thing } from '../../room/slides/slide.ts';
+import { say, textOf, type Words } from '../../room/slides/words.ts';
+import type { LabDefinition } from './contract.ts';
+import type { SeenMessage } from './history.ts';
+import { ANSWER_SUFFIX, messageFieldsOf, pillOf } from './label.ts';
+import { type CompleteLook, type Look, type Pill, type Reporter, type ReportLook, type Role, wordsOf } from './look.ts';
+import type { PlayerView } from './players.ts';
+import type { AnyLabTypes } from './protocol.ts';
+import { CRASHED } from './report.ts';
+
+/**
+ * The pictures of a lab, from how its reports and its messages look.
+ *
+ * While a round runs, players only see what their nodes can know. A phone has its own node's reports and messages. The
+ * projector has roles, public reports and sealed letters, and shows neither a crash nor whether a letter arrives.
+ */
+
+type ReportLooks = CompleteLook<AnyLabTypes>['reports'];
+
+const ANY_NODE: Role = { title: 'A node', text: '' };
+const CRASH: ReportLook = { text: 'crashes', tone: 'bad', did: 'crashed' };
+/** The question's picture has this many nodes if the class decides the size of a group, and never more than `max`. */
+const NODES_IN_SET_UP = { usual: 4, max: 6 };
+/** More don't fit below a face. */
+const MAX_HELD_THINGS = 2;
+
+export const thingOf = ({ text, tone, sign }: Pill): Thing => ({ text: wordsOf(text), tone, sign });
+
+/** Null if the node hasn't reported the field, or if that isn't drawn. */
+export function lookOfReport(looks: ReportLooks, self: Reporter<AnyLabTypes>, field: string): ReportLook | null {
+  const value: unknown = self.reported[field];
+  if (value === undefined) return null;
+  return field === CRASHED ? CRASH : (looks[field]?.(value, self) ?? null);
+}
+
+/** In the order in which the node first reported them. */
+const looksOfReports = (looks: ReportLooks, self: Reporter<AnyLabTypes>): ReportLook[] =>
+  Object.keys(self.reported).flatMap((field) => lookOfReport(looks, self, field) ?? []);
+
+/** A node with all that it has reported, for its own phone and for slides. */
+export function revealedActor(looks: ReportLooks, self: Reporter<AnyLabTypes>): Actor {
+  const shown = looksOfReports(looks, self);
+  const holds = shown.filter((look) => look !== CRASH).map(thingOf);
+  return { id: self.id, holds: holds.slice(-MAX_HELD_THINGS), ...(shown.includes(CRASH) && { state: 'crashed' }) };
+}
+
+/** What a node has done, as sentences for its own student. */
+export const ownLinesOf = (looks: ReportLooks, self: Reporter<AnyLabTypes>): Words =>
+  looksOfReports(looks, self).reduce<Words>(
+    (lines, { did }) => (did ? say`${lines}${lines.length > 0 ? [' '] : []}You ${wordsOf(did)}.` : lines),
+    [],
+  );
+
+export function completeLook(definition: LabDefinition<AnyLabTypes>, specialRoles: number): CompleteLook<AnyLabTypes> {
+  const look: Look<AnyLabTypes> = definition.look ?? {};
+  const { role: roles = [ANY_NODE], reports = {}, messages = {} } = look;
+  const topRowCount = look.topRowCount ?? Math.min(1, specialRoles);
+  const listedRoleAt = (index: number) =>
+    typeof roles === 'function' ? ANY_NODE : roles[Math.min(index, roles.length - 1)]!;
+
+  function setUp(): StagePicture {
+    const size = definition.group?.size;
+    const length = typeof size === 'number' ? Math.min(size, NODES_IN_SET_UP.max) : NODES_IN_SET_UP.usual;
+    const actors = Array.from({ length }, (_, i): Actor => ({
+      id: `${i}`,
+      sign: 'person',
+      role: [listedRoleAt(i).title],
+    }));
+    const rows = [actors.slice(0, topRowCount), actors.slice(topRowCount)];
+    return { kind: 'stage', rows: rows.filter((row) => row.length > 0), arrows: [] };
+  }
+
+  function publicActor(player: Omit<PlayerView<AnyLabTypes>, 'secret'>): Actor {
+    const holds = looksOfReports(reports, player).flatMap((shown) => (shown.isPublic ? thingOf(shown) : []));
+    const role = player.indexInGroup < specialRoles ? [listedRoleAt(player.indexInGroup).title] : undefined;
+    return { id: player.id, role, holds: holds.slice(-MAX_HELD_THINGS) };
+  }
+
+  /** A bare acknowledgement is only drawn if the lab gives it a look. */
+  function carriedBy(message: SeenMessage<AnyLabTypes>): Thing | null {
+    const { type } = message;
+    const isBareReply =
+      type.endsWith(ANSWER_SUFFIX) && Object.keys(messageFieldsOf(definition, type) ?? {}).length === 0;
+    const isDrawn = Object.hasOwn(messages, type) ? messages[type] !== null : !isBareReply;
+    return isDrawn ? thingOf(pillOf(messages, message)) : null;
+  }
+
+  return {
+    setUp,
+    // A lab that draws its own actors or messages also decides what of them is public.
+    ...(look.actorOf === undefined && { secretsOf: (self) => revealedActor(reports, self) }),
+    ...(look.carriedBy === undefined && { inPublic: (message) => carriedBy(message) && { sign: 'letter' } }),
+    actorOf: publicActor,
+    carriedBy,
+    stateLabel(id: NodeId, reported, group, nameOf) {
+      const latest = looksOfReports(reports, { id, group, reported }).at(-1);
+      return latest ? textOf(wordsOf(latest.text), nameOf) : null;
+    },
+    ...look,
+    topRowCount,
+    reports,
+    messages,
+    role(self, settings, nameOf) {
+      const role = typeof roles === 'function' ? roles(self, settings, nameOf) : listedRoleAt(self.indexInGroup);
+      const lines = textOf(ownLinesOf(reports, self), nameOf);
+      return lines === '' ? role : { ...role, text: `${role.text} ${lines}`.trim() };
+    },
+  };
+}

@@ -1,0 +1,206 @@
+import * as v from 'valibot';
+import type { Json, NodeId } from '../../node/vocabulary.ts';
+import type { Panel, Slide, TallyPicture } from '../../room/slides/slide.ts';
+import { say, textOf, type Words } from '../../room/slides/words.ts';
+import type { ChoiceAction } from './action.ts';
+import { type CausalStory, causalStory, type Moment, momentsOf, type PlayedGroup } from './causal-story.ts';
+import { ownLinesOf, revealedActor } from './default-look.ts';
+import type { Seen } from './history.ts';
+import type { DefinedLab } from './kinds.ts';
+import type { PlayerGroup } from './players.ts';
+import { holdsIn, type Property } from './property.ts';
+import type { AnyLabTypes } from './protocol.ts';
+import { answerTextOf, defaultSettings, rightAnswersOf } from './question.ts';
+import { atMost, type Facts, ideaSlide, type Imagine, type Telling } from './telling.ts';
+
+/**
+ * The slides of a lab that has none of its own: how the groups ended, one group's story in a few steps, the same students
+ * in the first variant that ends otherwise, and the idea.
+ */
+
+type Lab = Omit<DefinedLab, 'slides'>;
+type Group = PlayerGroup<AnyLabTypes>;
+
+interface RoundFacts extends Facts {
+  readonly seen: Seen<AnyLabTypes>;
+  /** The slides are about this one: the first that broke, or else the first. */
+  readonly property: Property<AnyLabTypes> | undefined;
+  /** Just those properties broke that the lab breaks on purpose. */
+  readonly hasMadeItsPoint: boolean;
+}
+
+/** One group's round, up to the report that broke the property, or to its end. */
+interface Example {
+  readonly played: PlayedGroup;
+  /** With what its nodes had reported by then. */
+  readonly group: Group;
+  /** How the property broke. Null if it held. */
+  readonly breach: Words | null;
+}
+
+/** A story takes this many slides before its conclusion, each with two lines at most. */
+const MAX_STEPS = 3;
+const MAX_SENTENCE_LENGTH = 100;
+const MAX_STAGE_PLACES = 4;
+
+export function defaultSlides(lab: Lab): Telling<AnyLabTypes, RoundFacts> {
+  return {
+    analyse: (seen) => analyse(lab, seen),
+    tell: (facts, imagine) => tell(lab, facts, imagine),
+    tellOne(_facts, self) {
+      const lines = ownLinesOf(lab.look.reports, self);
+      return lines.length > 0 ? lines : null;
+    },
+  };
+}
+
+function analyse(lab: Lab, seen: Seen<AnyLabTypes>): RoundFacts {
+  const { groups, settings } = seen;
+  const properties = lab.properties(settings).filter(({ kind }) => kind !== 'sometimes');
+  const isBroken = ({ brokenBy }: Property<AnyLabTypes>) => groups.some(brokenBy);
+  const property = properties.find(isBroken) ?? properties[0];
+  const hasMadeItsPoint = properties.every((each) => isBroken(each) === Boolean(each.breaksOnPurpose));
+  const prediction = lab.question(settings, groups[0][0].group.length);
+  const right = rightAnswersOf(prediction);
+  const wrong = prediction.answers.map(answerTextOf).filter((answer) => !right.includes(answer));
+  // Among several wrong answers, nothing says which one such a round has shown.
+  const outcome = (hasMadeItsPoint ? right[0] : wrong.length === 1 ? wrong[0] : undefined) ?? '';
+  return { seen, property, hasMadeItsPoint, outcome, summary: summaryOf(property, groups) };
+}
+
+function summaryOf(property: Property<AnyLabTypes> | undefined, groups: readonly Group[]): string {
+  if (property === undefined) return 'The round is over.';
+  const brokenCount = groups.filter(property.brokenBy).length;
+  const where = brokenCount % groups.length === 0 ? 'every group' : `${brokenCount} of ${groups.length} groups`;
+  const verdict = `The promise ‘${property.name}’ ${brokenCount > 0 ? 'was broken' : 'was kept'}`;
+  return groups.length === 1 ? `${verdict}.` : `${verdict} in ${where}.`;
+}
+
+function tell(lab: Lab, facts: RoundFacts, imagine: Imagine<AnyLabTypes>): Slide[] {
+  const { seen, property, summary, hasMadeItsPoint } = facts;
+  const example = exampleIn(lab, seen, property);
+  const contrast = property && hasMadeItsPoint ? contrastTo(lab, seen, example, property, imagine) : null;
+  const witnesses = witnessesIn(example.breach ?? contrast?.breach ?? []);
+  const storyOf = ({ played }: Example) => causalStory(played, witnesses.length > 0 ? witnesses : lastToReport(played));
+  const story = storyOf(example);
+
+  const conclusionOf = ({ breach }: Example, picture: Panel['picture'], more?: Partial<Panel>): Slide => {
+    if (property === undefined) return { says: [summary], panels: [{ picture }] };
+    const verdict: Panel['verdict'] = breach
+      ? { says: [`Broken: ${property.name}`], tone: 'bad' }
+      : { says: [`Kept: ${property.name}`], tone: 'good' };
+    const fallback = `The promise was ${breach ? 'broken' : 'kept'}.`;
+    const says = breach?.length ? breach : [(!breach && property.heldBecause) || fallback];
+    return { says, panels: [{ picture, verdict, ...more }] };
+  };
+  const promise = property && { verdict: { says: [`The promise: ${property.name}`] } };
+  const slides: Slide[] = [
+    ...stepsOf(story).map(({ says, last }) => ({ says, panels: [{ picture: story.pictureUpTo(last), ...promise }] })),
+    conclusionOf(example, story.pictureUpTo()),
+  ];
+  if (property && seen.groups.length > 1)
+    slides.push({ says: [summary], panels: [{ picture: tallyOf(property, seen.groups) }] });
+  if (!hasMadeItsPoint) return slides;
+
+  const imagined = contrast && { title: [contrast.title], isImagined: true };
+  if (contrast) slides.push(conclusionOf(contrast, storyOf(contrast).pictureUpTo(), imagined!));
+  // The idea is what keeps the promise, so its picture is of a round in which that held, if there is one.
+  const illustration = contrast && example.breach ? { ...stageOf(lab, contrast), ...imagined } : stageOf(lab, example);
+  const concept = lab.concept(seen.settings);
+  return [...slides, ideaSlide({ ...concept, definition: concept.definition || summary }, illustration)];
+}
+
+/** The learner's group if it can be the example, or else the one with the shortest story. A broken one comes first. */
+function exampleIn(lab: Lab, seen: Seen<AnyLabTypes>, property: Property<AnyLabTypes> | undefined): Example {
+  const broken = seen.groups.filter((group) => property?.brokenBy(group));
+  const candidates = broken.length > 0 ? broken : seen.groups;
+  const own = candidates.filter((group) => group.some(({ id }) => id === seen.learner));
+  const examples = (own.length > 0 ? own : candidates).map((group) => exampleOf(lab, seen, group, property));
+  return examples.reduce((best, each) => (each.played.reports.length < best.played.reports.length ? each : best));
+}
+
+function exampleOf(lab: Lab, seen: Seen<AnyLabTypes>, group: Group, property?: Property<AnyLabTypes>): Example {
+  const { messages, reports } = seen.historyOf(group);
+  const played = { look: lab.look, settings: seen.settings as object, ids: group[0].group, messages, reports };
+  const atEnd = { played, group, breach: property?.brokenBy(group) ?? null };
+  if (property?.kind !== 'always' || !atEnd.breach) return atEnd;
+  // Safety breaks at one report, and the story ends there.
+  const reportedById = new Map<NodeId, object>();
+  for (const [index, { id, at, reported }] of reports.entries()) {
+    reportedById.set(id, reported);
+    const soFar = group.map((self) => ({ ...self, reported: reportedById.get(self.id) ?? {} })) as unknown as Group;
+    const breach = property.brokenBy(soFar);
+    if (!breach) continue;
+    const before = { reports: reports.slice(0, index + 1), messages: messages.filter(({ sentAt }) => sentAt <= at) };
+    return { played: { ...played, ...before }, group: soFar, breach };
+  }
+  return atEnd;
+}
+
+const witnessesIn = (words: Words): NodeId[] => [
+  ...new Set(words.flatMap((part) => (typeof part === 'object' && 'node' in part ? part.node : []))),
+];
+
+/** Without witnesses, a story is about those who had the last word. */
+const lastToReport = (played: PlayedGroup): NodeId[] =>
+  [
+    ...new Set(
+      momentsOf(played)
+        .map(({ id }) => id)
+        .toReversed(),
+    ),
+  ].slice(0, MAX_STAGE_PLACES);
+
+/** The same students with the same choices, in the first variant in which the property ends otherwise. */
+function contrastTo(
+  lab: Lab,
+  seen: Seen<AnyLabTypes>,
+  example: Example,
+  property: Property<AnyLabTypes>,
+  imagine: Imagine<AnyLabTypes>,
+): (Example & { readonly title: string }) | null {
+  const { ids } = example.played;
+  const actions = seen.historyOf(example.group).choices.flatMap(({ id, question, choice }): ChoiceAction[] => {
+    const parsed = v.safeParse(v.pipe(v.string(), v.parseJson()), choice);
+    const place = ids.indexOf(id);
+    return parsed.success ? [{ do: 'decide', place, question, choice: parsed.output as Json, pace: 'at once' }] : [];
+  });
+  const defaults = defaultSettings(lab);
+  for (const [text, changes] of Object.entries({ ...lab.variants, 'We go back to the first rules': {} })) {
+    const settings = { ...defaults, ...changes };
+    const same = lab.properties(settings).find(({ name }) => name === property.name);
+    if (!same || JSON.stringify(settings) === JSON.stringify({ ...defaults, ...seen.settings })) continue;
+    const other = imagine({ group: ids, settings, actions });
+    if (!other || holdsIn(same, other.groups[0]) === !example.breach) continue;
+    return { ...exampleOf(lab, other, other.groups[0], same), title: text.charAt(0).toLowerCase() + text.slice(1) };
+  }
+  return null;
+}
+
+/** A slide for each moment that has a sentence. If they're too many, the shortest neighbours share one, or the first go. */
+function stepsOf({ moments }: CausalStory): { readonly says: Words; readonly last: Moment }[] {
+  const steps = moments.flatMap((last) => (last.says ? { says: last.says, last } : []));
+  const joinedAt = (i: number) => say`${steps[i]!.says} ${steps[i + 1]!.says}`;
+  const lengthAt = (i: number) => textOf(joinedAt(i), () => 'Hedgehog').length;
+  while (steps.length > MAX_STEPS) {
+    const [shortest = 0] = [...steps.keys()].slice(0, -1).sort((a, b) => lengthAt(a) - lengthAt(b));
+    if (lengthAt(shortest) > MAX_SENTENCE_LENGTH) steps.shift();
+    else steps.splice(shortest, 2, { says: joinedAt(shortest), last: steps[shortest + 1]!.last });
+  }
+  return steps;
+}
+
+function tallyOf(property: Property<AnyLabTypes>, groups: readonly Group[]): TallyPicture {
+  const rowOf = (hasHeld: boolean) => ({
+    of: hasHeld ? { text: ['kept it'], tone: 'good' as const } : { text: ['broke it'], tone: 'bad' as const },
+    groups: groups.filter((group) => holdsIn(property, group) === hasHeld).map((group) => group.map(({ id }) => id)),
+  });
+  return { kind: 'tally', rows: [rowOf(false), rowOf(true)].filter((row) => row.groups.length > 0) };
+}
+
+/** How a group ended, with nothing hidden any more. */
+function stageOf({ look }: Lab, { group }: Example): Panel {
+  const actors = group.map((self) => revealedActor(look.reports, self));
+  const rows = [actors.slice(0, look.topRowCount), atMost(MAX_STAGE_PLACES, actors.slice(look.topRowCount))];
+  return { picture: { kind: 'stage', rows: rows.filter((row) => row.length > 0), arrows: [] } };
+}
