@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 import { SIMULATIONS, WITH_AUTOMERGE } from '#src/course/simulations.ts';
 import { campaign, type FailedSeed, type Simulation } from '#src/simulator/scenarios/campaign.ts';
-import { TEAM_LABS, labNamed } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import {
@@ -18,6 +18,7 @@ import { fewestMoves } from '#src/simulator/what-if/fewest-moves.ts';
 import { recordingOf } from '#src/simulator/rounds/recording.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { commandLine, UsageError, parseWholeNumber } from './usage.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 
 /**
  * `netsplit sim`: plays the course's protocols in the deterministic simulator, with many seeds, and prints what fails.
@@ -226,7 +227,7 @@ async function checkPuzzles(onlyName: string | undefined): Promise<number> {
   let failed = 0;
   for (const name of onlyName === undefined ? names : [onlyName]) {
     const puzzleEntry = PUZZLES.get(name)!;
-    const [{ default: puzzle }, lab] = [await puzzleEntry.load(), (await labNamed(puzzleEntry.lab))!];
+    const [{ default: puzzle }, lab] = [await puzzleEntry.load(), (await labToSimulate(puzzleEntry.lab))!];
     const shortestSolution = fewestMoves(puzzle, lab, MAX_MOVES);
     const isRight =
       shortestSolution?.length === puzzle.solution.length && tryPuzzle(puzzle, lab, puzzle.solution).isSolved;

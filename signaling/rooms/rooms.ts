@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { classWallOf, separates } from '#src/room/faults.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import { LinkRules } from '#src/node/network/link-rule.ts';
@@ -125,7 +125,7 @@ export class RoomReplica {
   isLinkCut(a: NodeId, b: NodeId): boolean {
     const { roomState } = this.room;
     if (this.#rulesCache?.madeFrom !== roomState) {
-      const rules = [...roomState.rules, ...(labOf(roomState.lesson)?.links ?? [])];
+      const rules = [...roomState.rules, ...(teamLabOf(roomState.lesson)?.links ?? [])];
       this.#rulesCache = { madeFrom: roomState, rules: new LinkRules({ version: roomState.version, rules }) };
     }
     const walls = [roomState.wall, classWallOf(roomState)];

@@ -1,17 +1,18 @@
-import type { TeamLab, DefinedLab, LabNames } from '../lesson/lab-kit/kinds.ts';
+import type { TeamLab, DefinedLab, LabNames, Lab } from '../lesson/lab-kit/kinds.ts';
+import type { ClassPlay } from '../lesson/lab-kit/class-play.ts';
 
 /**
  * The table of contents of the course. A lab is an experiment that a class predicts and then plays, and a new one is a
  * folder in `labs/` and an entry here.
  */
 
-export interface ListedLab extends LabNames {
+export interface ListedLab<Kind extends Lab = Lab> extends LabNames {
   /** The topic as a question, which lists of labs show with the title. */
   readonly teaser: string;
   /** An estimate, for a lab that is longer or shorter than most. */
   readonly minutes?: number;
   /** Rejects if the lab can't be downloaded. */
-  readonly load: () => Promise<TeamLab>;
+  readonly load: () => Promise<Kind>;
   /**
    * The view ‘What if …?’ replays a round with one message changed. If the lab's protocol sends no messages, pages show
    * this sentence instead.
@@ -31,7 +32,7 @@ interface Chapter {
   readonly labs: readonly ListedLab[];
 }
 
-type Entry = Omit<ListedLab, 'load'> & { readonly module: () => Promise<{ readonly default: DefinedLab }> };
+type Entry = Omit<ListedLab, 'load'> & { readonly module: () => Promise<{ readonly default: DefinedLab | ClassPlay }> };
 
 /** A lab's own files have neither its name nor its title. It gets them here. */
 const listed = ({ module, ...entry }: Entry): ListedLab => ({
@@ -346,7 +347,7 @@ export const LABS: readonly ListedLab[] = [
 
 export const variantLabsOf = (name: string): readonly ListedLab[] => LABS.filter(({ variantOf }) => variantOf === name);
 /** The labs in which teams run a protocol, which the simulator can play and students can rewrite. */
-export const TEAM_LABS = LABS.filter(({ isClassLab }) => !isClassLab);
+export const TEAM_LABS = LABS.filter((lab): lab is ListedLab<TeamLab> => !lab.isClassLab);
 
 export function whyNoWhatIf(name: string): string | undefined {
   return LABS.find((lab) => lab.name === name)?.whyNoWhatIf;
@@ -356,6 +357,6 @@ export function whyNoWhatIf(name: string): string | undefined {
  * Rejects if the lab can't be loaded.
  * @returns null if no lab has that name: it may be newer than this page
  */
-export async function labNamed(name: string): Promise<TeamLab | null> {
+export async function labNamed(name: string): Promise<Lab | null> {
   return LABS.find((lab) => lab.name === name)?.load() ?? null;
 }

@@ -1,9 +1,9 @@
 import type { LinkRule } from '../node/network/link-rule.ts';
 import type { NodeId } from '../node/vocabulary.ts';
-import { type Activity, type LabActivity, type LabResult, lastSlideOf } from './activity/activity.ts';
-import type { StudentActivity, StudentLab, StudentLive, StudentResult } from './activity/student-activity.ts';
+import { type Activity, type LabResult, lastSlideOf, isVoted, type VotedActivity } from './activity/activity.ts';
+import type { StudentActivity, StudentLive, StudentResult, StudentVoted } from './activity/student-activity.ts';
 import type { LiveClass } from './live/live-class.ts';
-import { labOf } from './lesson.ts';
+import { votedOf } from './lesson.ts';
 import type { RoomState, RoomUpdate, StudentRoomState } from './room-state.ts';
 
 /** Which part of the room's state a student's tab gets, and how little of that has to be sent after a change. */
@@ -23,7 +23,7 @@ type Role = 'node' | 'observer';
 export function roomStateFor(id: NodeId, roomState: RoomState, role: Role = 'node'): StudentRoomState {
   const { lesson, rules, result } = roomState;
   const isShown = role === 'observer' || belongsToClass(id, roomState) || !showsResult(lesson.activity);
-  const lab = isShown ? labOf(lesson) : null;
+  const lab = isShown ? votedOf(lesson) : null;
   return {
     version: roomState.version,
     lead: roomState.lead,
@@ -50,16 +50,16 @@ function rulesFor(id: NodeId, rules: readonly LinkRule[], role: Role): LinkRule[
 /** A newcomer may belong to the next class, so it sees no result that it hasn't been there for. */
 function belongsToClass(id: NodeId, { lesson: { nodes, activity } }: RoomState): boolean {
   if (nodes.includes(id)) return true;
-  if (activity?.kind !== 'lab') return false;
-  return [...activity.groups, ...Object.values(activity.classRound?.sides ?? {})].some((group) => group.includes(id));
+  if (activity?.kind === 'class lab') return Object.values(activity.classRound.sides).flat().includes(id);
+  return activity?.kind === 'lab' && activity.groups.flat().includes(id);
 }
 
 export function showsResult(activity: Activity | null): boolean {
-  return activity?.kind === 'lab' && activity.phase === 'result';
+  return isVoted(activity) && activity.phase === 'result';
 }
 
 function activityFor(id: NodeId, { lesson: { activity }, result }: RoomState, role: Role): StudentActivity | null {
-  if (activity?.kind === 'lab') return labFor(id, activity, result, role);
+  if (isVoted(activity)) return votedFor(id, activity, result, role);
   if (activity?.kind === 'live') return liveFor(id, activity);
   return activity && { kind: activity.kind, exercise: activity.exercise };
 }
@@ -78,24 +78,21 @@ function liveFor(id: NodeId, live: LiveClass): StudentLive {
   };
 }
 
-function labFor(id: NodeId, lab: LabActivity, result: LabResult | null, role: Role): StudentLab {
+function votedFor(id: NodeId, lab: VotedActivity, result: LabResult | null, role: Role): StudentVoted {
+  const { number, askedIn, phase, question, answers } = lab;
+  const vote = { number, askedIn, phase, question, answers, slide: slideFor(lab, result) };
+  if (lab.kind === 'question') return { ...vote, kind: lab.kind, solution: phase === 'result' ? lab.solution : null };
+  const inLab = { ...vote, lab: lab.lab, briefedCount: lab.briefedCount, step: lab.step };
+  if (lab.kind === 'class lab') return { ...inLab, kind: lab.kind, classRound: lab.classRound };
   return {
+    ...inLab,
     kind: lab.kind,
-    lab: lab.lab,
-    number: lab.number,
-    askedIn: lab.askedIn,
-    phase: lab.phase,
-    step: lab.step,
     settings: lab.settings,
-    question: lab.question,
     size: lab.size,
     playsOverOverlay: lab.playsOverOverlay,
-    classRound: lab.classRound,
     groups: lab.groups,
     gone: lab.gone,
     leftBehind: lab.leftBehind,
-    answers: lab.answers,
-    slide: slideFor(lab, result),
     teams: lab.teams.filter((team) => team.includes(id)),
     hurried: lab.hurried.filter((each) => each === id),
     cues: entryOf(id, lab.cues),
@@ -108,11 +105,11 @@ function labFor(id: NodeId, lab: LabActivity, result: LabResult | null, role: Ro
  * The index of a result's last slide once the projector has shown it, and 0 before. The slides travel with their result,
  * and a phone holds them back until then (SLIDE-5).
  */
-function slideFor({ slide }: LabActivity, result: LabResult | null): number {
+function slideFor({ slide }: VotedActivity, result: LabResult | null): number {
   return slide >= lastSlideOf(result) ? lastSlideOf(result) : 0;
 }
 
-function resultFor(id: NodeId, { groups }: LabActivity, result: LabResult): StudentResult {
+function resultFor(id: NodeId, activity: VotedActivity, result: LabResult): StudentResult {
   return {
     result: result.result,
     outcome: result.outcome,
@@ -120,7 +117,7 @@ function resultFor(id: NodeId, { groups }: LabActivity, result: LabResult): Stud
     story: result.story,
     slides: result.slides,
     cast: result.cast,
-    endings: result.endings.filter(({ team }) => groups[team]?.includes(id)),
+    endings: result.endings.filter(({ team }) => activity.kind === 'lab' && activity.groups[team]?.includes(id)),
     own: entryOf(id, result.own),
   };
 }

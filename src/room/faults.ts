@@ -1,7 +1,7 @@
 import { type LinkRule, partition } from '../node/network/link-rule.ts';
 import type { NodeId } from '../node/vocabulary.ts';
 import type { RoomState, StudentRoomState, Wall } from './room-state.ts';
-import { labOf, liveOf } from './lesson.ts';
+import { liveOf, classLabOf } from './lesson.ts';
 
 /**
  * Each fault is stored with whoever made it: the teacher's in `rules`, `wall` and `conditions`, the activity's in the
@@ -24,7 +24,7 @@ export function faultsOf(
   const ownCondition = { ...conditions.find(({ id }) => id === self), id: self };
   if (liveOf(lesson)?.unplugged.includes(self))
     return { rules: teacherRules, conditions: [{ ...ownCondition, unplugged: true }] };
-  const round = labOf(lesson)?.classRound;
+  const round = classLabOf(lesson)?.classRound;
   if (!round?.wall) return { rules: teacherRules, conditions };
 
   // A latecomer is cut off from both sides until it's given one, so it can't be a bridge between them.
@@ -46,7 +46,7 @@ export function separates({ groups }: Wall, a: NodeId, b: NodeId): boolean {
 
 /** A class lab's split, if it stands. */
 export function classWallOf({ lesson }: Pick<StudentRoomState, 'lesson'>): Wall | null {
-  const round = labOf(lesson)?.classRound;
+  const round = classLabOf(lesson)?.classRound;
   if (!round?.wall) return null;
   return { groups: [[...round.sides.blue], [...round.sides.pink]], style: 'cut' };
 }

@@ -1,6 +1,20 @@
 import type { Json, Milliseconds, NodeId } from '../node/vocabulary.ts';
-import type { Activity, LabActivity, LabResult, SharedCode } from './activity/activity.ts';
-import type { StudentLab, StudentLesson, StudentLive } from './activity/student-activity.ts';
+import {
+  type Activity,
+  type TeamLabActivity,
+  type LabResult,
+  type SharedCode,
+  isVoted,
+  type ClassLabActivity,
+  type VotedActivity,
+} from './activity/activity.ts';
+import type {
+  StudentTeamLab,
+  StudentLesson,
+  StudentLive,
+  StudentClassLab,
+  StudentVoted,
+} from './activity/student-activity.ts';
 import type { LiveClass } from './live/live-class.ts';
 import type { SomeOptions } from './protocol-options.ts';
 
@@ -85,10 +99,22 @@ export const NO_ATTACHMENTS: Attachments = {
 };
 
 /** The open lab or question, if there is one. */
-export function labOf(lesson: Lesson): LabActivity | null;
-export function labOf(lesson: StudentLesson): StudentLab | null;
-export function labOf({ activity }: StudentLesson): StudentLab | null {
+export function votedOf(lesson: Lesson): VotedActivity | null;
+export function votedOf(lesson: StudentLesson): StudentVoted | null;
+export function votedOf({ activity }: StudentLesson): StudentVoted | null {
+  return isVoted(activity) ? activity : null;
+}
+
+export function teamLabOf(lesson: Lesson): TeamLabActivity | null;
+export function teamLabOf(lesson: StudentLesson): StudentTeamLab | null;
+export function teamLabOf({ activity }: StudentLesson): StudentTeamLab | null {
   return activity?.kind === 'lab' ? activity : null;
+}
+
+export function classLabOf(lesson: Lesson): ClassLabActivity | null;
+export function classLabOf(lesson: StudentLesson): StudentClassLab | null;
+export function classLabOf({ activity }: StudentLesson): StudentClassLab | null {
+  return activity?.kind === 'class lab' ? activity : null;
 }
 
 export function liveOf(lesson: Lesson): LiveClass | null;

@@ -1,6 +1,6 @@
 import type * as v from 'valibot';
 import type { Activity } from './activity/activity.ts';
-import type { StudentLesson, StudentResult } from './activity/student-activity.ts';
+import type { StudentLesson, StudentResult, StudentActivity } from './activity/student-activity.ts';
 import { NO_ATTACHMENTS, NO_LESSON } from './lesson.ts';
 import { DEFAULT_OPTIONS } from './protocol-options.ts';
 import type { leadRequestSchema, roomChangeSchema, roomStateSchema } from './room-schemas.ts';
@@ -50,7 +50,7 @@ export type Wall = NonNullable<RoomState['wall']>;
  * The fields that differ from the state that the server last sent to this tab. If the lesson only differs in some fields
  * of the same activity, `activity` has those, so its question and its groups travel once.
  */
-export type RoomUpdate = Partial<StudentRoomState> & { readonly activity?: Partial<Activity> };
+export type RoomUpdate = Partial<StudentRoomState> & { readonly activity?: Partial<StudentActivity> };
 
 export function withUpdate<State extends StudentRoomState>(before: State, { activity, ...fields }: RoomUpdate): State {
   const lesson = activity

@@ -1,4 +1,3 @@
-import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import type { StudentActivityView } from '#client/session/student/snapshot/activity-view.ts';
 import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
@@ -18,6 +17,9 @@ import { imagineIn } from '#src/simulator/what-if/imagine.ts';
 import { ANIMALS, idOf } from './names.ts';
 import { courseLab } from '../support/simulated/course-lab.ts';
 import { NO_HISTORY } from '#src/lesson/lab-kit/history.ts';
+import { playedRound, votedView } from '#src/lesson/observer/voted-view.ts';
+import { TracedIncarnation } from '../support/traces/incarnation.ts';
+import { VOTES, Votes } from '#src/lesson/lab-kit/votes.ts';
 
 const howLong = await courseLab('how-long');
 const pickYourModel = await courseLab('pick-your-model');
@@ -60,10 +62,12 @@ function played(lab: TeamLab, { groups: made }: Pick<ReturnType<typeof simulated
     { missing = 0, here = nodes, rounds = [] as readonly PlayedRound[] } = {},
   ): TeacherActivityView => {
     const people = here.filter(({ isSimulated }) => !isSimulated);
-    const answered = people.slice(missing).map(({ id }) => [id, question.answers[0]!] as const);
+    const votes = new Votes();
+    const detail = { round: asked.number, text: question.answers[0]! };
+    for (const { id } of people.slice(missing))
+      votes.add(new TracedIncarnation(id).did(1, { type: 'annotation', protocol: VOTES, kind: 'answered', detail }));
     const roundState = {
       groups: () => (phase === 'play' || phase === 'result' ? groups : []),
-      answers: () => new Map(answered),
       areReady: true,
       openChoices: [],
     } as unknown as RoundState;
@@ -77,7 +81,7 @@ function played(lab: TeamLab, { groups: made }: Pick<ReturnType<typeof simulated
       cast: nodes,
       groups: phase === 'play' ? groups.map(([{ group }]) => group) : [],
     };
-    return leadView({ lab, activity, roundState, nodes: here, rounds });
+    return votedView({ lab, activity, roundState, votes, nodes: here, rounds });
   };
   const round = playedRound(view('result'), lab, Date.UTC(2026, 2, 2, 10, 31));
   return { settings, groups, question, counts, result, view, round };

@@ -13,7 +13,7 @@ import { controlsIn, snapshot } from './teacher-fixtures.ts';
 const CLASS = 24;
 
 /** All that the lead reads of a round to offer its moves: no team is through its step, and nobody has to choose. */
-const OPEN_LAB = { lab: { script: () => [] }, reports: { groups: () => [], openChoices: [] } } as unknown as OpenLab;
+const OPEN_LAB = { lab: { steps: () => [] }, reports: { groups: () => [], openChoices: [] } } as unknown as OpenLab;
 
 /** @param back by how many screens the projector looks back */
 function classAt(activityName: string, lead: Partial<LeadState> = {}, back = 0): TeacherSnapshot {

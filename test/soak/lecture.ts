@@ -1,7 +1,7 @@
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { isOk } from '#src/protocols/store/commands.ts';
 import type { AcquireOutcome } from '#src/protocols/store/lock.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import type { NodeId, Milliseconds } from '#src/node/vocabulary.ts';
 import { Classroom, withoutFrames, type Student } from '../support/tabs/classroom.ts';
 import { hostNodes } from '../support/tabs/crowd.ts';
@@ -114,5 +114,5 @@ function areLinked({ lesson, links }: Observed): boolean {
     links.flatMap(({ a, b, fromA, fromB }) => (fromA === 'open' && fromB === 'open' ? [a + b] : [])),
   );
   const isOpen = (a: NodeId, b: NodeId) => a >= b || open.has(a + b);
-  return labOf(lesson)!.teams.every((team) => team.every((a) => team.every((b) => isOpen(a, b))));
+  return teamLabOf(lesson)!.teams.every((team) => team.every((a) => team.every((b) => isOpen(a, b))));
 }

@@ -3,7 +3,7 @@
   import { variantLabsOf } from '#src/course/contents.ts';
   import { pageOf } from '#src/course/handbook/page.ts';
   import { puzzlesOf } from '#src/course/puzzles.ts';
-  import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+  import type { Lab } from '#src/lesson/lab-kit/kinds.ts';
   import { minutesOf, titleOf } from '#src/lesson/plan/plan.ts';
   import { site } from '../../route.ts';
   import Precisely from '../../views/handbook/Precisely.svelte';
@@ -16,7 +16,7 @@
   import TeachOrTry from './TeachOrTry.svelte';
 
   /** All that a lecturer needs to teach one lab, in the order in which they need it. */
-  const { lab }: { lab: TeamLab } = $props();
+  const { lab }: { lab: Lab } = $props();
   const page = $derived(pageOf(lab));
   const { name, title, concept, before } = $derived(page);
   const plan = $derived({ title, steps: [{ lab: name }] });
@@ -102,7 +102,7 @@
     <Reading {concept} book={page.book} />
     {@render linkList('Puzzles', puzzlesOf(name).map(linkToPuzzle))}
     {@render linkList('Writing task', [
-      lab.classPlay
+      lab.kind === 'class'
         ? { href: site.write('build-crdt'), text: 'Build a CRDT' }
         : { href: site.write(name), text: 'Write this protocol yourself' },
     ])}

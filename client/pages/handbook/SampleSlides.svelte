@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+  import type { Lab } from '#src/lesson/lab-kit/kinds.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import { loadSample } from './load-sample.ts';
   import SavableSlide from './SavableSlide.svelte';
 
   /** The slides of a lab's briefing, and those of a round that is simulated when the page opens. */
-  const { lab }: { lab: TeamLab } = $props();
+  const { lab }: { lab: Lab } = $props();
   const { briefing = [] } = $derived(lab);
 </script>
 

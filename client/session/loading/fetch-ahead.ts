@@ -1,4 +1,4 @@
-import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { Lab } from '#src/lesson/lab-kit/kinds.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import type { Upcoming } from '#src/room/lesson.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
@@ -67,7 +67,7 @@ export class FetchAhead {
       retryDownload(this.#connection.timers, DOWNLOAD_RETRY_MS, async () =>
         upcoming === this.#upcoming ? download() : null,
       );
-    const labs: TeamLab[] = [];
+    const labs: Lab[] = [];
     for (const name of upcoming.labs) {
       const lab = await retried(() => fetchLab(name));
       if (lab !== null) labs.push(lab);
@@ -78,11 +78,12 @@ export class FetchAhead {
   }
 }
 
-function needsOf(upcoming: Upcoming, labs: readonly TeamLab[]): PlanNeeds {
+function needsOf(upcoming: Upcoming, allLabs: readonly Lab[]): PlanNeeds {
+  const labs = allLabs.filter((lab) => lab.kind === 'teams');
   const hasBoardLab = labs.some(({ uses }) => uses?.board);
   return {
     ...upcoming,
-    usesBoard: hasBoardLab || labs.some(({ classPlay }) => classPlay),
+    usesBoard: hasBoardLab || labs.length < allLabs.length,
     hasBoardLab,
     usesElections: labs.some(({ uses }) => uses?.tree),
     usesSimulator: labs.some(({ uses }) => uses?.simulator),

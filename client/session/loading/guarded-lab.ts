@@ -1,19 +1,16 @@
 import { labNamed } from '#src/course/contents.ts';
-import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
-import { ownQuestion } from '#src/lesson/plan/own-question.ts';
+import type { TeamLab, Lab } from '#src/lesson/lab-kit/kinds.ts';
 
 export const UNREADABLE_RESULT = 'Somebody’s node reported what this lab can’t read.';
 
 /**
- * Downloads a lab, and keeps its functions from throwing. Null if no lab has this name. A question that the teacher
- * has written is run as the lab `ownQuestion`, which needs no download.
+ * Downloads a lab, and keeps its functions from throwing. Null if no lab has this name.
  */
-export async function fetchLab(name: string): Promise<TeamLab | null> {
-  if (name === ownQuestion.name) return ownQuestion;
+export async function fetchLab(name: string): Promise<Lab | null> {
   const lab = await labNamed(name).catch(() => {
     throw new Error('The server doesn’t answer, and this page hasn’t loaded that lab yet. Try it when it’s back.');
   });
-  return lab && withFallbacks(lab);
+  return lab?.kind === 'teams' ? withFallbacks(lab) : lab;
 }
 
 /**

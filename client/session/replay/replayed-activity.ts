@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { settingsOf, type Lab } from '#src/lesson/lab-kit/kinds.ts';
 import type { Setting } from '#src/lesson/lab-kit/question.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
-import type { LabWithResult } from '#src/room/activity/activity.ts';
-import { labWithResultSchema } from '#src/room/activity/activity-schema.ts';
+import { OWN_QUESTION, type VotedActivity, type WithResult } from '#src/room/activity/activity.ts';
+import { recordedActivitySchema } from '#src/room/activity/activity-schema.ts';
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { ActivityAt } from '#src/node/trace/file/trace-file.ts';
@@ -14,12 +14,13 @@ import type { Cast } from '#src/room/slides/words.ts';
 import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
 import type { Face } from '#src/node/faces.ts';
 import { nextTask } from '../../platform/time/next-task.ts';
-import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import { liveClassSchema } from '#src/room/live/live-class-schema.ts';
 import type { ReplayedLive } from './replayed-live.ts';
 import type { ActivityAnnotation, PlayedRound } from '#src/lesson/observer/played-round.ts';
 import { fetchLab } from '../loading/guarded-lab.ts';
+import { VOTES, Votes } from '#src/lesson/lab-kit/votes.ts';
+import { playedRound, type ViewInput, votedView } from '#src/lesson/observer/voted-view.ts';
 
 /**
  * Rebuilds what the teacher's page showed of the activity (the open lab or question) at any time of a recording. The
@@ -29,7 +30,7 @@ import { fetchLab } from '../loading/guarded-lab.ts';
 
 const nodeIdsSchema = v.array(v.custom<NodeId>((id) => typeof id === 'string' && parseNodeId(id) !== undefined));
 const annotationSchema = v.strictObject({
-  activity: v.nullable(labWithResultSchema),
+  activity: v.nullable(recordedActivitySchema),
   simulatedIds: nodeIdsSchema,
   live: v.optional(v.strictObject({ activity: liveClassSchema, edition: v.number() })),
 });
@@ -46,8 +47,8 @@ type Faces = { readonly [id: string]: Face | undefined };
 interface ActivityVersion extends ActivityAnnotation {
   /** When this version began. */
   readonly at: Milliseconds;
-  /** Null between labs, and if this page can't show the lab. Then `activity` is null, too. */
-  readonly lab: TeamLab | null;
+  /** Null unless the activity is a lab. If this page can't show that, `activity` is null, too. */
+  readonly lab: Lab | null;
 }
 
 /** Unreadable versions of the activity are left out, so that the rest can be shown. */
@@ -62,7 +63,7 @@ export class ReplayedActivity {
   readonly #trace: TraceIndex;
   readonly #finishedRounds: PlayedRound[] = [];
   /** The round's state as last computed, with the index of the first event that it doesn't include yet. */
-  #cache: { readonly version: ActivityVersion; readonly roundState: RoundState; nextIndex: number } | null = null;
+  #cache: (Reports & { readonly version: ActivityVersion; nextIndex: number }) | null = null;
 
   private constructor(
     versions: readonly ActivityVersion[],
@@ -74,8 +75,9 @@ export class ReplayedActivity {
     this.#trace = traceIndex;
     this.#versions = versions;
     this.isComplete = isComplete;
-    const labNames = new Set(versions.map(({ activity }) => activity?.lab));
+    const labNames = new Set([VOTES, OWN_QUESTION, ...versions.map(({ lab }) => lab?.name)]);
     // Nodes report on a round in annotations: events that the lab's protocol records, under the lab's name.
+    // Older recordings have the votes there, too.
     const isRelevant = (event: TraceEvent) =>
       event.type === 'annotation'
         ? labNames.has(event.protocol)
@@ -95,8 +97,8 @@ export class ReplayedActivity {
     for (const { at, state } of activities) {
       const annotation = v.safeParse(annotationSchema, state);
       const activity = annotation.success ? annotation.output.activity : null;
-      const lab = activity && (await fetchLab(activity.lab).catch(() => null));
-      const isReadable = annotation.success && (activity === null || (lab !== null && canShow(lab, activity)));
+      const lab = activity && activity.kind !== 'question' ? await fetchLab(activity.lab).catch(() => null) : null;
+      const isReadable = annotation.success && (activity === null || canShow(lab, activity));
       versions.push(
         isReadable ? { ...annotation.output, at, lab } : { activity: null, simulatedIds: [], at, lab: null },
       );
@@ -108,7 +110,7 @@ export class ReplayedActivity {
       replayed.live = await (await import('./replayed-live.ts')).ReplayedLive.load(versions, traceIndex);
     const resultVersions = versions.filter(({ activity }) => activity?.phase === 'result');
     for (const version of resultVersions.slice(-MAX_COMPARED_RESULTS)) {
-      replayed.#finishedRounds.push(playedRound(replayed.#view(version, version.at)!, version.lab!, version.at));
+      replayed.#finishedRounds.push(playedRound(replayed.#view(version, version.at)!, version.lab, version.at));
       await nextTask();
     }
     return replayed;
@@ -116,7 +118,9 @@ export class ReplayedActivity {
 
   /** The periods in which a lab or the live class was open. */
   get labs(): readonly { readonly title: string; readonly from: Milliseconds; readonly to: Milliseconds }[] {
-    const titles = this.#versions.map(({ lab, live }) => (live ? 'The live class' : lab?.title));
+    const titles = this.#versions.map(({ activity, lab, live }) =>
+      live ? 'The live class' : (lab ?? activity?.question)?.title,
+    );
     const labs: { title: string; from: Milliseconds; to: Milliseconds }[] = [];
     this.#versions.forEach(({ at }, i) => {
       const [title, to] = [titles[i], this.#versions[i + 1]?.at ?? Infinity];
@@ -134,13 +138,13 @@ export class ReplayedActivity {
 
   #view(version: ActivityVersion, at: Milliseconds): TeacherActivityView | null {
     const { lab, activity, simulatedIds } = version;
-    if (lab === null || activity === null) return null;
+    if (activity === null) return null;
     // The live teacher's page makes its view with the same function.
-    const view = leadView({
+    const view = votedView({
       traffic: { trace: this.#trace, now: at, isReplay: true },
       lab,
       activity,
-      roundState: this.#roundStateAt(lab, activity, version, at),
+      ...this.#reportsAt(activity, version, at),
       nodes: this.#nodes.map((node) => ({ ...node, isSimulated: simulatedIds.includes(node.id) })),
       rounds: this.#finishedRounds.filter((round) => round.at < version.at),
     });
@@ -148,26 +152,38 @@ export class ReplayedActivity {
   }
 
   /** What the nodes had reported in the round by `at`. Playback only adds the events since the last call. */
-  #roundStateAt(lab: TeamLab, activity: LabWithResult, version: ActivityVersion, at: Milliseconds): RoundState {
+  #reportsAt(activity: VotedActivity, version: ActivityVersion, at: Milliseconds): Reports {
     const events = this.#events;
     const previous = this.#cache;
     const canContinue = previous?.version === version && (events[previous.nextIndex - 1]?.at ?? -Infinity) <= at;
-    const cache = canContinue ? previous : { version, roundState: new RoundState(lab, activity), nextIndex: 0 };
-    while (cache.nextIndex < events.length && events[cache.nextIndex]!.at <= at)
-      cache.roundState.add(events[cache.nextIndex++]!);
+    const cache = canContinue ? previous : { version, ...noReports(version.lab, activity), nextIndex: 0 };
+    const { votes, roundState } = cache;
+    for (; cache.nextIndex < events.length && events[cache.nextIndex]!.at <= at; cache.nextIndex++) {
+      votes.add(events[cache.nextIndex]!);
+      roundState?.add(events[cache.nextIndex]!);
+    }
     this.#cache = cache;
-    return cache.roundState;
+    return { votes, roundState };
   }
 }
 
+type Reports = Pick<ViewInput, 'votes' | 'roundState'>;
+
+const noReports = (lab: Lab | null, activity: VotedActivity): Reports => ({
+  votes: new Votes(),
+  roundState: activity.kind === 'lab' && lab?.kind === 'teams' ? new RoundState(lab, activity) : null,
+});
+
 /** Whether an activity is safe to show. Labs trust their settings and players, but a file can claim anything. */
-function canShow(lab: TeamLab, activity: LabWithResult): boolean {
-  const players = activity.groups.flat();
-  if (players.length > MAX_ROOM_CAPACITY || new Set(players).size < players.length) return false;
-  const settings = Object.entries(lab.settings) as [string, Setting<Json>][];
-  if (!settings.every(([name, setting]) => isPlausible(activity.settings[name], setting))) return false;
+function canShow(lab: Lab | null, activity: WithResult<VotedActivity>): boolean {
+  if (activity.kind === 'lab') {
+    const players = activity.groups.flat();
+    if (lab === null || players.length > MAX_ROOM_CAPACITY || new Set(players).size < players.length) return false;
+    const settings = Object.entries(settingsOf(lab));
+    if (!settings.every(([name, setting]) => isPlausible(activity.settings[name], setting))) return false;
+  }
   try {
-    leadView({ lab, activity, roundState: new RoundState(lab, activity), nodes: [], rounds: [] });
+    votedView({ lab, activity, ...noReports(lab, activity), nodes: [], rounds: [] });
     return true;
   } catch {
     return false;

@@ -5,7 +5,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import type { StudentNode } from '../student/student-node.ts';
 import type { StudentScreen } from './behaviour.ts';
 import { sideOf } from '#src/lesson/lab-kit/class-play.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { classLabOf } from '#src/room/lesson.ts';
 
 /**
  * Reads and uses a node as a student does through its page. This is the part of `PhoneUser` (`behaviour.ts`, which
@@ -27,7 +27,7 @@ export abstract class NodeUser {
     const { roomState, mesh } = roomConnection;
     const hasText = choices.live?.shares === 'text';
     const otherNodes = () => mesh.members().filter(({ role }) => role === 'node');
-    const [round, step] = [labOf(roomState.lesson)?.classRound, activity?.classStep];
+    const [round, step] = [classLabOf(roomState.lesson)?.classRound, activity?.classStep];
     return {
       live:
         choices.live && live

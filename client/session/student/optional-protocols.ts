@@ -9,7 +9,7 @@ import type { TabLive } from './live/tab-live.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { ActivityTab, TabActivity } from './tab-activity.ts';
 import { RaftSwitch } from './student-raft.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { votedOf } from '#src/room/lesson.ts';
 
 /** The parts of `StudentNode` that these protocols need. Its `changed` asks for a redraw, at once with 'now'. */
 interface ProtocolTab extends ActivityTab, Pick<BoardTab, 'choices' | 'activity'> {
@@ -98,17 +98,17 @@ export class OptionalProtocols {
   /** Loads the protocols that the room's options need, and applies the options to those that are running. */
   applyOptions(choices: NodeOptions): void {
     const { election, raft, live } = choices;
-    const lab = labOf(this.#tab.roomConnection.roomState.lesson);
+    const voted = votedOf(this.#tab.roomConnection.roomState.lesson);
     if (live) this.live.loadInBackground();
     this.live.loaded?.applyOptions();
-    if (lab?.classRound) {
+    if (voted?.kind === 'class lab') {
       this.board.loadInBackground();
       // A class lab goes in steps that the class waits for, so each is drawn at once.
       this.#tab.changed('now');
     }
     // The board is updated before the activity, whose round may need the board to be wiped first.
     this.board.loaded?.applyOptions();
-    if (lab) this.activity.loadInBackground();
+    if (voted) this.activity.loadInBackground();
     this.activity.loaded?.apply();
     // The board is updated again, because opening or closing a lab changes the merge engines that it must run.
     this.board.loaded?.applyOptions();

@@ -5,7 +5,7 @@ import {
   type LabNode,
   isAmong,
 } from '#src/lesson/lab-kit/lab-node.ts';
-import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { TeamLab, ClassLab, Lab } from '#src/lesson/lab-kit/kinds.ts';
 import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
 import type { PlayerView } from '#src/lesson/lab-kit/players.ts';
 import { rightAnswersOf } from '#src/lesson/lab-kit/question.ts';
@@ -13,9 +13,14 @@ import { assignmentOf, RoundState } from '#src/lesson/lab-kit/round.ts';
 import type { Board } from '#src/protocols/board/board.ts';
 import type { ConsensusProtocols } from '#src/protocols/consensus.ts';
 import type { KvOutcome } from '#src/protocols/store/commands.ts';
-import { NO_RESULT, OWN_QUESTION } from '#src/room/activity/activity.ts';
-import type { StudentLab, StudentResult } from '#src/room/activity/student-activity.ts';
-import { type Attachments, labOf } from '#src/room/lesson.ts';
+import { NO_RESULT, nameOfVoted } from '#src/room/activity/activity.ts';
+import type {
+  StudentTeamLab,
+  StudentResult,
+  StudentClassLab,
+  StudentVoted,
+} from '#src/room/activity/student-activity.ts';
+import { type Attachments, votedOf } from '#src/room/lesson.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
@@ -24,7 +29,7 @@ import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Json, NodeId } from '#src/node/vocabulary.ts';
 import { withShownNames, withShownQuotes } from '#src/room/slides/shown-names.ts';
-import { textOf } from '#src/room/slides/words.ts';
+import { textOf, type Cast } from '#src/room/slides/words.ts';
 import { ownPicture } from '#src/lesson/lab-kit/live-pictures.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import { codeInUse } from '../../sandbox/own-code.ts';
@@ -39,8 +44,12 @@ import { fetchLab } from '../loading/guarded-lab.ts';
 import type { ClassStep } from '#src/lesson/lab-kit/class-play.ts';
 import { briefingSlideOf } from '#src/lesson/lab-kit/telling.ts';
 import { hasFixedSize } from '#src/lesson/lab-kit/group-size.ts';
+import type { Role } from '#src/lesson/lab-kit/look.ts';
+import { type Voter, voterDefinition } from '#src/lesson/lab-kit/votes.ts';
 
 const ATTEMPT_EVERY_MS = 200;
+
+type Attached<Voted> = Voted & StudentResult & Pick<Attachments, 'code' | 'recorded'>;
 
 /** The parts of `StudentNode` that an activity needs. */
 export interface ActivityTab {
@@ -66,8 +75,9 @@ export interface ActivityTab {
  */
 export class TabActivity {
   readonly #tab: ActivityTab;
-  #activity: (StudentLab & StudentResult & Pick<Attachments, 'code' | 'recorded'>) | null = null;
-  #lab: TeamLab | null = null;
+  #activity: Attached<StudentVoted> | null = null;
+  /** The lab that was loaded last. It may not be the open one. */
+  #lab: Lab | null = null;
   /** Loaded for the first lab that uses it. */
   #simulator: typeof import('../loading/simulator.ts') | null = null;
   /** The number of the last round in which a run of the simulator threw. */
@@ -76,6 +86,8 @@ export class TabActivity {
   #protocolsNode: Node | null = null;
   /** The protocols that have been added to this incarnation, by the lab's name. */
   readonly #labProtocols = new Map<string, LabNode>();
+  /** Added to each incarnation with its first vote. */
+  #voter: { readonly node: Node; readonly protocol: Voter } | null = null;
   /** Runs the student's own code in a sandbox. It's loaded when there first is such code. */
   #ownPlayers: SandboxedPlayers | null = null;
   #ownCode: StudentActivityView['ownCode'] = null;
@@ -94,9 +106,33 @@ export class TabActivity {
 
   /** The merge engines that the open lab adds to the shared board. Null unless a lab that uses the board has loaded. */
   get boardEngines(): readonly BoardEngineName[] | null {
-    return this.#lab && this.#lab.name === this.#activity?.lab
-      ? (this.#lab.uses?.board?.extraMergeEngines ?? null)
+    return this.#teamLab?.lab.uses?.board?.extraMergeEngines ?? null;
+  }
+
+  /** Null for a question, and while nothing is open. */
+  get #labName(): string | null {
+    return this.#activity && this.#activity.kind !== 'question' ? this.#activity.lab : null;
+  }
+
+  /** Null unless a team lab is open, and has loaded. */
+  get #teamLab() {
+    const [activity, lab] = [this.#activity, this.#lab];
+    return activity?.kind === 'lab' && lab?.kind === 'teams' && lab.name === activity.lab ? { activity, lab } : null;
+  }
+
+  get #classLab() {
+    const [activity, lab] = [this.#activity, this.#lab];
+    return activity?.kind === 'class lab' && lab?.kind === 'class' && lab.name === activity.lab
+      ? { activity, lab }
       : null;
+  }
+
+  /** As the question has them, or as the lab works them out. Null until that's known. */
+  get #rightAnswers(): readonly string[] | null {
+    const [activity, teamLab, classLab] = [this.#activity, this.#teamLab, this.#classLab];
+    if (activity?.kind === 'question') return activity.solution?.right ?? [];
+    if (teamLab) return rightAnswersOf(teamLab.lab.question(teamLab.activity.settings, teamLab.activity.size));
+    return classLab && rightAnswersOf(classLab.lab.question);
   }
 
   /**
@@ -112,7 +148,7 @@ export class TabActivity {
   /** Applies the activity of the room's latest state. */
   apply(): void {
     const { roomState } = this.#tab.roomConnection;
-    const lab = labOf(roomState.lesson);
+    const lab = votedOf(roomState.lesson);
     const { result, code, recorded } = roomState;
     const activity = lab && { ...lab, ...(result ?? NO_RESULT), code, recorded };
     // A phone may have slept through a whole vote. An answer to an earlier question mustn't be judged by this one.
@@ -123,7 +159,7 @@ export class TabActivity {
     if (isNewRound) this.#roundState = null;
     // Crashes that were planned for one phase of a round mustn't happen in a later one.
     if (hasAdvanced) this.#onceSentCallbacks.clear();
-    const labName = activity?.lab ?? null;
+    const labName = this.#labName;
     if (labName !== null && this.#lab?.name !== labName) void this.#fetchLab(labName);
     this.#runLab();
     if (hasAdvanced) this.#tab.changed('now');
@@ -154,27 +190,23 @@ export class TabActivity {
 
   /** For a simulated student. Null unless a question is waiting for answers, and its lab has loaded. */
   openQuestion() {
-    const [activity, lab] = [this.#activity, this.#lab];
-    if (activity?.phase !== 'ask' || activity.question === null || lab?.name !== activity.lab) return null;
-    return {
-      round: activity.number,
-      answers: activity.question.answers,
-      right: rightAnswersOf(lab.question(activity.settings, activity.size)),
-    };
+    const [activity, right] = [this.#activity, this.#rightAnswers];
+    if (activity?.phase !== 'ask' || activity.question === null || right === null) return null;
+    return { round: activity.number, answers: activity.question.answers, right };
   }
 
   /** Null unless a class lab has loaded, and is at one of its steps. */
   get classStep(): ClassStep | null {
-    const [activity, lab] = [this.#activity, this.#lab];
-    return activity?.phase === 'play' && lab?.name === activity.lab
-      ? (lab.classPlay?.steps[activity.step] ?? null)
-      : null;
+    const open = this.#classLab;
+    return open?.activity.phase === 'play' ? (open.lab.steps[open.activity.step] ?? null) : null;
   }
 
   #recordAnswer(): void {
-    const [activity, text] = [this.#activity, this.#chosenAnswer];
-    if (activity?.phase !== 'ask' || text === null) return;
-    this.#tab.node?.dispatch(() => this.#protocol?.answer(activity.number, text));
+    const [node, activity, text] = [this.#tab.node, this.#activity, this.#chosenAnswer];
+    if (node === null || activity?.phase !== 'ask' || text === null) return;
+    if (this.#voter?.node !== node) this.#voter = { node, protocol: node.extend(() => node.add(voterDefinition)) };
+    const { protocol } = this.#voter;
+    node.dispatch(() => protocol.vote(activity.number, text));
   }
 
   /** Takes a choice during a round: the student's own, unless it `isByNode`. Returns false if it can't be made now. */
@@ -187,7 +219,7 @@ export class TabActivity {
 
   /** Makes a choice for the lab's script, as soon as the protocol asks for it in this step. It's only ordered once. */
   decideWhenAsked(question: string, choice: Json): void {
-    const placeOf = () => `${this.#activity?.number} ${this.#activity?.phase} ${this.#activity?.step}`;
+    const placeOf = () => `${this.#activity?.number} ${this.#activity?.phase} ${this.#teamLab?.activity.step}`;
     const orderedAt = placeOf();
     const attempt = (): void => {
       if (placeOf() !== orderedAt || this.decide(question, choice, /* isByNode */ true)) return;
@@ -201,93 +233,109 @@ export class TabActivity {
   view(): StudentActivityView | null {
     const activity = this.#activity;
     if (!activity?.question) return null;
-    const { phase, number: round, settings, answers: answerCounts } = activity;
-    const lab = this.#lab?.name === activity.lab ? this.#lab : null;
+    const { phase, number: round } = activity;
+    const [teamLab, classLab] = [this.#teamLab, this.#classLab];
+    const loaded = teamLab ?? classLab;
     const { self } = this.#tab.roomConnection.mesh;
-    const playerView = this.#roundState?.playerView(self) as PlayerView<AnyLabTypes> | null | undefined;
-    const { nameOf } = this.#tab;
-    const openChoices = lab ? (this.#protocol?.pendingChoices() ?? []) : [];
-    const timesLeftMs = openChoices.flatMap(({ remainingMs }) => remainingMs ?? []);
     // An ending is how the round ended in one team, and the server only sends a student that of their own team. Without
     // one, the activity's own fields have the result of the whole class.
     const [ending = activity] = activity.endings;
+    const ownWords = activity.own[self];
+    const isTold = activity.slide >= (activity.slides?.length ?? 0) - 1;
+    const { hidden } = this.#tab.roomConnection.roomState.choices;
+    return withShownNames(hidden, {
+      ...WITHOUT_ROUND,
+      title: activity.question.title,
+      setup: activity.question.setup,
+      question: activity.question.text,
+      answers: activity.question.answers,
+      self,
+      name: nameOfVoted(activity),
+      isLab: activity.kind !== 'question',
+      round,
+      phase,
+      result: ending.result,
+      answerCounts: activity.answers,
+      chosen: this.#chosenAnswer,
+      own: ownWords ? textOf(withShownQuotes(hidden, ownWords), this.#tab.nameOf) : null,
+      isInTeam: activity.endings.length > 0,
+      rightAnswers: phase === 'result' ? (this.#rightAnswers ?? []) : [],
+      outcome: ending.outcome,
+      broken: ending.broken,
+      story: ending.story,
+      slides: isTold ? activity.slides : [],
+      teamSlides: isTold ? (activity.endings[0]?.slides ?? null) : null,
+      cast: activity.cast,
+      briefingSlide: loaded && briefingSlideOf(loaded.lab, loaded.activity),
+      why: phase === 'result' ? (loaded?.lab.explanation ?? null) : null,
+      ...(activity.kind === 'class lab' && this.#classLabView(activity, classLab?.lab)),
+      ...(activity.kind === 'lab' && this.#teamLabView(activity, teamLab?.lab)),
+    });
+  }
+
+  #classLabView({ phase, classRound }: StudentClassLab, lab: ClassLab | undefined) {
+    const { mesh } = this.#tab.roomConnection;
+    return {
+      classRound,
+      classStep: this.classStep,
+      setupPicture: lab?.setUp ?? null,
+      concept: phase === 'result' ? (lab?.concept ?? null) : null,
+      ...(phase === 'play' && { cast: this.#castOf([mesh.self, ...mesh.members().map(({ id }) => id)]) }),
+    } satisfies Partial<StudentActivityView>;
+  }
+
+  #teamLabView(activity: Attached<StudentTeamLab>, lab: TeamLab | undefined) {
+    const { phase, settings } = activity;
+    const { self } = this.#tab.roomConnection.mesh;
+    const { nameOf } = this.#tab;
+    const playerView = this.#roundState?.playerView(self) ?? null;
+    const openChoices = lab ? firstPerQuestion(this.#protocol?.pendingChoices() ?? []) : [];
+    const timesLeftMs = openChoices.flatMap(({ remainingMs }) => remainingMs ?? []);
     const team = activity.endings[0] && activity.groups[activity.endings[0].team];
     // The data with which the simulator can repeat the round. It may be of another team than this student's.
     const recorded = activity.recorded as RecordedRound | null;
     const isOwnTeamRecorded = !team || recorded?.groups.flat().includes(self);
     // A student who isn't in a team reads the result of a typical one, and isn't told which team that is.
     const players = team ?? (lab && hasFixedSize(lab) ? activity.groups.flat() : (activity.groups[0] ?? []));
-    const { mesh, self: ownMember } = this.#tab.roomConnection;
-    const castMemberOf = (id: NodeId) => ({
-      id,
-      name: nameOf(id),
-      face: (id === self ? ownMember : mesh.member(id))?.face,
-    });
-    const pictures = this.#tab.device.isSimulated
-      ? undefined
-      : lab?.classPlay || !lab?.steps(settings).length
-        ? undefined
-        : lab.look;
-    const ownWords = activity.own[self];
-    const isTold = activity.slide >= (activity.slides?.length ?? 0) - 1;
-    const { hidden } = this.#tab.roomConnection.roomState.choices;
-    const picturedIds = activity.classRound
-      ? [self, ...mesh.members().map(({ id }) => id)]
-      : pictures && playerView?.group;
-    return withShownNames(hidden, {
-      title: activity.question.title,
-      setup: activity.question.setup,
-      question: activity.question.text,
-      answers: activity.question.answers,
-      self,
-      name: activity.lab,
-      isLab: activity.lab !== OWN_QUESTION,
-      classRound: activity.classRound,
-      classStep: this.classStep,
+    const look = this.#tab.device.isSimulated ? undefined : lab?.look;
+    const isPlaying = lab && playerView && !activity.gone.includes(self);
+    return {
       focus: lab?.uses?.board?.focus(settings) ?? null,
       opener: playerView?.group[0] ?? null,
-      round,
-      phase,
-      result: ending.result,
-      answerCounts,
-      chosen: this.#chosenAnswer,
-      role: playerView && lab && !activity.gone.includes(self) ? lab.look.role(playerView, settings, nameOf) : null,
+      role: isPlaying ? withPrompts(lab.look.role(playerView, settings, nameOf), lab, openChoices) : null,
       leftRound: whyLeftRound(activity, self),
-      offersPlug: activity.classRound !== null || phase === 'result' || lab?.group.toleratesUnplugging === true,
-      choices: firstPerQuestion(openChoices).flatMap((open) => buttonsOf(lab!, open, playerView, nameOf)),
+      offersPlug: phase === 'result' || lab?.group.toleratesUnplugging === true,
+      choices: openChoices.flatMap((open) => buttonsOf(lab!, open, playerView, nameOf)),
       choicesEndAt: timesLeftMs.length > 0 ? trueTime() + Math.min(...timesLeftMs) : null,
       nodeChoiceLabels: playerView && lab ? nodeChoiceLabelsOf(lab, playerView, nameOf) : [],
-      team: lab && teamNameOf(activity.groups, self, hasFixedSize(lab)),
-      own: ownWords ? textOf(withShownQuotes(hidden, ownWords), nameOf) : null,
-      isInTeam: activity.endings.length > 0,
-      rightAnswers: phase === 'result' && lab ? rightAnswersOf(lab.question(activity.settings, activity.size)) : [],
-      outcome: ending.outcome,
-      broken: ending.broken,
-      story: ending.story,
-      slides: isTold ? activity.slides : [],
-      teamSlides: isTold ? (activity.endings[0]?.slides ?? null) : null,
-      cast: phase === 'play' && picturedIds ? picturedIds.map(castMemberOf) : activity.cast,
-      briefingSlide: lab && briefingSlideOf(lab, activity),
-      setupPicture: pictures?.setUp(settings) ?? lab?.classPlay?.setUp ?? null,
+      team: lab ? teamNameOf(activity.groups, self, hasFixedSize(lab)) : null,
+      setupPicture: look?.setUp(settings) ?? null,
       ownPicture:
-        pictures && playerView
-          ? ownPicture(pictures, playerView, settings, this.#protocol?.lastMessages() ?? [])
-          : null,
+        look && playerView ? ownPicture(look, playerView, settings, this.#protocol?.lastMessages() ?? []) : null,
       settings,
       names: phase === 'result' ? players : [],
       recorded: isOwnTeamRecorded ? recorded : null,
-      concept: phase === 'result' ? (lab?.concept?.(settings) ?? null) : null,
-      why: phase === 'result' ? (lab?.explanation ?? null) : null,
+      concept: phase === 'result' ? (lab?.concept(settings) ?? null) : null,
       ownCode: this.#ownCode,
-      hasSimulatorFailed: this.#simulatorFailedRound === round,
-    });
+      hasSimulatorFailed: this.#simulatorFailedRound === activity.number,
+      ...(phase === 'play' && look && playerView && { cast: this.#castOf(playerView.group) }),
+    } satisfies Partial<StudentActivityView>;
+  }
+
+  #castOf(ids: readonly NodeId[]): Cast {
+    const { mesh, self } = this.#tab.roomConnection;
+    return ids.map((id) => ({
+      id,
+      name: this.#tab.nameOf(id),
+      face: (id === mesh.self ? self : mesh.member(id))?.face,
+    }));
   }
 
   /** What `netsplit.lab.state()` returns in the browser's console. */
   state() {
-    const [view, name] = [this.view(), this.#activity?.lab];
+    const view = this.view();
     if (view === null) return null;
-    const { phase, question, answers, chosen, answerCounts, result, own, ownCode: code } = view;
+    const { name, phase, question, answers, chosen, answerCounts, result, own, ownCode: code } = view;
     const role = view.role && `${view.role.title}. ${view.role.text}`;
     const questions = [...new Set(view.choices.map((choice) => choice.question))];
     const choices = questions.map((question) => ({
@@ -299,13 +347,12 @@ export class TabActivity {
     return { name, phase, question, answers, chosen, shown: answerCounts, role, choices, result, own, ownCode: code };
   }
 
-  /** Retries for as long as the lab is open, because the student's answer only counts once the lab has loaded. */
+  /** Retries for as long as the lab is open. */
   async #fetchLab(name: string): Promise<void> {
     const fetchNumber = ++this.#fetchCount;
-    const attempt = async () =>
-      fetchNumber === this.#fetchCount && this.#activity?.lab === name ? fetchLab(name) : null;
+    const attempt = async () => (fetchNumber === this.#fetchCount && this.#labName === name ? fetchLab(name) : null);
     const lab = await retryDownload(this.#tab.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, attempt);
-    if (lab === null || this.#activity?.lab !== name) return;
+    if (lab === null || this.#labName !== name) return;
     this.#lab = lab;
     this.#runLab();
     this.#tab.changed('now');
@@ -396,18 +443,19 @@ export class TabActivity {
 
   get #protocol(): LabNode | undefined {
     const isCurrent = this.#protocolsNode === this.#tab.node;
-    return isCurrent ? this.#labProtocols.get(this.#activity?.lab ?? '') : undefined;
+    return isCurrent ? this.#labProtocols.get(this.#labName ?? '') : undefined;
   }
 
   /** Runs the open lab's protocol, and no other. Anything missing is loaded first. */
   #runLab(): void {
-    const [node, activity, lab] = [this.#tab.node, this.#activity, this.#lab];
+    const [node, teamLab] = [this.#tab.node, this.#teamLab];
     if (node === null) return;
     if (node !== this.#protocolsNode) this.#labProtocols.clear();
     this.#protocolsNode = node;
     for (const [name, protocol] of this.#labProtocols)
-      if (name !== activity?.lab) node.dispatch(() => protocol.assign(null));
-    if (lab === null || activity?.lab !== lab.name) return;
+      if (name !== this.#labName) node.dispatch(() => protocol.assign(null));
+    if (teamLab === null) return;
+    const { activity, lab } = teamLab;
     let protocol = this.#protocol;
     if (protocol === undefined) {
       const { device } = this.#tab;
@@ -423,7 +471,6 @@ export class TabActivity {
       };
       protocol = node.extend(() => node.add(protocolDefinitionOf(lab, environment)));
       this.#labProtocols.set(lab.name, protocol);
-      this.#recordAnswer();
     }
     if (activity.groups.length > 0) this.#roundState ??= new RoundState(lab, activity);
     if (this.#ownPlayers === null && this.#codeFor(lab.name) !== null) return void this.#fetchOwnPlayers();
@@ -437,7 +484,36 @@ export class TabActivity {
   }
 }
 
-function whyLeftRound({ groups, gone, leftBehind }: StudentLab, self: NodeId): StudentActivityView['leftRound'] {
+/** The page draws a question and both kinds of labs with the same components, which show nothing for these values. */
+const WITHOUT_ROUND = {
+  classRound: null,
+  classStep: null,
+  focus: null,
+  opener: null,
+  role: null,
+  leftRound: null,
+  offersPlug: true,
+  choices: [],
+  choicesEndAt: null,
+  nodeChoiceLabels: [],
+  team: null,
+  setupPicture: null,
+  ownPicture: null,
+  settings: {},
+  names: [],
+  recorded: null,
+  concept: null,
+  ownCode: null,
+  hasSimulatorFailed: false,
+} satisfies Partial<StudentActivityView>;
+
+/** The question of an open choice stands last, just above its buttons. */
+function withPrompts(role: Role, { choices }: TeamLab, open: readonly PendingChoice[]): Role {
+  const prompts = open.flatMap(({ question }) => choices[question]?.prompt ?? []);
+  return prompts.length === 0 ? role : { ...role, text: [role.text, ...prompts].join('\n').trim() };
+}
+
+function whyLeftRound({ groups, gone, leftBehind }: StudentTeamLab, self: NodeId): StudentActivityView['leftRound'] {
   const group = groups.find((ids) => ids.includes(self));
   if (!group || !gone.includes(self)) return null;
   if (!leftBehind.includes(self)) return 'node was away';

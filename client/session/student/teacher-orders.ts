@@ -1,5 +1,5 @@
 import { faultsOf } from '#src/room/faults.ts';
-import { labOf, liveOf } from '#src/room/lesson.ts';
+import { teamLabOf, liveOf } from '#src/room/lesson.ts';
 import { hopsOf } from '#src/room/live/hops.ts';
 import type { OrderRefusal } from '#src/room/order-refusals.ts';
 import { type StudentRoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
@@ -66,7 +66,7 @@ export class TeacherOrders {
     const { transport, lifecycle } = this.#tab;
     const roomState = { ...sharedState, ...faultsOf(sharedState, transport.self) };
     const { version, rules, lesson, title, at } = roomState;
-    const [lab, live] = [labOf(lesson), liveOf(lesson)];
+    const [lab, live] = [teamLabOf(lesson), liveOf(lesson)];
     // The transport refuses a state that isn't newer than the one it has.
     if (!transport.apply({ ...roomState, rules: [...rules, ...(lab?.links ?? [])] })) return;
     const isNoticeable = title !== this.roomState.title || at !== this.roomState.at;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { labNamed, LABS } from '#src/course/contents.ts';
   import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
-  import { type Setting, defaultSettings } from '#src/lesson/lab-kit/question.ts';
+  import { type Prediction, type Setting, defaultSettings } from '#src/lesson/lab-kit/question.ts';
   import { TOPIC_OF } from '#src/course/bundled-plans.ts';
   import type { LabItem } from '#src/lesson/plan/plan.ts';
   import type { Json } from '#src/node/vocabulary.ts';
@@ -28,6 +28,10 @@
   }
 </script>
 
+{#snippet preview({ setup, question }: Prediction)}
+  <p class="muted">A class of {SAMPLE_CLASS_SIZE} would be asked: {setup} <b>{question}</b></p>
+{/snippet}
+
 <select aria-label="Lab" value={name} onchange={({ currentTarget }) => onchange({ lab: currentTarget.value })}>
   {#each new Set(TOPIC_OF.values()) as topic (topic)}
     <optgroup label={topic}>
@@ -39,9 +43,10 @@
 </select>
 {#await labPromise then lab}
   <Boundary what="this lab’s settings">
-    {#if lab}
+    {#if lab?.kind === 'class'}
+      {@render preview(lab.question)}
+    {:else if lab}
       {@const settings = { ...defaultSettings(lab), ...item.settings }}
-      {@const { setup, question } = lab.question(settings, SAMPLE_CLASS_SIZE)}
       {@const variant = variantOf(lab, settings) ?? DEFAULT_VARIANT}
       {@const allSettings = Object.entries(lab.settings) as [string, Setting<Json>][]}
       {#if allSettings.length > 0}
@@ -55,7 +60,7 @@
           {/each}
         </select>
       {/if}
-      <p class="muted">A class of {SAMPLE_CLASS_SIZE} would be asked: {setup} <b>{question}</b></p>
+      {@render preview(lab.question(settings, SAMPLE_CLASS_SIZE))}
       {#if allSettings.length > 0}
         <details>
           <summary class="small">All settings</summary>

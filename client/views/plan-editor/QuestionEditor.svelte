@@ -1,11 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { MAX_ANSWERS, MAX_LENGTHS } from '#src/lesson/plan/check.ts';
-  import type { QuestionItem } from '#src/lesson/plan/plan.ts';
+  import type { Question } from '#src/lesson/lab-kit/kinds.ts';
   import Button from '../../ui/Button.svelte';
 
   /** Edits a teacher's own multiple-choice question in a lesson plan: its answers, which are right, and why. */
-  const { item, onchange }: { item: QuestionItem; onchange: (item: QuestionItem) => void } = $props();
+  const { item, onchange }: { item: Question; onchange: (item: Question) => void } = $props();
 
   const INITIAL_ANSWER_COUNT = 3;
 

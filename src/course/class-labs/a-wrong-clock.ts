@@ -1,7 +1,5 @@
 import type { ClassPlay, TimeFormat } from '../../lesson/lab-kit/class-play.ts';
-import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
 import { type Concept, markedRight } from '../../lesson/lab-kit/question.ts';
-import { NO_TEAM_PLAY } from '../../lesson/lab-kit/no-team-play.ts';
 import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
 import type { Side } from '../../room/activity/class-round.ts';
 import type { Actor, Panel, Slide, Thing, TimePicture } from '../../room/slides/slide.ts';
@@ -90,7 +88,16 @@ const SERVERS: Panel = {
   ),
 };
 
-const classPlay: ClassPlay<ListFacts> = {
+const lab: ClassPlay<ListFacts> = {
+  kind: 'class',
+  question: {
+    setup: `Each addition saves the whole list, and the last write wins. Behind a wall, blue adds things first, and pink a minute later. The blue clocks are ${FAST_MINUTES} minutes fast.`,
+    question: 'The wall falls. Which list is left?',
+    answers: [markedRight(ANSWERS.blue), ANSWERS.pink, 'Both', 'Neither'],
+  },
+  concept: CONCEPT,
+  explanation:
+    'A node can’t know when another one really wrote. It only sees a timestamp from that node’s clock. If one clock is further ahead than the writes are apart, the earlier write wins, and no error is reported.',
   setUp: listsOf(
     [
       listOf(say`Blue saves first`, madeUp('blue', 'tent', 'map'), { tone: 'blue', note: say`Its clocks are fast` }),
@@ -121,15 +128,4 @@ const classPlay: ClassPlay<ListFacts> = {
   tellOne: tellOneOfList,
 };
 
-export default {
-  ...NO_TEAM_PLAY,
-  classPlay,
-  question: () => ({
-    setup: `Each addition saves the whole list, and the last write wins. Behind a wall, blue adds things first, and pink a minute later. The blue clocks are ${FAST_MINUTES} minutes fast.`,
-    question: 'The wall falls. Which list is left?',
-    answers: [markedRight(ANSWERS.blue), ANSWERS.pink, 'Both', 'Neither'],
-  }),
-  concept: () => CONCEPT,
-  explanation:
-    'A node can’t know when another one really wrote. It only sees a timestamp from that node’s clock. If one clock is further ahead than the writes are apart, the earlier write wins, and no error is reported.',
-} satisfies Omit<TeamLab, 'name' | 'title'>;
+export default lab;

@@ -1,7 +1,5 @@
 import type { ClassPlay } from '../../lesson/lab-kit/class-play.ts';
-import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
 import { type Concept, markedRight } from '../../lesson/lab-kit/question.ts';
-import { NO_TEAM_PLAY } from '../../lesson/lab-kit/no-team-play.ts';
 import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
 import type { Side } from '../../room/activity/class-round.ts';
 import type { Panel, Slide, Thing } from '../../room/slides/slide.ts';
@@ -192,7 +190,18 @@ const NOTEBOOK: Panel = {
   ),
 };
 
-const classPlay: ClassPlay<ListFacts> = {
+const lab: ClassPlay<ListFacts> = {
+  kind: 'class',
+  question: {
+    setup:
+      'Every node has a copy of one packing list. Each addition saves the whole list. A wall splits the network, both sides add things, and then the wall falls.',
+    question: 'If the last write wins, which things are left?',
+    answers: ['All of them', 'The longer list', markedRight(SAVED_LAST), 'The last thing'],
+  },
+  briefing: [TWO_WAYS_SLIDE],
+  concept: CONCEPT,
+  explanation:
+    'Neither side could hear the other, so each saved a list without the other’s things. If the whole list is one value, only one of them can stay. If each thing is a value of its own, additions don’t compete. Both ways are CRDTs: they promise equal copies, and not that every edit stays.',
   setUp: listsOf(
     [
       listOf(say`Blue list`, madeUp('blue', 'tent', 'map', 'torch'), { tone: 'blue', note: say`Saved at 10:01` }),
@@ -226,17 +235,4 @@ const classPlay: ClassPlay<ListFacts> = {
   tellOne: tellOneOfList,
 };
 
-export default {
-  ...NO_TEAM_PLAY,
-  classPlay,
-  question: () => ({
-    setup:
-      'Every node has a copy of one packing list. Each addition saves the whole list. A wall splits the network, both sides add things, and then the wall falls.',
-    question: 'If the last write wins, which things are left?',
-    answers: ['All of them', 'The longer list', markedRight(SAVED_LAST), 'The last thing'],
-  }),
-  briefing: [TWO_WAYS_SLIDE],
-  concept: () => CONCEPT,
-  explanation:
-    'Neither side could hear the other, so each saved a list without the other’s things. If the whole list is one value, only one of them can stay. If each thing is a value of its own, additions don’t compete. Both ways are CRDTs: they promise equal copies, and not that every edit stays.',
-} satisfies Omit<TeamLab, 'name' | 'title'>;
+export default lab;

@@ -1,7 +1,5 @@
 import { type ClassPlay, type ClassStep, fieldKey, sideOf, type TimeFormat } from '../../lesson/lab-kit/class-play.ts';
-import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
 import { type Concept, markedRight } from '../../lesson/lab-kit/question.ts';
-import { NO_TEAM_PLAY } from '../../lesson/lab-kit/no-team-play.ts';
 import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
 import { listed } from '../../lesson/lab-kit/wording.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
@@ -295,7 +293,17 @@ function ideaPanel(facts: DisputeFacts): Panel {
   };
 }
 
-const classPlay: ClassPlay<DisputeFacts> = {
+const lab: ClassPlay<DisputeFacts> = {
+  kind: 'class',
+  question: {
+    setup:
+      'Every phone has a copy of the trip’s plan: a packing list, and a captain. Behind a wall, each side names another captain. Then ready-made code, a ‘CRDT library’, merges the copies.',
+    question: 'Which names can you still get out of it?',
+    answers: [ANSWERS.both, ANSWERS.one, 'Neither', markedRight(ANSWERS.depends)],
+  },
+  concept: CONCEPT,
+  explanation:
+    'Neither side knew of the other’s edit, so neither edit was meant to replace the other. A CRDT has to decide without asking anybody. Any fixed rule makes the copies equal, as long as it doesn’t depend on the order of arrival, so libraries differ in what they keep.',
   setUp: listsOf(
     [listOf(say`Blue side`, ADA, { tone: 'blue' }), listOf(say`Pink side`, BEN, { tone: 'pink' })],
     'wall',
@@ -312,16 +320,4 @@ const classPlay: ClassPlay<DisputeFacts> = {
   tellOne,
 };
 
-export default {
-  ...NO_TEAM_PLAY,
-  classPlay,
-  question: () => ({
-    setup:
-      'Every phone has a copy of the trip’s plan: a packing list, and a captain. Behind a wall, each side names another captain. Then ready-made code, a ‘CRDT library’, merges the copies.',
-    question: 'Which names can you still get out of it?',
-    answers: [ANSWERS.both, ANSWERS.one, 'Neither', markedRight(ANSWERS.depends)],
-  }),
-  concept: () => CONCEPT,
-  explanation:
-    'Neither side knew of the other’s edit, so neither edit was meant to replace the other. A CRDT has to decide without asking anybody. Any fixed rule makes the copies equal, as long as it doesn’t depend on the order of arrival, so libraries differ in what they keep.',
-} satisfies Omit<TeamLab, 'name' | 'title'>;
+export default lab;

@@ -1,8 +1,8 @@
-import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import type { TeamLab, ClassLab, Lab } from '../../lesson/lab-kit/kinds.ts';
 import { defaultSettings } from '../../lesson/lab-kit/question.ts';
 import { variantOf } from '../../lesson/lead/question.ts';
 import { TOPIC_OF } from '../bundled-plans.ts';
-import { LABS } from '../contents.ts';
+import { LABS, CHAPTERS } from '../contents.ts';
 import { HANDBOOK } from './entries.ts';
 import { questionOf } from './sample-question.ts';
 
@@ -10,19 +10,25 @@ import { questionOf } from './sample-question.ts';
 export const LIVE_PAGE = 'live';
 
 /** A lab's page: its entry, and all that can be read from the lab itself. */
-export function pageOf(lab: TeamLab) {
+export function pageOf(lab: Lab) {
   const { name, title, explanation } = lab;
-  const settings = defaultSettings(lab);
   return {
     ...HANDBOOK.get(name)!,
     ...questionOf(lab),
     name,
     title,
     explanation,
-    steps: (lab.classPlay?.steps ?? lab.steps(settings)).map(({ label }) => label),
-    topic: TOPIC_OF.get(name)!,
+    topic: TOPIC_OF.get(name) ?? CHAPTERS.find(({ labs }) => labs.some((each) => each.name === name))!.title,
+    ...(lab.kind === 'teams' ? teamLabParts(lab) : classLabParts(lab)),
+  };
+}
+
+function teamLabParts(lab: TeamLab) {
+  const settings = defaultSettings(lab);
+  return {
+    steps: lab.steps(settings).map(({ label }) => label),
     concept: lab.concept(settings),
-    picture: lab.classPlay?.setUp ?? lab.look.setUp(settings),
+    picture: lab.look.setUp(settings),
     /** What a plan's settings change, in words. Null if they change nothing. */
     variantOf: (changes: object = {}) => variantOf(lab, { ...settings, ...changes }),
     variants: Object.entries(lab.variants).map(([label, changes]) => ({
@@ -31,6 +37,10 @@ export function pageOf(lab: TeamLab) {
       concept: lab.concept({ ...settings, ...changes }),
     })),
   };
+}
+
+function classLabParts({ steps, concept, setUp }: ClassLab): ReturnType<typeof teamLabParts> {
+  return { steps: steps.map(({ label }) => label), concept, picture: setUp, variantOf: () => null, variants: [] };
 }
 
 export type LabPage = ReturnType<typeof pageOf>;

@@ -1,5 +1,5 @@
 import type { TimeFormat } from '../../lesson/lab-kit/class-play.ts';
-import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
+import type { TeamLab, ClassLab } from '../../lesson/lab-kit/kinds.ts';
 import { defaultSettings } from '../../lesson/lab-kit/question.ts';
 import { hasGroups } from '../../lesson/lab-kit/players.ts';
 import { showsItsCase, slidesOf, factsOf } from '../../lesson/lab-kit/telling.ts';
@@ -37,16 +37,15 @@ export function sampleTeamRound(lab: TeamLab): SampleRound {
     if (!hasGroups(groups)) continue;
     const [seen, outcome] = [seenOf(groups), factsOf(lab, groups, settings).outcome];
     if (questionOf(lab).right.includes(outcome) && showsItsCase(lab.slides, seen))
-      return { slides: slidesOf(lab, seen, imagineIn(lab))!, cast: castOf(players), outcome };
+      return { slides: slidesOf(lab, seen, imagineIn(lab)), cast: castOf(players), outcome };
   }
   throw new Error(`None of ${MAX_SEEDS} simulated rounds made the point of ‘${lab.title}’.`);
 }
 
 /** It pauses after each edit that it merges. */
-export function* sampleClassRound(lab: TeamLab, crdts: Crdts, timeOf: TimeFormat): Generator<void, SampleRound> {
-  const play = lab.classPlay!;
-  const { round, seen, players } = playClassRound(play, sampleSizeOf(lab), THINGS);
-  const merged = yield* new KeptReplays().merge(crdts, play.comparedEdits(round, seen.edits));
-  const facts = yield* play.analyse(round, seen, merged);
-  return { slides: play.tell(facts, timeOf), cast: castOf(players), outcome: facts.outcome };
+export function* sampleClassRound(lab: ClassLab, crdts: Crdts, timeOf: TimeFormat): Generator<void, SampleRound> {
+  const { round, seen, players } = playClassRound(lab, sampleSizeOf(lab), THINGS);
+  const merged = yield* new KeptReplays().merge(crdts, lab.comparedEdits(round, seen.edits));
+  const facts = yield* lab.analyse(round, seen, merged);
+  return { slides: lab.tell(facts, timeOf), cast: castOf(players), outcome: facts.outcome };
 }

@@ -32,7 +32,7 @@ type Part = Moment | Sent;
 const isMoment = (part: Part): part is Moment => 'field' in part;
 
 /** What a group has done, up to where its story ends. */
-export interface PlayedGroup extends Pick<GroupHistory<AnyLabTypes>, 'messages' | 'reports'> {
+export interface PlayedGroup extends Omit<GroupHistory<AnyLabTypes>, 'nameOf'> {
   readonly look: CompleteLook<AnyLabTypes>;
   readonly settings: object;
   readonly ids: readonly NodeId[];

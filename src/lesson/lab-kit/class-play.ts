@@ -6,6 +6,7 @@ import type { ClassRound, Side } from '../../room/activity/class-round.ts';
 import type { AuthoredText } from '../../room/hidden.ts';
 import type { Panel, Slide } from '../../room/slides/slide.ts';
 import type { Words } from '../../room/slides/words.ts';
+import type { Concept, Prediction } from './question.ts';
 
 /**
  * A lab that the whole class plays on the shared board. It's asked, explained and saved like any other lab. But it has no
@@ -13,6 +14,11 @@ import type { Words } from '../../room/slides/words.ts';
  * wall falls, and the lab finds its facts in the edits that their authors have signed.
  */
 export interface ClassPlay<F extends ClassFacts = ClassFacts> {
+  readonly kind: 'class';
+  readonly question: Prediction;
+  readonly briefing?: readonly Slide[];
+  readonly concept: Concept;
+  readonly explanation: string;
   /** Shown with the question. */
   readonly setUp: Panel['picture'];
   readonly steps: readonly ClassStep[];

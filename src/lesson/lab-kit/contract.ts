@@ -97,12 +97,15 @@ export interface GroupRules<T extends LabTypes> {
   /** The protocol goes on without a node that is unplugged, so phones offer their plugs. */
   readonly toleratesUnplugging?: true;
   /** What each node alone is told, as `host.secret`. It must depend on `random`, or anyone could work it out. */
-  readonly secrets?: (
-    group: readonly NodeId[],
-    random: () => number,
-    settings: T['settings'],
-    isLinked: (a: NodeId, b: NodeId) => boolean,
-  ) => readonly T['secret'][];
+  readonly secrets?: Secrets<T['settings'], T['secret']>;
 }
+
+/** Returns one for each node of the group. */
+export type Secrets<Values, Secret> = (
+  group: readonly NodeId[],
+  random: () => number,
+  settings: Values,
+  isLinked: (a: NodeId, b: NodeId) => boolean,
+) => readonly Secret[];
 
 export type BySettings<T extends LabTypes, Value> = Value | ((settings: T['settings']) => Value);

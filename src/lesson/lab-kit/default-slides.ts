@@ -5,7 +5,7 @@ import { say, textOf, type Words } from '../../room/slides/words.ts';
 import type { ChoiceAction } from './action.ts';
 import { type CausalStory, causalStory, type Moment, momentsOf, type PlayedGroup } from './causal-story.ts';
 import { ownLinesOf, revealedActor } from './default-look.ts';
-import type { Seen } from './history.ts';
+import type { Report, Seen } from './history.ts';
 import type { DefinedLab } from './kinds.ts';
 import type { PlayerGroup } from './players.ts';
 import { holdsIn, type Property } from './property.ts';
@@ -36,6 +36,8 @@ interface Example {
   readonly group: Group;
   /** How the property broke. Null if it held. */
   readonly breach: Words | null;
+  /** The report that broke it, if it's a safety property. */
+  readonly last?: Report<AnyLabTypes>;
 }
 
 /** A story takes this many slides before its conclusion, each with two lines at most. */
@@ -59,7 +61,9 @@ function analyse(lab: Lab, seen: Seen<AnyLabTypes>): RoundFacts {
   const properties = lab.properties(settings).filter(({ kind }) => kind !== 'sometimes');
   const isBroken = ({ brokenBy }: Property<AnyLabTypes>) => groups.some(brokenBy);
   const property = properties.find(isBroken) ?? properties[0];
-  const hasMadeItsPoint = properties.every((each) => isBroken(each) === Boolean(each.breaksOnPurpose));
+  const hasMadeItsPoint = properties.every(
+    (each) => each.breaksOnPurpose === 'at times' || isBroken(each) === Boolean(each.breaksOnPurpose),
+  );
   const prediction = lab.question(settings, groups[0][0].group.length);
   const right = rightAnswersOf(prediction);
   const wrong = prediction.answers.map(answerTextOf).filter((answer) => !right.includes(answer));
@@ -78,8 +82,10 @@ function summaryOf(property: Property<AnyLabTypes> | undefined, groups: readonly
 
 function tell(lab: Lab, facts: RoundFacts, imagine: Imagine<AnyLabTypes>): Slide[] {
   const { seen, property, summary, hasMadeItsPoint } = facts;
-  const example = exampleIn(lab, seen, property);
-  const contrast = property && hasMadeItsPoint ? contrastTo(lab, seen, example, property, imagine) : null;
+  const real = exampleIn(lab, seen, property);
+  const other = property && hasMadeItsPoint ? contrastTo(lab, seen, real, property, imagine) : null;
+  const example = other ? endingLike(real, other) : real;
+  const contrast = other && { ...endingLike(other, real), title: other.title };
   const witnesses = witnessesIn(example.breach ?? contrast?.breach ?? []);
   const storyOf = ({ played }: Example) => causalStory(played, witnesses.length > 0 ? witnesses : lastToReport(played));
   const story = storyOf(example);
@@ -120,21 +126,38 @@ function exampleIn(lab: Lab, seen: Seen<AnyLabTypes>, property: Property<AnyLabT
 }
 
 function exampleOf(lab: Lab, seen: Seen<AnyLabTypes>, group: Group, property?: Property<AnyLabTypes>): Example {
-  const { messages, reports } = seen.historyOf(group);
-  const played = { look: lab.look, settings: seen.settings as object, ids: group[0].group, messages, reports };
-  const atEnd = { played, group, breach: property?.brokenBy(group) ?? null };
-  if (property?.kind !== 'always' || !atEnd.breach) return atEnd;
+  const played = { ...seen.historyOf(group), look: lab.look, settings: seen.settings as object, ids: group[0].group };
+  const whole = { played, group, breach: property?.brokenBy(group) ?? null };
+  if (property?.kind !== 'always' || !whole.breach) return whole;
   // Safety breaks at one report, and the story ends there.
-  const reportedById = new Map<NodeId, object>();
-  for (const [index, { id, at, reported }] of reports.entries()) {
-    reportedById.set(id, reported);
-    const soFar = group.map((self) => ({ ...self, reported: reportedById.get(self.id) ?? {} })) as unknown as Group;
-    const breach = property.brokenBy(soFar);
-    if (!breach) continue;
-    const before = { reports: reports.slice(0, index + 1), messages: messages.filter(({ sentAt }) => sentAt <= at) };
-    return { played: { ...played, ...before }, group: soFar, breach };
+  for (const last of played.reports) {
+    const cut = upTo(whole, last);
+    const breach = property.brokenBy(cut.group);
+    if (breach) return { ...cut, breach, last };
   }
-  return atEnd;
+  return whole;
+}
+
+function upTo({ played, group, breach }: Example, last: Report<AnyLabTypes>): Example {
+  const reports = played.reports.slice(0, played.reports.indexOf(last) + 1);
+  // What its node sent in the same step is no part of the story.
+  const messages = played.messages.filter(({ from, sentAt }) =>
+    from === last.id ? sentAt < last.at : sentAt <= last.at,
+  );
+  const choices = played.choices.filter(({ at }) => at <= last.at);
+  const soFar = group.map((self) => ({
+    ...self,
+    reported: reports.findLast(({ id }) => id === self.id)?.reported ?? {},
+  }));
+  return { played: { ...played, reports, messages, choices }, group: soFar as unknown as Group, breach };
+}
+
+/** A round in which the property held is told up to the report that broke it in the other: say, a node's second read. */
+function endingLike(held: Example, { played, last }: Example): Example {
+  if (last === undefined) return held;
+  const isAlike = ({ id, fields }: Report<AnyLabTypes>) => id === last.id && fields.join() === last.fields.join();
+  const same = held.played.reports.filter(isAlike)[played.reports.filter(isAlike).length - 1];
+  return same ? upTo(held, same) : held;
 }
 
 const witnessesIn = (words: Words): NodeId[] => [
@@ -160,7 +183,8 @@ function contrastTo(
   imagine: Imagine<AnyLabTypes>,
 ): (Example & { readonly title: string }) | null {
   const { ids } = example.played;
-  const actions = seen.historyOf(example.group).choices.flatMap(({ id, question, choice }): ChoiceAction[] => {
+  // The simulator gives one answer to each of a student's questions, so their last one comes first.
+  const actions = example.played.choices.toReversed().flatMap(({ id, question, choice }): ChoiceAction[] => {
     const parsed = v.safeParse(v.pipe(v.string(), v.parseJson()), choice);
     const place = ids.indexOf(id);
     return parsed.success ? [{ do: 'decide', place, question, choice: parsed.output as Json, pace: 'at once' }] : [];

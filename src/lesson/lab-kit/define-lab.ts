@@ -1,45 +1,52 @@
 import type { ObjectEntries } from 'valibot';
 import type { Json } from '../../node/vocabulary.ts';
 import { type Choice, pickRandom } from './choice.ts';
-import type { LabDefinition } from './contract.ts';
+import type { LabDefinition, GroupRules, Secrets } from './contract.ts';
 import { completeLook } from './default-look.ts';
 import { defaultSlides } from './default-slides.ts';
 import type { DefinedLab } from './kinds.ts';
 import { holdsIn } from './property.ts';
 import type { AnyLabTypes, LabTypes, Messages, MessageSchemas, Reported } from './protocol.ts';
-import { defaultSettings, type Settings } from './question.ts';
+import { defaultSettings, type Setting, type Prediction } from './question.ts';
+
+type SettingsSchemas = { readonly [name: string]: Setting<unknown> };
+
+type ValuesOf<S extends SettingsSchemas> = { [Name in keyof S]: S[Name]['defaultValue'] };
 
 /** The types of a lab that is one file. They follow from what it declares. */
-interface InferredTypes<
-  S extends object,
-  M extends MessageSchemas,
-  R extends ObjectEntries,
-  C extends object,
-  X extends object,
-> {
-  settings: S;
-  messages: Messages<M>;
-  reported: Extract<Reported<R>, LabTypes['reported']> & { crashed: true };
-  choices: C;
-  secret: X;
+interface Inferred<S extends SettingsSchemas, M extends MessageSchemas, R extends ObjectEntries, C, Secret> {
+  settings: ValuesOf<S>;
+  messages: Messages<NoInfer<M>>;
+  reported: Reported<NoInfer<R>> & { crashed: true };
+  choices: NoInfer<C> & object;
+  secret: NoInfer<Secret> & object;
   persisted: { [field: string]: Json };
 }
 
-/** Makes a lab of its definition: see `contract.ts`. It infers the types from the definition's own declarations. */
+/**
+ * Makes a lab of its definition: see `contract.ts`. It infers the types from `settings`, `messages`, `reports`, `choices`
+ * and `group.secrets`. TypeScript reads the members in order, so put `group` before those that use a secret.
+ */
 export function defineLab<
   const M extends MessageSchemas,
-  R extends ObjectEntries,
-  S extends object = object,
-  C extends object = object,
-  X extends object = object,
+  R extends ObjectEntries & { readonly round?: never },
+  S extends SettingsSchemas = Record<never, never>,
+  C = object,
+  Secret = object,
 >(
   definition: {
-    readonly settings?: Settings<S>;
+    readonly settings?: S;
+    readonly question: Prediction | ((settings: ValuesOf<S>, size: number) => Prediction);
     readonly messages: M;
     readonly reports: R;
     readonly choices?: { readonly [Q in keyof C]: Choice<AnyLabTypes, C[Q]> };
-    readonly group?: { readonly secrets?: (group: never, random: never, settings: never) => readonly X[] };
-  } & Omit<LabDefinition<NoInfer<InferredTypes<S, M, R, C, X>>>, 'settings' | 'messages' | 'reports' | 'choices'>,
+    readonly group?: Omit<GroupRules<Inferred<S, M, R, C, object>>, 'secrets'> & {
+      readonly secrets?: Secrets<ValuesOf<S>, Secret>;
+    };
+  } & Omit<
+    LabDefinition<Inferred<S, M, R, C, Secret>>,
+    'settings' | 'question' | 'messages' | 'reports' | 'choices' | 'group'
+  >,
 ): DefinedLab {
   return defineLabWith<AnyLabTypes>(definition as LabDefinition<AnyLabTypes>);
 }

@@ -1,6 +1,6 @@
 import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
-import type { LabActivity } from '../../room/activity/activity.ts';
+import type { TeamLabActivity } from '../../room/activity/activity.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import type { TeamLab } from './kinds.ts';
 import type { AnyLabTypes } from './protocol.ts';
@@ -15,7 +15,7 @@ import { hasFixedSize } from './group-size.ts';
  */
 
 /** How far a round has got: its step with its cues, the lab's link rules that apply now, and who has left. */
-export type RoundProgress = Pick<LabActivity, 'step' | 'cues' | 'links' | 'gone'>;
+export type RoundProgress = Pick<TeamLabActivity, 'step' | 'cues' | 'links' | 'gone'>;
 
 export interface Advance {
   /** The same object as before if nothing has changed. */
@@ -54,7 +54,7 @@ export const scriptOf = (lab: TeamLab, settings: object): readonly ScriptStep<An
 /** The groups that are through the current step. There are none if those alone couldn't make the lab's point. */
 export function groupsToGoOnWith(
   lab: TeamLab,
-  { settings, step, groups }: Pick<LabActivity, 'settings' | 'step' | 'groups'>,
+  { settings, step, groups }: Pick<TeamLabActivity, 'settings' | 'step' | 'groups'>,
   reports: Pick<RoundReports, 'isReady' | 'groups'>,
 ): readonly PlayerGroup<AnyLabTypes>[] {
   const { until } = scriptOf(lab, settings)[step]!;
@@ -74,7 +74,7 @@ export const hasFinished = (lab: TeamLab, settings: object, step: number, group:
  */
 export const finishedGroups = (
   lab: TeamLab,
-  { settings, step }: Pick<LabActivity, 'settings' | 'step'>,
+  { settings, step }: Pick<TeamLabActivity, 'settings' | 'step'>,
   reports: Pick<RoundReports, 'areReady' | 'groups'>,
 ): readonly PlayerGroup<AnyLabTypes>[] =>
   reports.areReady ? reports.groups().filter((group) => hasFinished(lab, settings, step, group)) : [];
@@ -85,7 +85,7 @@ export const finishedGroups = (
  */
 export function canMakeItsPoint(
   lab: TeamLab,
-  startingGroups: LabActivity['groups'],
+  startingGroups: TeamLabActivity['groups'],
   remainingGroups: readonly PlayerGroup<AnyLabTypes>[],
 ): boolean {
   if (hasFixedSize(lab))

@@ -1,4 +1,4 @@
-import type { TeamEnding, LabActivity } from '../../room/activity/activity.ts';
+import type { TeamEnding, TeamLabActivity } from '../../room/activity/activity.ts';
 import { canMakeItsPoint } from './director.ts';
 import type { TeamLab } from './kinds.ts';
 import type { AnyLabTypes } from './protocol.ts';
@@ -22,7 +22,7 @@ export const teamsOf = (lab: TeamLab, groups: PlayerGroups<AnyLabTypes>): readon
  */
 export function examplesFirst<Each extends Pick<TeamEnding, 'outcome' | 'slides'>>(
   lab: TeamLab,
-  startingGroups: LabActivity['groups'],
+  startingGroups: TeamLabActivity['groups'],
   endings: readonly Each[],
   groupsOf: (ending: Each) => PlayerGroups<AnyLabTypes>,
   rightAnswers: readonly string[],

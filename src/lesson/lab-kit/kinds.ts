@@ -4,8 +4,30 @@ import type { GroupRules, LabDefinition } from './contract.ts';
 import type { CompleteLook } from './look.ts';
 import type { Property } from './property.ts';
 import type { AnyLabTypes, LabTypes } from './protocol.ts';
-import type { Concept, Prediction } from './question.ts';
+import type { Concept, Prediction, SettingsByName } from './question.ts';
 import type { ScriptStep } from './steps.ts';
+
+/**
+ * The three things that a class votes on. A question ends with its solution, and a lab goes on with a round. The room's
+ * state has an activity for each (`../../room/activity/activity.ts`).
+ */
+
+/** The teacher writes it on the spot or into a plan, so it has no code and nothing to load. */
+export interface Question {
+  readonly question: string;
+  readonly answers: readonly string[];
+  /** The answers that are right. Without them, it's a poll. */
+  readonly right?: readonly string[];
+  readonly why?: string;
+}
+
+export type Lab = TeamLab | ClassLab;
+
+/** Groups of nodes run the lab's protocol. `contract.ts` says how to write one. */
+export type TeamLab<T extends LabTypes = AnyLabTypes> = DefinedLab<T> & LabNames;
+
+/** The whole class edits the shared board. */
+export type ClassLab = ClassPlay & LabNames;
 
 /** A lab gets these when it's loaded. */
 export interface LabNames {
@@ -30,5 +52,5 @@ export interface DefinedLab<T extends LabTypes = AnyLabTypes>
   readonly concept: (settings: T['settings']) => Concept;
 }
 
-/** Groups of nodes run the lab's protocol. */
-export type TeamLab<T extends LabTypes = AnyLabTypes> = DefinedLab<T> & LabNames & { readonly classPlay?: ClassPlay };
+/** Only a team lab has any. */
+export const settingsOf = (lab: Lab): SettingsByName => (lab.kind === 'teams' ? (lab.settings as SettingsByName) : {});

@@ -239,11 +239,6 @@ export class LabNode implements Protocol<Envelope> {
     this.environment.onChange?.();
   }
 
-  /** Records the student's prediction for a round. It isn't sent to other nodes. */
-  answer(round: number, text: string): void {
-    this.host.record('answered', { round, text });
-  }
-
   pendingChoices(): readonly PendingChoice[] {
     return this.runningRound?.pendingChoices() ?? [];
   }

@@ -4,13 +4,15 @@
  */
 
 export { defineLab, defineLabWith } from './define-lab.ts';
-export { markedRight, setting } from './question.ts';
+export { answerTextOf, markedRight, rightAnswersOf, setting } from './question.ts';
 export type { Concept, Prediction } from './question.ts';
 
 // The protocol.
 export { defineMessages } from './protocol.ts';
 export type { Answers, LabHost, LabProtocol, Messages, Player, Reported } from './protocol.ts';
 export { askForOpinion, choice, choiceOfNode, CUE, pickRandom, YES_OR_NO } from './choice.ts';
+export type { Choice } from './choice.ts';
+export { shuffled } from '../../node/runtime/shuffled.ts';
 export { nodeIdSchema as nodeId } from '../../node/wire/signaling-messages.ts';
 export type { NodeId } from '../../node/vocabulary.ts';
 

@@ -27,9 +27,10 @@ export interface Property<T extends LabTypes> {
   readonly heldBecause?: string;
   /**
    * The lab breaks it on purpose with these settings, and no protocol is expected to do better. A round only shows the
-   * lab's right answer if it breaks, and it isn't held against a student's code.
+   * lab's right answer if it breaks, and it isn't held against a student's code. With `'at times'`, that depends on what
+   * students choose, and either ending shows the right answer.
    */
-  readonly breaksOnPurpose?: boolean;
+  readonly breaksOnPurpose?: boolean | 'at times';
 }
 
 export const holdsIn = (property: Property<AnyLabTypes>, group: PlayerGroup<AnyLabTypes>): boolean =>

@@ -1,6 +1,6 @@
 import type { GenericSchema, InferOutput, ObjectEntries, ObjectSchema } from 'valibot';
 import type { Cancel } from '../../node/runtime/host.ts';
-import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Lane } from '../../node/wire/lane.ts';
 
 /** A lab's protocol: the messages that it declares, and all that it can use on its node. `lab-node.ts` runs it. */
@@ -43,12 +43,8 @@ export interface LabTypes {
   readonly persisted?: object;
   /** What the host has besides its usual members, if the lab `uses` a service: see `services.ts`. */
   readonly services?: object;
-  /** Values that a node reports for people to see. The newest of each field counts. */
-  readonly reported: {
-    readonly [field: string]: Json | undefined;
-    /** This name is taken: every report carries the number of its round. */
-    readonly round?: never;
-  };
+  /** Values that a node reports for people to see. The newest of each field counts. The name `round` is taken. */
+  readonly reported: object;
   readonly messages: {
     readonly [type: string]: { readonly body: object; readonly answer: object };
   };

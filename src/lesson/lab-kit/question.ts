@@ -27,6 +27,8 @@ export interface Setting<Value> {
 
 export type Settings<Values> = { readonly [Name in keyof Values]: Setting<Values[Name]> };
 
+export type SettingsByName = { readonly [name: string]: Setting<Json> };
+
 /** The first value is the default, unless another one is named. */
 export const setting = <const Value>(
   label: string,

@@ -131,8 +131,8 @@ class NodeRecord {
   /** For each question, its latest choice as JSON if the node made it, and null if the student did. */
   readonly nodeChoiceByQuestion = new Map<string, LatestValue>();
   /**
-   * The node's last crash or pause ('down'), its last return ('up'), when it last joined the round ('ready'), its
-   * student's prediction ('answer'), and its student's version of the protocol ('own code').
+   * The node's last crash or pause ('down'), its last return ('up'), when it last joined the round ('ready'), and
+   * its student's version of the protocol ('own code').
    */
   readonly facts = new Map<string, LatestValue>();
   /** The node's tick when it joined this round, or Infinity until then. Earlier crashes don't count. */
@@ -152,7 +152,7 @@ export interface AskedChoice {
 /** A `RoundState` for those who only read it. */
 export type RoundReports = Pick<
   RoundState,
-  'answers' | 'choices' | 'openChoices' | 'playerView' | 'gone' | 'areReady' | 'isReady' | 'groups'
+  'choices' | 'openChoices' | 'playerView' | 'gone' | 'areReady' | 'isReady' | 'groups'
 >;
 
 /**
@@ -209,7 +209,6 @@ export class RoundState {
       if (code === null) this.rejectReport(event);
       else keepLatest(record.facts, 'own code', code);
     }
-    if (event.kind === 'answered') keepLatest(record.facts, 'answer', detail['text']);
     const question = String(detail['question']);
     const isLabQuestion = Object.hasOwn(this.lab.choices, question);
     if (event.kind === 'asked' && isLabQuestion) keepLatest(record.isOpenByQuestion, question, detail['isOpen']);
@@ -226,15 +225,6 @@ export class RoundState {
   private rejectReport(event: TraceEvent): void {
     this.goneNodes.add(event.node);
     this.onInvalidReport(event);
-  }
-
-  /** Each student's latest prediction for this round, if it's one of the question's answers. */
-  answers(allowedAnswers: readonly string[]): ReadonlyMap<NodeId, string> {
-    const answers = [...this.nodes].flatMap(([id, { facts }]) => {
-      const answer = allowedAnswers.find((text) => text === facts.get('answer')?.value);
-      return answer === undefined ? [] : [[id, answer] as const];
-    });
-    return new Map(answers);
   }
 
   /** The choices that players have been asked to make. A node that restarts forgets those that were open. */

@@ -2,12 +2,11 @@ import type { NodeId } from '../../node/vocabulary.ts';
 import type { Actor, Panel, Slide, TallyPicture, Thing } from '../../room/slides/slide.ts';
 import { looksTheSame } from '../../room/slides/view.ts';
 import { say, who, type Words } from '../../room/slides/words.ts';
-import type { TeamLab, DefinedLab } from './kinds.ts';
+import type { TeamLab, DefinedLab, Lab } from './kinds.ts';
 import type { AnyLabTypes, LabTypes } from './protocol.ts';
 import type { Concept } from './question.ts';
 import { hasOwnCode, type PlayerGroups, type PlayerView } from './players.ts';
 import { type Seen, NO_HISTORY } from './history.ts';
-import type { LabActivity } from '../../room/activity/activity.ts';
 import { hasFixedSize } from './group-size.ts';
 import type { Action } from './action.ts';
 import type { ScriptStep } from './steps.ts';
@@ -172,5 +171,5 @@ export const asPlayedAgain = (panel: Panel): Panel => ({
 });
 
 /** The slide of the lab's briefing that the class has got to, if it's at one. */
-export const briefingSlideOf = (lab: TeamLab, { phase, step }: Pick<LabActivity, 'phase' | 'step'>): Slide | null =>
-  (phase === 'answers' ? lab.briefing?.[step - 1] : null) ?? null;
+export const briefingSlideOf = (lab: Lab, { briefedCount }: { readonly briefedCount: number }): Slide | null =>
+  lab.briefing?.[briefedCount - 1] ?? null;

@@ -1,7 +1,7 @@
 import type { TeamLab } from '../lab-kit/kinds.ts';
 import { sumOf } from '../lab-kit/measure.ts';
 import { divideIntoGroups, groupSizes, isSameQuestion, minGroupSize } from '../lab-kit/round.ts';
-import type { LabActivity } from '../../room/activity/activity.ts';
+import type { TeamLabActivity } from '../../room/activity/activity.ts';
 import type { Random } from '../../node/runtime/random.ts';
 import { type Attendee, isAsleep, type Presence, readyNodes } from './presence.ts';
 import { fixedSizesOf } from '../lab-kit/group-size.ts';
@@ -20,7 +20,7 @@ import { fixedSizesOf } from '../lab-kit/group-size.ts';
 export const MIN_NODES = 7;
 
 /** The sizes of the groups. If the lab's question names a size, each group has exactly that. */
-function sizesFor(lab: TeamLab, { settings, size, teams }: LabActivity, nodeCount: number): readonly number[] {
+function sizesFor(lab: TeamLab, { settings, size, teams }: TeamLabActivity, nodeCount: number): readonly number[] {
   if (nodeCount < minGroupSize(lab)) return [];
   const isOneGroup = teams.length === 0 && isSameQuestion(lab, settings, nodeCount, size);
   return groupSizes(lab, settings, nodeCount, isOneGroup ? nodeCount : size);
@@ -35,7 +35,7 @@ function sizesFor(lab: TeamLab, { settings, size, teams }: LabActivity, nodeCoun
  */
 export function simulatedNeededFor(
   lab: TeamLab,
-  activity: LabActivity,
+  activity: TeamLabActivity,
   presence: Presence,
   isStartOver: boolean,
 ): number {
@@ -63,10 +63,10 @@ export function simulatedNeededFor(
  */
 export function castGroups(
   lab: TeamLab,
-  activity: LabActivity,
+  activity: TeamLabActivity,
   presence: Presence,
   random: Random,
-): LabActivity['groups'] {
+): TeamLabActivity['groups'] {
   const ready = readyNodes(presence);
   const sizes = sizesFor(lab, activity, ready.length);
   const teamMembers = new Set(activity.teams.flat());

@@ -5,11 +5,10 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { moveOn } from './class.ts';
 import { replaceActivity } from './opening.ts';
 import { canPhonesRunAutomerge } from './presence.ts';
-import { type BoardReports, type LeadState, type Transition, transition } from './state.ts';
-import type { LabActivity } from '../../room/activity/activity.ts';
+import { type BoardReports, type LeadState, type Transition, transition, openClassLabOf } from './state.ts';
+import type { ClassLabActivity } from '../../room/activity/activity.ts';
 import type { ClassRound } from '../../room/activity/class-round.ts';
 import { isHidden } from '../../room/hidden.ts';
-import { labOf } from '../../room/lesson.ts';
 import { type ClassPlay, type ClassStep, sideOf } from '../lab-kit/class-play.ts';
 import { sidesFor, withLatecomers } from './sides.ts';
 
@@ -40,28 +39,32 @@ const PROMPT_EVERY_MS: Milliseconds = 400;
 
 /** A class lab whose round is running. `step` is undefined after the last one, while the sides merge. */
 interface RunningClassLab {
-  readonly activity: LabActivity;
+  readonly activity: ClassLabActivity;
   readonly round: ClassRound;
   readonly steps: readonly ClassStep[];
   readonly step: ClassStep | undefined;
 }
 
-export function runningClassLabOf({ room, openLab }: LeadState): RunningClassLab | null {
-  const [activity, steps] = [labOf(room.lesson), openLab?.lab.classPlay?.steps];
-  if (activity?.phase !== 'play' || !activity.classRound || !steps) return null;
+export function runningClassLabOf(state: LeadState): RunningClassLab | null {
+  const open = openClassLabOf(state);
+  if (open?.activity.phase !== 'play') return null;
+  const {
+    activity,
+    lab: { steps },
+  } = open;
   return { activity, round: activity.classRound, steps, step: steps[activity.step] };
 }
 
-export function beginClassRound(state: LeadState, activity: LabActivity, { steps }: ClassPlay): Transition {
+export function beginClassRound(state: LeadState, activity: ClassLabActivity, { steps }: ClassPlay): Transition {
   const round = {
-    ...activity.classRound!,
+    ...activity.classRound,
     number: activity.number,
     edition: state.room.choices.boardEdition,
     wall: null,
     given: null,
     phonesRunAutomerge: canPhonesRunAutomerge(state.attendance),
   };
-  return goToStep(state, { activity: { ...activity, phase: 'play' }, round, steps }, 0);
+  return goToStep(state, { activity: { ...activity, phase: 'play', briefedCount: 0 }, round, steps }, 0);
 }
 
 /** When the round begins, and when its wall comes down, the teacher's own faults of links go, and unplugged nodes reconnect. */

@@ -1,6 +1,6 @@
 import type { Activity } from '../../room/activity/activity.ts';
 import { showsResult } from '../../room/audience.ts';
-import { labOf, liveOf, type LessonChange } from '../../room/lesson.ts';
+import { votedOf, liveOf, type LessonChange, teamLabOf } from '../../room/lesson.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { areStudentsArriving, classMembers, isAttending, withPresence } from './presence.ts';
 import { type LeadState, type Observation, type Transition, transition, write } from './state.ts';
@@ -55,7 +55,7 @@ export function withObservation(before: LeadState, { presence, ...observed }: Ob
   const remembered = isWaking
     ? { ...before.attendance, absentSince: new Map(), simulatedSince: now }
     : before.attendance;
-  const players = labOf(room.lesson)?.groups.flat() ?? liveOf(room.lesson)?.seats.map(({ id }) => id) ?? [];
+  const players = teamLabOf(room.lesson)?.groups.flat() ?? liveOf(room.lesson)?.seats.map(({ id }) => id) ?? [];
   const attendance = withPresence(remembered, presence, players, now);
   const { task } = before;
   const state: LeadState = {
@@ -70,8 +70,8 @@ export function withObservation(before: LeadState, { presence, ...observed }: Ob
 
 /** Whether this page may still lack votes or reports, because it has only just woken up or begun to lead. */
 export function isAwaitingClass({ room, waking, attendance, now, startedAt }: LeadState): boolean {
-  const isVoting = labOf(room.lesson)?.phase === 'ask';
-  const readsReports = isVoting || labOf(room.lesson)?.phase === 'play';
+  const isVoting = votedOf(room.lesson)?.phase === 'ask';
+  const readsReports = isVoting || votedOf(room.lesson)?.phase === 'play';
   if (waking !== null) return readsReports;
   return isVoting && now - startedAt < FIRST_LINKS_MS && areStudentsArriving(attendance, now);
 }
@@ -87,7 +87,7 @@ export function hasClassEnded(state: LeadState): boolean {
     return false;
   if (classSeenAt === null) return true;
   // A round that this page was leading is played to its end, by simulated students if need be.
-  const isInRound = task !== null || labOf(room.lesson)?.phase === 'play';
+  const isInRound = task !== null || votedOf(room.lesson)?.phase === 'play';
   return !isInRound && now - classSeenAt > CLASS_GONE_AFTER_MS;
 }
 

@@ -1,10 +1,15 @@
 import { itemIndexAfterRevision, type Plan, planOf, upcomingOf } from '../plan/plan.ts';
-import { type LabActivity, NOT_PLAYED, type SharedCode } from '../../room/activity/activity.ts';
-import { labOf } from '../../room/lesson.ts';
+import {
+  type TeamLabActivity,
+  type SharedCode,
+  beforeItsRound,
+  isVoted,
+  newVote,
+  type VotedActivity,
+} from '../../room/activity/activity.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import { moveOn, studentsHere } from './class.ts';
 import {
-  askLabQuestion,
   beginNewClass,
   nextActivityId,
   openItem,
@@ -12,11 +17,13 @@ import {
   openLabItem,
   withoutFaults,
   openLiveClass,
+  askInClassLab,
+  askInTeamLab,
 } from './opening.ts';
 import { changeLiveClass } from './live.ts';
 import { awaitedPlayers, beginEnding, goOnWith, hurry } from './playing.ts';
 import type { Command } from './press.ts';
-import { answerCountsOf, shownSolution } from './question.ts';
+import { solutionAsResult } from './question.ts';
 import { continueStarting, withStartingTask } from './starting.ts';
 import {
   andThen,
@@ -27,14 +34,18 @@ import {
   transition,
   write,
   wipingBoard,
+  openClassLabOf,
+  openTeamLabOf,
 } from './state.ts';
 import { groupsToGoOnWith } from '../lab-kit/director.ts';
 import { MAX_TASK_LENGTH } from '../../room/activity/class-round.ts';
 import { goToStep, runningClassLabOf } from './class-play.ts';
 
+const NO_LAB = 'no-lab: No lab is open.';
+
 /** Carries out a move's command. `next-and-back.ts` has chosen it, and has checked that it suits the moment. */
 export function runCommand(state: LeadState, command: Command): Transition {
-  const { room, openLab } = state;
+  const { room } = state;
   const { activity } = room.lesson;
   switch (command.do) {
     case 'look back':
@@ -74,12 +85,10 @@ export function runCommand(state: LeadState, command: Command): Transition {
     case 'set task':
       if (command.task.length > MAX_TASK_LENGTH)
         return failure(state, `A task has ${MAX_TASK_LENGTH} characters at most. Nothing was changed.`);
-      if (activity?.kind !== 'lab' || !activity.classRound) return transition(state);
+      if (activity?.kind !== 'class lab') return transition(state);
       return moveOn(state, { ...activity, classRound: { ...activity.classRound, task: command.task } });
-    default: {
-      const lab = labOf(room.lesson);
-      return lab && openLab ? runLabCommand(state, command, lab, openLab) : failure(state, 'no-lab: No lab is open.');
-    }
+    default:
+      return isVoted(activity) ? runVotedCommand(state, command, activity) : failure(state, NO_LAB);
   }
 }
 
@@ -90,24 +99,47 @@ function writePlan(state: LeadState, plan: Plan | null, planIndex: number): Tran
   return write({ ...state, opening: null }, { planIndex, changedAt }, attachments);
 }
 
-function runLabCommand(state: LeadState, command: Command, activity: LabActivity, openLab: OpenLab): Transition {
-  const { lab, reports } = openLab;
+/** What questions and both kinds of labs have in common. */
+function runVotedCommand(state: LeadState, command: Command, activity: VotedActivity): Transition {
+  const [teamLab, classLab] = [openTeamLabOf(state), openClassLabOf(state)];
+  if (activity.kind !== 'question' && (teamLab ?? classLab) === null) return failure(state, NO_LAB);
   switch (command.do) {
     case 'show answers':
-      return moveOn(state, { ...activity, phase: 'answers', answers: answerCountsOf(reports, activity) });
+      return moveOn(state, { ...activity, phase: 'answers', answers: state.votes.countsFor(activity) });
+    case 'show solution':
+      if (activity.kind !== 'question') return transition(state);
+      return moveOn(state, { ...activity, phase: 'result' }, { result: solutionAsResult(activity) });
     case 'brief':
-      return moveOn(state, { ...activity, step: activity.step + 1 });
-    case 'show solution': {
-      const { settings, result } = shownSolution(activity);
-      return moveOn(state, { ...activity, phase: 'result', settings }, { result });
-    }
+      if (activity.kind === 'question') return transition(state);
+      return moveOn(state, { ...activity, briefedCount: activity.briefedCount + 1 });
     case 'start round':
-      return continueStarting(withStartingTask(state, /* isStartOver */ false), lab);
+      return continueStarting(withStartingTask(state, /* isStartOver */ false));
     case 'stop gathering': {
       const { task } = state;
       const hurriedTask = task?.kind === 'starting' ? { ...task, isHurried: true as const } : task;
-      return continueStarting({ ...state, waking: null, task: hurriedTask }, lab);
+      return continueStarting({ ...state, waking: null, task: hurriedTask });
     }
+    case 'show slide':
+      return write(state, { activity: { ...activity, slide: command.slide }, back: 0 });
+    case 'ask again':
+      if (teamLab) return askInTeamLab(state, teamLab.lab, teamLab.activity.settings);
+      if (classLab) return askInClassLab(state, classLab.lab, classLab.activity.classRound);
+      return replaceActivity(state, { ...activity, ...newVote(nextActivityId(state), activity.question) });
+    case 'play again':
+      return playAgain(state, activity, state.room.code);
+    default:
+      return teamLab ? runTeamLabCommand(state, command, teamLab.activity, teamLab) : transition(state);
+  }
+}
+
+function runTeamLabCommand(
+  state: LeadState,
+  command: Command,
+  activity: TeamLabActivity,
+  openLab: OpenLab,
+): Transition {
+  const { lab, reports } = openLab;
+  switch (command.do) {
     case 'choose for them':
       return hurry(state, activity, awaitedPlayers(activity, openLab));
     case 'leave behind': {
@@ -116,20 +148,11 @@ function runLabCommand(state: LeadState, command: Command, activity: LabActivity
     }
     case 'end round':
       return beginEnding(state, activity, /* isEarly */ true);
-    case 'show slide':
-      return write(state, { activity: { ...activity, slide: command.slide }, back: 0 });
-    case 'ask again': {
-      if (activity.solution === null) return askLabQuestion(state, lab, activity);
-      const id = nextActivityId(state);
-      return replaceActivity(state, { ...activity, id, number: id, askedIn: id, phase: 'ask', answers: null });
-    }
-    case 'play again':
-      return playAgain(state, activity, openLab, state.room.code);
     case 'play code': {
-      if (command.author === null) return playAgain(state, activity, openLab, null);
+      if (command.author === null) return playAgain(state, activity, null);
       const changed = reports.playerView(command.author)?.ownCode;
       if (!changed) return failure(state, 'This student’s code hasn’t played in this round.');
-      return playAgain(state, activity, openLab, { by: command.author, changed });
+      return playAgain(state, activity, { by: command.author, changed });
     }
     default:
       return transition(state);
@@ -137,12 +160,12 @@ function runLabCommand(state: LeadState, command: Command, activity: LabActivity
 }
 
 /** The class keeps its votes, and the result before can still be looked at. */
-function playAgain(state: LeadState, activity: LabActivity, { lab }: OpenLab, code: SharedCode | null): Transition {
+function playAgain(state: LeadState, activity: VotedActivity, code: SharedCode | null): Transition {
   const id = nextActivityId(state);
-  const again: LabActivity = { ...withoutFaults(activity), ...NOT_PLAYED, id, number: id, phase: 'answers' };
+  const again: VotedActivity = { ...beforeItsRound(withoutFaults(activity)), id, number: id, phase: 'answers' };
   // A class lab is started again if something has gone wrong, such as a board that a student has filled.
   const wipe = runningClassLabOf(state) && wipingBoard(state);
   return andThen(replaceActivity(state, again, null, { code, ...wipe }), (opened) =>
-    continueStarting(withStartingTask(opened, /* isStartOver */ false), lab),
+    continueStarting(withStartingTask(opened, /* isStartOver */ false)),
   );
 }

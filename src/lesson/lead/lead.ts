@@ -1,4 +1,4 @@
-import { labOf, liveOf } from '../../room/lesson.ts';
+import { liveOf, teamLabOf } from '../../room/lesson.ts';
 import { admitNewcomers, hasClassEnded, withObservation } from './class.ts';
 import { continueLiveClass } from './live.ts';
 import { onPress, withPosition } from './next-and-back.ts';
@@ -20,7 +20,7 @@ export function update(state: LeadState, event: LeadEvent): Transition {
 }
 
 function handle(state: LeadState, event: LeadEvent): Transition {
-  const lab = labOf(state.room.lesson);
+  const lab = teamLabOf(state.room.lesson);
   switch (event.type) {
     case 'observed': {
       const observed = withObservation(state, event.observation);
@@ -35,7 +35,7 @@ function handle(state: LeadState, event: LeadEvent): Transition {
     case 'press':
       return onPress(state, event.press);
     case 'disturbed':
-      if (lab?.phase !== 'play' || lab.isDisturbed || lab.classRound) return transition(state);
+      if (lab?.phase !== 'play' || lab.isDisturbed) return transition(state);
       return write(state, { activity: { ...lab, isDisturbed: true } });
     case 'loaded':
       return onLabLoaded(state, event.lab, event.problem);
@@ -57,13 +57,11 @@ function onTick(state: LeadState): Transition {
 
 function continueActivity(state: LeadState): Transition {
   const { room, openLab, task } = state;
-  const [classLab, lab] = [runningClassLabOf(state), labOf(room.lesson)];
+  const [classLab, lab] = [runningClassLabOf(state), teamLabOf(room.lesson)];
   const live = liveOf(room.lesson);
   if (live) return continueLiveClass(state, live);
   if (classLab) return continueClassRound(state, classLab);
-  if (lab === null || openLab === null) return transition(state);
-  if (task?.kind === 'starting') return continueStarting(state, openLab.lab);
-  if (task !== null) return transition(state);
-  if (lab.phase === 'play') return continuePlaying(state, lab, openLab);
+  if (task?.kind === 'starting') return continueStarting(state);
+  if (task === null && lab?.phase === 'play' && openLab) return continuePlaying(state, lab, openLab);
   return transition(state);
 }

@@ -1,8 +1,8 @@
 import { groupsToGoOnWith } from '../lab-kit/director.ts';
 import { type Item, planOf, titleOf, CLASS_LABS } from '../plan/plan.ts';
-import { type LabActivity, lastSlideOf } from '../../room/activity/activity.ts';
+import { type TeamLabActivity, lastSlideOf, isVoted, type VotedActivity } from '../../room/activity/activity.ts';
 import { isSameJson } from '../../room/audience.ts';
-import { labOf } from '../../room/lesson.ts';
+import { votedOf } from '../../room/lesson.ts';
 import { LENS_TITLES, LENSES, type LiveClass } from '../../room/live/live-class.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { hasClassEnded, isAwaitingClass } from './class.ts';
@@ -23,7 +23,7 @@ import {
 } from './press.ts';
 import { screensOf } from './screens.ts';
 import { WAIT_FOR_ARRIVALS_MS } from './starting.ts';
-import { type LeadState, type OpenLab, type Transition, transition } from './state.ts';
+import { type LeadState, type OpenLab, type Transition, transition, openClassLabOf, openTeamLabOf } from './state.ts';
 import { runningClassLabOf } from './class-play.ts';
 
 /**
@@ -80,15 +80,21 @@ export function moves(state: LeadState): Moves {
 }
 
 /** Most nodes are there within seconds. Whether the last ones are worth waiting for is the teacher's decision. */
-function hasWaitedForStragglers({ task, waking, openLab, now }: LeadState): boolean {
+function hasWaitedForStragglers(state: LeadState): boolean {
+  const { task, waking, now } = state;
   const since = waking?.since ?? (task?.kind === 'starting' ? task.startedAt : now);
-  return openLab !== null && now - since >= WAIT_FOR_ARRIVALS_MS;
+  return isReadyToLead(state) && now - since >= WAIT_FOR_ARRIVALS_MS;
 }
 
+/** Whether a question is open, or a lab that has loaded. */
+const isReadyToLead = (state: LeadState): boolean =>
+  state.room.lesson.activity?.kind === 'question' || (openTeamLabOf(state) ?? openClassLabOf(state)) !== null;
+
 function whatNextWaitsFor(state: LeadState): Moves['waitsFor'] {
-  const { room, task, opening, openLab, board } = state;
+  const { room, task, opening, board } = state;
   const classLab = runningClassLabOf(state);
-  if (opening !== null || (labOf(room.lesson) && openLab === null) || (classLab && board === null)) return 'a download';
+  if (opening !== null || (votedOf(room.lesson) && !isReadyToLead(state)) || (classLab && board === null))
+    return 'a download';
   if (task?.kind === 'starting') return 'the players';
   if (task?.kind === 'ending' || (classLab && !classLab.step)) return 'the round’s end';
   return isAwaitingClass(state) ? 'the class' : null;
@@ -98,8 +104,10 @@ function whatNextWaitsFor(state: LeadState): Moves['waitsFor'] {
 function nextInActivity(state: LeadState): Move | null {
   const { activity } = state.room.lesson;
   switch (activity?.kind) {
+    case 'question':
     case 'lab':
-      return nextInLab(state, activity);
+    case 'class lab':
+      return nextAfterVote(state, activity);
     case 'live':
       return nextInLiveClass(activity);
     case 'exercise':
@@ -119,24 +127,26 @@ function nextInLiveClass(live: LiveClass): Move | null {
   return lens ? changing('lens', LENS_TITLES[lens], { do: 'set', settings: { lens } }) : null;
 }
 
-function nextInLab(state: LeadState, activity: LabActivity): Move | null {
-  const { room, openLab } = state;
-  const { phase, solution, step, slide } = activity;
+function nextAfterVote(state: LeadState, activity: VotedActivity): Move | null {
+  const { room, labs, openLab } = state;
+  const { phase, slide } = activity;
   switch (phase) {
     case 'ask':
       return move('answers', 'Show the answers', { do: 'show answers' });
-    case 'answers':
-      if (openLab!.lab.briefing?.[step])
-        return move('brief', step === 0 ? 'How to play' : `How to play, part ${step + 1}`, { do: 'brief' });
-      // Only a question that the teacher has written has a solution, and it has nothing to play.
-      return solution
-        ? move('play', 'Show the solution', { do: 'show solution' })
-        : move('play', 'Play', { do: 'start round' });
+    case 'answers': {
+      if (activity.kind === 'question') return move('play', 'Show the solution', { do: 'show solution' });
+      const { lab, briefedCount } = activity;
+      if (!labs.get(lab)!.briefing?.[briefedCount]) return move('play', 'Play', { do: 'start round' });
+      const label = briefedCount === 0 ? 'How to play' : `How to play, part ${briefedCount + 1}`;
+      return move('brief', label, { do: 'brief' });
+    }
     case 'play': {
-      const { classPlay } = openLab!.lab;
-      return classPlay
-        ? move('class step', classPlay.steps[step + 1]?.label ?? 'Heal', { do: 'go to step', step: step + 1 })
-        : nextInRound(state, activity, openLab!);
+      if (activity.kind === 'lab') return nextInRound(state, activity, openLab!);
+      const {
+        steps,
+        activity: { step },
+      } = runningClassLabOf(state)!;
+      return move('class step', steps[step + 1]?.label ?? 'Heal', { do: 'go to step', step: step + 1 });
     }
     case 'result': {
       const slidesToGo = lastSlideOf(room.result) - slide;
@@ -150,7 +160,7 @@ function nextInLab(state: LeadState, activity: LabActivity): Move | null {
 }
 
 /** The mildest move that gets a team lab's round on. */
-function nextInRound({ unconfirmed }: LeadState, activity: LabActivity, openLab: OpenLab): Move {
+function nextInRound({ unconfirmed }: LeadState, activity: TeamLabActivity, openLab: OpenLab): Move {
   // Whatever the nodes report between two presses, the second confirms the first.
   const pressed = [STOP_WAITING, LEAVE_BEHIND, END_EARLY].find(({ kind }) => kind === unconfirmed?.kind);
   if (pressed) return pressed;
@@ -162,7 +172,7 @@ function nextActivity(state: LeadState): Move | null {
   const { room, catalogue } = state;
   const { activity, planIndex } = room.lesson;
   const plan = planOf(room);
-  if (activity?.kind === 'lab' && activity.classRound?.isInSeries) {
+  if (activity?.kind === 'class lab' && activity.classRound.isInSeries) {
     const lab = CLASS_LABS[CLASS_LABS.indexOf(activity.lab) + 1];
     if (lab !== undefined) return move('sequel', titleOf({ lab }, catalogue), { do: 'open sequel', lab });
   }
@@ -172,7 +182,8 @@ function nextActivity(state: LeadState): Move | null {
     return move('step', label, { do: 'enter item', index: planIndex + 1 }, guard);
   }
   if (activity?.kind === 'live') return move('step', 'Finish', { do: 'close' }, guardOfLeaving(state));
-  if (activity?.kind !== 'lab') return null;
+  if (!isVoted(activity)) return null;
+  if (activity.kind === 'question') return move('step', 'Finish', { do: 'close' });
   const course = catalogue.labs.filter(({ variantOf }) => variantOf === undefined);
   const current = catalogue.labs.find(({ name }) => name === activity.lab)?.variantOf ?? activity.lab;
   const index = course.findIndex(({ name }) => name === current);
@@ -202,23 +213,24 @@ function moreMoves(state: LeadState): Move[] {
   const offered = [NEW_CLASS];
   if (activity === null) return offered;
   if (activity.kind === 'live') return [...offered, leaving('close', 'Close', { do: 'close' })];
-  if (activity.kind !== 'lab') return [...offered, leaving('close', 'Take it away', { do: 'close' })];
+  if (!isVoted(activity)) return [...offered, leaving('close', 'Take it away', { do: 'close' })];
 
-  const { phase, solution, slide } = activity;
+  const { kind, phase, slide } = activity;
   const lastSlide = lastSlideOf(room.result);
-  if (phase === 'answers' && openLab) offered.push(leaving('ask again', 'Ask again', { do: 'ask again' }));
-  if (phase === 'play' && task === null && openLab && !activity.classRound) offered.push(END_EARLY);
+  if (phase === 'answers' && isReadyToLead(state)) offered.push(leaving('ask again', 'Ask again', { do: 'ask again' }));
+  if (phase === 'play' && task === null && openLab) offered.push(END_EARLY);
   if (runningClassLabOf(state)) offered.push(leaving('play again', 'Start again', { do: 'play again' }));
-  if (phase === 'result' && !solution) offered.push(leaving('play again', 'Play it again', { do: 'play again' }));
+  if (phase === 'result' && kind !== 'question')
+    offered.push(leaving('play again', 'Play it again', { do: 'play again' }));
   if (phase === 'result' && lastSlide > 0 && (slide < lastSlide || back > 0))
     offered.push(move('last slide', 'Skip to the end', { do: 'show slide', slide: lastSlide }, 'none'));
-  return [...offered, leaving('close', solution ? 'Close the question' : 'Close the lab', { do: 'close' })];
+  return [...offered, leaving('close', kind === 'question' ? 'Close the question' : 'Close the lab', { do: 'close' })];
 }
 
 /** The guard of whatever replaces the open activity. */
 function guardOfLeaving({ room: { lesson } }: LeadState): Guard {
   const { activity } = lesson;
-  if (activity?.kind === 'lab') return activity.phase === 'play' ? 'twice' : 'pause';
+  if (isVoted(activity)) return activity.phase === 'play' ? 'twice' : 'pause';
   return activity?.kind === 'live' ? 'twice' : 'none';
 }
 
@@ -289,17 +301,17 @@ export function withPosition(state: LeadState): LeadState {
 /** A text that changes whenever the projector shows another screen. The steps of a team lab's round are all one screen. */
 function positionOf(state: LeadState): string {
   const { activity, classNumber, planIndex, back } = state.room.lesson;
-  const within =
-    activity?.kind === 'lab'
-      ? [
-          activity.number,
-          activity.phase,
-          activity.slide,
-          (activity.classRound !== null || activity.phase === 'answers') && activity.step,
-        ]
-      : [
-          activity?.kind === 'exercise' && activity.exercise.kind,
-          ...(activity?.kind === 'live' ? [activity.lens, isBroken(activity), activity.hasHealed] : []),
-        ];
+  const within = isVoted(activity)
+    ? [
+        activity.number,
+        activity.phase,
+        activity.slide,
+        activity.kind !== 'question' && activity.briefedCount,
+        activity.kind === 'class lab' && activity.step,
+      ]
+    : [
+        activity?.kind === 'exercise' && activity.exercise.kind,
+        ...(activity?.kind === 'live' ? [activity.lens, isBroken(activity), activity.hasHealed] : []),
+      ];
   return [classNumber, planIndex, activity?.id, ...within, back, hasClassEnded(state)].join(' ');
 }

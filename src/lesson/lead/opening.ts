@@ -1,17 +1,24 @@
-import type { TeamLab } from '../lab-kit/kinds.ts';
+import { type TeamLab, settingsOf, type ClassLab } from '../lab-kit/kinds.ts';
 import { defaultSettings } from '../lab-kit/question.ts';
 import { sumOf } from '../lab-kit/measure.ts';
-import { ownQuestion } from '../plan/own-question.ts';
 import { type Item, CLASS_LABS } from '../plan/plan.ts';
-import type { Activity, LabActivity } from '../../room/activity/activity.ts';
-import { type ActivityRecord, labOf, type LessonChange, liveOf, NO_ATTACHMENTS, NO_LESSON } from '../../room/lesson.ts';
+import type { Activity, TeamLabActivity, VotedActivity } from '../../room/activity/activity.ts';
+import {
+  type ActivityRecord,
+  type LessonChange,
+  liveOf,
+  NO_ATTACHMENTS,
+  NO_LESSON,
+  classLabOf,
+  votedOf,
+} from '../../room/lesson.ts';
 import type { Lens } from '../../room/live/live-class.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { MIN_NODES } from './casting.ts';
 import { addSimulated, classSizeOf, dismissSimulated, hasClassEnded, studentsHere } from './class.ts';
 import { newLiveClass } from './live.ts';
 import { canPhonesRunAutomerge, classMembers } from './presence.ts';
-import { answerCountsOf, labQuestion, teachersQuestion } from './question.ts';
+import { labQuestion, teachersQuestion, classLabQuestion } from './question.ts';
 import { recordOf } from './screens.ts';
 import {
   andThen,
@@ -78,19 +85,18 @@ export function replaceActivity(
   );
 }
 
-export const withoutFaults = (lab: LabActivity): LabActivity => ({
-  ...lab,
-  links: [],
-  classRound: lab.classRound && { ...lab.classRound, wall: null },
-});
+export function withoutFaults(activity: VotedActivity): VotedActivity {
+  if (activity.kind === 'class lab') return { ...activity, classRound: { ...activity.classRound, wall: null } };
+  return activity.kind === 'lab' ? { ...activity, links: [] } : activity;
+}
 
 /** Its faults end with it. Votes that haven't been shown yet are counted now, so they can still be looked at. */
-function recordToKeep({ room, openLab }: LeadState): ActivityRecord | null {
-  const [record, lab] = [recordOf(room), labOf(room.lesson)];
+function recordToKeep({ room, votes }: LeadState): ActivityRecord | null {
+  const [record, lab] = [recordOf(room), votedOf(room.lesson)];
   // The live class's list goes with it, so there's nothing to look back at.
   if (liveOf(room.lesson)) return null;
   if (record === null || lab === null) return record;
-  const answers = lab.phase === 'ask' && openLab ? answerCountsOf(openLab.reports, lab) : {};
+  const answers = lab.phase === 'ask' ? votes.countsFor(lab) : {};
   const counted = Object.keys(answers).length > 0 ? ({ phase: 'answers', answers } as const) : {};
   return { ...record, activity: { ...withoutFaults(lab), ...counted } };
 }
@@ -129,20 +135,20 @@ export function openLiveClass(state: LeadState, lens: Lens, planIndex: number | 
 
 export function openLabItem(state: LeadState, item: LabToOpen, planIndex: number | null): Transition {
   const { lab: name, settings = {} } = item;
-  if (name === ownQuestion.name) return failure(state, `unknown-lab: There is no lab ‘${name}’.`);
   const lab = state.labs.get(name);
   if (lab === undefined)
     return transition({ ...state, opening: { item, planIndex, since: state.now } }, { type: 'load', lab: name });
+  const offered = settingsOf(lab);
   for (const [setting, value] of Object.entries(settings))
-    if (!Object.hasOwn(lab.settings, setting) || !lab.settings[setting]!.values.includes(value))
+    if (!Object.hasOwn(offered, setting) || !offered[setting]!.values.includes(value))
       return failure(state, `bad-setting: ${name} has no setting ${setting}: ${JSON.stringify(value)}.`);
-  const classRound = lab.classPlay ? newClassRound(state, item) : null;
-  return askLabQuestion(state, lab, { settings: { ...defaultSettings(lab), ...settings }, classRound }, planIndex);
+  if (lab.kind === 'class') return askInClassLab(state, lab, newClassRound(state, item), planIndex);
+  return askInTeamLab(state, lab, { ...defaultSettings(lab), ...settings }, planIndex);
 }
 
 /** A class lab that follows another keeps its task and its sides. */
 function newClassRound({ room, attendance }: LeadState, { task, isInSeries }: LabToOpen): ClassRound {
-  const before = labOf(room.lesson)?.classRound;
+  const before = classLabOf(room.lesson)?.classRound;
   return {
     number: 0,
     edition: room.choices.boardEdition,
@@ -173,19 +179,33 @@ export function giveUpSlowDownload(state: LeadState): Transition {
   );
 }
 
-export function askLabQuestion(
+export function askInTeamLab(
   state: LeadState,
   lab: TeamLab,
-  { settings, classRound }: Pick<LabActivity, 'settings' | 'classRound'>,
+  settings: TeamLabActivity['settings'],
   planIndex: number | null = null,
 ): Transition {
-  const { room, attendance, now } = state;
-  const presentIds = classMembers(attendance, now).map(({ id }) => id);
-  const minNodes = classRound ? MIN_NODES_TO_SPLIT : MIN_NODES;
-  const classSize = Math.max(classSizeOf(state), minNodes, sumOf(fixedSizesOf(lab, settings)));
-  const activity = labQuestion(lab, settings, room.choices, presentIds, classSize, nextActivityId(state));
-  const missingCount = classSize - presentIds.length - attendance.simulated.pendingCount;
-  return andThen(replaceActivity(state, { ...activity, classRound }, planIndex), (opened) =>
+  const presentIds = classMembers(state.attendance, state.now).map(({ id }) => id);
+  const classSize = Math.max(classSizeOf(state), MIN_NODES, sumOf(fixedSizesOf(lab, settings)));
+  const activity = labQuestion(lab, settings, state.room.choices, presentIds, classSize, nextActivityId(state));
+  return openForClassOf(state, classSize, activity, planIndex);
+}
+
+export function askInClassLab(
+  state: LeadState,
+  lab: ClassLab,
+  round: ClassRound,
+  planIndex: number | null = null,
+): Transition {
+  const classSize = Math.max(classSizeOf(state), MIN_NODES_TO_SPLIT);
+  return openForClassOf(state, classSize, classLabQuestion(lab, round, nextActivityId(state)), planIndex);
+}
+
+/** Simulated students fill the class up to that size. */
+function openForClassOf(state: LeadState, classSize: number, activity: Activity, planIndex: number | null): Transition {
+  const { attendance, now } = state;
+  const missingCount = classSize - classMembers(attendance, now).length - attendance.simulated.pendingCount;
+  return andThen(replaceActivity(state, activity, planIndex), (opened) =>
     addSimulated(opened, missingCount, /* areForAbsent */ false),
   );
 }

@@ -11,8 +11,8 @@ import { canNodeChoose } from '../lab-kit/choice.ts';
 import type { PlayerGroup } from '../lab-kit/players.ts';
 import { canonicalRules } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
-import { type LabActivity, NOT_PLAYED, lastSlideOf } from '../../room/activity/activity.ts';
-import { labOf } from '../../room/lesson.ts';
+import { type TeamLabActivity, NOT_PLAYED, lastSlideOf, type VotedActivity } from '../../room/activity/activity.ts';
+import { teamLabOf, votedOf } from '../../room/lesson.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
 import { availabilityOf, isOverdue } from './presence.ts';
@@ -43,7 +43,7 @@ const MAX_ORDER_TRIES = 50;
 /** After this many fresh starts in a row, a round goes on with those left. If it can't, it ends. */
 export const MAX_START_OVERS = 3;
 
-export function continuePlaying(before: LeadState, activity: LabActivity, openLab: OpenLab): Transition {
+export function continuePlaying(before: LeadState, activity: TeamLabActivity, openLab: OpenLab): Transition {
   const { lab, reports } = openLab;
   const playing =
     before.playing?.round === activity.number
@@ -98,7 +98,7 @@ export function continuePlaying(before: LeadState, activity: LabActivity, openLa
 
 function playersOutside(
   groups: readonly PlayerGroup<AnyLabTypes>[],
-  activity: LabActivity,
+  activity: TeamLabActivity,
   { reports }: OpenLab,
 ): NodeId[] {
   const accountedFor = new Set([...reports.gone, ...activity.gone, ...groups.flat().map(({ id }) => id)]);
@@ -108,7 +108,7 @@ function playersOutside(
 /** Groups go in step, so all others leave the round for good. They would play on without their cues and their faults. */
 export function goOnWith(
   state: LeadState,
-  activity: LabActivity,
+  activity: TeamLabActivity,
   openLab: OpenLab,
   groups: readonly PlayerGroup<AnyLabTypes>[],
 ): Transition {
@@ -118,7 +118,7 @@ export function goOnWith(
 }
 
 /** The players who have a move open that their nodes could make, and that haven't been told to. */
-export function awaitedPlayers({ hurried }: LabActivity, { lab, reports }: OpenLab): NodeId[] {
+export function awaitedPlayers({ hurried }: TeamLabActivity, { lab, reports }: OpenLab): NodeId[] {
   const awaited = reports.openChoices.filter(
     ({ id, question }) => !hurried.includes(id) && canNodeChoose(lab.choices[question]),
   );
@@ -126,7 +126,7 @@ export function awaitedPlayers({ hurried }: LabActivity, { lab, reports }: OpenL
 }
 
 /** These nodes make their students' moves for the rest of the step. So nobody is hurried twice in one. */
-export function hurry(state: LeadState, activity: LabActivity, ids: readonly NodeId[]): Transition {
+export function hurry(state: LeadState, activity: TeamLabActivity, ids: readonly NodeId[]): Transition {
   return ids.length === 0 ? transition(state) : moveOn(state, { ...activity, hurried: [...activity.hurried, ...ids] });
 }
 
@@ -139,7 +139,7 @@ const progressKeyOf = ({ links, gone }: RoundProgress): string => JSON.stringify
  */
 function playersToGiveUp(
   { attendance, now }: LeadState,
-  activity: LabActivity,
+  activity: TeamLabActivity,
   { lab, reports }: OpenLab,
 ): readonly NodeId[] {
   const overdue = activity.groups
@@ -157,24 +157,23 @@ function mayStartOver({ attendance, startOvers }: LeadState, { reports }: OpenLa
   return !hasCodeFailed && (startOvers?.count ?? 0) < MAX_START_OVERS;
 }
 
-export function beginEnding(state: LeadState, { number }: LabActivity, isEarly: boolean): Transition {
+export function beginEnding(state: LeadState, { number }: TeamLabActivity, isEarly: boolean): Transition {
   return transition({ ...state, task: { kind: 'ending' } }, { type: 'conclude', round: number, isEarly });
 }
 
 /** The lab's faults end with its round. */
 export function onConcluded(state: LeadState, round: number, outcome: RoundOutcome | null): Transition {
-  const { room, task, openLab, hasProjector } = state;
-  const activity = labOf(room.lesson);
+  const { room, task, hasProjector } = state;
+  const activity = votedOf(room.lesson);
   if (task?.kind !== 'ending' || activity?.number !== round) return transition(state);
-  if (outcome === null || openLab === null) return transition({ ...state, task: null });
+  if (outcome === null) return transition({ ...state, task: null });
   const { isDisturbed, ...result } = outcome;
-  const ended: LabActivity = {
+  const ended: VotedActivity = {
     ...activity,
     phase: 'result',
     // Without a projector, all slides are shown at once.
     slide: hasProjector ? 0 : lastSlideOf(result),
-    links: [],
-    isDisturbed: isDisturbed || activity.isDisturbed,
+    ...(activity.kind === 'lab' && { links: [], isDisturbed: isDisturbed || activity.isDisturbed }),
   };
   return moveOn({ ...state, task: null, playing: null, startOvers: null }, ended, { result });
 }
@@ -201,7 +200,7 @@ function withStepOrders(state: LeadState, step: number, orders: readonly NodeOrd
  */
 export function sendOrders(state: LeadState): Transition {
   const { playing, room, attendance } = state;
-  const activity = labOf(room.lesson);
+  const activity = teamLabOf(room.lesson);
   if (playing === null || activity === null || playing.orders.length === 0) return transition(state);
   const effects: LeadEffect[] = [];
   const orders = playing.orders

@@ -52,8 +52,11 @@ function titleOfActivity({ room, catalogue }: LeadState): string | null {
   switch (activity?.kind) {
     case undefined:
       return planOf(room)?.title ?? null;
+    case 'question':
+      return activity.question?.text ?? null;
     case 'lab':
-      return (activity.solution ? activity.question?.text : activity.question?.title) ?? null;
+    case 'class lab':
+      return activity.question?.title ?? null;
     case 'live':
       return 'The live class';
     case 'exercise': {

@@ -1,4 +1,4 @@
-import { type Activity, type LabActivity, NOT_PLAYED } from '../../room/activity/activity.ts';
+import { type Activity, beforeItsRound, isVoted, type Phase } from '../../room/activity/activity.ts';
 import type { ActivityRecord } from '../../room/lesson.ts';
 import type { RoomState } from '../../room/room-state.ts';
 
@@ -18,7 +18,7 @@ export function screensOf(room: RoomState): readonly (ActivityRecord | null)[] {
   const { previous } = room;
   const record = recordOf(room);
   // A round that was left while it ran has nothing to show.
-  const isShowable = ({ activity }: ActivityRecord) => activity.kind !== 'lab' || activity.phase !== 'play';
+  const isShowable = ({ activity }: ActivityRecord) => !isVoted(activity) || activity.phase !== 'play';
   const earlier = previous ? [...earlierScreensOf(previous), previous].filter(isShowable) : [];
   return [...earlier, ...(record ? earlierScreensOf(record) : []), record];
 }
@@ -33,15 +33,21 @@ function earlierScreensOf(record: ActivityRecord): ActivityRecord[] {
   const { activity } = record;
   const as = (earlier: Activity) => ({ ...record, activity: earlier });
   switch (activity.kind) {
-    case 'lab': {
-      const beforeRound = (phase: LabActivity['phase']) => ({
-        ...as({ ...activity, ...NOT_PLAYED, number: activity.askedIn, phase }),
+    case 'question':
+    case 'lab':
+    case 'class lab': {
+      const beforeRound = (phase: Phase) => ({
+        ...as({ ...beforeItsRound(activity), number: activity.askedIn, phase }),
         result: null,
       });
       const slides = Array.from({ length: activity.slide }, (_, slide) => as({ ...activity, slide }));
       if (activity.phase === 'ask') return [];
       if (activity.phase !== 'answers') return [beforeRound('ask'), beforeRound('answers'), ...slides];
-      return [beforeRound('ask'), ...Array.from({ length: activity.step }, (_, step) => as({ ...activity, step }))];
+      if (activity.kind === 'question') return [beforeRound('ask')];
+      const briefed = Array.from({ length: activity.briefedCount }, (_, briefedCount) =>
+        as({ ...activity, briefedCount }),
+      );
+      return [beforeRound('ask'), ...briefed];
     }
     case 'exercise': {
       const { kind, name } = activity.exercise;

@@ -2,8 +2,7 @@ import { linksOf } from '../lab-kit/director.ts';
 import type { TeamLab } from '../lab-kit/kinds.ts';
 import { type IsLinked, newRound, RoundState, minGroupSize } from '../lab-kit/round.ts';
 import { isFullMesh } from '../../room/protocol-options.ts';
-import { type LabActivity, NOT_PLAYED } from '../../room/activity/activity.ts';
-import { labOf } from '../../room/lesson.ts';
+import { type TeamLabActivity, NOT_PLAYED } from '../../room/activity/activity.ts';
 import { Random } from '../../node/runtime/random.ts';
 import { shuffled } from '../../node/runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
@@ -12,7 +11,16 @@ import { areStudentsArriving, areSimulatedArriving, readyNodes, isAttending } fr
 import { labQuestion } from './question.ts';
 import { addSimulated, moveOn } from './class.ts';
 import { nextActivityId, replaceActivity } from './opening.ts';
-import { failure, type LeadState, type LeadTask, type Transition, transition, wipingBoard } from './state.ts';
+import {
+  failure,
+  type LeadState,
+  type LeadTask,
+  type Transition,
+  transition,
+  wipingBoard,
+  openClassLabOf,
+  openTeamLabOf,
+} from './state.ts';
 import { beginClassRound } from './class-play.ts';
 import { hasFixedSize, playsOverOverlay } from '../lab-kit/group-size.ts';
 
@@ -47,16 +55,16 @@ export function withStartingTask(state: LeadState, isStartOver: boolean): LeadSt
   };
 }
 
-export function continueStarting(state: LeadState, lab: TeamLab): Transition {
+export function continueStarting(state: LeadState): Transition {
   const { room, attendance, now, task } = state;
-  const activity = labOf(room.lesson);
-  if (task?.kind !== 'starting' || activity === null || state.waking !== null) return transition(state);
+  const [teamLab, classLab] = [openTeamLabOf(state), openClassLabOf(state)];
+  if (task?.kind !== 'starting' || (teamLab ?? classLab) === null || state.waking !== null) return transition(state);
   const waitsForStudents = now - task.startedAt < WAIT_FOR_ARRIVALS_MS && areStudentsArriving(attendance, now);
   if (!task.isHurried && (waitsForStudents || areSimulatedArriving(attendance, now))) return transition(state);
 
-  const simulatedNeeded = lab.classPlay
-    ? MIN_WRITERS - attendance.nodes.filter(isAttending).length
-    : simulatedNeededFor(lab, activity, attendance, task.isStartOver);
+  const simulatedNeeded = teamLab
+    ? simulatedNeededFor(teamLab.lab, teamLab.activity, attendance, task.isStartOver)
+    : MIN_WRITERS - attendance.nodes.filter(isAttending).length;
   // `spareCount` is how many more simulated students could join.
   const mayAdd = !task.isHurried && attendance.simulated.spareCount > 0 && task.addAttempts < MAX_ADD_ATTEMPTS;
   if (simulatedNeeded > 0 && mayAdd)
@@ -65,8 +73,9 @@ export function continueStarting(state: LeadState, lab: TeamLab): Transition {
       simulatedNeeded,
       /* areForAbsent */ true,
     );
-  if (lab.classPlay) return beginClassRound({ ...state, task: null }, activity, lab.classPlay);
+  if (teamLab === null) return beginClassRound({ ...state, task: null }, classLab!.activity, classLab!.lab);
 
+  const { activity, lab } = teamLab;
   const random = new Random(`${state.seed} ${activity.number}`);
   const teams = castGroups(lab, activity, attendance, random.fork('cast'));
   if (teams.length === 0) return askAgain(state, activity, lab);
@@ -85,9 +94,9 @@ export function continueStarting(state: LeadState, lab: TeamLab): Transition {
 function beginRound(
   state: LeadState,
   task: StartingTask,
-  activity: LabActivity,
+  activity: TeamLabActivity,
   lab: TeamLab,
-  teams: LabActivity['teams'],
+  teams: TeamLabActivity['teams'],
   random: Random,
 ): Transition {
   const { attendance, room } = state;
@@ -112,7 +121,7 @@ function beginRound(
  * The lab's question names a number of players, and fewer nodes are ready. So the class gets the question again, for
  * the real number. That's impossible if the lab has fixed group sizes.
  */
-function askAgain(state: LeadState, { settings, size }: LabActivity, lab: TeamLab): Transition {
+function askAgain(state: LeadState, { settings, size }: TeamLabActivity, lab: TeamLab): Transition {
   const ready = readyNodes(state.attendance).map(({ id }) => id);
   if (hasFixedSize(lab) || ready.length < minGroupSize(lab))
     return failure({ ...state, task: null }, 'too-few: Too few nodes are here to play.');

@@ -1,11 +1,11 @@
-import type { TeamLab } from '../lab-kit/kinds.ts';
+import type { TeamLab, Lab } from '../lab-kit/kinds.ts';
 import type { RoundReports } from '../lab-kit/round.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import type { Catalogue, LabItem } from '../plan/plan.ts';
 import type { BoardAction } from '../../protocols/merge/edit.ts';
 import type { LabResult } from '../../room/activity/activity.ts';
 import { withLesson } from '../../room/change.ts';
-import type { Lesson, LessonChange } from '../../room/lesson.ts';
+import { type Lesson, type LessonChange, classLabOf, teamLabOf } from '../../room/lesson.ts';
 import { MAX_EDITION } from '../../room/protocol-options.ts';
 import { INITIAL_ROOM_STATE, type RoomState } from '../../room/room-state.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
@@ -14,6 +14,7 @@ import type { Command, MoveKind, Press } from './press.ts';
 import { type Attendance, NO_ATTENDANCE, type Presence } from './presence.ts';
 import type { ClassRound } from '../../room/activity/class-round.ts';
 import type { ClassSeen, ClassStep } from '../lab-kit/class-play.ts';
+import { Votes } from '../lab-kit/votes.ts';
 
 /**
  * The state, the events and the effects of the lead: the pure state machine that takes a class through its lesson.
@@ -59,8 +60,9 @@ export interface Observation {
   readonly room: RoomState;
   readonly presence: Presence;
   /** The labs that have been downloaded, by name. */
-  readonly labs: ReadonlyMap<string, TeamLab>;
-  /** Null if no lab is open, or if it's still loading. */
+  readonly labs: ReadonlyMap<string, Lab>;
+  readonly votes: Pick<Votes, 'countsFor'>;
+  /** Null unless a team lab is open, and has loaded. */
   readonly openLab: OpenLab | null;
   /** Null until a class lab is open, and this code has loaded. */
   readonly board: BoardReports | null;
@@ -201,6 +203,7 @@ export function newLead(
     startedAt: setup.now,
     room: INITIAL_ROOM_STATE,
     labs: new Map(),
+    votes: new Votes(),
     openLab: null,
     board: null,
     attendance: NO_ATTENDANCE,
@@ -217,6 +220,19 @@ export function newLead(
     admittedAt: -Infinity,
     waking: null,
   };
+}
+
+/** Null unless a team lab is open, and has loaded. */
+export function openTeamLabOf({ room, openLab }: LeadState) {
+  const activity = teamLabOf(room.lesson);
+  return activity && openLab && { ...openLab, activity };
+}
+
+/** Null unless a class lab is open, and has loaded. */
+export function openClassLabOf({ room, labs }: LeadState) {
+  const activity = classLabOf(room.lesson);
+  const lab = activity && labs.get(activity.lab);
+  return activity && lab?.kind === 'class' ? { activity, lab } : null;
 }
 
 export const transition = (state: LeadState, ...effects: readonly LeadEffect[]): Transition => ({ state, effects });

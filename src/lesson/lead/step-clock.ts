@@ -1,4 +1,4 @@
-import type { LabActivity } from '../../room/activity/activity.ts';
+import type { TeamLabActivity } from '../../room/activity/activity.ts';
 import { teacherRulesOf } from '../../room/faults.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { groupsToGoOnWith } from '../lab-kit/director.ts';
@@ -23,7 +23,7 @@ const keyOf = ([{ group }]: PlayerGroup<AnyLabTypes>): NodeId => group[0]!;
 export function advanceStepClock(
   clock: StepClock | null,
   state: LeadState,
-  activity: LabActivity,
+  activity: TeamLabActivity,
   { lab, reports }: OpenLab,
 ): StepClock {
   const { now, room, startedAt } = state;

@@ -8,7 +8,7 @@ import type { NodeId } from '../../node/vocabulary.ts';
 import type { SettingsTable, Plot, ScatterPlot } from './charts.ts';
 import type { ClassRound } from '../../room/activity/class-round.ts';
 
-/** The activity (the open lab or question), as the teacher's page shows it. `lead-view.ts` works it out. */
+/** The activity (the open lab or question), as the teacher's page shows it. `voted-view.ts` works it out. */
 
 export interface TeacherActivityView {
   /** The name of the lab's folder. */

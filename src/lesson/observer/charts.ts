@@ -1,5 +1,5 @@
 import type { Dot } from '../lab-kit/measure.ts';
-import type { LabActivity, Measurement } from '../../room/activity/activity.ts';
+import type { TeamLabActivity, Measurement } from '../../room/activity/activity.ts';
 
 /** A lab's measurements as plain data, for the three ways to draw them. */
 
@@ -19,7 +19,7 @@ interface Axis {
 }
 
 export interface TableCell {
-  readonly settings: LabActivity['settings'];
+  readonly settings: TeamLabActivity['settings'];
   /** Null if the class hasn't played with these settings. */
   readonly measures: readonly Measurement[] | null;
   /** Whether the current round has this cell's settings. */

@@ -2,7 +2,7 @@ import type { Face } from '../../node/faces.ts';
 import * as v from 'valibot';
 import { type LinkRule, LinkRules, partition, type LinkFaults } from '../../node/network/link-rule.ts';
 import { classWallOf, teacherRulesOf } from '../../room/faults.ts';
-import { labOf } from '../../room/lesson.ts';
+import { teamLabOf } from '../../room/lesson.ts';
 import type { StudentRoomState } from '../../room/room-state.ts';
 import type { NodeCondition } from '../../node/network/node-condition.ts';
 import { type RaftRole, ROLES } from '../../protocols/raft/roles.ts';
@@ -103,7 +103,7 @@ const rulesWithActivityCuts = memoized((roomState: StudentRoomState) => {
 /** The faults that the open lab gives to links. */
 export const activityRulesOf = memoized((roomState: StudentRoomState): readonly LinkRule[] => {
   const wall = classWallOf(roomState);
-  return wall ? partition(wall.groups, wall.style) : (labOf(roomState.lesson)?.links ?? []);
+  return wall ? partition(wall.groups, wall.style) : (teamLabOf(roomState.lesson)?.links ?? []);
 });
 
 export function replayMoment(

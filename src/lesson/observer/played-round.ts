@@ -1,5 +1,5 @@
 import type { LiveClass } from '../../room/live/live-class.ts';
-import type { LabWithResult } from '../../room/activity/activity.ts';
+import type { VotedActivity, WithResult } from '../../room/activity/activity.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { TeacherActivityView } from './activity-view.ts';
 
@@ -48,7 +48,7 @@ export interface PlayedRound extends RoundResult {
 /** The teacher's page adds this to its recording whenever the open lab, the question or the live class changes. */
 export interface ActivityAnnotation {
   /** Null while no lab is open. */
-  readonly activity: LabWithResult | null;
+  readonly activity: WithResult<VotedActivity> | null;
   readonly simulatedIds: readonly NodeId[];
   /** Set in the live class, with the edition of its board. Its links are left out, because they follow from the rest. */
   readonly live?: { readonly activity: LiveClass; readonly edition: number } | undefined;

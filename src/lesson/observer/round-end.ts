@@ -12,8 +12,8 @@ import { examplesFirst, teamsOf } from '../lab-kit/endings.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { type Slide, slidesSchema } from '../../room/slides/slide.ts';
 import type { Cast } from '../../room/slides/words.ts';
-import { resultOf } from './lead-view.ts';
 import { hasFixedSize } from '../lab-kit/group-size.ts';
+import { resultOf } from './team-lab-view.ts';
 
 /**
  * Works out how a round of a lab has ended: its result, and the slides that explain

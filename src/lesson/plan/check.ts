@@ -1,4 +1,3 @@
-import type { Setting } from '../lab-kit/question.ts';
 import { EXAMPLES } from '../../protocols/merge/comparison/examples.ts';
 import { shortened } from '../../node/trace/shortened.ts';
 import type { Json } from '../../node/vocabulary.ts';
@@ -7,7 +6,6 @@ import {
   type LabItem,
   type Plan,
   type Item,
-  type QuestionItem,
   ITEM_KINDS,
   type ItemKind,
   CLASS_LABS,
@@ -17,6 +15,7 @@ import {
 } from './plan.ts';
 import { listed } from '../lab-kit/wording.ts';
 import { MAX_TASK_LENGTH } from '../../room/activity/class-round.ts';
+import { settingsOf, type Question } from '../lab-kit/kinds.ts';
 
 /**
  * Checks a lesson plan that comes from a file, a link or the console. Its items are called steps in files and error
@@ -132,7 +131,7 @@ async function labItem(lab: string, settings: unknown, path: PlanPath, catalogue
   if (settings === undefined || settings === null) return { lab };
   if (!isRecord(settings)) throw new PlanProblem(path, 'Each setting is a name with a value, such as ‘loss: 0.3’.');
   if (Object.keys(settings).length === 0) return { lab };
-  const labSettings = (await catalogue.labNamed(lab))!.settings as { readonly [name: string]: Setting<Json> };
+  const labSettings = settingsOf((await catalogue.labNamed(lab))!);
   for (const [name, value] of Object.entries(settings)) {
     const { values } = labSettings[checkedName(name, Object.keys(labSettings), [...path, name], 'setting')]!;
     if (!values.includes(value as Json))
@@ -141,7 +140,7 @@ async function labItem(lab: string, settings: unknown, path: PlanPath, catalogue
   return { lab, settings: settings as NonNullable<LabItem['settings']> };
 }
 
-function questionItem(item: Fields, path: PlanPath): QuestionItem {
+function questionItem(item: Fields, path: PlanPath): Question {
   const question = requiredText(item['question'], [...path, 'question'], 'The question', MAX_LENGTHS.question);
   const rawAnswers = item['answers'];
   if (!Array.isArray(rawAnswers) || rawAnswers.length < 2 || rawAnswers.length > MAX_ANSWERS)

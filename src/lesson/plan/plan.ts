@@ -1,9 +1,9 @@
 import { EXAMPLES } from '../../protocols/merge/comparison/examples.ts';
 import { LENS_TITLES, LENSES } from '../../room/live/live-class.ts';
-import type { LabActivity } from '../../room/activity/activity.ts';
+import type { TeamLabActivity } from '../../room/activity/activity.ts';
 import { NO_ATTACHMENTS, type Upcoming } from '../../room/lesson.ts';
 import type { RoomState } from '../../room/room-state.ts';
-import type { TeamLab } from '../lab-kit/kinds.ts';
+import type { Lab, Question } from '../lab-kit/kinds.ts';
 import { sumOf } from '../lab-kit/measure.ts';
 
 /**
@@ -19,7 +19,7 @@ export interface Catalogue {
   }[];
   /** The keys are the puzzles' names. */
   readonly puzzles: ReadonlyMap<string, { readonly title: string }>;
-  readonly labNamed: (name: string) => Promise<TeamLab | null>;
+  readonly labNamed: (name: string) => Promise<Lab | null>;
 }
 
 /** A lesson that somebody has prepared: a short list of what the teacher would otherwise pick by hand. */
@@ -29,7 +29,7 @@ export interface Plan {
   readonly steps: readonly Item[];
 }
 
-export type Item = (LabItem | WatchItem | ExampleItem | PuzzleItem | QuestionItem) & {
+export type Item = (LabItem | WatchItem | ExampleItem | PuzzleItem | Question) & {
   /** The speaker's notes. The server sends them to no student. */
   readonly notes?: string;
 };
@@ -37,7 +37,7 @@ export type Item = (LabItem | WatchItem | ExampleItem | PuzzleItem | QuestionIte
 export interface LabItem {
   readonly lab: string;
   /** The settings that differ from the lab's defaults. */
-  readonly settings?: LabActivity['settings'];
+  readonly settings?: TeamLabActivity['settings'];
   /** Only for a class lab: what the class is asked to add to its list, instead of the default task. */
   readonly task?: string;
 }
@@ -64,15 +64,6 @@ export interface ExampleItem {
 /** A puzzle, in which each student tries to break a protocol by losing or delaying its messages. */
 export interface PuzzleItem {
   readonly puzzle: string;
-}
-
-export interface QuestionItem {
-  readonly question: string;
-  readonly answers: readonly string[];
-  /** Without any right answers, the question is a poll. */
-  readonly right?: readonly string[];
-  /** The explanation that everybody reads afterwards. */
-  readonly why?: string;
 }
 
 /** An item has exactly one of these fields. */

@@ -7,7 +7,7 @@ import { linkRuleSchema } from '../../node/network/link-rule-schema.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import { liveClassSchema } from '../live/live-class-schema.ts';
 import { MAX_EDITION } from '../protocol-options.ts';
-import { type Activity, type LabResult, type LabWithResult, PHASES } from './activity.ts';
+import { type Activity, type LabResult, PHASES, type VotedActivity, type WithResult } from './activity.ts';
 import { faceSchema } from '../../node/faces.ts';
 import { slidesSchema, wordsSchema } from '../slides/slide.ts';
 import { MAX_CLOCK_OFFSET_MS } from '../../node/network/node-condition.ts';
@@ -66,17 +66,11 @@ const classRound = v.strictObject({
   isInSeries: v.boolean(),
 });
 
-const labFields = {
-  kind: v.literal('lab'),
+const voteFields = {
   id,
-  lab: labNameSchema,
   number: count('number', Number.MAX_SAFE_INTEGER),
   askedIn: id,
   phase: v.picklist(PHASES, `phase must be one of ${PHASES.join(', ')}`),
-  step: count('step', MAX_STEPS),
-  cues: v.optional(boundedRecord(MAX_ROOM_CAPACITY, v.record(nodeIdSchema, text)), {}),
-  slide: count('slide', MAX_STEPS),
-  settings: boundedRecord(MAX_ENTRIES, v.record(text, json)),
   question: v.nullable(
     v.strictObject({
       title: text,
@@ -85,12 +79,34 @@ const labFields = {
       answers: v.pipe(v.array(text), v.maxLength(MAX_ENTRIES)),
     }),
   ),
-  solution: v.nullable(v.strictObject({ right: v.pipe(v.array(text), v.maxLength(MAX_ENTRIES)), why: text })),
+  answers: v.nullable(boundedRecord(MAX_ENTRIES, v.record(text, v.number()))),
+  slide: count('slide', MAX_STEPS),
+};
+
+const questionFields = {
+  ...voteFields,
+  kind: v.literal('question'),
+  solution: v.strictObject({ right: v.pipe(v.array(text), v.maxLength(MAX_ENTRIES)), why: text }),
+};
+
+const labFields = {
+  ...voteFields,
+  lab: labNameSchema,
+  briefedCount: v.optional(count('briefedCount', MAX_STEPS), 0),
+  step: count('step', MAX_STEPS),
+};
+
+const classLabFields = { ...labFields, kind: v.literal('class lab'), classRound };
+
+const teamLabFields = {
+  ...labFields,
+  kind: v.literal('lab'),
+  cues: v.optional(boundedRecord(MAX_ROOM_CAPACITY, v.record(nodeIdSchema, text)), {}),
+  settings: boundedRecord(MAX_ENTRIES, v.record(text, json)),
   size: count('size', MAX_ROOM_CAPACITY),
   groups,
   teams: groups,
   playsOverOverlay: v.optional(v.boolean(), false),
-  classRound: v.optional(v.nullable(classRound), null),
   isDisturbed: v.boolean(),
   hasActed: v.boolean(),
   gone: players,
@@ -98,11 +114,12 @@ const labFields = {
   hurried: v.optional(players, []),
   secrets: boundedRecord(MAX_ROOM_CAPACITY, v.record(nodeIdSchema, json)),
   links: v.pipe(v.array(linkRuleSchema), v.maxLength(MAX_RULES)),
-  answers: v.nullable(boundedRecord(MAX_ENTRIES, v.record(text, v.number()))),
 };
 
 export const activitySchema: v.GenericSchema<unknown, Activity> = v.variant('kind', [
-  v.strictObject(labFields),
+  v.strictObject(questionFields),
+  v.strictObject(teamLabFields),
+  v.strictObject(classLabFields),
   liveClassSchema,
   v.strictObject({
     kind: v.literal('exercise'),
@@ -166,10 +183,18 @@ export const recordedSchema = v.custom<Json>(
   'recorded is too long',
 );
 
-/** A lab as a recording has it. */
-export const labWithResultSchema: v.GenericSchema<unknown, LabWithResult> = v.strictObject({
-  ...labFields,
-  ...resultFields,
-  code: v.nullable(sharedCodeSchema),
-  recorded: recordedSchema,
-}) as never;
+const attachmentFields = { ...resultFields, code: v.nullable(sharedCodeSchema), recorded: recordedSchema };
+
+/** A lab or a question as a recording has it. Older recordings call all three kinds `lab`, and give each all fields. */
+export const recordedActivitySchema: v.GenericSchema<unknown, WithResult<VotedActivity>> = v.pipe(
+  v.looseObject({ kind: v.string() }),
+  v.transform((fields) => ({
+    ...fields,
+    kind: fields['solution'] ? 'question' : fields['classRound'] ? 'class lab' : fields.kind,
+  })),
+  v.variant('kind', [
+    v.object({ ...questionFields, ...attachmentFields }),
+    v.object({ ...teamLabFields, ...attachmentFields }),
+    v.object({ ...classLabFields, ...attachmentFields }),
+  ]) as never,
+);

@@ -10,7 +10,10 @@ import type { ClassRound } from './class-round.ts';
  * An activity is what the class is doing, and a room has one at most. It's part of the room's state, so late or
  * reloaded pages get it at once. It holds its own position and its own faults, so both end with it.
  */
-export type Activity = LabActivity | LiveClass | ExerciseActivity;
+export type Activity = VotedActivity | LiveClass | ExerciseActivity;
+
+/** These begin with a vote, and end with a result. */
+export type VotedActivity = QuestionActivity | TeamLabActivity | ClassLabActivity;
 
 export interface ExerciseActivity {
   readonly kind: 'exercise';
@@ -36,7 +39,7 @@ export interface ActivityQuestion {
   readonly answers: readonly string[];
 }
 
-/** A question that the teacher has written is run as a lab with this name. */
+/** In the place of a lab's name, views and saved lessons have this for a question that the teacher has written. */
 export const OWN_QUESTION = 'own-question';
 
 export interface QuestionSolution {
@@ -75,38 +78,57 @@ export interface TeamEnding {
   readonly slides: readonly Slide[] | null;
 }
 
-/** An open lab, or a question of the teacher's own. */
-export interface LabActivity {
-  readonly kind: 'lab';
+interface Vote {
   /** New for every opening, also if the same thing is opened again. */
   readonly id: number;
-  readonly lab: string;
-  /** The round's number. It's the same as `id` until the first round begins, and no two rounds of a room share one. */
+  /** The round's number. It's the same as `id` until a team lab's round begins, and no two rounds of a room share one. */
   readonly number: number;
   /** The `id` of the activity in which the class has voted. A lab that is played again keeps its votes. */
   readonly askedIn: number;
   readonly phase: Phase;
-  /** The current step of the lab's script, from 0. Before the round, how many slides of its briefing have been shown. */
-  readonly step: number;
-  /** What this step tells each player, such as ‘read your note’. */
-  readonly cues: { readonly [id: NodeId]: string };
+  /** A copy, so that a page can show it before it has loaded the lab. Null in the recording of a simulator's run. */
+  readonly question: ActivityQuestion | null;
+  /** How many students chose each answer. Null until that's shown. */
+  readonly answers: { readonly [text: string]: number } | null;
   /** The furthest slide of the result that the projector has shown, from 0. */
   readonly slide: number;
+}
+
+/** A question that the teacher has written. It has no round. */
+export interface QuestionActivity extends Vote {
+  readonly kind: 'question';
+  /** The server only sends it to students with the result. */
+  readonly solution: QuestionSolution;
+}
+
+interface LabVote extends Vote {
+  readonly lab: string;
+  /** Between the vote and the round: how many slides of the lab's briefing have been shown. */
+  readonly briefedCount: number;
+  /** The current step of the round, from 0. */
+  readonly step: number;
+}
+
+/** The whole class plays on the shared board. */
+export interface ClassLabActivity extends LabVote {
+  readonly kind: 'class lab';
+  readonly classRound: ClassRound;
+}
+
+/** Groups of nodes run a lab's protocol. */
+export interface TeamLabActivity extends LabVote {
+  readonly kind: 'lab';
+  readonly settings: { readonly [name: string]: Json };
+  /** What this step tells each player, such as ‘read your note’. */
+  readonly cues: { readonly [id: NodeId]: string };
   /** Whether this step's orders, such as a crash, have been sent. If not, a reloaded teacher's page sends them. */
   readonly hasActed: boolean;
-  readonly settings: { readonly [name: string]: Json };
-  /** A copy of the lab's question, so that a page can show it before it has loaded the lab. */
-  readonly question: ActivityQuestion | null;
-  /** The solution, if this is a question of the teacher's own. The server sends it to no student. */
-  readonly solution: QuestionSolution | null;
   /** The number of players when the question was asked, because the question may depend on it. */
   readonly size: number;
   /** In a large class: the groups of the next round, so that their links are open by then. */
   readonly teams: readonly (readonly NodeId[])[];
   /** The lab uses the links that the class has anyway, so its players open none for it. */
   readonly playsOverOverlay: boolean;
-  /** Null unless the whole class plays on the shared board. Such a lab has no groups. */
-  readonly classRound: ClassRound | null;
   /** The nodes that play together in this round. Empty until it begins. */
   readonly groups: readonly (readonly NodeId[])[];
   /**
@@ -124,8 +146,6 @@ export interface LabActivity {
   readonly isDisturbed: boolean;
   /** The faults that the lab gives to links, on top of the teacher's. Empty unless a round is running. */
   readonly links: readonly LinkRule[];
-  /** How many students chose each answer. Null until that's shown. */
-  readonly answers: { readonly [text: string]: number } | null;
 }
 
 /** How a round has ended. */
@@ -154,14 +174,14 @@ export interface LabResult {
 export const lastSlideOf = (result: Pick<LabResult, 'slides'> | null): number =>
   Math.max(0, (result?.slides?.length ?? 0) - 1);
 
-/** A lab together with its attachments (`../lesson.ts`), as views and recordings read it. */
-export interface LabWithResult extends LabActivity, LabResult {
-  readonly code: SharedCode | null;
-  readonly recorded: Json;
-}
+/** An activity together with its attachments (`../lesson.ts`), as views and recordings read it. */
+export type WithResult<Voted> = Voted & LabResult & { readonly code: SharedCode | null; readonly recorded: Json };
 
-/** The fields that playing a round fills in, as they are before the round begins. */
+export type LabWithResult = WithResult<TeamLabActivity>;
+
+/** The fields that playing a team lab's round fills in, as they are before the round begins. */
 export const NOT_PLAYED = {
+  briefedCount: 0,
   step: 0,
   cues: {},
   slide: 0,
@@ -173,7 +193,7 @@ export const NOT_PLAYED = {
   secrets: {},
   isDisturbed: false,
   links: [],
-} satisfies Partial<LabActivity>;
+} satisfies Partial<TeamLabActivity>;
 
 export const NO_RESULT: LabResult = {
   result: null,
@@ -187,28 +207,46 @@ export const NO_RESULT: LabResult = {
   own: {},
 };
 
-/** A lab with nothing filled in yet. */
-export const BLANK_LAB: LabActivity = {
+/** What every vote begins with. */
+export const newVote = (id: number, question: ActivityQuestion | null): Vote => ({
+  id,
+  number: id,
+  askedIn: id,
+  phase: 'ask',
+  question,
+  answers: null,
+  slide: 0,
+});
+
+/** A team lab with nothing filled in yet. */
+export const BLANK_LAB: TeamLabActivity = {
+  ...newVote(0, null),
   ...NOT_PLAYED,
   kind: 'lab',
-  id: 0,
   lab: '',
-  number: 0,
-  askedIn: 0,
-  phase: 'ask',
   settings: {},
-  question: null,
-  solution: null,
   size: 0,
   teams: [],
   playsOverOverlay: false,
-  classRound: null,
-  answers: null,
 };
 
-export function withResult(
-  activity: LabActivity,
+export const isVoted = <Some extends { readonly kind: string }>(
+  activity: Some | null | undefined,
+): activity is Extract<Some, { readonly kind: VotedActivity['kind'] }> =>
+  activity?.kind === 'question' || activity?.kind === 'lab' || activity?.kind === 'class lab';
+
+export const nameOfVoted = (activity: { readonly kind: 'question' } | { readonly lab: string }): string =>
+  'lab' in activity ? activity.lab : OWN_QUESTION;
+
+/** The same activity as it was before its round. */
+export function beforeItsRound<Voted extends VotedActivity>(activity: Voted): Voted {
+  if (activity.kind === 'lab') return { ...activity, ...NOT_PLAYED };
+  return { ...activity, slide: 0, ...(activity.kind === 'class lab' && { briefedCount: 0, step: 0 }) };
+}
+
+export function withResult<Voted extends VotedActivity>(
+  activity: Voted,
   { result, code, recorded }: { result?: LabResult | null; code?: SharedCode | null; recorded?: Json } = {},
-): LabWithResult {
-  return { ...activity, ...(result ?? NO_RESULT), code: code ?? null, recorded: recorded ?? null };
+): WithResult<Voted> {
+  return Object.assign({}, activity, result ?? NO_RESULT, { code: code ?? null, recorded: recorded ?? null });
 }

@@ -1,35 +1,43 @@
 import type { LiveClass } from '../live/live-class.ts';
-import type { ExerciseActivity, LabActivity, LabResult } from './activity.ts';
+import type {
+  ExerciseActivity,
+  TeamLabActivity,
+  LabResult,
+  ClassLabActivity,
+  QuestionActivity,
+  QuestionSolution,
+} from './activity.ts';
 
 /**
  * The fields of an activity that a student's tab gets. Any other stays with the teacher, and a student's page that reads
  * it doesn't compile. `../audience.ts` fills these in, some of them only with the node's own share.
  */
-export type StudentActivity = StudentLab | StudentLive | Pick<ExerciseActivity, 'kind' | 'exercise'>;
+export type StudentActivity = StudentVoted | StudentLive | Pick<ExerciseActivity, 'kind' | 'exercise'>;
 
-export type StudentLab = Pick<
-  LabActivity,
-  | 'kind'
-  | 'lab'
-  | 'number'
-  | 'askedIn'
-  | 'phase'
-  | 'step'
+export type StudentVoted = StudentQuestion | StudentTeamLab | StudentClassLab;
+
+type VoteField = 'kind' | 'number' | 'askedIn' | 'phase' | 'question' | 'answers' | 'slide';
+type LabField = VoteField | 'lab' | 'briefedCount' | 'step';
+
+/** The solution is null until it's shown. */
+export type StudentQuestion = Pick<QuestionActivity, VoteField> & { readonly solution: QuestionSolution | null };
+
+export type StudentClassLab = Pick<ClassLabActivity, LabField | 'classRound'>;
+
+export type StudentTeamLab = Pick<
+  TeamLabActivity,
+  | LabField
   | 'cues'
-  | 'slide'
   | 'settings'
-  | 'question'
   | 'size'
   | 'teams'
   | 'playsOverOverlay'
-  | 'classRound'
   | 'groups'
   | 'gone'
   | 'leftBehind'
   | 'hurried'
   | 'secrets'
   | 'links'
-  | 'answers'
 >;
 
 export type StudentResult = Pick<

@@ -3,7 +3,7 @@ import type { Milliseconds } from '../../node/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 import type { StudentLesson } from '../activity/student-activity.ts';
-import { labOf } from '../lesson.ts';
+import { teamLabOf } from '../lesson.ts';
 import type { ProtocolOptions } from '../protocol-options.ts';
 
 /**
@@ -36,7 +36,7 @@ export interface PullSettings {
 }
 
 /** While a team lab is open, students may cause no faults, because those would distort the lab's measurements. */
-export const isTeamLabOpen = ({ lesson }: PullSettings): boolean => labOf(lesson)?.classRound === null;
+export const isTeamLabOpen = ({ lesson }: PullSettings): boolean => teamLabOf(lesson) !== null;
 
 export const mayPull = (roomState: PullSettings): boolean =>
   roomState.choices.studentsMayUnplug && !isTeamLabOpen(roomState);

@@ -1,7 +1,7 @@
 import { type LinkRule, effectiveRule } from '../../node/network/link-rule.ts';
 import type { NodeCondition } from '../../node/network/node-condition.ts';
 import { withOptions, type ProtocolOptions, type SomeOptions } from '../protocol-options.ts';
-import type { Activity } from '../activity/activity.ts';
+import { type Activity, isVoted } from '../activity/activity.ts';
 import { isSameJson } from '../audience.ts';
 import { MAX_TITLE_LENGTH } from '../room-schemas.ts';
 import type { RoomChange, RoomState } from '../room-state.ts';
@@ -129,7 +129,7 @@ export function titleOfLesson(before: RoomState, after: RoomState): string | nul
   const noticeable = ({ lesson: { activity } }: RoomState) => {
     // The live class changes with every phone that falls asleep, and each node's trace has its own links anyway.
     if (activity?.kind === 'live') return activity.id;
-    return activity?.kind === 'lab' ? { ...activity, slide: 0, hasActed: true } : activity;
+    return isVoted(activity) ? { ...activity, slide: 0, hasActed: true } : activity;
   };
   if (!isSameJson(noticeable(before), noticeable(after)))
     return titleOfActivity(after.lesson.activity, before.lesson.activity);
@@ -140,9 +140,12 @@ export function titleOfLesson(before: RoomState, after: RoomState): string | nul
 function titleOfActivity(activity: Activity | null, before: Activity | null): string {
   switch (activity?.kind) {
     case undefined:
-      return before?.kind === 'lab' ? 'closes the lab' : 'clears the phones';
+      return isVoted(before) ? 'closes the lab' : 'clears the phones';
+    case 'question':
     case 'lab':
-      return activity.classRound?.wall ? 'keeps the sides apart' : PHASE_TITLES[activity.phase];
+      return PHASE_TITLES[activity.phase];
+    case 'class lab':
+      return activity.classRound.wall ? 'keeps the sides apart' : PHASE_TITLES[activity.phase];
     case 'live':
       return 'begins the live class';
     case 'exercise':

@@ -36,8 +36,8 @@ describe('every lab comes to its result, in teams, with a real tab among simulat
       meanwhile: () => album.add(),
     });
     // The whole class counts as one team if it plays over the overlay, or in the lab's own groups, such as pairs.
-    const { group } = (await labNamed(name))!;
-    expect(teams.length > 1).toBe(group.size === undefined);
+    const lab = (await labNamed(name))!;
+    expect(teams.length > 1).toBe(lab.kind === 'teams' && lab.group.size === undefined);
     expect(result).toMatch(/\.$/);
     expect(steps.every(({ done }) => done)).toBe(true);
     await student.until('the result', (net) => net.lab.state()?.result);

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test, type TestContext, vi } from 'vitest'
 import { LESSONS } from '#src/course/bundled-plans.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
 import { type Item, type Plan, titleOf, CLASS_LABS } from '#src/lesson/plan/plan.ts';
-import { type Phase, PHASES } from '#src/room/activity/activity.ts';
+import { type Phase, PHASES, isVoted } from '#src/room/activity/activity.ts';
 import { BrowserProcesses } from '../../support/browsers/browser-processes.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
@@ -131,8 +131,7 @@ async function backAndForth(teacher: Teacher): Promise<void> {
   const { activity, planIndex } = (await teacher.observe()).lesson;
   await hammer(teacher, 'PageUp', BACK_PRESSES);
   // The plan's first screen has none before it.
-  const hasEarlierScreen =
-    activity !== null && (planIndex > 0 || (activity.kind === 'lab' && activity.phase !== 'ask'));
+  const hasEarlierScreen = activity !== null && (planIndex > 0 || (isVoted(activity) && activity.phase !== 'ask'));
   if (hasEarlierScreen) await sees(teacher.page, 'looking-back');
   await lookBack(teacher, 0);
   await part(teacher.page, 'looking-back').waitFor({ state: 'detached' });

@@ -1,12 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { UNREADABLE_RESULT } from '#client/session/loading/guarded-lab.ts';
-import { labNamed, TEAM_LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf, openLabOf, playToTheEnd, startRound } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
 
 /** Every lab in a class of nine: four emulated phones, and five simulated students. */
 
@@ -64,7 +65,7 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
     await untilAsleep(0);
     await teacher.callConsole('open', [name]);
     await teacher.callConsole('next', []);
-    if ((await labNamed(name))!.uses?.tree) await untilAllAreMembers();
+    if ((await courseLab(name)).uses?.tree) await untilAllAreMembers();
     // A page that is frozen before it could say that it's hidden looks like one that was closed.
     for (const [, phone] of sleepers) await phone.hide();
     await untilAsleep(sleepers.length);

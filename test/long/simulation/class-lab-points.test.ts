@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { Random } from '#src/node/runtime/random.ts';
 import { TwoSidedClass } from '../../support/merge/two-sided-class.ts';
 import { keptByLibraries } from '../../support/merge/listed-things.ts';
-import { courseLab } from '../../support/simulated/course-lab.ts';
+import { courseClassLab } from '../../support/simulated/course-lab.ts';
 
-const oneList = await courseLab('one-list-two-sides');
+const oneList = await courseClassLab('one-list-two-sides');
 
 const CLASS_COUNT = 100;
 const TURN_MS = 15_000;

@@ -3,7 +3,6 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { UNREADABLE_RESULT } from '#client/session/loading/guarded-lab.ts';
 import { LOOK_WORDS } from '#client/views/marks/node-look.ts';
-import { labNamed } from '#src/course/contents.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/question.ts';
 import type { WhatIfResult } from '#src/simulator/what-if/what-if.ts';
@@ -15,6 +14,7 @@ import { until } from '../../support/until.ts';
 import { EDITOR, LAB, START, startingWith, TEACHER, WHAT_IF } from '../../support/tabs/controls.ts';
 import { chooseLab, press } from '../../support/tabs/press.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
 
 const TABS = 2;
 const SIMULATED_COUNT = 3;
@@ -28,7 +28,7 @@ const AHEAD_MS = 5_000;
 /** A smaller class is filled up to this size. */
 const NODES_IN_A_LAB = 7;
 
-const GENERALS = (await labNamed('two-generals'))!;
+const GENERALS = await courseLab('two-generals');
 const QUESTION = GENERALS.question(defaultSettings(GENERALS), NODES_IN_A_LAB);
 const RIGHT_ANSWER = answerTextOf(QUESTION.answers.find((answer) => typeof answer !== 'string')!);
 const WRONG_ANSWER = answerTextOf(QUESTION.answers.find((answer) => typeof answer === 'string')!);

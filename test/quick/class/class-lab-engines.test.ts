@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fieldKey } from '#src/lesson/lab-kit/class-play.ts';
 import { LIST_ENGINES, type ListEngine } from '#src/protocols/board/shared-list.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { classLabOf } from '#src/room/lesson.ts';
 import { fatesOn } from '../../support/merge/listed-things.ts';
 import { holdAutomerge } from '../../support/virtual/live-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
@@ -9,7 +9,8 @@ import type { Student, VirtualClass } from '../../support/virtual/virtual-class.
 
 /** A class lab's phones run the same three engines as in the live class. */
 
-const keyOf = ({ server }: VirtualClass, list: string) => fieldKey(labOf(server.roomState.lesson)!.classRound!, list);
+const keyOf = ({ server }: VirtualClass, list: string) =>
+  fieldKey(classLabOf(server.roomState.lesson)?.classRound!, list);
 
 /** Adds a thing as the page does. Returns a list that gets the reason if the thing waits in vain. */
 async function add(student: Student, key: string, item: string): Promise<string[]> {

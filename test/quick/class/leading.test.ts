@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
 /** The teacher's page leads a lesson although replies are late, the class changes, or the server is gone. */
@@ -10,7 +10,7 @@ const CLASS = 7;
 async function classOfOne() {
   const room = await openClass();
   const [student] = await room.join(1);
-  const sharedActivity = () => labOf(room.server.roomState.lesson)!;
+  const sharedActivity = () => teamLabOf(room.server.roomState.lesson)!;
   return { room, teacher: room.teacher, student, sharedActivity };
 }
 
@@ -27,7 +27,7 @@ describe('LEAD-1 a page that is out of step with the server catches up by itself
     await teacher.click('end early');
     await room.until(
       'the result on the phone',
-      () => labOf(student.content.node.roomConnection.roomState.lesson)!.phase === 'result',
+      () => teamLabOf(student.content.node.roomConnection.roomState.lesson)!.phase === 'result',
     );
     teacher.line[fate]();
     await teacher.reaches('result');

@@ -3,7 +3,7 @@ import { MAX_REASON_LENGTH, type OrderAnswer } from '#src/room/control-plane.ts'
 import { roomStateFor } from '#src/room/audience.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { NO_RESULT } from '#src/room/activity/activity.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import {
   classroom,
   labChange,
@@ -131,7 +131,7 @@ describe('SIG-75 a lesson', () => {
     await late.enter(code);
     const tabs = [a, b, late, onlooker, screen];
     await settled(...tabs);
-    const known = tabs.map(({ roomState }) => labOf(roomState.lesson)!.secrets);
+    const known = tabs.map(({ roomState }) => teamLabOf(roomState.lesson)!.secrets);
     expect(known).toEqual([{ [a.id]: secrets[a.id] }, { [b.id]: secrets[b.id] }, {}, {}, secrets]);
     expect(tabs.map(({ roomState }) => roomState.plan)).toEqual([undefined, undefined, undefined, undefined, plan]);
   });

@@ -19,10 +19,10 @@ import { until } from '../../support/until.ts';
 import { add, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, TeacherWindow } from '../../support/virtual/virtual-class.ts';
-import { courseLab } from '../../support/simulated/course-lab.ts';
+import { courseClassLab } from '../../support/simulated/course-lab.ts';
 import { tries } from '../../support/tries.ts';
 
-const oneList = await courseLab('one-list-two-sides');
+const oneList = await courseClassLab('one-list-two-sides');
 
 /** What the real components draw at moments of a virtual lesson. No test here waits for a round in real time. */
 
@@ -110,7 +110,8 @@ test.for([...SIMULATED_LABS, oneList])(
       await draw({ still: () => teacher.still({ hasTrace: false }) });
       await fitsBothProjectors();
     };
-    for (const settings of Object.values(lab.variants).slice(-tries(1, Infinity))) {
+    const variants = lab.kind === 'teams' ? Object.values(lab.variants) : [];
+    for (const settings of [{}, ...variants].slice(-tries(1, Infinity))) {
       await teacher.order(({ open }) => open(lab.name, settings));
       await room.pass(1_000);
       await check();
@@ -121,7 +122,7 @@ test.for([...SIMULATED_LABS, oneList])(
     await teacher.next('play');
     await room.pass(1_000);
     await check();
-    if (lab.classPlay) await teacher.playClassSteps(6_000);
+    if (lab.kind === 'class') await teacher.playClassSteps(6_000);
     const { slides } = await teacher.reaches('result');
     for (const index of slides!.keys()) {
       if (index > 0) await teacher.next('unfold');

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { tries } from '../../support/tries.ts';
 import { expectItsPoint } from '../../support/virtual/first-lesson.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import { LINGER_MS } from '#src/protocols/membership/overlay.ts';
 
 /** The labs of the first lesson, with something in their way. `long/class/first-lessons.test.ts` has larger classes. */
@@ -17,10 +17,10 @@ test.for(CUED_LABS.slice(0, tries(1, Infinity)))(
     const [student] = await room.join(7);
     await teacher.startLab(name);
     // The server has the cue, and the phone hasn't got it yet.
-    while (labOf(room.server.roomState.lesson)!.step < 2) await room.pass(1);
+    while (teamLabOf(room.server.roomState.lesson)!.step < 2) await room.pass(1);
     student.page.freeze();
     await room.pass(6_000);
-    expect(labOf(student.content.node.roomConnection.roomState.lesson)!.step).toBe(1);
+    expect(teamLabOf(student.content.node.roomConnection.roomState.lesson)!.step).toBe(1);
     student.wake();
     await teacher.reload();
     expectItsPoint(await teacher.reaches('result'));
@@ -68,7 +68,7 @@ test('LAB-30 the wall of ‘One decision’ stands while the teacher reloads', a
   const room = await openClass();
   await room.join(7);
   await room.teacher.startLab('one-decision');
-  const lab = () => labOf(room.server.roomState.lesson)!;
+  const lab = () => teamLabOf(room.server.roomState.lesson)!;
   await room.until('the wall', () => lab().links.length === 2 * 4 * 3);
   await room.teacher.reload();
   await room.until('its end', () => lab().links.length === 0);

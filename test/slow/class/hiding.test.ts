@@ -2,13 +2,14 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { firstOffered } from '#src/lesson/lab-kit/class-play.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { classLabOf } from '#src/room/lesson.ts';
 import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
 import { sample } from '../../support/sample.ts';
 import { LAB_VARIANTS, SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { boardOf } from '../../support/virtual/board-cost.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, VirtualClass } from '../../support/virtual/virtual-class.ts';
+import { courseClassLab } from '../../support/simulated/course-lab.ts';
 
 /** Hiding in whole rounds of every lab and variant. `slow/browser/hiding.test.ts` has what pages draw of them. */
 
@@ -108,13 +109,13 @@ test.for(CLASS_ROUNDS)(
     }
 
     let thingCount = 0;
-    for (const { offers } of (await load()).classPlay!.steps) {
+    for (const { offers } of (await courseClassLab(name)).steps) {
       await room.pass(3_000);
       // A step offers two buttons at most, and everybody presses both.
       for (const student of [...students, ...students]) {
         const edits = boardOf(student).records.map(({ edit }) => edit);
         const own = { id: student.id, edits, isPlugged: true, classSize: students.length };
-        const round = labOf(room.server.roomState.lesson)!.classRound!;
+        const round = classLabOf(room.server.roomState.lesson)?.classRound!;
         const action = firstOffered(offers(round, own), `snot ${thingCount++}`);
         if (action) await student.act(() => boardOf(student).edit(action));
         await room.pass(1_500);

@@ -10,7 +10,7 @@ import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student } from '../../support/virtual/virtual-class.ts';
 import { fieldKey, sideOf } from '#src/lesson/lab-kit/class-play.ts';
 import { LONE_EDITS_TIMEOUT_MS } from '#src/lesson/lead/class-play.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { classLabOf } from '#src/room/lesson.ts';
 import { fatesOn, listsOn, quotesIn, mergeSlideOf } from '../../support/merge/listed-things.ts';
 
 /** One student lies to the teacher's page during ‘One list, two sides’. */
@@ -35,7 +35,7 @@ async function splitClass(beforeWall: (liar: Board) => void = () => {}) {
   await room.pass(1_000);
   await teacher.next('class step');
   await room.pass(3_000);
-  const round = labOf(room.server.roomState.lesson)!.classRound!;
+  const round = classLabOf(room.server.roomState.lesson)?.classRound!;
   const near = honest.filter(({ id }) => sideOf(round, id) === sideOf(round, mallory.id)).slice(0, 2);
   const far = honest.filter(({ id }) => sideOf(round, id) !== sideOf(round, mallory.id)).slice(0, 2);
   for (const [nth, student] of [...near, ...far].entries()) {

@@ -3,7 +3,7 @@ import { FIRST_LESSON } from '#src/course/bundled-plans.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { CONFIRMATION_MS } from '#src/lesson/lead/next-and-back.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import { sample } from '../../support/sample.ts';
 import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { PLAYS_ALL } from '../../support/tries.ts';
@@ -62,7 +62,7 @@ async function play(lab: string, mishap: Mishap | null) {
   const tookMs = world.now - startedAt;
 
   await room.pass(1_000);
-  const { phase, number, isDisturbed, gone } = labOf(room.server.roomState.lesson)!;
+  const { phase, number, isDisturbed, gone } = teamLabOf(room.server.roomState.lesson)!;
   const ending = {
     phase,
     isSameRound: number === round,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { CLASS_ENDS_AFTER_MS } from '#src/lesson/lead/class.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { votedOf, classLabOf } from '#src/room/lesson.ts';
 import { MAX_ROOM_STATE_CHARACTERS } from '#src/room/room-state.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, TeacherWindow, VirtualClass } from '../../support/virtual/virtual-class.ts';
@@ -18,7 +18,7 @@ const QUESTION = {
 };
 const SECOND_QUESTION = { question: 'Is latency zero?', answers: ['Yes', 'No'], right: 'No' };
 
-const labIn = ({ server }: VirtualClass) => labOf(server.roomState.lesson);
+const labIn = ({ server }: VirtualClass) => votedOf(server.roomState.lesson);
 
 async function classAt(steps: readonly object[], size = 2) {
   const room = await openClass();
@@ -113,7 +113,7 @@ test('MOVE-1 with a plan chosen and the board open, there is one ‘Next’, and
   await teacher.press('t');
   expect((await teacher.offers('class step')).label).toBe('Split in two');
   await teacher.next('class step');
-  expect([labIn(room)!.step, teacher.shows.plan!.itemIndex]).toEqual([1, -1]);
+  expect([classLabOf(room.server.roomState.lesson)!.step, teacher.shows.plan!.itemIndex]).toEqual([1, -1]);
   expect(teacher.content.pageState.cover.isShown).toBe(true);
 });
 
@@ -162,7 +162,7 @@ test('the teacher’s own task is saved, and the things outlast ‘Back’ at ev
 
 test('if the teacher hides the thing that the sides disagree about, they get another', async () => {
   const { room, teacher } = await classAt([{ lab: 'the-sides-disagree' }], 4);
-  const given = () => labIn(room)!.classRound!.given;
+  const given = () => classLabOf(room.server.roomState.lesson)!.classRound.given;
   await teacher.startRound();
   await room.pass(5_000);
   await teacher.next('class step');
@@ -185,7 +185,7 @@ test('SIDES-2 the saved lesson keeps each round as it was, whatever is written l
   const shown = [];
   for (const _round of ['first', 'second']) {
     shown.push((await teacher.playClassSteps(5_000)).slides);
-    const key = fieldKey(labIn(room)!.classRound!, 'apart');
+    const key = fieldKey(classLabOf(room.server.roomState.lesson)!.classRound, 'apart');
     await students[0].act(({ netsplit }) => netsplit.board.insert(key, 0, 'late'));
     await teacher.click('play again');
   }

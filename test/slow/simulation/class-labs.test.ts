@@ -9,18 +9,18 @@ import { timeOfDay } from '#client/platform/time-words.ts';
 import { FRAMES, layOut, layOutForPhone } from '#client/views/slides/layout/panels.ts';
 import { LIBRARY_NAMES } from '#src/course/class-labs/merging.ts';
 import { fieldKey, sideOf } from '#src/lesson/lab-kit/class-play.ts';
-import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { ClassLab } from '#src/lesson/lab-kit/kinds.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Slide } from '#src/room/slides/slide.ts';
 import { fatesOn, keptByLibraries, listsOn, quotesIn, mergeSlideOf } from '../../support/merge/listed-things.ts';
 import { TwoSidedClass } from '../../support/merge/two-sided-class.ts';
 import { faultsOf } from '../../support/simulated/drawing-faults.ts';
 import { castOf, castsOf } from '../../support/simulated/told-rounds.ts';
-import { courseLab } from '../../support/simulated/course-lab.ts';
+import { courseClassLab } from '../../support/simulated/course-lab.ts';
 
-const oneList = await courseLab('one-list-two-sides');
-const sidesDisagree = await courseLab('the-sides-disagree');
-const wrongClock = await courseLab('a-wrong-clock');
+const oneList = await courseClassLab('one-list-two-sides');
+const sidesDisagree = await courseClassLab('the-sides-disagree');
+const wrongClock = await courseClassLab('a-wrong-clock');
 
 /** SIDES-8: whatever a class does, each count and each sentence agrees with the oracle. */
 
@@ -69,7 +69,7 @@ function takeTurns(mesh: TwoSidedClass, random: Random, act: (rank: number) => v
   }
 }
 
-function checkList(mesh: TwoSidedClass, lab: TeamLab): void {
+function checkList(mesh: TwoSidedClass, lab: ClassLab): void {
   const { slides, ownOf, outcome, summary } = mesh.conclude();
   expectToFit(mesh, slides);
   const key = fieldKey(mesh.round, 'apart');
@@ -242,9 +242,9 @@ test.each(sample(CLASSES, ([, size]) => [size!]))(
       takeTurns(mesh, random, (rank) => mesh.add(rank, `thing ${written++}`));
       expectStepToFit(mesh);
     };
-    const playList = (lab: TeamLab) => {
+    const playList = (lab: ClassLab) => {
       mesh.open(lab);
-      for (const index of lab.classPlay!.steps.keys()) {
+      for (const index of lab.steps.keys()) {
         if (index > 0) mesh.next();
         addThings();
       }
@@ -277,7 +277,7 @@ if (PLAYS_ALL)
 test('a phone shows the slides of ‘One list, two sides’ in letters of 13 pixels or more', () => {
   const mesh = new TwoSidedClass(28, 1).open(oneList);
   const random = new Random('phone');
-  for (const _turn of oneList.classPlay!.steps.slice(1)) {
+  for (const _turn of oneList.steps.slice(1)) {
     mesh.next();
     takeTurns(mesh, random, (rank) => mesh.add(rank, `thing ${rank}`));
   }

@@ -74,7 +74,7 @@ describe('GRADER-1 a student’s code reaches nothing of the grader', () => {
   test('an exercise can’t change its checks', async () => {
     const lab = readFileSync(join(REPOSITORY, 'src/course/labs/undo-the-coffee/lab.ts'), 'utf8');
     const withoutChecks = `${lab.replace('export default', 'const lab =')}
-      export default { ...lab, measures: {}, script: () => [] };`;
+      export default { ...lab, measures: {}, steps: () => [] };`;
     const hidesVerdict = `const { stringify } = JSON;
       JSON.stringify = (data, ...rest) => stringify(data?.shortest ? { shortest: null } : data, ...rest);`;
     const { rows } = await grade(

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { resultOf } from '#src/lesson/observer/lead-view.ts';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
@@ -13,6 +12,7 @@ import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
 import { tries } from '../../support/tries.ts';
 import { fixedSizesOf } from '#src/lesson/lab-kit/group-size.ts';
+import { resultOf } from '#src/lesson/observer/team-lab-view.ts';
 
 /** A class's headline and its table count the same nodes, whoever decided, left or wrote the code. */
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { hasFinished } from '#src/lesson/lab-kit/director.ts';
 import { pickRandom } from '#src/lesson/lab-kit/choice.ts';
 import { MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import {
   labNamed,
@@ -63,7 +63,8 @@ function makeTrouble(room: LedClass, seen: Seen): void {
 /** LEAD-5: a player who isn't there, and whom the round has waited for longer than it may. */
 function overdueIn(room: LedClass, roundBeganAt: Milliseconds): string | null {
   const { activity, leader: page, time } = room;
-  if (activity.phase !== 'play' || labOf(page.roomState.lesson) !== activity || page.state.task !== null) return null;
+  if (activity.phase !== 'play' || teamLabOf(page.roomState.lesson) !== activity || page.state.task !== null)
+    return null;
   const reports = room.reportsOf(page)!;
   for (const group of reports.groups()) {
     if (reports.areReady && hasFinished(labNamed(activity.lab)!, activity.settings, activity.step, group)) continue;
@@ -88,7 +89,7 @@ function teachLab(room: LedClass, seen: Seen): void {
   const deadline = time.now() + MAX_LAB_MS;
   while (room.activity.number === before || room.activity.phase !== 'result') {
     const { number, phase } = room.activity;
-    const isUpToDate = (labOf(room.leader.roomState.lesson) ?? room.activity) === room.activity;
+    const isUpToDate = (teamLabOf(room.leader.roomState.lesson) ?? room.activity) === room.activity;
     if (number === before && isUpToDate) room.open(lab);
     else if (isUpToDate && random.next() < (phase !== 'play' ? 0.2 : 0.002)) room.press('next');
     else if (random.next() < 0.001) room.press('back');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { FRAMES, layOutForPhone } from '#client/views/slides/layout/panels.ts';
-import { labNamed, CHAPTERS } from '#src/course/contents.ts';
+import { CHAPTERS, TEAM_LABS } from '#src/course/contents.ts';
 import type { LockFacts } from '#src/course/labs/one-lock-for-all/facts.ts';
 import { tell as tellOfLock } from '#src/course/labs/one-lock-for-all/slides.ts';
 import { SPLIT_LINGERS_MS } from '#src/course/labs/the-last-seat/booking.ts';
@@ -18,6 +18,7 @@ import { faultsOfRound } from '../../support/simulated/round-faults.ts';
 import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { castOf, tellRound, type ToldClass } from '../../support/simulated/told-rounds.ts';
 import { tries } from '../../support/tries.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
 
 /** Lays out every picture of many simulated rounds. `slow/browser/stills.test.ts` measures some with the real font. */
 
@@ -67,7 +68,7 @@ function tooWideOnPhone(lab: TeamLab, nodes: number, isTooWide: (width: number) 
 }
 
 /** `class-labs.test.ts` asks the same of the merge. */
-const FIRST_TEAM_LABS = CHAPTERS[0]!.labs.filter(({ isClassLab }) => !isClassLab);
+const FIRST_TEAM_LABS = TEAM_LABS.filter((lab) => CHAPTERS[0]!.labs.includes(lab));
 
 test.for(FIRST_TEAM_LABS)('a phone shows the slides of $name in letters of 13 pixels or more', async ({ load }) => {
   expect(tooWideOnPhone(await load(), 28, (width) => width > FRAMES.questionOnPhone.width)).toEqual([]);
@@ -100,7 +101,7 @@ test('a long title or verdict takes more lines on a phone, and doesn’t shrink 
 const WILLING_SEEDS = Array.from({ length: tries(6, 30) }, (_, i) => 2 * i + 1);
 
 async function solidPanelsOf(name: string, seed: number, changes = {}): Promise<Panel[]> {
-  const { slides } = tellRound((await labNamed(name))!, { nodes: 7, seed, changes }).teams[0]!;
+  const { slides } = tellRound(await courseLab(name), { nodes: 7, seed, changes }).teams[0]!;
   return slides.flatMap(({ panels }) => panels.filter(({ isImagined }) => !isImagined));
 }
 
@@ -127,7 +128,7 @@ test.for([1, 2, 3, 4])(
 );
 
 test('in every team, whoever is cut off waits for Raft, although that runs on the whole class', async () => {
-  const { groups } = tellRound((await labNamed('the-last-seat'))!, { nodes: 28, seed: 1 });
+  const { groups } = tellRound(await courseLab('the-last-seat'), { nodes: 28, seed: 1 });
   expect(groups).toHaveLength(4);
   for (const group of groups) expect(group.at(-1)!.reported.raftWaitMs).toBeGreaterThanOrEqual(SPLIT_LINGERS_MS);
 });
@@ -148,14 +149,14 @@ test.for(WILLING_SEEDS)(
 test.for([5, 7, 8])(
   'with %i, the duel shows that the other colour would have been copied just the same',
   async (nodes) => {
-    const { slides } = tellRound((await labNamed('the-duel'))!, { nodes, seed: 1, changes: RACE }).teams[0]!;
+    const { slides } = tellRound(await courseLab('the-duel'), { nodes, seed: 1, changes: RACE }).teams[0]!;
     const imagined = slides.flatMap(({ panels }) => panels).find(({ isImagined }) => isImagined)!;
     expect(actorsIn(imagined)[1]!.holds).toEqual([{ text: ['pink #2'], tone: 'pink' }]);
   },
 );
 
 test.for([{}, RACE])('a proposer whose bare majority has lost an acceptor asks the others (%j)', async (changes) => {
-  const lab = (await labNamed('the-duel'))!;
+  const lab = await courseLab('the-duel');
   const [step] = lab.steps(defaultSettings(lab));
   const onStart: ScriptStep<AnyLabTypes>['onStart'] = (orders, group) => orders.pause(group[4]!.id, 60_000);
   const { groups } = tellRound({ ...lab, steps: () => [{ ...step!, onStart }] }, { nodes: 7, seed: 1, changes });
@@ -163,7 +164,7 @@ test.for([{}, RACE])('a proposer whose bare majority has lost an acceptor asks t
 });
 
 test('a proposer that restarts after its rival is ready still asks its bare majority', async () => {
-  const lab = (await labNamed('the-duel'))!;
+  const lab = await courseLab('the-duel');
   const restart: ScriptStep<AnyLabTypes>[] = [
     {
       label: 'The second taps',

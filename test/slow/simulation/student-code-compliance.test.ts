@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import * as v from 'valibot';
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
-import { labNamed } from '#src/course/contents.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { type Place, PLACES } from '../../support/student-code/places.ts';
 import { REFUSED_RAFTS, UNUSUAL } from '../../support/student-code/unusual-rafts.ts';
+import { courseLab } from '../../support/simulated/course-lab.ts';
 
 /** One suite for the three transports. `same-verdicts.test.ts` has every solution that we know. */
 
@@ -33,7 +33,7 @@ describe('in the page, in the grader and in a live class', () => {
 
   /** ‘Two generals’ with a question for its only message. The first node runs `start`, which is in line 2. */
   async function generals(start: string, answer = 'answer({ number: number + 1 })') {
-    const usual = (await labNamed('two-generals'))!;
+    const usual = await courseLab('two-generals');
     const fields = { number: v.number() };
     const lab: TeamLab = {
       ...usual,

@@ -2,14 +2,15 @@ import type { JSHandle } from 'playwright-core';
 import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 
 import { scriptOf } from '#src/lesson/lab-kit/director.ts';
-import type { LabActivity } from '#src/room/activity/activity.ts';
+import type { VotedActivity } from '#src/room/activity/activity.ts';
 import type { ConsoleEvent } from '#src/node/trace/console-event.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 
 import type { Teacher } from '../../support/tabs/teacher.ts';
-import { awaitedInRound, roundStateOf, type Wait } from './waits.ts';
+import { awaitedInRound, type Wait } from './waits.ts';
 import { traceEventOf } from '../../support/traces/from-console.ts';
+import { Votes } from '#src/lesson/lab-kit/votes.ts';
 
 /** The class at one moment. */
 export interface Glance {
@@ -19,7 +20,7 @@ export interface Glance {
   readonly next: string | null;
   /** The page is still carrying out the last key. */
   readonly isBusy: boolean;
-  readonly activity: LabActivity | null;
+  readonly activity: VotedActivity | null;
   /** The index of the result's step, if a result is shown. */
   readonly moment: number | null;
   /** How many answers the projector is still waiting for. */
@@ -67,7 +68,10 @@ export class ClassWatch {
     for (const { id, name } of nodes) this.#names.set(id, name);
 
     const absences = new Map<NodeId, string>();
-    for (const id of new Set([...nodes.map((node) => node.id), ...(activity?.groups.flat() ?? [])])) {
+    for (const id of new Set([
+      ...nodes.map((node) => node.id),
+      ...(activity?.kind === 'lab' ? activity.groups.flat() : []),
+    ])) {
       const node = nodes.find((each) => each.id === id);
       if (sleepers.includes(id) || node?.state === 'asleep') absences.set(id, 'asleep');
       else if (!node?.present) absences.set(id, 'gone');
@@ -78,15 +82,17 @@ export class ClassWatch {
     const waitOf = (what: string, awaited: readonly NodeId[]): Wait | null =>
       awaited.length === 0 ? null : { what, whom: awaited.map((id) => `${this.#names.get(id)} (${absences.get(id)})`) };
 
-    const lab = activity?.lab ? await fetchLab(activity.lab) : null;
+    const lab = activity?.kind === 'lab' ? await fetchLab(activity.lab) : null;
     let wait: Wait | null = null;
-    if (lab && activity?.phase === 'play' && !activity.classRound) {
+    if (lab?.kind === 'teams' && activity?.kind === 'lab' && activity.phase === 'play') {
       const isQuiet = !news.some(({ type }) => type === 'note');
       const { label } = scriptOf(lab, activity.settings)[activity.step]!;
       wait = waitOf(`The round, at ‘${label}’,`, awaitedInRound(lab, activity, this.#events, absent, isQuiet));
     } else if (isBusy) wait = waitOf('‘Next’', absent);
-    else if (lab && activity?.phase === 'ask') {
-      const answers = roundStateOf(lab, activity, this.#events).answers(activity.question?.answers ?? []);
+    else if (activity?.phase === 'ask') {
+      const votes = new Votes();
+      for (const event of this.#events) votes.add(event);
+      const answers = votes.byStudent(activity);
       const silent = nodes.map(({ id }) => id).filter((id) => !answers.has(id));
       const awaited = silent.filter((id) => absences.has(id));
       // A projector that leaves the absent out of its count isn't waiting for them.
@@ -102,11 +108,12 @@ async function readTeachersPage(fetched: Set<string>) {
   const { at, next, steps } = (await teacher!.plan())!;
   const moment = (await teacher!.lesson())?.moment?.index ?? null;
   const { nodes, lesson } = teacher!.observe();
-  const activity = lesson.activity?.kind === 'lab' ? lesson.activity : null;
+  const activity = lesson.activity && 'phase' in lesson.activity ? lesson.activity : null;
+  const protocols = ['votes', activity?.kind === 'lab' ? activity.lab : null];
   const keyOf = ({ node, incarnation, sequence }: ConsoleEvent) => `${node} ${incarnation} ${sequence}`;
   const news = trace({ limit: Infinity }).filter(
     (event) =>
-      (event.type === 'note' ? event.protocol === activity?.lab : /^(start|crash|pause|resume)$/.test(event.type)) &&
+      (event.type === 'note' ? protocols.includes(event.protocol) : /^(start|crash|pause|resume)$/.test(event.type)) &&
       !fetched.has(keyOf(event)),
   );
   for (const event of news) fetched.add(keyOf(event));

@@ -66,7 +66,7 @@ const positionOf = (glance: Glance) =>
     glance.activity?.number,
     glance.activity?.phase,
     glance.moment,
-    isRunning(glance) || [glance.next, glance.activity?.step],
+    isRunning(glance) || [glance.next, glance.activity?.kind !== 'question' && glance.activity?.step],
   ].join();
 
 /** A teacher with a clicker, three students on phones, and simulated ones with habits. */
@@ -185,7 +185,8 @@ export class RehearsedClass {
   /** Habits alone put a sixth of a class to sleep. So in each lab, some more phones lock just as its round has begun. */
   async #startNaps(): Promise<void> {
     const { at, activity } = this.#now;
-    if (activity?.phase !== 'play' || activity.step === 0 || at === this.#nappedAt) return;
+    if (activity?.phase !== 'play' || activity.kind === 'question' || activity.step === 0 || at === this.#nappedAt)
+      return;
     this.#nappedAt = at;
     await this.#simulated.evaluate(
       (consoles, { item, seatsPerNap, asleepMs }) => {
@@ -230,7 +231,7 @@ export class RehearsedClass {
 
   async #letClassWork({ activity }: Glance): Promise<void> {
     const { readMs, writeMs, patienceMs } = this.#pace;
-    const isClassWriting = activity?.phase === 'play' && activity.classRound;
+    const isClassWriting = activity?.phase === 'play' && activity.kind === 'class lab';
     await delay(isClassWriting ? writeMs : readMs, null, { signal: this.#ending.signal });
     if (activity?.phase === 'ask') await this.#waitUntil(() => this.#now.missingAnswers === 0, patienceMs - readMs);
   }

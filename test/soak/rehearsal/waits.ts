@@ -1,7 +1,7 @@
 import { finishedGroups, advanceScript } from '#src/lesson/lab-kit/director.ts';
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
-import type { LabActivity } from '#src/room/activity/activity.ts';
+import type { TeamLabActivity } from '#src/room/activity/activity.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { inSeconds } from './report.ts';
@@ -55,7 +55,7 @@ export class WaitTimer {
   }
 }
 
-export function roundStateOf(lab: TeamLab, activity: LabActivity, events: readonly TraceEvent[]): RoundState {
+function roundStateOf(lab: TeamLab, activity: TeamLabActivity, events: readonly TraceEvent[]): RoundState {
   const state = new RoundState(lab, activity);
   for (const event of events) state.add(event);
   return state;
@@ -68,7 +68,7 @@ export function roundStateOf(lab: TeamLab, activity: LabActivity, events: readon
  */
 export function awaitedInRound(
   lab: TeamLab,
-  activity: LabActivity,
+  activity: TeamLabActivity,
   events: readonly TraceEvent[],
   absent: readonly NodeId[],
   isQuiet: boolean,

@@ -19,7 +19,7 @@ import {
   type OwnCopy,
   sideOf,
 } from '#src/lesson/lab-kit/class-play.ts';
-import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { ClassLab } from '#src/lesson/lab-kit/kinds.ts';
 import { NO_SIDES, sidesFor } from '#src/lesson/lead/sides.ts';
 import { checkedSlides } from '#src/lesson/observer/round-end.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
@@ -101,8 +101,8 @@ export class TwoSidedClass extends RankedClass<Board> {
     this.#applyFaults();
   }
 
-  open({ classPlay }: TeamLab): this {
-    [this.#play, this.#stepIndex] = [classPlay!, -1];
+  open(lab: ClassLab): this {
+    [this.#play, this.#stepIndex] = [lab, -1];
     this.round = { ...this.round, number: this.round.number + 1, given: null };
     this.next();
     return this;

@@ -4,9 +4,7 @@ import { measurementRows } from '#client/views/round/format-measurement.ts';
 import { answerFeedback } from '#client/pages/student/lab/own-result.ts';
 import { timePictureOf } from '#client/views/timeline/time-picture.ts';
 import { ReplayedActivity } from '#client/session/replay/replayed-activity.ts';
-import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import { endRound } from '#src/lesson/observer/round-end.ts';
-import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import type { RoundProgress } from '#src/lesson/lab-kit/director.ts';
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
@@ -18,7 +16,7 @@ import { type Round, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { type AppliedRules, storyOf } from '#src/lesson/lab-kit/story.ts';
 import { NOTHING_IMAGINED } from '#src/lesson/lab-kit/telling.ts';
 import { textOf, type Words } from '#src/room/slides/words.ts';
-import { labWithResultSchema } from '#src/room/activity/activity-schema.ts';
+import { recordedActivitySchema } from '#src/room/activity/activity-schema.ts';
 import { type LabWithResult, BLANK_LAB, withResult } from '#src/room/activity/activity.ts';
 import type { Timeline } from '#src/room/activity/timeline.ts';
 import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
@@ -28,6 +26,9 @@ import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { changeStory } from '#src/lesson/lab-kit/change-story.ts';
 import { fixedSizesOf } from '#src/lesson/lab-kit/group-size.ts';
+import { playedRound, votedView } from '#src/lesson/observer/voted-view.ts';
+import { Votes } from '#src/lesson/lab-kit/votes.ts';
+import { guardedLab } from './course-lab.ts';
 
 /**
  * Plays a round in the simulator, and then ends it at many moments: each time, the teacher's page only knows the events
@@ -74,7 +75,7 @@ export async function endEverywhere(name: string, plan: Plan): Promise<Findings>
   const complainOf = (error: unknown) => complain((error as Error).stack!.split('\n', 2).join(''));
   // The pages catch what a lab throws, and report it like this.
   vi.stubGlobal('reportError', complainOf);
-  const lab = withSystemModels((await fetchLab(name))!);
+  const lab = withSystemModels(await guardedLab(name));
   const results: LabWithResult[] = [];
   let [endings, pictures] = [0, 0];
   try {
@@ -216,7 +217,10 @@ class Page {
     const groups = roundState.groups();
     const nodes = round.groups.flat().map((id) => ({ id, name: nameOf(id), isSimulated: false }));
     const check = (page: string, shown: unknown) => holesIn(shown).forEach((hole) => complain(`${page}: ${hole}`));
-    check('the teacher’s page', leadView({ lab, activity: playing, roundState, nodes, rounds: [] }));
+    check(
+      'the teacher’s page',
+      votedView({ lab, activity: playing, roundState, votes: new Votes(), nodes, rounds: [] }),
+    );
     if (!hasGroups(groups)) return playing;
 
     // ‘What if …?’ and ‘Try it’ also ask for the story of a round that got stuck.
@@ -239,9 +243,9 @@ class Page {
     });
     // If the server refused it, the round would never end.
     const sent: unknown = JSON.parse(JSON.stringify({ ...playing, phase: 'result', links: [], ...outcome }));
-    const activity = v.parse(labWithResultSchema, sent);
+    const activity = v.parse(recordedActivitySchema, sent) as LabWithResult;
 
-    const view = leadView({ lab, activity, roundState, nodes, rounds: [] });
+    const view = votedView({ lab, activity, roundState, votes: new Votes(), nodes, rounds: [] });
     check('the teacher’s page', view);
     check('the saved lesson', measurementRows([playedRound(view, lab, this.#now)]));
     const [chosen] = activity.question!.answers as [string];

@@ -9,8 +9,8 @@ import type { Attendee, Availability } from '#src/lesson/lead/presence.ts';
 import type { Press } from '#src/lesson/lead/press.ts';
 import { type LeadEffect, type LeadEvent, type LeadState, newLead } from '#src/lesson/lead/state.ts';
 import { withLead, withLesson } from '#src/room/change.ts';
-import { BLANK_LAB, type LabActivity, NO_RESULT } from '#src/room/activity/activity.ts';
-import { labOf, type LessonChange } from '#src/room/lesson.ts';
+import { BLANK_LAB, type TeamLabActivity, NO_RESULT } from '#src/room/activity/activity.ts';
+import { teamLabOf, type LessonChange } from '#src/room/lesson.ts';
 import { type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
@@ -21,6 +21,7 @@ import { CATALOGUE } from '#src/course/catalogue.ts';
 import { testNodeId } from '../node-ids.ts';
 import { defineLabWith } from '#src/lesson/lab-kit/define-lab.ts';
 import type { LabDefinition } from '#src/lesson/lab-kit/contract.ts';
+import { Votes } from '#src/lesson/lab-kit/votes.ts';
 
 /**
  * A model of everything around the lead: a server, teacher's pages and students, in virtual time. The lead is the real
@@ -116,7 +117,7 @@ export class LedClass {
   /** The page that leads. */
   leader = this.pages[0];
   /** Every activity that the class has been told, in order. */
-  readonly history: { readonly at: Milliseconds; readonly activity: LabActivity }[] = [];
+  readonly history: { readonly at: Milliseconds; readonly activity: TeamLabActivity }[] = [];
   /** What the lead has done that it never may. */
   readonly violations: string[] = [];
   /** Each order of a script that a node has carried out, as its round and its node. */
@@ -141,7 +142,7 @@ export class LedClass {
   }
 
   /** The activity as the students have it. */
-  get activity(): LabActivity {
+  get activity(): TeamLabActivity {
     return this.history.at(-1)?.activity ?? BLANK_LAB;
   }
 
@@ -217,7 +218,7 @@ export class LedClass {
 
   /** What the players have reported so far. */
   reportsOf(page: ModelPage): RoundState | null {
-    const activity = labOf(page.roomState.lesson) ?? BLANK_LAB;
+    const activity = teamLabOf(page.roomState.lesson) ?? BLANK_LAB;
     const lab = labNamed(activity.lab);
     if (lab === undefined) return null;
     const round = `${activity.number} ${activity.groups.length}`;
@@ -291,8 +292,8 @@ export class LedClass {
     }));
     const count = nodes.filter(({ isSimulated }) => isSimulated).length;
     const simulated = { count, pendingCount: 0, spareCount: this.isServerUp ? 100 - count : 0 };
-    const areLinked = (teams: LabActivity['teams']) => teams.flat().every((id) => this.student(id)?.isRunning);
-    const openLab = reports && { lab: labNamed(labOf(room.lesson)!.lab)!, reports };
+    const areLinked = (teams: TeamLabActivity['teams']) => teams.flat().every((id) => this.student(id)?.isRunning);
+    const openLab = reports && { lab: labNamed(teamLabOf(room.lesson)!.lab)!, reports };
     const presence = {
       nodes,
       simulated,
@@ -301,7 +302,16 @@ export class LedClass {
       reportsCut: () => false,
       hasServer: this.isServerUp,
     };
-    const observation = { now, wallClockMs: now, room, presence, labs: LABS_BY_NAME, openLab, board: null };
+    const observation = {
+      now,
+      wallClockMs: now,
+      room,
+      presence,
+      labs: LABS_BY_NAME,
+      votes: new Votes(),
+      openLab,
+      board: null,
+    };
     for (const each of [{ type: 'observed', observation } as const, event]) {
       const { state, effects } = update(page.state, each);
       page.state = state;
@@ -355,9 +365,9 @@ export class LedClass {
   }
 
   #write(page: ModelPage, change: LessonChange): void {
-    const [now, takeOvers, before] = [this.time.now(), this.#takeOvers, labOf(page.roomState.lesson)];
+    const [now, takeOvers, before] = [this.time.now(), this.#takeOvers, teamLabOf(page.roomState.lesson)];
     const roomState = withLesson(page.roomState, change, now);
-    const activity = labOf(roomState.lesson) ?? BLANK_LAB;
+    const activity = teamLabOf(roomState.lesson) ?? BLANK_LAB;
     page.roomState = roomState;
     if (activity.phase === 'play' && activity.number !== before?.number) this.#checkCast(activity);
     const takesMs = this.random.next() < this.slowWrites ? SLOW_WRITE_MS : this.between(5, 150);
@@ -369,7 +379,7 @@ export class LedClass {
     });
   }
 
-  #checkCast({ number, groups, lab, size }: LabActivity): void {
+  #checkCast({ number, groups, lab, size }: TeamLabActivity): void {
     for (const id of groups.flat()) {
       const student = this.student(id);
       if (student?.status !== 'awake' && !(student && this.time.now() < student.unnoticedUntil))

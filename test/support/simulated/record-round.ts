@@ -5,7 +5,7 @@ import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round
 import { type RecordedRound, extractRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
-import { fixedSizesOf } from '#src/lesson/lab-kit/group-size.ts';
+import { fixedSizesOf, hasFixedSize } from '#src/lesson/lab-kit/group-size.ts';
 
 /** Plays a simulated round, and records it as the teacher's page would record a class. */
 export function recordRound(
@@ -18,7 +18,7 @@ export function recordRound(
   const trace = new TraceIndex();
   let endedAt = 0;
   // One group of each size, if there are any.
-  const nodes = Math.max(4, sumOf(fixedSizesOf(lab, settings) ?? [5]));
+  const nodes = hasFixedSize(lab) ? Math.max(4, sumOf(fixedSizesOf(lab, settings))) : 5;
   const { groups } = playRound(lab, settings, seed, {
     nodes,
     reportLossShare: 0,

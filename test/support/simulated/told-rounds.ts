@@ -43,7 +43,7 @@ export function tellRound(lab: TeamLab, { changes, nodes, seed, altered = (seen)
   const settings = { ...defaultSettings(lab), ...changes };
   const { groups, players, seenOf } = playRound(lab, settings, seed, {
     ...conditions,
-    nodes: Math.max(nodes, sumOf(fixedSizesOf(lab, settings).slice(0, 1) ?? [])),
+    nodes: Math.max(nodes, sumOf(fixedSizesOf(lab, settings).slice(0, 1))),
     inTeams: !isFullMesh(nodes, DEFAULT_OPTIONS),
     studentsChooseByHabit: seed % 2 === 0,
     reportLossShare: 0,

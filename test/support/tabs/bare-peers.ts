@@ -4,7 +4,7 @@ import { Reporter } from '#client/session/student/reporting/reporter.ts';
 import { type Telemetry, telemetryOf } from '#client/session/student/reporting/telemetry.ts';
 import { MAX_CLOCK_ENTRIES } from '#src/node/clocks/vector-clock.ts';
 import { ringSuccessors } from '#src/protocols/membership/overlay.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import type { EventBody } from '#src/node/trace/event.ts';
 import { Recorder } from '#src/node/trace/recorder.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
@@ -65,7 +65,7 @@ class BarePeer {
     const { mates } = this;
     const to = mates[Math.floor(Math.random() * mates.length)];
     if (to === undefined) return [];
-    const protocol = Math.random() < 0.5 ? labOf(this.connection.roomState.lesson)!.lab : 'membership';
+    const protocol = Math.random() < 0.5 ? teamLabOf(this.connection.roomState.lesson)!.lab : 'membership';
     const about = { to, protocol, kind: 'told', message: (this.messages += 1), bytes: 120 };
     this.record({ type: 'send', ...about });
     return [{ ...about, from: this.id, tick: ticks[this.id]! }];
@@ -90,7 +90,7 @@ class BarePeer {
   }
 
   private get mates(): readonly NodeId[] {
-    const { teams = [] } = labOf(this.connection.roomState.lesson) ?? {};
+    const { teams = [] } = teamLabOf(this.connection.roomState.lesson) ?? {};
     return teams.find((team) => team.includes(this.id))?.filter((id) => id !== this.id) ?? [];
   }
 

@@ -4,7 +4,7 @@ import { shoot } from './camera.ts';
 import { click, nextButton, ROUND_MS } from './taught-plan.ts';
 import type { Teacher } from './teacher.ts';
 import type { ClassRound } from '#src/room/activity/class-round.ts';
-import { openLabOf } from './played-lab.ts';
+import { classLabOf } from '#src/room/lesson.ts';
 
 /** Drives and reads the board's labs on a teacher's page. */
 
@@ -13,7 +13,8 @@ const PROJECTORS = [
   { width: 1280, height: 720 },
 ];
 
-export const classRoundOn = async (teacher: Teacher): Promise<ClassRound> => (await openLabOf(teacher)).classRound!;
+export const classRoundOn = async (teacher: Teacher): Promise<ClassRound> =>
+  classLabOf((await teacher.observe()).lesson)!.classRound;
 
 export const slideOn = (projector: Page) => projector.locator('.slide');
 
@@ -23,8 +24,8 @@ export const draws = (page: Page, text: string | RegExp) => page.getByRole('img'
 /** Presses the clicker for each of these labels, and waits until the lesson has moved on. */
 export async function clickThrough(teacher: Teacher, ...labels: readonly string[]): Promise<void> {
   const position = async () => {
-    const { id, phase, step, slide } = await openLabOf(teacher);
-    return [id, phase, step, slide].join();
+    const { id, phase, briefedCount, step, slide } = classLabOf((await teacher.observe()).lesson)!;
+    return [id, phase, briefedCount, step, slide].join();
   };
   for (const label of labels) {
     const before = await position();

@@ -1,5 +1,5 @@
 import { TEAM_LABS } from '#src/course/contents.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import type { Student } from './classroom.ts';
 import type { Teacher } from './teacher.ts';
 import { until } from '../until.ts';
@@ -33,8 +33,8 @@ export const labTitle = (name: string): string => TEAM_LABS.find((lab) => lab.na
 
 export const lessonOf = (teacher: Teacher) => teacher.callConsole('lesson', []) as Promise<LessonState | null>;
 
-/** The open lab, as the room's state has it. */
-export const openLabOf = async (teacher: Teacher) => labOf((await teacher.observe()).lesson)!;
+/** The open team lab, as the room's state has it. */
+export const openLabOf = async (teacher: Teacher) => teamLabOf((await teacher.observe()).lesson)!;
 
 export const stepEnds = (teacher: Teacher, step: number) =>
   until(async () => (await lessonOf(teacher))?.steps[step]?.done, {

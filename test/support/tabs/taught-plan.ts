@@ -79,8 +79,9 @@ export async function learnLab(page: Page): Promise<void> {
 
 /** The labels of ‘Next’ from a lab's votes until its round ends by itself. */
 export async function labelsToPlay(name: string): Promise<string[]> {
-  const { briefing = [], classPlay } = (await labNamed(name))!;
-  const steps = classPlay ? [...classPlay.steps.slice(1).map(({ label }) => label), BOARD.heal] : [];
+  const lab = (await labNamed(name))!;
+  const { briefing = [] } = lab;
+  const steps = lab.kind === 'class' ? [...lab.steps.slice(1).map(({ label }) => label), BOARD.heal] : [];
   return [
     ...briefing.map((_slide, index) => (index === 0 ? 'How to play' : `How to play, part ${index + 1}`)),
     LAB.play,

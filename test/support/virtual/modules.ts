@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { basename, join, posix, relative } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { type Plugin, rolldown } from 'rolldown';
+import { viteImportGlobPlugin } from 'rolldown/experimental';
 import { transform } from 'sucrase';
 import { compileModule } from 'svelte/compiler';
 import { REPOSITORY } from '../repository.ts';
@@ -84,7 +85,7 @@ export class Product {
       platform: 'browser',
       resolve: { conditionNames: ['production', 'browser', 'import', 'default'] },
       transform: { define: { 'import.meta.url': JSON.stringify('http://class.test/') } },
-      plugins: [leaveOut, runes],
+      plugins: [leaveOut, runes, viteImportGlobPlugin({ root: REPOSITORY })],
       checks: { pluginTimings: false },
     });
     const { output } = await bundle.generate({

@@ -3,9 +3,8 @@ import { NODE_TIME_SHARE, Publisher, REFRESH_EVERY_MS } from '../../../session/p
 import type { StudentNode } from '../../../session/student/student-node.ts';
 import type { Board } from '#src/protocols/board/board.ts';
 import { type BoardAction, type Edit, type EditId, EditRefused, fieldId } from '#src/protocols/merge/edit.ts';
-import type { Atom, MergeEngine } from '#src/protocols/merge/engine.ts';
-import { labOf } from '#src/room/lesson.ts';
-import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
+import { type Atom, type MergeEngine, type BoardEngineName, editsIn } from '#src/protocols/merge/engine.ts';
+import { classLabOf } from '#src/room/lesson.ts';
 import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
 import { shownName } from '#src/room/hidden.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -13,7 +12,6 @@ import { type AuthorOf, classAuthors } from '../../../views/board/authors.ts';
 import { staggerDelayMs } from '../../../platform/download.ts';
 import { speedUpSignatures } from '../../../platform/wasm/speed-up-signatures.ts';
 import { freeName } from '#src/room/identity/names.ts';
-import { editsIn } from '#src/protocols/merge/engine.ts';
 import { redactedText } from './redacted-text.ts';
 
 /** This tab's board, or why there's none. */
@@ -142,7 +140,7 @@ export class BoardSession implements BoardActions {
   /** A class lab's edits can wait for the libraries. Typing can't, because its positions would be out of date. */
   get #board(): Board | null {
     const { roomConnection, tabBoard, board } = this.#studentNode;
-    return labOf(roomConnection.roomState.lesson)?.classRound ? (tabBoard?.running ?? null) : board;
+    return classLabOf(roomConnection.roomState.lesson)?.classRound ? (tabBoard?.running ?? null) : board;
   }
 
   /** The merge engine whose result students see and edit. `tabBoard` has loaded the board, and knows which that is. */

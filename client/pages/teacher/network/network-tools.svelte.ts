@@ -1,7 +1,7 @@
 import { LinkRules } from '#src/node/network/link-rule.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { classWallOf, teacherRulesOf } from '#src/room/faults.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { PartitionStyle } from '../../../session/teacher/teacher-snapshot.ts';
 import { groupsOf, withWallAround } from '../../../views/stage/class-groups.ts';
@@ -92,5 +92,5 @@ export class NetworkTools {
 /** Healing only clears the teacher's and the students' faults. Null if the activity has none of its own. */
 function remainingFaultsText(roomState: RoomState): string | null {
   if (classWallOf(roomState)) return 'The board’s own wall stays until ‘Next’ heals it.';
-  return labOf(roomState.lesson)?.links.length ? 'The lab’s own faults stay until its round ends.' : null;
+  return teamLabOf(roomState.lesson)?.links.length ? 'The lab’s own faults stay until its round ends.' : null;
 }

@@ -3,7 +3,7 @@
   import { handbookNotesAt } from '#src/course/handbook/speaker-notes.ts';
   import { nextButtonText, type Press, problemText } from '#src/lesson/lead/press.ts';
   import { currentItemOf, titleOf } from '#src/lesson/plan/plan.ts';
-  import { labOf, liveOf } from '#src/room/lesson.ts';
+  import { votedOf, liveOf } from '#src/room/lesson.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import LensChoice from '../live/LensChoice.svelte';
@@ -42,7 +42,7 @@
     const { lesson } = roomState;
     if (liveOf(lesson)) return 'The live class goes on.';
     if (classWallOf(roomState)) return 'The class is still split.';
-    return WHILE_LOOKING_BACK[labOf(lesson)?.phase ?? 'result'];
+    return WHILE_LOOKING_BACK[votedOf(lesson)?.phase ?? 'result'];
   });
 </script>
 

@@ -8,7 +8,7 @@ import type { BoardEngineName, EngineName } from '#src/protocols/merge/engine.ts
 import { type BoardAction, EditRefused } from '#src/protocols/merge/edit.ts';
 import { type EngineFactory, OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { classLabOf, teamLabOf } from '#src/room/lesson.ts';
 import type { NodeOptions } from '#src/room/protocol-options.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { coalesced } from '../../../platform/time/coalesced.ts';
@@ -196,7 +196,8 @@ export class TabBoard {
   readonly editAll = editAll;
 
   get #lab() {
-    return labOf(this.#tab.roomConnection.roomState.lesson);
+    const { lesson } = this.#tab.roomConnection.roomState;
+    return teamLabOf(lesson) ?? classLabOf(lesson);
   }
 
   get #occasion(): string {
@@ -206,7 +207,7 @@ export class TabBoard {
 
   /** Those of the live class or a class lab. The lead decides on Automerge, so that all phones agree. */
   get #libraries(): readonly BoardEngineName[] {
-    const wholeClass = this.#tab.choices.live ?? this.#lab?.classRound;
+    const wholeClass = this.#tab.choices.live ?? classLabOf(this.#tab.roomConnection.roomState.lesson)?.classRound;
     if (!wholeClass) return [];
     return wholeClass.phonesRunAutomerge && this.#tab.choices.live?.shares !== 'text' ? ['yjs', 'automerge'] : ['yjs'];
   }

@@ -16,9 +16,8 @@ import {
 } from '#src/node/trace/batch-summary.ts';
 import type { LeftOutCounts } from '#src/node/trace/metrics.ts';
 import { LABS } from '#src/course/contents.ts';
-import { OWN_QUESTION } from '#src/room/activity/activity.ts';
 import { isShownAsTeams, TEAM_MESSAGES_WAIT_MS } from '#src/room/activity/shown-as-teams.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import { DEFAULT_OPTIONS, slowdownOf } from '#src/room/protocol-options.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -28,6 +27,7 @@ import { type Rate, TokenBucket } from '#src/node/network/token-bucket.ts';
 import type { Timers } from '../../../platform/time/timers.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
 import type { RoomConnection } from '../../connection/room-connection.ts';
+import { VOTES } from '#src/lesson/lab-kit/votes.ts';
 
 /** Often enough for a live view, and rarely enough to batch events. */
 export const SEND_EVERY_MS: Milliseconds = 200;
@@ -68,7 +68,7 @@ export function telemetryOf(roomConnection: RoomConnection, recorder: Recorder):
     trueTime,
     classSize: () => roomConnection.mesh.classSize(),
     areTeamsPlaying: () => {
-      const lab = labOf(roomConnection.roomState.lesson);
+      const lab = teamLabOf(roomConnection.roomState.lesson);
       return lab?.phase === 'play' && isShownAsTeams(lab.groups);
     },
     load: (to) => {
@@ -152,7 +152,7 @@ function withAnnotation(annotations: readonly Annotation[], annotation: Annotati
   );
 }
 
-const LAB_NAMES = new Set([...LABS.map(({ name }) => name), OWN_QUESTION]);
+const LAB_NAMES = new Set([...LABS.map(({ name }) => name), VOTES]);
 
 /**
  * At sampling level n, one in 2^n messages is reported. The largest share falls with the square of the class's size:

@@ -1,15 +1,19 @@
-import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { TeamLab, Lab } from '#src/lesson/lab-kit/kinds.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import type { AppliedRules } from '#src/lesson/lab-kit/story.ts';
 import { recordOf } from '#src/lesson/lead/screens.ts';
 import type { OpenLab } from '#src/lesson/lead/state.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
-import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import type { ActivityAnnotation, PlayedRound } from '#src/lesson/observer/played-round.ts';
-import { ownQuestion } from '#src/lesson/plan/own-question.ts';
-import { lastSlideOf, type LabActivity, withResult } from '#src/room/activity/activity.ts';
+import {
+  lastSlideOf,
+  type TeamLabActivity,
+  withResult,
+  isVoted,
+  type VotedActivity,
+} from '#src/room/activity/activity.ts';
 import { isSameJson } from '#src/room/audience.ts';
-import { type ActivityRecord, labOf, liveOf } from '#src/room/lesson.ts';
+import { type ActivityRecord, liveOf, votedOf } from '#src/room/lesson.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
 import { fetchLab } from '../../loading/guarded-lab.ts';
@@ -17,6 +21,8 @@ import { retryDownload, URGENT_DOWNLOAD_RETRY_MS } from '../../loading/retry-dow
 import type { TaughtRoom } from '../taught-room.ts';
 import { loadImagine } from './lead-downloads.ts';
 import { PlayedRounds } from './played-rounds.ts';
+import { Votes } from '#src/lesson/lab-kit/votes.ts';
+import { playedRound, type ViewInput, votedView } from '#src/lesson/observer/voted-view.ts';
 
 /** This many rounds' reports are kept: the open lab's, and those of screens that the teacher looks back at. */
 const MAX_KEPT_ROUNDS = 3;
@@ -29,8 +35,9 @@ const REPORT_LAG_MS = 400;
  * report in their rounds, works out what the page shows of them, and records them. It changes nothing in the room.
  */
 export class LabWatch {
-  /** The loaded labs, by name. A teacher's own question is run as a built-in lab, `ownQuestion`. */
-  readonly labs = new Map<string, TeamLab>([[ownQuestion.name, ownQuestion]]);
+  /** The loaded labs, by name. */
+  readonly labs = new Map<string, Lab>();
+  readonly votes = new Votes();
   readonly #room: TaughtRoom;
   readonly #onChange: () => void;
   /** The oldest first. */
@@ -47,7 +54,9 @@ export class LabWatch {
   constructor(room: TaughtRoom, onChange: () => void) {
     this.#room = room;
     this.#onChange = onChange;
+    for (const event of room.observer.collector.recentEvents.since(0, Infinity).events) this.votes.add(event);
     room.observer.setEventListener((event) => {
+      this.votes.add(event);
       for (const reports of this.#reportsByRound.values()) reports.add(event);
     });
   }
@@ -57,13 +66,14 @@ export class LabWatch {
     const lab = this.labs.get(name) ?? (await fetchLab(name));
     if (lab !== null) this.labs.set(name, lab);
     // The round's end tries again.
-    if (lab && !lab.classPlay) loadImagine().catch(() => {});
+    if (lab?.kind === 'teams') loadImagine().catch(() => {});
   }
 
-  /** Null if no lab is open, or if it's still loading. */
+  /** Null unless a team lab is open, and has loaded. */
   get openLab(): OpenLab | null {
-    const activity = labOf(this.#room.observer.roomState.lesson);
-    return activity && this.#withReports(activity);
+    const activity = votedOf(this.#room.observer.roomState.lesson);
+    const { lab, roundState } = (activity && this.#partsOf(activity)) ?? {};
+    return lab?.kind === 'teams' && roundState ? { lab, reports: roundState } : null;
   }
 
   get appliedRules(): readonly AppliedRules[] {
@@ -85,15 +95,15 @@ export class LabWatch {
    */
   viewOf(record: ActivityRecord | null, lostPlayers: readonly NodeId[] = []): TeacherActivityView | null {
     const { observer, simulatedSettings, hasProjector } = this.#room;
-    const openLab = record?.activity.kind === 'lab' ? this.#withReports(record.activity) : null;
-    if (record?.activity.kind !== 'lab' || openLab === null) return null;
-    const { activity, result } = record;
+    const { activity, result = null } = record ?? {};
+    const parts = isVoted(activity) && this.#partsOf(activity);
+    if (!parts) return null;
     const { lesson, code, recorded } = observer.roomState;
     const isOpen = activity.id === lesson.activity?.id;
-    const view = leadView({
-      lab: openLab.lab,
+    const view = votedView({
+      ...parts,
+      votes: this.votes,
       activity: withResult(activity, { result, ...(isOpen && { code, recorded }) }),
-      roundState: openLab.reports,
       rounds: this.rounds,
       traffic: { trace: observer.collector.traceIndex, now: trueTime() - REPORT_LAG_MS },
       nodes: observer.nodes(),
@@ -101,7 +111,7 @@ export class LabWatch {
       doSimulatedStudentsAnswer: simulatedSettings.alive && !simulatedSettings.handVotes,
       lostPlayers: isOpen ? lostPlayers : [],
     });
-    if (activity.phase !== 'result' || activity.solution !== null || !hasProjector) return view;
+    if (activity.phase !== 'result' || activity.kind === 'question' || !hasProjector) return view;
     return { ...view, unfolding: { index: activity.slide, count: lastSlideOf(result) + 1 } };
   }
 
@@ -112,24 +122,26 @@ export class LabWatch {
   onRoomChange(): void {
     const { observer } = this.#room;
     const { roomState } = observer;
-    const activity = labOf(roomState.lesson);
-    if (activity?.phase === 'play') this.#recordLinks(activity);
-    const openLab = activity && this.#withReports(activity);
+    const activity = votedOf(roomState.lesson);
+    if (activity?.kind === 'lab' && activity.phase === 'play') this.#recordLinks(activity);
+    const parts = activity && this.#partsOf(activity);
     const live = liveOf(roomState.lesson);
     const current = {
       // A recording shows a result all at once.
-      activity: activity && withResult({ ...activity, slide: 0, hasActed: true }, roomState),
+      activity:
+        activity &&
+        withResult({ ...activity, slide: 0, ...(activity.kind === 'lab' && { hasActed: true }) }, roomState),
       ...(live && { live: { activity: { ...live, links: [] }, edition: roomState.choices.boardEdition } }),
     };
-    if ((activity !== null && openLab === null) || isSameJson(current, this.#lastRecorded)) return;
+    if ((activity !== null && parts === null) || isSameJson(current, this.#lastRecorded)) return;
     this.#lastRecorded = current;
     const simulatedIds = observer.nodes().flatMap(({ id, isSimulated }) => (isSimulated ? id : []));
     observer.recording?.addActivity({ ...current, simulatedIds } satisfies ActivityAnnotation);
-    if (openLab === null || activity?.phase !== 'result' || this.#storedRounds().has(activity.number)) return;
-    this.#storedRounds().add(playedRound(this.viewOf(recordOf(roomState))!, openLab.lab, trueTime()));
+    if (parts === null || activity?.phase !== 'result' || this.#storedRounds().has(activity.number)) return;
+    this.#storedRounds().add(playedRound(this.viewOf(recordOf(roomState))!, parts.lab, trueTime()));
   }
 
-  #recordLinks({ number, links }: LabActivity): void {
+  #recordLinks({ number, links }: TeamLabActivity): void {
     if (this.#ruleHistory.round !== number) this.#ruleHistory = { round: number, applied: [] };
     if (isSameJson(this.#ruleHistory.applied.at(-1)?.links, links)) return;
     this.#ruleHistory.applied.push({ at: trueTime(), links });
@@ -146,13 +158,19 @@ export class LabWatch {
     return this.#playedRounds.rounds;
   }
 
-  /** For a new round, recent events are read again, because this page may have been reloaded in the middle of it. */
-  #withReports(activity: LabActivity): { readonly lab: TeamLab; readonly reports: RoundState } | null {
+  /** What it takes to show an activity. Null while its lab is loading. */
+  #partsOf(activity: VotedActivity): Pick<ViewInput, 'lab' | 'roundState'> | null {
+    if (activity.kind === 'question') return { lab: null, roundState: null };
     const lab = this.labs.get(activity.lab);
     if (lab === undefined) {
       void this.#loadUntilHere(activity.lab);
       return null;
     }
+    return { lab, roundState: activity.kind === 'lab' && lab.kind === 'teams' ? this.#reportsOf(lab, activity) : null };
+  }
+
+  /** For a new round, recent events are read again, because this page may have been reloaded in the middle of it. */
+  #reportsOf(lab: TeamLab, activity: TeamLabActivity): RoundState {
     const roundKey = `${activity.number} ${activity.groups.length}`;
     const reports = this.#reportsByRound.get(roundKey) ?? this.#newReports(lab, activity);
     // The one that was used last is forgotten last.
@@ -161,10 +179,10 @@ export class LabWatch {
     if (this.#reportsByRound.size > MAX_KEPT_ROUNDS)
       this.#reportsByRound.delete(this.#reportsByRound.keys().next().value!);
     for (const id of activity.gone) reports.leave(id);
-    return { lab, reports };
+    return reports;
   }
 
-  #newReports(lab: TeamLab, activity: LabActivity): RoundState {
+  #newReports(lab: TeamLab, activity: TeamLabActivity): RoundState {
     const { observer } = this.#room;
     const reports = new RoundState(lab, activity, ({ node }) => {
       // While the whole class runs one student's code, its bugs aren't the fault of the nodes that run it.

@@ -1,7 +1,7 @@
 import { CATALOGUE } from '#src/course/catalogue.ts';
 import { update } from '#src/lesson/lead/lead.ts';
-import { type LeadEffect, type LeadEvent, type LeadState, newLead } from '#src/lesson/lead/state.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { type LeadEffect, type LeadEvent, type LeadState, newLead, openClassLabOf } from '#src/lesson/lead/state.ts';
+import { classLabOf, teamLabOf } from '#src/room/lesson.ts';
 import { randomHex } from '../../../platform/random.ts';
 import { retryDownload, URGENT_DOWNLOAD_RETRY_MS } from '../../loading/retry-download.ts';
 import type { SimulatedSettings } from '../../simulated/settings.ts';
@@ -11,6 +11,7 @@ import type { LabWatch } from './lab-watch.ts';
 import { conclude, recordingOf, waitForLastReports } from './round-results.ts';
 import type { ClassPlay } from '#src/lesson/lab-kit/class-play.ts';
 import type { BoardWatch } from '#src/lesson/observer/board-watch.ts';
+import type { ClassRound } from '#src/room/activity/class-round.ts';
 
 /**
  * Runs the lead, the pure state machine in `src/lesson/lead/`, for as long as this page leads. It feeds it events from
@@ -50,6 +51,7 @@ export class LeadRunner {
       room: this.#room.observer.roomState,
       presence: classPresence(this.#room),
       labs: this.#labWatch.labs,
+      votes: this.#labWatch.votes,
       openLab: this.#labWatch.openLab,
       board: this.#boardReports(),
     };
@@ -93,15 +95,17 @@ export class LeadRunner {
       }
       case 'simulate':
         return this.simulate({ count: effect.count });
-      case 'conclude':
-        return void (this.state.openLab?.lab.classPlay
-          ? this.#concludeClassLab(this.state.openLab.lab.classPlay)
+      case 'conclude': {
+        const classLab = openClassLabOf(this.state);
+        return void (classLab
+          ? this.#concludeClassLab(classLab.lab, classLab.activity.classRound)
           : this.#conclude(effect.round, effect.isEarly));
+      }
     }
   }
 
   async #conclude(round: number, isEarly: boolean): Promise<void> {
-    const players = labOf(this.state.room.lesson)?.groups.flat() ?? [];
+    const players = teamLabOf(this.state.room.lesson)?.groups.flat() ?? [];
     // A teacher who ends a round early doesn't want to wait for any one player.
     const awaited = () => (isEarly ? [] : players.filter((id) => !this.state.attendance.absentSince.has(id)));
     await waitForLastReports(this.#room, awaited);
@@ -119,8 +123,7 @@ export class LeadRunner {
       .catch(reportError);
   }
 
-  async #concludeClassLab(play: ClassPlay): Promise<void> {
-    const round = labOf(this.state.room.lesson)!.classRound!;
+  async #concludeClassLab(play: ClassPlay, round: ClassRound): Promise<void> {
     const outcome = await this.#boardReports()
       ?.conclude(play, round)
       .catch((error: unknown) => void reportError(error));
@@ -128,13 +131,13 @@ export class LeadRunner {
   }
 
   #boardReports(): BoardWatch | null {
-    const round = labOf(this.#room.observer.roomState.lesson)?.classRound;
-    if (!round) return null;
+    const activity = classLabOf(this.#room.observer.roomState.lesson);
+    if (activity === null) return null;
     const watch = this.#boardWatch;
     if (watch === null) void this.#loadBoardWatch();
     if (watch === null || watch === 'loading') return null;
-    const play = this.#labWatch.openLab?.lab.classPlay;
-    if (play && round.wall) watch.workAhead(play, round).catch(reportError);
+    const [lab, round] = [this.#labWatch.labs.get(activity.lab), activity.classRound];
+    if (lab?.kind === 'class' && round.wall) watch.workAhead(lab, round).catch(reportError);
     return watch;
   }
 

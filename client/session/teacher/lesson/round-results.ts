@@ -4,11 +4,11 @@ import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 import type { RoundOutcome } from '#src/lesson/lead/state.ts';
 import { endRound } from '#src/lesson/observer/round-end.ts';
 import { MAX_RECORDED_LENGTH } from '#src/room/activity/activity-schema.ts';
-import { type LabActivity, withResult } from '#src/room/activity/activity.ts';
+import { type TeamLabActivity, withResult } from '#src/room/activity/activity.ts';
 import { NOTHING_IMAGINED } from '#src/lesson/lab-kit/telling.ts';
 import type { Cast } from '#src/room/slides/words.ts';
 import { isShownAsTeams, TEAM_MESSAGES_WAIT_MS } from '#src/room/activity/shown-as-teams.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import { extractRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
@@ -28,7 +28,7 @@ const SIMULATOR_TIMEOUT_MS: Milliseconds = 2_000;
 export interface Conclusion {
   readonly outcome: RoundOutcome;
   /** The round with only the groups whose result the class sees. Null if the simulator can't play it. */
-  readonly repeatable: { readonly lab: TeamLab; readonly round: LabActivity } | null;
+  readonly repeatable: { readonly lab: TeamLab; readonly round: TeamLabActivity } | null;
 }
 
 /** Waits for every event that a known one depends on, from the players that can still send them. */
@@ -38,7 +38,7 @@ export async function waitForLastReports({ observer }: TaughtRoom, senders: () =
   const wait = (ms: Milliseconds) => new Promise<void>((resolve) => timers.after(ms, resolve));
   const frontier = collector.causalFrontier();
   // Teams report their messages late. An arrival that no known event depends on would otherwise look like a loss.
-  if (isShownAsTeams(labOf(observer.roomState.lesson)?.groups ?? [])) await wait(TEAM_MESSAGES_WAIT_MS);
+  if (isShownAsTeams(teamLabOf(observer.roomState.lesson)?.groups ?? [])) await wait(TEAM_MESSAGES_WAIT_MS);
   const deadline = timers.now() + LAST_REPORTS_TIMEOUT_MS;
   while (!collector.hasReceived(frontier, senders()) && timers.now() < deadline) await wait(CHECK_REPORTS_EVERY_MS);
 }
@@ -46,7 +46,7 @@ export async function waitForLastReports({ observer }: TaughtRoom, senders: () =
 /** Works out the result of the open lab's round. Null if that has been replaced. */
 export async function conclude(room: TaughtRoom, watch: LabWatch, roundNumber: number): Promise<Conclusion | null> {
   const { observer, hasProjector } = room;
-  const [activity, { openLab }] = [labOf(observer.roomState.lesson), watch];
+  const [activity, { openLab }] = [teamLabOf(observer.roomState.lesson), watch];
   const groups = openLab?.reports.groups() ?? [];
   if (openLab === null || activity?.number !== roundNumber) return null;
   const { lab } = openLab;
@@ -91,7 +91,7 @@ function orNull<Value>(room: TaughtRoom, timeoutMs: Milliseconds, work: Promise<
   return Promise.race([work.catch(() => null), timeout]);
 }
 
-function castOf({ observer }: TaughtRoom, { groups }: LabActivity): Cast {
+function castOf({ observer }: TaughtRoom, { groups }: TeamLabActivity): Cast {
   const nodes = new Map(observer.nodes().map((node) => [node.id, node]));
   return groups.flat().map((id) => {
     const { name = observer.formerNameOf(id) ?? 'Somebody', face } = nodes.get(id) ?? {};

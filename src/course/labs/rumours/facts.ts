@@ -1,5 +1,5 @@
-import { answerTextOf } from '../../../lesson/lab-kit/question.ts';
 import {
+  answerTextOf,
   bodyIfType,
   type Facts,
   markedRight,

@@ -1,5 +1,4 @@
-import { type Concept, type PlayerView, youOrYourNode } from '../../../lesson/lab-kit/lab.ts';
-import { rightAnswersOf } from '../../../lesson/lab-kit/question.ts';
+import { type Concept, type PlayerView, youOrYourNode, rightAnswersOf } from '../../../lesson/lab-kit/lab.ts';
 import { ideaSlide } from '../../../lesson/lab-kit/telling.ts';
 import type { Actor, Arrow, Panel, Slide } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';

@@ -1,5 +1,11 @@
-import type { Choice } from '../../../lesson/lab-kit/choice.ts';
-import { hasAllMembers, markedRight, pickRandom, type PlayerView, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
+import {
+  type Choice,
+  hasAllMembers,
+  markedRight,
+  pickRandom,
+  type PlayerView,
+  defineLabWith,
+} from '../../../lesson/lab-kit/lab.ts';
 import { always, eventually } from '../../../lesson/lab-kit/property.ts';
 import { shuffled } from '../../../node/runtime/shuffled.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';

@@ -7,8 +7,8 @@ import {
   type PlayerView,
   type Prediction,
   type Seen,
+  answerTextOf,
 } from '../../../lesson/lab-kit/lab.ts';
-import { answerTextOf } from '../../../lesson/lab-kit/question.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { COATS_EACH, PLACES_EACH, RING_SIZE, type LabTypes } from './hashing.ts';
 

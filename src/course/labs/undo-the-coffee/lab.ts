@@ -1,5 +1,4 @@
-import { markedRight, setting, YES_OR_NO, defineLabWith } from '../../../lesson/lab-kit/lab.ts';
-import type { Choice } from '../../../lesson/lab-kit/choice.ts';
+import { markedRight, setting, YES_OR_NO, defineLabWith, type Choice } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { ANSWERS, countInState, isHalfDone, analyse } from './facts.ts';

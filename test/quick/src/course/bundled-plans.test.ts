@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
 import { CATALOGUE } from '#src/course/catalogue.ts';
-import { labNamed, LABS } from '#src/course/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import { BUNDLED_PLANS, COURSE, LESSONS, TOPIC_OF } from '#src/course/bundled-plans.ts';
-import { resultTextOf } from '#src/lesson/plan/own-question.ts';
 import { minutesOf } from '#src/lesson/plan/plan.ts';
 import { roomStateFor } from '#src/room/audience.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { BLANK_LAB, OWN_QUESTION } from '#src/room/activity/activity.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
+import { courseLab } from '../../../support/simulated/course-lab.ts';
+import { solutionAsResult, teachersQuestion } from '#src/lesson/lead/question.ts';
 
 /** `long/browser/bundled-plans.test.ts` plays each of them to its end in real tabs. */
 
@@ -29,7 +30,7 @@ test('the course plays a round with ballots before the puzzle on Paxos', () => {
 test('PLAN-3 they only use a lab’s named variants, whose marked answers the labs’ own tests check', async () => {
   for (const item of BUNDLED_PLANS.flatMap(({ plan }) => plan.steps))
     if ('lab' in item && item.settings)
-      expect(Object.values((await labNamed(item.lab))!.variants), item.lab).toContainEqual(item.settings);
+      expect(Object.values((await courseLab(item.lab)).variants), item.lab).toContainEqual(item.settings);
 });
 
 test('the first three lessons fit into 45 minutes, and the chapter into two lectures', () => {
@@ -51,5 +52,6 @@ test.each([
   [[], { Yes: 2, No: 2 }],
   [[], {}],
 ])('a question whose right answers are %j, with the votes %j', (right, counts) => {
-  expect(resultTextOf({ right, why: '' }, counts)).toMatchSnapshot();
+  const asked = teachersQuestion({ question: 'Is it?', answers: ['Yes', 'No'], right }, 1);
+  expect(solutionAsResult({ ...asked, answers: counts }).result).toMatchSnapshot();
 });

@@ -11,17 +11,17 @@ import type { Attendee } from '#src/lesson/lead/presence.ts';
 import { NO_SIDES, sidesFor, withLatecomers } from '#src/lesson/lead/sides.ts';
 import type { BoardAction } from '#src/protocols/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
-import { BLANK_LAB } from '#src/room/activity/activity.ts';
 import { MAX_THING_LENGTH } from '#src/room/activity/class-round.ts';
 import { TwoSidedClass } from '../../../support/merge/two-sided-class.ts';
 import { fatesOn, listsOn, quotesIn } from '../../../support/merge/listed-things.ts';
 import { runToEnd } from '#client/platform/time/slices.ts';
 import { type Crdts, KeptReplays } from '#src/lesson/observer/kept-replays.ts';
-import { courseLab } from '../../../support/simulated/course-lab.ts';
+import { courseClassLab } from '../../../support/simulated/course-lab.ts';
+import { classLabQuestion } from '#src/lesson/lead/question.ts';
 
-const oneList = await courseLab('one-list-two-sides');
-const sidesDisagree = await courseLab('the-sides-disagree');
-const wrongClock = await courseLab('a-wrong-clock');
+const oneList = await courseClassLab('one-list-two-sides');
+const sidesDisagree = await courseClassLab('the-sides-disagree');
+const wrongClock = await courseClassLab('a-wrong-clock');
 
 const [a, b, c, d, e] = [1, 2, 3, 4, 5].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId, NodeId];
 const here = (...ids: NodeId[]): Attendee[] => ids.map((id) => ({ id, isSimulated: false, availability: 'ready' }));
@@ -37,7 +37,7 @@ function stateWith(blueAheadMs: number): RoomState {
     phonesRunAutomerge: false,
     isInSeries: false,
   };
-  return { ...INITIAL_ROOM_STATE, lesson: { ...NO_LESSON, activity: { ...BLANK_LAB, classRound } } };
+  return { ...INITIAL_ROOM_STATE, lesson: { ...NO_LESSON, activity: classLabQuestion(oneList, classRound, 1) } };
 }
 const cutsOf = (self: NodeId) =>
   faultsOf(stateWith(0), self).rules.flatMap(({ from, to }) => (from === self ? to : []));
@@ -229,9 +229,9 @@ test.for([oneList, sidesDisagree, wrongClock])(
   'if nobody writes in $name, it confirms no answer, and still gets to its idea',
   (lab) => {
     const mesh = new TwoSidedClass(2).open(lab);
-    for (const _step of lab.classPlay!.steps.slice(1)) mesh.next();
+    for (const _step of lab.steps.slice(1)) mesh.next();
     const { outcome, slides } = mesh.conclude(OWN_CRDT);
-    expect([outcome, slides.at(-1)!.idea!.name]).toEqual([null, lab.concept({}).name]);
+    expect([outcome, slides.at(-1)!.idea!.name]).toEqual([null, lab.concept.name]);
     expect(mesh.text(slides[0]!.says)).toMatch(/^No (things|two)/);
     expect(
       slides

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { labNamed } from '#src/course/contents.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { playPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import { fewestMoves } from '#src/simulator/what-if/fewest-moves.ts';
 import { tries } from '../../../support/tries.ts';
+import { courseLab } from '../../../support/simulated/course-lab.ts';
 
 test.each([...PUZZLES])('PUZZLE-1 %s: the solution solves it, and nothing shorter does', async (_name, listed) => {
-  const [{ default: puzzle }, lab] = [await listed.load(), (await labNamed(listed.lab))!];
+  const [{ default: puzzle }, lab] = [await listed.load(), await courseLab(listed.lab)];
   const { solution } = puzzle;
   expect(listed.moves).toBe(solution.length);
   // Two moves would take minutes to rule out: `npm run sim -- --puzzles` does that.

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import { OWN_QUESTION, PHASES } from '#src/room/activity/activity.ts';
+import { OWN_QUESTION, PHASES, isVoted, nameOfVoted } from '#src/room/activity/activity.ts';
 import { roomStateFor } from '#src/room/audience.ts';
-import { labOf, liveOf } from '#src/room/lesson.ts';
+import { votedOf, liveOf, classLabOf, teamLabOf } from '#src/room/lesson.ts';
 import { partitionsOf } from '#src/room/live/seating.ts';
 import type { RoomState, StudentRoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -89,7 +89,7 @@ export class Checker {
       const hasHadNews =
         world.now - Math.max(this.#notSplitAt, this.#unreachableAt.get(student) ?? world.now) > NEWS_MS;
       const { roomState } = hasHadNews && teacher.isLoaded ? teacher.shows : node.roomConnection;
-      const round = labOf(roomState.lesson)?.classRound;
+      const round = classLabOf(roomState.lesson)?.classRound;
       if (!round?.wall) return;
       const [own, other] = [sideOf(round, event.node), sideOf(round, event.from)];
       if (own && other && own !== other)
@@ -143,12 +143,12 @@ export class Checker {
       return;
     }
     const { activity, result } = kept;
-    if (was.kind !== 'lab' || activity.kind !== 'lab') return;
-    if (was.classRound && was.phase === 'play' && activity.step < was.step)
+    if (!isVoted(was) || !isVoted(activity)) return;
+    if (was.kind === 'class lab' && activity.kind === 'class lab' && was.phase === 'play' && activity.step < was.step)
       lose(`the round went back from step ${was.step}`);
     const hasStartedOver = was.phase === 'play' && activity.phase === 'answers';
     if (PHASES.indexOf(activity.phase) < PHASES.indexOf(was.phase) && !hasStartedOver) lose(`the phase ‘${was.phase}’`);
-    if (was.answers && !isDeepStrictEqual(was.answers, activity.answers)) lose(`the votes of ${was.lab}`);
+    if (was.answers && !isDeepStrictEqual(was.answers, activity.answers)) lose(`the votes of ${nameOfVoted(was)}`);
     if (before.result && before.result.result !== result?.result)
       this.fail('a round has one result', `‘${before.result.result}’ became ‘${result?.result}’`);
   }
@@ -161,11 +161,9 @@ export const EVENTUALLY = {
   'every press is answered': (room) => openWindows(room).find(({ controls }) => controls?.waitsFor)?.controls!.waitsFor,
 
   'a round ends': (room) => {
-    const lab = labOf(room.server.roomState.lesson);
+    const lab = teamLabOf(room.server.roomState.lesson);
     // The teacher ends the steps of a class lab, and ‘every press is answered’ covers its heal.
-    return (
-      lab?.phase === 'play' && !lab.classRound && !hasClassEnded(room) && `${lab.lab} is still at its step ${lab.step}`
-    );
+    return lab?.phase === 'play' && !hasClassEnded(room) && `${lab.lab} is still at its step ${lab.step}`;
   },
 
   'every phone is in the room': (room) =>
@@ -188,12 +186,12 @@ export const EVENTUALLY = {
     const { roomState } = room.server;
     const nameOf = (lab: { name: string; phase: string } | null) => lab && `${lab.name} ${lab.phase}`;
     const wantedIn = ({ lesson }: StudentRoomState) =>
-      nameOf(labOf(lesson) && { ...labOf(lesson)!, name: labOf(lesson)!.lab });
+      nameOf(votedOf(lesson) && { ...votedOf(lesson)!, name: nameOfVoted(votedOf(lesson)!) });
     const phone = openPhones(room).find(({ id, shows }) => {
       const own = roomStateFor(id, roomState);
       return (
         nameOf(shows.activity) !== wantedIn(own) ||
-        !isDeepStrictEqual(shows.activity?.classRound, labOf(own.lesson)?.classRound)
+        !isDeepStrictEqual(shows.activity?.classRound, classLabOf(own.lesson)?.classRound)
       );
     });
     const showsLesson = roomState.lesson.back === 0 && !hasClassEnded(room);
@@ -204,7 +202,7 @@ export const EVENTUALLY = {
 
   'every vote is counted': (room) => {
     const { activity } = room.teacher.shows;
-    if (labOf(room.server.roomState.lesson)?.phase !== 'ask' || room.server.roomState.lesson.back > 0 || !activity)
+    if (votedOf(room.server.roomState.lesson)?.phase !== 'ask' || room.server.roomState.lesson.back > 0 || !activity)
       return;
     const votes = openPhones(room).filter(({ shows }) => shows.activity?.chosen).length;
     return activity.answeredCount < votes && `${activity.answeredCount} of ${votes}`;
@@ -213,7 +211,7 @@ export const EVENTUALLY = {
   'boards converge without a wall': (room) => {
     const { roomState } = room.server;
     const isSplit = classWallOf(roomState) || roomState.wall || roomState.rules.length > 0;
-    if (!labOf(roomState.lesson)?.classRound || isSplit) return;
+    if (!classLabOf(roomState.lesson)?.classRound || isSplit) return;
     const plugged = openPhones(room).filter(({ shows }) => shows.self.plugged);
     return disagreementOfBoards(plugged);
   },
@@ -229,7 +227,7 @@ export const EVENTUALLY = {
   },
 
   'no node stays down after its lab': (room) =>
-    !labOf(room.server.roomState.lesson) &&
+    !votedOf(room.server.roomState.lesson) &&
     openPhones(room).find(({ shows }) => shows.self.state === 'crashed' || shows.self.state === 'paused')?.title,
 
   'every window knows the simulated students': (room) => {
@@ -242,7 +240,8 @@ export const EVENTUALLY = {
     const item = plan?.plan.steps[plan.itemIndex];
     if (item === undefined || hasLeftPlan) return;
     const planned = 'lab' in item ? item.lab : 'question' in item ? OWN_QUESTION : null;
-    const open = labOf(server.roomState.lesson)?.lab ?? null;
+    const voted = votedOf(server.roomState.lesson);
+    const open = voted && nameOfVoted(voted);
     return planned !== open && `the plan is at ${planned}, and the class at ${open}`;
   },
 
@@ -265,9 +264,9 @@ const hasClassEnded = ({ teacher }: VirtualClass) => teacher.controls?.hasClassE
 /** What a window shows of the lesson. */
 export function positionOf({ shows: { plan, activity, exercise, roomState } }: TeacherWindow): string {
   const isPaced = activity?.briefingSlide ?? activity?.liveSlide;
-  const live = liveOf(roomState.lesson);
+  const [live, lab] = [liveOf(roomState.lesson), teamLabOf(roomState.lesson) ?? classLabOf(roomState.lesson)];
   const doing = activity
-    ? `${activity.name}, round ${activity.round}, ${activity.phase} ${activity.unfolding?.index ?? (isPaced ? labOf(roomState.lesson)?.step : '')}`
+    ? `${activity.name}, round ${activity.round}, ${activity.phase} ${activity.unfolding?.index ?? (isPaced && lab ? lab.briefedCount + lab.step : '')}`
     : live
       ? `the live ${live.shares}, ${live.lens}, ${live.cuts.length} cuts, ${roomState.heals} heals`
       : `${exercise?.kind}`;

@@ -2,7 +2,7 @@ import { CONFIRMATION_MS } from '#src/lesson/lead/next-and-back.ts';
 import type { Press } from '#src/lesson/lead/press.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
-import { labOf, liveOf } from '#src/room/lesson.ts';
+import { votedOf, liveOf } from '#src/room/lesson.ts';
 import { SHARED } from '#src/room/live/live-class.ts';
 import { type Student, type TeacherWindow, VirtualClass } from '../virtual-class.ts';
 import {
@@ -16,6 +16,7 @@ import {
   Checker,
 } from './invariants.ts';
 import { type Action, PLANS, type ActionSequence } from './action-sequence.ts';
+import { nameOfVoted } from '#src/room/activity/activity.ts';
 
 /** A teacher and a class that do anything at any time. Afterwards all is quiet, and everything has to come right. */
 
@@ -205,18 +206,22 @@ class Monkey {
   async #insist(): Promise<string | undefined> {
     const room = this.#room;
     const window = openWindows(room).find(({ shows }) => shows.leadPlace === 'here' && shows.server === 'connected');
-    const openLab = () => (window?.isLoaded ? labOf(window.shows.roomState.lesson) : null);
+    const openLab = () => (window?.isLoaded ? votedOf(window.shows.roomState.lesson) : null);
     const lab = openLab();
     // A page that has just been reloaded needs the server for the lab's code.
     if (!window || !lab || lab.phase === 'result' || !room.server.isUp || this.#offline.has(window)) return;
     const startedAt = room.world.now;
-    this.#tell(`${window.title} keeps pressing Next in ${lab.lab}, from ‘${lab.phase}’`);
+    this.#tell(`${window.title} keeps pressing Next in ${nameOfVoted(lab)}, from ‘${lab.phase}’`);
     while (openLab()?.id === lab.id && openLab()?.phase !== 'result' && window.shows.leadPlace === 'here') {
       if (room.world.now - startedAt > MAX_INSISTING_MS) {
-        const { phase, step } = openLab()!;
+        const open = openLab()!;
+        const [phase, step] = [open.phase, 'step' in open ? open.step : 0];
         const { waitsFor, next, problem } = window.controls ?? {};
         const why = problem ?? waitsFor ?? next?.kind;
-        this.#checker.fail('presses of Next reach a result', `${lab.lab} is at ‘${phase}’, step ${step}: ${why}`);
+        this.#checker.fail(
+          'presses of Next reach a result',
+          `${nameOfVoted(lab)} is at ‘${phase}’, step ${step}: ${why}`,
+        );
         break;
       }
       await window.press('PageDown');

@@ -9,8 +9,9 @@ import { StudentNode } from '#client/session/student/student-node.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { votedOf } from '#src/room/lesson.ts';
 import type { BoardAction } from '#src/protocols/merge/edit.ts';
+import { nameOfVoted } from '#src/room/activity/activity.ts';
 
 /** How long a student takes over a lab's choice. */
 const CHOOSING_MS = [500, 2_500] as const;
@@ -60,8 +61,8 @@ export class StudentPage extends NodeUser implements PhoneUser {
 
   override edit(action: BoardAction): void {
     super.edit(action);
-    const lab = labOf(this.node.roomConnection.roomState.lesson);
-    if (lab) this.moves.push(lab.lab);
+    const lab = votedOf(this.node.roomConnection.roomState.lesson);
+    if (lab) this.moves.push(nameOfVoted(lab));
   }
 
   // Only a student with a habit does these by themselves. Here, the test does them to the whole page.

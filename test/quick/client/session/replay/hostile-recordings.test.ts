@@ -3,7 +3,6 @@ import { toBase64 } from '#src/node/wire/base64.ts';
 import { encodeBody } from '#src/node/wire/frame.ts';
 import { MAX_FILE_BYTES, MAX_ACTIVITY_CHANGES, MAX_FILE_NODES } from '#client/session/replay/import-trace.ts';
 import { ReplaySession } from '#client/session/replay/replay.svelte.ts';
-import { labNamed } from '#src/course/contents.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { BLANK_LAB, withResult } from '#src/room/activity/activity.ts';
 import { Random } from '#src/node/runtime/random.ts';
@@ -13,10 +12,11 @@ import { mutate } from '../../../../support/attacks/mutations.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
 import { tries } from '../../../../support/tries.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
 
 const [A, B] = [testNodeId(0), testNodeId(1)];
 const EVENTS = new TraceBuilder().did(A, 100, { type: 'start' }).did(B, 200, { type: 'start' }).events;
-const SETTINGS = defaultSettings((await labNamed('two-generals'))!);
+const SETTINGS = defaultSettings(await courseLab('two-generals'));
 const ACTIVITY = {
   ...withResult(BLANK_LAB),
   lab: 'two-generals',

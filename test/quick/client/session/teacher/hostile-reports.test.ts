@@ -1,8 +1,5 @@
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
-import { answerCountsOf } from '#src/lesson/lead/question.ts';
-import { resultOf } from '#src/lesson/observer/lead-view.ts';
-import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
@@ -10,8 +7,7 @@ import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
 import type { PlayerGroups } from '#src/lesson/lab-kit/players.ts';
 import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/question.ts';
 import { ownPicture, teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
-import { RoundState } from '#src/lesson/lab-kit/round.ts';
-import { labWithResultSchema } from '#src/room/activity/activity-schema.ts';
+import { recordedActivitySchema } from '#src/room/activity/activity-schema.ts';
 import { type LabWithResult, BLANK_LAB, withResult } from '#src/room/activity/activity.ts';
 import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import { Random } from '#src/node/runtime/random.ts';
@@ -24,6 +20,9 @@ import { actorsIn } from '#src/room/slides/view.ts';
 import { NOTHING_IMAGINED, slidesOf } from '#src/lesson/lab-kit/telling.ts';
 import { FRAMES, layOut } from '#client/views/slides/layout/panels.ts';
 import { fixedSizesOf } from '#src/lesson/lab-kit/group-size.ts';
+import { resultOf } from '#src/lesson/observer/team-lab-view.ts';
+import { VOTES, Votes } from '#src/lesson/lab-kit/votes.ts';
+import { guardedLab } from '../../../../support/simulated/course-lab.ts';
 
 // Pages log what a lab couldn't handle, and go on.
 vi.stubGlobal('reportError', () => {});
@@ -59,7 +58,7 @@ const changed = (reported: ReportedFields, to: (field: string) => ReportedFields
 
 /** Plays a round, which the teacher ends if it takes too long. */
 async function play(name: string, some: Partial<RoundConditions>) {
-  const lab = withSystemModels((await fetchLab(name))!);
+  const lab = withSystemModels(await guardedLab(name));
   const settings = defaultSettings(lab);
   const played = playRound(lab, settings, 1, { ...CLASS, ...some });
   const question = { title: lab.title, setup: '', text: '', answers: answersOf(lab) };
@@ -70,7 +69,7 @@ async function play(name: string, some: Partial<RoundConditions>) {
 
 const answersOf = (lab: TeamLab) => lab.question(defaultSettings(lab), CLASS.nodes).answers.map(answerTextOf);
 const problemsOf = (activity: LabWithResult) =>
-  v.safeParse(labWithResultSchema, activity).issues?.map(({ message }) => message) ?? [];
+  v.safeParse(recordedActivitySchema, activity).issues?.map(({ message }) => message) ?? [];
 
 test.each(TEAM_LABS)('LAB-12 $name goes on without a node that reports nonsense', async ({ name }) => {
   const place = TEAM_LABS.findIndex((lab) => lab.name === name);
@@ -90,7 +89,7 @@ test.each(TEAM_LABS)('$name has a result, whatever a node reports', async ({ nam
 });
 
 test.each(SIMULATED_LABS)('the live pictures of $name keep a node that the lab can’t read', async ({ name }) => {
-  const lab = (await fetchLab(name))!;
+  const lab = await guardedLab(name);
   const pictures = lab.look;
   const { groups, activity } = await play(name, {
     nodes: Math.max(4, fixedSizesOf(lab, defaultSettings(lab))[0] ?? 0),
@@ -111,7 +110,7 @@ test.each(SIMULATED_LABS)('the live pictures of $name keep a node that the lab c
 
 test('a node that says that it heard the rumour from itself doesn’t freeze the page', async () => {
   const forgeReport = (reported: ReportedFields, self: string) => ({ ...reported, heardInRound: 59, heardFrom: self });
-  const lab = (await fetchLab('rumours'))!;
+  const lab = await guardedLab('rumours');
   const { groups, seenOf } = playRound(lab, defaultSettings(lab), 1, { ...CLASS, forgeReport, keepsTrace: true });
   const [tree] = slidesOf(lab, seenOf(groups as PlayerGroups<AnyLabTypes>), NOTHING_IMAGINED)!;
   expect(layOut(tree!.panels, FRAMES.slide, { cast: [] }).marks).toContainEqual(
@@ -120,16 +119,16 @@ test('a node that says that it heard the rumour from itself doesn’t freeze the
 });
 
 test('only answers on offer are counted', async () => {
-  const lab = (await fetchLab('did-it-arrive'))!;
+  const lab = await guardedLab('did-it-arrive');
   const [offered] = answersOf(lab);
   const question = { title: lab.title, setup: '', text: '', answers: answersOf(lab) };
   const activity: LabWithResult = { ...withResult(BLANK_LAB), lab: lab.name, question };
-  const roundState = new RoundState(lab, activity);
+  const votes = new Votes();
   [offered!, offered!, 'constructor', '__proto__', 'x'.repeat(30_000), 7].forEach((text, i) => {
     const detail = { round: 0, text };
-    roundState.add(
-      new TracedIncarnation(testNodeId(i)).did(1, { type: 'annotation', protocol: lab.name, kind: 'answered', detail }),
+    votes.add(
+      new TracedIncarnation(testNodeId(i)).did(1, { type: 'annotation', protocol: VOTES, kind: 'answered', detail }),
     );
   });
-  expect(answerCountsOf(roundState, activity)).toEqual({ [offered!]: 2 });
+  expect(votes.countsFor(activity)).toEqual({ [offered!]: 2 });
 });

@@ -3,13 +3,13 @@ import { Attempt } from '#client/views/puzzle/attempt.svelte.ts';
 import { moveSentence } from '#client/views/puzzle/move-texts.ts';
 import { foldedLinesOf, timeScaleOf } from '#client/views/puzzle/puzzle-layout.ts';
 import { timelineSoFar } from '#client/views/puzzle/timeline-so-far.ts';
-import { labNamed } from '#src/course/contents.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { playPuzzle } from '#src/simulator/what-if/puzzle.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
 
 async function attemptAt(name: string): Promise<Attempt> {
   const listed = PUZZLES.get(name)!;
-  const [{ default: puzzle }, lab] = [await listed.load(), (await labNamed(listed.lab))!];
+  const [{ default: puzzle }, lab] = [await listed.load(), await courseLab(listed.lab)];
   const attempt = new Attempt((moves) => Promise.resolve(playPuzzle(puzzle, lab, moves)), listed.moves);
   await attempt.startOver();
   return attempt;

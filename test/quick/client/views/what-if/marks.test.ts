@@ -4,15 +4,15 @@ import { Experiment } from '#client/views/what-if/what-if.svelte.ts';
 import type { ResultWith } from '#client/session/loading/simulator.ts';
 import { NODE_FAULTS, type MessageAction } from '#src/lesson/lab-kit/action.ts';
 import { MESSAGE_FAULTS } from '#src/node/network/fault.ts';
-import { labNamed } from '#src/course/contents.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { resultSentence, whatIf } from '#src/simulator/what-if/what-if.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
 
 afterEach(() => vi.useRealTimers());
 
 /** A small round of a lab, as the page shows it after these changes. */
 async function opened(name: string, changes: readonly MessageAction[] = []) {
-  const lab = (await labNamed(name))!;
+  const lab = await courseLab(name);
   const round = { settings: defaultSettings(lab), nodes: 4, seed: 1 };
   const play = (some: readonly MessageAction[]) => whatIf(lab, { ...round, changes: some });
   const experiment = new Experiment((some) => Promise.resolve(play(some)));

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
-import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
-import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { ddiaChapter } from '#src/lesson/lab-kit/sources.ts';
+import { pageOf } from '#src/course/handbook/page.ts';
 
 const WIKIPEDIA = 'https://en.wikipedia.org/wiki/';
 
@@ -18,9 +17,9 @@ test('a chapter is cited with its number in both editions', () => {
 });
 
 test.each(LABS)('the links of $name are named after what they open', async ({ load }) => {
-  const lab: TeamLab = await load();
-  for (const variant of [{}, ...Object.values(lab.variants)]) {
-    const { linkTitle, href, citation = '' } = lab.concept({ ...defaultSettings(lab), ...variant });
+  const page = pageOf(await load());
+  for (const { concept } of [page, ...page.variants]) {
+    const { linkTitle, href, citation = '' } = concept;
     expect(linkTitle).not.toMatch(BOOKS);
     if (citation.includes('Data-Intensive'))
       expect(CHAPTERS.filter((chapter) => citation.includes(chapter))).not.toEqual([]);

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { describePanel } from '#client/views/slides/describe.ts';
-import { labNamed } from '#src/course/contents.ts';
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
@@ -10,6 +9,7 @@ import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { nameIn, textOf } from '#src/room/slides/words.ts';
 import { SIMULATED_LABS } from '../../../../support/simulated/lab-variants.ts';
 import { castOf, tellRound } from '../../../../support/simulated/told-rounds.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
 
 const sentencesOf = (slides: readonly Slide[]) => slides.map(({ says }) => textOf(says, () => 'X')).join('\n');
 
@@ -31,14 +31,14 @@ test.for(SIMULATED_LABS)('what a screen reader gets of a round of $name', (lab) 
 });
 
 test('SLIDE-4 a round without the lab’s case says so, and all that follows is imagined', async () => {
-  const { slides } = firstTeamOf(pressing((await labNamed('all-or-nothing'))!, 'vote', false), { mayVoteNo: true });
+  const { slides } = firstTeamOf(pressing(await courseLab('all-or-nothing'), 'vote', false), { mayVoteNo: true });
   expect(sentencesOf(slides)).toMatch(/^Nobody paid, because not everyone voted yes/);
   expect(new Set(slides.flatMap(({ panels }) => panels.map(({ isImagined }) => isImagined)))).toEqual(new Set([true]));
 });
 
 test('the slides say so if a general chooses before the messengers have arrived', async () => {
   const { slides } = firstTeamOf(
-    pressing((await labNamed('two-generals'))!, 'attack', true),
+    pressing(await courseLab('two-generals'), 'attack', true),
     { messages: 8, loss: 0 },
     2,
   );
@@ -46,7 +46,7 @@ test('the slides say so if a general chooses before the messengers have arrived'
 });
 
 test('somebody who learns alone sees their own pair', async () => {
-  const lab = (await labNamed('two-generals'))!;
+  const lab = await courseLab('two-generals');
   const { seen } = firstTeamOf(lab);
   for (const [{ id: learner }] of seen.groups) {
     const [, ofPair] = slidesOf(lab, { ...seen, learner }, NOTHING_IMAGINED)!;
@@ -56,14 +56,14 @@ test('somebody who learns alone sees their own pair', async () => {
 
 /** Phones also fall asleep by themselves, and then nobody sees when. */
 test('a late write is told, even if nobody saw its writer fall asleep', async () => {
-  const lab = (await labNamed('sleeping-holder'))!;
+  const lab = await courseLab('sleeping-holder');
   const { seen, slides } = firstTeamOf(lab, {}, 4);
   const groups = seen.groups.map((group) => group.map((player) => ({ ...player, downAt: null })));
   expect(sentencesOf(slidesOf(lab, { ...seen, groups: groups as never }, NOTHING_IMAGINED)!)).toBe(sentencesOf(slides));
 });
 
 test('SLIDE-4 no herd is told of if a slow network has kept the waiting nodes from noticing the releases', async () => {
-  const lab = (await labNamed('one-lock-for-all'))!;
+  const lab = await courseLab('one-lock-for-all');
   const { seen, slides } = firstTeamOf(lab);
   const historyOf: typeof seen.historyOf = (group) => {
     const history = seen.historyOf(group);
@@ -75,7 +75,7 @@ test('SLIDE-4 no herd is told of if a slow network has kept the waiting nodes fr
 });
 
 test('the slides don’t say that only the minority waited, if the majority waited just as long', async () => {
-  const lab = (await labNamed('the-last-seat'))!;
+  const lab = await courseLab('the-last-seat');
   const { seen, slides } = firstTeamOf(lab);
   const groups = seen.groups.map((group) =>
     group.map((player) => ({ ...player, reported: { ...player.reported, raftWaitMs: 9_000 } })),
@@ -87,7 +87,7 @@ test('the slides don’t say that only the minority waited, if the majority wait
 });
 
 test('if one café’s last messages aren’t in the trace, the slides show another one’s', async () => {
-  const lab = (await labNamed('undo-the-coffee'))!;
+  const lab = await courseLab('undo-the-coffee');
   const { seen } = firstTeamOf(lab, {}, 8);
   for (const [late] of seen.groups) {
     const historyOf: typeof seen.historyOf = (group) => {
@@ -102,7 +102,7 @@ test('if one café’s last messages aren’t in the trace, the slides show anot
 });
 
 test('without signatures, three generals are never marked as sure to agree, and obeying the commander splits them', async () => {
-  const lab = (await labNamed('traitors'))!;
+  const lab = await courseLab('traitors');
   for (const changes of [{ ties: 'obey' }, { lies: 'any' }, { lies: 'none' }])
     expect(lab.question({ ...defaultSettings(lab), ...changes }, 7).answers).toContainEqual({
       right: 'Groups of four',
@@ -112,7 +112,7 @@ test('without signatures, three generals are never marked as sure to agree, and 
 });
 
 test('LAB-7 while they play, the projector shows neither the traitor nor an order', async () => {
-  const lab = (await labNamed('traitors'))!;
+  const lab = await courseLab('traitors');
   const { groups, settings, historyOf } = firstTeamOf(lab).seen;
   const picture = teamPicture(lab.look, groups[0], settings, historyOf(groups[0]).messages);
   expect(picture.arrows).not.toEqual([]);
@@ -120,7 +120,7 @@ test('LAB-7 while they play, the projector shows neither the traitor nor an orde
 });
 
 test('participants in doubt are only blocked if they can’t reach the one who knows', async () => {
-  const lab = (await labNamed('all-or-nothing'))!;
+  const lab = await courseLab('all-or-nothing');
   const paidWhileDown = (asks: string) => {
     const [{ upAt }, ...participants] = firstTeamOf(lab, { asks }).seen.groups[0];
     return participants.filter(({ reportedAt }) => reportedAt['didCommit']! < upAt!).length;
@@ -129,7 +129,7 @@ test('participants in doubt are only blocked if they can’t reach the one who k
 });
 
 test('the odds of a quick rumour are only called poor in a group in which they are', async () => {
-  const lab = (await labNamed('rumours'))!;
+  const lab = await courseLab('rumours');
   const hasOdds = (nodes: number) => sentencesOf(firstTeamOf(lab, {}, nodes).slides).includes('takes luck');
   expect([3, 7].map(hasOdds)).toEqual([false, true]);
 });

@@ -6,12 +6,13 @@ import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import type { PlayerGroup } from '#src/lesson/lab-kit/players.ts';
 import { NOTHING_IMAGINED } from '#src/lesson/lab-kit/telling.ts';
-import { leadView } from '#src/lesson/observer/lead-view.ts';
 import { endRound } from '#src/lesson/observer/round-end.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import { BLANK_LAB, type LabWithResult, withResult } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { courseLab } from '../../../../support/simulated/course-lab.ts';
+import { votedView } from '#src/lesson/observer/voted-view.ts';
+import { Votes } from '#src/lesson/lab-kit/votes.ts';
 
 const rumours = await courseLab('rumours');
 const generals = await courseLab('two-generals');
@@ -35,8 +36,8 @@ test.for<{ lab: TeamLab; nodes: number }>([
   async function shownOf(groups: typeof played.groups) {
     const round = { lab, activity, groups, trace: new TraceIndex(), rules: [], cast: [], imagine: NOTHING_IMAGINED };
     const { outcome, typicalGroups } = await endRound({ ...round, onError: expect.unreachable } as never);
-    const roundState = { groups: () => groups, answers: () => new Map() } as never;
-    const { isCounted } = leadView({ lab, activity, roundState, nodes: [], rounds: [] });
+    const roundState = { groups: () => groups } as never;
+    const { isCounted } = votedView({ lab, activity, roundState, votes: new Votes(), nodes: [], rounds: [] });
     return { result: outcome.result, slides: outcome.slides, measures: outcome.measures, typicalGroups, isCounted };
   }
 

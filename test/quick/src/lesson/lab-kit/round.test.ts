@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labNamed, TEAM_LABS } from '#src/course/contents.ts';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { advanceScript } from '#src/lesson/lab-kit/director.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { divideIntoGroups, groupSizes, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
@@ -8,6 +8,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { courseLab } from '../../../../support/simulated/course-lab.ts';
+import { VOTES, Votes } from '#src/lesson/lab-kit/votes.ts';
 
 const lab = await courseLab('all-or-nothing');
 
@@ -73,18 +74,19 @@ test.for([
 test('a student’s changed answer replaces the first, in whichever order the two arrive', () => {
   const student = new TracedIncarnation(A);
   const events = ['Yes', 'No'].map((text, nth) =>
-    student.did(nth + 1, { type: 'annotation', protocol: lab.name, kind: 'answered', detail: { round: 2, text } }),
+    student.did(nth + 1, { type: 'annotation', protocol: VOTES, kind: 'answered', detail: { round: 2, text } }),
   );
   for (const arrived of [events, events.toReversed()]) {
-    const roundState = roundStateOf();
-    for (const event of arrived) roundState.add(event);
-    expect(roundState.answers(['Yes', 'No'])).toEqual(new Map([[A, 'No']]));
+    const votes = new Votes();
+    for (const event of arrived) votes.add(event);
+    const question = { title: '', setup: '', text: '', answers: ['Yes', 'No'] };
+    expect(votes.byStudent({ number: 2, question })).toEqual(new Map([[A, 'No']]));
   }
 });
 
 test('a page that was reloaded in a later step waits until it has heard from everybody', () => {
   const roundState = roundStateOf();
-  const quick = { ...lab, script: () => [{ label: 'Nothing happens', until: () => true }] };
+  const quick = { ...lab, steps: () => [{ label: 'Nothing happens', until: () => true }] };
   const isOver = () => advanceScript(quick, {}, { step: 1, cues: {}, links: [], gone: [] }, roundState).isOver;
   roundState.add(new TracedIncarnation(A).did(1, ready()));
   expect(isOver()).toBe(false);
@@ -94,7 +96,7 @@ test('a page that was reloaded in a later step waits until it has heard from eve
 
 test('LAB-7 a role’s title doesn’t give away its secret', async () => {
   const ids = Array.from({ length: 12 }, (_, i) => testNodeId(i));
-  const labs = await Promise.all(TEAM_LABS.map(async ({ name }) => (await labNamed(name))!));
+  const labs = await Promise.all(TEAM_LABS.map(async ({ name }) => await courseLab(name)));
   const withSecrets = labs.filter(({ group }) => group.secrets !== undefined);
   const { next: random } = new Random(1);
   expect(withSecrets.length).toBeGreaterThan(3);

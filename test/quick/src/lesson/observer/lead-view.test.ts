@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
-import { leadView, resultOf } from '#src/lesson/observer/lead-view.ts';
 import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/question.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import { BLANK_LAB, type LabWithResult, withResult } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { courseLab } from '../../../../support/simulated/course-lab.ts';
+import { resultOf } from '#src/lesson/observer/team-lab-view.ts';
+import { votedView } from '#src/lesson/observer/voted-view.ts';
+import { Votes } from '#src/lesson/lab-kit/votes.ts';
 
 const shop = await courseLab('did-it-arrive');
 const lab = await courseLab('rumours');
@@ -25,7 +27,7 @@ test('a page that has missed what nodes reported shows the measures that were sa
   };
   const nodes = ids.map((id) => ({ id, name: id, isSimulated: true }));
   const roundState = new RoundState(lab, activity);
-  const view = leadView({ lab, activity, roundState, nodes, rounds: [] });
+  const view = votedView({ lab, activity, roundState, votes: new Votes(), nodes, rounds: [] });
   expect(view.measures).toEqual([missed]);
 });
 
@@ -65,11 +67,10 @@ test('a team waits for its sleeper, unless it has finished and everybody is read
   const awaitedBy = (groups: unknown, areReady = true) => {
     const roundState = {
       groups: () => groups,
-      answers: () => new Map(),
       areReady,
       openChoices: [],
     } as unknown as RoundState;
-    const { sleeperNames } = leadView({ lab: shop, activity, roundState, nodes, rounds: [] });
+    const { sleeperNames } = votedView({ lab: shop, activity, roundState, votes: new Votes(), nodes, rounds: [] });
     return sleeperNames;
   };
   expect(awaitedBy(begun)).toEqual(['S0']);
@@ -97,10 +98,9 @@ test('the projector names a commander who dawdles, but doesn’t give a traitor 
   ];
   const roundState = {
     groups: () => groups,
-    answers: () => new Map(),
     areReady: true,
     openChoices: open,
   } as unknown as RoundState;
-  const { awaitedNames } = leadView({ lab: traitors, activity, roundState, nodes, rounds: [] });
+  const { awaitedNames } = votedView({ lab: traitors, activity, roundState, votes: new Votes(), nodes, rounds: [] });
   expect(awaitedNames).toEqual(['S0', 'somebody']);
 });

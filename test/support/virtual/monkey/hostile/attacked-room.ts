@@ -3,7 +3,7 @@ import { pickRandom } from '#src/lesson/lab-kit/choice.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import type { StudentPage } from '../../pages/student.ts';
 import type { Student, VirtualClass } from '../../virtual-class.ts';
 import { Checker, type Invariant, logLine } from '../invariants.ts';
@@ -86,7 +86,7 @@ export class AttackedRoom {
     const first = world.errors.find(({ where }) => where !== this.hostile.student.page.name);
     if (first) this.checker.failFor(first);
     // A liar can keep its own group from finishing, and the class then leaves that behind.
-    const { groups = [], gone = [], leftBehind = [] } = labOf(server.roomState.lesson) ?? {};
+    const { groups = [], gone = [], leftBehind = [] } = teamLabOf(server.roomState.lesson) ?? {};
     const teammates = groups.find((group) => group.includes(this.hostile.student.id)) ?? [];
     const thrownOut = gone.filter((id) => this.isHonest(id) && !(teammates.includes(id) && leftBehind.includes(id)));
     if (thrownOut.length > 0) this.checker.fail('no honest node is thrown out', thrownOut.join(', '));

@@ -1,7 +1,7 @@
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { pickRandom } from '#src/lesson/lab-kit/choice.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import type { AttackedRoom } from './attacked-room.ts';
 
 /** A round may start over three times. */
@@ -74,7 +74,7 @@ async function teachUntil(attacked: AttackedRoom, isSo: () => boolean): Promise<
   return false;
 }
 
-const activityOf = ({ room }: AttackedRoom) => labOf(room.server.roomState.lesson)!;
+const activityOf = ({ room }: AttackedRoom) => teamLabOf(room.server.roomState.lesson)!;
 
 function progressOf(attacked: AttackedRoom): string {
   const { number, phase, step } = activityOf(attacked);

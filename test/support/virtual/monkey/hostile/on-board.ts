@@ -5,7 +5,7 @@ import { boardOf, openBoards } from '../../board-cost.ts';
 import type { Student } from '../../virtual-class.ts';
 import type { AttackedRoom } from './attacked-room.ts';
 import { fieldKey } from '#src/lesson/lab-kit/class-play.ts';
-import { labOf } from '#src/room/lesson.ts';
+import { classLabOf } from '#src/room/lesson.ts';
 import { fatesOn } from '../../../merge/listed-things.ts';
 
 const HEAL_MS: Milliseconds = 5_000;
@@ -51,7 +51,7 @@ export async function attackClassLab(attacked: AttackedRoom): Promise<void> {
   const { room, honest, checker, isHonest } = attacked;
   const { teacher, server } = room;
   await teacher.startLab('one-list-two-sides');
-  const listKey = (name: string) => fieldKey(labOf(server.roomState.lesson)!.classRound!, name);
+  const listKey = (name: string) => fieldKey(classLabOf(server.roomState.lesson)?.classRound!, name);
   await waitForBoards(attacked);
   attacked.strike('early', 'board');
   for (const student of room.students) await write(student, listKey('together'));

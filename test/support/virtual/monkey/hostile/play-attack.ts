@@ -1,4 +1,3 @@
-import { labNamed } from '#src/course/contents.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { VirtualClass } from '../../virtual-class.ts';
 import type { Run } from '../monkey.ts';
@@ -6,6 +5,7 @@ import { type Attack, MOMENTS } from './attack.ts';
 import { AttackedRoom } from './attacked-room.ts';
 import { attackLab } from './in-lab.ts';
 import { attackBoard, attackClassLab } from './on-board.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 
 /** The teacher and all other students behave, so whatever goes wrong is the work of the hostile one. */
 
@@ -16,7 +16,7 @@ const PROTOCOLS = { broadcasts: 'gossip', leader: 'election' };
 const STEP_MS: Milliseconds = 5_000;
 
 export async function playAttack(attack: Attack): Promise<Run> {
-  const lab = await labNamed(attack.activity);
+  const lab = await labToSimulate(attack.activity);
   const room = await VirtualClass.open(attack.seed);
   try {
     const attacked = new AttackedRoom(room, attack, /* playsAlong */ lab !== null);

@@ -1,4 +1,4 @@
-import { answerTextOf } from '../lab-kit/question.ts';
+import type { SettingsByName } from '../lab-kit/question.ts';
 import type { TeamLab } from '../lab-kit/kinds.ts';
 import type { AnyLabTypes } from '../lab-kit/protocol.ts';
 import { type Chart, measured } from '../lab-kit/measure.ts';
@@ -10,11 +10,10 @@ import {
   hasGroups,
   hasOwnCode,
 } from '../lab-kit/players.ts';
-import type { ScriptStep } from '../lab-kit/steps.ts';
 import { finishedGroups, scriptOf } from '../lab-kit/director.ts';
 import { brokenProperties } from '../lab-kit/property.ts';
 import type { AskedChoice, RoundState } from '../lab-kit/round.ts';
-import { answersOf, answerCountsOf, type SettingsByName, settingValueText, variantOf } from '../lead/question.ts';
+import { settingValueText, variantOf } from '../lead/question.ts';
 import { isQuote } from '../../room/slides/words.ts';
 import type { LabWithResult, Measurement } from '../../room/activity/activity.ts';
 import { MAX_ACTIVITY_TEXT_LENGTH } from '../../room/activity/activity-schema.ts';
@@ -25,22 +24,20 @@ import type { LatestReport, TeacherActivityView } from './activity-view.ts';
 import type { ObservedNode } from './observed.ts';
 import { BODY, recordedBody } from '../lab-kit/label.ts';
 import { teamPicture, withUnplugged } from '../lab-kit/live-pictures.ts';
-import { ownResultsOf, briefingSlideOf, factsOf } from '../lab-kit/telling.ts';
+import { ownResultsOf, factsOf } from '../lab-kit/telling.ts';
 import type { TraceIndex } from '../../node/trace/trace-index.ts';
 import { teamNameOf } from '../lab-kit/team-name.ts';
-import { type PlayedRound, ROUND_FIELDS, type RoundResult } from './played-round.ts';
-import { classSeenIn, liveSlideOf, withEditsWhere } from './class-lab-board.ts';
+import type { PlayedRound } from './played-round.ts';
 import { hasFixedSize } from '../lab-kit/group-size.ts';
 
 /**
- * Works out what the teacher's page shows of the activity (the open lab or question), and a round's result and charts.
- * `activity-view.ts` explains each field of the view. A measure defines a number that a lab's round yields, and a
- * measurement is its value in one round.
+ * Works out what the teacher's page shows of a team lab's round, with its result and charts. `voted-view.ts` adds the
+ * vote. A measure defines a number that a lab's round yields, and a measurement is its value in one round.
  */
 
-export interface LeadViewInput {
-  readonly lab: TeamLab;
+export interface TeamLabInput {
   readonly activity: LabWithResult;
+  readonly lab: TeamLab;
   readonly roundState: RoundState;
   readonly nodes: readonly (Pick<ObservedNode, 'id' | 'name' | 'isSimulated'> &
     Partial<Pick<ObservedNode, 'state' | 'face' | 'plugged' | 'present'>>)[];
@@ -48,8 +45,6 @@ export interface LeadViewInput {
   readonly formerNameOf?: (id: NodeId) => string | undefined;
   /** The players without whom an earlier round of this question couldn't go on. */
   readonly lostPlayers?: readonly NodeId[];
-  /** Whether the class waits for the answers of simulated students, too. */
-  readonly doSimulatedStudentsAnswer?: boolean;
   /** The rounds that this class has finished, for the charts. */
   readonly rounds: readonly PlayedRound[];
   /** For the messages in the teams' pictures, and a class lab's edits. A replay's trace goes on beyond `now`. */
@@ -59,7 +54,7 @@ export interface LeadViewInput {
 /** A message stays in a team's picture for this long, so that a class can read it. */
 const MESSAGE_SHOWN_MS: Milliseconds = 3_000;
 
-function recentMessages(lab: TeamLab, { trace, now }: NonNullable<LeadViewInput['traffic']>) {
+function recentMessages(lab: TeamLab, { trace, now }: NonNullable<TeamLabInput['traffic']>) {
   return trace
     .flightsDuring(now - MESSAGE_SHOWN_MS, now)
     .filter(({ protocol }) => protocol === lab.name)
@@ -76,25 +71,16 @@ function recentMessages(lab: TeamLab, { trace, now }: NonNullable<LeadViewInput[
     }));
 }
 
-export function leadView({
+export function teamLabView({
   lab,
   activity,
   roundState,
   nodes,
   formerNameOf,
   lostPlayers = [],
-  doSimulatedStudentsAnswer = false,
   rounds,
   traffic,
-}: LeadViewInput): TeacherActivityView {
-  const answersById = answersOf(roundState, activity);
-  const students = nodes.filter(({ isSimulated }) => doSimulatedStudentsAnswer || !isSimulated);
-  // Nobody waits for the answer of a page that is asleep, or that isn't linked.
-  const expectedStudents = students.filter(
-    ({ id, state }) => answersById.has(id) || (state !== 'asleep' && state !== 'joining' && state !== null),
-  );
-  const answerCounts = activity.answers ?? answerCountsOf(roundState, activity);
-  const { setup = '', text: questionText = '' } = activity.question ?? {};
+}: TeamLabInput) {
   const nodeOf = (id: NodeId) => nodes.find((node) => node.id === id);
   const nameOf = (id: NodeId) => nodeOf(id)?.name ?? '';
   const groups = roundState.groups();
@@ -112,7 +98,6 @@ export function leadView({
     activity.phase === 'play'
       ? roundState.openChoices.filter(({ id }) => !isAsleep(id) && !activity.hurried.includes(id))
       : [];
-  const unanswered = activity.phase === 'ask' ? expectedStudents.filter(({ id }) => !answersById.has(id)) : [];
   const codeAuthors = groups.flat().filter(({ ownCode }) => ownCode !== null);
   const counted = countedGroups(groups);
   const measures = isOver ? (activity.measures ?? measurementsOf(lab, activity, counted)) : [];
@@ -145,41 +130,14 @@ export function leadView({
     live: lab.look.live?.(group, activity.settings) ?? null,
     isDone: activity.step > 0 && (script[activity.step]?.until(group) ?? false),
   });
-  const [{ classPlay }, { classRound }] = [lab, activity];
-  const drawLiveSlide = () => {
-    if (!isPlaying || !classPlay || !classRound || !traffic) return null;
-    const seen = classSeenIn(traffic.trace, classRound, nodes, traffic.now);
-    const soFar = traffic.isReplay ? withEditsWhere(seen, (edit) => seen.madeAt(edit) <= traffic.now) : seen;
-    return liveSlideOf(classPlay, activity.step, classRound, soFar);
-  };
-  const steps: readonly Pick<ScriptStep<AnyLabTypes>, 'label' | 'progress'>[] = classPlay
-    ? [...classPlay.steps, { label: 'Heal' }]
-    : script;
   return {
-    name: lab.name,
-    title: lab.title,
     focus: lab.uses?.board?.focus(activity.settings) ?? null,
     players: activity.groups,
     variant: variantOf(lab, activity.settings),
-    phase: activity.phase,
-    round: activity.number,
-    setup,
-    question: questionText,
-    briefingSlide: briefingSlideOf(lab, activity),
-    setupPicture: pictures?.setUp(activity.settings) ?? classPlay?.setUp ?? null,
+    setupPicture: pictures?.setUp(activity.settings) ?? null,
     settings: activity.settings,
     size: activity.size,
     teamCount: hasFixedSize(lab) ? 0 : activity.teams.length,
-    answers: lab.question(activity.settings, activity.size).answers.map((answer) => {
-      const text = answerTextOf(answer);
-      // A lab marks a right answer by wrapping its text in an object.
-      return { text, count: answerCounts[text] ?? 0, isRight: typeof answer !== 'string' };
-    }),
-    answeredCount: Object.values(answerCounts).reduce((sum, count) => sum + count, 0),
-    expectedCount: expectedStudents.length,
-    quietSimulatedCount: nodes.length - students.length,
-    awayCount: students.length - expectedStudents.length,
-    unansweredNames: unanswered.map(({ name }) => name),
     chooserIds: openChoices.map(({ id }) => id),
     awaitedNames: chooserNamesAmong([...playerIds]),
     moveCount: moveCountOf(lab, openChoices, roundState),
@@ -189,7 +147,7 @@ export function leadView({
     dropoutNames: namesOf(activity.gone.filter((id) => !activity.leftBehind.includes(id))),
     groupsLeftBehind: activity.groups.filter((ids) => ids.some((id) => activity.leftBehind.includes(id))).length,
     startedOverWithout: namesOf(lostPlayers),
-    steps: steps.map(({ label, progress }, index) => ({
+    steps: script.map(({ label, progress }, index) => ({
       label,
       progress: progress && groups[0] ? progress(groups[0]) : null,
       isDone: isOver || (isPlaying && index < activity.step),
@@ -212,33 +170,24 @@ export function leadView({
             .ofClass(groups, activity.settings)
             .map((panel) => ({ ...panel, picture: withUnplugged(panel.picture, isUnplugged) }))
         : null,
-    classRound: classRound && { task: classRound.task, wall: classRound.wall },
-    liveSlide: drawLiveSlide(),
     isDisturbed: activity.isDisturbed,
     sharedBy: activity.code && namesOf([activity.code.by])[0]!,
     authors: activity.code ? [] : codeAuthors.map(({ id }) => ({ id, name: nameOf(id) })),
     isCounted,
-    result: activity.result,
-    story: activity.story,
-    slides: activity.slides,
-    cast: !isOver && (pictures || classPlay) ? nodes.map(({ id, name, face }) => ({ id, name, face })) : activity.cast,
-    unfolding: null,
     recorded: activity.recorded,
     endings: activity.endings.map((ending) => ({
       ...ending,
       names: activity.groups[ending.team]!,
     })),
-    outcome: activity.outcome,
     broken: activity.broken,
     concept: isOver ? (lab.concept(activity.settings) ?? null) : null,
-    why: lab.explanation,
     variants: Object.entries(lab.variants).map(([label, settings]) => ({ label, settings })),
     measures,
     plot: isOver && lab.chart?.kind !== 'table' ? plotOf(lab, thisRound, counted, measures, rounds) : null,
     dots: isOver ? scatterPlotOf(lab, counted) : null,
     table: isOver ? tableOf(lab, thisRound, measures, rounds) : null,
     simulatedRun: isOver ? simulatedRunOf(lab, activity, counted) : null,
-  };
+  } satisfies Partial<TeacherActivityView>;
 }
 
 /** A secret move isn't counted, because that would tell how many have a secret. */
@@ -255,16 +204,6 @@ function moveCountOf(
   const countOf = (some: readonly AskedChoice[]) => new Set(some.map(({ id }) => id)).size;
   const asked = countOf(roundState.choices.filter(({ question }) => questions.has(question)));
   return { made: asked - countOf(awaited), asked };
-}
-
-/** What is stored of a round that has ended. */
-export function playedRound(view: TeacherActivityView, lab: TeamLab, at: Milliseconds): PlayedRound {
-  const storedFields = Object.fromEntries(ROUND_FIELDS.map((field) => [field, view[field]])) as unknown as RoundResult;
-  const settingTexts = Object.entries(lab.settings as SettingsByName).map(
-    ([setting, { label, values: allowed }]) => [label, settingValueText(view.settings[setting]!, allowed)] as const,
-  );
-  if (view.classRound) settingTexts.push(['Task', view.classRound.task]);
-  return { ...storedFields, at, settingTexts };
 }
 
 /** The newest report: everything that was reported at the same time, except the answer to a secret question. */
