@@ -17,6 +17,8 @@ export default {
     'cli/grader/guest/{raft,crdt,lab}.ts',
     // The build gives them to simple-peer.
     'client/platform/webrtc/simple-peer/*.ts',
+    // The build puts it in the place of src/course/own-lab-files.ts.
+    'client/session/connection/own-labs.ts',
     // The build wraps each `import()` in it.
     'client/platform/download.ts',
     // Written into each page of the demo.

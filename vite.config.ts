@@ -93,7 +93,13 @@ export default defineConfig({
     AUTOMERGE_WASM_BYTES: sizeOf('@automerge/automerge/automerge.wasm'),
     LORO_WASM_BYTES: sizeOf('loro-crdt/web/loro_wasm_bg.wasm'),
   },
-  resolve: { alias: SIMPLE_PEER_ALIASES },
+  resolve: {
+    alias: {
+      ...SIMPLE_PEER_ALIASES,
+      // Only a page knows which labs of their own its lecturer has.
+      './own-lab-files.ts': join(CLIENT, 'session/connection/own-labs.ts'),
+    },
+  },
   plugins: [
     svelte({ configFile: false, compilerOptions: { runes: true } }),
     websocketOnly(),

@@ -1,8 +1,12 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { defineConfig, type Plugin } from 'vite';
+import { LabFolder } from './cli/own-labs/folder.ts';
+import { siteOf } from './cli/own-labs/site.ts';
+import { buildIfStale, COMMAND } from './cli/setup/build.js';
 import { LABS, TEAM_LABS } from './src/course/contents.ts';
 import { TERM_PAGE } from './src/course/handbook/term.ts';
 import site, { isNeededBy, shareOf } from './vite.config.ts';
@@ -11,6 +15,31 @@ import site, { isNeededBy, shareOf } from './vite.config.ts';
 
 /** Modules that the first page shares with others get a file of their own, so that it loads nothing else. */
 const FIRST_PAGE = ['client/pages/lobby/main.ts', 'client/demo/begin.ts'];
+
+/** The lecturer's own labs, with `npm run demo -- --labs DIR`. A demo that lacks one of them isn't built. */
+async function loadOwnLabs(): Promise<LabFolder | null> {
+  const args = process.argv.slice(2).filter((argument) => argument !== '--');
+  const { labs } = parseArgs({ args, options: { labs: { type: 'string' } }, strict: false }).values;
+  if (typeof labs !== 'string') return null;
+  buildIfStale(import.meta.dirname, COMMAND);
+  const folder = new LabFolder(labs);
+  await folder.update();
+  if (folder.labs.size === folder.names.length) return folder;
+  console.error('The demo wasn’t built. Mend the mistakes above, or move those labs out of the folder.');
+  process.exit(1);
+}
+const ownLabs = await loadOwnLabs();
+
+function hasOwnLabs(folder: LabFolder): Plugin {
+  const { scripts, withList } = siteOf(folder, './');
+  return {
+    name: 'has-own-labs',
+    transformIndexHtml: withList,
+    generateBundle() {
+      for (const [fileName, source] of scripts) this.emitFile({ type: 'asset', fileName, source });
+    },
+  };
+}
 
 /** Makes every page run `begin.ts` first. */
 function beginsWithoutServer(): Plugin {
@@ -63,7 +92,7 @@ function worksOffline(): Plugin {
  */
 function answersLikeTheServer(): Plugin {
   const written = ['build-raft', 'build-crdt', ...TEAM_LABS.map(({ name }) => name)];
-  const inHandbook = [TERM_PAGE, ...LABS.map(({ name }) => name)];
+  const inHandbook = [TERM_PAGE, ...LABS.map(({ name }) => name), ...(ownLabs?.names ?? [])];
   const targets = [
     ...['merge', 'replay', 'plan', 'learn', 'puzzles', 'handbook'].map((page) => [page, `../${page}.html`] as const),
     ...written.map((name) => [`write/${name}`, `../../write.html#${name}`] as const),
@@ -107,6 +136,7 @@ export default defineConfig({
     beginsWithoutServer(),
     packsLargeFiles(),
     ...others,
+    ownLabs && hasOwnLabs(ownLabs),
     answersLikeTheServer(),
     worksOffline(),
     saysWhatToDo(),

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { createServer, createServerModuleRunner } from 'vite';
+import { buildIfStale, COMMAND } from './setup/build.js';
 
 /**
  * `npm run dev`: the signaling server, with Vite serving the pages and reloading them as you edit. If you change the
@@ -87,4 +88,6 @@ async function develop() {
   };
 }
 
+// A lecturer's labs are checked by a program of the built command.
+if (cliArguments.some((argument) => argument.startsWith('--labs'))) buildIfStale(root, COMMAND);
 await develop();

@@ -2,7 +2,7 @@ import { buildIfStale, COMMAND, PAGES } from './setup/build.js';
 import { installMissing, setUp } from './setup/install.js';
 
 /**
- * The `netsplit` command in a clone of the repository, behind `npm start`, `npm run grade`, `sim` and `check`. It
+ * The `netsplit` command in a clone of the repository, behind `npm start`, `npm run grade`, `sim` and the others. It
  * installs and builds what's missing, and then runs the same program as the npm package has. That program is imported
  * into this process, so it gets the signals and the options.
  */

@@ -12,6 +12,7 @@ const COMMANDS = new Map<string, () => Promise<Subcommand>>([
   ['start', loadStart],
   ['grade', async () => (await import('./grade.ts')).grade],
   ['sim', async () => (await import('./sim.ts')).sim],
+  ['new-lab', async () => (await import('./new-lab.ts')).newLab],
   ['check', async () => (await import('./check.ts')).check],
 ]);
 

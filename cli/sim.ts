@@ -4,7 +4,9 @@ import { inspect, parseArgs } from 'node:util';
 import { SIMULATIONS, WITH_AUTOMERGE } from '#src/course/simulations.ts';
 import { campaign, type FailedSeed, type Simulation } from '#src/simulator/scenarios/campaign.ts';
 import { TEAM_LABS } from '#src/course/contents.ts';
-import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
+import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import { describeHang } from '#src/simulator/rounds/hang.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import {
   compareWithTheory,
@@ -17,8 +19,9 @@ import { tryPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import { fewestMoves } from '#src/simulator/what-if/fewest-moves.ts';
 import { recordingOf } from '#src/simulator/rounds/recording.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
+import { LabFolder } from './own-labs/folder.ts';
+import { placeOf, runScript } from './own-labs/script.ts';
 import { commandLine, UsageError, parseWholeNumber } from './usage.ts';
-import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 
 /**
  * `netsplit sim`: plays the course's protocols in the deterministic simulator, with many seeds, and prints what fails.
@@ -27,7 +30,7 @@ import { labToSimulate } from '#src/course/lab-to-simulate.ts';
  * fewest changes (moves) to a lab's round that reach a goal.
  */
 
-const USAGE = `${commandLine('sim')} --scenario NAME [--nodes N] [--seed S] [--seeds K]
+const USAGE = `${commandLine('sim')} --scenario NAME [--nodes N] [--seed S] [--seeds K] [--labs DIR]
 
 NAME is a scenario or a lab. It plays K seeds in virtual time, starting from S. The
 defaults are 100 seeds from 1, with 5 nodes, or 12 for a lab.
@@ -41,7 +44,9 @@ Exit code 0 if all is well, 1 if something failed, 2 for wrong options.
                         puzzle NAME, and compares them with its solution
   --points              counts the classes of 7 and of 28, with people's habits, whose own
                         round shows the right answer and why, and the students who had a
-                        move: for each lab, or only NAME
+                        move: for each lab, or only NAME. If a round hangs, also with a
+                        student who sleeps, it says where
+  --labs DIR            plays your own labs in DIR, in the place of ours
   --list                lists all scenarios and labs
   --faults 0,3          only these of the seed's faults
   --history FILE        saves what the clients of the first seed did,
@@ -68,6 +73,7 @@ export async function sim(args: string[]): Promise<number> {
     options: {
       scenario: { type: 'string' },
       'scenario-file': { type: 'string' },
+      labs: { type: 'string' },
       nodes: { type: 'string' },
       seed: { type: 'string', default: '1' },
       seeds: { type: 'string', default: '100' },
@@ -84,15 +90,24 @@ export async function sim(args: string[]): Promise<number> {
     console.log(USAGE);
     return 0;
   }
+  if (values.labs !== undefined) return playOwnLabs(values.labs, values);
   if (values.list) {
     console.log([...SCENARIO_NAMES, ...TEAM_LABS.map(({ name }) => name)].join('\n'));
     return 0;
   }
   if (values.puzzles) return checkPuzzles(values.scenario);
-  if (values.points) return printLabSuccessRates(values);
+  if (values.points) {
+    const labs = TEAM_LABS.filter(({ name }) => name === (values.scenario ?? name));
+    if (labs.length === 0)
+      throw new UsageError(`There are only these labs: ${TEAM_LABS.map(({ name }) => name).join(', ')}`);
+    const nameWidth = Math.max(...labs.map(({ name }) => name.length));
+    // Some of our labs are known to be low, so that's no failure.
+    for (const { name } of labs) printSuccessRates((await labToSimulate(name))!, values, nameWidth);
+    return 0;
+  }
   const file = values['scenario-file'];
   const lab = TEAM_LABS.find(({ name }) => name === values.scenario);
-  if (lab && file === undefined) return checkLab(lab, values);
+  if (lab && file === undefined) return checkLab((await labToSimulate(lab.name))!, values);
   const simulation = await (file === undefined ? scenarioNamed(values.scenario) : loadScenarioFile(file));
   const nodes = parseWholeNumber('nodes', values.nodes ?? '5', MIN_SCENARIO_NODES, MAX_NODES);
   const firstSeed = parseWholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
@@ -136,11 +151,42 @@ function recordingOfSeed({ run }: Simulation, nodes: number, seed: number, onlyF
   return recordingOf(runToEnd, noNodeNames, RECORDED_AT);
 }
 
+interface LabOptions {
+  readonly scenario?: string;
+  readonly points: boolean;
+  readonly list: boolean;
+  readonly nodes?: string;
+  readonly seed: string;
+  readonly seeds: string;
+}
+
+/** Plays a lecturer's labs, or only the one that `--scenario` names. Returns the exit code. */
+async function playOwnLabs(path: string, values: LabOptions): Promise<number> {
+  const folder = new LabFolder(path);
+  const names = folder.names.filter((name) => name === (values.scenario ?? name));
+  if (names.length === 0) throw new UsageError(`${path} has only these labs: ${folder.names.join(', ') || 'none'}`);
+  if (values.list) {
+    console.log(names.join('\n'));
+    return 0;
+  }
+  await folder.update(names);
+  let hasFailed = folder.labs.size < names.length;
+  for (const script of folder.labs.values()) {
+    const { name, title } = script;
+    try {
+      const lab = { ...runScript(script).lab, name, title };
+      if (values.points ? printSuccessRates(lab, values, 0).hasHung : checkLab(lab, values) !== 0) hasFailed = true;
+    } catch (error) {
+      if (error instanceof UsageError) throw error;
+      console.error(`${placeOf(error, script) ?? name}: The lab threw an error in a simulated round: ${String(error)}`);
+      hasFailed = true;
+    }
+  }
+  return hasFailed ? 1 : 0;
+}
+
 /** Plays a lab over many seeds, and prints each measure beside what theory expects. Returns the exit code. */
-async function checkLab(
-  { load }: (typeof TEAM_LABS)[number],
-  values: { readonly nodes?: string; readonly seed: string; readonly seeds: string },
-): Promise<number> {
+function checkLab(lab: TeamLab, values: LabOptions): number {
   const seeds = parseWholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
   const options = {
     // Labs put nodes into groups. With groups of three and four in turn, 12 leaves some over, as in a real class.
@@ -148,8 +194,6 @@ async function checkLab(
     firstSeed: parseWholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS),
     seeds,
   };
-  // Some labs run algorithms under system models themselves. `withSystemModels` adds the code for that.
-  const lab = withSystemModels(await load());
   const { measures, problems, hash } = compareWithTheory(lab, options);
   const formatValue = (value: number | null) => (value === null ? 'none' : value.toFixed(4));
   measures.forEach(({ variant, measure, value, theory, differsFromTheory }, i) => {
@@ -180,43 +224,33 @@ async function checkLab(
 }
 
 /**
- * Prints, for each lab and class size, how many simulated classes saw the lab make its point: their round showed the
- * answer that is marked as right, and explained it. A share below MIN_RIGHT_ANSWER_SHARE is marked LOW. Some labs are
- * known to be low, so the exit code is always 0.
+ * Prints, for each class size, how many simulated classes saw the lab make its point: their round showed the answer
+ * that is marked as right, and explained it. A share below MIN_RIGHT_ANSWER_SHARE is marked LOW. For each step at
+ * which rounds have hung, it describes the first of them.
  */
-async function printLabSuccessRates(values: {
-  readonly scenario?: string;
-  readonly nodes?: string;
-  readonly seed: string;
-  readonly seeds: string;
-}): Promise<number> {
-  const labs = TEAM_LABS.filter(({ name }) => name === (values.scenario ?? name));
-  if (labs.length === 0)
-    throw new UsageError(`There are only these labs: ${TEAM_LABS.map(({ name }) => name).join(', ')}`);
+function printSuccessRates(lab: TeamLab, values: LabOptions, nameWidth: number): { readonly hasHung: boolean } {
   const classSizes =
     values.nodes === undefined ? CLASS_SIZES : [parseWholeNumber('nodes', values.nodes, MIN_LAB_NODES, MAX_NODES)];
   const firstSeed = parseWholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
   const seeds = parseWholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
-  const nameWidth = Math.max(...labs.map(({ name }) => name.length));
-  for (const { name, load } of labs)
-    for (const nodes of classSizes) {
-      const { failedClasses, moveShare, opinionShare } = playClasses(withSystemModels(await load()), {
-        nodes,
-        firstSeed,
-        seeds,
-      });
-      const successCount = seeds - failedClasses.length;
-      const failureTexts = [...new Set(failedClasses.map(({ observed }) => observed))].map(
-        (text) => `; ${failedClasses.filter(({ observed }) => observed === text).length} saw ${text}`,
-      );
-      const opinions = opinionShare > 0 ? `, ${Math.round(100 * opinionShare)}% only a question` : '';
-      const moves = `; ${Math.round(100 * moveShare)}% had a move${opinions}`;
-      const verdict = successCount < MIN_RIGHT_ANSWER_SHARE * seeds ? '  LOW' : '';
-      console.log(
-        `${name.padEnd(nameWidth)}  ${successCount} of ${seeds} classes of ${nodes}${verdict}${moves}${failureTexts.join('')}`,
-      );
-    }
-  return 0;
+  let hasHung = false;
+  for (const nodes of classSizes) {
+    const { failedClasses, hangs, moveShare, opinionShare } = playClasses(lab, { nodes, firstSeed, seeds });
+    const successCount = seeds - failedClasses.length;
+    const failureTexts = [...new Set(failedClasses.map(({ observed }) => observed))].map(
+      (text) => `; ${failedClasses.filter(({ observed }) => observed === text).length} saw ${text}`,
+    );
+    const opinions = opinionShare > 0 ? `, ${Math.round(100 * opinionShare)}% only a question` : '';
+    const moves = `; ${Math.round(100 * moveShare)}% had a move${opinions}`;
+    const verdict = successCount < MIN_RIGHT_ANSWER_SHARE * seeds ? '  LOW' : '';
+    console.log(
+      `${lab.name.padEnd(nameWidth)}  ${successCount} of ${seeds} classes of ${nodes}${verdict}${moves}${failureTexts.join('')}`,
+    );
+    for (const step of new Set(hangs.map(({ step }) => step)))
+      console.log(describeHang(hangs.find((hang) => hang.step === step)!).replaceAll(/^/gm, '  '));
+    hasHung ||= hangs.length > 0;
+  }
+  return { hasHung };
 }
 
 /** Checks that each puzzle's own solution works, and is a shortest one. Returns the exit code. */

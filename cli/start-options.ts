@@ -17,15 +17,19 @@ export interface StartOptions {
   /** The folder in which rooms are kept. */
   readonly data: string;
   readonly allowedHosts: readonly string[];
+  /** The folder of the lecturer's own labs. */
+  readonly labs?: string;
 }
 
-export const USAGE = `${commandLine('start')} [--port N] [--host H] [--data DIR] [--allowed-hosts NAMES]
+export const USAGE = `${commandLine('start')} [--port N] [--host H] [--data DIR] [--labs DIR] [--allowed-hosts NAMES]
 
 Starts a class's server, and prints the links for students and for the teacher.
 
   --port N    where to listen (PORT); ${DEFAULT_PORT}, or one of the next if that is taken
   --host H    the address to listen at (HOST); all of them unless given
   --data DIR  where rooms are kept (NETSPLIT_DATA); ./data unless given
+  --labs DIR  also teaches your own labs: each folder in DIR that has a lab.ts.
+              When you save one, the class's pages reload with it
   --allowed-hosts NAMES
               domain names that lead to this server (ALLOWED_HOSTS), such as class.example,class.test.
               Addresses like 192.168.1.20, localhost and this machine's own name always work
@@ -42,6 +46,8 @@ ICE_SERVERS: a site's own STUN and TURN servers, as a JSON array. A TURN server 
 
 The other commands explain themselves with --help:
 
+  ${commandLine('new-lab')} DIR/NAME
+              writes a small lab that works, for you to change
   ${commandLine('grade')} FOLDER
               marks for the Rafts or exercises that students have handed in
   ${commandLine('sim')} --scenario NAME
@@ -62,6 +68,7 @@ export function parseStartOptions(
         port: { type: 'string' },
         host: { type: 'string' },
         data: { type: 'string' },
+        labs: { type: 'string' },
         'allowed-hosts': { type: 'string' },
         help: { type: 'boolean', short: 'h' },
         version: { type: 'boolean', short: 'v' },
@@ -70,7 +77,9 @@ export function parseStartOptions(
     }));
   } catch (error) {
     const [firstSentence] = (error as Error).message.split('. ', 1);
-    return { problem: `${firstSentence}. The options are --port N, --host H, --data DIR and --allowed-hosts NAMES.` };
+    return {
+      problem: `${firstSentence}. The options are --port N, --host H, --data DIR, --labs DIR and --allowed-hosts NAMES.`,
+    };
   }
   if (values.help) return 'help';
   if (values.version) return 'version';
@@ -79,13 +88,13 @@ export function parseStartOptions(
     return { problem: `The port must be a number from 0 to 65535, not "${port}".` };
   const host = values.host ?? environment.HOST ?? '::';
   const data = values.data ?? environment.NETSPLIT_DATA ?? './data';
-  if (host === '' || data === '') return { problem: 'An option was given without a value.' };
+  if (host === '' || data === '' || values.labs === '') return { problem: 'An option was given without a value.' };
   const names = (values['allowed-hosts'] ?? environment.ALLOWED_HOSTS ?? '').toLowerCase().split(',');
   const allowedHosts = names.map((name) => name.trim()).filter((name) => name !== '');
   const badHost = allowedHosts.find((name) => !/^[\w.-]+$/.test(name));
   if (badHost !== undefined) return { problem: `An allowed host is a name such as class.example, not "${badHost}".` };
   const ports = port === undefined ? Array.from({ length: PORTS_TO_TRY }, (_, i) => DEFAULT_PORT + i) : [Number(port)];
-  return { ports, host, data, allowedHosts };
+  return { ports, host, data, allowedHosts, ...(values.labs !== undefined && { labs: values.labs }) };
 }
 
 export const iceUrlSchema = v.pipe(v.string(), v.regex(/^(stuns?|turns?):[^\s]+$/), v.maxLength(256));

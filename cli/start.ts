@@ -6,7 +6,7 @@ import { reportToSupervisor } from './supervise.ts';
 import { ListenError, type SignalingServer, startServer } from '#signaling/server.ts';
 import { StoreError } from '#signaling/stores/store.ts';
 import { DEFAULT_STUN_PORT } from '#signaling/stun/stun-server.ts';
-import type { PageHandler } from '#signaling/http/web.ts';
+import { builtPages, type PageHandler } from '#signaling/http/web.ts';
 
 /** `netsplit start`: runs the signalling server in this process, until a signal or the supervisor ends it. */
 export async function start(args: readonly string[]): Promise<number> {
@@ -55,8 +55,9 @@ export async function startFromOptions(
   if ('problem' in options) return fail(options.problem, EXIT.wrongOptions);
   const iceServers = parseIceServers(process.env.ICE_SERVERS);
   if (typeof iceServers === 'string') return fail(iceServers, EXIT.wrongOptions);
+  const ownLabs = options.labs === undefined ? null : await loadOwnLabs(options.labs, pages);
   try {
-    return await startServer({
+    const server = await startServer({
       ...options,
       ...(port === undefined ? {} : { ports: [port] }),
       iceServers,
@@ -65,11 +66,21 @@ export async function startFromOptions(
       withoutRelay: process.env.NO_RELAY === '1',
       version: manifest.version,
       pages,
+      ...(ownLabs && { pages: ownLabs.pages, ownLabsVersion: ownLabs.version }),
       reportProblem: (problem) => console.error(problem),
     });
+    // A tab that joins again finds that its labs are out of date, and reloads.
+    const stopWatching = ownLabs?.watch(() => server.readmitTabs());
+    return { ...server, close: () => server.close().finally(stopWatching) };
   } catch (error) {
     return failToStart(error);
   }
+}
+
+/** This code is only loaded when needed, because it brings the course's table of contents along. */
+async function loadOwnLabs(path: string, pages: string | PageHandler) {
+  const { serveLabs } = await import('./own-labs/site.ts');
+  return serveLabs(path, typeof pages === 'string' ? builtPages(pages) : pages);
 }
 
 /** Prints the links to the room that the server opens by itself, with QR codes for those that phones open. */

@@ -10,7 +10,7 @@ export function parseWholeNumber(option: string, text: string, min: number, max:
 }
 
 /** Spells a subcommand the way this process was started: `npm run sim --`, `npx netsplit sim` or `netsplit sim`. */
-export function commandLine(name: 'start' | 'grade' | 'sim' | 'check'): string {
+export function commandLine(name: 'start' | 'grade' | 'sim' | 'check' | 'new-lab'): string {
   const { npm_lifecycle_event: script, npm_package_name: packageName } = process.env;
   if (script !== 'npx' && packageName === 'netsplit') return name === 'start' ? 'npm start --' : `npm run ${name} --`;
   const program = script === 'npx' ? 'npx netsplit' : 'netsplit';

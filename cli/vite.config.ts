@@ -38,7 +38,7 @@ export default defineConfig(() =>
     build: {
       sourcemap: true,
       rolldownOptions: {
-        input: { netsplit: 'main.ts', grader: 'grader/grader.ts' },
+        input: { netsplit: 'main.ts', grader: 'grader/grader.ts', 'lab-checker': 'own-labs/checker.ts' },
         output: { chunkFileNames: '[name]-[hash].js' },
       },
     },

@@ -54,6 +54,8 @@ export interface ServerOptions {
   /** The folder of the built client, or a handler in its place. */
   readonly pages: string | PageHandler;
   readonly version?: string;
+  /** The version of the lecturer's own labs that `pages` has now. */
+  readonly ownLabsVersion?: () => string;
   readonly stunPort?: number;
   /** Turns off the built-in TURN relay. Two tabs then get no link if they have no direct path. */
   readonly withoutRelay?: boolean;
@@ -188,6 +190,7 @@ export async function startServer(options: ServerOptions) {
     workBudget: new SharedRate(limits.workRate, startedAt),
     seatedSockets: new FairShares(),
     unseatedSince: new Map(),
+    ownLabsVersion: options.ownLabsVersion,
     joinUrls: (origin, code) => publicOrigins(origin, urls).map((url) => `${url}/r/${code}`),
     get isClosing() {
       return isClosing;
@@ -233,6 +236,10 @@ export async function startServer(options: ServerOptions) {
         teachUrl: `${joinUrls[0]}/teach#${room.teacherKey}`,
         remoteUrl: `${joinUrls[0]}/remote#${remoteKey}`,
       };
+    },
+    /** Ends each tab's connection, so that it joins again. */
+    readmitTabs() {
+      for (const socket of io.sockets.sockets.values()) socket.conn.close();
     },
     /** Ends the connections and waits that have timed out. It also runs by itself, every `sweepEveryMs`. */
     sweep: sweepAll,

@@ -95,6 +95,7 @@ export async function joinRoom(
         members: room.members(),
         ticket,
         issuerKey: toBase64(issuer.publicKey),
+        ...(context.ownLabsVersion && { ownLabsVersion: context.ownLabsVersion() }),
         removed: room.removedIds,
         ice: context.iceAdviceFor(socket, room.code, id),
         joinUrls: context.joinUrls(context.tabs.originOf(socket), room.code),

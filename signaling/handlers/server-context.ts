@@ -33,6 +33,8 @@ export interface ServerContext {
   readonly seatedSockets: FairShares<TabSocket>;
   /** The sockets that haven't joined a room, and since when. The one that has waited longest is first. */
   readonly unseatedSince: Map<TabSocket, Milliseconds>;
+  /** The version of the lecturer's own labs, if the server offers any. */
+  readonly ownLabsVersion?: (() => string) | undefined;
   /** The addresses at which students join a room, the most likely to work first. */
   joinUrls(origin: string | undefined, code: string): readonly string[];
   readonly isClosing: boolean;

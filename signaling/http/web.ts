@@ -151,7 +151,7 @@ function send(response: ServerResponse, status: number, type: string, body: stri
 
 /** These files have a hash of their contents in their names, so browsers may keep them. All others are revalidated. */
 const HASHED_FILES_PREFIX = '/assets/';
-const CACHE_FOR_EVER = 'public, max-age=31536000, immutable';
+export const CACHE_FOR_EVER = 'public, max-age=31536000, immutable';
 
 const HTML_FILE_BY_ROUTE: readonly (readonly [RegExp, string])[] = [
   [/^\/$/, '/index.html'],

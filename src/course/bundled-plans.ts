@@ -1,4 +1,5 @@
 import { CHAPTERS, variantLabsOf } from './contents.ts';
+import { OWN_CHAPTER, OWN_LABS } from './own-labs.ts';
 import { PUZZLES } from './puzzles.ts';
 import type { Lens } from '../room/live/live-class.ts';
 import type { Plan, Item } from '../lesson/plan/plan.ts';
@@ -422,9 +423,12 @@ export const TOPICS = namedPlans({
 });
 
 /** The title of each lab's topic, by the lab's name. */
-export const TOPIC_OF: ReadonlyMap<string, string> = new Map(
-  TOPICS.flatMap(({ plan }) => plan.steps.flatMap((item) => ('lab' in item ? [[item.lab, plan.title] as const] : []))),
-);
+export const TOPIC_OF: ReadonlyMap<string, string> = new Map([
+  ...OWN_LABS.map(({ name }) => [name, OWN_CHAPTER] as const),
+  ...TOPICS.flatMap(({ plan }) =>
+    plan.steps.flatMap((item) => ('lab' in item ? [[item.lab, plan.title] as const] : [])),
+  ),
+]);
 
 /** By a lab’s name, the lens through which a learner tries the live class just before that lab, in the plan of the whole course. */
 const LENS_BEFORE = new Map<string, Lens>([['rumours', 'gossip']]);

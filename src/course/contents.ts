@@ -1,5 +1,6 @@
 import type { TeamLab, DefinedLab, LabNames, Lab } from '../lesson/lab-kit/kinds.ts';
 import type { ClassPlay } from '../lesson/lab-kit/class-play.ts';
+import { OWN_CHAPTER, OWN_LABS, isOwnLab } from './own-labs.ts';
 
 /**
  * The table of contents of the course. A lab is an experiment that a class predicts and then plays, and a new one is a
@@ -326,6 +327,7 @@ const CONTENTS: readonly { readonly title: string; readonly labs: readonly Entry
       },
     ],
   },
+  ...(OWN_LABS.length > 0 ? [{ title: OWN_CHAPTER, labs: OWN_LABS }] : []),
 ];
 
 const VARIANTS_WITH_PROTOCOLS: readonly Entry[] = [
@@ -346,8 +348,8 @@ export const LABS: readonly ListedLab[] = [
 ];
 
 export const variantLabsOf = (name: string): readonly ListedLab[] => LABS.filter(({ variantOf }) => variantOf === name);
-/** The labs in which teams run a protocol, which the simulator can play and students can rewrite. */
-export const TEAM_LABS = LABS.filter((lab): lab is ListedLab<TeamLab> => !lab.isClassLab);
+/** Our labs in which teams run a protocol, which the simulator can play and students can rewrite. */
+export const TEAM_LABS = LABS.filter((lab): lab is ListedLab<TeamLab> => !lab.isClassLab && !isOwnLab(lab.name));
 
 export function whyNoWhatIf(name: string): string | undefined {
   return LABS.find((lab) => lab.name === name)?.whyNoWhatIf;

@@ -38,6 +38,8 @@ export interface Admission {
   readonly joinUrls: readonly string[];
   /** A teacher's page gets the whole `RoomState`. */
   readonly roomState: StudentRoomState;
+  /** Only if the server offers a lecturer's own labs. A page that has another version of them reloads. */
+  readonly ownLabsVersion?: string;
 }
 
 /** The longest reason that a student's tab can give for refusing an order. The teacher sees it. */

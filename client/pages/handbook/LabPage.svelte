@@ -2,6 +2,7 @@
   import { CATALOGUE } from '#src/course/catalogue.ts';
   import { variantLabsOf } from '#src/course/contents.ts';
   import { pageOf } from '#src/course/handbook/page.ts';
+  import { isOwnLab } from '#src/course/own-labs.ts';
   import { puzzlesOf } from '#src/course/puzzles.ts';
   import type { Lab } from '#src/lesson/lab-kit/kinds.ts';
   import { minutesOf, titleOf } from '#src/lesson/plan/plan.ts';
@@ -18,7 +19,7 @@
   /** All that a lecturer needs to teach one lab, in the order in which they need it. */
   const { lab }: { lab: Lab } = $props();
   const page = $derived(pageOf(lab));
-  const { name, title, concept, before } = $derived(page);
+  const { name, title, concept, entry } = $derived(page);
   const plan = $derived({ title, steps: [{ lab: name }] });
 
   const linkToLab = (lab: string) => ({ href: site.handbook(lab), text: titleOf({ lab }, CATALOGUE) });
@@ -44,17 +45,19 @@
     <p class="muted">{page.topic} · about {minutesOf(plan, CATALOGUE)} minutes</p>
     <h1>{title}</h1>
     <p class="term"><b>{concept.name}</b></p>
-    <p class="term">{concept.definition}.</p>
+    {#if concept.definition}<p class="term">{concept.definition}.</p>{/if}
     <TeachOrTry {plan}><AddToPlan lab={name} /></TeachOrTry>
   </div>
-  <div class="stack">
-    <p><b>Afterwards, students can</b></p>
-    <ul class="bullets">
-      {#each page.goals as goal (goal)}<li>{goal}</li>{/each}
-    </ul>
-    <p><b>Before.</b> {before.knowledge}</p>
-    {@render linkList('Play first', before.labs.map(linkToLab))}
-  </div>
+  {#if entry}
+    <div class="stack">
+      <p><b>Afterwards, students can</b></p>
+      <ul class="bullets">
+        {#each entry.goals as goal (goal)}<li>{goal}</li>{/each}
+      </ul>
+      <p><b>Before.</b> {entry.before.knowledge}</p>
+      {@render linkList('Play first', entry.before.labs.map(linkToLab))}
+    </div>
+  {/if}
 </div>
 
 <section class="stack">
@@ -69,7 +72,7 @@
     <ul class="stack">
       <li><b class="right">Right: {page.right.map((answer) => `‘${answer}’`).join(' or ')}.</b> {page.explanation}</li>
       {#each page.answers.filter((answer) => !page.right.includes(answer)) as answer (answer)}
-        <li><b>Wrong: ‘{answer}’.</b> {page.temptations[answer]}</li>
+        <li><b>Wrong: ‘{answer}’.</b> {entry?.temptations[answer]}</li>
       {/each}
     </ul>
   </div>
@@ -82,47 +85,54 @@
 </section>
 
 <div class="pair">
-  <section class="stack">
-    <h2>Precisely</h2>
-    <Precisely precisely={page.precisely} />
-  </section>
-  <section class="stack">
-    <h2>With the class</h2>
-    <p><b>A good student objects: {page.objection.question}</b> {page.objection.answer}</p>
-    {#each page.discussion as { question, answer } (question)}
-      <p><b>To discuss: {question}</b> {answer}</p>
-    {/each}
-  </section>
-  <section class="stack">
-    <h2>A practice problem</h2>
-    <Problem problem={page.problem} />
-  </section>
-  <section class="stack">
-    <h2>Going on</h2>
-    <Reading {concept} book={page.book} />
-    {@render linkList('Puzzles', puzzlesOf(name).map(linkToPuzzle))}
-    {@render linkList('Writing task', [
-      lab.kind === 'class'
-        ? { href: site.write('build-crdt'), text: 'Build a CRDT' }
-        : { href: site.write(name), text: 'Write this protocol yourself' },
-    ])}
-    {@render linkList(
-      'A variant with a page of its own',
-      variantLabsOf(name).map((variant) => linkToLab(variant.name)),
-    )}
-    {#if page.variants.length > 0}
-      <div>
-        <p><b>Variants.</b> After a round, they’re under ‘Try a variant’.</p>
-        {#each page.variants as variant (variant.label)}
-          <details>
-            <summary>{variant.label}{variant.concept.name === concept.name ? '' : ` (${variant.concept.name})`}</summary
-            >
-            <p>{variant.setup} <b>{variant.question}</b> <b class="right">{variant.right.join(' or ')}</b></p>
-          </details>
-        {/each}
-      </div>
-    {/if}
-  </section>
+  {#if entry}
+    <section class="stack">
+      <h2>Precisely</h2>
+      <Precisely precisely={entry.precisely} />
+    </section>
+    <section class="stack">
+      <h2>With the class</h2>
+      <p><b>A good student objects: {entry.objection.question}</b> {entry.objection.answer}</p>
+      {#each entry.discussion as { question, answer } (question)}
+        <p><b>To discuss: {question}</b> {answer}</p>
+      {/each}
+    </section>
+    <section class="stack">
+      <h2>A practice problem</h2>
+      <Problem problem={entry.problem} />
+    </section>
+  {/if}
+  {#if entry || concept.href || page.variants.length > 0}
+    <section class="stack">
+      <h2>Going on</h2>
+      <Reading {concept} book={entry?.book} />
+      {@render linkList('Puzzles', puzzlesOf(name).map(linkToPuzzle))}
+      {#if !isOwnLab(name)}
+        {@render linkList('Writing task', [
+          lab.kind === 'class'
+            ? { href: site.write('build-crdt'), text: 'Build a CRDT' }
+            : { href: site.write(name), text: 'Write this protocol yourself' },
+        ])}
+      {/if}
+      {@render linkList(
+        'A variant with a page of its own',
+        variantLabsOf(name).map((variant) => linkToLab(variant.name)),
+      )}
+      {#if page.variants.length > 0}
+        <div>
+          <p><b>Variants.</b> After a round, they’re under ‘Try a variant’.</p>
+          {#each page.variants as variant (variant.label)}
+            <details>
+              <summary
+                >{variant.label}{variant.concept.name === concept.name ? '' : ` (${variant.concept.name})`}</summary
+              >
+              <p>{variant.setup} <b>{variant.question}</b> <b class="right">{variant.right.join(' or ')}</b></p>
+            </details>
+          {/each}
+        </div>
+      {/if}
+    </section>
+  {/if}
 </div>
 
 <style>

@@ -11,7 +11,7 @@
 
   /** A line for each chapter of the textbook, with the sections that these labs need. */
   function sectionsFor(labs: readonly LabPage[]): string[] {
-    const places = labs.map(({ book }) => book);
+    const places = labs.flatMap(({ entry }) => entry?.book ?? []);
     const chapters = [...new Set(places.map(({ chapter }) => chapter))].sort((a, b) => a - b);
     return chapters.map((number) => {
       const sections = places.filter(({ chapter }) => chapter === number).map(({ section }) => `‘${section}’`);

@@ -13,6 +13,7 @@ import { BYE_FLUSH_MS } from '../../platform/webrtc/link.ts';
 import { Mesh, type MeshOptions } from '../../platform/webrtc/mesh.ts';
 import { SignalingClient, type SignalingListener } from '../../platform/signaling/signaling-client.ts';
 import type { Device } from './device.ts';
+import { ownLabsVersion } from './own-labs.ts';
 import type { WakeDetector } from './waking.ts';
 
 /** The state of the tab's socket to the signalling server. */
@@ -333,6 +334,9 @@ export class RoomConnection<State extends StudentRoomState = StudentRoomState> i
   }
 
   #onAdmission(admission: Admission, requestedName: string): void {
+    // The lecturer has saved a lab. Simulated students start anew with their page.
+    const isOutdated = admission.ownLabsVersion !== undefined && admission.ownLabsVersion !== ownLabsVersion();
+    if (isOutdated && !this.#options.device.isSimulated) location.reload();
     const relayBefore = this.admission?.ice.relay;
     this.admission = admission;
     this.identityHolder.setTicket(admission);

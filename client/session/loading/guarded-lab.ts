@@ -15,7 +15,7 @@ export async function fetchLab(name: string): Promise<Lab | null> {
 
 /**
  * Makes a lab's functions return a fallback instead of throwing, because a hostile tab may send a well-typed report
- * that the lab can't handle. Then the page shows less, and the lesson goes on. Each fallback is the value that claims
+ * that the lab can't handle, and a lecturer's lab may have a mistake. Then the page shows less, and the lesson goes on. Each fallback is the value that claims
  * least: no text, no number, no arrow, no broken property, and no progress in the lab's script of steps.
  */
 function withFallbacks(lab: TeamLab): TeamLab {
@@ -33,6 +33,11 @@ function withFallbacks(lab: TeamLab): TeamLab {
   const { live, inPublic, secretsOf, ofClass, ofNode, wallBefore } = look;
   return {
     ...lab,
+    // A player may be an instance of a class, so its handlers can't be listed.
+    create: (host) =>
+      new Proxy(orFallback(lab.create, {})(host), {
+        get: (player, type: string) => player[type] && orFallback(player[type].bind(player), undefined),
+      }),
     ...(links && { links: orFallback(links, []) }),
     slides: {
       ...slides,
@@ -60,6 +65,7 @@ function withFallbacks(lab: TeamLab): TeamLab {
       lab.steps(settings).map((step) => ({
         ...step,
         until: orFallback(step.until, false),
+        ...(step.onStart && { onStart: orFallback(step.onStart, undefined) }),
         ...(step.progress && { progress: orFallback(step.progress, 0) }),
       })),
     choices: Object.fromEntries(

@@ -9,6 +9,7 @@ import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { ClassRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import type { SimulatedRound, WhatIfResult } from '#src/simulator/what-if/what-if.ts';
+import { workerName } from '../connection/own-labs.ts';
 import { URGENT_DOWNLOAD_RETRY_MS } from './retry-download.ts';
 import type { SimulatorTasks } from './simulator-worker.ts';
 
@@ -52,7 +53,10 @@ class SimulatorWorker {
   }
 
   #start(): void {
-    const worker = new Worker(new URL('./simulator-worker.ts', import.meta.url), { type: 'module' });
+    const worker = new Worker(new URL('./simulator-worker.ts', import.meta.url), {
+      type: 'module',
+      name: workerName(),
+    });
     const tasks = wrap<SimulatorTasks>(worker);
     this.#running = { worker, tasks };
     // An error without a message is how a browser says that it didn't get the script.

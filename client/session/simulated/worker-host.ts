@@ -10,6 +10,7 @@ import { serveConnection } from '../../platform/worker/remote-connection.ts';
 import { serveServerLink } from '../../platform/worker/remote-server.ts';
 import { site } from '../../route.ts';
 import { DELETE_OLD_DISKS_AFTER_MS } from '../connection/device.ts';
+import { workerName } from '../connection/own-labs.ts';
 import type { PageCalls, SandboxCalls, WorkerCalls } from './calls.ts';
 import workerUrl from './simulated-students-worker.ts?worker&url';
 
@@ -32,7 +33,7 @@ export async function startWorker(
   observerId: NodeId,
   onStudentsChanged: PageCalls['changed'],
 ): Promise<SimulatedStudentsWorker> {
-  const worker = startModuleWorker(workerUrl, 'classmates');
+  const worker = startModuleWorker(workerUrl, workerName());
   const timers = new TabTimers();
   handleCalls<PageCalls>(worker, {
     changed: onStudentsChanged,

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { HANDBOOK } from '#src/course/handbook/entries.ts';
+  import { entryOf } from '#src/course/handbook/entries.ts';
   import type { RoundResult } from '#src/lesson/observer/played-round.ts';
   import Precisely from './Precisely.svelte';
   import Problem from './Problem.svelte';
@@ -7,7 +7,7 @@
 
   /** The part of the handbook that students get after a round. A question of the teacher's own has none. */
   const { round }: { round: Pick<RoundResult, 'name' | 'variant' | 'concept'> } = $props();
-  const entry = $derived(HANDBOOK.get(round.name));
+  const entry = $derived(entryOf(round.name));
 </script>
 
 {#if entry}

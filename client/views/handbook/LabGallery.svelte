@@ -2,6 +2,7 @@
   import { CHAPTERS, variantLabsOf } from '#src/course/contents.ts';
   import type { LabPage } from '#src/course/handbook/page.ts';
   import { matchingTerms } from '#src/course/handbook/search.ts';
+  import { OWN_CHAPTER } from '#src/course/own-labs.ts';
   import { site } from '../../route.ts';
   import { FRAMES } from '../slides/layout/panels.ts';
   import Picture from '../slides/Picture.svelte';
@@ -18,17 +19,20 @@
   let { pages, query = $bindable(), playedNames = [], onchoose }: Props = $props();
 
   const isSearching = $derived(pages !== null && query.trim() !== '');
+  const ownFirst = CHAPTERS.toSorted((a, b) => Number(b.title === OWN_CHAPTER) - Number(a.title === OWN_CHAPTER));
   const chapters = $derived(
-    CHAPTERS.map(({ title, labs }) => ({
-      title,
-      labs: labs
-        .flatMap((lab) => [lab, ...variantLabsOf(lab.name)])
-        .map((lab) => {
-          const page = pages?.get(lab.name);
-          return { ...lab, page, found: page ? matchingTerms(page, query) : [] };
-        })
-        .filter(({ found }) => !isSearching || found.length > 0),
-    })).filter(({ labs }) => labs.length > 0),
+    ownFirst
+      .map(({ title, labs }) => ({
+        title,
+        labs: labs
+          .flatMap((lab) => [lab, ...variantLabsOf(lab.name)])
+          .map((lab) => {
+            const page = pages?.get(lab.name);
+            return { ...lab, page, found: page ? matchingTerms(page, query) : [] };
+          })
+          .filter(({ found }) => !isSearching || found.length > 0),
+      }))
+      .filter(({ labs }) => labs.length > 0),
   );
   const foundCount = $derived(chapters.flatMap(({ labs }) => labs).length);
 </script>
@@ -51,7 +55,7 @@
           <div aria-hidden="true" style:aspect-ratio="{FRAMES.question.width} / {FRAMES.question.height}">
             {#if page}<Picture panels={[{ picture: page.picture }]} cast={[]} frame={FRAMES.question} />{/if}
           </div>
-          <h3>{page?.concept.name ?? title}</h3>
+          <h3>{page?.concept.name || title}</h3>
           <p>
             {#if onchoose}<button type="button" onclick={() => onchoose(name)}>{title}</button>
             {:else}<a href={site.handbook(name)}>{title}</a>{/if}

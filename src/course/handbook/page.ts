@@ -3,22 +3,24 @@ import { defaultSettings } from '../../lesson/lab-kit/question.ts';
 import { variantOf } from '../../lesson/lead/question.ts';
 import { TOPIC_OF } from '../bundled-plans.ts';
 import { LABS, CHAPTERS } from '../contents.ts';
-import { HANDBOOK } from './entries.ts';
+import { OWN_CHAPTER } from '../own-labs.ts';
+import { entryOf } from './entries.ts';
 import { questionOf } from './sample-question.ts';
 
 /** The name of the live class's page in the handbook. */
 export const LIVE_PAGE = 'live';
 
-/** A lab's page: its entry, and all that can be read from the lab itself. */
+/** A lab's page: its entry, if it has one, and all that can be read from the lab itself. */
 export function pageOf(lab: Lab) {
   const { name, title, explanation } = lab;
   return {
-    ...HANDBOOK.get(name)!,
+    entry: entryOf(name),
     ...questionOf(lab),
     name,
     title,
     explanation,
-    topic: TOPIC_OF.get(name) ?? CHAPTERS.find(({ labs }) => labs.some((each) => each.name === name))!.title,
+    topic:
+      TOPIC_OF.get(name) ?? CHAPTERS.find(({ labs }) => labs.some((each) => each.name === name))?.title ?? OWN_CHAPTER,
     ...(lab.kind === 'teams' ? teamLabParts(lab) : classLabParts(lab)),
   };
 }

@@ -1,11 +1,11 @@
 import type { TeacherActivityView } from '../../lesson/observer/activity-view.ts';
-import { HANDBOOK } from './entries.ts';
+import { entryOf } from './entries.ts';
 
 type Moment = Pick<TeacherActivityView, 'name' | 'phase' | 'variant' | 'answers' | 'unfolding' | 'briefingSlide'>;
 
 /** What the teacher needs from the handbook at this moment of a lab, as paragraphs. */
 export function handbookNotesAt({ name, phase, variant, answers, unfolding, briefingSlide }: Moment): string[] {
-  const entry = HANDBOOK.get(name);
+  const entry = entryOf(name);
   if (entry === undefined) return [];
   const { before, temptations, precisely, objection, discussion } = entry;
   const toDiscuss = discussion.map(({ question, answer }) => `To discuss: ${question}\nAim for: ${answer}`);

@@ -120,6 +120,9 @@ const INNER_SIMULATION_MS: Milliseconds = 50;
 /** A node that has been away for this long counts as having left the round. */
 const LEFT_AFTER_MS: Milliseconds = 5_000;
 
+/** How long a `sleeper` is paused: longer than most protocols wait, and too short to have left. */
+const SLEEP_MS: Milliseconds = 4_000;
+
 /**
  * How `isBrief` saves time: Raft's timers are slower by `electionSlowness`, so it sends fewer heartbeats, and a lab
  * that uses the `simulator` service only gets `distinctRuns` different simulations.
@@ -164,6 +167,8 @@ export interface RoundConditions extends SteeringOptions {
    * takes precedence.
    */
   readonly studentsChooseByHabit?: boolean;
+  /** The student with this index in the last group lets their phone sleep for a while, early in the round. */
+  readonly sleeper?: number;
   /** The share of the nodes' reports to the teacher that are lost. The same share is sent twice. */
   readonly reportLossShare: number;
   /** The class has begun another round just before, and the teacher has aborted it. */
@@ -196,6 +201,8 @@ export interface SimulatedRoundResult {
   readonly hash: string;
   /** The label of the script's step that never ended. Null if all did. */
   readonly stuckStep: string | null;
+  /** A sentence about each student who has left, reloaded or slept. */
+  readonly absences: readonly string[];
   /** Draws the round as a timeline. Null without `keepsTrace`. */
   readonly storyOf: (build: StoryBuilder) => Timeline | null;
   /** Some groups, with their histories. Those are empty without `keepsTrace`. */
@@ -253,6 +260,7 @@ class SimulatedActivity {
   private readonly newestReports = new Map<string, TraceEvent>();
   /** By node and message type, called as soon as that node sends such a message. */
   private readonly crashTriggers = new Map<string, () => void>();
+  private readonly absences: string[] = [];
   private readonly trace = new TraceIndex();
   /** Each change of the faults on the links, for the story. */
   private readonly ruleChanges: AppliedRules[] = [];
@@ -325,6 +333,7 @@ class SimulatedActivity {
       groups,
       hash: this.hash.hex,
       stuckStep,
+      absences: this.absences,
       storyOf: (build) => storyOf(this.tracedRound(messages), groups, build),
       seenOf: (someGroups) => ({
         ...seenIn(this.tracedRound(messages), someGroups),
@@ -649,17 +658,23 @@ class SimulatedActivity {
     return this.round?.groups.flat().at(-1);
   }
 
-  /** Schedules the actions in which a student leaves or reloads the page. */
+  /** Schedules the actions in which a student leaves or reloads the page, and the `sleeper`. */
   private scheduleAbsences(): void {
     const { time, members } = this.cluster;
     const random = this.random.fork('trouble');
-    for (const absence of this.conditions.actions?.filter(isAbsence) ?? []) {
+    const { actions = [], sleeper } = this.conditions;
+    const sleeps = sleeper === undefined ? [] : [{ do: 'sleep', place: sleeper } as const];
+    for (const absence of [...actions.filter(isAbsence), ...sleeps]) {
       // The absent student is always in the last group. `place` is an index into it, from the end if it's negative.
       const id = this.round!.groups.at(-1)?.at(absence.place);
       if (id === undefined) continue;
       const index = this.indexOf(id);
       // The student goes one to seven seconds into the round.
-      time.after(1_000 + 6_000 * random.next(), () => {
+      const atMs = 1_000 + 6_000 * random.next();
+      time.after(atMs, () => {
+        const what = { leave: 'left', crash: 'reloaded the page', sleep: 'fell asleep for a while' }[absence.do];
+        this.absences.push(`${this.nameOf(id)} ${what} after ${(atMs / 1_000).toFixed(1)} seconds.`);
+        if (absence.do === 'sleep') return this.executeOrder({ do: 'pause', id, ms: SLEEP_MS });
         members[index]!.crash();
         if (absence.do === 'leave') time.after(LEFT_AFTER_MS, () => this.roundState!.leave(id));
         else time.after(RELOAD.forMs, () => this.cluster.restart(index, RELOAD.keepDisk));

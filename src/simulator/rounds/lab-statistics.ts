@@ -4,13 +4,13 @@ import { type PlayerGroup, type PlayerGroups, hasGroups } from '../../lesson/lab
 import { type Measure, meanOf, measuredForTheory, type Measured } from '../../lesson/lab-kit/measure.ts';
 import { defaultSettings, rightAnswersOf } from '../../lesson/lab-kit/question.ts';
 import { naturalLog } from '../../node/network/distribution.ts';
-import type { Action } from '../../lesson/lab-kit/action.ts';
 import { NOTHING_IMAGINED, showsItsCase, slidesOf, factsOf } from '../../lesson/lab-kit/telling.ts';
 import { canMakeItsPoint } from '../../lesson/lab-kit/director.ts';
 import { examplesFirst, teamsOf } from '../../lesson/lab-kit/endings.ts';
 import { groupSizes, teamSize } from '../../lesson/lab-kit/round.ts';
 import { DEFAULT_OPTIONS, isFullMesh } from '../../room/protocol-options.ts';
 import type { TeamEnding } from '../../room/activity/activity.ts';
+import { type Hang, hangOf } from './hang.ts';
 import { type RoundConditions, type SimulatedRoundResult, playRound, DISRUPTIONS } from './lab-round.ts';
 import { TraceHash } from '../trace-hash.ts';
 import { hasFixedSize } from '../../lesson/lab-kit/group-size.ts';
@@ -135,23 +135,28 @@ const ABSENCES = [null, 'leave', 'crash'] as const;
 
 /**
  * Plays a round as a real class would: some students are slow to choose, a class that is too large for a full mesh
- * plays in teams, and a round starts over if it has lost a node that it needs. Null if the round never ended.
+ * plays in teams, and a round starts over if it has lost a node that it needs.
  */
-export function playClass(lab: TeamLab, settings: object, nodes: number, seed: number): SimulatedClassResult | null {
-  const play = (presentCount: number, actions: readonly Action[]) => {
+export function playClass(
+  lab: TeamLab,
+  settings: object,
+  nodes: number,
+  seed: number,
+  absence: 'leave' | 'crash' | 'sleep' | null = ABSENCES[seed % ABSENCES.length]!,
+): SimulatedClassResult | { readonly hang: Hang } {
+  const play = (presentCount: number, absent: Pick<RoundConditions, 'actions' | 'sleeper'>) => {
     const inTeams = !isFullMesh(presentCount, DEFAULT_OPTIONS);
     const played = playRound(lab, settings, seed, {
       ...NO_FAULTS,
       nodes: presentCount,
       inTeams,
-      actions,
+      ...absent,
       studentsChooseByHabit: true,
       keepsTrace: true,
     });
     // `size` nodes play together. A lab that has `groups` sets their sizes itself, and counts them all as one team.
     return { ...played, presentCount, size: inTeams && !hasFixedSize(lab) ? teamSize(presentCount) : presentCount };
   };
-  const absence = ABSENCES[seed % ABSENCES.length];
   const lastGroupSize = groupSizes(
     lab,
     settings,
@@ -160,12 +165,16 @@ export function playClass(lab: TeamLab, settings: object, nodes: number, seed: n
   ).at(-1);
   // The absent student is always in the last group, at an index that changes with the seed.
   const indexInGroup = Math.floor(seed / ABSENCES.length) % (lastGroupSize ?? 1);
-  const firstAttempt = play(nodes, absence ? [{ do: absence, place: indexInGroup }] : []);
+  const firstAttempt = play(
+    nodes,
+    absence === 'sleep'
+      ? { sleeper: indexInGroup }
+      : { actions: absence ? [{ do: absence, place: indexInGroup }] : [] },
+  );
   const mustStartOver = !canMakeItsPoint(lab, firstAttempt.startingGroups, firstAttempt.groups);
-  const { startingGroups, groups, stuckStep, seenOf, size, questions, players, presentCount } = mustStartOver
-    ? play(absence === 'leave' && !hasFixedSize(lab) ? nodes - 1 : nodes, [])
-    : firstAttempt;
-  if (stuckStep !== null || groups.length === 0) return null;
+  const played = mustStartOver ? play(absence === 'leave' && !hasFixedSize(lab) ? nodes - 1 : nodes, {}) : firstAttempt;
+  const { startingGroups, groups, stuckStep, seenOf, size, questions, players, presentCount } = played;
+  if (stuckStep !== null || groups.length === 0) return { hang: hangOf(lab, settings, seed, played) };
   const endings = teamsOf(lab, groups as PlayerGroups<AnyLabTypes>).map((team) => ({
     team,
     outcome: factsOf(lab, team, settings).outcome,
@@ -196,20 +205,26 @@ export const MIN_RIGHT_ANSWER_SHARE = 0.95;
 
 /**
  * Plays many classes with a lab's default settings. The `failedClasses` didn't see the right answer together with its
- * cause, and each says what it saw instead. The shares are means over the classes.
+ * cause, and each says what it saw instead. The shares are means over the classes. Those in which nobody was away
+ * play again with a student who sleeps, and these rounds only count among the `hangs`.
  */
 export function playClasses(lab: TeamLab, { nodes, firstSeed, seeds }: SamplingOptions) {
-  const endings = Array.from({ length: seeds }, (_, i) => playClass(lab, defaultSettings(lab), nodes, firstSeed + i));
+  const allSeeds = Array.from({ length: seeds }, (_, i) => firstSeed + i);
+  const endings = allSeeds.map((seed) => playClass(lab, defaultSettings(lab), nodes, seed));
+  const withSleepers = allSeeds
+    .filter((seed) => ABSENCES[seed % ABSENCES.length] === null)
+    .map((seed) => playClass(lab, defaultSettings(lab), nodes, seed, 'sleep'));
   const failedClasses = endings.flatMap((ending, i) => {
     const seed = firstSeed + i;
-    if (ending === null) return { seed, observed: 'no end' };
+    if ('hang' in ending) return { seed, observed: 'no end' };
     if (!ending.isRight) return { seed, observed: `‘${ending.outcome}’` };
     return ending.isExplained ? [] : { seed, observed: `no cause to show: ${ending.result}` };
   });
   return {
     failedClasses,
-    moveShare: meanOf(endings.map((ending) => ending?.moveShare ?? 0)),
-    opinionShare: meanOf(endings.map((ending) => ending?.opinionShare ?? 0)),
+    hangs: [...endings, ...withSleepers].flatMap((ending) => ('hang' in ending ? ending.hang : [])),
+    moveShare: meanOf(endings.map((ending) => ('hang' in ending ? 0 : ending.moveShare))),
+    opinionShare: meanOf(endings.map((ending) => ('hang' in ending ? 0 : ending.opinionShare))),
   };
 }
 

@@ -85,7 +85,7 @@ test.for(
   async ({ name }) => {
     const { page, errors } = await open(name);
     await button(page, HANDBOOK_PAGE.saveFirstSlide).waitFor(PATIENT);
-    const working = words(page, PAGES.get(name)!.problem.parts[0]!.working);
+    const working = words(page, PAGES.get(name)!.entry!.problem.parts[0]!.working);
     expect(await working.isVisible()).toBe(false);
     await words(page, HANDBOOK_PAGE.solution).click();
     await working.waitFor();
@@ -128,7 +128,7 @@ test('‘Try it alone’ plays the lab, and ends with the exact claim and the so
   await page.getByRole('button', { name: EXAMPLE.answers[0]! }).click(PATIENT);
   const isOver = async () => {
     await page.evaluate(`document.querySelector('.choices button:enabled')?.click()`);
-    return words(page, EXAMPLE.precisely.claim).isVisible();
+    return words(page, EXAMPLE.entry!.precisely.claim).isVisible();
   };
   await until(isOver, { what: 'the claim', deadlineMs: PATIENT.timeout, everyMs: 200 });
   await page.getByRole('link', { name: EXAMPLE.concept.linkTitle! }).waitFor();
@@ -149,16 +149,16 @@ test('‘Teach it’ opens a room, which goes on without phones, and the saved l
   await part(page, 'vote-by-hand').waitFor();
   expect(await part(page, 'answered').count()).toBe(0);
   await page.keyboard.press('n');
-  await words(page, EXAMPLE.before.knowledge).waitFor();
+  await words(page, EXAMPLE.entry!.before.knowledge).waitFor();
   await next();
-  await words(page, EXAMPLE.before.knowledge).waitFor({ state: 'detached' });
-  expect(await words(page, Object.values(EXAMPLE.temptations)[0]!).count()).toBe(0);
+  await words(page, EXAMPLE.entry!.before.knowledge).waitFor({ state: 'detached' });
+  expect(await words(page, Object.values(EXAMPLE.entry!.temptations)[0]!).count()).toBe(0);
   await next();
   await part(page, 'result-step').waitFor({ state: 'attached', ...PATIENT });
   while ((await part(page, 'plan-over').count()) === 0) await next();
 
   const html = await download(page, TEACHER.saveLesson);
-  for (const text of [EXAMPLE.precisely.claim, EXAMPLE.book.section, EXAMPLE.problem.given])
+  for (const text of [EXAMPLE.entry!.precisely.claim, EXAMPLE.entry!.book.section, EXAMPLE.entry!.problem.given])
     expect(html).toContain(text);
 });
 

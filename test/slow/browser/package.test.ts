@@ -19,6 +19,9 @@ const home = mkdtempSync(join(tmpdir(), 'netsplit-package-'));
 const installed = join(home, 'node_modules', 'netsplit');
 const NETSPLIT = join(home, 'node_modules', '.bin', 'netsplit');
 
+const WRONG_ENTRY = `import type { HandbookEntry } from 'netsplit/handbook';
+export const goals: HandbookEntry['goals'] = 1;`;
+
 beforeAll(() => {
   // The test runner's NODE_ENV would give pages for developers.
   const env = { ...process.env, NODE_ENV: 'production' };
@@ -35,7 +38,7 @@ function netsplit(cwd: string, ...args: string[]) {
 
 test('CLI-4 it brings no sources that it could build, and no tools for tests', () => {
   expect(readdirSync(join(installed, 'cli'))).toEqual(['dist']);
-  expect(existsSync(join(installed, 'src'))).toBe(false);
+  expect(readdirSync(join(installed, 'client'))).toEqual(['dist']);
   // Engine.IO brings the first two along, and Vite the third.
   const broughtAlong = ['@types/node', '@types/ws', 'rolldown'];
   const tools = Object.keys(manifest.devDependencies).filter((name) => !broughtAlong.includes(name));
@@ -77,6 +80,17 @@ test('netsplit sim saves a history, and netsplit check reads it', () => {
   expect(netsplit(folder, 'check', 'wrong.txt', '--model', 'register').status).toBe(1);
 });
 
+test('netsplit new-lab writes a lab that netsplit sim plays, and whose types an editor can check', () => {
+  const folder = tempFolder();
+  netsplit(folder, 'new-lab', 'labs/mine');
+  const played = netsplit(folder, 'sim', '--labs', 'labs', '--points', '--seeds', '1');
+  expect(played).toMatchObject({ status: 0, stdout: expect.stringMatching(/^mine {2}1 of 1 classes/) });
+
+  writeFileSync(join(folder, 'labs/mine/handbook.ts'), WRONG_ENTRY);
+  const { stdout } = spawnSync(join(REPOSITORY, 'node_modules/.bin/tsc'), ['-p', 'labs'], { cwd: folder });
+  expect(String(stdout).match(/^\S+: error TS\d+/gm)).toEqual(['labs/mine/handbook.ts(2,14): error TS2322']);
+});
+
 test('netsplit sim finds Automerge, which isn’t bundled', () => {
   const { stdout, stderr } = netsplit(home, 'sim', '--scenario', 'board-automerge', '--seeds', '1');
   expect([stdout, stderr]).toEqual([expect.stringMatching(/^seeds 1 failed 0 /), '']);
@@ -87,7 +101,7 @@ test('it knows its version, explains each command by its own name, and refuses o
   expect(netsplit(home, '--help').stdout).toMatch(
     /^netsplit \[--port N\][^]*netsplit grade[^]*netsplit sim[^]*netsplit check/,
   );
-  for (const name of ['grade', 'sim', 'check'])
+  for (const name of ['grade', 'sim', 'check', 'new-lab'])
     expect(netsplit(home, name, '--help')).toMatchObject({
       status: 0,
       stdout: expect.stringMatching(`^netsplit ${name} `),

@@ -80,7 +80,7 @@ export interface PageOptions {
 export class Page extends Process implements ModuleHost {
   readonly device: Device;
   readonly window: Listeners;
-  readonly document = Object.assign(new Listeners(), { hidden: false });
+  readonly document = Object.assign(new Listeners(), { hidden: false, querySelector: () => null });
   readonly globals: Globals;
   /** Its line to the server. Each worker has its own. */
   readonly line: ServerLine;

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isOwnLab } from '#src/course/own-labs.ts';
   import { site } from '../../../route.ts';
   import type { ServerStatus } from '../../../session/connection/room-connection.ts';
 
@@ -10,7 +11,9 @@
   const { lab, server }: { lab: string; server: ServerStatus } = $props();
 </script>
 
-{#if server === 'gone'}
+{#if isOwnLab(lab)}
+  <!-- The editor only has our labs. -->
+{:else if server === 'gone'}
   <p data-testid="editor-needs-server" class="muted">When the server is back, you can write this protocol yourself.</p>
 {:else}
   <p><a href={site.write(lab)} target="_blank">Write this protocol yourself</a></p>

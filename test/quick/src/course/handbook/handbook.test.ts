@@ -23,18 +23,21 @@ test('BOOK-1 the handbook has the course’s labs, and no others', () => {
 });
 
 test.for(PAGES)('BOOK-1 the page of $name has all its parts', (page) => {
-  const { variants: _mayBeNone, picture: _mayLackArrows, before, concept, ...parts } = page;
+  const { variants: _mayBeNone, picture: _mayLackArrows, entry, concept, ...parts } = page;
+  const { before, ...written } = entry!;
   const { definition, usedIn, linkTitle, href } = concept;
-  expect(gapsIn({ ...parts, knowledge: before.knowledge, definition, usedIn, linkTitle, href })).toEqual([]);
+  expect(gapsIn({ ...parts, ...written, knowledge: before.knowledge, definition, usedIn, linkTitle, href })).toEqual(
+    [],
+  );
   const wrongAnswers = page.answers.filter((answer) => !page.right.includes(answer));
-  expect(Object.keys(page.temptations).sort()).toEqual(wrongAnswers.sort());
+  expect(Object.keys(written.temptations).sort()).toEqual(wrongAnswers.sort());
 });
 
 test('BOOK-2 the term has every lab, and none before one that it builds on', () => {
   const order = TERM.flatMap((_week, index) => newLabsIn(index));
   expect(order.toSorted()).toEqual(NAMES.toSorted());
-  const tooEarly = PAGES.flatMap(({ name, before }) =>
-    before.labs
+  const tooEarly = PAGES.flatMap(({ name, entry }) =>
+    entry!.before.labs
       .filter((lab) => !order.slice(0, order.indexOf(name)).includes(lab))
       .map((lab) => `${name} needs ${lab}`),
   );
