@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync, writeSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 import { SIMULATIONS, WITH_AUTOMERGE } from '#src/course/simulations.ts';
@@ -22,6 +22,7 @@ import type { TraceEvent } from '#src/node/trace/event.ts';
 import { LabFolder } from './own-labs/folder.ts';
 import { placeOf, runScript } from './own-labs/script.ts';
 import { commandLine, UsageError, parseWholeNumber } from './usage.ts';
+import { endlessLoopText, watchForEndlessLoops } from './own-labs/endless-loops.ts';
 
 /**
  * `netsplit sim`: plays the course's protocols in the deterministic simulator, with many seeds, and prints what fails.
@@ -171,10 +172,22 @@ async function playOwnLabs(path: string, values: LabOptions): Promise<number> {
   }
   await folder.update(names);
   let hasFailed = folder.labs.size < names.length;
+  let placeOfLoop = (_error: Error) => path;
+  const restartTime = watchForEndlessLoops((error) => {
+    writeSync(process.stderr.fd, `${placeOfLoop(error)}: ${endlessLoopText('in a simulated round')}\n`);
+    process.exit(1);
+  });
   for (const script of folder.labs.values()) {
     const { name, title } = script;
+    placeOfLoop = (error) => placeOf(error, script) ?? name;
     try {
-      const lab = { ...runScript(script).lab, name, title };
+      const defined = runScript(script).lab;
+      // Each round creates its players, so the time only runs out within one round.
+      const create: TeamLab['create'] = (host) => {
+        restartTime();
+        return defined.create(host);
+      };
+      const lab = { ...defined, name, title, create };
       if (values.points ? printSuccessRates(lab, values, 0).hasHung : checkLab(lab, values) !== 0) hasFailed = true;
     } catch (error) {
       if (error instanceof UsageError) throw error;

@@ -1,4 +1,4 @@
-import { TEAM_LABS } from '#src/course/contents.ts';
+import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import modelRaftSource from '#src/protocols/raft/election-and-replication.ts?raw';
 import type { ProtocolCode } from '#client/sandbox/requests.ts';
@@ -48,7 +48,7 @@ export const MAX_CPU_SECONDS = { project: 180, exercise: 900 };
 /** As many simulated runs with random faults as the exercise's web page plays. */
 const EXERCISE_RUNS = 200;
 
-export const TASK_NAMES: readonly string[] = [RAFT_PROJECT, CRDT_PROJECT, ...TEAM_LABS.map(({ name }) => name)];
+export const TASK_NAMES: readonly string[] = [RAFT_PROJECT, CRDT_PROJECT, ...EXERCISE_LABS.map(({ name }) => name)];
 
 const NO_CODE_MESSAGE = 'There is no file that ends with .ts or .js.';
 
@@ -78,7 +78,7 @@ export async function matchWithTasks(
   const studentCountFor = (...names: (string | null)[]) =>
     submissions.filter(({ solutions }) => solutions.some(({ task }) => names.includes(task))).length;
   const isAllowed = ({ name }: { readonly name: string }) => namedTask === undefined || name === namedTask;
-  const [commonestLab] = TEAM_LABS.filter(isAllowed).toSorted(
+  const [commonestLab] = EXERCISE_LABS.filter(isAllowed).toSorted(
     (a, b) => studentCountFor(b.name) - studentCountFor(a.name),
   );
   const isExercise =
@@ -143,7 +143,7 @@ const crdtTask = (secret: string): GradingTask => ({
 const whyNoWorkOnProject = (files: ProtocolCode, starter: string) =>
   whyNoOwnWork({ project: Object.values(files)[0]! }, [{ project: starter }]);
 
-async function exerciseTask({ name, title }: (typeof TEAM_LABS)[number]): Promise<GradingTask> {
+async function exerciseTask({ name, title }: (typeof EXERCISE_LABS)[number]): Promise<GradingTask> {
   const builtIn = Object.fromEntries(
     [...(await sourcesOf(name))].filter(([file]) => !NON_PROTOCOL_FILES.includes(file)),
   );

@@ -1,6 +1,5 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { Worker } from 'node:worker_threads';
 import type { HandbookEntry } from '#src/course/handbook/entry.ts';
 import { pageOf } from '#src/course/handbook/page.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
@@ -9,6 +8,7 @@ import { playClass } from '#src/simulator/rounds/lab-statistics.ts';
 import { bundleLab } from './bundle.ts';
 import type { Verdict } from './folder.ts';
 import { placeOf, runScript, type Script, shownPath } from './script.ts';
+import { endlessLoopText, watchForEndlessLoops } from './endless-loops.ts';
 
 /**
  * A program that bundles one lab and plays a simulated round of it: `lab-checker.js FOLDER VERDICT_FILE`. It has a
@@ -18,8 +18,6 @@ import { placeOf, runScript, type Script, shownPath } from './script.ts';
 const [folder, verdictFile] = process.argv.slice(2) as [string, string];
 const labFile = shownPath(join(folder, 'lab.ts'));
 
-/** A round takes about half a second. It's the processor's time, so that a busy laptop doesn't fail a good lab. */
-const MAX_SECONDS = 5;
 const CLASS_SIZE = 12;
 /** In the class with this seed, nobody leaves or reloads. */
 const SEED = 3;
@@ -41,32 +39,11 @@ function finish(verdict: Verdict): never {
   process.exit(0);
 }
 
-/**
- * Calls back once the time is up, even in the middle of an endless loop, which the callback then has on its stack. Only
- * a debugger in another thread can interrupt a loop like that.
- */
-function interruptLater(callback: () => void): void {
-  Object.assign(globalThis, { onTimeUp: callback });
-  const watchdog = `
-    const session = new (process.getBuiltinModule('node:inspector').Session)();
-    session.connectToMainThread();
-    const start = process.cpuUsage();
-    setInterval(() => {
-      if (process.cpuUsage(start).user > ${MAX_SECONDS}e6) session.post('Runtime.evaluate', { expression: 'onTimeUp()' });
-    }, 200);`;
-  new Worker(watchdog, { eval: true });
-}
-
 function check(script: Script): Verdict {
   const { name } = script;
   let when = 'while it was imported';
   const at = (error: unknown) => placeOf(error, script) ?? labFile;
-  Error.stackTraceLimit = 100;
-  interruptLater(() =>
-    finish({
-      mistake: `${at(new Error())}: The lab was still running here after ${MAX_SECONDS} seconds, ${when}. Look for a loop that never ends.`,
-    }),
-  );
+  watchForEndlessLoops((error) => finish({ mistake: `${at(error)}: ${endlessLoopText(when)}` }));
   try {
     const { lab: defined, handbook } = runScript(script);
     if (defined?.kind !== 'teams')

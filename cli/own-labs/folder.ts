@@ -31,6 +31,7 @@ export class LabFolder {
   readonly #path: string;
   /** By a lab's name: when each of its files had been saved, at the last look. */
   readonly #savedAt = new Map<string, ReadonlyMap<string, number>>();
+  readonly #mistakenFiles = new Map<string, readonly string[]>();
 
   constructor(path: string) {
     // npm runs scripts in the repository's root, but people name folders from where they are.
@@ -73,11 +74,15 @@ export class LabFolder {
     return () => clearTimeout(timer);
   }
 
-  /** A lab's files are the scripts in its folder, and all others that its last good version has imported. */
+  /** A lab's files are the scripts in its folder, and all others that its last good version has imported, and the one with its mistake. */
   #hasChanged(name: string): boolean {
     const folder = join(this.#path, name);
     const own = readdirSync(folder).filter((file) => /^\w.*\.(ts|js|json)$/.test(file));
-    const files = [...own.map((file) => join(folder, file)), ...(this.labs.get(name)?.map.sources ?? [])];
+    const files = [
+      ...own.map((file) => join(folder, file)),
+      ...(this.labs.get(name)?.map.sources ?? []),
+      ...(this.#mistakenFiles.get(name) ?? []),
+    ];
     const before = this.#savedAt.get(name);
     const now = new Map(files.map((file) => [file, statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0]));
     this.#savedAt.set(name, now);
@@ -107,6 +112,7 @@ export class LabFolder {
   #take(name: string, verdict: Verdict): void {
     const former = this.labs.get(name);
     if ('mistake' in verdict) {
+      this.#mistakenFiles.set(name, /^.+?\.(?:ts|js|json)(?=:)/.exec(verdict.mistake) ?? []);
       const effect = former ? 'stays as it was before this save' : 'isn’t offered until that is mended';
       return console.error(`${verdict.mistake}\nYour lab ‘${name}’ ${effect}.\n`);
     }

@@ -1,5 +1,4 @@
 import { CHAPTERS, variantLabsOf } from './contents.ts';
-import { OWN_CHAPTER, OWN_LABS } from './own-labs.ts';
 import { PUZZLES } from './puzzles.ts';
 import type { Lens } from '../room/live/live-class.ts';
 import type { Plan, Item } from '../lesson/plan/plan.ts';
@@ -244,6 +243,7 @@ export const TOPICS = namedPlans({
         watch: 'gossip',
         notes: 'Let one student add a thing. Split the class, and ask how the next one will reach the other side.',
       },
+      { lab: 'pass-it-on', notes: 'If all tell all, the news survives any crash. Gossip tells only a few.' },
       { lab: 'rumours' },
       { lab: 'rumours', settings: { loss: 0.5 }, notes: 'Loss only slows gossip down.' },
       { lab: 'rumours', settings: { way: 'tree', loss: 0.5 }, notes: 'A tree needs fewer messages, and each of them.' },
@@ -295,6 +295,7 @@ export const TOPICS = namedPlans({
       },
       { watch: 'leader', notes: 'Ask the leader to pull the plug. With slower hops, everybody can follow the votes.' },
       { puzzle: 'two-kings' },
+      { lab: 'same-steps', notes: 'That’s what a leader’s log is for.' },
     ],
   },
   consensus: {
@@ -359,6 +360,7 @@ export const TOPICS = namedPlans({
     steps: [
       { lab: 'where-is-my-post', notes: 'Each replica is behind by its own amount.' },
       { lab: 'where-is-my-post', settings: { reloads: 'ask the same' }, notes: 'That gives monotonic reads.' },
+      { lab: 'read-it-twice', notes: 'Majorities overlap, and a read can still be stale.' },
       { lab: 'the-vanished-write', notes: 'Last write wins drops a write that it has acknowledged.' },
       { lab: 'the-vanished-write', settings: { merge: 'keep both' }, notes: 'Riak calls them siblings.' },
       { puzzle: 'the-vanished-write' },
@@ -422,12 +424,16 @@ export const TOPICS = namedPlans({
   },
 });
 
-/** The title of each lab's topic, by the lab's name. */
+const TOPIC_BY_LAB = new Map(
+  TOPICS.flatMap(({ plan }) => plan.steps.flatMap((item) => ('lab' in item ? [[item.lab, plan.title] as const] : []))),
+);
+
+/** The title of each lab's topic, by the lab's name. If no topic has a lab, as none has a lecturer's own, it's its chapter's. */
 export const TOPIC_OF: ReadonlyMap<string, string> = new Map([
-  ...OWN_LABS.map(({ name }) => [name, OWN_CHAPTER] as const),
-  ...TOPICS.flatMap(({ plan }) =>
-    plan.steps.flatMap((item) => ('lab' in item ? [[item.lab, plan.title] as const] : [])),
+  ...CHAPTERS.flatMap(({ title, labs }) =>
+    labs.flatMap(({ name }) => (TOPIC_BY_LAB.has(name) ? [] : [[name, title] as const])),
   ),
+  ...TOPIC_BY_LAB,
 ]);
 
 /** By a lab’s name, the lens through which a learner tries the live class just before that lab, in the plan of the whole course. */

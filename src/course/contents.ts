@@ -1,6 +1,6 @@
 import type { TeamLab, DefinedLab, LabNames, Lab } from '../lesson/lab-kit/kinds.ts';
 import type { ClassPlay } from '../lesson/lab-kit/class-play.ts';
-import { OWN_CHAPTER, OWN_LABS, isOwnLab } from './own-labs.ts';
+import { OWN_CHAPTER, OWN_LABS } from './own-labs.ts';
 
 /**
  * The table of contents of the course. A lab is an experiment that a class predicts and then plays, and a new one is a
@@ -21,6 +21,8 @@ export interface ListedLab<Kind extends Lab = Lab> extends LabNames {
   readonly whyNoWhatIf?: string;
   /** The whole class plays it on the shared board. It's in `class-labs/`, and has no protocol to simulate or rewrite. */
   readonly isClassLab?: true;
+  /** Its protocol is in `lab.ts`, with all else. So students can't rewrite it, and it has no exercise. */
+  readonly isOneFile?: true;
   /**
    * It teaches the same as that lab, so the course only has its puzzle, and that lab offers its round as a variant. It keeps
    * its name and its protocol, which students rewrite and hand in.
@@ -136,6 +138,14 @@ const CONTENTS: readonly { readonly title: string; readonly labs: readonly Entry
         module: () => import('./labs/many-hands/lab.ts'),
       },
       {
+        name: 'pass-it-on',
+        title: 'Pass it on',
+        teaser: 'The sender crashes half-way. Who gets the news?',
+        minutes: 5,
+        module: () => import('./labs/pass-it-on/lab.ts'),
+        isOneFile: true,
+      },
+      {
         name: 'rumours',
         title: 'Rumours',
         teaser: 'How soon does everyone know?',
@@ -198,6 +208,14 @@ const CONTENTS: readonly { readonly title: string; readonly labs: readonly Entry
         title: 'Two kings',
         teaser: 'Who leads a split class?',
         module: () => import('./labs/two-kings/lab.ts'),
+      },
+      {
+        name: 'same-steps',
+        title: 'Same steps',
+        teaser: 'Same commands, same order. Same result?',
+        minutes: 5,
+        module: () => import('./labs/same-steps/lab.ts'),
+        isOneFile: true,
       },
       {
         name: 'the-duel',
@@ -300,6 +318,14 @@ const CONTENTS: readonly { readonly title: string; readonly labs: readonly Entry
         module: () => import('./labs/where-is-my-post/lab.ts'),
       },
       {
+        name: 'read-it-twice',
+        title: 'Read it twice',
+        teaser: 'Can the old price come back?',
+        minutes: 5,
+        module: () => import('./labs/read-it-twice/lab.ts'),
+        isOneFile: true,
+      },
+      {
         name: 'the-cloakroom',
         title: 'The cloakroom',
         teaser: 'One of you goes home. What has to move?',
@@ -348,8 +374,15 @@ export const LABS: readonly ListedLab[] = [
 ];
 
 export const variantLabsOf = (name: string): readonly ListedLab[] => LABS.filter(({ variantOf }) => variantOf === name);
-/** Our labs in which teams run a protocol, which the simulator can play and students can rewrite. */
-export const TEAM_LABS = LABS.filter((lab): lab is ListedLab<TeamLab> => !lab.isClassLab && !isOwnLab(lab.name));
+/** Our labs in which teams run a protocol, which the simulator can play. */
+export const TEAM_LABS = LABS.filter(
+  (lab): lab is ListedLab<TeamLab> => !lab.isClassLab && !OWN_LABS.some(({ name }) => name === lab.name),
+);
+
+/** Those whose protocols students can read beside the round, rewrite and hand in. */
+export const EXERCISE_LABS = TEAM_LABS.filter(({ isOneFile }) => !isOneFile);
+
+export const hasExercise = (name: string): boolean => EXERCISE_LABS.some((lab) => lab.name === name);
 
 export function whyNoWhatIf(name: string): string | undefined {
   return LABS.find((lab) => lab.name === name)?.whyNoWhatIf;

@@ -25,5 +25,3 @@ export const OWN_LABS = ownLabFiles().map(({ name, title, teaser, load }) => {
     },
   };
 });
-
-export const isOwnLab = (name: string): boolean => OWN_LABS.some((lab) => lab.name === name);

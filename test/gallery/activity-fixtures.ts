@@ -124,6 +124,7 @@ const asked: StudentActivityView = {
   answers: question.answers,
   self: general.id,
   isLab: true,
+  hasExercise: true,
   classRound: null,
   classStep: null,
   briefingSlide: null,

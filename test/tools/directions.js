@@ -42,6 +42,8 @@ const PAGE_LAYERS = [PAGES, ['replay', 'learn']];
 
 /** npm packages that the core may use. They're pure, so they run anywhere. */
 const CORE_PACKAGES = [
+  // The template of a lecturer's lab imports the kit by this name.
+  'netsplit',
   'valibot',
   '@msgpack/msgpack',
   'yjs',

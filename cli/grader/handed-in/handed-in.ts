@@ -1,7 +1,7 @@
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, sep } from 'node:path';
 import * as v from 'valibot';
-import { TEAM_LABS } from '#src/course/contents.ts';
+import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { LAB_CODE_FORMAT } from '#client/sandbox/own-code.ts';
 import type { ProtocolCode } from '#client/sandbox/requests.ts';
 import { safePlainText } from '../report/plain-text.ts';
@@ -51,7 +51,7 @@ class OtherVersionError extends Error {}
 /** The file that the page `/write/LAB` saves. */
 const savedExerciseSchema = v.strictObject({
   format: v.literal(LAB_CODE_FORMAT),
-  lab: v.picklist(TEAM_LABS.map(({ name }) => name)),
+  lab: v.picklist(EXERCISE_LABS.map(({ name }) => name)),
   code: v.record(v.pipe(v.string(), v.regex(/^[\w-]{1,50}\.ts$/)), v.string()),
 });
 

@@ -1,8 +1,7 @@
 <script lang="ts">
   import { CATALOGUE } from '#src/course/catalogue.ts';
-  import { variantLabsOf } from '#src/course/contents.ts';
+  import { hasExercise, variantLabsOf } from '#src/course/contents.ts';
   import { pageOf } from '#src/course/handbook/page.ts';
-  import { isOwnLab } from '#src/course/own-labs.ts';
   import { puzzlesOf } from '#src/course/puzzles.ts';
   import type { Lab } from '#src/lesson/lab-kit/kinds.ts';
   import { minutesOf, titleOf } from '#src/lesson/plan/plan.ts';
@@ -107,7 +106,7 @@
       <h2>Going on</h2>
       <Reading {concept} book={entry?.book} />
       {@render linkList('Puzzles', puzzlesOf(name).map(linkToPuzzle))}
-      {#if !isOwnLab(name)}
+      {#if lab.kind === 'class' || hasExercise(name)}
         {@render linkList('Writing task', [
           lab.kind === 'class'
             ? { href: site.write('build-crdt'), text: 'Build a CRDT' }

@@ -49,7 +49,7 @@
   $effect(() => {
     void screenKey;
     const opened = untrack(() => activity);
-    if (opened?.isLab && !opened.classRound) latestLab = opened;
+    if (opened?.hasExercise) latestLab = opened;
     // After a crash, the only thing to do is to restart.
     if (hasCrashed) ownNode?.scrollIntoView();
     else main.scrollTo(0, 0);

@@ -15,8 +15,8 @@ export async function fetchLab(name: string): Promise<Lab | null> {
 
 /**
  * Makes a lab's functions return a fallback instead of throwing, because a hostile tab may send a well-typed report
- * that the lab can't handle, and a lecturer's lab may have a mistake. Then the page shows less, and the lesson goes on. Each fallback is the value that claims
- * least: no text, no number, no arrow, no broken property, and no progress in the lab's script of steps.
+ * that the lab can't handle, and a lecturer's lab may have a mistake. Then the page shows less, and the lesson goes on.
+ * Each fallback is the value that claims least: no text, no number, no arrow, no broken property, and no progress in the lab's script of steps.
  */
 function withFallbacks(lab: TeamLab): TeamLab {
   const orFallback =

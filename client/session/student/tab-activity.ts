@@ -46,6 +46,7 @@ import { briefingSlideOf } from '#src/lesson/lab-kit/telling.ts';
 import { hasFixedSize } from '#src/lesson/lab-kit/group-size.ts';
 import type { Role } from '#src/lesson/lab-kit/look.ts';
 import { type Voter, voterDefinition } from '#src/lesson/lab-kit/votes.ts';
+import { hasExercise } from '#src/course/contents.ts';
 
 const ATTEMPT_EVERY_MS = 200;
 
@@ -252,6 +253,7 @@ export class TabActivity {
       self,
       name: nameOfVoted(activity),
       isLab: activity.kind !== 'question',
+      hasExercise: hasExercise(nameOfVoted(activity)),
       round,
       phase,
       result: ending.result,

@@ -148,7 +148,8 @@
     <p>{activity.why}</p>
     {#if concept?.href}
       <p class="small muted">
-        Read on: <a href={concept.href} target="_blank" rel="noopener">{concept.linkTitle} ({hostOf(concept.href)})</a
+        Read on: <a href={concept.href} target="_blank" rel="noopener"
+          >{concept.linkTitle ?? concept.name} ({hostOf(concept.href)})</a
         >{concept.citation ? `. See also ${concept.citation}.` : ''}
       </p>
     {/if}

@@ -2,7 +2,7 @@ import type { TeamLab, ClassLab, Lab } from '../../lesson/lab-kit/kinds.ts';
 import { defaultSettings } from '../../lesson/lab-kit/question.ts';
 import { variantOf } from '../../lesson/lead/question.ts';
 import { TOPIC_OF } from '../bundled-plans.ts';
-import { LABS, CHAPTERS } from '../contents.ts';
+import { LABS } from '../contents.ts';
 import { OWN_CHAPTER } from '../own-labs.ts';
 import { entryOf } from './entries.ts';
 import { questionOf } from './sample-question.ts';
@@ -19,8 +19,7 @@ export function pageOf(lab: Lab) {
     name,
     title,
     explanation,
-    topic:
-      TOPIC_OF.get(name) ?? CHAPTERS.find(({ labs }) => labs.some((each) => each.name === name))?.title ?? OWN_CHAPTER,
+    topic: TOPIC_OF.get(name) ?? OWN_CHAPTER,
     ...(lab.kind === 'teams' ? teamLabParts(lab) : classLabParts(lab)),
   };
 }

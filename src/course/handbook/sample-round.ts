@@ -11,7 +11,6 @@ import type { Cast } from '../../room/slides/words.ts';
 import { playClassRound } from '../../simulator/rounds/class-lab-round.ts';
 import { playRound } from '../../simulator/rounds/lab-round.ts';
 import { imagineIn } from '../../simulator/what-if/imagine.ts';
-import { isOwnLab } from '../own-labs.ts';
 import { questionOf, sampleSizeOf } from './sample-question.ts';
 
 /** The simulated round whose slides a lab's page shows. It's the same one every time. */
@@ -29,7 +28,7 @@ const THINGS = 'tent map rope tea torch boots cards stove soap apples guitar hat
 
 const castOf = (players: readonly NodeId[]): Cast => players.map((id, i) => ({ id, name: FACES[i]!, face: FACES[i] }));
 
-/** The first round that makes the lab's point. A lecturer's lab may not make one yet, and shows its last round then. */
+/** The first round that makes the lab's point. A lecturer's own lab may never do that, and then it's the last. */
 export function sampleTeamRound(lab: TeamLab): SampleRound {
   const settings = defaultSettings(lab);
   const conditions = { nodes: sampleSizeOf(lab), reportLossShare: 0, keepsTrace: true };
@@ -38,10 +37,10 @@ export function sampleTeamRound(lab: TeamLab): SampleRound {
     if (!hasGroups(groups)) continue;
     const [seen, outcome] = [seenOf(groups), factsOf(lab, groups, settings).outcome];
     const makesPoint = questionOf(lab).right.includes(outcome) && showsItsCase(lab.slides, seen);
-    if (makesPoint || (seed === MAX_SEEDS && isOwnLab(lab.name)))
+    if (makesPoint || seed === MAX_SEEDS)
       return { slides: slidesOf(lab, seen, imagineIn(lab)), cast: castOf(players), outcome };
   }
-  throw new Error(`None of ${MAX_SEEDS} simulated rounds made the point of ‘${lab.title}’.`);
+  throw new Error(`None of ${MAX_SEEDS} simulated rounds of ‘${lab.title}’ had a result.`);
 }
 
 /** It pauses after each edit that it merges. */

@@ -89,7 +89,7 @@ export default defineLab({
         if (balance === sum || !other) return null;
         return say`${who(one.id)} and ${who(other.id)} paid in €${sum}, but ${who(bank.id)} only has €${balance}.`;
       },
-      heldBecause: 'The bank added each payment to the balance as it was then.',
+      heldBecause: bankAdds ? 'The bank added each payment to the balance as it was then.' : undefined,
     },
   ],
   explanation:

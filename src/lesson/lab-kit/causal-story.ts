@@ -1,12 +1,13 @@
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Thing, TimedArrow, TimePicture } from '../../room/slides/slide.ts';
 import { textWidthPx } from '../../room/slides/text-width.ts';
-import { say, textOf, who, type Words } from '../../room/slides/words.ts';
+import { textOf, type Words } from '../../room/slides/words.ts';
 import { lookOfReport, thingOf } from './default-look.ts';
 import type { GroupHistory, Message } from './history.ts';
 import { type CompleteLook, wordsOf } from './look.ts';
 import type { AnyLabTypes } from './protocol.ts';
 import { CRASHED } from './report.ts';
+import { ANSWER_SUFFIX } from './label.ts';
 
 /**
  * The smallest story that explains what some nodes, the witnesses, have reported. It begins with their last reports, and
@@ -16,14 +17,16 @@ import { CRASHED } from './report.ts';
 
 type Sent = Message<AnyLabTypes>;
 
+type History = Omit<GroupHistory<AnyLabTypes>, 'nameOf'>;
+
 /** One field of a report, as it's drawn on its node's line. */
 export interface Moment {
   readonly id: NodeId;
   readonly at: Milliseconds;
   readonly field: string;
   readonly thing: Thing;
-  /** Null if the lab has no sentence for it. */
-  readonly says: Words | null;
+  /** What its node did. Null for a moment that only shows what the node has. */
+  readonly did: Words | null;
   readonly cause: Sent | null;
 }
 
@@ -32,93 +35,163 @@ type Part = Moment | Sent;
 const isMoment = (part: Part): part is Moment => 'field' in part;
 
 /** What a group has done, up to where its story ends. */
-export interface PlayedGroup extends Omit<GroupHistory<AnyLabTypes>, 'nameOf'> {
+export interface PlayedGroup extends History {
   readonly look: CompleteLook<AnyLabTypes>;
   readonly settings: object;
   readonly ids: readonly NodeId[];
+  /** What stands at the start of a node's line. */
+  readonly roles: ReadonlyMap<NodeId, Thing>;
 }
 
 export interface CausalStory {
   /** In the order in which they're drawn. */
   readonly moments: readonly Moment[];
-  /** As far as this moment, with what its node sent at once. Without a moment, all of it. */
+  /** As far as this moment, with what its node sent because of it. Without a moment, all of it. */
   readonly pictureUpTo: (moment?: Moment) => TimePicture;
 }
 
-/** What a time diagram has room for on a projector of 1280×720, in its own letters. */
-const ROOM = { widthPx: 1_020, lanes: 4, parts: 18, fontPx: 25 };
+/** What a time diagram has room for if a phone is to show it legibly. A projector stretches it, and has room for roles beside it. */
+const ROOM = { widthPx: 750, lanes: 4, parts: 20, fontPx: 25 };
 /** A shorter story isn't stretched any further than from this width. */
-const MIN_WIDTH_PX = 640;
-const GAP_PX = 14;
+const MIN_WIDTH_PX = 520;
+const GAP_PX = 6;
+const SIGN_PX = 36;
+const MAX_EVENTS_PER_NODE = 100;
+/** Through this many messages that aren't drawn, a cause still decides the order of events. */
+const MAX_HIDDEN_CAUSES = 10;
 /** Only a page knows the names, so this one stands for them. */
 const LONG_NAME = 'Hedgehog';
-/** What a node does within this time, it does in one step. */
-const ONE_STEP_MS: Milliseconds = 50;
 
-export function momentsOf({ look, ids, reports }: PlayedGroup): Moment[] {
-  return reports.flatMap(({ id, at, reported, fields, cause = null }) =>
+export function momentsOf({ look, ids, reports, messages }: PlayedGroup): Moment[] {
+  return reports.flatMap(({ id, at: reportedAt, reported, fields, cause = null }) =>
     fields.flatMap((field) => {
       const shown = lookOfReport(look.reports, { id, group: ids, reported }, field);
-      const says = shown?.did ? say`${who(id)} ${wordsOf(shown.did)}.` : null;
-      return shown ? { id, at, field, thing: thingOf(shown), says, cause } : [];
+      if (shown === null) return [];
+      // Messages wait for the disk, so a node's last ones can leave after it has reported its crash.
+      const sentAts = field === CRASHED ? messages.flatMap(({ from, sentAt }) => (from === id ? sentAt : [])) : [];
+      const did = shown.did === undefined ? null : wordsOf(shown.did);
+      return { id, at: Math.max(reportedAt, ...sentAts), field, thing: thingOf(shown), did, cause };
     }),
   );
 }
 
 export function causalStory(played: PlayedGroup, witnesses: readonly NodeId[]): CausalStory {
   const moments = momentsOf(played);
-  const latestFirst = moments.toReversed();
-  const crashOf = (id: NodeId) => moments.find((moment) => moment.id === id && moment.field === CRASHED);
+  const messages = latestOfEachNode(withoutRetries(played.messages, played.reports), ({ from }) => from);
   const carriedBy = (message: Sent) =>
     message.from === message.to ? null : played.look.carriedBy(message, played.settings);
-  const missed = missedMessages(played.messages, crashOf);
+  const isDrawn = (part: Part) => isMoment(part) || carriedBy(part) !== null;
+  /** A node's latest moment of each field by that time, the latest first. */
+  const stateOf = (id: NodeId, time = Infinity) =>
+    moments
+      .filter((moment) => moment.id === id && moment.at <= time)
+      .filter((moment, index, own) => own.findLastIndex(({ field }) => field === moment.field) === index)
+      .toReversed();
 
-  /** What a reader would ask about next: why it happened, what its sender had, and who else should have got it. */
-  function reasonsFor(part: Part): (Part | null | undefined)[] {
-    if (isMoment(part)) return [part.cause];
-    const { from, sentAt, type, cause } = part;
-    const before = latestFirst.filter(({ id, at, field }) => id === from && at <= sentAt && field !== CRASHED);
-    const alike = missed.filter((other) => other.from === from && other.type === type && other.cause === cause);
-    return [cause, before[0], ...alike];
+  /** Half of these would mislead: a report without what caused it, a reply without its request, a part of a broadcast. */
+  function togetherWith(part: Part): Part[] {
+    if (isMoment(part)) return [part, ...(part.cause && part.field !== CRASHED ? togetherWith(part.cause) : [])];
+    if (isReply(part)) return [part, ...(part.cause ? [part.cause] : [])];
+    const broadcast = messages.filter(
+      ({ from, to, type, cause }) => from === part.from && to !== part.to && type === part.type && cause === part.cause,
+    );
+    return [part, ...broadcast];
   }
 
-  const lastOf = (id: NodeId) => latestFirst.find((moment) => moment.id === id);
-  const isLatestOfField = (one: Moment) =>
-    latestFirst.find(({ id, field }) => id === one.id && field === one.field) === one;
-  const beginnings: (Part | undefined)[][] = [
-    [...witnesses.map(lastOf), ...played.ids.map(crashOf)],
-    [
-      ...latestFirst.filter((moment) => witnesses.includes(moment.id) && isLatestOfField(moment)),
-      ...missed.filter(({ to }) => witnesses.includes(to)),
-    ],
-  ];
+  /** What a reader asks about a message: what its sender did and had, why it was sent, and who else sent one like it. */
+  function reasonsFor(message: Sent): Part[] {
+    const { from, to, type, cause, sentAt } = message;
+    const known = stateOf(from, sentAt).filter((moment) => moment.field !== CRASHED);
+    const alike = messages.filter(
+      (other) =>
+        other.to === to &&
+        other.type === type &&
+        other.from !== from &&
+        (other.arrivesAt ?? Infinity) <= (message.arrivesAt ?? 0) &&
+        (!isReply(message) || other.cause?.cause === cause?.cause),
+    );
+    return [
+      ...known.filter((moment) => moment.did === null || moment.cause === cause),
+      ...(cause && !isReply(message) ? [cause] : []),
+      ...new Map(alike.map((other) => [other.from, other])).values(),
+    ];
+  }
 
-  const layOutParts = (parts: readonly Part[]) => layOut(played.ids, witnesses, parts, carriedBy);
-  const kept: Part[] = [];
-  const considered = new Set<Part>();
-  for (const queue of beginnings)
-    // The loop also visits what it appends, so nearer causes come first.
+  /** A node may keep a message until its student presses a button. No cause says so, and the last one that came is a guess. */
+  function likelyCauseOf(part: Part): Sent[] {
+    const isExplained = part.cause && togetherWith(part.cause).some(isDrawn);
+    if (isExplained || (isMoment(part) ? part.field === CRASHED : isReply(part))) return [];
+    const [id, at] = isMoment(part) ? [part.id, part.at] : [part.from, part.sentAt];
+    const arrived = messages.filter(({ to, arrivesAt }) => to === id && (arrivesAt ?? Infinity) <= at);
+    return arrived
+      .filter(isDrawn)
+      .sort((a, b) => a.arrivesAt! - b.arrivesAt!)
+      .slice(-1);
+  }
+
+  const indexes = new Map<Part, number>([...moments, ...messages].map((part, index) => [part, index]));
+  const inOrder = (a: Part, b: Part) => (indexes.get(a) ?? 0) - (indexes.get(b) ?? 0);
+  const layOutParts = (parts: Iterable<Part>) =>
+    layOut(played, witnesses, [...new Set(parts)].filter(isDrawn).sort(inOrder), carriedBy);
+  const kept = new Set<Part>();
+  /** Adds each of these that fits, and then its reasons, the nearest first. */
+  function follow(beginnings: readonly Part[]): void {
+    // A set's loop also visits what is added to it meanwhile.
+    const queue = new Set(beginnings);
     for (const part of queue) {
-      if (!part || considered.has(part)) continue;
-      considered.add(part);
-      const isDrawn = isMoment(part) || carriedBy(part) !== null;
-      if (isDrawn && !layOutParts([...kept, part]).fits) continue;
-      if (isDrawn) kept.push(part);
-      queue.push(...reasonsFor(part).map((reason) => reason ?? undefined));
+      const added = togetherWith(part).filter((each) => !kept.has(each));
+      if (added.length === 0 || !layOutParts([...kept, ...added]).fits) continue;
+      for (const each of added) {
+        kept.add(each);
+        // A lab leaves out the messages that explain nothing.
+        if (!isDrawn(each)) continue;
+        for (const reason of [...(isMoment(each) ? [] : reasonsFor(each)), ...likelyCauseOf(each)]) queue.add(reason);
+      }
     }
+  }
+  follow([
+    ...witnesses.flatMap((id) => stateOf(id).slice(0, 1)),
+    ...moments.filter(({ field }) => field === CRASHED),
+    // What a witness reported along with its last moment adds little, so that comes at the end.
+    ...witnesses.flatMap((id) => stateOf(id).filter(({ cause }, _index, [last]) => !cause || cause !== last!.cause)),
+  ]);
+  follow(messages.filter(({ to, arrivesAt }) => witnesses.includes(to) && arrivesAt === null));
+  // What the story's messages did to those who got them.
+  follow(moments.filter(({ cause }) => cause !== null && kept.has(cause) && isDrawn(cause)));
   return layOutParts(kept);
 }
 
-/** The messages that never got to a running node, however often they were sent. Of each, only the first try. */
-function missedMessages(messages: readonly Sent[], crashOf: (id: NodeId) => Moment | undefined): Sent[] {
-  const firstTries = new Map<string, Sent | null>();
+const isReply = ({ type }: Sent): boolean => type.endsWith(ANSWER_SUFFIX);
+
+/** A hostile node could report so much that its story would freeze the page. */
+export function latestOfEachNode<Entry>(entries: readonly Entry[], idOf: (entry: Entry) => NodeId): Entry[] {
+  const counts = new Map<NodeId, number>();
+  const isKept = (id: NodeId) => counts.set(id, (counts.get(id) ?? 0) + 1).get(id)! <= MAX_EVENTS_PER_NODE;
+  return entries
+    .toReversed()
+    .filter((entry) => isKept(idOf(entry)))
+    .toReversed();
+}
+
+/** Of a message and its retries, the one that had an effect, or else the first that arrived, or else the first. */
+function withoutRetries(messages: readonly Sent[], reports: History['reports']): Sent[] {
+  const causes = new Set([...messages, ...reports].map(({ cause }) => cause));
+  const rankOf = (message: Sent) => (causes.has(message) ? 2 : message.arrivesAt === null ? 0 : 1);
+  const indexes = new Map(messages.map((message, index) => [message, index]));
+  const best = new Map<string, Sent>();
   for (const message of messages) {
-    const { from, to, type, body, arrivesAt } = message;
-    const key = JSON.stringify([from, to, type, body]);
-    if (arrivesAt !== null && arrivesAt <= (crashOf(to)?.at ?? Infinity)) firstTries.set(key, null);
-    else if (!firstTries.has(key)) firstTries.set(key, message);
+    const { from, to, type, body, cause } = message;
+    const key = JSON.stringify([from, to, type, body, cause && indexes.get(cause)]);
+    if (!best.has(key) || rankOf(message) > rankOf(best.get(key)!)) best.set(key, message);
   }
-  return [...firstTries.values()].filter((message) => message !== null);
+  return [...best.values()].sort((a, b) => a.sentAt - b.sentAt);
+}
+
+/** A message, its cause, and so on. */
+function chainOf(message: Sent | null | undefined): Sent[] {
+  const chain: Sent[] = [];
+  for (let next = message; next && chain.length <= MAX_HIDDEN_CAUSES; next = next.cause) chain.push(next);
+  return chain;
 }
 
 type Event = { readonly moment: Moment } | { readonly leaves: Sent } | { readonly arrives: Sent };
@@ -126,37 +199,45 @@ type Event = { readonly moment: Moment } | { readonly leaves: Sent } | { readonl
 /** By time, but never before a cause: clocks differ, so a report can seem earlier than the message that led to it. */
 function eventsInOrder(parts: readonly Part[]): Event[] {
   const [moments, messages] = [parts.filter(isMoment), parts.filter((part): part is Sent => !isMoment(part))];
+  // Nodes begin a round at slightly different times, which is no part of any story.
+  const isInitial = (moment: Moment) =>
+    !moment.cause && !moment.did && moments.find(({ id }) => id === moment.id) === moment;
   // In one step, a node is drawn as reporting first, then sending, and crashing last.
   const byTime = [
     ...messages.flatMap((arrives) => (arrives.arrivesAt === null ? [] : { at: arrives.arrivesAt, rank: 0, arrives })),
-    ...moments.map((moment) => ({ at: moment.at, rank: moment.field === CRASHED ? 3 : 1, moment })),
+    ...moments.map((moment) => ({
+      at: isInitial(moment) ? -Infinity : moment.at,
+      rank: moment.field === CRASHED ? 3 : 1,
+      moment,
+    })),
     ...messages.map((leaves) => ({ at: leaves.sentAt, rank: 2, leaves })),
-  ].sort((a, b) => a.at - b.at || a.rank - b.rank);
-  const ordered = new Set<Event>();
+  ].sort((a, b) => (a.at === b.at ? a.rank - b.rank : a.at - b.at));
+  const visited = new Set<Event>();
+  const ordered: Event[] = [];
   const arrivalOf = (cause: Sent | null | undefined): Event | undefined =>
-    cause
-      ? (byTime.find((event) => 'arrives' in event && event.arrives === cause) ?? arrivalOf(cause.cause))
-      : undefined;
+    chainOf(cause)
+      .map((message) => byTime.find((event) => 'arrives' in event && event.arrives === message))
+      .find((event) => event !== undefined);
   const add = (event: Event | undefined): void => {
-    if (event === undefined || ordered.has(event)) return;
+    if (event === undefined || visited.has(event)) return;
+    visited.add(event);
     if ('arrives' in event) add(byTime.find((other) => 'leaves' in other && other.leaves === event.arrives));
     else add(arrivalOf(('moment' in event ? event.moment : event.leaves).cause));
-    ordered.add(event);
+    ordered.push(event);
   };
   byTime.forEach(add);
-  return [...ordered];
+  return ordered;
 }
 
 const widthOf = ({ text = [], sign }: Thing) =>
   textWidthPx(
     textOf(text, () => LONG_NAME),
     ROOM.fontPx,
-  ) +
-  (sign ? 3 : 1) * GAP_PX;
+  ) + (sign ? SIGN_PX : 0);
 
 /** Gives each event the leftmost place that keeps their order, and leaves room for its words. */
 function layOut(
-  group: readonly NodeId[],
+  { ids: group, roles }: PlayedGroup,
   witnesses: readonly NodeId[],
   parts: readonly Part[],
   carriedBy: (message: Sent) => Thing | null,
@@ -166,21 +247,30 @@ function layOut(
   const spans = new Map<Moment, { thing: Thing; from: number; to: number }>();
   const arrows = new Map<Sent, TimedArrow>();
   const freeFrom = new Map<NodeId, number>();
-  let x = 0;
-  const advanceTo = (id: NodeId) => (x = Math.max(x, freeFrom.get(id) ?? 0));
+  const rolesPx = Math.max(0, ...[...roles.values()].map((role) => widthOf(role) + 2 * GAP_PX));
+  let x = rolesPx;
+  /** A message that isn't drawn still puts what it has caused after all that its sender had done. */
+  function advanceTo(id: NodeId, cause: Sent | null | undefined): number {
+    x = Math.max(x, freeFrom.get(id) ?? 0);
+    for (const message of chainOf(cause)) {
+      if (arrows.has(message)) break;
+      x = Math.max(x, freeFrom.get(message.from) ?? 0);
+    }
+    return x;
+  }
   for (const event of eventsInOrder(parts)) {
     if ('moment' in event) {
-      const { id, thing } = event.moment;
-      const from = advanceTo(id);
+      const { id, thing, cause } = event.moment;
+      const from = advanceTo(id, cause);
       spans.set(event.moment, { thing, from, to: from + widthOf(thing) });
       freeFrom.set(id, from + widthOf(thing) + GAP_PX / 2);
     } else if ('leaves' in event) {
-      const { from, to, arrivesAt } = event.leaves;
+      const { from, to, arrivesAt, cause } = event.leaves;
       const carries = carriedBy(event.leaves)!;
-      const at = advanceTo(from);
+      const at = advanceTo(from, cause);
       // Between neighbouring lanes, an arrow has to be flat, or its words would cover it. A lost one ends half-way.
       const isShort = Math.abs(lanes.indexOf(from) - lanes.indexOf(to)) === 1;
-      const runPx = (widthOf(carries) + 2 * GAP_PX) * (isShort ? 1 : 0.7) * (arrivesAt === null ? 2 : 1);
+      const runPx = (widthOf(carries) + 3 * GAP_PX) * (isShort ? 0.9 : 0.5) * (arrivesAt === null ? 2 : 1);
       arrows.set(event.leaves, {
         from,
         to,
@@ -189,7 +279,7 @@ function layOut(
         arrivesAt: at + runPx,
         ...(arrivesAt === null && { fate: 'lost' }),
       });
-      freeFrom.set(from, at + 3 * GAP_PX);
+      freeFrom.set(from, at + 4 * GAP_PX);
     } else {
       const arrow = arrows.get(event.arrives)!;
       // It may end in a span, which is where its node was at that time.
@@ -202,23 +292,30 @@ function layOut(
 
   function pictureUpTo(last?: Moment): TimePicture {
     const soFar = last ? moments.slice(0, moments.indexOf(last) + 1) : moments;
-    const isSent = ({ from, sentAt }: Sent, { at }: TimedArrow) =>
-      !last || at <= spans.get(last)!.from || (from === last.id && sentAt < last.at + ONE_STEP_MS);
+    // A step goes on until its node does something else.
+    const next = moments.find((moment) => moment.id === last?.id && moment.did && !soFar.includes(moment));
+    const isSent = ({ from, cause }: Sent, { at }: TimedArrow) =>
+      !last ||
+      at < spans.get(last)!.from ||
+      (from === last.id && (cause ?? null) === last.cause && (!next || at < spans.get(next)!.from));
     const sent = [...arrows].filter(([message, arrow]) => isSent(message, arrow));
     // A moment without a sentence comes with the message that caused it.
     const isShown = (moment: Moment) =>
-      soFar.includes(moment) || (moment.says === null && sent.some(([message]) => message === moment.cause));
+      soFar.includes(moment) || (moment.did === null && sent.some(([message]) => message === moment.cause));
     return {
       kind: 'time',
       until: widthPx,
       lanes: lanes.map((id) => ({
         actor: { id },
-        spans: [...spans].flatMap(([moment, span]) => (moment.id === id && isShown(moment) ? span : [])),
+        spans: [
+          ...(roles.has(id) ? [{ thing: roles.get(id)!, from: 0, to: rolesPx - 2 * GAP_PX }] : []),
+          ...[...spans].flatMap(([moment, span]) => (moment.id === id && isShown(moment) ? span : [])),
+        ],
       })),
       arrows: sent.map(([, arrow]) => arrow),
     };
   }
 
-  const fits = widthPx <= ROOM.widthPx && lanes.length <= ROOM.lanes && parts.length <= ROOM.parts;
+  const fits = widthPx - rolesPx <= ROOM.widthPx && lanes.length <= ROOM.lanes && parts.length <= ROOM.parts;
   return { moments, pictureUpTo, fits };
 }

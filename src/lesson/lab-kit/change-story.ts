@@ -63,7 +63,7 @@ export function changeStory(
   pageTexts: readonly PageText[],
   change: MessageChange | null,
   baselineTexts: readonly PageText[] | null,
-  stateLabel: Story['stateLabel'] = () => null,
+  stateLabel: Story['stateLabel'],
 ): Story | null {
   const [firstMessage] = messages;
   if (firstMessage === undefined) return null;

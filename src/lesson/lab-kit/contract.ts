@@ -10,7 +10,7 @@ import type { LabProtocol, LabTypes } from './protocol.ts';
 import type { Concept, Prediction, Settings } from './question.ts';
 import type { UsedServices } from './services.ts';
 import type { ScriptStep } from './steps.ts';
-import type { Telling } from './telling.ts';
+import type { Telling } from './facts.ts';
 
 /**
  * What `defineLab` takes, for our labs and for a lecturer's own. Students predict an answer, their nodes play one round

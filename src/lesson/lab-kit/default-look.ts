@@ -34,15 +34,15 @@ export function lookOfReport(looks: ReportLooks, self: Reporter<AnyLabTypes>, fi
   return field === CRASHED ? CRASH : (looks[field]?.(value, self) ?? null);
 }
 
-/** In the order in which the node first reported them. */
+/** In the order in which the lab lists them. */
 const looksOfReports = (looks: ReportLooks, self: Reporter<AnyLabTypes>): ReportLook[] =>
-  Object.keys(self.reported).flatMap((field) => lookOfReport(looks, self, field) ?? []);
+  [...Object.keys(looks), CRASHED].flatMap((field) => lookOfReport(looks, self, field) ?? []);
 
 /** A node with all that it has reported, for its own phone and for slides. */
 export function revealedActor(looks: ReportLooks, self: Reporter<AnyLabTypes>): Actor {
   const shown = looksOfReports(looks, self);
-  const holds = shown.filter((look) => look !== CRASH).map(thingOf);
-  return { id: self.id, holds: holds.slice(-MAX_HELD_THINGS), ...(shown.includes(CRASH) && { state: 'crashed' }) };
+  if (shown.includes(CRASH)) return { id: self.id, state: 'crashed' };
+  return { id: self.id, holds: shown.slice(-MAX_HELD_THINGS).map(thingOf) };
 }
 
 /** What a node has done, as sentences for its own student. */
@@ -55,7 +55,8 @@ export const ownLinesOf = (looks: ReportLooks, self: Reporter<AnyLabTypes>): Wor
 export function completeLook(definition: LabDefinition<AnyLabTypes>, specialRoles: number): CompleteLook<AnyLabTypes> {
   const look: Look<AnyLabTypes> = definition.look ?? {};
   const { role: roles = [ANY_NODE], reports = {}, messages = {} } = look;
-  const topRowCount = look.topRowCount ?? Math.min(1, specialRoles);
+  // One special node stands above the others. Several, as in a chain, stand in one row with them.
+  const topRowCount = look.topRowCount ?? Number(specialRoles === 1);
   const listedRoleAt = (index: number) =>
     typeof roles === 'function' ? ANY_NODE : roles[Math.min(index, roles.length - 1)]!;
 
@@ -71,9 +72,12 @@ export function completeLook(definition: LabDefinition<AnyLabTypes>, specialRole
     return { kind: 'stage', rows: rows.filter((row) => row.length > 0), arrows: [] };
   }
 
+  const hasOwnRole = ({ indexInGroup, group }: Pick<PlayerView<AnyLabTypes>, 'indexInGroup' | 'group'>) =>
+    typeof roles !== 'function' && (indexInGroup < specialRoles || group.length <= roles.length);
+
   function publicActor(player: Omit<PlayerView<AnyLabTypes>, 'secret'>): Actor {
     const holds = looksOfReports(reports, player).flatMap((shown) => (shown.isPublic ? thingOf(shown) : []));
-    const role = player.indexInGroup < specialRoles ? [listedRoleAt(player.indexInGroup).title] : undefined;
+    const role = hasOwnRole(player) ? [listedRoleAt(player.indexInGroup).title] : undefined;
     return { id: player.id, role, holds: holds.slice(-MAX_HELD_THINGS) };
   }
 

@@ -1,9 +1,16 @@
 import * as v from 'valibot';
 import type { Json, NodeId } from '../../node/vocabulary.ts';
-import type { Panel, Slide, TallyPicture } from '../../room/slides/slide.ts';
-import { say, textOf, type Words } from '../../room/slides/words.ts';
+import type { Panel, Slide, TallyPicture, Thing } from '../../room/slides/slide.ts';
+import { say, textOf, type Words, who } from '../../room/slides/words.ts';
 import type { ChoiceAction } from './action.ts';
-import { type CausalStory, causalStory, type Moment, momentsOf, type PlayedGroup } from './causal-story.ts';
+import {
+  type CausalStory,
+  causalStory,
+  type Moment,
+  momentsOf,
+  type PlayedGroup,
+  latestOfEachNode,
+} from './causal-story.ts';
 import { ownLinesOf, revealedActor } from './default-look.ts';
 import type { Report, Seen } from './history.ts';
 import type { DefinedLab } from './kinds.ts';
@@ -11,10 +18,11 @@ import type { PlayerGroup } from './players.ts';
 import { holdsIn, type Property } from './property.ts';
 import type { AnyLabTypes } from './protocol.ts';
 import { answerTextOf, defaultSettings, rightAnswersOf } from './question.ts';
-import { atMost, type Facts, ideaSlide, type Imagine, type Telling } from './telling.ts';
+import { atMost, ideaSlide } from './telling.ts';
+import type { Facts, Imagine, Telling } from './facts.ts';
 
 /**
- * The slides of a lab that has none of its own: how the groups ended, one group's story in a few steps, the same students
+ * The slides of a lab that has none of its own: one group's story in a few steps, how the others ended, the same students
  * in the first variant that ends otherwise, and the idea.
  */
 
@@ -36,6 +44,7 @@ interface Example {
   readonly group: Group;
   /** How the property broke. Null if it held. */
   readonly breach: Words | null;
+  readonly heldBecause: string | undefined;
   /** The report that broke it, if it's a safety property. */
   readonly last?: Report<AnyLabTypes>;
 }
@@ -76,7 +85,7 @@ function summaryOf(property: Property<AnyLabTypes> | undefined, groups: readonly
   if (property === undefined) return 'The round is over.';
   const brokenCount = groups.filter(property.brokenBy).length;
   const where = brokenCount % groups.length === 0 ? 'every group' : `${brokenCount} of ${groups.length} groups`;
-  const verdict = `The promise ‘${property.name}’ ${brokenCount > 0 ? 'was broken' : 'was kept'}`;
+  const verdict = `The rule ‘${property.name}’ ${brokenCount > 0 ? 'was broken' : 'was kept'}`;
   return groups.length === 1 ? `${verdict}.` : `${verdict} in ${where}.`;
 }
 
@@ -90,30 +99,33 @@ function tell(lab: Lab, facts: RoundFacts, imagine: Imagine<AnyLabTypes>): Slide
   const storyOf = ({ played }: Example) => causalStory(played, witnesses.length > 0 ? witnesses : lastToReport(played));
   const story = storyOf(example);
 
-  const conclusionOf = ({ breach }: Example, picture: Panel['picture'], more?: Partial<Panel>): Slide => {
+  const isMixed = new Set(seen.groups.map((group) => property && holdsIn(property, group))).size > 1;
+  const conclusionOf = ({ breach, heldBecause }: Example, picture: Panel['picture'], more?: Partial<Panel>): Slide => {
     if (property === undefined) return { says: [summary], panels: [{ picture }] };
+    const where = seen.groups.length > 1 && !isMixed && !more?.isImagined ? ' in every group' : '';
     const verdict: Panel['verdict'] = breach
-      ? { says: [`Broken: ${property.name}`], tone: 'bad' }
-      : { says: [`Kept: ${property.name}`], tone: 'good' };
-    const fallback = `The promise was ${breach ? 'broken' : 'kept'}.`;
-    const says = breach?.length ? breach : [(!breach && property.heldBecause) || fallback];
+      ? { says: [`Broken${where}: ${property.name}`], tone: 'bad' }
+      : { says: [`Kept${where}: ${property.name}`], tone: 'good' };
+    const fallback = `The rule was ${breach ? 'broken' : 'kept'}.`;
+    const says = breach?.length ? breach : [(!breach && heldBecause) || fallback];
     return { says, panels: [{ picture, verdict, ...more }] };
   };
-  const promise = property && { verdict: { says: [`The promise: ${property.name}`] } };
+  const rule = property && { verdict: { says: [`The rule: ${property.name}`] } };
   const slides: Slide[] = [
-    ...stepsOf(story).map(({ says, last }) => ({ says, panels: [{ picture: story.pictureUpTo(last), ...promise }] })),
+    ...stepsOf(story, (id) => introductionOf(lab, seen, example, id)).map(({ says, last }) => ({
+      says,
+      panels: [{ picture: story.pictureUpTo(last), ...rule }],
+    })),
     conclusionOf(example, story.pictureUpTo()),
   ];
-  if (property && seen.groups.length > 1)
-    slides.push({ says: [summary], panels: [{ picture: tallyOf(property, seen.groups) }] });
+  if (property && isMixed) slides.push({ says: [summary], panels: [{ picture: tallyOf(property, seen.groups) }] });
   if (!hasMadeItsPoint) return slides;
 
-  const imagined = contrast && { title: [contrast.title], isImagined: true };
-  if (contrast) slides.push(conclusionOf(contrast, storyOf(contrast).pictureUpTo(), imagined!));
-  // The idea is what keeps the promise, so its picture is of a round in which that held, if there is one.
-  const illustration = contrast && example.breach ? { ...stageOf(lab, contrast), ...imagined } : stageOf(lab, example);
+  if (contrast)
+    slides.push(conclusionOf(contrast, storyOf(contrast).pictureUpTo(), { title: [contrast.title], isImagined: true }));
+  // The question's answer stands below this picture, so it's of the round that gave that answer.
   const concept = lab.concept(seen.settings);
-  return [...slides, ideaSlide({ ...concept, definition: concept.definition || summary }, illustration)];
+  return [...slides, ideaSlide({ ...concept, definition: concept.definition || summary }, stageOf(lab, real))];
 }
 
 /** The learner's group if it can be the example, or else the one with the shortest story. A broken one comes first. */
@@ -126,30 +138,43 @@ function exampleIn(lab: Lab, seen: Seen<AnyLabTypes>, property: Property<AnyLabT
 }
 
 function exampleOf(lab: Lab, seen: Seen<AnyLabTypes>, group: Group, property?: Property<AnyLabTypes>): Example {
-  const played = { ...seen.historyOf(group), look: lab.look, settings: seen.settings as object, ids: group[0].group };
-  const whole = { played, group, breach: property?.brokenBy(group) ?? null };
+  const settings = seen.settings as object;
+  // A sentence can introduce one special node, but nobody keeps several in mind.
+  const roles = (lab.group.specialRoles > 1 ? group : []).flatMap((self) => {
+    const role = roleOf(lab, self, settings).replace(/^(the|an?) /, '');
+    return role ? [[self.id, { text: say`${[role]}` }] as const] : [];
+  });
+  const { messages, reports, choices } = seen.historyOf(group);
+  const history = {
+    messages,
+    reports: latestOfEachNode(reports, ({ id }) => id),
+    choices: latestOfEachNode(choices, ({ id }) => id),
+  };
+  const played = { ...history, look: lab.look, settings, ids: group[0].group, roles: new Map<NodeId, Thing>(roles) };
+  const whole = { played, group, breach: property?.brokenBy(group) ?? null, heldBecause: property?.heldBecause };
   if (property?.kind !== 'always' || !whole.breach) return whole;
   // Safety breaks at one report, and the story ends there.
+  const reportedById = new Map<NodeId, object>();
   for (const last of played.reports) {
-    const cut = upTo(whole, last);
-    const breach = property.brokenBy(cut.group);
-    if (breach) return { ...cut, breach, last };
+    const breach = property.brokenBy(withReported(group, reportedById.set(last.id, last.reported)));
+    if (breach) return { ...upTo(whole, last), breach, last };
   }
   return whole;
 }
 
-function upTo({ played, group, breach }: Example, last: Report<AnyLabTypes>): Example {
+const withReported = (group: Group, reportedById: ReadonlyMap<NodeId, object>) =>
+  group.map((self) => ({ ...self, reported: reportedById.get(self.id) ?? {} })) as unknown as Group;
+
+function upTo(example: Example, last: Report<AnyLabTypes>): Example {
+  const { played, group } = example;
   const reports = played.reports.slice(0, played.reports.indexOf(last) + 1);
   // What its node sent in the same step is no part of the story.
   const messages = played.messages.filter(({ from, sentAt }) =>
     from === last.id ? sentAt < last.at : sentAt <= last.at,
   );
   const choices = played.choices.filter(({ at }) => at <= last.at);
-  const soFar = group.map((self) => ({
-    ...self,
-    reported: reports.findLast(({ id }) => id === self.id)?.reported ?? {},
-  }));
-  return { played: { ...played, reports, messages, choices }, group: soFar as unknown as Group, breach };
+  const soFar = withReported(group, new Map(reports.map(({ id, reported }) => [id, reported])));
+  return { ...example, played: { ...played, reports, messages, choices }, group: soFar };
 }
 
 /** A round in which the property held is told up to the report that broke it in the other: say, a node's second read. */
@@ -190,20 +215,24 @@ function contrastTo(
     return parsed.success ? [{ do: 'decide', place, question, choice: parsed.output as Json, pace: 'at once' }] : [];
   });
   const defaults = defaultSettings(lab);
-  for (const [text, changes] of Object.entries({ ...lab.variants, 'We go back to the first rules': {} })) {
+  for (const [text, changes] of Object.entries({ ...lab.variants, 'The lab has its usual settings': {} })) {
     const settings = { ...defaults, ...changes };
     const same = lab.properties(settings).find(({ name }) => name === property.name);
     if (!same || JSON.stringify(settings) === JSON.stringify({ ...defaults, ...seen.settings })) continue;
     const other = imagine({ group: ids, settings, actions });
     if (!other || holdsIn(same, other.groups[0]) === !example.breach) continue;
-    return { ...exampleOf(lab, other, other.groups[0], same), title: text.charAt(0).toLowerCase() + text.slice(1) };
+    return { ...exampleOf(lab, other, other.groups[0], same), title: inLowerCase(text) };
   }
   return null;
 }
 
 /** A slide for each moment that has a sentence. If they're too many, the shortest neighbours share one, or the first go. */
-function stepsOf({ moments }: CausalStory): { readonly says: Words; readonly last: Moment }[] {
-  const steps = moments.flatMap((last) => (last.says ? { says: last.says, last } : []));
+function stepsOf({ moments }: CausalStory, introduce: (id: NodeId) => Words): { says: Words; last: Moment }[] {
+  const told = moments.filter(({ did }) => did !== null);
+  const steps = told.map((last) => {
+    const subject = told.find(({ id }) => id === last.id) === last ? introduce(last.id) : who(last.id);
+    return { says: say`${subject} ${last.did!}.`, last };
+  });
   const joinedAt = (i: number) => say`${steps[i]!.says} ${steps[i + 1]!.says}`;
   const lengthAt = (i: number) => textOf(joinedAt(i), () => 'Hedgehog').length;
   while (steps.length > MAX_STEPS) {
@@ -214,12 +243,26 @@ function stepsOf({ moments }: CausalStory): { readonly says: Words; readonly las
   return steps;
 }
 
+/** Such as ‘Ada, the sender,’. */
+function introductionOf(lab: Lab, { settings }: Seen<AnyLabTypes>, { group }: Example, id: NodeId): Words {
+  const self = group.find((each) => each.id === id);
+  const role = self && roleOf(lab, self, settings);
+  return role ? say`${who(id)}, ${[role]},` : who(id);
+}
+
+const roleOf = ({ look }: Lab, self: Group[number], settings: object): string =>
+  inLowerCase(textOf(look.actorOf(self, settings).role ?? [], String));
+
+const inLowerCase = (text: string): string => text.replace(/^\p{Lu}(?!\p{Lu})/u, (first) => first.toLowerCase());
+
 function tallyOf(property: Property<AnyLabTypes>, groups: readonly Group[]): TallyPicture {
   const rowOf = (hasHeld: boolean) => ({
-    of: hasHeld ? { text: ['kept it'], tone: 'good' as const } : { text: ['broke it'], tone: 'bad' as const },
+    of: hasHeld
+      ? { text: ['kept the rule'], tone: 'good' as const }
+      : { text: ['broke the rule'], tone: 'bad' as const },
     groups: groups.filter((group) => holdsIn(property, group) === hasHeld).map((group) => group.map(({ id }) => id)),
   });
-  return { kind: 'tally', rows: [rowOf(false), rowOf(true)].filter((row) => row.groups.length > 0) };
+  return { kind: 'tally', rows: [rowOf(false), rowOf(true)] };
 }
 
 /** How a group ended, with nothing hidden any more. */

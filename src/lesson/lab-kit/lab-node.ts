@@ -456,6 +456,7 @@ class RunningRound {
       wallClock: () => host.wallClock(),
       after: (delay, callback) => this.after(delay, callback),
       persist: (fields) => {
+        if (this.hasCrashed) return;
         for (const [field, value] of Object.entries(fields as { [field: string]: Json })) {
           persisted[field] = value;
           store(prefix + field, value);
@@ -477,6 +478,7 @@ class RunningRound {
       crash: () => {
         report({ [CRASHED]: true });
         this.hasCrashed = true;
+        this.end();
         for (const { withdraw } of this.openQuestions) withdraw();
       },
     };
@@ -485,7 +487,7 @@ class RunningRound {
   private after(delay: Milliseconds, callback: () => void): Cancel {
     const { cause } = this;
     return this.host.after(this.environment.overrides?.actualDelayOf?.(delay) ?? delay, () => {
-      if (!this.isOver && !this.hasCrashed) this.withCause(cause, callback);
+      if (!this.isOver) this.withCause(cause, callback);
     });
   }
 

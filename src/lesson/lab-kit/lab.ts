@@ -32,4 +32,4 @@ export type { Measure } from './measure.ts';
 // For slides that are made by hand.
 export { bodyIfType } from './history.ts';
 export type { GroupHistory, Message, Report, Seen, SeenMessage } from './history.ts';
-export type { Facts, Imagine, World } from './telling.ts';
+export type { Facts, Imagine, World } from './facts.ts';

@@ -1,5 +1,4 @@
 import type { Words } from '../../room/slides/words.ts';
-import type { DefinedLab } from './kinds.ts';
 import type { PlayerGroup } from './players.ts';
 import type { AnyLabTypes, LabTypes } from './protocol.ts';
 
@@ -23,8 +22,8 @@ export interface Property<T extends LabTypes> {
    * witnesses: the slides tell what led to their last reports.
    */
   readonly brokenBy: (group: PlayerGroup<T>) => Words | null;
-  /** Why it holds when it does, for the slide of such a round. */
-  readonly heldBecause?: string;
+  /** Why it holds with these settings, for the slide of such a round. Leave it out where it would only hold by luck. */
+  readonly heldBecause?: string | undefined;
   /**
    * The lab breaks it on purpose with these settings, and no protocol is expected to do better. A round only shows the
    * lab's right answer if it breaks, and it isn't held against a student's code. With `'at times'`, that depends on what
@@ -51,7 +50,7 @@ export const sometimes = withoutWitnesses('sometimes');
 
 /** The properties that one of these groups breaks. No single round can break one that only holds `sometimes`. */
 export function brokenProperties(
-  lab: Pick<DefinedLab, 'properties'>,
+  lab: { readonly properties: (settings: object) => readonly Property<AnyLabTypes>[] },
   settings: object,
   groups: readonly PlayerGroup<AnyLabTypes>[],
 ): readonly Property<AnyLabTypes>[] {

@@ -25,7 +25,7 @@ export type Puzzle<T extends LabTypes> = Goal<T> & {
   readonly runsPastScript?: boolean;
   /** The kinds of moves that are allowed. If left out, all are. */
   readonly allowedMoves?: readonly MessageAction['do'][];
-  /** The sentence that says how a round ended, if the lab's own `result` says nothing about the goal. */
+  /** The sentence that says how a round ended, if the lab's own summary says nothing about the goal. */
   readonly result?: (groups: PlayerGroups<T>, nameOf: (id: NodeId) => string) => string;
   /** The state that the time diagram writes on a node's line, if it differs from the one that the lab shows. */
   readonly stateLabel?: StateLabel<T>;

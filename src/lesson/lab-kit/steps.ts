@@ -1,4 +1,4 @@
-import { CUE } from './choice.ts';
+import { type CUE } from './choice.ts';
 import type { LabTypes, MessageType } from './protocol.ts';
 import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
@@ -17,7 +17,7 @@ export interface ScriptStep<T extends LabTypes> {
    * Whether the group has finished the step. Once it's true, it must stay true while other groups catch up, so ask whether
    * something has ever happened, and not whether it's so now.
    */
-  readonly until: (group: PlayerGroup<T>) => boolean;
+  readonly until: (group: PlayerGroup<T>) => boolean | undefined;
   /** Progress, from 0 to 1. Leave it out if it isn't known. */
   readonly progress?: (group: PlayerGroup<T>) => number;
 }

@@ -3,47 +3,14 @@ import type { Actor, Panel, Slide, TallyPicture, Thing } from '../../room/slides
 import { looksTheSame } from '../../room/slides/view.ts';
 import { say, who, type Words } from '../../room/slides/words.ts';
 import type { TeamLab, DefinedLab, Lab } from './kinds.ts';
-import type { AnyLabTypes, LabTypes } from './protocol.ts';
+import type { AnyLabTypes } from './protocol.ts';
 import type { Concept } from './question.ts';
-import { hasOwnCode, type PlayerGroups, type PlayerView } from './players.ts';
+import { hasOwnCode, type PlayerGroups } from './players.ts';
 import { type Seen, NO_HISTORY } from './history.ts';
 import { hasFixedSize } from './group-size.ts';
-import type { Action } from './action.ts';
-import type { ScriptStep } from './steps.ts';
+import type { Facts, Imagine, Telling } from './facts.ts';
 
-/** A lab finds the facts of a round once, and tells them as slides. `default-slides.ts` does that for any lab. */
-
-/** How a lab explains its rounds as slides. */
-export interface Telling<T extends LabTypes, F extends Facts = Facts> {
-  analyse(this: void, seen: Seen<T>): F;
-  /** It ends with an `ideaSlide`. If the round lacks the lab's case, it stops before, and a simulated round follows. */
-  tell(this: void, facts: F, imagine: Imagine<T>): Slide[];
-  /** A student's own part, from the facts of their group. They read it before the projector has told the answer. */
-  tellOne(this: void, facts: F, self: PlayerView<T>): Words | null;
-  /** What has to change so that a simulated round has the lab's case. */
-  readonly exampleSettings?: (settings: T['settings']) => Partial<T['settings']>;
-}
-
-/** What every lab finds in a round. Both must follow from the groups alone, without their histories. */
-export interface Facts {
-  /** Which of the question's answers the round has shown. */
-  readonly outcome: string;
-  /** What happened, in a sentence without names. */
-  readonly summary: string;
-}
-
-/** A round for the simulator. Secrets and steps are the lab's own, unless they're given here. */
-export interface World<T extends LabTypes> {
-  readonly group: readonly NodeId[];
-  readonly settings: T['settings'];
-  readonly secrets?: readonly T['secret'][];
-  readonly steps?: readonly ScriptStep<T>[];
-  readonly actions?: readonly Action[];
-  readonly seed?: number;
-}
-
-/** Plays a world. Null if that never ends, or if the page has no simulator. */
-export type Imagine<T extends LabTypes> = (world: World<T>) => Seen<T> | null;
+/** Makes a round's slides from its lab's `Telling`, and has the pieces that labs with slides of their own share. */
 
 type ToldLab = Pick<DefinedLab, 'slides'>;
 

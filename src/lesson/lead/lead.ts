@@ -2,7 +2,7 @@ import { liveOf, teamLabOf } from '../../room/lesson.ts';
 import { admitNewcomers, hasClassEnded, withObservation } from './class.ts';
 import { continueLiveClass } from './live.ts';
 import { onPress, withPosition } from './next-and-back.ts';
-import { giveUpSlowDownload, onLabLoaded } from './opening.ts';
+import { giveUpSlowDownload, onLabLoaded, reopenIfChanged } from './opening.ts';
 import { continuePlaying, onConcluded, sendOrders, withOrderAnswer } from './playing.ts';
 import { continueStarting } from './starting.ts';
 import { andThen, type LeadEvent, type LeadState, type Transition, transition, write } from './state.ts';
@@ -52,7 +52,10 @@ function handle(state: LeadState, event: LeadEvent): Transition {
 /** Only ticks advance an activity, so it changes a few times a second at most, however much the nodes report. */
 function onTick(state: LeadState): Transition {
   if (state.waking !== null || hasClassEnded(state)) return transition(state);
-  return andThen(andThen(continueActivity(state), sendOrders), admitNewcomers);
+  const checked = reopenIfChanged(state);
+  // The lead only gets a reopened lab's reports with its next observation.
+  if (checked.effects.length > 0) return checked;
+  return andThen(andThen(continueActivity(checked.state), sendOrders), admitNewcomers);
 }
 
 function continueActivity(state: LeadState): Transition {

@@ -1,5 +1,5 @@
 import { type TeamLab, settingsOf, type ClassLab } from '../lab-kit/kinds.ts';
-import { defaultSettings } from '../lab-kit/question.ts';
+import { defaultSettings, answerTextOf } from '../lab-kit/question.ts';
 import { sumOf } from '../lab-kit/measure.ts';
 import { type Item, CLASS_LABS } from '../plan/plan.ts';
 import type { Activity, TeamLabActivity, VotedActivity } from '../../room/activity/activity.ts';
@@ -29,11 +29,13 @@ import {
   write,
   type LabToOpen,
   wipingBoard,
+  openTeamLabOf,
 } from './state.ts';
 import type { ClassRound } from '../../room/activity/class-round.ts';
 import { DEFAULT_TASK } from '../lab-kit/class-play.ts';
 import { NO_SIDES } from './sides.ts';
 import { fixedSizesOf } from '../lab-kit/group-size.ts';
+import { isSameJson } from '../../room/audience.ts';
 
 /** Opening an activity replaces the one before, its faults and its result, in one write. */
 
@@ -208,6 +210,25 @@ function openForClassOf(state: LeadState, classSize: number, activity: Activity,
   return andThen(replaceActivity(state, activity, planIndex), (opened) =>
     addSimulated(opened, missingCount, /* areForAbsent */ false),
   );
+}
+
+/**
+ * A page reloads when the lecturer saves a lab of their own. If the open lab no longer has its question, its settings or
+ * its step, it's opened anew. Only a reload changes a lab, so a page checks this once.
+ */
+export function reopenIfChanged(before: LeadState): Transition {
+  const open = before.hasCheckedLab ? null : openTeamLabOf(before);
+  if (open === null) return transition(before);
+  const state = { ...before, hasCheckedLab: true };
+  const { lab, activity } = open;
+  const { settings, size, question, step } = activity;
+  const hasSettings = Object.entries(settingsOf(lab)).every(([name, { values }]) => values.includes(settings[name]!));
+  const asked = hasSettings && lab.question(settings, size);
+  const isSame =
+    asked &&
+    isSameJson([asked.question, asked.answers.map(answerTextOf)], [question?.text, question?.answers]) &&
+    step <= lab.steps(settings).length;
+  return isSame ? transition(state) : askInTeamLab(state, lab, hasSettings ? settings : defaultSettings(lab));
 }
 
 /** The room, its keys and its plan stay. So does what is hidden, in case its author does, too. */

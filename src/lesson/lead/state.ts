@@ -173,6 +173,8 @@ export interface LeadState extends Omit<Observation, 'presence'> {
   readonly task: LeadTask | null;
   readonly playing: PlayState | null;
   readonly lastOrderKey: number;
+  /** Whether this page has compared an open lab with its own copy of that: see `reopenIfChanged`. */
+  readonly hasCheckedLab: boolean;
   /** The players whose loss stopped an earlier round of this activity, and how often this page has started over. */
   readonly startOvers: { readonly lostPlayers: readonly NodeId[]; readonly count: number } | null;
   /** The simulated students that have been told to write in this step of a class lab. `count` is over all steps. */
@@ -214,6 +216,7 @@ export function newLead(
     task: null,
     playing: null,
     lastOrderKey: 0,
+    hasCheckedLab: false,
     startOvers: null,
     prompted: { stepKey: '', ids: [], at: -Infinity, count: 0 },
     classSeenAt: null,

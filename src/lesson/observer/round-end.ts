@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { hasFinished, scriptOf } from '../lab-kit/director.ts';
 import type { AnyLabTypes } from '../lab-kit/protocol.ts';
-import { type Imagine, NOTHING_IMAGINED, slidesOf } from '../lab-kit/telling.ts';
+import { NOTHING_IMAGINED, slidesOf } from '../lab-kit/telling.ts';
 import { type PlayerGroup, type PlayerGroups, countedGroups, hasGroups } from '../lab-kit/players.ts';
 import { rightAnswersOf } from '../lab-kit/question.ts';
 import { historiesIn, type TracedRound, seenIn } from '../lab-kit/story.ts';
@@ -14,6 +14,7 @@ import { type Slide, slidesSchema } from '../../room/slides/slide.ts';
 import type { Cast } from '../../room/slides/words.ts';
 import { hasFixedSize } from '../lab-kit/group-size.ts';
 import { resultOf } from './team-lab-view.ts';
+import type { Imagine } from '../lab-kit/facts.ts';
 
 /**
  * Works out how a round of a lab has ended: its result, and the slides that explain

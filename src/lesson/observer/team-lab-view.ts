@@ -47,7 +47,7 @@ export interface TeamLabInput {
   readonly lostPlayers?: readonly NodeId[];
   /** The rounds that this class has finished, for the charts. */
   readonly rounds: readonly PlayedRound[];
-  /** For the messages in the teams' pictures, and a class lab's edits. A replay's trace goes on beyond `now`. */
+  /** For the messages in the teams' pictures. A replay's trace goes on beyond `now`. */
   readonly traffic?: { readonly trace: TraceIndex; readonly now: Milliseconds; readonly isReplay?: true };
 }
 
@@ -196,9 +196,7 @@ function moveCountOf(
   openChoices: readonly AskedChoice[],
   roundState: RoundState,
 ): TeacherActivityView['moveCount'] {
-  const awaited = openChoices.filter(
-    ({ question }) => !choices?.[question]?.countdown && !choices?.[question]?.isSecret,
-  );
+  const awaited = openChoices.filter(({ question }) => !choices[question]?.countdown && !choices[question]?.isSecret);
   if (awaited.length === 0) return null;
   const questions = new Set(awaited.map(({ question }) => question));
   const countOf = (some: readonly AskedChoice[]) => new Set(some.map(({ id }) => id)).size;
@@ -233,12 +231,11 @@ export function resultOf(
 ): Pick<LabWithResult, 'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed'> {
   const { settings, question } = activity;
   const counted = countedGroups(groups);
-  const result = factsOf(lab, counted, settings).summary;
+  const { summary: result, outcome } = factsOf(lab, counted, settings);
   const personalResults = [...ownResultsOf(lab, groups, settings)].map(([id, words]) => [
     id,
     words.map((part) => (typeof part === 'string' ? shortened(part, MAX_ACTIVITY_TEXT_LENGTH) : part)),
   ]);
-  const outcome = factsOf(lab, counted, settings).outcome;
   return {
     // The room's state rejects long texts, and a node's report could make this one long.
     result: shortened(isEarly ? `Ended early. ${result}` : result, MAX_ACTIVITY_TEXT_LENGTH),

@@ -7,8 +7,8 @@ import {
   type WithResult,
 } from '../../room/activity/activity.ts';
 import { ROUND_FIELDS, type PlayedRound, type RoundResult } from './played-round.ts';
-import { RoundState } from '../lab-kit/round.ts';
-import { Votes } from '../lab-kit/votes.ts';
+import { type RoundState } from '../lab-kit/round.ts';
+import { type Votes } from '../lab-kit/votes.ts';
 import { answerTextOf, markedRight, type Prediction } from '../lab-kit/question.ts';
 import { briefingSlideOf } from '../lab-kit/telling.ts';
 import { classSeenIn, liveSlideOf, withEditsWhere } from './class-lab-board.ts';

@@ -185,10 +185,11 @@ export const recordedSchema = v.custom<Json>(
 
 const attachmentFields = { ...resultFields, code: v.nullable(sharedCodeSchema), recorded: recordedSchema };
 
-/** A lab or a question as a recording has it. Older recordings call all three kinds `lab`, and give each all fields. */
+/** A lab or a question as a recording has it. Older recordings call all three kinds `lab`, give each all fields, and count the briefing in `step`. */
 export const recordedActivitySchema: v.GenericSchema<unknown, WithResult<VotedActivity>> = v.pipe(
   v.looseObject({ kind: v.string() }),
   v.transform((fields) => ({
+    briefedCount: fields['phase'] === 'answers' ? fields['step'] : 0,
     ...fields,
     kind: fields['solution'] ? 'question' : fields['classRound'] ? 'class lab' : fields.kind,
   })),

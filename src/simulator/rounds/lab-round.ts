@@ -178,7 +178,7 @@ export interface RoundConditions extends SteeringOptions {
   /** Keeps all events, which slides and timelines need. That's slow. */
   readonly keepsTrace?: boolean;
   /**
-   * Takes short cuts, to play hundreds of rounds while somebody waits: the lab's `shortRoundSettings`, those in
+   * Takes short cuts, to play hundreds of rounds while somebody waits: the lab's `simulatedWith.briefly`, those in
    * `SHORT_CUTS`, and no hash of the trace.
    */
   readonly isBrief?: boolean;

@@ -154,7 +154,7 @@ export function playClass(
       studentsChooseByHabit: true,
       keepsTrace: true,
     });
-    // `size` nodes play together. A lab that has `groups` sets their sizes itself, and counts them all as one team.
+    // `size` nodes play together. A lab that sets the size of its groups counts them all as one team.
     return { ...played, presentCount, size: inTeams && !hasFixedSize(lab) ? teamSize(presentCount) : presentCount };
   };
   const lastGroupSize = groupSizes(

@@ -245,7 +245,6 @@ export class CounterexampleSearch {
     const { variant } = flaw;
     const showsFlaw = (run: SearchRun) => flaw.sentenceFor(run) !== null;
     const failingRuns = this.runsOf(variant).filter(showsFlaw);
-    // If a lab has `groups`, that lists the sizes of its groups.
     const minNodes = fixedSizesOf(this.lab, this.settingsOf(variant))[0] ?? this.fewestNodes(variant);
     for (let nodes = minNodes; nodes <= this.nodeCountFor(variant); nodes++) {
       const smaller = Array.from({ length: SEEDS_TO_TRY }, (_, seed) =>

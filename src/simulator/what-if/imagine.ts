@@ -1,8 +1,8 @@
 import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
 import type { AnyLabTypes } from '../../lesson/lab-kit/protocol.ts';
-import type { Imagine } from '../../lesson/lab-kit/telling.ts';
 import type { PlayerGroups } from '../../lesson/lab-kit/players.ts';
 import { playRound } from '../rounds/lab-round.ts';
+import type { Imagine } from '../../lesson/lab-kit/facts.ts';
 
 /** Plays the worlds of a lab's dashed panels: the same students and the same protocol, with one thing changed. */
 export const imagineIn =

@@ -66,7 +66,6 @@ function similarRound(lab: TeamLab, classRound: ClassRound): RoundToChange | nul
   );
   const settings = { ...defaultSettings(lab), ...Object.fromEntries(validSettings) };
   const classSize = classRound.names.length;
-  // If a lab has `groups`, that lists the sizes of its groups.
   const minNodes = fixedSizesOf(lab, settings)[0] ?? minGroupSize(lab);
   const nodes = Math.max(minNodes, Math.min(classSize, lab.uses ? MAX_NODES.withServices : MAX_NODES.plain));
   // A repeated name would make sentences ambiguous, so it's left empty, and the simulator picks another.
@@ -76,7 +75,7 @@ function similarRound(lab: TeamLab, classRound: ClassRound): RoundToChange | nul
     nodes >= classSize || isSameQuestion(lab, settings, nodes, classSize) ? classRound.outcome : null;
   let fallback: RoundToChange | null = null;
   for (let seed = 0, messageCount = 0; seed < SEARCH_LIMITS.rounds && messageCount < SEARCH_LIMITS.messages; seed++) {
-    // `isBrief` takes short cuts that save time, but it would put `shortRoundSettings` in place of the class's.
+    // `isBrief` takes short cuts that save time, but it would put the lab's brief settings in place of the class's.
     const round = { settings, nodes, names, seed, changes: [], isBrief: lab.simulatedWith?.briefly === undefined };
     const replay = whatIf(lab, round);
     messageCount += replay.messages.length;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { loadStudentLab } from '#cli/grader/student-lab.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
-import { TEAM_LABS } from '#src/course/contents.ts';
+import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
@@ -74,24 +74,28 @@ test.for(EXERCISES)('$lab: the solution passes, and a typical mistake doesn’t'
   expect(rows).toMatchObject([{ passed: '1' }, { passed: '0', rule: expect.stringMatching(/./) }]);
 });
 
-test.for(TEAM_LABS)('GRADER-4 $name: every variant plays in the sandbox exactly as outside', LONG, async ({ name }) => {
-  const usual = (await labToSimulate(name))!;
-  const { lab, sandbox } = await loadStudentLab(usual, {});
-  for (const variant of [{}, ...Object.values(usual.variants)]) {
-    const settings = { ...defaultSettings(usual), ...variant };
-    const nodes = Math.max(6, sumOf(fixedSizesOf(usual, settings)));
-    const played = (which: TeamLab) => {
-      sandbox.beginRun();
-      const conditions = {
-        nodes,
-        reportLossShare: 0,
-        isBrief: true,
-        actions: [{ do: 'crash', place: -1 }],
-        loss: 0.05,
-      } as const;
-      const { groups, messages, stuckStep } = playRound(which, settings, 1, conditions);
-      return { groups, messages, stuckStep };
-    };
-    expect(played(lab)).toEqual(played(usual));
-  }
-});
+test.for(EXERCISE_LABS)(
+  'GRADER-4 $name: every variant plays in the sandbox exactly as outside',
+  LONG,
+  async ({ name }) => {
+    const usual = (await labToSimulate(name))!;
+    const { lab, sandbox } = await loadStudentLab(usual, {});
+    for (const variant of [{}, ...Object.values(usual.variants)]) {
+      const settings = { ...defaultSettings(usual), ...variant };
+      const nodes = Math.max(6, sumOf(fixedSizesOf(usual, settings)));
+      const played = (which: TeamLab) => {
+        sandbox.beginRun();
+        const conditions = {
+          nodes,
+          reportLossShare: 0,
+          isBrief: true,
+          actions: [{ do: 'crash', place: -1 }],
+          loss: 0.05,
+        } as const;
+        const { groups, messages, stuckStep } = playRound(which, settings, 1, conditions);
+        return { groups, messages, stuckStep };
+      };
+      expect(played(lab)).toEqual(played(usual));
+    }
+  },
+);

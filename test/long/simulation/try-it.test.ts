@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { TEAM_LABS } from '#src/course/contents.ts';
+import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
 import { EXERCISES } from '../../support/student-code/exercises.ts';
 import { SUBTLE_MISTAKES } from '../../support/student-code/subtle-mistakes.ts';
@@ -9,7 +9,7 @@ import { RANDOM_CLASSES, searchOn, type Written } from '../../support/student-co
 const NOT_FOUND = ['a ballot after a restart has the same number', 'it votes for a node that knows less'];
 
 const WRONG: readonly (Written & { readonly kind: string; readonly name: string })[] = [
-  ...TEAM_LABS.map(({ name: lab }) => ({
+  ...EXERCISE_LABS.map(({ name: lab }) => ({
     kind: 'planted',
     lab,
     name: 'its deliberate bug',

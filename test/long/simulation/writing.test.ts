@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { TEAM_LABS } from '#src/course/contents.ts';
+import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { CounterexampleSearch } from '#src/simulator/search/search.ts';
 import { compareWithTheory } from '#src/simulator/rounds/lab-statistics.ts';
@@ -10,7 +10,7 @@ import { compareWithTheory } from '#src/simulator/rounds/lab-statistics.ts';
 /** Tries more and more seeds, until the bug shows. So few never make a correct protocol look wrong. */
 const SEEDS = [4, 12, 40];
 
-test.each(TEAM_LABS)('the deliberate bug of $name is caught', async ({ name }) => {
+test.each(EXERCISE_LABS)('the deliberate bug of $name is caught', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
   const lab = compileLab(withSystemModels(builtInLab(name, builtIn)), await starterCodeOf(name, builtIn, 'bug'));
   const isCaught = (seeds: number) =>
@@ -20,7 +20,7 @@ test.each(TEAM_LABS)('the deliberate bug of $name is caught', async ({ name }) =
   expect(SEEDS.some(isCaught)).toBe(true);
 });
 
-test.each(TEAM_LABS)('WRITE-1 the empty protocol of $name runs, and isn’t done', async ({ name }) => {
+test.each(EXERCISE_LABS)('WRITE-1 the empty protocol of $name runs, and isn’t done', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
   const lab = compileLab(withSystemModels(builtInLab(name, builtIn)), await starterCodeOf(name, builtIn, 'empty'));
   const search = new CounterexampleSearch(lab, withSystemModels(builtInLab(name, builtIn)));
@@ -31,7 +31,7 @@ test.each(TEAM_LABS)('WRITE-1 the empty protocol of $name runs, and isn’t done
   ).toMatchObject({ builtInFailsToo: false });
 });
 
-test.each(TEAM_LABS)('WRITE-6 $name: its own protocol does nothing that it isn’t known for', async ({ load }) => {
+test.each(EXERCISE_LABS)('WRITE-6 $name: its own protocol does nothing that it isn’t known for', async ({ load }) => {
   const lab = withSystemModels(await load());
   const search = new CounterexampleSearch(lab, lab);
   for (let run = 0; run < 200; run++) search.playRandom(run);

@@ -10,7 +10,7 @@ import type { Student, VirtualClass } from '../../support/virtual/virtual-class.
 /** A class lab's phones run the same three engines as in the live class. */
 
 const keyOf = ({ server }: VirtualClass, list: string) =>
-  fieldKey(classLabOf(server.roomState.lesson)?.classRound!, list);
+  fieldKey(classLabOf(server.roomState.lesson)!.classRound, list);
 
 /** Adds a thing as the page does. Returns a list that gets the reason if the thing waits in vain. */
 async function add(student: Student, key: string, item: string): Promise<string[]> {

@@ -77,6 +77,15 @@ test('sim --points says where a round hangs, even if only a sleeper makes it han
   expect(status).toBe(1);
 });
 
+test('sim stops a loop that the first check has missed, and says where it is', () => {
+  const labs = tempFolder({ 'loops/lab.ts': labThat(`while (host.group.length === 4) host.random(); ${REPORTS}`) });
+  const { status, stderr } = netsplit(labs, ...'sim --labs . --points --nodes 4'.split(' '));
+  expect([status, stderr]).toEqual([
+    1,
+    expect.stringMatching(/is ready[^]*loops\/lab\.ts:8: The lab was still running/),
+  ]);
+}, 60_000);
+
 test('new-lab writes a lab that makes its point, and refuses to overwrite it or to take a name of ours', () => {
   const folder = tempFolder();
   expect(netsplit(folder, 'new-lab', 'labs/mine').stdout).toContain(

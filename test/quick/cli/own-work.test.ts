@@ -10,7 +10,7 @@ import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import raftStarter from '#client/pages/write/raft/download/raft.ts?raw';
 import { LAB_CODE_FORMAT } from '#client/sandbox/own-code.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { TEAM_LABS } from '#src/course/contents.ts';
+import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { tempFolder } from '../../support/temp-folder.ts';
 
 // The pages of a whole class need Svelte, and Gradescope's results don't.
@@ -44,7 +44,7 @@ test.for([
 });
 
 test('GRADER-11 in every lab, one changed statement is work', async () => {
-  for (const { name } of TEAM_LABS) {
+  for (const { name } of EXERCISE_LABS) {
     const [{ task } = expect.unreachable()] = await matchWithTasks(
       [{ name, solutions: [], problem: null }],
       1,

@@ -93,7 +93,7 @@ const CLASS_ROUNDS = LABS.flatMap((lab) =>
 
 test.for(CLASS_ROUNDS)(
   'HIDE-1 HIDE-6 hidden students’ names and things leave $moment of $name',
-  async ({ name, load, moment }) => {
+  async ({ name, moment }) => {
     const room = await openClass();
     const { teacher } = room;
     const students = await joinAs(room, ['Stinker A', 'Stinker B', 'Stinker C', 'Stinker D'], { playsAlong: false });
@@ -115,7 +115,7 @@ test.for(CLASS_ROUNDS)(
       for (const student of [...students, ...students]) {
         const edits = boardOf(student).records.map(({ edit }) => edit);
         const own = { id: student.id, edits, isPlugged: true, classSize: students.length };
-        const round = classLabOf(room.server.roomState.lesson)?.classRound!;
+        const round = classLabOf(room.server.roomState.lesson)!.classRound;
         const action = firstOffered(offers(round, own), `snot ${thingCount++}`);
         if (action) await student.act(() => boardOf(student).edit(action));
         await room.pass(1_500);

@@ -35,7 +35,7 @@ async function splitClass(beforeWall: (liar: Board) => void = () => {}) {
   await room.pass(1_000);
   await teacher.next('class step');
   await room.pass(3_000);
-  const round = classLabOf(room.server.roomState.lesson)?.classRound!;
+  const round = classLabOf(room.server.roomState.lesson)!.classRound;
   const near = honest.filter(({ id }) => sideOf(round, id) === sideOf(round, mallory.id)).slice(0, 2);
   const far = honest.filter(({ id }) => sideOf(round, id) !== sideOf(round, mallory.id)).slice(0, 2);
   for (const [nth, student] of [...near, ...far].entries()) {

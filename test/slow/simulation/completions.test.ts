@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { NON_PROTOCOL_FILES, sourcesOf } from '#client/sandbox/sources.ts';
 import { labHelp } from '#client/pages/write/editor/editor-help.ts';
-import { TEAM_LABS } from '#src/course/contents.ts';
+import { EXERCISE_LABS } from '#src/course/contents.ts';
 
-test.each(TEAM_LABS)('the editor of $name offers its settings, and all that it uses', async ({ name, load }) => {
+test.each(EXERCISE_LABS)('the editor of $name offers its settings, and all that it uses', async ({ name, load }) => {
   const texts = [...(await sourcesOf(name))].flatMap(([file, text]) => (NON_PROTOCOL_FILES.includes(file) ? [] : text));
   const { hostMembers } = labHelp(() => texts);
   const offered = (...path: string[]) => hostMembers(path).map((member) => member.name);

@@ -140,7 +140,7 @@ export class BoardSession implements BoardActions {
   /** A class lab's edits can wait for the libraries. Typing can't, because its positions would be out of date. */
   get #board(): Board | null {
     const { roomConnection, tabBoard, board } = this.#studentNode;
-    return classLabOf(roomConnection.roomState.lesson)?.classRound ? (tabBoard?.running ?? null) : board;
+    return classLabOf(roomConnection.roomState.lesson) ? (tabBoard?.running ?? null) : board;
   }
 
   /** The merge engine whose result students see and edit. `tabBoard` has loaded the board, and knows which that is. */

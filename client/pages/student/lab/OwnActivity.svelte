@@ -166,7 +166,7 @@
         {:catch}
           <p class="muted">‘What if?’ and the puzzles couldn’t be loaded, because the server is away.</p>
         {/await}
-        <WriteLink lab={activity.name} {server} />
+        {#if activity.hasExercise}<WriteLink lab={activity.name} {server} />{/if}
       {/if}
     {:else}
       {#if teamHint && !activity.ownPicture}<p class="note muted">{teamHint}</p>{/if}

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { isOwnLab } from '#src/course/own-labs.ts';
   import { site } from '../../../route.ts';
   import type { ServerStatus } from '../../../session/connection/room-connection.ts';
 
@@ -11,9 +10,7 @@
   const { lab, server }: { lab: string; server: ServerStatus } = $props();
 </script>
 
-{#if isOwnLab(lab)}
-  <!-- The editor only has our labs. -->
-{:else if server === 'gone'}
+{#if server === 'gone'}
   <p data-testid="editor-needs-server" class="muted">When the server is back, you can write this protocol yourself.</p>
 {:else}
   <p><a href={site.write(lab)} target="_blank">Write this protocol yourself</a></p>

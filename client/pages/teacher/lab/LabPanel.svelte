@@ -3,7 +3,7 @@
   import { site } from '../../../route.ts';
   import { OWN_QUESTION } from '#src/room/activity/activity.ts';
   import BarChart from '../../../views/round/charts/BarChart.svelte';
-  import { isOwnLab } from '#src/course/own-labs.ts';
+  import { hasExercise } from '#src/course/contents.ts';
   import Code from '../../../views/code/Code.svelte';
   import ScatterPlot from '../../../views/round/charts/ScatterPlot.svelte';
   import { formatMeasurement, rightAnswerCount } from '../../../views/round/format-measurement.ts';
@@ -153,8 +153,8 @@
     </details>
   </section>
 {/if}
-{#if !isQuestion && !activity.classRound && (activity.phase === 'play' || activity.phase === 'result')}
-  {#if !isOwnLab(activity.name)}<section><Code lab={activity.name} selected={null} /></section>{/if}
+{#if hasExercise(activity.name) && (activity.phase === 'play' || activity.phase === 'result')}
+  <section><Code lab={activity.name} selected={null} /></section>
 {/if}
 {#if controls && activity.phase === 'result' && variantItemsOf(activity).length > 0}
   <section class="go">

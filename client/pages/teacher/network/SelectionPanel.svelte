@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import { isOwnLab } from '#src/course/own-labs.ts';
+  import { hasExercise } from '#src/course/contents.ts';
   import Code from '../../../views/code/Code.svelte';
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
@@ -122,9 +122,9 @@
     {/if}
   </section>
 {/if}
-{#if activity && player && !isOwnLab(activity.name)}<section>
-    <Code lab={activity.name} selected={player} />
-  </section>{/if}
+{#if activity && player && hasExercise(activity.name)}
+  <section><Code lab={activity.name} selected={player} /></section>
+{/if}
 
 <style>
   .walls {

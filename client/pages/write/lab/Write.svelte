@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { TEAM_LABS } from '#src/course/contents.ts';
+  import { EXERCISE_LABS } from '#src/course/contents.ts';
   import { puzzlesOf } from '#src/course/puzzles.ts';
   import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
   import type { MeasureVerdict, PropertyVerdict } from '#src/simulator/search/search.ts';
@@ -25,7 +25,7 @@
    * trial is one test in many classes. `workbench` holds the code and the latest trial.
    */
   const props: { lab: string } = $props();
-  const lab = untrack(() => TEAM_LABS.find(({ name }) => name === props.lab));
+  const lab = untrack(() => EXERCISE_LABS.find(({ name }) => name === props.lab));
   const workbench = lab && new LabWorkbench(lab.name);
 
   const help = labHelp(() => workbench!.editableFileNames.map((name) => workbench!.code[name]!));

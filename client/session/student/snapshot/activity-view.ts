@@ -40,6 +40,8 @@ export interface StudentActivityView extends Pick<
   readonly teamSlides: TeacherActivityView['slides'];
   /** False for a question of the teacher's own. */
   readonly isLab: boolean;
+  /** Whether the student can write this lab's protocol in the editor. */
+  readonly hasExercise: boolean;
   /** Null unless it's a class lab. */
   readonly classRound: ClassRound | null;
   /** The step that such a lab is at. Null outside its round, while its sides merge, and until it has loaded. */

@@ -32,7 +32,7 @@ const holders = (players: PlayerGroup<LabTypes>) => players.filter(({ reported, 
 const isRestartedServer = ({ reported }: PlayerView<LabTypes>) =>
   reported.hasRestarted === true && reported.hasServingRole === true;
 
-/** How many nodes lead or make coffee in the end. Undefined unless the crash in `script` was all that happened. */
+/** How many nodes lead or make coffee in the end. Undefined unless the crash in `steps` was all that happened. */
 const holdersAfterCrash = (players: PlayerGroup<LabTypes>) =>
   hasAllMembers(players) &&
   players.some(isRestartedServer) &&

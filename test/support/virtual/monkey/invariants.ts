@@ -191,7 +191,7 @@ export const EVENTUALLY = {
       const own = roomStateFor(id, roomState);
       return (
         nameOf(shows.activity) !== wantedIn(own) ||
-        !isDeepStrictEqual(shows.activity?.classRound, classLabOf(own.lesson)?.classRound)
+        !isDeepStrictEqual(shows.activity?.classRound ?? null, classLabOf(own.lesson)?.classRound ?? null)
       );
     });
     const showsLesson = roomState.lesson.back === 0 && !hasClassEnded(room);
@@ -211,7 +211,7 @@ export const EVENTUALLY = {
   'boards converge without a wall': (room) => {
     const { roomState } = room.server;
     const isSplit = classWallOf(roomState) || roomState.wall || roomState.rules.length > 0;
-    if (!classLabOf(roomState.lesson)?.classRound || isSplit) return;
+    if (!classLabOf(roomState.lesson) || isSplit) return;
     const plugged = openPhones(room).filter(({ shows }) => shows.self.plugged);
     return disagreementOfBoards(plugged);
   },

@@ -61,6 +61,26 @@ test('REC-6 an honest recording opens without a word', async () => {
   expect([problem, opened!.currentFrame().activity?.name]).toEqual([null, 'two-generals']);
 });
 
+const QUESTION = { title: 'Question', setup: '', text: 'Is it?', answers: ['Yes', 'No'] };
+const CLASS_ROUND = {
+  number: 1,
+  edition: 0,
+  task: 'Add one',
+  sides: { blue: [A], pink: [B] },
+  wall: null,
+  given: null,
+  isInSeries: false,
+};
+
+test.for([
+  { lab: 'two-generals', solution: null, classRound: null },
+  { lab: 'own-question', solution: { right: ['No'], why: '' }, classRound: null, question: QUESTION },
+  { lab: 'a-wrong-clock', solution: null, classRound: CLASS_ROUND },
+])('a recording of $lab opens from the time when every activity had all fields', async (fields) => {
+  const { problem, opened } = await open(fileOf({ activities: [{ ...ACTIVITY, briefedCount: undefined, ...fields }] }));
+  expect([problem, opened!.currentFrame().activity?.name]).toEqual([null, fields.lab]);
+});
+
 describe('REC-6 a recording that no lesson can have left is refused with a reason', () => {
   test.each<[string, Parts]>([
     ['a date beyond the calendar', { head: { exportedAt: 1e300 } }],

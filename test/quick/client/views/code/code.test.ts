@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { loadProtocolCode, linesReporting } from '#client/views/code/code.ts';
-import { TEAM_LABS } from '#src/course/contents.ts';
+import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
-test.each(TEAM_LABS)('$name: the lines that report something can be highlighted', async ({ name }) => {
+test.each(EXERCISE_LABS)('$name: the lines that report something can be highlighted', async ({ name }) => {
   const lab = (await labToSimulate(name))!;
   const code = await loadProtocolCode(name);
   const conditions = { nodes: 7, reportLossShare: 0, isBrief: true };

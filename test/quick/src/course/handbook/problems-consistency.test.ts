@@ -141,3 +141,26 @@ test('BOOK-3 the-last-seat: an invariant needs no coordination if all reachable 
 
   expect(answers).toEqual(questions.map(isConfluent).map(yesOrNo));
 });
+
+test('BOOK-3 read-it-twice: over all quorums, how often reads meet an unfinished write', () => {
+  const { given, answers } = problemOf('read-it-twice');
+  const [replicaCount = NaN, reachedCount = NaN, askedCount = NaN] = numbersIn(given);
+  const replicas = Array.from({ length: replicaCount }, (_, i) => i);
+  const reads = subsetsOf(replicas)
+    .filter(({ length }) => length === askedCount)
+    .map((asked) => asked.some((replica) => replica < reachedCount));
+  const pairs = reads.flatMap((first) => reads.map((second) => first && !second));
+  expect(answers).toEqual([reads, pairs].map((all) => `${(100 * all.filter(Boolean).length) / all.length}%`));
+});
+
+test('BOOK-3 same-steps: over all orders of the commands, how many values there are', () => {
+  const { given, questions, answers } = problemOf('same-steps');
+  const commandsIn = (text = '') => [...text.matchAll(/(add|multiply by) (\d+)/g)];
+  const valueCount = (commands: ReturnType<typeof commandsIn>) => {
+    const run = (value: number, [, does, amount]: RegExpExecArray) =>
+      does === 'add' ? value + Number(amount) : value * Number(amount);
+    return String(new Set(ordersOf(commands).map((order) => order.reduce(run, numbersIn(given)[0]!))).size);
+  };
+  const commands = commandsIn(given);
+  expect(answers).toEqual([commands, [...commands.slice(0, 2), ...commandsIn(questions[1])]].map(valueCount));
+});

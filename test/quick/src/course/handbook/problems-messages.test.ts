@@ -116,3 +116,19 @@ test('BOOK-3 eight-fallacies: bandwidth hardly helps, but a window of requests f
     String(oneTo(blocks).find((windowSize) => totalMs(windowSize) === totalMs(blocks))),
   ]);
 });
+
+test('BOOK-3 pass-it-on: every node that gets the message sends it to all others, once', () => {
+  const { given, questions, answers } = problemOf('pass-it-on');
+  const nodes = oneTo(firstNumberIn(given));
+  const messageCount = (sendersLimit: number) => {
+    const informed = new Set([1]);
+    let count = 0;
+    for (const node of informed)
+      for (const to of nodes.filter((other) => other !== node).slice(0, node === 1 ? sendersLimit : Infinity)) {
+        informed.add(to);
+        count += 1;
+      }
+    return String(count);
+  };
+  expect(answers).toEqual([Infinity, firstNumberIn(questions[1])].map(messageCount));
+});

@@ -3,11 +3,11 @@ import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
 import { firstUnparsableLine } from '#client/sandbox/loop-guard.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
-import { TEAM_LABS } from '#src/course/contents.ts';
+import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { smallestRound, whatIf } from '#src/simulator/what-if/what-if.ts';
 
-test.each(TEAM_LABS)('$name can be written with a bug, and from nothing', async ({ name }) => {
+test.each(EXERCISE_LABS)('$name can be written with a bug, and from nothing', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
   const usual = withSystemModels(builtInLab(name, builtIn));
   for (const how of ['bug', 'empty'] as const) {
@@ -17,7 +17,7 @@ test.each(TEAM_LABS)('$name can be written with a bug, and from nothing', async 
   }
 });
 
-test.each(TEAM_LABS)(
+test.each(EXERCISE_LABS)(
   'the editor can read every line of $name, so it blames none of them for another’s mistake',
   async (lab) => {
     for (const [file, code] of await sourcesOf(lab.name))

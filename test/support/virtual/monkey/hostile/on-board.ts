@@ -51,7 +51,7 @@ export async function attackClassLab(attacked: AttackedRoom): Promise<void> {
   const { room, honest, checker, isHonest } = attacked;
   const { teacher, server } = room;
   await teacher.startLab('one-list-two-sides');
-  const listKey = (name: string) => fieldKey(classLabOf(server.roomState.lesson)?.classRound!, name);
+  const listKey = (name: string) => fieldKey(classLabOf(server.roomState.lesson)!.classRound, name);
   await waitForBoards(attacked);
   attacked.strike('early', 'board');
   for (const student of room.students) await write(student, listKey('together'));

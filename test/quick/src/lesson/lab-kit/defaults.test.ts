@@ -1,0 +1,198 @@
+import * as v from 'valibot';
+import { expect, test, vi } from 'vitest';
+import template from '#src/course/template/lab.ts';
+import type { Seen } from '#src/lesson/lab-kit/history.ts';
+import { type LabNode, protocolDefinitionOf } from '#src/lesson/lab-kit/lab-node.ts';
+import { ownPicture, teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
+import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
+import { defaultSettings, markedRight } from '#src/lesson/lab-kit/question.ts';
+import { factsOf } from '#src/lesson/lab-kit/telling.ts';
+import type { Node } from '#src/node/runtime/node.ts';
+import type { Slide, TimePicture } from '#src/room/slides/slide.ts';
+import { textOf, type Words } from '#src/room/slides/words.ts';
+import { courseLab } from '../../../../support/simulated/course-lab.ts';
+import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
+import { tellRound } from '../../../../support/simulated/told-rounds.ts';
+import type { PlayerGroup } from '#src/lesson/lab-kit/players.ts';
+import { defineLabWith, defineLab } from '#src/lesson/lab-kit/define-lab.ts';
+import { choice } from '#src/lesson/lab-kit/choice.ts';
+
+/** What the kit gives a lab that draws nothing itself. */
+
+const lostUpdate = { ...template, name: 'lost-update', title: 'Lost update' };
+const passItOn = await courseLab('pass-it-on');
+const readItTwice = await courseLab('read-it-twice');
+
+/** Nodes are called by their places in the group. A lane lists its spans, and its arrows with where they lead. */
+function inWords({ says, panels }: Slide, { groups }: Seen<AnyLabTypes>): string[] {
+  const nameOf = (id: string) => `#${groups.flat().find((self) => self.id === id)!.indexInGroup}`;
+  const text = (words: Words = []) => textOf(words, nameOf);
+  const { lanes, arrows } = panels[0]!.picture as TimePicture;
+  const laneText = ({ actor: { id }, spans }: (typeof lanes)[number]) =>
+    [
+      ...spans.map(({ from, thing }) => [from, `[${text(thing.text)}]`] as const),
+      ...arrows
+        .filter(({ from }) => from === id)
+        .map(({ at, to, carries, fate }) => [at, `${text(carries.text)} ${fate ? '✗' : '→'} ${nameOf(to)}`] as const),
+    ]
+      .sort(([a], [b]) => a - b)
+      .map(([, each]) => each);
+  return [text(says), ...lanes.map((lane) => `${nameOf(lane.actor.id)}: ${laneText(lane).join(', ')}`)];
+}
+
+const conclusionIn = (slides: readonly Slide[]) => slides.find(({ panels }) => panels[0]?.verdict?.tone)!;
+
+test('a story has all that led to its witnesses’ reports, and the same choices in the variant that ends otherwise', () => {
+  const { slides, seen } = tellRound(lostUpdate, { nodes: 3, seed: 1 }).teams[0]!;
+  const imagined = slides.find(({ panels }) => panels[0]!.isImagined)!;
+  expect([inWords(conclusionIn(slides), seen), inWords(imagined, seen)]).toMatchInlineSnapshot(`
+    [
+      [
+        "#1 and #2 paid in €70, but #0 only has €50.",
+        "#0: €0 → #2, €0 → #1, [has €20], [has €50]",
+        "#1: [pays €20], set €20 → #0",
+        "#2: [pays €50], set €50 → #0",
+      ],
+      [
+        "The bank added each payment to the balance as it was then.",
+        "#0: €0 → #1, €0 → #2, [has €20], [has €70]",
+        "#1: [pays €20], add €20 → #0",
+        "#2: [pays €50], add €50 → #0",
+      ],
+    ]
+  `);
+  expect(slides.at(-1)!.idea?.name).toBe('lost update');
+});
+
+test('a story of broken safety ends with the report that broke it, and has one try of each lost message', () => {
+  const until = (group: PlayerGroup<AnyLabTypes>) => group.flatMap(({ reported }) => reported.reads ?? []).length === 9;
+  const readingOn = { ...readItTwice, steps: () => [{ label: 'All read three times', until }] };
+  const { slides, seen } = tellRound(readingOn, { nodes: 4, seed: 1 }).teams[0]!;
+  expect(inWords(conclusionIn(slides), seen)).toMatchInlineSnapshot(`
+    [
+      "#2 read €10 after #1 had read €12. Their majorities only shared #1, who still had €10.",
+      "#0: [writes], €12 ✗ #1, €12 ✗ #2, €12 → #3",
+      "#1: [has €10], [reads €12], €10 → #2",
+      "#2: [has €10], [reads €10]",
+      "#3: [has €12], €12 → #1",
+    ]
+  `);
+});
+
+test('a story has a message that its receiver kept until its student pressed a button', () => {
+  const buffering = defineLab({
+    question: { setup: '', question: '', answers: [markedRight('Yes')] },
+    group: { size: 2 },
+    messages: { note: { body: {} } },
+    reports: { hasRead: v.boolean() },
+    choices: { read: choice<boolean>({}) },
+    create: (host) => ({
+      start() {
+        if (host.self === host.group[0]) host.send(host.group[1]!, 'note', {});
+        else host.choose('read', [true], (hasRead) => host.report({ hasRead }));
+      },
+    }),
+    steps: [{ label: 'One reads', until: ([_writer, reader]) => reader.reported.hasRead }],
+    look: { reports: { hasRead: () => ({ text: 'reads' }) } },
+  });
+  const { slides, seen } = tellRound({ ...buffering, name: 'notes', title: '' }, { nodes: 2, seed: 1 }).teams[0]!;
+  expect(inWords(slides[0]!, seen).slice(1)).toEqual(['#0: note → #1', '#1: [reads]']);
+});
+
+test('a report that seems earlier than its cause is still drawn after it', () => {
+  const altered = (seen: Seen<AnyLabTypes>): Seen<AnyLabTypes> => ({
+    ...seen,
+    historyOf(group) {
+      const history = seen.historyOf(group);
+      return { ...history, reports: history.reports.map((each) => ({ ...each, at: each.at - (each.cause ? 40 : 0) })) };
+    },
+  });
+  const { slides } = tellRound(passItOn, { nodes: 4, seed: 1, changes: { relaying: 'never' }, altered }).teams[0]!;
+  const { lanes, arrows } = conclusionIn(slides).panels[0]!.picture as TimePicture;
+  const [news] = arrows;
+  const hasIt = lanes.find(({ actor }) => actor.id === news!.to)!.spans.find(({ thing }) => thing.tone === 'blue')!;
+  expect(hasIt.from).toBeGreaterThanOrEqual(news!.arrivesAt);
+});
+
+test('a node that floods its round with reports costs the teacher’s page no more than a hundred do', () => {
+  const lookAtPaid = vi.fn(lostUpdate.look.reports['paid']);
+  const watched = defineLabWith<AnyLabTypes>({
+    ...lostUpdate,
+    slides: undefined as never,
+    look: { reports: { paid: lookAtPaid } },
+  });
+  const altered = (seen: Seen<AnyLabTypes>): Seen<AnyLabTypes> => ({
+    ...seen,
+    historyOf(group) {
+      const history = seen.historyOf(group);
+      const payment = history.reports.find(({ fields }) => fields.includes('paid'))!;
+      return { ...history, reports: [...history.reports, ...Array.from({ length: 5_000 }, () => ({ ...payment }))] };
+    },
+  });
+  const { slides } = tellRound({ ...lostUpdate, slides: watched.slides }, { nodes: 3, seed: 1, altered }).teams[0]!;
+  expect(slides.at(-1)!.idea?.name).toBe('lost update');
+  expect(lookAtPaid.mock.calls.length).toBeLessThan(500);
+});
+
+test('a round only shows the right answer if just those properties break that the lab breaks on purpose', () => {
+  const broken = tellRound(lostUpdate, { nodes: 3, seed: 1 });
+  const kept = tellRound(lostUpdate, { nodes: 3, seed: 1, changes: { bankAdds: true } });
+  const outcomes = [broken, kept].flatMap(({ seen }) =>
+    [broken, kept].map(({ settings }) => factsOf(lostUpdate, seen.groups, settings).outcome),
+  );
+  expect(outcomes).toEqual(['Yes', 'Yes', 'No', 'No']);
+});
+
+test('LAB-41 during a round, the projector shows no report, body or crash, and a phone only its own', () => {
+  const { seen, settings } = tellRound(passItOn, { nodes: 4, seed: 1, changes: { relaying: 'always' } });
+  const [group] = seen.groups;
+  const { messages } = seen.historyOf(group);
+  const projector = teamPicture(passItOn.look, group, settings, messages);
+  expect(projector.rows.flat().flatMap(({ holds = [], state }) => [...holds, ...(state ? [state] : [])])).toEqual([]);
+  expect(new Set(projector.arrows.map(({ carries, fate }) => JSON.stringify([carries, fate])))).toEqual(
+    new Set(['[{"sign":"letter"},"flying"]']),
+  );
+  const phone = JSON.stringify(ownPicture(passItOn.look, group[1], settings, []));
+  expect([phone.match(/has it/g)?.length, phone.includes('crashed')]).toEqual([1, false]);
+});
+
+test('LAB-42 a crashed node’s last message arrives, and it stays crashed and in its group after a reload', () => {
+  const room = new RankedClass<LabNode>({ nodes: 4, protocols: (node) => node.add(protocolDefinitionOf(passItOn)) });
+  const group = [0, 1, 2, 3].map((rank) => room.id(rank));
+  const assignment = { number: 1, group, gone: [], secret: {}, settings: defaultSettings(passItOn) };
+  for (const rank of group.keys()) room.step(rank, (node) => node.assign(assignment));
+  room.step(0, (node) => node.choose('first', room.id(1)));
+  room.runFor(1_000);
+  room.crash(0);
+  room.restart(0);
+  room.step(0, (node) => node.assign(assignment));
+  room.runFor(1_000);
+
+  const hasNews = (rank: number) => room.annotations('told', rank).some(({ detail }) => detail['hasNews'] === true);
+  expect([1, 2, 3].map(hasNews)).toEqual([true, false, false]);
+  expect([room.annotations('out'), room.machine(0).protocols.pendingChoices()]).toEqual([[], []]);
+});
+
+test('LAB-42 after `crash`, a node sends, asks, reports and handles nothing', () => {
+  const create: typeof passItOn.create = (host) => ({
+    start() {
+      host.after(100, () => host.report({ relayed: true }));
+      host.choose('relay', [true], () => {});
+      if (host.self !== host.group[0]) return host.send(host.group[0]!, 'news', {});
+      host.crash();
+      host.send(host.group[1]!, 'news', {});
+      host.report({ willRelay: true });
+    },
+    news: () => expect.unreachable('only a crashed node sends or gets this'),
+  });
+  const protocols = (node: Node) => node.add(protocolDefinitionOf({ ...passItOn, create }));
+  const room = new RankedClass<LabNode>({ nodes: 2, protocols });
+  const group = [room.id(0), room.id(1)];
+  for (const rank of [0, 1])
+    room.step(rank, (node) => node.assign({ number: 1, group, gone: [], secret: {}, settings: {} }));
+  room.runFor(1_000);
+
+  expect(room.annotations('told', 0).map(({ detail }) => detail['crashed'])).toEqual([true]);
+  expect([0, 1].map((rank) => room.machine(rank).protocols.pendingChoices().length)).toEqual([0, 1]);
+  expect([room.sent(0), room.sent(1)]).toEqual([0, 1]);
+});
