@@ -18,7 +18,7 @@ import type { PlayerGroup } from './players.ts';
 import { holdsIn, type Property } from './property.ts';
 import type { AnyLabTypes } from './protocol.ts';
 import { answerTextOf, defaultSettings, rightAnswersOf } from './question.ts';
-import { atMost, ideaSlide } from './telling.ts';
+import { atMost, ideaSlide, yourRound } from './telling.ts';
 import type { Facts, Imagine, Telling } from './facts.ts';
 
 /**
@@ -60,7 +60,8 @@ export function defaultSlides(lab: Lab): Telling<AnyLabTypes, RoundFacts> {
     tell: (facts, imagine) => tell(lab, facts, imagine),
     tellOne(_facts, self) {
       const lines = ownLinesOf(lab.look.reports, self);
-      return lines.length > 0 ? lines : null;
+      const last = revealedActor(lab.look.reports, self).holds?.at(-1)?.text;
+      return lines.length > 0 ? lines : last ? say`Your node ended with ‘${last}’.` : null;
     },
   };
 }
@@ -104,13 +105,13 @@ function tell(lab: Lab, facts: RoundFacts, imagine: Imagine<AnyLabTypes>): Slide
     if (property === undefined) return { says: [summary], panels: [{ picture }] };
     const where = seen.groups.length > 1 && !isMixed && !more?.isImagined ? ' in every group' : '';
     const verdict: Panel['verdict'] = breach
-      ? { says: [`Broken${where}: ${property.name}`], tone: 'bad' }
-      : { says: [`Kept${where}: ${property.name}`], tone: 'good' };
+      ? { says: [`Broken${where}: ‘${property.name}’`], tone: 'bad' }
+      : { says: [`Kept${where}: ‘${property.name}’`], tone: 'good' };
     const fallback = `The rule was ${breach ? 'broken' : 'kept'}.`;
     const says = breach?.length ? breach : [(!breach && heldBecause) || fallback];
     return { says, panels: [{ picture, verdict, ...more }] };
   };
-  const rule = property && { verdict: { says: [`The rule: ${property.name}`] } };
+  const rule = property && { verdict: { says: [`The rule: ‘${property.name}’`] } };
   const slides: Slide[] = [
     ...stepsOf(story, (id) => introductionOf(lab, seen, example, id)).map(({ says, last }) => ({
       says,
@@ -266,8 +267,11 @@ function tallyOf(property: Property<AnyLabTypes>, groups: readonly Group[]): Tal
 }
 
 /** How a group ended, with nothing hidden any more. */
-function stageOf({ look }: Lab, { group }: Example): Panel {
+function stageOf({ look }: Lab, { group, breach }: Example): Panel {
   const actors = group.map((self) => revealedActor(look.reports, self));
   const rows = [actors.slice(0, look.topRowCount), atMost(MAX_STAGE_PLACES, actors.slice(look.topRowCount))];
-  return { picture: { kind: 'stage', rows: rows.filter((row) => row.length > 0), arrows: [] } };
+  return {
+    title: yourRound([breach ? 'the rule was broken' : 'how it ended']),
+    picture: { kind: 'stage', rows: rows.filter((row) => row.length > 0), arrows: [] },
+  };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { HANDBOOK } from '#src/course/handbook/entries.ts';
 import { CONFIRMATION_MS } from '#src/lesson/lead/next-and-back.ts';
-import { teamLabOf } from '#src/room/lesson.ts';
+import { teamLabOf, votedOf } from '#src/room/lesson.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import { Remote } from '../../support/virtual/remote.ts';
 
@@ -22,7 +22,7 @@ async function classWithRemote(steps: readonly object[] = [QUESTION, SECOND_QUES
   const remote = await Remote.scan(room);
   await remote.next('step');
   await students[0].reaches('ask');
-  return { room, remote, students, phase: () => teamLabOf(room.server.roomState.lesson)!.phase };
+  return { room, remote, students, phase: () => votedOf(room.server.roomState.lesson)!.phase };
 }
 
 test('the remote shows the notes, the next step and the votes, and its presses move the class', async () => {

@@ -7,7 +7,7 @@ import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { builtInLab, compileLab, compileRaft, problemOf } from '#client/sandbox/compile.ts';
 import { checkOptionsOf } from '#client/sandbox/guest/sandboxed-crdt.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { TEAM_LABS } from '#src/course/contents.ts';
+import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { checkStep } from '#src/workshop/projects/build-crdt/search.ts';
@@ -105,7 +105,7 @@ describe('CONTRACT-4 CRDTs', () => {
 
 describe('CONTRACT-4 labs', () => {
   const solutions: (Written & { readonly name: string })[] = [
-    ...TEAM_LABS.map(({ name: lab }) => ({ lab, name: 'its deliberate bug', begin: 'bug' as const, changes: [] })),
+    ...EXERCISE_LABS.map(({ name: lab }) => ({ lab, name: 'its deliberate bug', begin: 'bug' as const, changes: [] })),
     ...EXERCISES.flatMap(({ lab, begin, solution, mistakes }) =>
       Object.entries({ 'its solution': [], ...mistakes }).map(([name, some]) => ({
         lab,

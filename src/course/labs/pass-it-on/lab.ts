@@ -137,7 +137,9 @@ export default defineLab({
         return say`No message was lost. Yet ${who(informed.id)} has the news, and ${names} will never get it.`;
       },
       heldBecause:
-        'One survivor finished the sender’s broadcast. Nobody can know whose job that is, so all should pass it on.',
+        relaying === 'always'
+          ? 'If all pass the news on when they first get it, any one survivor is enough to finish the broadcast.'
+          : 'One survivor finished the sender’s broadcast. Nobody can know whose job that is, so all should pass it on.',
     },
   ],
   explanation:

@@ -32,7 +32,7 @@ export default defineLab({
   settings: { writesBack: setting('Readers write back', [false, true]) },
   variants: { 'Readers write back what they have read': { writesBack: true } },
   question: ({ writesBack }) => ({
-    setup: `Three of you are replicas of a price, which the shop is raising from €${OLD} to €${NEW}. You read in turn: each compares two replicas, a majority, and takes the higher, newer price.${writesBack ? ' Before you answer, you write it to both.' : ''}`,
+    setup: `Three of you are replicas of a price, which the shop is raising from €${OLD} to €${NEW}. You read in turn: each compares two replicas, a majority, and takes the newer price.${writesBack ? ' Before you answer, you write it to both.' : ''}`,
     question: `One of you has read €${NEW}. Can the next still read €${OLD}?`,
     answers: writesBack ? ['Yes', markedRight('No')] : [markedRight('Yes'), 'No: any two majorities overlap'],
   }),
@@ -189,9 +189,9 @@ export default defineLab({
   explanation:
     'Until a write has reached a majority, one read can meet it and a later one miss it. So majorities alone aren’t linearizable. In the ABD algorithm, a reader writes what it has read to a majority before it returns, and so finishes the write itself.',
   concept: {
-    name: 'ABD',
+    name: 'the ABD algorithm',
     definition:
-      'a read writes its value back to a majority before it returns. The replicas are then linearizable: they act like a single copy',
+      'writes and reads go to a majority, and a read writes the newest value back. That is linearizable: like a single copy',
     usedIn: 'Cassandra’s quorum reads repair stale replicas first, so that the next one can’t go back.',
     linkTitle: 'Kleppmann, Distributed Systems, lecture notes, section 7.2',
     href: 'https://www.cl.cam.ac.uk/teaching/2122/ConcDisSys/dist-sys-notes.pdf',

@@ -162,7 +162,7 @@ export default defineLab({
       command: ({ command }) => textOf(command),
       log({ log }) {
         const last = log.at(-1)!;
-        return 'time' in last ? `log + ${last.time}` : log.map(textOf).join(', ');
+        return 'time' in last ? `${log.slice(0, -1).map(textOf).join(', ')}, ${last.time}` : log.map(textOf).join(', ');
       },
     },
   },
@@ -180,7 +180,7 @@ export default defineLab({
         if (!one || !other) return null;
         const cause =
           runs === 'the log'
-            ? say`in the same order, but the fee reads a clock: it isn’t deterministic`
+            ? say`in the same order. But the fee reads a clock, and their clocks differ`
             : say`in different orders, and so their balances differ`;
         return say`${who(one.id)} and ${who(other.id)} ran the same commands ${cause}.`;
       },
