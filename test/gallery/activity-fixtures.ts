@@ -1,7 +1,7 @@
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import type { StudentActivityView } from '#client/session/student/snapshot/activity-view.ts';
 import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
-import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
+import type { DefinedLab, TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { defaultSettings, answerTextOf } from '#src/lesson/lab-kit/question.ts';
 import { ALGORITHMS, DELAYS, FAILURES } from '#src/lesson/lab-kit/system-models.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
@@ -15,15 +15,25 @@ import { FACES } from '#src/node/faces.ts';
 import { textOf } from '#src/room/slides/words.ts';
 import { imagineIn } from '#src/simulator/what-if/imagine.ts';
 import { ANIMALS, idOf } from './names.ts';
-import { courseLab } from '../support/simulated/course-lab.ts';
+import { LABS } from '#src/course/contents.ts';
+import howLongLab from '#src/course/labs/how-long/lab.ts';
+import pickYourModelLab from '#src/course/labs/pick-your-model/lab.ts';
+import twoGeneralsLab from '#src/course/labs/two-generals/lab.ts';
 import { NO_HISTORY } from '#src/lesson/lab-kit/history.ts';
 import { playedRound, votedView } from '#src/lesson/observer/voted-view.ts';
 import { TracedIncarnation } from '../support/traces/incarnation.ts';
 import { VOTES, Votes } from '#src/lesson/lab-kit/votes.ts';
 
-const howLong = await courseLab('how-long');
-const pickYourModel = await courseLab('pick-your-model');
-const twoGenerals = await courseLab('two-generals');
+/** The labs are imported, not loaded: with an `await` here, the gallery wouldn't be ready when its page has loaded. */
+const named = (name: string, lab: DefinedLab): TeamLab => ({
+  ...lab,
+  name,
+  title: LABS.find((each) => each.name === name)!.title,
+});
+
+const howLong = named('how-long', howLongLab);
+const pickYourModel = named('pick-your-model', pickYourModelLab);
+const twoGenerals = named('two-generals', twoGeneralsLab);
 
 /** Real labs, played by simulated students, as the class sees them and as one student does. */
 

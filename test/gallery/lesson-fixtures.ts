@@ -13,14 +13,22 @@ import { controlsIn, snapshot } from './teacher-fixtures.ts';
 const CLASS = 24;
 
 /** All that the lead reads of a round to offer its moves: no team is through its step, and nobody has to choose. */
-const OPEN_LAB = { lab: { steps: () => [] }, reports: { groups: () => [], openChoices: [] } } as unknown as OpenLab;
+const OPEN_LAB = {
+  lab: { group: {}, steps: () => [] },
+  reports: { groups: () => [], openChoices: [] },
+} as unknown as OpenLab;
 
 /** @param back by how many screens the projector looks back */
 function classAt(activityName: string, lead: Partial<LeadState> = {}, back = 0): TeacherSnapshot {
   const view = ACTIVITIES.get(activityName)!();
   const activity = { ...BLANK_LAB, id: 1, lab: view.name, phase: view.phase };
   const roomState = { ...INITIAL_ROOM_STATE, lesson: { ...NO_LESSON, activity, back } };
-  const controls = controlsIn({ room: roomState, openLab: OPEN_LAB, ...lead });
+  const controls = controlsIn({
+    room: roomState,
+    labs: new Map([[view.name, OPEN_LAB.lab]]),
+    openLab: OPEN_LAB,
+    ...lead,
+  });
   return snapshot(CLASS, { activity: view, roomState, controls });
 }
 
