@@ -2,10 +2,10 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Endpoint } from '../stun/stun-message.ts';
 
 /** Reserved for documentation (RFC 5737). No socket is ever opened for such an address. */
-const ADDRESS_PREFIX = '203.0.113.';
+const ADDRESS_PREFIXES = ['203.0.113.', '198.51.100.'];
 
-/** A /24 network has this many, which is more than a room has tabs. */
-const MAX_ADDRESSES = 254;
+/** A /24 network has 254, so it takes two for a full room. */
+const ADDRESSES = ADDRESS_PREFIXES.flatMap((prefix) => Array.from({ length: 254 }, (_, i) => `${prefix}${i + 1}`));
 
 /** Browsers refuse many lower ports. All ports are even, because some TURN clients ask for that (EVEN-PORT). */
 const FIRST_PORT = 49_152;
@@ -14,7 +14,8 @@ const PORT_COUNT = 8_192;
 export const endpointKeyOf = ({ address, port }: Endpoint): string => `${address}:${port}`;
 
 /** Whether the relay could have handed out this address. No real machine has such an address. */
-export const isRelayAddress = ({ address }: Endpoint): boolean => address.startsWith(ADDRESS_PREFIX);
+export const isRelayAddress = ({ address }: Endpoint): boolean =>
+  ADDRESS_PREFIXES.some((prefix) => address.startsWith(prefix));
 
 /**
  * The made-up addresses that the TURN relay hands out in one room (one class): an IP address for each browser tab, and
@@ -60,12 +61,10 @@ export class RoomNetwork<Allocation> {
 
   #addHost(id: NodeId) {
     const takenAddresses = new Set([...this.#hosts.values()].map(({ address }) => address));
-    for (let number = 1; number <= MAX_ADDRESSES; number++) {
-      const host = { address: `${ADDRESS_PREFIX}${number}`, lastPortIndex: 0 };
-      if (takenAddresses.has(host.address)) continue;
-      this.#hosts.set(id, host);
-      return host;
-    }
-    return undefined;
+    const address = ADDRESSES.find((each) => !takenAddresses.has(each));
+    if (address === undefined) return undefined;
+    const host = { address, lastPortIndex: 0 };
+    this.#hosts.set(id, host);
+    return host;
   }
 }

@@ -59,7 +59,7 @@ Tests that take too long for npm test. Exit code 0 if all promises hold,
   lecture   60 nodes share a store, and play labs in teams (--trials 30 for all)
   what-if   a class plays each lab --trials N times: can the simulator repeat the
             round, and does one changed message change the ending?
-  watch     the teacher's page watches a hall of 300, real data channels included
+  watch     the teacher's page watches a hall of 250, real data channels included
   attacks   a hostile tab sends noise and almost valid messages (--minutes N) to a
             class that plays labs, and to the server
   relay     the same at both ports of the relay (--minutes N): do pages and links notice?

@@ -12,7 +12,7 @@ import { sees } from '../support/tabs/parts.ts';
 import { faces, showNetwork } from '../support/tabs/press.ts';
 
 /** As many as two cores link within a few minutes. */
-const PEERS = 300;
+const PEERS = 250;
 const LOWEST = 19;
 
 const LOOKED_FOR_MS = 10_000;

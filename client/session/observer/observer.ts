@@ -280,10 +280,14 @@ export class Observer<State extends StudentRoomState = RoomState> {
     return teams.every((team) => team.every((a) => team.every((b) => isOpen(a, b))));
   }
 
+  /** How many of the teacher's heals a node had seen at its last report. */
+  healsSeenBy(id: NodeId): number | undefined {
+    return (this.#reports.get(id) ?? this.#doubtedReports.get(id))?.heals;
+  }
+
   /** Whether one node has reported since the last heal that its link to the other is cut, whoever has cut it. */
   reportsCut(from: NodeId, to: NodeId): boolean {
-    const { heals } = this.#reports.get(from) ?? this.#doubtedReports.get(from) ?? {};
-    const report = heals === this.roomState.heals ? this.#linkReport(from, to) : undefined;
+    const report = this.healsSeenBy(from) === this.roomState.heals ? this.#linkReport(from, to) : undefined;
     return report ? report.link === 'cut' : this.#isRuledCut(from, to);
   }
 

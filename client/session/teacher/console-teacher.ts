@@ -26,7 +26,7 @@ import { type SimulatedSettings, NO_SIMULATED_STUDENTS } from '../simulated/sett
 import { nameIn, textOf } from '#src/room/slides/words.ts';
 import { classRoundOf } from '#src/simulator/what-if/class-round.ts';
 import { playAgain, roundToChange } from '../loading/simulator.ts';
-import { type ClassBeliefs, majorityVerdicts, verdictsOf } from '#src/lesson/observer/beliefs.ts';
+import { type ClassBeliefs, majorityVerdictOn, verdictsOf } from '#src/lesson/observer/beliefs.ts';
 import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import { help } from '../student/console/console.ts';
 import type { TaughtRoom } from './taught-room.ts';
@@ -252,13 +252,12 @@ function nodeAsJson({ id, name, incarnation, isSimulated, ...rest }: ObservedNod
   return { id, name, incarnation, isClassmate: isSimulated, ...rest };
 }
 
-function beliefsAsJson(doubtsByNode: ClassBeliefs, nodes: readonly ObservedNode[]) {
-  const beliefs = new Map(
-    Array.from(doubtsByNode, ([believer, doubts]) => [believer, verdictsOf(believer, doubts, nodes)]),
-  );
+function beliefsAsJson(beliefs: ClassBeliefs, nodes: readonly ObservedNode[]) {
   return {
-    beliefs: Object.fromEntries([...beliefs].map(([believer, verdicts]) => [believer, Object.fromEntries(verdicts)])),
-    majority: majorityVerdicts(beliefs),
+    beliefs: Object.fromEntries(
+      Array.from(beliefs, ([believer, doubts]) => [believer, Object.fromEntries(verdictsOf(believer, doubts, nodes))]),
+    ),
+    majority: nodes.map(({ id }) => majorityVerdictOn(id, beliefs)),
   };
 }
 

@@ -85,13 +85,13 @@ export function changeLiveClass(state: LeadState, live: LiveClass, change: LiveC
 export const isBroken = ({ cuts, unplugged }: LiveClass): boolean => cuts.length + unplugged.length > 0;
 
 function healed(live: LiveClass, heals: number): LiveClass {
-  const seats = live.seats.map((seat) => ({ ...seat, isDown: false, hasMissedHeal: seat.state !== 'awake' }));
+  const seats = live.seats.map((seat) => ({ ...seat, isDown: false }));
   return { ...live, ...NO_FAULTS, seats, heals, hasHealed: live.hasHealed || isBroken(live) };
 }
 
 function upToDate(state: LeadState, before: LiveClass): LiveClass {
   const seated = withNewcomers(state, withoutVacantEnd(state, before));
-  const seats = seated.seats.map((seat) => seatNow(state, seat));
+  const seats = seated.seats.map((seat) => seatNow(state, seat, seated.heals));
   const isCut = cutsAmong(state, seats, seated.otherCuts);
   const cutWires = wiresOf(seats.length).filter(isCut);
   const bridges = linksOf({ ...seated, seats, otherCuts: cutWires }).filter(({ route }) => route.length > 2);
@@ -101,17 +101,19 @@ function upToDate(state: LeadState, before: LiveClass): LiveClass {
   return { ...live, links: linksOf(live), election: electionNow(state, live) };
 }
 
-function seatNow({ attendance, now }: LeadState, seat: Seat): Seat {
+function seatNow({ attendance, now }: LeadState, seat: Seat, heals: number): Seat {
   const { id } = seat;
-  const isReportedDown = attendance.nodes.find((node) => node.id === id)?.isDown ?? false;
+  const node = attendance.nodes.find((each) => each.id === id);
+  // A heal mends all that a node has reported before it, also if the node is asleep and hasn't heard of it.
+  const isDown = node?.heals === heals ? node.isDown === true : seat.isDown;
   switch (availabilityOf(attendance, id)) {
     case 'ready':
     case 'stopped':
     case 'unplugged':
-      return { id, state: 'awake', isDown: isReportedDown, hasMissedHeal: false };
+      return { id, state: 'awake', isDown };
     case 'hidden':
     case 'suspended':
-      return { ...seat, state: 'asleep', isDown: isReportedDown && !seat.hasMissedHeal };
+      return { id, state: 'asleep', isDown };
     case 'arriving':
       // After a reload of the teacher's page, the whole class looks like this for a moment.
       return isOverdue(attendance, id, now) ? { ...seat, state: 'absent' } : seat;
@@ -153,7 +155,7 @@ function withNewcomers(state: LeadState, live: LiveClass): LiveClass {
     const vacant = seats.findIndex((_, seat) => isVacant(state, { ...live, seats }, seat));
     if (vacant === -1 && seats.length === MAX_ROOM_CAPACITY) break;
     if (vacant === -1) cuts = cutsWithNewSeat(cuts, seats.length);
-    seats[vacant === -1 ? seats.length : vacant] = { id, state: 'absent', isDown: false, hasMissedHeal: false };
+    seats[vacant === -1 ? seats.length : vacant] = { id, state: 'absent', isDown: false };
   }
   return { ...live, seats, cuts };
 }

@@ -27,6 +27,8 @@ export interface Attendee {
   readonly availability: Availability;
   /** It's unplugged, or has crashed. A sleeper stays as it last was. */
   readonly isDown?: boolean;
+  /** How many of the teacher's heals it had seen at its last report. */
+  readonly heals?: number | undefined;
 }
 
 export interface Presence {

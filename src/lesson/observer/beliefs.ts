@@ -19,17 +19,16 @@ export function beliefsOf(nodes: readonly ObservedNode[], reports: ClassBeliefs)
   );
 }
 
+const verdictOn = (id: NodeId, { suspect, dead }: Doubts): Verdict =>
+  dead.includes(id) ? 'dead' : suspect.includes(id) ? 'suspect' : 'alive';
+
 /** One node's verdict on each of the others. */
 export function verdictsOf(
   believer: NodeId,
-  { suspect, dead }: Doubts,
+  doubts: Doubts,
   nodes: readonly { readonly id: NodeId }[],
 ): ReadonlyMap<NodeId, Verdict> {
-  const verdicts = new Map<NodeId, Verdict>(nodes.map(({ id }) => [id, 'alive']));
-  for (const id of suspect) verdicts.set(id, 'suspect');
-  for (const id of dead) verdicts.set(id, 'dead');
-  verdicts.delete(believer);
-  return verdicts;
+  return new Map(nodes.flatMap(({ id }) => (id === believer ? [] : [[id, verdictOn(id, doubts)] as const])));
 }
 
 export interface MajorityVerdict {
@@ -41,29 +40,12 @@ export interface MajorityVerdict {
   readonly disputed: boolean;
 }
 
-/** Sorted by id. A node has no vote on itself. */
-export function majorityVerdicts(
-  beliefs: ReadonlyMap<NodeId, ReadonlyMap<NodeId, Verdict>>,
-): readonly MajorityVerdict[] {
-  const votesBySubject = new Map<NodeId, Map<Verdict, NodeId[]>>();
-  for (const [voter, verdicts] of beliefs) {
-    for (const [subject, verdict] of verdicts) {
-      if (subject === voter) continue;
-      const votersByVerdict = votesBySubject.get(subject) ?? new Map<Verdict, NodeId[]>();
-      votesBySubject.set(subject, votersByVerdict.set(verdict, [...(votersByVerdict.get(verdict) ?? []), voter]));
-    }
-  }
-  return [...votesBySubject]
-    .map(([id, votersByVerdict]): MajorityVerdict => {
-      const voterCount = [...votersByVerdict.values()].reduce((sum, { length }) => sum + length, 0);
-      const [winner] = [...votersByVerdict].find(([, supporters]) => 2 * supporters.length > voterCount) ?? [null];
-      const votersFor = (verdict: Verdict) => (votersByVerdict.get(verdict) ?? []).toSorted();
-      return {
-        id,
-        verdict: winner,
-        votes: { alive: votersFor('alive'), suspect: votersFor('suspect'), dead: votersFor('dead') },
-        disputed: votersByVerdict.size > 1,
-      };
-    })
-    .sort((a, b) => (a.id < b.id ? -1 : 1));
+/** A node has no vote on itself. */
+export function majorityVerdictOn(id: NodeId, beliefs: ClassBeliefs): MajorityVerdict {
+  const votes: { [V in Verdict]: NodeId[] } = { alive: [], suspect: [], dead: [] };
+  const voters = [...beliefs].filter(([voter]) => voter !== id);
+  for (const [voter, doubts] of voters) votes[verdictOn(id, doubts)].push(voter);
+  const held = (Object.keys(votes) as Verdict[]).filter((verdict) => votes[verdict].length > 0);
+  const verdict = held.find((each) => 2 * votes[each].length > voters.length) ?? null;
+  return { id, verdict, votes, disputed: held.length > 1 };
 }

@@ -80,15 +80,20 @@ const FNV_PRIME = 0x01000193;
 export const isRoutine = (protocol: string): boolean =>
   ['membership', 'timesync', 'election', 'grid-raft'].includes(protocol);
 
-/** `gossip` carries broadcasts. */
-const GOSSIP_EXTRA_LEVELS = 6;
+const EXTRA_LEVELS = new Map([
+  // It carries broadcasts.
+  ['gossip', 6],
+  // Its pictures are drawn from annotations, which are never left out.
+  ['board', 2],
+]);
+
 /** Most other protocols belong to labs, whose results are drawn from their messages. */
 const DEFAULT_EXTRA_LEVELS = 8;
 
 /** For how many extra sampling levels a protocol's messages are kept. Each doubles the share that is reported. */
 export function extraLevelsOf(protocol: string): number {
   if (isRoutine(protocol)) return 0;
-  return protocol === 'gossip' ? GOSSIP_EXTRA_LEVELS : DEFAULT_EXTRA_LEVELS;
+  return EXTRA_LEVELS.get(protocol) ?? DEFAULT_EXTRA_LEVELS;
 }
 
 /**

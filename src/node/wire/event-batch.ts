@@ -11,8 +11,8 @@ import { MAX_BATCH_BYTES } from './link-messages.ts';
 
 /**
  * The compact encoding in which a node sends its trace events to an observer, such as the teacher's page. Clocks are
- * delta-encoded from event to event, and a batch lists each node id of its vector clocks once. An event takes about 70
- * bytes.
+ * delta-encoded from event to event, and a batch lists each node id of its vector clocks once. A time that repeats another
+ * is left out. An event takes about 60 bytes.
  */
 
 /** Events of one node on their way to an observer. */
@@ -73,7 +73,8 @@ const batchSchema = v.tuple([
 ]);
 
 /** What an event's clocks are encoded relative to: the previous event, if it's of the same incarnation (start). */
-type Baseline = Pick<TraceEvent, 'incarnation' | 'sequence' | 'lamport' | 'vector'>;
+type Baseline = Pick<TraceEvent, 'incarnation' | 'sequence' | 'lamport' | 'vector'> &
+  Partial<Pick<TraceEvent, 'at' | 'monotonic'>>;
 const zeroBaseline = (incarnation: number): Baseline => ({ incarnation, sequence: 0, lamport: 0, vector: {} });
 
 /**
@@ -156,8 +157,12 @@ function encodeEvent(event: TraceEvent, previous: Baseline, ids: Map<string, num
   const fields = FIELDS_BY_TYPE[type].map((field) => (event as unknown as Record<string, unknown>)[field]);
   // Only an event's last field can be optional.
   if (fields.at(-1) === undefined) fields.pop();
-  return encodeBody([EVENT_TYPES.indexOf(type), ...counters, at, wallClockMs, monotonic, vectorChanges, ...fields]);
+  // The events of one step share their times, and the wall clock shows the true time unless somebody has set it.
+  const times = [unless(at, baseline.at), unless(wallClockMs, at), unless(monotonic, baseline.monotonic)];
+  return encodeBody([EVENT_TYPES.indexOf(type), ...counters, ...times, vectorChanges, ...fields]);
 }
+
+const unless = (time: Milliseconds, known: Milliseconds | undefined) => (time === known ? null : time);
 
 /**
  * Undefined for anything malformed. Events are checked with the same schema as those in a trace file.
@@ -227,9 +232,9 @@ function decodeEvent(
     lamport,
     // Its changes are checked above, which is much quicker than checking all of its entries again.
     vector: {},
-    at,
-    wallClockMs,
-    monotonic,
+    at: at ?? baseline.at,
+    wallClockMs: wallClockMs ?? at ?? baseline.at,
+    monotonic: monotonic ?? baseline.monotonic,
     type,
   };
   FIELDS_BY_TYPE[type].slice(0, fields.length).forEach((field, i) => (event[field] = fields[i]));

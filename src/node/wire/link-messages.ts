@@ -11,7 +11,7 @@ import { memberSchema, nodeIdSchema, nonceSchema, roomCodeSchema, signalSchema }
  */
 
 /** Raise it whenever a message in this file changes. */
-export const LINK_VERSION = 23;
+export const LINK_VERSION = 24;
 
 /** The space for a batch of events in a management message, without the message's own fields. */
 export const MAX_BATCH_BYTES = 63 * 1024;
@@ -115,7 +115,7 @@ export const linkMessageSchema = v.variant('type', [
   v.object({
     type: v.literal('report'),
     state: nodeStateSchema,
-    /** How many of the teacher's heals the sender has seen. Each mends the cuts that it has reported before. */
+    /** How many of the teacher's heals the sender has seen. Each mends the faults that it has reported before. */
     heals: countSchema,
     links: v.pipe(
       v.array(

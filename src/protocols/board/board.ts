@@ -112,6 +112,8 @@ export class Board implements Protocol<BoardMessage> {
   /** If each team of a lab has its own board: this team's members. Other nodes may read the board, but not write. */
   team: readonly NodeId[] | null = null;
   ownName: () => string | undefined = () => undefined;
+  /** In the live class's grid: the nodes above and below this one. */
+  columnNeighbours: readonly NodeId[] = [];
   /** Whether the trace says from whom each new batch came. A class that types has too many for that. */
   recordsArrivals = false;
   /** Null unless `recordsArrivals` is set. */
@@ -137,7 +139,8 @@ export class Board implements Protocol<BoardMessage> {
   private syncCount = 0;
   private sender: EditSender;
   private requests: Requests;
-  private changedAt: Milliseconds = -Infinity;
+  /** When an edit was last made here, or pushed to here. Repairs don't count: after a heal, more syncs must follow them. */
+  private liveEditAt: Milliseconds = -Infinity;
   private syncedAt: Milliseconds = -Infinity;
   /** What the last `has` annotation has left an observer with. Null if the next one must be whole. */
   private reported: { readonly seen: VersionVector; readonly changeCount: number } | null = null;
@@ -242,6 +245,7 @@ export class Board implements Protocol<BoardMessage> {
     this.store.append([bytes]);
     this.ownEditCount += 1;
     this.host.record('edit', editAnnotationDetail(this.edition, edit));
+    this.liveEditAt = this.host.monotonic();
     this.sender.sendOwnEdit();
     this.host.disk.whenDurable(() => {
       this.durableEditCount += 1;
@@ -391,7 +395,11 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   private newSender(): EditSender {
-    return new EditSender(this.hostWithEdition(), () => this.signOwnEdits());
+    return new EditSender(
+      this.hostWithEdition(),
+      () => this.signOwnEdits(),
+      () => this.columnNeighbours,
+    );
   }
 
   private newRequests(): Requests {
@@ -534,7 +542,10 @@ export class Board implements Protocol<BoardMessage> {
     const { from, batch } = decoded;
     const accepted = this.acceptBatch(decoded, { isRepair: false });
     if (accepted === 'early' || accepted === 'invalid') return accepted;
-    if (accepted !== null) newBatches.push(accepted);
+    if (accepted !== null) {
+      newBatches.push(accepted);
+      this.liveEditAt = this.host.monotonic();
+    }
     this.handleVerifiedPush(from, batch);
     return null;
   }
@@ -588,10 +599,19 @@ export class Board implements Protocol<BoardMessage> {
     this.host.record('repaired', { from, edits: repaired.reduce((sum, { edits }) => sum + edits.length, 0) });
     this.syncLimits.noteRepaired(from, repaired);
     if (!this.syncLimits.takePrompt(from)) return;
-    this.syncSchedule.bringForward(QUICK_SYNC_MS);
+    if (!hasMore) this.announceRepair(from);
     // These authors' spanning trees didn't bring the batches in time, and this neighbour did. So it joins those trees.
     const authors = new Set(repaired.flatMap(({ node }) => (node === from || node === this.self.node ? [] : node)));
     if (authors.size > 0) this.sender.graft(from, [...authors]);
+  }
+
+  /**
+   * Nobody pushes repaired batches on, and after a heal the other neighbours lack them too. The new checksum makes them
+   * ask. But in a busy class, a repair has mostly just overtaken a push, and a checksum would draw digests in vain.
+   */
+  private announceRepair(from: NodeId): void {
+    if (this.isBusy && !this.sender.pushesFirstBatches) return;
+    for (const id of this.host.neighbours()) if (id !== from && this.isInTeam(id)) this.sendChecksum(id);
   }
 
   /**
@@ -755,20 +775,27 @@ export class Board implements Protocol<BoardMessage> {
     const isRandom = waiting === undefined || now - this.servesWaitingSince >= SYNC_PERIOD_MS;
     if (isRandom) this.servesWaitingSince = null;
     const partner = isRandom ? this.syncSchedule.pickPartner((id) => this.isInTeam(id)) : waiting;
-    const isBusy = now - this.changedAt < SYNC_PERIOD_MS;
     const busyPeriodMs = Math.max(BUSY_SYNC_PERIOD_MS.min, BUSY_SYNC_PERIOD_MS.perAuthor * this.seen.size);
     // Syncs that neighbours have asked for don't count, or one could keep this node from syncing with the others.
-    const isDue = !isRandom || !isBusy || now - this.syncedAt >= busyPeriodMs;
+    const isDue = !isRandom || !this.isBusy || now - this.syncedAt >= busyPeriodMs;
     if (partner !== undefined && isDue) {
       if (isRandom) this.syncedAt = now;
       this.syncSoonWith.delete(partner);
       this.syncSchedule.lastPartner = partner;
       this.syncCount += 1;
       if (isRandom) this.syncLimits.noteOwnSync(partner);
-      if (isRandom && !isBusy) this.send(partner, { type: 'checksum', checksum: this.batches.checksum() });
+      if (isRandom && !this.isBusy) this.sendChecksum(partner);
       else this.sendDigest(partner, { isReply: false });
     }
     return this.syncSoonWith.size > 0 ? QUICK_SYNC_MS : SYNC_PERIOD_MS;
+  }
+
+  private get isBusy(): boolean {
+    return this.host.monotonic() - this.liveEditAt < SYNC_PERIOD_MS;
+  }
+
+  private sendChecksum(to: NodeId): void {
+    this.send(to, { type: 'checksum', checksum: this.batches.checksum() });
   }
 
   private sendDigest(to: NodeId, { isReply }: { readonly isReply: boolean }): void {
@@ -797,7 +824,6 @@ export class Board implements Protocol<BoardMessage> {
 
   private notifyChanged(): void {
     this.changeCount += 1;
-    this.changedAt = this.host.monotonic();
     if (this.changeCount % MEASURE_EVERY_CHANGES === 0) this.measureContent();
     for (const listener of this.listeners) listener();
   }

@@ -42,6 +42,16 @@ const MIN_SEEN_PAUSE_MS: Milliseconds = TREE_IDLE_TIMEOUT_MS - 500;
  */
 const MAX_PUSHED_FANOUT = 3;
 
+/**
+ * In a grid, most nodes get a first batch twice at the same moment: along their row, and along their column. A relay can
+ * afford this many such copies. Beyond them, a batch that travels along a column is only offered to the sides. So it
+ * arrives as soon as before, and only has to be asked for behind a gap in a column.
+ */
+const SIDEWAYS_PUSHES: Rate = { burst: 8, perSecond: 0.25 };
+
+/** An offer to the side waits for this long, so that it doesn't overtake the batch in that neighbour's own column. */
+const SIDEWAYS_OFFER_DELAY_MS: Milliseconds = 400;
+
 /** An offer waits for up to this long, so that of two neighbours that have a batch, only one offers it to the other. */
 const MAX_OFFER_JITTER_MS: Milliseconds = 40;
 
@@ -60,6 +70,7 @@ interface OpenOffer {
   readonly batches: [PushedBatch, ...PushedBatch[]];
   readonly to: Set<NodeId>;
   readonly madeAt: Milliseconds;
+  readonly dueAt: Milliseconds;
 }
 
 /**
@@ -84,10 +95,12 @@ export class EditSender {
   /** By neighbour: the recipients that it has last named for its own batches. */
   private readonly recipientsByAuthor = new Map<NodeId, readonly NodeId[]>();
   private readonly signOwnEdits: () => readonly EditBatch[];
+  private readonly columnNeighbours: () => readonly NodeId[];
+  private readonly sidewaysPushes: TokenBucket;
   private forwardQueue: QueuedBatch[] = [];
   /** By author, the oldest first. */
   private readonly openOffers = new Map<ReplicaKey, OpenOffer>();
-  private readonly unsentOffers: OpenOffer[] = [];
+  private unsentOffers: OpenOffer[] = [];
   private readonly offerRounds: TokenBucket;
   private cancelOfferTimer: Cancel | null = null;
   private hasUnsent = false;
@@ -97,12 +110,24 @@ export class EditSender {
   /** Only set while an edit waits. Most windows stay empty, and a phone needn't wake up for those. */
   private cancelWindowTimer: Cancel | null = null;
 
-  /** @param signOwnEdits makes batches of this node's edits since the last message */
-  constructor(host: SenderHost, signOwnEdits: () => readonly EditBatch[]) {
+  /**
+   * @param signOwnEdits makes batches of this node's edits since the last message
+   * @param columnNeighbours the nodes above and below this one, if the links are a grid
+   */
+  constructor(host: SenderHost, signOwnEdits: () => readonly EditBatch[], columnNeighbours: () => readonly NodeId[]) {
     this.host = host;
     this.treeLinks = new EagerLinks(host);
     this.signOwnEdits = signOwnEdits;
+    this.columnNeighbours = columnNeighbours;
+    this.sidewaysPushes = new TokenBucket(SIDEWAYS_PUSHES, host.monotonic());
     this.offerRounds = new TokenBucket(OFFER_ROUNDS, host.monotonic());
+  }
+
+  /** Whether links and writers are so few that this node pushes first batches, instead of offering them. */
+  get pushesFirstBatches(): boolean {
+    const now = this.host.monotonic();
+    const hasOffered = [...this.openOffers.values()].some(({ madeAt }) => now - madeAt < MIN_SEEN_PAUSE_MS);
+    return !hasOffered && this.host.neighbours().length - 1 <= MAX_PUSHED_FANOUT;
   }
 
   stop(): void {
@@ -184,10 +209,13 @@ export class EditSender {
     }
     this.openOffers.get(replicaKeyOf(batch))?.batches.push(forwarded);
     if (isReset && queued.to.length > MAX_PUSHED_FANOUT) return this.offer(forwarded, queued.to);
-    if (queued.to.length === 0) return;
+    const sides = isReset ? this.sidesToOffer(from, queued.to) : [];
+    if (sides.length > 0) this.offer(forwarded, sides, SIDEWAYS_OFFER_DELAY_MS);
+    const to = queued.to.filter((id) => !sides.includes(id));
+    if (to.length === 0) return;
     // Without a tree, another copy may be just behind. Its sender then needs none.
     if (isReset) this.windowEndsAt = Math.max(this.windowEndsAt, now + SEND_WINDOW_MS);
-    this.forwardQueue.push(isReset ? { batch: forwarded, to: queued.to } : queued);
+    this.forwardQueue.push(isReset ? { batch: forwarded, to } : queued);
     this.hasUnsent = true;
   }
 
@@ -233,22 +261,39 @@ export class EditSender {
     return batch.last > (this.countsByNeighbour.get(neighbour)?.get(replicaKeyOf(batch)) ?? 0);
   }
 
-  private offer(batch: PushedBatch, to: readonly NodeId[]): void {
+  /** See `SIDEWAYS_PUSHES`. */
+  private sidesToOffer(from: NodeId, recipients: readonly NodeId[]): readonly NodeId[] {
+    const column = this.columnNeighbours();
+    if (!column.includes(from) || this.sidewaysPushes.take(1, this.host.monotonic())) return [];
+    return recipients.filter((id) => !column.includes(id));
+  }
+
+  private offer(batch: PushedBatch, to: readonly NodeId[], delayMs: Milliseconds = 0): void {
     const now = this.host.monotonic();
-    const offer: OpenOffer = { batches: [batch], to: new Set(to), madeAt: now };
+    const offer: OpenOffer = { batches: [batch], to: new Set(to), madeAt: now, dueAt: now + delayMs };
     for (const neighbour of to) this.treeLinks.receive(neighbour, 'prune', [batch.node]);
     this.openOffers.delete(replicaKeyOf(batch));
     this.openOffers.set(replicaKeyOf(batch), offer);
     this.unsentOffers.push(offer);
-    if (this.cancelOfferTimer !== null) return;
-    const waitMs = (1_000 * Math.max(0, 1 - this.offerRounds.refill(now))) / OFFER_ROUNDS.perSecond;
+    this.scheduleOffers();
+  }
+
+  private scheduleOffers(): void {
+    const [oldest] = this.unsentOffers;
+    if (oldest === undefined || this.cancelOfferTimer !== null) return;
+    const now = this.host.monotonic();
+    const nextRoundInMs = (1_000 * Math.max(0, 1 - this.offerRounds.refill(now))) / OFFER_ROUNDS.perSecond;
     this.offerRounds.spend(1);
-    this.cancelOfferTimer = this.host.after(waitMs + this.host.random() * MAX_OFFER_JITTER_MS, () => this.sendOffers());
+    const waitMs = Math.max(nextRoundInMs, oldest.dueAt - now) + this.host.random() * MAX_OFFER_JITTER_MS;
+    this.cancelOfferTimer = this.host.after(waitMs, () => this.sendOffers());
   }
 
   private sendOffers(): void {
-    const offers = this.unsentOffers.splice(0);
+    const now = this.host.monotonic();
+    const offers = this.unsentOffers.filter(({ dueAt }) => dueAt <= now);
+    this.unsentOffers = this.unsentOffers.filter(({ dueAt }) => dueAt > now);
     this.cancelOfferTimer = null;
+    this.scheduleOffers();
     for (const neighbour of this.host.neighbours()) {
       const due = offers.flatMap(({ batches: [first], to }) =>
         to.has(neighbour) && this.mayLack(neighbour, first) ? first : [],

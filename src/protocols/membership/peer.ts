@@ -99,9 +99,6 @@ export class Peer {
   }
 }
 
-/** The most nodes in a roster. The vector clock of a message has room for the same number. */
-export const MAX_ROSTER_SIZE = MAX_KNOWN_NODES;
-
 /** Every other node that this one knows. A full roster forgets those that nobody has heard for longest. */
 export class Roster {
   private readonly members = new Map<NodeId, Peer>();
@@ -139,14 +136,14 @@ export class Roster {
    * other of the nodes that the other has just forgotten.
    */
   addFromGossip(id: NodeId, reason: string, now: Milliseconds, heardByAnyAt: Milliseconds): Peer | undefined {
-    const isFull = this.members.size >= MAX_ROSTER_SIZE;
+    const isFull = this.members.size >= MAX_KNOWN_NODES;
     if (isFull && !this.forgetOne((member) => member.isDead && member.heardByAnyAt < heardByAnyAt)) return undefined;
     return this.add(new Peer(id, reason, now, heardByAnyAt));
   }
 
   /** Adds a node whose link has opened. If there's no room, a node without a link is forgotten. */
   addNeighbour(id: NodeId, reason: string, now: Milliseconds): Peer {
-    if (this.members.size >= MAX_ROSTER_SIZE && !this.forgetOne((member) => member.isDead)) {
+    if (this.members.size >= MAX_KNOWN_NODES && !this.forgetOne((member) => member.isDead)) {
       this.forgetOne(() => true);
     }
     return this.add(new Peer(id, reason, now, now));

@@ -31,13 +31,9 @@ export const liveClassSchema = v.strictObject({
   hasHealed: v.boolean(),
   studentsUntil: v.optional(v.pipe(v.number(), v.finite())),
   phonesRunAutomerge: v.boolean(),
+  // Not strict, because the seats in older recordings have one more field.
   seats: arrayUpTo(
-    v.strictObject({
-      id: nodeIdSchema,
-      state: v.picklist(SEAT_STATES),
-      isDown: v.boolean(),
-      hasMissedHeal: v.boolean(),
-    }),
+    v.object({ id: nodeIdSchema, state: v.picklist(SEAT_STATES), isDown: v.boolean() }),
     MAX_ROOM_CAPACITY,
   ),
   cuts: wires,

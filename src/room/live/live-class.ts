@@ -80,8 +80,6 @@ export interface Seat {
   readonly state: (typeof SEAT_STATES)[number];
   /** Its node is unplugged or has crashed, or was when it went away. */
   readonly isDown: boolean;
-  /** The network was healed while its node was away, so it's no longer down, whatever it last reported. */
-  readonly hasMissedHeal: boolean;
 }
 
 /** The numbers of two seats, the lower first. The grid has a wire between any two that are side by side. */

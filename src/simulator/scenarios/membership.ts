@@ -1,5 +1,5 @@
 import { MAX_QUEUED_UPDATES } from '../../protocols/membership/beliefs.ts';
-import { MAX_ROSTER_SIZE } from '../../protocols/membership/peer.ts';
+import { MAX_KNOWN_NODES } from '../../node/room-size.ts';
 import { membership, type Membership } from '../../protocols/membership/membership.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { ALL_FAULTS } from '../fault.ts';
@@ -85,7 +85,7 @@ export const membershipScenario: Scenario<MembershipNode> = {
       }
       if (
         queuedUpdates > MAX_QUEUED_UPDATES ||
-        members.length > MAX_ROSTER_SIZE ||
+        members.length > MAX_KNOWN_NODES ||
         probes > members.length * MAX_PROBES_PER_MEMBER
       ) {
         const text = `node ${index} holds ${queuedUpdates} updates, ${probes} probes, ${members.length} members`;

@@ -128,7 +128,13 @@ async function timeOfHeal(room: VirtualClass, honest: readonly Student[]): Promi
   return room.world.now - healedAt;
 }
 
-describe.for(['partial', 'full'])('BOARD-29 in a %s mesh, no phone pays more than double for a liar who', (mesh) => {
+/**
+ * A phone that relays nothing pays little more than one copy of each edit. A neighbour may ask it for another, and for
+ * spare ones, as an honest one behind a lossy link would.
+ */
+const MAX_TIMES_USUAL = { bytes: 3.5, checks: 2 };
+
+describe.for(['partial', 'full'])('BOARD-29 in a %s mesh, a phone pays only so much more for a liar who', (mesh) => {
   let usual: BoardCost[];
   beforeAll(async () => {
     usual = (await play(mesh === 'full', null)).costs;
@@ -140,9 +146,11 @@ describe.for(['partial', 'full'])('BOARD-29 in a %s mesh, no phone pays more tha
       const worst = Math.max(...costs.map((cost, nth) => cost[what] / usual[nth]![what]));
       const ofAll = totalOf(costs)[what] / totalOf(usual)[what];
       await annotate(`${what}: ${ofAll.toFixed(2)}× for all phones, and ${worst.toFixed(2)}× for the worst hit`);
-      expect(worst, what).toBeLessThanOrEqual(2);
+      expect(worst, what).toBeLessThanOrEqual(MAX_TIMES_USUAL[what]);
+      const highestOf = (all: BoardCost[]) => Math.max(...all.map((cost) => cost[what]));
+      expect(highestOf(costs), `the busiest phone’s ${what}`).toBeLessThanOrEqual(2 * highestOf(usual));
     }
     await annotate(`the boards agree ${Math.round(healMs)} ms after a heal`);
-    expect(healMs).toBeLessThan(5_000);
+    expect(healMs).toBeLessThan(1_000);
   });
 });

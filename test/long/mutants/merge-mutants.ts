@@ -87,7 +87,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
       name: 'board-takes-answers-first',
       module: 'protocols/board/log.ts',
       caughtBy: onTheBoard,
-      withFaultsOff: 'missed',
+      withFaultsOff: 'caught',
     },
     ({ EditLog }) => ({
       EditLog: class extends EditLog {

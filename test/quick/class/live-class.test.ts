@@ -119,6 +119,7 @@ test('LIVE-3 a sleeper and a leaver are bridged, but their plugs and cuts only a
   expect(sizes()).toEqual([2, 2]);
   await live.change({ do: 'heal' });
   await live.isLinked();
+  expect(live.view.activity.seats.filter(({ isDown }) => isDown)).toEqual([]);
   await live.converges([await add(a1)], [a1, a3, b1, b3]);
 });
 

@@ -7,6 +7,9 @@ import { DEFAULT_LIMITS, MAX_PACKETS_WITHOUT_ALLOCATION } from '#signaling/limit
 import { Credentials, CREDENTIALS_LIFETIME_MS } from '#signaling/relay/credentials.ts';
 import { SCOPES, type QuotaScope } from '#signaling/relay/quotas.ts';
 import { channelData, TurnRelay } from '#signaling/relay/relay.ts';
+import { isRelayAddress, RoomNetwork } from '#signaling/relay/room-network.ts';
+import { MAX_ROOM_CAPACITY } from '#src/node/room-size.ts';
+import { MAX_OBSERVERS } from '#src/node/wire/signaling-limits.ts';
 import type { ServerOptions, SignalingServer } from '#signaling/server.ts';
 import { ATTRIBUTE, decode, METHOD, uint32 } from '#signaling/stun/stun-message.ts';
 import { Random } from '#src/node/runtime/random.ts';
@@ -76,6 +79,13 @@ test('it passes packets between TCP at the port of the pages and UDP at the port
   await settle(b, a);
   expect([a.received, b.received]).toEqual([['by channel'], ['by address']]);
   expect(await metric(server, 'netsplit_relay_packets_total')).toBe(2);
+});
+
+test('it has an address for every tab of a full room', () => {
+  const network = new RoomNetwork();
+  const tabIds = Array.from({ length: MAX_ROOM_CAPACITY + MAX_OBSERVERS }, (_, i) => testNodeId(i));
+  const endpoints = tabIds.flatMap((id) => network.nextFreeEndpoint(id) ?? []);
+  expect(new Set(endpoints.filter(isRelayAddress).map(({ address }) => address)).size).toBe(tabIds.length);
 });
 
 test('a channel has a valid number, and stays with one peer', async () => {

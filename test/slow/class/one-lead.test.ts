@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { CLASS_ENDS_AFTER_MS } from '#src/lesson/lead/class.ts';
 import { votedOf, classLabOf } from '#src/room/lesson.ts';
 import { MAX_ROOM_STATE_CHARACTERS } from '#src/room/room-state.ts';
+import { MAX_LINK_MESSAGE_BYTES } from '#src/node/wire/link-messages.ts';
+import { trafficDuring } from '../../support/virtual/traffic.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, TeacherWindow, VirtualClass } from '../../support/virtual/virtual-class.ts';
 import { fieldKey } from '#src/lesson/lab-kit/class-play.ts';
@@ -264,6 +266,22 @@ test('LEAD-1 if the server refuses a lesson for good, the page says so, and the 
   await revise(QUESTION.notes);
   await room.until('a page without a warning', () => teacher.shows.storageProblems.length === 0);
   expect(labIn(room)!.phase).toBe('answers');
+});
+
+test('LEAD-1 without the server, a page sends no state that is too large for a link', async () => {
+  const { room, teacher, students } = await classAt([QUESTION, QUESTION, SECOND_QUESTION]);
+  await room.killServer();
+  const { plan } = teacher.shows.plan!;
+  // This goes around the check of a plan, which would refuse such a question.
+  const steps = plan.steps.with(1, { ...plan.steps[1]!, question: 'x'.repeat(MAX_LINK_MESSAGE_BYTES) } as never);
+  await teacher.act(({ session }) => session.perform({ do: 'revise plan', plan: { ...plan, steps } }));
+  const goOn = async () => {
+    while ((await teacher.offers()).kind !== 'step') await teacher.next();
+    return trafficDuring(room, () => teacher.next('step'));
+  };
+  expect((await goOn()).kinds.map(({ kind }) => kind)).not.toContain('link teach');
+  expect((await goOn()).kinds.map(({ kind }) => kind)).toContain('link teach');
+  await room.until('the next question', () => students[0].shows.activity?.question === SECOND_QUESTION.question);
 });
 
 describe('LEAD-9 one page leads', () => {

@@ -89,7 +89,7 @@ function spreadMarks({ thing, holderCount, nodeCount, arrivalsMs, elapsedMs }: S
   return [
     card(0, HEIGHT),
     ...tilePiece(thing, 68).at({ x: 58, y: 60 }),
-    ...text(`${holderCount} of ${nodeCount}`, 106, 46, { fontPx: 44, anchor: 'start' }),
+    ...text(`${holderCount} of ${nodeCount}`, 106, 46, { fontPx: nodeCount < 100 ? 44 : 40, anchor: 'start' }),
     ...text('nodes have it', 106, 84, { ink: 'muted', anchor: 'start' }),
     ...text(`all ${nodeCount}`, plot.left, plot.top - 20, { ink: 'muted', anchor: 'start' }),
     { kind: 'path', d: `${pathThrough([...curve, { ...tip, y: plot.bottom }])}z`, fill: 'blue', opacity: 0.2 },

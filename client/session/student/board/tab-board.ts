@@ -9,6 +9,7 @@ import { type BoardAction, EditRefused } from '#src/protocols/merge/edit.ts';
 import { type EngineFactory, OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { classLabOf, teamLabOf } from '#src/room/lesson.ts';
+import { columnNeighboursOf } from '#src/room/live/seating.ts';
 import type { NodeOptions } from '#src/room/protocol-options.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { coalesced } from '../../../platform/time/coalesced.ts';
@@ -240,7 +241,11 @@ export class TabBoard {
   }
 
   #loadEngines(): void {
-    if (this.running) this.running.recordsArrivals = Boolean(this.#tab.choices.live);
+    const [board, { live }] = [this.running, this.#tab.choices];
+    if (board) {
+      board.recordsArrivals = Boolean(live);
+      board.columnNeighbours = columnNeighboursOf(board.self.node, live?.links ?? []);
+    }
     this.#useEngines();
     if (this.#loadedEngines.length === this.#wantedEngines.length) return;
     for (const name of this.#wantedEngines) void this.#engines.load(name);

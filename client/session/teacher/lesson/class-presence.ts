@@ -18,6 +18,7 @@ export function classPresence({ observer, simulatedStudents }: TaughtRoom): Pres
       id: node.id,
       isSimulated: node.isSimulated,
       isDown: !node.plugged || node.state === 'crashed',
+      heals: observer.healsSeenBy(node.id),
       availability:
         ['ready', 'stopped', 'hidden'].includes(availability) && dropsOut(node) ? 'unplugged' : availability,
     };

@@ -409,7 +409,7 @@ function seldomEarly(uniform: number, voterCount: number): number {
 
 export const gridRaft: ProtocolDefinition<GridRaftMessage, GridRaft> = {
   name: GRID_RAFT,
-  version: 2,
+  version: 3,
   schema: gridRaftSchema,
   lane: 'stream',
   create: (host) => new GridRaft(host),

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { NodeId } from '../../../node/vocabulary.ts';
 import { arrayUpTo, integerBetween } from '../../../node/wire/bounds.ts';
 import { bytesUpTo, MAX_PROOF_BYTES } from '../../../node/wire/schema.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
@@ -72,15 +73,25 @@ export const floodSchema = v.object({
 });
 export type Flood = v.InferOutput<typeof floodSchema>;
 
-export const replySchema = v.object({
-  ...floodEntries,
-  /** The index of the request in its flood. */
-  index: integerBetween(0, MAX_REQUESTS_PER_FLOOD - 1),
-  voter: nodeIdSchema,
-  term: count,
-  yes: v.boolean(),
-});
-export type Reply = v.InferOutput<typeof replySchema>;
+/** Most of the grid's messages are replies, so they travel without the names of their fields. */
+export const replySchema = v.tuple([
+  floodEntries.origin,
+  floodEntries.incarnation,
+  floodEntries.number,
+  integerBetween(0, MAX_REQUESTS_PER_FLOOD - 1),
+  nodeIdSchema,
+  count,
+  v.boolean(),
+]);
+export type Reply = [
+  origin: NodeId,
+  incarnation: number,
+  number: number,
+  requestIndex: number,
+  voter: NodeId,
+  term: number,
+  yes: boolean,
+];
 
 const proof = bytesUpTo(MAX_PROOF_BYTES);
 

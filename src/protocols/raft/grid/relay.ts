@@ -21,7 +21,10 @@ import {
  * A node on the way can delay or drop a message, which Raft tolerates. It can't forge one.
  */
 
-export type Answer = Pick<Reply, 'term' | 'yes'>;
+export interface Answer {
+  readonly term: number;
+  readonly yes: boolean;
+}
 
 export interface RelayListener {
   /** Every node gets each request, voter or not. `answer` is null unless it's for this one. */
@@ -102,7 +105,7 @@ export class Relay {
     const ownIndex = this.#configuration.voters.indexOf(host.self);
     for (const [index, request] of requests.entries()) {
       const answer = ({ term, yes }: Answer) => {
-        const reply = { origin, incarnation, number, index, voter: host.self, term, yes };
+        const reply: Reply = [origin, incarnation, number, index, host.self, term, yes];
         // A lie may have pushed the term beyond what neighbours accept, and they would blame this node.
         if (v.is(replySchema, reply))
           host.send(from, { type: 'reply', reply, proof: host.authenticate(origin, JSON.stringify(reply)) });
@@ -113,7 +116,7 @@ export class Relay {
 
   receiveReply(from: NodeId, message: GridRaftMessageOf<'reply'>): void {
     const host = this.#host;
-    const { origin, incarnation, number, index, voter, term, yes } = message.reply;
+    const [origin, incarnation, number, index, voter, term, yes]: Reply = message.reply;
     if (origin !== host.self) {
       const via = this.viaOf(origin);
       if (via !== null && via !== from) host.send(via, message);

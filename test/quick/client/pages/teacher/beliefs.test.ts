@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { beliefsOf, majorityVerdicts, verdictsOf } from '#src/lesson/observer/beliefs.ts';
+import { beliefsOf, majorityVerdictOn } from '#src/lesson/observer/beliefs.ts';
 import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
@@ -24,9 +24,7 @@ test.for<Partial<ObservedNode>>([{ state: 'crashed' }, { state: 'asleep' }, { wa
 );
 
 test('BELIEF-2 no node has a vote on itself, so one against one is no majority', () => {
-  const nodes = IDS.map((id) => ({ id }));
-  const verdicts = Array.from(beliefsIf({}), ([by, doubts]) => [by, verdictsOf(by, doubts, nodes)] as const);
-  expect(majorityVerdicts(new Map(verdicts)).find(({ id }) => id === OTTER)).toEqual({
+  expect(majorityVerdictOn(OTTER, beliefsIf({}))).toEqual({
     id: OTTER,
     verdict: null,
     votes: { alive: [HERON], suspect: [], dead: [CROW] },

@@ -181,8 +181,7 @@ test('REC-8 a recording’s names, texts and lists are cut to what a page can dr
     300,
   ]);
   expect(opened!.traceIndex.annotationsOf(low)).toMatchObject([{ detail: { text: tower } }]);
-  const bytesPerRule = 35;
-  expect(JSON.stringify(opened!.traceIndex.between(0, 100)).length).toBeLessThan(
-    MAX_EVENT_BYTES + 2 * MAX_ROOM_CAPACITY * bytesPerRule,
-  );
+  const [order, , told] = opened!.traceIndex.between(0, 100).filter(({ node }) => node === A);
+  expect(order).toMatchObject({ under: { links: { length: 2 * MAX_ROOM_CAPACITY } } });
+  expect(told).toMatchObject({ protocol: `${'x'.repeat(299)}…`, detail: { text: 'x'.repeat(MAX_EVENT_BYTES) } });
 });

@@ -78,11 +78,11 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['links', 23, LINK_VERSION, '54e992b9b9b64046'] as const),
+    ...(['links', 24, LINK_VERSION, '6cb2eeff801db7cd'] as const),
     [linkMessageSchema, observerSyncSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 55, signaling.SIGNALING_VERSION, 'ae2540b69b662835'] as const),
+    ...(['signaling', 56, signaling.SIGNALING_VERSION, 'eefa985468f92b9f'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
@@ -105,7 +105,7 @@ type Spoken = Pick<typeof gossip, 'name' | 'version' | 'lane'> & { readonly sche
 const protocols: readonly [Spoken, version: number, hash: string, limits?: readonly number[]][] = [
   [membership, 6, '3e4d291824224c2e'],
   [elections, 14, 'b74525e412e6de6b', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
-  [gridRaft, 2, '29efb5fe85c1876b'],
+  [gridRaft, 3, 'f3e766dcc0c109d6'],
   [gossip, 11, 'd22b7e4e860a4bac', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],
   [timeSync, 3, 'd4f7201c66a45dc2'],

@@ -12,7 +12,8 @@ import {
   UNSIGNED,
   claimToRow,
 } from '#src/protocols/membership/messages.ts';
-import { MAX_ROSTER_SIZE, OwnStatus } from '#src/protocols/membership/peer.ts';
+import { MAX_KNOWN_NODES } from '#src/node/room-size.ts';
+import { OwnStatus } from '#src/protocols/membership/peer.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { MAX_DATAGRAM_BYTES } from '#src/node/wire/lane.ts';
 import { encodedBytes } from '#src/node/wire/frame.ts';
@@ -149,7 +150,7 @@ describe('what a node makes of a claim', () => {
 
   test('MEMBER-12 in a full roster the dead whom nobody heard for longest make room, and nobody who lives', () => {
     const { beliefs, clock, state } = believer();
-    const ids = Array.from({ length: MAX_ROSTER_SIZE + 4 }, (_, i) => testNodeId(i + 1));
+    const ids = Array.from({ length: MAX_KNOWN_NODES + 4 }, (_, i) => testNodeId(i + 1));
     const [linked, first, second, third, ...others] = ids as [NodeId, NodeId, NodeId, NodeId];
     const learn = (id: NodeId, change: Partial<MemberClaim> = {}) => {
       beliefs.learn(claim({ id, ...change }), OTHER);
@@ -168,7 +169,7 @@ describe('what a node makes of a claim', () => {
     // A node with a link displaces one without.
     beliefs.linkOpened(late[3]!);
     expect([state(late[3]), state(linked), state(third)]).toEqual(['alive', 'alive', undefined]);
-    expect(beliefs.roster.size).toBe(MAX_ROSTER_SIZE);
+    expect(beliefs.roster.size).toBe(MAX_KNOWN_NODES);
   });
 });
 

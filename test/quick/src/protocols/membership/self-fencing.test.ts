@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { majorityVerdicts } from '#src/lesson/observer/beliefs.ts';
+import { majorityVerdictOn } from '#src/lesson/observer/beliefs.ts';
 import { selfFencing } from '#src/protocols/membership/self-fencing.ts';
 import type { Verdict } from '#src/protocols/membership/peer.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
@@ -76,10 +76,10 @@ test.each<[string, Verdict[], Verdict | null]>([
   ['the largest of three parts', ['dead', 'dead', 'alive', 'suspect'], null],
 ])('BELIEF-1 the verdict of a class: what %s of those who tell of a node hold', (_share, held, verdict) => {
   const of = 'the node' as NodeId;
-  const voters = held.map((each, i) => [`voter ${i}` as NodeId, new Map([[of, each]])] as const);
-  const itself = [of, new Map([[of, 'alive' as const]])] as const;
-  const [majority] = majorityVerdicts(new Map([...voters, itself]));
+  const doubtsOf = (own: Verdict) => ({ suspect: own === 'suspect' ? [of] : [], dead: own === 'dead' ? [of] : [] });
+  const voters = held.map((each, i) => [`voter ${i}` as NodeId, doubtsOf(each)] as const);
+  const majority = majorityVerdictOn(of, new Map([...voters, [of, doubtsOf('alive')]]));
   expect(majority).toMatchObject({ id: of, verdict, disputed: true });
   const deadTo = voters.flatMap(([by], i) => (held[i] === 'dead' ? [by] : []));
-  expect(majority!.votes.dead).toEqual(deadTo);
+  expect(majority.votes.dead).toEqual(deadTo);
 });

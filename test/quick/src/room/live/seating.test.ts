@@ -19,7 +19,6 @@ const seatsOf = (count: number, change: (seat: number) => Partial<Seat> = () => 
     id: testNodeId(seat),
     state: 'awake',
     isDown: false,
-    hasMissedHeal: false,
     ...change(seat),
   }));
 

@@ -51,6 +51,19 @@ class Writers extends RankedClass<Board> {
     return writers;
   }
 
+  /** Like the live class's, with the ranks row by row. */
+  static grid(size: number): Writers {
+    const writers = new Writers(size ** 2, false);
+    for (const rank of writers.ranks) {
+      if ((rank + 1) % size > 0) writers.link(rank, rank + 1);
+      if (rank + size < size ** 2) writers.link(rank, rank + size);
+      const column = writers.ranks.filter((other) => Math.abs(other - rank) === size);
+      writers.machine(rank).protocols.columnNeighbours = column.map((other) => writers.machine(other).id);
+    }
+    writers.runFor(5_000);
+    return writers;
+  }
+
   write(rank: number): void {
     this.step(rank, (board) => board.edit(add('a')));
   }
@@ -89,6 +102,16 @@ describe('BOARD-22 an edit reaches each node about once', () => {
     expect(writers.editCounts).toEqual(Array(28).fill(28));
     expect(writers.copies / (28 * 27)).toBeLessThan(1.2);
     expect(types).not.toContain('prune');
+  });
+
+  test('in a busy grid, where it still gets behind a gap in a column', () => {
+    const writers = Writers.grid(7);
+    writers.unlink(17, 24);
+    writers.tamper = (message) => (message.type === 'repair' ? null : message);
+    writers.allWrite();
+    writers.runFor(10 * PUSH_MS);
+    expect(writers.editCounts).toEqual(Array(49).fill(49));
+    expect(writers.copies / (49 * 48)).toBeLessThan(1.4);
   });
 
   test.each([28, 60])('in a lecture of %i, while its author goes on typing', (nodes) => {
@@ -196,6 +219,18 @@ test('BOARD-30 boards that agree only exchange checksums', () => {
   writers.tamper = (message) => (types.add(message.type), message);
   writers.runFor(10_000);
   expect([...types]).toEqual(['checksum']);
+});
+
+test.each(['quiet', 'busy'])('BOARD-30 a repair goes on along a %s line, without waiting for syncs', (mood) => {
+  const writers = new Writers(8, false);
+  for (const rank of writers.ranks.slice(2)) writers.link(rank - 1, rank);
+  writers.write(0);
+  writers.runFor(5_000);
+  if (mood === 'busy') writers.write(7);
+  writers.link(0, 1);
+  // One sync over the new link, and then a checksum, a digest and a repair for each hop.
+  writers.runFor(PUSH_MS + 3 * DELAY_MS * writers.ranks.length);
+  expect(writers.editCounts).toEqual(Array(8).fill(mood === 'busy' ? 2 : 1));
 });
 
 test('TREE-10 prunes and grafts for invented authors cost no copies', () => {
