@@ -46,7 +46,9 @@ export function continueLiveClass(state: LeadState, live: LiveClass): Transition
   return isSameJson(activity, live) ? transition(state) : write(state, { activity, changedAt: room.lesson.changedAt });
 }
 
-export function changeLiveClass(state: LeadState, live: LiveClass, change: LiveChange): Transition {
+export function changeLiveClass(state: LeadState, before: LiveClass, change: LiveChange): Transition {
+  // A change may begin an election, in which a student who has just been removed mustn't vote.
+  const live = { ...before, seats: before.seats.map((seat) => seatNow(state, seat, before.heals)) };
   const writeLive = (changed: LiveClass, others?: LessonChange) =>
     write(
       state,

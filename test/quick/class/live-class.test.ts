@@ -315,6 +315,9 @@ test('GRID-4 a liar can only announce voters among whom it is, and its removal m
   expect(live.view.markedVoters).toEqual([mallory.id]);
 
   await room.teacher.act(({ session }) => session.removeNodes([mallory.id]));
+  // This press comes before the lead has looked at the class again.
+  await live.change({ do: 'heal' });
+  expect(live.view.activity.election.firstVoters).not.toContain(mallory.id);
   await live.leaderAmong(honest);
   await room.until('three voters', () => live.sentence.endsWith('3 of 3 voters, and a quorum is 2.'));
 });
