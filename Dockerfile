@@ -1,6 +1,6 @@
 # docs/hosting.md says how to run this image, and compose.yaml adds https and a relay.
 
-FROM node:24-alpine AS build
+FROM node:26-alpine AS build
 WORKDIR /app
 COPY package.json package-lock.json ./
 RUN npm ci --omit=dev --no-audit --no-fund
@@ -8,7 +8,7 @@ COPY . .
 RUN npm run build && rm -f cli/dist/*.map
 
 # The build bundles all libraries, so the image needs no node_modules.
-FROM node:24-alpine
+FROM node:26-alpine
 WORKDIR /app
 COPY --from=build /app/package.json ./
 COPY --from=build /app/cli/dist cli/dist

@@ -212,7 +212,11 @@ function downloadsBeforeImports(): Plugin {
     enforce: 'pre',
     load: {
       filter: { id: /^\0vite\/preload-helper\.js$/ },
-      handler: () => `export { importWhenDownloaded as __vitePreload } from ${JSON.stringify(helper)};`,
+      // For `import.meta.glob`, Vite's `load` resolves to a function that gives the module.
+      handler: () => `
+        import { importWhenDownloaded } from ${JSON.stringify(helper)};
+        export const __vitePreload = importWhenDownloaded;
+        export const __vitePreloadThunk = (...args) => importWhenDownloaded(...args).then((thunk) => thunk());`,
     },
   };
 }

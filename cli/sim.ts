@@ -300,7 +300,7 @@ async function scenarioNamed(name: string | undefined): Promise<Simulation> {
 
 async function loadScenarioFile(file: string): Promise<Simulation> {
   if (!existsSync(file)) throw new UsageError(`There’s no file ${file}.`);
-  // Node.js 20 can't read TypeScript by itself.
+  // Node.js can't read the TypeScript of an installed package, which the file may import.
   const { runnerImport } = await import('vite');
   const { module } = await runnerImport<{ simulation?: Simulation }>(resolve(file));
   if (module.simulation === undefined) throw new UsageError(`${file} exports no 'simulation'`);

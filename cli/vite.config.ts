@@ -17,7 +17,7 @@ export function nodeProgramConfig(): InlineConfig {
     ssr: { noExternal: true },
     build: {
       ssr: true,
-      target: 'node20',
+      target: 'node26',
       // The grader's report is HTML, so its CSS must work in browsers.
       cssTarget: BROWSERS,
       reportCompressedSize: false,

@@ -31,7 +31,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       # The runner ends the server with the job.
       - name: npm start installs, builds, prints its links and serves the pages

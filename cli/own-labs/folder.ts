@@ -80,7 +80,7 @@ export class LabFolder {
     const own = readdirSync(folder).filter((file) => /^\w.*\.(ts|js|json)$/.test(file));
     const files = [
       ...own.map((file) => join(folder, file)),
-      ...(this.labs.get(name)?.map.sources ?? []),
+      ...(this.labs.get(name)?.map.sources.filter((file) => file !== null) ?? []),
       ...(this.#mistakenFiles.get(name) ?? []),
     ];
     const before = this.#savedAt.get(name);

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
  */
 
 const NPM_FLAGS_BY_SCOPE = {
-  // Without the second flag, npm also installs TypeScript and tsx, because libraries name them as optional peers.
+  // Without the second flag, npm also installs TypeScript, because libraries name it as an optional peer.
   product: ['--omit=dev', '--legacy-peer-deps'],
   // Without this flag, npm leaves out devDependencies if NODE_ENV is 'production'.
   all: ['--include=dev'],
@@ -46,15 +46,14 @@ export function setUp(runSteps) {
  */
 
 /**
- * @param {string} running for example '20.19.0'
- * @param {string} needed  for example '>=20.19'
+ * @param {string} running for example '26.1.0'
+ * @param {string} needed  for example '>=26'
  */
 export function assertNodeVersion(running, needed) {
-  const [runningMajor = 0, runningMinor = 0] = running.split('.').map(Number);
-  const [major = 0, minor = 0] = needed.replace('>=', '').split('.').map(Number);
-  if (runningMajor > major || (runningMajor === major && runningMinor >= minor)) return;
+  const major = Number(needed.replace('>=', ''));
+  if (parseInt(running) >= major) return;
   throw new LaunchError(
-    `Netsplit needs Node ${major}.${minor} or newer; this is Node ${running}. Get it from https://nodejs.org.`,
+    `Netsplit needs Node ${major} or newer; this is Node ${running}. Get it from https://nodejs.org.`,
   );
 }
 

@@ -18,8 +18,10 @@
       {title}
       aria-pressed={value === chosen}
       {disabled}
-      onclick={() => onchoose(value)}>{name}</button
+      onclick={() => onchoose(value)}
     >
+      {name}
+    </button>
   {/each}
 </div>
 

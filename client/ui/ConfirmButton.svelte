@@ -49,14 +49,14 @@
   }
 </script>
 
-<div class="confirm wrap" class:flex-row={isAsking} bind:this={container} role="group" aria-label={name}>
+<div class={['confirm wrap', { 'flex-row': isAsking }]} bind:this={container} role="group" aria-label={name}>
   {#if isAsking}
     <p class="small">{question}</p>
     {@render children?.()}
     <Button look="danger" onclick={onConfirmed} onkeydown={onKeydown}>{confirm}</Button>
-    <span class="keep"
-      ><Button look="plain" onclick={() => void setAsking(false)} onkeydown={onKeydown}>Keep</Button></span
-    >
+    <span class="keep">
+      <Button look="plain" onclick={() => void setAsking(false)} onkeydown={onKeydown}>Keep</Button>
+    </span>
   {:else}
     <Button {look} {disabled} aria-label={name} onclick={() => void setAsking(true)}>{label}</Button>
   {/if}

@@ -18,7 +18,7 @@
   }
 </script>
 
-<dialog class:full-screen={fullScreen} aria-labelledby={titleId} closedby="any" {onclose} {@attach show}>
+<dialog class={{ 'full-screen': fullScreen }} aria-labelledby={titleId} closedby="any" {onclose} {@attach show}>
   <div class="inside">
     <div class="head flex-row">
       <h2 id={titleId}>{title}</h2>

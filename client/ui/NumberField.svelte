@@ -43,7 +43,7 @@
   }
 </script>
 
-<div class="field" class:empty={shownValue === undefined} class:without-slider={field.stops.length === 0}>
+<div class={['field', { empty: shownValue === undefined, 'without-slider': field.stops.length === 0 }]}>
   {#if children}
     {@render children()}
   {:else}

@@ -14,7 +14,7 @@
   const loadExample = () => import('./playground/ProjectedExample.svelte');
 </script>
 
-<div class:puzzle={kind === 'puzzle'}>
+<div class={{ puzzle: kind === 'puzzle' }}>
   {#if kind === 'puzzle' && PUZZLES.has(name)}
     <LazyComponent what="the puzzle" from={loadPuzzle} props={{ name }} />
   {:else if kind !== 'puzzle' && EXAMPLES.some((example) => example.name === name)}

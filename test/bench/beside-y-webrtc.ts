@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { NAMING_HELPER } from '../support/browsers/browser.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { servePage } from '../support/browsers/served-page.ts';
 import { startTestServer } from '../support/server/server.ts';
@@ -145,7 +144,6 @@ export async function blankTabs({ prepare, more }: Side, browser: Browser, tabs 
   const pages: Page[] = [];
   for (let i = 0; i < tabs; i++) {
     const page = await (await browser.newContext()).newPage();
-    await page.addInitScript(NAMING_HELPER);
     for (const script of [prepare, more]) if (script) await page.addInitScript(script);
     pages.push(page);
   }

@@ -19,7 +19,7 @@ export class Child {
 
   /** @param section its `import.meta.url` */
   static async start(section: string, role: string): Promise<Child> {
-    const execArgv = ['--expose-gc', '--max-old-space-size=12000', '--import', 'tsx'];
+    const execArgv = ['--expose-gc', '--max-old-space-size=12000'];
     const child = new Child(fork(fileURLToPath(section), [role], { execArgv }));
     await once(child.#process, 'message');
     return child;

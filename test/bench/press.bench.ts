@@ -1,7 +1,7 @@
 import { setPriority } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { launchBrowser, NAMING_HELPER } from '../support/browsers/browser.ts';
+import { launchBrowser } from '../support/browsers/browser.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { startTestServer } from '../support/server/server.ts';
 import { openBarePeers } from '../support/tabs/bare-class.ts';
@@ -77,9 +77,7 @@ export async function measure(size: number): Promise<PressCosts> {
   setPriority(0);
   try {
     const teacher = await Teacher.in(teaching, server.teachUrl, { viewport: { width: 1280, height: 720 } });
-    await teacher.page.evaluate(NAMING_HELPER);
     const context = await others.newContext();
-    await context.addInitScript(NAMING_HELPER);
     await context.addInitScript(noteUpdates);
     const phones = await openBarePeers(context, server, size);
     await teacher.watches(size);

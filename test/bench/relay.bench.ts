@@ -2,7 +2,6 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import type { Browser } from 'playwright-core';
-import { NAMING_HELPER } from '../support/browsers/browser.ts';
 import { fullMesh, Student, withoutFrames } from '../support/tabs/classroom.ts';
 import { Lan, whyNoLan } from '../support/browsers/lan.ts';
 import { playLab } from '../support/tabs/played-lab.ts';
@@ -52,7 +51,6 @@ async function onLan<Result>(use: (lan: Lan) => Promise<Result>): Promise<Result
 
 async function blankStudent(browser: Browser): Promise<Student> {
   const page = await (await browser.newContext()).newPage();
-  await page.addInitScript(NAMING_HELPER);
   return new Student(page);
 }
 

@@ -1,6 +1,5 @@
 import { CLASS_SIZES, MAX_SIMULATED_ON_WEBRTC } from '#client/session/simulated/settings.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import { NAMING_HELPER } from '../support/browsers/browser.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { percentile } from '../support/percentile.ts';
 import { Classroom } from '../support/tabs/classroom.ts';
@@ -69,7 +68,6 @@ async function measure({ count, webrtc, writes }: (typeof CLASSES)[Kind]): Promi
   try {
     const teacher = await Teacher.in(classroom.browser, classroom.teachUrl, { viewport: PROJECTOR });
     const { page } = teacher;
-    await page.evaluate(NAMING_HELPER);
     await classroom.join(1);
     const since = performance.now();
     const simulatedStudents = await teacher.classmates(count, { webrtc, alive: true });

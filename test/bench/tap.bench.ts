@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { MAX_SIMULATED_ON_WEBRTC } from '#client/session/simulated/settings.ts';
-import { GIVE_WAY, launchBrowser, writeWrapper, NAMING_HELPER } from '../support/browsers/browser.ts';
+import { GIVE_WAY, launchBrowser, writeWrapper } from '../support/browsers/browser.ts';
 import { PHONE_SCREEN } from '../support/phones/phone.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { percentile } from '../support/percentile.ts';
@@ -73,7 +73,6 @@ async function joinInTurn(teacher: Teacher, crowd: Crowd): Promise<void> {
 
 async function openPhone(browser: Browser, url: string): Promise<Page> {
   const page = await (await browser.newContext(PHONE_SCREEN)).newPage();
-  await page.addInitScript(NAMING_HELPER);
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
   await page.goto(url);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
-import { GIVE_WAY, launchBrowser, NAMING_HELPER, writeWrapper } from '../support/browsers/browser.ts';
+import { GIVE_WAY, launchBrowser, writeWrapper } from '../support/browsers/browser.ts';
 import { Student } from '../support/tabs/classroom.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { startTestServer } from '../support/server/server.ts';
@@ -55,7 +55,6 @@ async function measure(typists: number, slower: number, say: (line: string) => v
     const teacher = await Teacher.in(browsers[1], server.teachUrl);
     const simulatedStudents = await teacher.classmates(Math.max(1, typists));
     const context = await browsers[0].newContext({ viewport: { width: 390, height: 844 } });
-    await context.addInitScript(NAMING_HELPER);
     const phone = new Student(await context.newPage());
     await phone.page.goto(server.joinUrl);
     await phone.is('joined');

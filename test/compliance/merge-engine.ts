@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import type { BoardValue, MergeEngine, EngineOperation } from '#src/protocols/merge/engine.ts';
 import {
@@ -29,14 +29,14 @@ import { tries } from '../support/tries.ts';
 /** What every merge engine must pass. `src/protocols/merge/README.md` has the numbered rules. */
 interface MergeEngineCase {
   readonly title: string;
-  run(make: MakeEngine): void;
+  run(make: MakeEngine): void | Promise<void>;
 }
 
 const RUNS = { numRuns: tries(4, 25) };
 
 /** Checks random sessions of up to 80 steps. `picks` are random numbers for the check itself. */
-function always(check: (session: Session, picks: Iterator<number>) => void): void {
-  fc.assert(fc.property(anySession, fc.infiniteStream(fc.nat()), check), RUNS);
+async function always(check: (session: Session, picks: Iterator<number>) => void): Promise<void> {
+  await fc.assert(fc.property(anySession, fc.iterator(fc.nat(), { minLength: Infinity }), check), RUNS);
 }
 
 /** Sends the edits to a new member in random order, but each after those that it depends on. */
@@ -113,8 +113,8 @@ function applyAndCompare(engine: MergeEngine, edit: Edit): EngineOperation | nul
 export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   {
     title: 'MERGE-1 in any causal order, the same edits give the same board',
-    run(make) {
-      always((session, picks) => {
+    async run(make) {
+      await always((session, picks) => {
         const mesh = play(make, session);
         mesh.meet();
         const expected = shown(mesh.at(0).engine);
@@ -126,12 +126,12 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   },
   {
     title: 'as long as each knows all before it edits, all show what any engine shows',
-    run(make) {
+    async run(make) {
       const turns = fc.array(fc.tuple(fc.nat(REPLICAS - 1), anyAction()), {
         maxLength: 40,
         size: 'max',
       });
-      fc.assert(
+      await fc.assert(
         fc.property(turns, (turns) => {
           const mesh = new MergeClass({ make, replicas: REPLICAS });
           const another = new MergeClass({
@@ -153,8 +153,8 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   },
   {
     title: 'MERGE-3 what is no operation, or a damaged one, is refused or another, and never throws',
-    run(make) {
-      always((session, picks) => {
+    async run(make) {
+      await always((session, picks) => {
         const pick = () => picks.next().value!;
         const mesh = play(make, session);
         mesh.meet();
@@ -193,8 +193,8 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   },
   {
     title: 'MERGE-4 the same edits and clocks give the same bytes',
-    run(make) {
-      always((session) => {
+    async run(make) {
+      await always((session) => {
         const [once, again] = [play(make, session), play(make, session)];
         for (const [i, { known }] of once.members.entries()) expect(again.at(i).known).toEqual(known);
       });
@@ -202,11 +202,11 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   },
   {
     title: 'MERGE-5 nothing that people can ask for throws, and all see the same of it',
-    run(make) {
+    async run(make) {
       const named = anyAction(['__proto__', 'toString']).map((action) => [action]);
       const strange = fc.oneof(fc.constantFrom<readonly BoardAction[]>(...STRANGE), named);
       const steps = fc.array(fc.tuple(fc.nat(1), strange, fc.boolean()), { maxLength: 20 });
-      fc.assert(
+      await fc.assert(
         fc.property(steps, (steps) => {
           const mesh = new MergeClass({ make, replicas: 2 });
           for (const [who, actions, isTold] of steps) {
@@ -222,8 +222,8 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   },
   {
     title: 'each atom is of an edit that has come, and together they are the board',
-    run(make) {
-      always((session) => {
+    async run(make) {
+      await always((session) => {
         const mesh = play(make, session);
         for (const member of mesh.members) checkProvenance(member);
         mesh.meet();
@@ -233,8 +233,8 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   },
   {
     title: 'one that is made anew and gets all is equal, and goes on in its next incarnation',
-    run(make) {
-      always((session) => {
+    async run(make) {
+      await always((session) => {
         const mesh = play(make, session);
         const [first, second] = [mesh.at(0), mesh.at(1)];
         mesh.meet();
@@ -252,10 +252,10 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   },
   {
     title: 'it says what an edit added and removed, and how long a text is, as reading the whole field does',
-    run(make) {
+    async run(make) {
       play(make, ERASING_ACROSS_EDITS, applyAndCompare);
       for (const sessions of [anySession, anyWriting])
-        fc.assert(
+        await fc.assert(
           fc.property(sessions, (session) => void play(make, session, applyAndCompare)),
           RUNS,
         );
@@ -263,8 +263,8 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   },
   {
     title: 'MERGE-9 any string comes out as it went in, as a name and as content, at every replica',
-    run(make) {
-      fc.assert(
+    async run(make) {
+      await fc.assert(
         fc.property(anyWords, (words) => {
           const { actions, board } = writingOf(words);
           const mesh = new MergeClass({ make, replicas: 2 });
@@ -280,10 +280,10 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   },
   {
     title: 'MERGE-10 a text is cut and joined like a string, also in the middle of a character',
-    run(make) {
+    async run(make) {
       const text = fc.string({ unit: fc.constantFrom(...'a😀🦜\u0301\ufffd', '\ud83d', '\ude00'), minLength: 1 });
       const splice = fc.record({ position: fc.nat(8), count: fc.integer({ min: 1, max: 3 }), text });
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(splice, { minLength: 1 }), (splices) => {
           const mesh = new MergeClass({ make, replicas: 2 });
           let expected = '😀😁😂';

@@ -50,15 +50,15 @@
 {#if page === 'student'}
   <StudentPage snapshot={STUDENTS.get(state)!} actions={studentActions} lab={noLab} />
 {:else if page === 'board'}
-  {@const { view, activity, focus } = BOARDS.get(state)!()}
+  {const { view, activity, focus } = $derived(BOARDS.get(state)!())}
   {#snippet board()}<LabBoard {view} {activity} {focus} actions={boardActions} />{/snippet}
   <StudentPage snapshot={{ ...joined, activity }} actions={studentActions} lab={board} />
 {:else if page === 'own-lesson'}
-  {@const activity = OWN_ACTIVITIES.get(state)!}
+  {const activity = $derived(OWN_ACTIVITIES.get(state)!)}
   {#snippet own()}<OwnActivity {activity} actions={studentActions} server={joined.server} />{/snippet}
   <StudentPage snapshot={{ ...joined, activity }} actions={studentActions} lab={own} />
 {:else if ['start', 'teacher', 'lesson'].includes(page) && teacher}
-  {@const past = pastOf(teacher)}
+  {const past = $derived(pastOf(teacher))}
   <TeacherPage
     snapshot={teacher}
     actions={teacherActions}

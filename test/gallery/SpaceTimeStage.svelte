@@ -12,7 +12,7 @@
   let selected = $state.raw(fixture.selected);
 </script>
 
-<main class:tall={fixture.tall}>
+<main class={{ tall: fixture.tall }}>
   <h1 class="visually-hidden">Space and time</h1>
   <SpaceTime
     traceIndex={fixture.traceIndex}

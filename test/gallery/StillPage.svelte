@@ -30,7 +30,7 @@
 {#if still.of === 'teacher'}
   <TeacherPage snapshot={still.snapshot} actions={teacherActions} classSnapshot={classSnapshotOf(still)} />
 {:else}
-  {@const { snapshot } = still}
+  {const { snapshot } = $derived(still)}
   {#snippet lab()}
     {#if snapshot.activity}
       <OwnActivity activity={snapshot.activity} actions={studentActions} server={snapshot.server} />

@@ -7,11 +7,11 @@ import { serveGallery } from './serve.ts';
 
 /**
  * Takes a screenshot of every state, at every size and in both themes, for people to look at:
- * `npx tsx test/gallery/shoot.ts DIRECTORY [PART-OF-NAME] [WIDTH] [THEME]`
+ * `node test/gallery/shoot.ts DIRECTORY [PART-OF-NAME] [WIDTH] [THEME]`
  */
 const [directory, only = '', width = '', onlyTheme = ''] = process.argv.slice(2);
 if (directory === undefined) {
-  console.error('Say where the pictures go: npx tsx test/gallery/shoot.ts DIRECTORY');
+  console.error('Say where the pictures go: node test/gallery/shoot.ts DIRECTORY');
   process.exit(2);
 }
 const folder = resolve(directory);

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { io } from 'socket.io-client';
 import { Random } from '#src/node/runtime/random.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -89,7 +89,7 @@ export const attacks: Soak = async ({ minutes, first, tell }) => {
       for (let seed = first; !isOver(); seed++) {
         const socket = io(new URL(joinUrl).origin, { transports: ['websocket'], forceNew: true, reconnection: false });
         await new Promise((done) => socket.once('connect', () => done(null)).once('connect_error', done));
-        for (const [event, ...args] of fc.sample(messages, { seed, numRuns: 100 }))
+        for (const [event, ...args] of await fc.sample(messages, { seed, numRuns: 100 }))
           socket.emit(event, ...argumentsOn(socket.id ?? '', room, args));
         await delay(1_000);
         socket.disconnect();

@@ -2,7 +2,7 @@ import { setPriority } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { coreMs, tasksOf } from '../bench/tasks.ts';
-import { launchBrowser, NAMING_HELPER } from '../support/browsers/browser.ts';
+import { launchBrowser } from '../support/browsers/browser.ts';
 import { startTestServer } from '../support/server/server.ts';
 import { openBarePeers } from '../support/tabs/bare-class.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
@@ -30,7 +30,6 @@ export const watch: Soak = async ({ tell }) => {
   try {
     const teacher = await Teacher.in(teaching, server.teachUrl, { viewport: { width: 1920, height: 1080 } });
     const { page } = teacher;
-    await page.evaluate(NAMING_HELPER);
     const began = performance.now();
     const peerPages = await openBarePeers(await others.newContext(), server, PEERS);
     tell(`${PEERS} peers are linked to the teacher’s page after ${Math.round((performance.now() - began) / 1_000)} s`);

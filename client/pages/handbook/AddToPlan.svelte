@@ -22,8 +22,10 @@
 <Button
   title="The plan that you changed last, or a new one"
   disabled={outcome?.isAdded}
-  onclick={() => (outcome = add())}>Add it to my plan</Button
+  onclick={() => (outcome = add())}
 >
-<p role="status" class:alarm={!outcome?.isAdded}>
+  Add it to my plan
+</Button>
+<p role="status" class={{ alarm: !outcome?.isAdded }}>
   {#if outcome}{outcome.text} <a href={site.plan}>Open your plans</a>{/if}
 </p>

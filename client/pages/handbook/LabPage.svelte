@@ -122,9 +122,9 @@
           <p><b>Variants.</b> After a round, they’re under ‘Try a variant’.</p>
           {#each page.variants as variant (variant.label)}
             <details>
-              <summary
-                >{variant.label}{variant.concept.name === concept.name ? '' : ` (${variant.concept.name})`}</summary
-              >
+              <summary>
+                {variant.label}{variant.concept.name === concept.name ? '' : ` (${variant.concept.name})`}
+              </summary>
               <p>{variant.setup} <b>{variant.question}</b> <b class="right">{variant.right.join(' or ')}</b></p>
             </details>
           {/each}

@@ -16,7 +16,7 @@
 {#await loadSample(lab)}
   <p role="status"><progress aria-hidden="true"></progress> Simulated students are playing it…</p>
 {:then { slides, cast }}
-  {@const all = [...briefing, ...slides]}
+  {const all = $derived([...briefing, ...slides])}
   <Boundary what="the slides">
     <ol>
       {#each all as slide, i (i)}

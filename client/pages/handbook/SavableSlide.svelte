@@ -24,9 +24,9 @@
 </svg>
 <div class="column"><Slide {slide} {cast} place="column" /></div>
 <div class="save small on-screen">
-  <Button look="plain" title="Light or dark, as this page is now" onclick={() => void save()}
-    >Save slide {number} as SVG</Button
-  >
+  <Button look="plain" title="Light or dark, as this page is now" onclick={() => void save()}>
+    Save slide {number} as SVG
+  </Button>
 </div>
 
 <style>

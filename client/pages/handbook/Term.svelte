@@ -31,8 +31,8 @@
   </p>
 </div>
 {#each TERM as { plan, thread, homework }, weekIndex (plan)}
-  {@const labs = newLabsIn(weekIndex).map((name) => pages.get(name)!)}
-  {@const minutes = minutesByItemOf(plan, CATALOGUE)}
+  {const labs = $derived(newLabsIn(weekIndex).map((name) => pages.get(name)!))}
+  {const minutes = $derived(minutesByItemOf(plan, CATALOGUE))}
   <section class="stack">
     <h2>Week {weekIndex + 1}: {plan.title}</h2>
     <p>{thread}</p>
@@ -43,8 +43,8 @@
           {#each plan.steps as item, i (i)}
             <li>
               {#if 'lab' in item}
-                {@const page = pages.get(item.lab)!}
-                {@const variant = page.variantOf(item.settings)}
+                {const page = $derived(pages.get(item.lab)!)}
+                {const variant = $derived(page.variantOf(item.settings))}
                 <a href={site.handbook(item.lab)}>{page.title}</a>
                 <span class="muted">· {variant ? `variant: ${variant}` : page.concept.name}</span>
               {:else if 'puzzle' in item}

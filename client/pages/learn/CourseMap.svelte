@@ -60,7 +60,7 @@
 {#snippet entry(href: string, title: string, caption: string, done: boolean)}
   <li>
     <a {href}>
-      <span class="tick" class:done role="img" aria-label={done ? 'Done:' : 'Not done:'}>{done ? '✓' : ''}</span>
+      <span class={['tick', { done }]} role="img" aria-label={done ? 'Done:' : 'Not done:'}>{done ? '✓' : ''}</span>
       <b>{title}</b>
       <span class="small muted">{caption}</span>
     </a>
@@ -80,13 +80,13 @@
       why. Then you break it yourself. A lab takes a few minutes.
     </p>
     {#if nextItemIndex !== null}
-      {@const item = plan.steps[nextItemIndex]!}
+      {const item = $derived(plan.steps[nextItemIndex]!)}
       <p>
-        <a class="go" href={addressOf({ plan, itemIndex: nextItemIndex })}
-          >{doneCountOf(plan) > 0 ? 'Go on' : 'Start'} with {'question' in item
+        <a class="go" href={addressOf({ plan, itemIndex: nextItemIndex })}>
+          {doneCountOf(plan) > 0 ? 'Go on' : 'Start'} with {'question' in item
             ? 'a question'
-            : `‘${titleOf(item, CATALOGUE)}’`}</a
-        >
+            : `‘${titleOf(item, CATALOGUE)}’`}
+        </a>
       </p>
     {/if}
     <p data-testid="course-progress" class="muted" role="status">
@@ -135,7 +135,7 @@
       <h3>Shorter routes</h3>
       <ul>
         {#each [...LESSONS, ...TOPICS] as { name, plan } (name)}
-          {@const [done, all] = [doneCountOf(plan), plan.steps.length]}
+          {const [done, all] = $derived([doneCountOf(plan), plan.steps.length])}
           {@render entry(addressOf({ plan, itemIndex: null }), plan.title, `${done} of ${all} steps`, done === all)}
         {/each}
       </ul>

@@ -78,22 +78,26 @@
 
 <section class="flex-row wrap" aria-label="Your guide">
   <div class="says" hidden={guide.text === ''}>
-    <p data-testid="guide-{nextMove?.kind}" role="status" class:alarm={problem !== null}>{guide.text}</p>
+    <p data-testid="guide-{nextMove?.kind}" role="status" class={{ alarm: problem !== null }}>{guide.text}</p>
     {#if typeof progress === 'number'}<progress value={progress} aria-label="How far it is"></progress>{/if}
   </div>
   {#if guide.buttonLabel}
     <Button
       look="main"
       aria-disabled={controls?.isPausing}
-      onclick={() => (problem === null ? void learner.next() : location.reload())}>{guide.buttonLabel}</Button
+      onclick={() => (problem === null ? void learner.next() : location.reload())}
     >
+      {guide.buttonLabel}
+    </Button>
   {:else}
     <Button
       look="plain"
       disabled={nextMove === null}
       aria-disabled={controls?.isPausing}
-      onclick={() => void learner.skip()}>Skip</Button
+      onclick={() => void learner.skip()}
     >
+      Skip
+    </Button>
   {/if}
 </section>
 

@@ -91,9 +91,9 @@
         <summary>Try a variant of this lab</summary>
         <div class="flex-row wrap">
           {#each variantItemsOf(activity) as { label, item } (label)}
-            <Button aria-disabled={controls?.isPausing} onclick={() => void learner.press({ do: 'open', item })}
-              >{label}</Button
-            >
+            <Button aria-disabled={controls?.isPausing} onclick={() => void learner.press({ do: 'open', item })}>
+              {label}
+            </Button>
           {/each}
         </div>
       </details>
@@ -103,7 +103,7 @@
 {/snippet}
 
 <div class="page" bind:this={page}>
-  <div class="student" class:waiting={!learner.hasBegun}>
+  <div class={['student', { waiting: !learner.hasBegun }]}>
     <Student studentNode={learner.studentNode} {header} {below} />
   </div>
   <Boundary what="the guide">

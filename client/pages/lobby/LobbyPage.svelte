@@ -62,9 +62,9 @@
       </p>
       {#if isWide.current}
         <div class="picture">
-          {#await loadPicture() then picture}<Boundary what="the picture"
-              >{#if picture}<picture.default />{/if}</Boundary
-            >{/await}
+          {#await loadPicture() then picture}<Boundary what="the picture">
+              {#if picture}<picture.default />{/if}
+            </Boundary>{/await}
         </div>
       {/if}
     </div>

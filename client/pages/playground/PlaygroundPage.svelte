@@ -44,8 +44,10 @@
         <CopyButton
           text={() => new URL(fragmentOf(playground.openCase), location.href).href}
           copied="Copied. The link carries these edits."
-          refused="Your browser didn’t copy it. Copy this page’s address instead.">Copy a link</CopyButton
+          refused="Your browser didn’t copy it. Copy this page’s address instead."
         >
+          Copy a link
+        </CopyButton>
       </Copies>
     </Boundary>
   </main>

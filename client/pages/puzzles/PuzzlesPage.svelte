@@ -47,9 +47,9 @@
     <Puzzle {name} onsolved={() => solvedNames.add(name)} />
     <p class="flex-row wrap">
       {#if nextUnsolvedName}
-        <Button look={solvedNames.has(name) ? 'main' : 'normal'} onclick={() => (location.hash = nextUnsolvedName)}
-          >Next puzzle</Button
-        >
+        <Button look={solvedNames.has(name) ? 'main' : 'normal'} onclick={() => (location.hash = nextUnsolvedName)}>
+          Next puzzle
+        </Button>
       {:else if solvedNames.has(name)}
         <b>You have solved them all.</b>
       {/if}
@@ -69,8 +69,9 @@
           {solvedNames.size === 0 ? 'Begin with the easiest' : 'Next puzzle'}
         </Button>
       {/if}
-      <span data-testid="solved-puzzles" class="muted">You have solved {solvedNames.size} of {puzzleNames.length}.</span
-      >
+      <span data-testid="solved-puzzles" class="muted">
+        You have solved {solvedNames.size} of {puzzleNames.length}.
+      </span>
     </p>
     <div class="levels">
       {#each moveCounts as moveCount (moveCount)}

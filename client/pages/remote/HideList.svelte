@@ -11,7 +11,7 @@
 {#snippet list(entries: readonly Hideable[], whenEmpty: string)}
   <ul>
     {#each entries as entry (`${entry.by} ${entry.words}`)}
-      {@const name = entry.name ?? 'Somebody who has left'}
+      {const name = $derived(entry.name ?? 'Somebody who has left')}
       <li class="flex-row">
         <p>
           {entry.words ?? name}
@@ -20,8 +20,10 @@
         <Button
           disabled={entry.isHidden}
           aria-label={entry.isHidden ? undefined : `Hide ${entry.words ?? name}`}
-          onclick={() => session.hide(entry)}>{entry.isHidden ? 'Hidden' : 'Hide'}</Button
+          onclick={() => session.hide(entry)}
         >
+          {entry.isHidden ? 'Hidden' : 'Hide'}
+        </Button>
       </li>
     {:else}
       <li class="flex-row muted">{whenEmpty}</li>

@@ -43,7 +43,7 @@
 <svelte:document onvisibilitychange={() => screenOn.update()} />
 
 {#if contact.status === 'out'}
-  {@const { code, message } = contact.refusal}
+  {const { code, message } = $derived(contact.refusal)}
   <FullPageNotice
     data-testid="refusal-{code}"
     title={code === 'remote-revoked' ? 'This remote was revoked' : refusalTitle(code)}
@@ -82,15 +82,18 @@
     </button>
     <button
       type="button"
-      class="next"
-      class:waiting={!controls?.next || cutsShort(controls.next)}
-      class:confirming={controls?.confirmation?.isForNext}
+      class={[
+        'next',
+        { waiting: !controls?.next || cutsShort(controls.next), confirming: controls?.confirmation?.isForNext },
+      ]}
       data-testid="next"
       disabled={!isConnected || !controls || nextButtonText(controls) === null}
       aria-busy={Boolean(controls?.waitsFor)}
       aria-disabled={controls && isTooSoonFor(controls.next, controls)}
-      onclick={() => session.press('next')}>{(controls && nextButtonText(controls)) ?? 'Next'}</button
+      onclick={() => session.press('next')}
     >
+      {(controls && nextButtonText(controls)) ?? 'Next'}
+    </button>
   </main>
   {#if isHideListOpen}<HideList {session} onclose={() => (isHideListOpen = false)} />{/if}
 {/if}

@@ -46,8 +46,10 @@
         title="{lab.title}: {elapsedLabel(lab.from)}"
         style:left={trackPosition(lab.from)}
         style:right="calc(100% - {trackPosition(lab.to)})"
-        onclick={() => oncontrol((playback) => playback.seek(lab.from))}>{lab.title}</button
+        onclick={() => oncontrol((playback) => playback.seek(lab.from))}
       >
+        {lab.title}
+      </button>
     {/each}
     <input
       type="range"

@@ -37,9 +37,9 @@
   ondrop={openDroppedFile}
 />
 
-<div class="room-layout" class:over={isDraggedOver}>
+<div class={['room-layout', { over: isDraggedOver }]}>
   {#if replay.status === 'open'}
-    {@const { head: fileHeader, name: fileName } = replay.recording}
+    {const { head: fileHeader, name: fileName } = $derived(replay.recording)}
     <PageHeader code={fileHeader.room} subtitle="{fileName}, of {DATE_FORMAT.format(fileHeader.exportedAt)}">
       <OpenFile {onopen} label="Open another" />
     </PageHeader>

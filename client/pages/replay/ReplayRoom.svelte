@@ -124,9 +124,9 @@
         </Boundary>
         {#if cover.content}
           <section>
-            <Button onclick={() => cover.setShown(!cover.isShown)}
-              >Show the {cover.isShown ? 'class' : cover.content}</Button
-            >
+            <Button onclick={() => cover.setShown(!cover.isShown)}>
+              Show the {cover.isShown ? 'class' : cover.content}
+            </Button>
           </section>
         {/if}
       {:else}

@@ -71,7 +71,7 @@
   <StudentPage snapshot={session.snapshot} actions={session} lab={classView} header={props.header} />
 </Boundary>
 {#await import('./PauseNotice.svelte').catch(() => null) then noticeModule}
-  <Boundary what="the notice of a pause"
-    >{#if noticeModule}<noticeModule.default studentNode={props.studentNode} />{/if}</Boundary
-  >
+  <Boundary what="the notice of a pause">
+    {#if noticeModule}<noticeModule.default studentNode={props.studentNode} />{/if}
+  </Boundary>
 {/await}

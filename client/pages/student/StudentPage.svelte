@@ -30,9 +30,9 @@
 <svelte:window onkeydown={(event) => pageState.onKeydown(event)} />
 
 {#snippet startAnewButton()}
-  <Button look="main" onclick={() => actions.startAnew()}
-    >{tabsShareOneNode() ? 'Continue here' : 'Start as a new node'}</Button
-  >
+  <Button look="main" onclick={() => actions.startAnew()}>
+    {tabsShareOneNode() ? 'Continue here' : 'Start as a new node'}
+  </Button>
 {/snippet}
 
 {#if snapshot.phase.status === 'inside'}

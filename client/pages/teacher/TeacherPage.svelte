@@ -168,9 +168,9 @@
 {/snippet}
 
 {#snippet howToJoin()}
-  <Boundary what="how to join"
-    ><section class="slide flex-row"><HowToJoin {snapshot} {actions} {pageState} /></section></Boundary
-  >
+  <Boundary what="how to join">
+    <section class="slide flex-row"><HowToJoin {snapshot} {actions} {pageState} /></section>
+  </Boundary>
 {/snippet}
 
 {#snippet slide()}
@@ -214,7 +214,7 @@
     explanation="Another tab or computer was leading it, and may still reconnect. If it doesn’t, this tab takes over. You needn’t do anything."
   />
 {:else if snapshot.phase.status === 'inside'}
-  <div class="room-layout" class:presenting={isPresenting} class:tools-away={areToolsFadedOut} class:live>
+  <div class={['room-layout', { presenting: isPresenting, 'tools-away': areToolsFadedOut, live }]}>
     <div class="header tool">
       <PageHeader
         code={snapshot.code}
@@ -223,8 +223,9 @@
           : (snapshot.room?.name ?? '')}
         onhelp={() => (pageState.helpOpen = true)}
       >
-        {#if pageState.isIdle && !showsStart}<Button onclick={() => pageState.showStart()}>Back to the start</Button
-          >{/if}
+        {#if pageState.isIdle && !showsStart}<Button onclick={() => pageState.showStart()}>
+            Back to the start
+          </Button>{/if}
         {#if site.hasServer && !presenter.isSecondWindow && !pageState.isIdle}
           <span class="host muted truncate" title={pageState.joinUrl}>{new URL(pageState.joinUrl).host}</span>
         {/if}
@@ -238,9 +239,9 @@
             {actions}
             joinUrl={pageState.joinUrl}
           />{/if}
-        {#if asleepCount > 0 && !areToolsFadedOut}<span data-testid="awake-and-asleep" class="sleepers"
-            >{snapshot.nodes.length - asleepCount} here, {asleepCount} asleep</span
-          >{/if}
+        {#if asleepCount > 0 && !areToolsFadedOut}<span data-testid="awake-and-asleep" class="sleepers">
+            {snapshot.nodes.length - asleepCount} here, {asleepCount} asleep
+          </span>{/if}
       </PageHeader>
     </div>
     <div class="notices">
@@ -312,12 +313,13 @@
                   lesson={{ controls: snapshot.controls, isLookingBack, press: (move) => actions.press(move) }}
                 >
                   {#if cover.content}
-                    <Button look="plain" onclick={() => cover.setShown(!cover.isShown)}
-                      >Show the {cover.isShown ? 'class' : cover.content}</Button
-                    >
+                    <Button look="plain" onclick={() => cover.setShown(!cover.isShown)}>
+                      Show the {cover.isShown ? 'class' : cover.content}
+                    </Button>
                   {/if}
-                  {#if activity.phase === 'result'}<Button look="plain" onclick={saveLesson}>Save the lesson</Button
-                    >{/if}
+                  {#if activity.phase === 'result'}<Button look="plain" onclick={saveLesson}>
+                      Save the lesson
+                    </Button>{/if}
                 </LabPanel>
               </Boundary>
             {/if}
@@ -342,9 +344,9 @@
               {#if whyNoWhatIf(activity.name) === undefined}
                 <Button onclick={() => cover.openDetour('what if')}>What if …?</Button>
               {/if}
-              <Button title="The explanation, sources and other teams" onclick={() => cover.openDetour('details')}
-                >Details</Button
-              >
+              <Button title="The explanation, sources and other teams" onclick={() => cover.openDetour('details')}>
+                Details
+              </Button>
             {:else}
               <Button onclick={() => cover.openDetour(null)}>Back to the steps</Button>
             {/if}

@@ -49,31 +49,33 @@
 </script>
 
 <!-- No white space between the parts: in a text, it would show. -->
-<span class="parts" class:items={kind !== 'text'}
-  >{#each visibleParts as part, nth (nth)}{#if 'count' in part}<span class="fold"
-        >… {part.count.toLocaleString('en')} more {kind === 'text' ? 'letters' : 'items'} …</span
-      >{:else}{@const author = isInitialCount(part) ? null : authorOf(part.author)}{@const mark =
-        marksCopies || part.mark === 'lost' ? part.mark : 'kept'}<span
-        ><svelte:element
+<span class={['parts', { items: kind !== 'text' }]}>
+  {#each visibleParts as part, nth (nth)}{#if 'count' in part}<span class="fold">
+        … {part.count.toLocaleString('en')} more {kind === 'text' ? 'letters' : 'items'} …
+      </span>{:else}{const author = $derived(isInitialCount(part) ? null : authorOf(part.author))}{const mark =
+        $derived(marksCopies || part.mark === 'lost' ? part.mark : 'kept')}<span>
+        <svelte:element
           this={mark === 'lost' ? 'del' : 'span'}
-          class="part {mark}"
-          class:authored={author !== null}
-          class:shared={part.isBeforeSplit}
+          class={['part', mark, { authored: author !== null, shared: part.isBeforeSplit }]}
           style:--colour={author?.colour}
           style:--underline={author?.underline}
           title={author?.name}
-          >{#if isRealClass && author !== null && kind !== 'counter'}{#each clickablesOf(hidden(), kind, parts[nth] as ComparedPart, displayText(part)) as { text, attributes }, index (index)}<span
-                {...attributes}>{text}</span
-              >{/each}{:else}{displayText(part)}{/if}</svelte:element
-        >{#if mark !== 'kept'}<small
+        >
+          {#if isRealClass && author !== null && kind !== 'counter'}{#each clickablesOf(hidden(), kind, parts[nth] as ComparedPart, displayText(part)) as { text, attributes }, index (index)}<span
+                {...attributes}
+              >
+                {text}
+              </span>{/each}{:else}{displayText(part)}{/if}
+        </svelte:element>{#if mark !== 'kept'}<small
             data-testid="tag-{mark}"
             class="tag"
             data-by={isRealClass && author !== null && mark === 'lost' ? part.author : null}
             style:color={mark === 'lost' ? author?.colour : null}
-            >{mark === 'lost' ? author?.name : tagText(part)}</small
-          >{/if}{trailingSpace(part)}</span
-      >{/if}{:else}<span class="muted">empty</span>{/each}</span
->
+          >
+            {mark === 'lost' ? author?.name : tagText(part)}
+          </small>{/if}{trailingSpace(part)}
+      </span>{/if}{:else}<span class="muted">empty</span>{/each}
+</span>
 
 <style>
   .parts {

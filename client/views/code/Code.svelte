@@ -44,7 +44,9 @@
       <p class="muted">Fetching it…</p>
     {:then lines}
       <Boundary what="the code">
-        {@const highlighted = latestReport ? linesReporting(lines, Object.keys(latestReport)) : new Set<number>()}
+        {const highlighted = $derived(
+          latestReport ? linesReporting(lines, Object.keys(latestReport)) : new Set<number>(),
+        )}
         <p class="small">
           {#if selected === null}
             Choose a node to see which line reported it, or <a href={site.write(lab)} target="_blank">change it</a>.
@@ -55,9 +57,7 @@
           {/if}
         </p>
         <pre {@attach scrollable}>{#each lines as { text, reportedFields }, i (i)}<code
-              class="line"
-              class:reports={reportedFields !== null}
-              class:lit={highlighted.has(i)}
+              class={['line', { reports: reportedFields !== null, lit: highlighted.has(i) }]}
               {@attach scrollToLineIf(highlighted.has(i))}>{text}</code
             >{/each}</pre>
       </Boundary>

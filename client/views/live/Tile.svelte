@@ -7,9 +7,9 @@
   const marks = $derived(tilePiece({ name, tone, fate }, size - 2).at({ x: size / 2, y: size / 2 }));
 </script>
 
-<svg width={size} height={size} role="img" aria-label={fate === 'kept' ? name : `${name}, ${fate}`}
-  ><Marks {marks} /></svg
->
+<svg width={size} height={size} role="img" aria-label={fate === 'kept' ? name : `${name}, ${fate}`}>
+  <Marks {marks} />
+</svg>
 
 <style>
   svg {

@@ -42,12 +42,10 @@
 
 {#if selected}<circle class="halo" r={r + 5} />{/if}
 {#if look === 'suspected'}
-  <path class="ring" class:hasFace d={wavyCircle(r, WAVE_CRESTS)} stroke-width={strokeWidth} />
+  <path class={['ring', { hasFace }]} d={wavyCircle(r, WAVE_CRESTS)} stroke-width={strokeWidth} />
 {:else}
   <circle
-    class="ring"
-    class:hasFace
-    class:quiet={isInactive}
+    class={['ring', { hasFace, quiet: isInactive }]}
     {r}
     stroke-width={isBold ? r / 6 : strokeWidth}
     stroke-dasharray={look === 'unplugged' || look === 'dead'
@@ -82,8 +80,7 @@
 {/if}
 {#if !lacksGlyph}
   <g
-    class="glyph"
-    class:inverted={isGlyphInverted}
+    class={['glyph', { inverted: isGlyphInverted }]}
     transform="scale({r / 24}){hasFace ? ' translate(-17 -15) scale(0.7)' : ''}"
   >
     {#if isGlyphInverted}<circle class="ground" r="20" />{/if}

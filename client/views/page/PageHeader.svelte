@@ -15,7 +15,7 @@
   const { code, subtitle, onhelp, children }: Props = $props();
 </script>
 
-<header class:full={children !== undefined}>
+<header class={{ full: children !== undefined }}>
   <Wordmark />
   {#if code !== ''}
     <h1 class="room-code"><span class="visually-hidden">Room</span> {code}</h1>

@@ -39,14 +39,14 @@
 </script>
 
 {#snippet taskInput(content: LabItem | WatchItem, task = '')}
-  <label
-    ><span class="small muted">The task, if you want another one</span><input
+  <label>
+    <span class="small muted">The task, if you want another one</span><input
       maxlength={MAX_LENGTHS.task}
       placeholder={DEFAULT_TASK}
       value={task}
       oninput={({ currentTarget: { value } }) => replaceContent({ ...content, ...(value && { task: value }) })}
-    /></label
-  >
+    />
+  </label>
 {/snippet}
 
 <div class="stack">
@@ -66,17 +66,17 @@
     <p class="muted">{WATCH_DESCRIPTIONS[item.watch]}</p>
     {#if item.watch === 'board'}{@render taskInput({ watch: 'board' }, item.task)}
     {:else}
-      {@const { watch } = item}
-      <label
-        ><span class="small muted">Minutes for the students to break it by themselves, if you want that</span><input
+      {const { watch } = $derived(item)}
+      <label>
+        <span class="small muted">Minutes for the students to break it by themselves, if you want that</span><input
           type="number"
           min="1"
           max={MAX_MINUTES}
           value={item.minutes}
           oninput={({ currentTarget: { valueAsNumber } }) =>
             replaceContent({ watch, ...(valueAsNumber && { minutes: valueAsNumber }) })}
-        /></label
-      >
+        />
+      </label>
     {/if}
   {:else if 'example' in item}
     <select
@@ -115,13 +115,13 @@
       </Boundary>
     {/await}
   {/if}
-  <label
-    ><span class="small muted"
-      >Your notes. Students never get them, and on the projector they stay closed until you open them</span
-    ><textarea
+  <label>
+    <span class="small muted">
+      Your notes. Students never get them, and on the projector they stay closed until you open them
+    </span><textarea
       rows="1"
       maxlength={MAX_LENGTHS.notes}
       value={item.notes ?? ''}
-      oninput={({ currentTarget }) => onchange({ ...item, notes: currentTarget.value })}></textarea></label
-  >
+      oninput={({ currentTarget }) => onchange({ ...item, notes: currentTarget.value })}></textarea>
+  </label>
 </div>

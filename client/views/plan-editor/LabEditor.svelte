@@ -35,9 +35,9 @@
 <select aria-label="Lab" value={name} onchange={({ currentTarget }) => onchange({ lab: currentTarget.value })}>
   {#each new Set(TOPIC_OF.values()) as topic (topic)}
     <optgroup label={topic}>
-      {#each LABS.filter((lab) => TOPIC_OF.get(lab.name) === topic) as lab (lab.name)}<option value={lab.name}
-          >{lab.title} · {topic}</option
-        >{/each}
+      {#each LABS.filter((lab) => TOPIC_OF.get(lab.name) === topic) as lab (lab.name)}<option value={lab.name}>
+          {lab.title} · {topic}
+        </option>{/each}
     </optgroup>
   {/each}
 </select>
@@ -46,9 +46,9 @@
     {#if lab?.kind === 'class'}
       {@render preview(lab.question)}
     {:else if lab}
-      {@const settings = { ...defaultSettings(lab), ...item.settings }}
-      {@const variant = variantOf(lab, settings) ?? DEFAULT_VARIANT}
-      {@const allSettings = Object.entries(lab.settings) as [string, Setting<Json>][]}
+      {const settings = $derived({ ...defaultSettings(lab), ...item.settings })}
+      {const variant = $derived(variantOf(lab, settings) ?? DEFAULT_VARIANT)}
+      {const allSettings = $derived(Object.entries(lab.settings) as [string, Setting<Json>][])}
       {#if allSettings.length > 0}
         <select
           aria-label="Variant"
@@ -73,8 +73,9 @@
                   onchange={({ currentTarget }) =>
                     changeSettings(lab, { ...settings, [setting]: values[currentTarget.selectedIndex] })}
                 >
-                  {#each values as value, index (index)}<option value={index}>{settingValueText(value, values)}</option
-                    >{/each}
+                  {#each values as value, index (index)}<option value={index}>
+                      {settingValueText(value, values)}
+                    </option>{/each}
                 </select>
               </label>
             {/each}

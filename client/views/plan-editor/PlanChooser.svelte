@@ -91,7 +91,7 @@
     <Button onclick={() => fileInput.click()}>Open a file…</Button>
     <input type="file" hidden accept=".yaml,.yml,.json,.txt" bind:this={fileInput} onchange={() => void openFile()} />
   </p>
-  {#if fileMessage}<p class:alarm={fileMessage.isProblem} role={fileMessage.isProblem ? 'alert' : 'status'}>
+  {#if fileMessage}<p class={{ alarm: fileMessage.isProblem }} role={fileMessage.isProblem ? 'alert' : 'status'}>
       {fileMessage.text}
     </p>{/if}
   {#if ownPlans.length > 0}

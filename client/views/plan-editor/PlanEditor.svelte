@@ -110,9 +110,10 @@
   {#if rows.length > 1}
     <nav class="flex-row wrap small outline" aria-label="Outline">
       {#each rows as { key, item }, index (key)}
-        <button type="button" class="truncate" onclick={() => focusOn(index)}
-          ><b>{index + 1}</b> {titleOf(item, CATALOGUE) || 'Question'}</button
-        >
+        <button type="button" class="truncate" onclick={() => focusOn(index)}>
+          <b>{index + 1}</b>
+          {titleOf(item, CATALOGUE) || 'Question'}
+        </button>
       {/each}
     </nav>
   {/if}
@@ -123,12 +124,12 @@
       <li class="step" aria-label="Step {index + 1}">
         <div class="flex-row head">
           <h2><span class="number-badge">{index + 1}</span>{KIND_TITLES[kindOf(item)]}</h2>
-          <label class="flex-row muted position"
-            >Position
+          <label class="flex-row muted position">
+            Position
             <select value={index} onchange={({ currentTarget }) => void move(index, currentTarget.selectedIndex)}>
               {#each rows as _row, position (position)}<option value={position}>{position + 1}</option>{/each}
-            </select></label
-          >
+            </select>
+          </label>
           <Button look="plain" onclick={() => draft.remove(index)}>Remove</Button>
         </div>
         <Boundary what="this step">
@@ -141,7 +142,7 @@
   </ol>
 
   <footer class="stack">
-    <div role="group" aria-label="Add a step" class="additions" class:explained={rows.length === 0}>
+    <div role="group" aria-label="Add a step" class={['additions', { explained: rows.length === 0 }]}>
       {#each ADD_BUTTONS as [kind, label, description] (kind)}
         <div>
           <Button title={description} disabled={draft.isFull} onclick={() => void add(kind)}>{label}</Button>
@@ -155,17 +156,21 @@
         a lesson’.
       </p>{/if}
     {#if planForLinks?.draftPlan === draft.plan}
-      {@const { plan } = planForLinks}
+      {const { plan } = $derived(planForLinks)}
       <CopyButton
         text={() => linkTo(site.plan, plan)}
         copied="Copied. It opens the whole plan, with your notes."
-        refused={COPY_FAILED_TEXT}>Copy a link for teachers</CopyButton
+        refused={COPY_FAILED_TEXT}
       >
+        Copy a link for teachers
+      </CopyButton>
       <CopyButton
         text={() => linkTo(site.learn, withoutSpeakerNotes(plan))}
         copied="Copied. Students take it on their own, without your notes."
-        refused={COPY_FAILED_TEXT}>Copy a link for students</CopyButton
+        refused={COPY_FAILED_TEXT}
       >
+        Copy a link for students
+      </CopyButton>
     {/if}
     <div class="flex-row wrap">
       <Button look="main" onclick={() => void teach()}>{teachLabel}</Button>
@@ -173,9 +178,7 @@
       <Button onclick={() => void showLinks()}>Get a link</Button>
 
       <p
-        class="small sum"
-        class:muted={draft.saveStatus !== 'failed'}
-        class:alarm={draft.saveStatus === 'failed'}
+        class={['small sum', { muted: draft.saveStatus !== 'failed', alarm: draft.saveStatus === 'failed' }]}
         role="status"
       >
         {rows.length > 0 ? `Roughly ${minutesOf(draft.plan, CATALOGUE)} minutes.` : ''}

@@ -33,7 +33,7 @@
   value={item.question}
   oninput={({ currentTarget }) => onchange({ ...item, question: currentTarget.value })}></textarea>
 {#each fields as { text, isRight }, index (index)}
-  {@const letter = 'ABCDEFGH'[index]}
+  {const letter = $derived('ABCDEFGH'[index])}
   <div class="flex-row">
     <input
       aria-label="Answer {letter}"
@@ -54,18 +54,22 @@
   </div>
 {/each}
 <div class="flex-row wrap">
-  <Button look="plain" disabled={fields.length >= MAX_ANSWERS} onclick={() => fields.push({ text: '', isRight: false })}
-    >Add an answer</Button
+  <Button
+    look="plain"
+    disabled={fields.length >= MAX_ANSWERS}
+    onclick={() => fields.push({ text: '', isRight: false })}
   >
+    Add an answer
+  </Button>
   <p class="small muted">Empty answers are left out. If none is right, it’s a poll.</p>
 </div>
-<label
-  ><span class="small muted">Explanation, which everybody reads with the solution</span><textarea
+<label>
+  <span class="small muted">Explanation, which everybody reads with the solution</span><textarea
     rows="1"
     maxlength={MAX_LENGTHS.why}
     value={item.why ?? ''}
-    oninput={({ currentTarget }) => onchange({ ...item, why: currentTarget.value })}></textarea></label
->
+    oninput={({ currentTarget }) => onchange({ ...item, why: currentTarget.value })}></textarea>
+</label>
 
 <style>
   label.flex-row {

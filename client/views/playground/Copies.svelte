@@ -59,9 +59,9 @@
     <p data-testid="before-split" class="before">
       <span class="muted">Before the split</span>
       {#each fields as field (fieldId(field))}
-        <span class="was"
-          >{safeToDraw(contentsOf(field, mergeCase.before).join(field.kind === 'text' ? '' : ', ')) || 'empty'}</span
-        >
+        <span class="was">
+          {safeToDraw(contentsOf(field, mergeCase.before).join(field.kind === 'text' ? '' : ', ')) || 'empty'}
+        </span>
       {/each}
     </p>
   {:else}
@@ -90,9 +90,9 @@
     />
     <p class="lesson" role="status">
       {#if prediction !== null}
-        <b data-testid="prediction-{prediction === rightAnswer ? 'right' : 'wrong'}"
-          >{prediction === rightAnswer ? 'You were right.' : `You expected ‘${safeToDraw(prediction)}’.`}</b
-        >
+        <b data-testid="prediction-{prediction === rightAnswer ? 'right' : 'wrong'}">
+          {prediction === rightAnswer ? 'You were right.' : `You expected ‘${safeToDraw(prediction)}’.`}
+        </b>
       {/if}
       {#if example}The term for it is <b data-testid="example-term">{example.term}</b>.
         <span class="muted">Read {example.source}.</span>{/if}

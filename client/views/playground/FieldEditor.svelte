@@ -74,8 +74,10 @@
             type="button"
             aria-label="Move {item} forward"
             title="Move it forward"
-            onclick={() => onedit([{ do: 'move', key, from: position, to: position - 1 }])}>←</button
+            onclick={() => onedit([{ do: 'move', key, from: position, to: position - 1 }])}
           >
+            ←
+          </button>
         {/if}
         {drawnItem(item)}
         <button
@@ -83,8 +85,9 @@
           aria-label="Remove {item}"
           title="Remove it"
           onclick={() => onedit([kind === 'list' ? { do: 'drop', key, position } : { do: 'remove', key, item }])}
-          >×</button
         >
+          ×
+        </button>
       </span>
     {/each}
     <form onsubmit={addItem}>

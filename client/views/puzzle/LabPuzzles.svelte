@@ -31,7 +31,7 @@
   <div class="stack" role="group" aria-label="More puzzles about this lab">
     <h2>More puzzles about this lab</h2>
     {#each names.filter((name) => name !== openName) as name (name)}
-      {@const { title, moves: moveCount } = PUZZLES.get(name)!}
+      {const { title, moves: moveCount } = $derived(PUZZLES.get(name)!)}
       <p>
         <Button onclick={() => pick(name)}>
           {title} <span class="muted">· {moveCountText(moveCount)}</span>

@@ -51,10 +51,10 @@
 
 <ol aria-label="Messages" bind:this={list}>
   {#each lines as line (line[0].number)}
-    {@const message = line[0]}
-    {@const { number, from, to, says, sentAt, isLost } = message}
-    {@const moveIndex = indexOfMove(number)}
-    <li class:chosen={number === selectedNumber}>
+    {const message = $derived(line[0])}
+    {const { number, from, to, says, sentAt, isLost } = $derived(message)}
+    {const moveIndex = $derived(indexOfMove(number))}
+    <li class={{ chosen: number === selectedNumber }}>
       {#if line.length > 1}
         <button
           type="button"
@@ -82,9 +82,9 @@
           {#if isStepping}
             <p class="flex-row wrap" {@attach focusFirstButton}>
               <Button look="main" onclick={() => attempt.stepToMessage(1)}>Leave it as it is</Button>
-              <Button look="plain" disabled={message === messages[0]} onclick={() => attempt.stepToMessage(-1)}
-                >Back</Button
-              >
+              <Button look="plain" disabled={message === messages[0]} onclick={() => attempt.stepToMessage(-1)}>
+                Back
+              </Button>
             </p>
           {/if}
           {#if moveIndex >= 0}

@@ -60,7 +60,7 @@
     {/if}
   </div>
   {#if round}
-    <div class="round" class:solved={isSolved} style:--moves="{movesHeightPx}px">
+    <div class={['round', { solved: isSolved }]} style:--moves="{movesHeightPx}px">
       <div class="picture">
         <TimelinePicture
           timeline={isStepping ? timelineSoFar(round.story, selectedNumber!) : round.story}
@@ -90,12 +90,12 @@
           {#each round.moves as move, i (move.message)}
             <li>
               <b class="number-badge">{i + 1}</b>
-              <span
-                >{moveSentence(
+              <span>
+                {moveSentence(
                   move,
                   round.messages.find(({ number }) => number === move.message)!,
-                )}</span
-              >
+                )}
+              </span>
               <Button look="plain" aria-label="Undo move {i + 1}" onclick={() => void attempt.undo(move)}>Undo</Button>
             </li>
           {/each}
@@ -115,9 +115,9 @@
           {#if !isStepping}
             <p data-testid="puzzle-result-{progress}">
               {#if !isSolved}
-                <b class:alarm={movesLeft <= 0}
-                  >{movesLeft <= 0 ? 'Not yet.' : movesLeft < movesNeeded ? 'So far:' : 'Without a move:'}</b
-                >
+                <b class={{ alarm: movesLeft <= 0 }}>
+                  {movesLeft <= 0 ? 'Not yet.' : movesLeft < movesNeeded ? 'So far:' : 'Without a move:'}
+                </b>
               {/if}
               {round.result ?? 'The round can’t finish.'}
             </p>

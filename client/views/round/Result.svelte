@@ -1,6 +1,5 @@
 <script lang="ts">
   import { type Snippet, untrack } from 'svelte';
-  import { fade } from 'svelte/transition';
   import { whyNoWhatIf } from '#src/course/contents.ts';
   import type { ClassRound } from '#src/simulator/what-if/round-to-change.ts';
   import { missedAnswerOf } from './missed-answer.ts';
@@ -86,7 +85,7 @@
 <article>
   <header>
     <div>
-      <div role="status"><h2 class:long={(result?.length ?? 0) > LONG_HEADLINE_LENGTH}>{result}</h2></div>
+      <div role="status"><h2 class={{ long: (result?.length ?? 0) > LONG_HEADLINE_LENGTH }}>{result}</h2></div>
       <BrokenProperties names={broken} />
       {#if shownEnding}
         <p class="alike">
@@ -118,7 +117,7 @@
       {#if expectedAnswer !== null}
         <p class="alike">
           This round points to ‘{activity.outcome}’, but theory expects ‘{expectedAnswer}’.
-          {#if frequencyText}<span transition:fade>{frequencyText}</span>{/if}
+          {#if frequencyText}<span class="late">{frequencyText}</span>{/if}
         </p>
       {/if}
     </div>
@@ -148,9 +147,9 @@
     <p>{activity.why}</p>
     {#if isLive && concept?.href}
       <p class="small muted">
-        Read on: <a href={concept.href} target="_blank" rel="noopener"
-          >{concept.linkTitle ?? concept.name} ({hostOf(concept.href)})</a
-        >{concept.citation ? `. See also ${concept.citation}.` : ''}
+        Read on: <a href={concept.href} target="_blank" rel="noopener">
+          {concept.linkTitle ?? concept.name} ({hostOf(concept.href)})
+        </a>{concept.citation ? `. See also ${concept.citation}.` : ''}
       </p>
     {/if}
     {#if isLive && noWhatIfReason}<p class="small muted">{noWhatIfReason}</p>{/if}
@@ -252,6 +251,15 @@
 
     header {
       flex-direction: column;
+    }
+  }
+  /* Svelte's own transitions would add a kilobyte to every phone's first load. */
+  .late {
+    animation: appear 400ms;
+  }
+  @keyframes appear {
+    from {
+      opacity: 0;
     }
   }
 </style>

@@ -17,7 +17,7 @@
 
 <section class="stack" aria-label="What this class has found">
   {#each tableSetting.values as tableValue, tableIndex (tableValue)}
-    <table class:first={tableIndex === 0}>
+    <table class={{ first: tableIndex === 0 }}>
       <caption>{tableSetting.label} <b>{tableValue}</b></caption>
       <thead>
         <tr>
@@ -30,7 +30,7 @@
           <tr>
             <th scope="row">{rowLabel}</th>
             {#each columnSetting.values as column, columnIndex (column)}
-              {@const cell = cells[tableIndex * columnSetting.values.length + columnIndex]!}
+              {const cell = $derived(cells[tableIndex * columnSetting.values.length + columnIndex]!)}
               <td>
                 <button
                   type="button"
@@ -40,7 +40,7 @@
                 >
                   <span class="visually-hidden">{Object.values(cell.settings).join(', ')}.</span>
                   {#each cell.measures ?? [] as { name, label, value } (name)}
-                    <span class:whole={value === 1} title={label}>
+                    <span class={{ whole: value === 1 }} title={label}>
                       <span class="visually-hidden">{label}:</span>
                       {wholePercent(value)}
                     </span>

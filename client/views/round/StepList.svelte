@@ -12,8 +12,7 @@
 <ol class="muted">
   {#each steps as step, index (step)}
     <li
-      class:now={index === currentIndex}
-      class:past={index < currentIndex}
+      class={{ now: index === currentIndex, past: index < currentIndex }}
       aria-current={index === currentIndex ? 'step' : undefined}
     >
       <span class="mark mono" aria-hidden="true">{index < currentIndex ? '✓' : index + 1}</span>

@@ -46,7 +46,7 @@
 
 {#snippet draw(mark: Mark)}
   {#if mark.kind === 'box'}
-    {@const { left, top, right, bottom } = mark.box}
+    {const { left, top, right, bottom } = $derived(mark.box)}
     <rect x={left} y={top} width={right - left} height={bottom - top} rx={mark.radius} {...attributesOf(mark)} />
   {:else if mark.kind === 'path'}
     <path d={mark.d} {...attributesOf(mark)} />
@@ -54,7 +54,7 @@
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (reason: buttons next to the picture do the same) -->
     {#if onselect}<path class="target" d={mark.d} onclick={() => onselect(mark.number)} />{/if}
   {:else if mark.kind === 'sign'}
-    {@const { x, y, size } = mark}
+    {const { x, y, size } = $derived(mark)}
     <path
       d={SIGN_PATHS[mark.sign]}
       fill={COLOURS[mark.ink]}
@@ -70,12 +70,14 @@
       fill={COLOURS[mark.ink]}
       data-by={mark.quote?.by ?? mark.nameOf}
       data-hidden={mark.quote?.hiddenIndexes?.join(' ')}
-      data-words={mark.quote?.text}>{mark.text}</text
+      data-words={mark.quote?.text}
     >
+      {mark.text}
+    </text>
   {:else if mark.kind === 'face'}
     <g
       transform="translate({mark.x} {mark.y})"
-      class:toned={mark.tone}
+      class={{ toned: mark.tone }}
       style:--node-color={COLOURS[mark.tone ?? 'text']}
       style:--disc-color={mark.isDark ? COLOURS.text : null}
     >
@@ -84,9 +86,9 @@
   {:else if mark.kind === 'wall'}
     <Bricks from={mark.from} to={mark.to} />
   {:else if mark.kind === 'enlarged'}
-    <g transform="translate({mark.x} {mark.y}) scale({mark.scale})"
-      >{#each mark.marks as part, i (i)}{@render draw(part)}{/each}</g
-    >
+    <g transform="translate({mark.x} {mark.y}) scale({mark.scale})">
+      {#each mark.marks as part, i (i)}{@render draw(part)}{/each}
+    </g>
   {:else}
     <g class="travelling" style:--from="translate({mark.from.x}px, {mark.from.y}px)">
       {#each mark.marks as part, i (i)}{@render draw(part)}{/each}

@@ -25,8 +25,10 @@
   {#if term}<button
       type="button"
       aria-expanded={term === opened}
-      onclick={() => (tapped = term === opened ? null : term)}>{text}</button
-    >{:else}{text}{/if}
+      onclick={() => (tapped = term === opened ? null : term)}
+    >
+      {text}
+    </button>{:else}{text}{/if}
 {/snippet}
 
 {#each parts as part, i (i)}{#if Array.isArray(part)}{#each part as each, j (j)}{@render piece(
@@ -34,11 +36,14 @@
       )}{/each}{:else if isQuote(part)}‘<bdi
       data-by={part.by}
       data-hidden={part.hiddenIndexes?.join(' ')}
-      data-words={part.text}>{shortQuote(part)}</bdi
-    >’{:else}<bdi data-by={part.node}>{shortName(cast, part.node)}</bdi>{/if}{/each}{#if explainsTerms}<span
+      data-words={part.text}
+    >
+      {shortQuote(part)}
+    </bdi>’{:else}<bdi data-by={part.node}>{shortName(cast, part.node)}</bdi>{/if}{/each}{#if explainsTerms}<span
     role="status"
-    >{#if opened}<span class="opened" data-testid="tapped-term"><Definition term={opened} /></span>{/if}</span
-  >{/if}
+  >
+    {#if opened}<span class="opened" data-testid="tapped-term"><Definition term={opened} /></span>{/if}
+  </span>{/if}
 
 <style>
   /* The padding is for a finger, and takes no room in the line. */

@@ -29,16 +29,18 @@
 </script>
 
 <div
-  class="layout"
-  class:fills={place === 'projector' && !isNarrow}
-  class:beside={idea && !isNarrow}
-  class:alone={panels.length === 0}
+  class={[
+    'layout',
+    { fills: place === 'projector' && !isNarrow, beside: idea && !isNarrow, alone: panels.length === 0 },
+  ]}
 >
   {#if idea && children}<div class="above">{@render children()}</div>{/if}
-  <div class:idea aria-live={place === 'projector' ? 'polite' : null}>
+  <div class={{ idea }} aria-live={place === 'projector' ? 'polite' : null}>
     {#if idea}
       <h2>{capitalised(idea.name)}</h2>
-      <p class:long={says.join('').length > MAX_LARGE_DEFINITION}><Sentence words={says} {cast} {explainsTerms} /></p>
+      <p class={{ long: says.join('').length > MAX_LARGE_DEFINITION }}>
+        <Sentence words={says} {cast} {explainsTerms} />
+      </p>
     {:else}
       <h2><Sentence words={says} {cast} {explainsTerms} /></h2>
     {/if}

@@ -138,7 +138,7 @@
 >
   <div class="names" style:padding-block="{view.y(-0.5)}px">
     {#each nodes as { id, name } (id)}
-      <span class="truncate" data-by={id} title={name} class:chosen={id === selectedNode}>{name}</span>
+      <span class={['truncate', { chosen: id === selectedNode }]} data-by={id} title={name}>{name}</span>
     {/each}
   </div>
   <div
@@ -153,9 +153,9 @@
       <span class="truncate" title={label} style:left="{x}px">{label}</span>
     {/each}
     {#each teacherActions as action, i (i)}
-      {@const x = view.x(action.at)}
-      {@const report = reportToShow(wordsHiddenByTeacher(), traceIndex, action)}
-      {@const title = shownTitle(wordsHiddenByTeacher(), report, nameOf)}
+      {const x = $derived(view.x(action.at))}
+      {const report = $derived(reportToShow(wordsHiddenByTeacher(), traceIndex, action))}
+      {const title = $derived(shownTitle(wordsHiddenByTeacher(), report, nameOf))}
       <div class="order" style:left="{x}px" style:width="{view.x(teacherActions[i + 1]?.at ?? view.to) - x}px">
         <p class="truncate" data-by={report.node} title="{title} (reported by {nameOf(report.node)})">{title}</p>
       </div>

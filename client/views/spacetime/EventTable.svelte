@@ -32,12 +32,12 @@
       <thead><tr><th>Time</th><th>Event</th><th>What happened</th><th>Lamport</th></tr></thead>
       <tbody>
         {#each pageEvents as event (event)}
-          <tr class:selected={event === selected}>
+          <tr class={{ selected: event === selected }}>
             <td class="mono">{formatElapsed(event.at - start, 1)}</td>
             <th scope="row">
-              <button type="button" aria-pressed={event === selected} onclick={() => onselect(event)}
-                >{eventName(event, nameOf)}</button
-              >
+              <button type="button" aria-pressed={event === selected} onclick={() => onselect(event)}>
+                {eventName(event, nameOf)}
+              </button>
             </th>
             <td>{eventText(wordsHiddenByTeacher(), event, nameOf)}</td>
             <td class="mono">{event.lamport}</td>
@@ -53,9 +53,9 @@
         ? 'Nothing happened in this window.'
         : `${currentPage * PAGE_SIZE + 1} to ${currentPage * PAGE_SIZE + pageEvents.length} of ${events.length}`}
     </span>
-    <Button look="plain" disabled={currentPage === lastPage} onclick={() => (requestedPage = currentPage + 1)}
-      >Later</Button
-    >
+    <Button look="plain" disabled={currentPage === lastPage} onclick={() => (requestedPage = currentPage + 1)}>
+      Later
+    </Button>
   </nav>
 </section>
 

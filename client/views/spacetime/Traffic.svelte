@@ -54,7 +54,7 @@
   format: (value: number) => string,
   minAxisMax: number,
 )}
-  {@const axisMax = roundUpForAxis(Math.max(minAxisMax, ...values.map((value) => value ?? 0)))}
+  {const axisMax = $derived(roundUpForAxis(Math.max(minAxisMax, ...values.map((value) => value ?? 0))))}
   <section>
     <h3>{title}</h3>
     <b>{format(values.at(-1) ?? 0)}</b>

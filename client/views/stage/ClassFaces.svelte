@@ -48,10 +48,10 @@
 </script>
 
 {#snippet faces(group: readonly MomentNode[], isTeam: boolean)}
-  <ul class:team={isTeam}>
+  <ul class={{ team: isTeam }}>
     {#each group as node (node.id)}
-      {@const [trouble, role] = [troubleOf(node), roleOf(node)]}
-      {@const description = [trouble, role].filter((words) => words !== '').join(', ') || LOOK_WORDS.joined}
+      {const [trouble, role] = $derived([troubleOf(node), roleOf(node)])}
+      {const description = $derived([trouble, role].filter((words) => words !== '').join(', ') || LOOK_WORDS.joined)}
       <li>
         <button
           type="button"
@@ -94,8 +94,9 @@
           <span class="alarm">{nameOf(rule.from)} → {nameOf(rule.to)}: {ruleWords(rule)}</span>
         </Button>
       {/each}
-      {#if faults.length > MAX_LISTED_FAULTS}<span class="muted">and {faults.length - MAX_LISTED_FAULTS} more</span
-        >{/if}
+      {#if faults.length > MAX_LISTED_FAULTS}<span class="muted">
+          and {faults.length - MAX_LISTED_FAULTS} more
+        </span>{/if}
     </div>
   {/if}
 </div>

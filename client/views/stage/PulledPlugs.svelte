@@ -13,9 +13,9 @@
 <div role="status">
   {#each unpluggedNodes as node (node.id)}
     <p data-testid="pulled-plug">
-      <NodeDisc look="unplugged" face={node.face} size={30} /><span
-        ><b>{unpluggerOf(node)}</b> unplugged <b>{node.name}</b></span
-      >
+      <NodeDisc look="unplugged" face={node.face} size={30} /><span>
+        <b>{unpluggerOf(node)}</b> unplugged <b>{node.name}</b>
+      </span>
     </p>
   {/each}
 </div>

@@ -52,7 +52,7 @@
   });
 </script>
 
-<section class="stage" class:covered={!hasDiagram} aria-label="The class">
+<section class={['stage', { covered: !hasDiagram }]} aria-label="The class">
   {#if cover}
     <div class="cover">{@render cover()}</div>
   {:else}

@@ -21,9 +21,9 @@
 
 <div class="legend" role="group" aria-label="Messages that change the ending">
   <p>
-    {#if markKinds.includes('message')}<span data-testid="marks-of-messages"
-        ><Diamond /> A change to this message changes the ending.</span
-      >{/if}
+    {#if markKinds.includes('message')}<span data-testid="marks-of-messages">
+        <Diamond /> A change to this message changes the ending.
+      </span>{/if}
     {#if markKinds.includes('node')}
       <span><Diamond mark="node" /> A reload or a pause right after this message changes the ending.</span>
     {/if}
@@ -40,12 +40,12 @@
   </p>
   {#if search.markKindToJumpTo}
     <div class="jumps">
-      <Button look="plain" aria-label="The marked message before" onclick={() => jump(-1)}
-        >← <Diamond mark={search.markKindToJumpTo} /></Button
-      >
-      <Button look="plain" aria-label="The next marked message" onclick={() => jump(1)}
-        ><Diamond mark={search.markKindToJumpTo} /> →</Button
-      >
+      <Button look="plain" aria-label="The marked message before" onclick={() => jump(-1)}>
+        ← <Diamond mark={search.markKindToJumpTo} />
+      </Button>
+      <Button look="plain" aria-label="The next marked message" onclick={() => jump(1)}>
+        <Diamond mark={search.markKindToJumpTo} /> →
+      </Button>
     </div>
   {/if}
   {#if search.isSearching}

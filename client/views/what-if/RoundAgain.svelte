@@ -42,7 +42,7 @@
         The simulator can’t repeat this round, and none of its own with these settings came to an end.
       </p>
     {:else}
-      {@const { round, isSimulated: isOnlySimilar, hasOtherOutcome } = found}
+      {const { round, isSimulated: isOnlySimilar, hasOtherOutcome } = $derived(found)}
       <div class="stack">
         {#if isOnlySimilar}
           <p data-testid="simulated-round" role="status">

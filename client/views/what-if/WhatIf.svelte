@@ -58,14 +58,15 @@
 </script>
 
 {#snippet alternativeButton(alternative: Alternative, mark: 'message' | 'node')}
-  {@const changesEnding = markSearch?.changesEnding(selectedNumber!, alternative)}
+  {const changesEnding = $derived(markSearch?.changesEnding(selectedNumber!, alternative))}
   <Button
     disabled={isBusy}
     title={changesEnding ? 'This changes the ending' : null}
     onclick={() => void experiment.tryAlternative(alternative)}
-    >{#if changesEnding}<Diamond {mark} />{/if}
-    {alternative.label}</Button
   >
+    {#if changesEnding}<Diamond {mark} />{/if}
+    {alternative.label}
+  </Button>
 {/snippet}
 
 {#if round && timelines}

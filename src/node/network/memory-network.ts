@@ -145,7 +145,6 @@ export class MemoryNetwork {
       dropped: null,
     };
     if (dropped === 'overflow') return 'overflow';
-    // The fields are written out because this runs for every frame, and a spread is 100 times slower in Node 20.
     const steeredArrivals = this.#steer({
       from: direction.from.self,
       to: direction.to.self,

@@ -7,10 +7,12 @@ import { encodedBytes } from './frame.ts';
 /** A payload's limit is below that of a whole message, because the payload is itself nested in one. */
 export const MAX_JSON_DEPTH = 16;
 
+/** The decoder refuses these, because they could change an object's prototype. */
+const RESERVED_KEYS = new Set(['__proto__', 'constructor', 'prototype']);
+
 /**
  * Whether a value is plain JSON. Anything else would change on its way, or not arrive: `undefined`, functions, dates,
- * class instances, NaN, cycles, and the key `__proto__`, which decoders refuse because it would change an object's
- * prototype.
+ * class instances, NaN, cycles, and reserved keys.
  */
 export function isJson(value: unknown, depthLeft = MAX_JSON_DEPTH): value is Json {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return true;
@@ -19,7 +21,7 @@ export function isJson(value: unknown, depthLeft = MAX_JSON_DEPTH): value is Jso
   // The array is copied first, because `every` skips holes.
   if (Array.isArray(value)) return [...value].every((item) => isJson(item, depthLeft - 1));
   if (!isPlainObject(value)) return false;
-  return Object.entries(value).every(([key, item]) => key !== '__proto__' && isJson(item, depthLeft - 1));
+  return Object.entries(value).every(([key, item]) => !RESERVED_KEYS.has(key) && isJson(item, depthLeft - 1));
 }
 
 function isPlainObject(value: object): boolean {
@@ -64,7 +66,7 @@ export class UnfitPayload extends Error {
 export function assertPayloadFits(payload: unknown, maxBytes: number, carrier: string): asserts payload is Json {
   if (!isJson(payload)) {
     throw new UnfitPayload(
-      `Only plain JSON fits into ${carrier}: null, true, false, finite numbers, text, and arrays and objects of these. Take out everything else.`,
+      `Only plain JSON fits into ${carrier}: null, true, false, finite numbers, text, and arrays and objects of these. No key may be ‘constructor’, ‘prototype’ or ‘__proto__’. Take out everything else.`,
     );
   }
   const bytes = encodedBytes(payload);

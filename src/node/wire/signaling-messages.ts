@@ -21,7 +21,7 @@ import type { RefusalCode } from './refusals.ts';
  */
 
 /** Raise this when a message below or the room state changes. The server admits no page of another version. */
-export const SIGNALING_VERSION = 56;
+export const SIGNALING_VERSION = 57;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
 export const roomCodeSchema = v.custom<RoomCode>(
@@ -44,7 +44,7 @@ export const nameSchema = v.pipe(
   v.trim(),
   v.minLength(1),
   v.maxLength(MAX_NAME_LENGTH),
-  v.regex(/^[^\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+$/u),
+  v.regex(/^[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]+$/u),
 );
 
 const sdpSchema = v.pipe(v.string(), v.maxLength(MAX_SDP_LENGTH));

@@ -64,7 +64,7 @@ export class Signatures {
 
 /**
  * A copy that no link changes, and whose signature therefore stays valid. Each hop encodes a payload anew, which
- * replaces half an emoji in a long text, and takes a byte order mark from its start.
+ * replaces half an emoji, and takes a byte order mark from the start of a long text.
  */
 export function stableCopyOf(value: Json): Json {
   let copy = afterOneHop(value);

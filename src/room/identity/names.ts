@@ -8,7 +8,7 @@ const FALLBACK_NAME = 'Student';
 
 /** Characters that are drawn as nothing. Some of them count as letters. */
 const INVISIBLE = /\p{Default_Ignorable_Code_Point}/gu;
-const CONTROLS = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
+const CONTROLS = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
 /** What most keyboards can type in place of the letters of 'teacher': Cyrillic, Greek, and digits. */
 const LOOK_ALIKES = [
@@ -20,7 +20,7 @@ const LOOK_ALIKES = [
   ['r', /г/g],
 ] as const;
 
-/** Removes what no name may have: control and format characters, and combining marks that pile up on one letter. */
+/** Removes what no name may have: control and format characters, half emoji, and marks that pile up on one letter. */
 export function cleanName(typed: string): string {
   return withoutExcessMarks(typed.replace(CONTROLS, '')).trim();
 }

@@ -24,7 +24,7 @@ const READ = ['1 :invoke :read nil', '1 :ok :read 1'];
 test('a linearizable history: the command says so, exit 0', () => {
   const command = fileURLToPath(new URL('../../../cli/main.ts', import.meta.url));
   // npm removes this separator. Without npm, it may still be there.
-  const args = ['--import', 'tsx', command, 'check', '--', ...question(...WRITE, ...READ)];
+  const args = [command, 'check', '--', ...question(...WRITE, ...READ)];
   const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect([status, stdout]).toEqual([0, 'linearizable\n']);
 });

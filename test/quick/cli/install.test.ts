@@ -5,7 +5,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { assertNodeVersion, installMissing, LaunchError, missingPackages } from '#cli/setup/install.js';
 import { addFiles, tempFolder } from '../../support/temp-folder.ts';
 
-const MANIFEST = JSON.stringify({ engines: { node: '>=20.19' } });
+const MANIFEST = JSON.stringify({ engines: { node: '>=26' } });
 
 afterEach(() => {
   vi.unstubAllEnvs();
@@ -100,11 +100,11 @@ describe('installing', () => {
 });
 
 test('an older Node is told which one is needed', () => {
-  expect(() => assertNodeVersion('20.19.0', '>=20.19')).not.toThrow();
-  expect(() => assertNodeVersion('24.0.0', '>=20.19')).not.toThrow();
-  for (const older of ['18.20.4', '20.18.3'])
-    expect(() => assertNodeVersion(older, '>=20.19')).toThrow(
-      new LaunchError(`Netsplit needs Node 20.19 or newer; this is Node ${older}. Get it from https://nodejs.org.`),
+  expect(() => assertNodeVersion('26.0.0', '>=26')).not.toThrow();
+  expect(() => assertNodeVersion('27.1.0', '>=26')).not.toThrow();
+  for (const older of ['8.17.0', '24.11.1'])
+    expect(() => assertNodeVersion(older, '>=26')).toThrow(
+      new LaunchError(`Netsplit needs Node 26 or newer; this is Node ${older}. Get it from https://nodejs.org.`),
     );
 });
 

@@ -9,7 +9,7 @@ import { classroom, freeze, openRoom, serve, tab, verdict } from '../../support/
 /** The server as a process, as `npm start` runs it: with wrong options, killed, and asked to stop. */
 
 function run(...args: string[]): Promise<{ exitCode: unknown; said: string }> {
-  const command = ['--import', 'tsx', 'cli/main.ts', ...args];
+  const command = ['cli/main.ts', ...args];
   const cwd = fileURLToPath(new URL('../../..', import.meta.url));
   return new Promise((resolve) =>
     execFile(process.execPath, command, { cwd }, (error, _said, said) => resolve({ exitCode: error?.code ?? 0, said })),

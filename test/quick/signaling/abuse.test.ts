@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, onTestFinished, test } from 'vitest';
 import { roomStateSchema } from '#src/room/room-schemas.ts';
@@ -132,7 +132,7 @@ test(`SIG-35 random messages (seed ${SEED}) leave the server up, small and hones
   const { a, b } = await classroom(server);
   const room = await openRoom(server);
   const random = anyMessage(room, [a.id, b.id]);
-  const messages = fc.sample(random, { seed: SEED, numRuns: count });
+  const messages = await fc.sample(random, { seed: SEED, numRuns: count });
   const heapBefore = process.memoryUsage().heapUsed;
   const before = server.counters.messagesReceived;
   let fuzzer = tab(server);
@@ -164,7 +164,7 @@ test(`SIG-35 whatever a teacher’s page says of the network (seed ${SEED}), the
   const server = await serve({ limits: { socketRate: UNLIMITED, answerWithinMs: 10 } });
   const { teacher, a, b } = await classroom(server);
   const id = fc.constantFrom(a.id, a.id, a.id, b.id, b.id, b.id, teacher.id, 'Otter');
-  const orders = fc.sample(anyOrder(id), { seed: SEED, numRuns });
+  const orders = await fc.sample(anyOrder(id), { seed: SEED, numRuns });
   const answers: ServerReply<unknown>[] = [];
   for (let i = 0; i < numRuns; i += AT_ONCE)
     answers.push(...(await Promise.all(orders.slice(i, i + AT_ONCE).map((order) => teacher.ask(...order)))));

@@ -23,16 +23,16 @@ declare global {
   }
 }
 
-/** Runs in the page. Svelte builds all markup by cloning templates, so this can make any part of any page throw. */
+/** Runs in the page. Svelte builds all markup by importing templates, so this can make any part of any page throw. */
 function breakPart([selector, bug]: readonly [string, string]): void {
   window.testBrokenPart = selector;
-  const { cloneNode } = Node.prototype;
-  Node.prototype.cloneNode = function (isDeep) {
+  const importNode = document.importNode.bind(document);
+  document.importNode = (node, options) => {
     const broken = window.testBrokenPart;
-    const isMarkup = this instanceof Element || this instanceof DocumentFragment;
-    if (broken && isMarkup && (this.querySelector(broken) || (this instanceof Element && this.matches(broken))))
+    const isMarkup = node instanceof Element || node instanceof DocumentFragment;
+    if (broken && isMarkup && (node.querySelector(broken) || (node instanceof Element && node.matches(broken))))
       throw new Error(bug);
-    return cloneNode.call(this, isDeep);
+    return importNode(node, options);
   };
 }
 

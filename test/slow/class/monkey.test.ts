@@ -103,7 +103,7 @@ test.for([...Array(RUNS).keys()])(`run %i of the seed ‘${SEED}’ breaks no in
 
 test('the command plays the last of those runs alike, in a fresh process', async () => {
   const options = ['--seed', SEED, '--first', `${RUNS - 1}`, '--runs', '1'];
-  const command = ['--import', 'tsx', 'test/commands/soak.ts', 'monkey', ...options];
+  const command = ['test/commands/soak.ts', 'monkey', ...options];
   const { stdout } = await promisify(execFile)(process.execPath, command, { cwd: REPOSITORY });
   expect(stdout).toContain(`hash=${hashes[RUNS - 1]}`);
   expect(new Set(hashes).size).toBe(RUNS);

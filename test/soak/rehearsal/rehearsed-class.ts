@@ -16,7 +16,6 @@ import { type Naps, PHONE_KINDS, PhoneStudent } from './phone-student.ts';
 import { inSeconds, type Report, StepReport } from './report.ts';
 import { MAX_WAIT_MS, WaitTimer } from './waits.ts';
 import { LAB } from '../../support/tabs/controls.ts';
-import { NAMING_HELPER } from '../../support/browsers/browser.ts';
 import type { SimulatedConsole } from '#client/session/simulated/simulated-students.ts';
 
 /** How long the teacher and the sleepy phone take for things. */
@@ -118,7 +117,6 @@ export class RehearsedClass {
     const students: PhoneStudent[] = [];
     for (const kind of PHONE_KINDS)
       students.push(await PhoneStudent.join(kind, await Phone.in(classroom.browser), classroom.joinUrl));
-    await teacher.page.evaluate(NAMING_HELPER);
     const joining = teacher.page.evaluateHandle(
       (count) => window.netsplit!.teacher!.classmates(count, { alive: true, habits: true }),
       size - students.length,

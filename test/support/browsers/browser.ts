@@ -37,9 +37,6 @@ const QUIET = [
   '--disable-sync',
 ];
 
-/** Our loader adds calls of this helper even to functions that run in a page, which lacks it. */
-export const NAMING_HELPER = 'globalThis.__name ??= (named) => named';
-
 export interface BrowserOptions {
   /** More switches, for example `--host-resolver-rules=MAP class.test 127.0.0.1`. */
   readonly args?: readonly string[];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { BoardValue } from '#src/protocols/merge/engine.ts';
 import { checkedAction, type BoardAction } from '#src/protocols/merge/edit.ts';
 

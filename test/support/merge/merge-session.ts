@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { MergeEngine } from '#src/protocols/merge/engine.ts';
 import { MAX_POSITION, type BoardAction } from '#src/protocols/merge/edit.ts';
 import { MergeClass, type Apply, type MakeEngine } from './merge-class.ts';

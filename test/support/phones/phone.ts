@@ -1,5 +1,4 @@
 import type { Browser, BrowserContext, CDPSession, Page } from 'playwright-core';
-import { NAMING_HELPER } from '../browsers/browser.ts';
 import { Student } from '../tabs/classroom.ts';
 import { until } from '../until.ts';
 
@@ -148,7 +147,6 @@ export class Phone {
   }
 
   protected async switchOn(): Promise<this> {
-    await this.#context.addInitScript(NAMING_HELPER);
     await this.#context.addInitScript(keepDatabases);
     await this.#context.addInitScript(watchWords);
     await this.#openTab();

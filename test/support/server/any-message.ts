@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import { SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';

@@ -57,7 +57,7 @@ export class RawTab {
   constructor(port: number, address?: string) {
     this.#address = address;
     this.tcp = connect(port, '127.0.0.1').setNoDelay();
-    this.tcp.on('error', () => undefined).on('data', (bytes) => this.#read(bytes));
+    this.tcp.on('error', () => undefined).on('data', (bytes: Buffer) => this.#read(bytes));
     this.closed = new Promise((resolve) => this.tcp.once('close', () => resolve()));
     this.opened = Promise.race([new Promise<void>((resolve) => this.tcp.once('connect', resolve)), this.closed]);
   }

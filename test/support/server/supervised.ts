@@ -15,7 +15,7 @@ function serversOf(data: string): number[] {
 export function spawnSupervised(data: string) {
   const options = ['--host', '127.0.0.1', '--port', '0', '--data', data];
   // A group of its own, as in a terminal.
-  const supervisor = spawn(process.execPath, ['--import', 'tsx', 'cli/main.ts', ...options], {
+  const supervisor = spawn(process.execPath, ['cli/main.ts', ...options], {
     cwd: REPOSITORY,
     detached: true,
   });

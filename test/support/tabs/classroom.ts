@@ -1,7 +1,7 @@
 import type { Browser, BrowserContext, Page, Worker } from 'playwright-core';
 import type { NetsplitConsole } from '#client/session/student/console/console.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { launchBrowser, NAMING_HELPER, type BrowserOptions } from '../browsers/browser.ts';
+import { launchBrowser, type BrowserOptions } from '../browsers/browser.ts';
 import { rendererOf } from '../browsers/renderer.ts';
 import { Laptop } from '../browsers/laptop.ts';
 import { startTestServer, type ServerOptions, type TestServer } from '../server/server.ts';
@@ -171,7 +171,6 @@ function withInsecureHost({ browser, server }: ClassroomOptions): ClassroomOptio
 }
 
 async function newPage(context: BrowserContext): Promise<Page> {
-  await context.addInitScript(NAMING_HELPER);
   await context.addInitScript(keepConnections);
   return context.newPage();
 }

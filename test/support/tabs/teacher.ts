@@ -1,7 +1,6 @@
 import type { Browser, BrowserContextOptions, Page, Worker } from 'playwright-core';
 import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
 import { Student, type Classroom, type Prepare } from './classroom.ts';
-import { NAMING_HELPER } from '../browsers/browser.ts';
 import { until } from '../until.ts';
 
 type Orders = TeacherConsole['teacher'];
@@ -95,7 +94,6 @@ export function simulatedWorkerOf(page: Page): Promise<Worker> {
 export async function simulatedStudentsIn(page: Page, count: number): Promise<Student[]> {
   if (count === 0) return [];
   const worker = await simulatedWorkerOf(page);
-  await worker.evaluate(NAMING_HELPER);
   return Array.from({ length: count }, (_, seat) => new Student(page, { worker, seat }));
 }
 

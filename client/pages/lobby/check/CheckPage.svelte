@@ -30,7 +30,7 @@
   {:else}
     <ul>
       {#each lines as { mark, text, advice } (text)}
-        <li class:good={mark === '✓'} class:alarm={mark === '✕' || mark === '!'}>
+        <li class={{ good: mark === '✓', alarm: mark === '✕' || mark === '!' }}>
           <span class="mono" aria-hidden="true">{mark}</span>
           <p>
             {text}

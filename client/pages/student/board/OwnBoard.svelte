@@ -23,7 +23,7 @@
 </script>
 
 {#if activity?.classRound}
-  {@const view = board.status === 'open' && board.edition === activity.classRound.edition ? board : null}
+  {const view = $derived(board.status === 'open' && board.edition === activity.classRound.edition ? board : null)}
   <OwnClassPlay
     round={activity.classRound}
     step={activity.classStep}

@@ -88,9 +88,9 @@
   {#if buttons.length > 0}
     <div class="answers">
       {#each buttons as { label, edit }, index (index)}
-        <Button disabled={!canWrite || edit === null} onclick={() => write(edit!)}
-          ><span><Sentence words={withShownQuotes(hidden, label)} {cast} /></span></Button
-        >
+        <Button disabled={!canWrite || edit === null} onclick={() => write(edit!)}>
+          <span><Sentence words={withShownQuotes(hidden, label)} {cast} /></span>
+        </Button>
       {/each}
     </div>
   {/if}
@@ -100,11 +100,9 @@
     </p>{/if}
   {#if !self.plugged}
     <p role="status">
-      <b
-        >{imposedFaults.unpluggedBy === null
-          ? 'You’re unplugged'
-          : `${imposedFaults.unpluggedBy} has pulled your plug`}.</b
-      > Your edits are merged when you come back.
+      <b>
+        {imposedFaults.unpluggedBy === null ? 'You’re unplugged' : `${imposedFaults.unpluggedBy} has pulled your plug`}.
+      </b> Your edits are merged when you come back.
     </p>
   {/if}
   {#if round.wall && !side}

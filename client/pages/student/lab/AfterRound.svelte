@@ -33,7 +33,7 @@
   <p class="muted">{whyNoWhatIf(activity.name)}</p>
 {:else if isWhatIfOpen}
   <!-- `outcome` is the answer that the round bore out, and `recorded` has the data to replay the round. -->
-  {@const { settings, names, outcome, recorded } = activity}
+  {const { settings, names, outcome, recorded } = $derived(activity)}
   <!-- `hasMarks` marks the messages that decide the outcome, which would give an open puzzle away. -->
   {#key activity.round}
     <LazyComponent

@@ -62,7 +62,9 @@
 
 {#snippet ownView()}
   {#if activity.ownPicture && !isBoardShown && activity.choices.length <= MAX_CHOICES_BELOW_PICTURE}
-    {@const cast = activity.cast.map((member) => (member.id === activity.self ? { ...member, name: 'You' } : member))}
+    {const cast = $derived(
+      activity.cast.map((member) => (member.id === activity.self ? { ...member, name: 'You' } : member)),
+    )}
     <div class="seen">
       <Boundary what="your node’s picture">
         <Picture
@@ -76,7 +78,7 @@
   {/if}
 {/snippet}
 
-<section class="lesson" class:pictured={activity.phase === 'play' && activity.ownPicture} aria-labelledby="lesson">
+<section class={['lesson', { pictured: activity.phase === 'play' && activity.ownPicture }]} aria-labelledby="lesson">
   <p class="title muted">
     <span>{activity.isLab || isQuestionShown ? activity.title : questionText}</span>
     {#if activity.team !== null}<b>{activity.team}</b>{/if}
@@ -139,7 +141,7 @@
       {#if teamHint}<p class="note muted">{teamHint}</p>{/if}
       <BrokenProperties names={brokenProperties} />
       {#if ownAnswer !== null}
-        {@const isRight = activity.rightAnswers.includes(ownAnswer)}
+        {const isRight = $derived(activity.rightAnswers.includes(ownAnswer))}
         <!-- After a question of the teacher's own, the heading has named the right answer, so it isn't repeated. -->
         <p data-testid="own-answer" class={isRight ? 'good' : 'muted'}>
           {answerFeedback(isRight || activity.isLab ? activity : { ...activity, rightAnswers: [] })}
@@ -173,9 +175,9 @@
       {#if teamHint && !activity.ownPicture}<p class="note muted">{teamHint}</p>{/if}
       <div class="turn stack">
         {#if activity.choicesEndAt !== null}<Countdown endsAt={activity.choicesEndAt} />{/if}
-        <div class="answers choices" class:faces={activity.choices[0]?.faceOf}>
+        <div class={['answers choices', { faces: activity.choices[0]?.faceOf }]}>
           {#each activity.choices as { question, value, label, faceOf, isDisabled } (JSON.stringify([question, value]))}
-            {@const face = activity.cast.find(({ id }) => id === faceOf)?.face}
+            {const face = $derived(activity.cast.find(({ id }) => id === faceOf)?.face)}
             <button type="button" disabled={isDisabled} onclick={() => actions.decide(question, value)}>
               {#if face}
                 <svg viewBox="-24 -24 48 48" aria-hidden="true"><NodeMark look="joined" {face} radius={23} /></svg>

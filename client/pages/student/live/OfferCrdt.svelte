@@ -51,9 +51,9 @@
     {/if}
     <p class="flex-row wrap">
       {#if savedCode !== null && savedCode !== offeredCode && !isTooLong}
-        <Button onclick={() => offer(savedCode)}
-          >{offeredCode === null ? 'Offer my CRDT' : 'Offer my new version'}</Button
-        >
+        <Button onclick={() => offer(savedCode)}>
+          {offeredCode === null ? 'Offer my CRDT' : 'Offer my new version'}
+        </Button>
       {/if}
       {#if offeredCode !== null}<Button onclick={() => offer(null)}>Take my offer back</Button>{/if}
     </p>

@@ -54,7 +54,9 @@
 </script>
 
 <div class="live">
-  <h2 data-testid="own-live-sentence" class:bad={refusal !== null}>{refusal ?? ownSentence(snapshot, view, nameOf)}</h2>
+  <h2 data-testid="own-live-sentence" class={{ bad: refusal !== null }}>
+    {refusal ?? ownSentence(snapshot, view, nameOf)}
+  </h2>
   <p class="visually-hidden" role="alert">{refusal}</p>
   <div class="seen">
     <OwnNeighbours links={view.links} {snapshot} {actions} onanswer={(answer) => (refusal = answer)} />
@@ -62,7 +64,7 @@
   <div class="flex-row leader">
     <p data-testid="own-live-leader">{leaderSentence(view.election, self.id, nameOf)}</p>
     {#if leader && mayUnplug}
-      {@const { id } = leader}
+      {const { id } = $derived(leader)}
       <Button onclick={async () => (refusal = await actions.unplugClassmate(id))}>Unplug the leader</Button>
     {/if}
   </div>
@@ -84,13 +86,13 @@
     <LazyComponent what="the text" from={() => import('./OwnText.svelte')} props={{ studentNode }} />
   {/if}
   {#each view.shares === 'list' ? LIST_ENGINES : [] as engine (engine)}
-    {@const { name, kind } = LIST_ENGINE_WORDS[engine]}
-    {@const replica = view.replicas[engine]}
+    {const { name, kind } = $derived(LIST_ENGINE_WORDS[engine])}
+    {const replica = $derived(view.replicas[engine])}
     <div role="group" aria-label={name}>
       <h3>
         {name} <span class="muted">{kind}</span>
         {#if typeof replica !== 'string'}
-          {@const { text, ink } = verdictOf(replica)}
+          {const { text, ink } = $derived(verdictOf(replica))}
           <span class="verdict {ink}">{text}</span>
         {/if}
       </h3>
@@ -115,9 +117,9 @@
           </button>
         {/each}
       </div>{/if}
-    <Button disabled={imposedFaults.unplugged} onclick={() => (self.plugged ? actions.unplug() : actions.plug())}
-      >{self.plugged ? 'Unplug me' : 'Plug me in'}</Button
-    >
+    <Button disabled={imposedFaults.unplugged} onclick={() => (self.plugged ? actions.unplug() : actions.plug())}>
+      {self.plugged ? 'Unplug me' : 'Plug me in'}
+    </Button>
   </div>
 </div>
 

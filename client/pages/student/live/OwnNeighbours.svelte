@@ -76,14 +76,16 @@
 
 <svg viewBox="-179 -104 358 208" role="group" aria-label="Your neighbours">
   {#each neighbours as neighbour (neighbour.peer.id)}
-    {@const { peer, link, disc, from, to, isOpen, middle } = neighbour}
-    <path class="link" class:closed={!isOpen} d="M{from.x} {from.y}L{to.x} {to.y}" />
+    {const { peer, link, disc, from, to, isOpen, middle } = $derived(neighbour)}
+    <path class={['link', { closed: !isOpen }]} d="M{from.x} {from.y}L{to.x} {to.y}" />
     <Marks marks={faultMarks(neighbour)} />
     {#if link.isSlow && isOpen}<text
         class="slow"
         x={middle.x + (disc.x === 0 ? -22 : 0)}
-        y={middle.y + (disc.x === 0 ? 5 : -8)}>slow</text
-      >{/if}
+        y={middle.y + (disc.x === 0 ? 5 : -8)}
+      >
+        slow
+      </text>{/if}
     <g
       transform="translate({disc.x} {disc.y})"
       role="button"
@@ -112,13 +114,13 @@
 </svg>
 <div class="flex-row actions">
   {#if chosen}
-    <Button onclick={() => onanswer(actions.setCut(chosen.id, chosen.cutBy === null))}
-      >{chosen.cutBy === null ? 'Cut' : 'Mend'} the link</Button
-    >
+    <Button onclick={() => onanswer(actions.setCut(chosen.id, chosen.cutBy === null))}>
+      {chosen.cutBy === null ? 'Cut' : 'Mend'} the link
+    </Button>
     {#if mayUnplug}
-      <Button onclick={async () => onanswer(await actions.unplugClassmate(chosen.id))}
-        >Unplug {fitText(chosen.name, 130, 16)}</Button
-      >
+      <Button onclick={async () => onanswer(await actions.unplugClassmate(chosen.id))}>
+        Unplug {fitText(chosen.name, 130, 16)}
+      </Button>
     {/if}
   {:else}
     <p class="small">Tap a neighbour to cut your link{mayUnplug ? ', or to unplug it' : ''}.</p>

@@ -12,11 +12,10 @@
   const currentIndex = $derived(CONNECTION_STAGES_DRAWN.findIndex((stage) => stage === connectionStage));
 </script>
 
-<ol class:stuck>
+<ol class={{ stuck }}>
   {#each CONNECTION_STAGES_DRAWN as stage, i (stage)}
     <li
-      class:done={i < currentIndex}
-      class:now={i === currentIndex}
+      class={{ done: i < currentIndex, now: i === currentIndex }}
       aria-current={i === currentIndex ? 'step' : undefined}
     >
       {stage}

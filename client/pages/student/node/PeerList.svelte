@@ -16,8 +16,8 @@
 
 <ul>
   {#each peers as peer (peer.id)}
-    {@const isConnecting = peer.link === 'connecting'}
-    {@const explanation = explainVerdict(peer)}
+    {const isConnecting = $derived(peer.link === 'connecting')}
+    {const explanation = $derived(explainVerdict(peer))}
     <li>
       <div class="line">
         <NodeDisc look={lookOfPeer(peer, partial)} face={peer.face} size={32} />

@@ -42,11 +42,11 @@
       <option value="" disabled>Whose plug?</option>
       {#each snapshot.peers as { id, name } (id)}<option value={id}>{name}</option>{/each}
     </select>
-    <Button disabled={targetPeer === undefined || isRequestPending} onclick={() => targetPeer && void pull(targetPeer)}
-      >Pull the plug</Button
-    >
+    <Button disabled={targetPeer === undefined || isRequestPending} onclick={() => targetPeer && void pull(targetPeer)}>
+      Pull the plug
+    </Button>
   </div>
-  <p class="small" class:muted={problem === null} class:alarm={problem !== null} role="status">
+  <p class={['small', { muted: problem === null, alarm: problem !== null }]} role="status">
     {#if problem !== null}
       {problem}
     {:else if unpluggedPeer && isStillUnplugged}

@@ -49,8 +49,10 @@
           <Button
             look="plain"
             aria-label="Show again: {label}"
-            onclick={async () => (problem = await actions.changeHidden(unhide))}>Show again</Button
+            onclick={async () => (problem = await actions.changeHidden(unhide))}
           >
+            Show again
+          </Button>
         </li>
       {/each}
     </ul>

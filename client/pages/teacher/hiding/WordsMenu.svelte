@@ -132,9 +132,9 @@
 />
 
 {#if target}
-  {@const { author, words, hiddenPhrases } = target.clicked}
-  {@const name = nameOrSomebody(author)}
-  {@const originalWriter = words === null ? undefined : originalWriterOf(author, words)}
+  {const { author, words, hiddenPhrases } = $derived(target.clicked)}
+  {const name = $derived(nameOrSomebody(author))}
+  {const originalWriter = $derived(words === null ? undefined : originalWriterOf(author, words))}
   <dialog open aria-label="Who wrote this" bind:this={menu} style:left="{position.left}px" style:top="{position.top}px">
     <p role="status">
       {#if words === null}This is <b>{name}</b>.

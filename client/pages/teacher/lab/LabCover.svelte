@@ -72,7 +72,7 @@
 {:else if activity.phase !== 'result' || activity.name === OWN_QUESTION}
   <Question {activity} />
 {:else if activity.unfolding && cover.detour === null}
-  {@const { index, count } = activity.unfolding}
+  {const { index, count } = $derived(activity.unfolding)}
   <p data-testid="result-step" class="visually-hidden" role="status">Step {index + 1} of {count}</p>
   <article class="slide pictured" aria-label="The result">
     <Slide slide={activity.slides?.[index] ?? bareResult} cast={activity.cast} place="projector">

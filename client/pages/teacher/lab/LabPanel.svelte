@@ -84,9 +84,9 @@
       <p>You all played {sharedCodeAuthor}’s code, so this round isn’t in the plots.</p>
       {#if controls}
         <p>
-          <Button aria-disabled={controls.isPausing} onclick={() => onpress({ do: 'play code', author: null })}
-            >Play the lab’s own protocol</Button
-          >
+          <Button aria-disabled={controls.isPausing} onclick={() => onpress({ do: 'play code', author: null })}>
+            Play the lab’s own protocol
+          </Button>
         </p>
       {/if}
     {:else if codeAuthorNames.length > 0}
@@ -97,9 +97,9 @@
       {#if controls}
         {#each activity.authors as { id, name } (id)}
           <p>
-            <Button aria-disabled={controls.isPausing} onclick={() => onpress({ do: 'play code', author: id })}
-              >Let everybody play {name}’s code</Button
-            >
+            <Button aria-disabled={controls.isPausing} onclick={() => onpress({ do: 'play code', author: id })}>
+              Let everybody play {name}’s code
+            </Button>
           </p>
         {/each}
       {/if}
@@ -112,7 +112,7 @@
     {/if}
     <ul>
       {#each activity.answers as { text, count, isRight } (text)}
-        <li class="flex-row" class:isRight>
+        <li class={['flex-row', { isRight }]}>
           <span class="sign">{isRight ? '✓' : ''}</span><span>{text}</span>
           <!-- `outcome` is the answer that came true in this round. -->
           {#if !isRight && text === activity.outcome}<span class="muted small">this round</span>{/if}
@@ -121,7 +121,7 @@
       {/each}
     </ul>
     {#if activity.simulatedRun}
-      {@const query = new URLSearchParams(activity.simulatedRun.query as Record<string, string>)}
+      {const query = $derived(new URLSearchParams(activity.simulatedRun.query as Record<string, string>))}
       <p><a href="{site.replay}#{query}" target="_blank" rel="noopener">{activity.simulatedRun.label}</a></p>
     {/if}
   {/if}
@@ -160,9 +160,9 @@
   <section class="go">
     <h2>Try a variant</h2>
     {#each variantItemsOf(activity) as { label, item } (label)}
-      <Button aria-disabled={controls.isPausing} onclick={() => onpress({ do: 'open', item })}
-        >{label === activity.variant ? `✓ ${label}` : label}</Button
-      >
+      <Button aria-disabled={controls.isPausing} onclick={() => onpress({ do: 'open', item })}>
+        {label === activity.variant ? `✓ ${label}` : label}
+      </Button>
     {/each}
   </section>
 {/if}

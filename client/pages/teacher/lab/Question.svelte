@@ -24,7 +24,7 @@
     {#if activity.variant}<p><b>Variant: {activity.variant}</b></p>{/if}
     <p>{activity.setup}</p>
     <h2 id="question">{activity.question}</h2>
-    <div class:beside={activity.setupPicture}>
+    <div class={{ beside: activity.setupPicture }}>
       {#if activity.setupPicture}<Picture
           panels={[{ picture: activity.setupPicture }]}
           cast={[]}
@@ -33,8 +33,7 @@
       <ol>
         {#each activity.answers as { text, count, isRight }, i (text)}
           <li
-            class:right={showsSolution && isRight}
-            class:wrong={showsSolution && !isRight && activity.outcome !== null}
+            class={{ right: showsSolution && isRight, wrong: showsSolution && !isRight && activity.outcome !== null }}
           >
             <span class="letter muted" aria-hidden="true">{showsSolution && isRight ? '✓' : 'ABCDEFGH'[i]}</span>
             <span>{text}</span>

@@ -63,11 +63,11 @@
       </p>{/if}
     {#if isVoteByHand}
       <p data-testid="vote-by-hand">
-        <b
-          >{phase === 'ask'
+        <b>
+          {phase === 'ask'
             ? 'Choose your answer, and keep it to yourself.'
-            : 'Hands up: who chose which? Then convince your neighbour.'}</b
-        >
+            : 'Hands up: who chose which? Then convince your neighbour.'}
+        </b>
       </p>
     {:else}
       <p data-testid="missing-answers" class="muted">{answerStatusText()}</p>
@@ -83,7 +83,7 @@
     {#if !areTeamsShown}
       <p class="count"><b>{currentStep?.label}</b></p>
       {#if progress}
-        {@const [value, label] = progress}
+        {const [value, label] = $derived(progress)}
         <p class="count"><b>{value}</b> {label}</p>
       {/if}
     {/if}
@@ -108,8 +108,8 @@
   {:else if activity.slides && activity.broken.length > 0 && activity.unfolding?.index === brokenSlideIndex}
     <BrokenProperties names={activity.broken} />
   {:else if activity.slides && activity.unfolding && missedAnswerOf(activity) !== null}
-    {@const [shown] = activity.endings}
-    {@const subject = shown ? `Team ${shown.team + 1} of ${activity.endings.length}` : 'This round'}
+    {const [shown] = $derived(activity.endings)}
+    {const subject = $derived(shown ? `Team ${shown.team + 1} of ${activity.endings.length}` : 'This round')}
     {#if !isSlideImagined}
       <p>{subject} was an exception: it points to ‘{activity.outcome}’.</p>
     {/if}

@@ -43,9 +43,9 @@
   </div>
   {#if legend.length > 0}
     <!-- A screen reader gets each sign's words with its picture. -->
-    <svg viewBox="0 0 {drawnLegend.width} {drawnLegend.height}" aria-hidden="true"
-      ><Marks marks={drawnLegend.marks} /></svg
-    >
+    <svg viewBox="0 0 {drawnLegend.width} {drawnLegend.height}" aria-hidden="true">
+      <Marks marks={drawnLegend.marks} />
+    </svg>
   {/if}
 </TeamsSlide>
 

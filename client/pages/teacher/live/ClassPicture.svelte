@@ -91,8 +91,7 @@
 
 {#snippet target(label: string, isOn: boolean, { x, y }: Point, radius: number, act: () => void)}
   <circle
-    class="target"
-    class:selected={selection && isOn}
+    class={['target', { selected: selection && isOn }]}
     cx={x}
     cy={y}
     r={radius}
@@ -118,8 +117,8 @@
   <g aria-hidden="true"><Marks {marks} /></g>
   {#if selection}
     {#each activity.links as link (link.ends.join())}
-      {@const [from, to] = link.ends}
-      {@const label = `Look at the link of ${nameIn(cast, from)} and ${nameIn(cast, to)}`}
+      {const [from, to] = $derived(link.ends)}
+      {const label = $derived(`Look at the link of ${nameIn(cast, from)} and ${nameIn(cast, to)}`)}
       {@render target(label, isSelected(link), grid.middleOfWire(middleWireOf(link)), 0.7 * grid.radius, () =>
         selection.selectLink({ from, to }),
       )}
@@ -137,7 +136,9 @@
     {/each}
   {:else if controls}
     {#each wires as wire (wire.join())}
-      {@const label = `${fault === 'cuts' ? 'Cut' : 'Slow down'} the link of ${nameAt(wire[0])} and ${nameAt(wire[1])}`}
+      {const label = $derived(
+        `${fault === 'cuts' ? 'Cut' : 'Slow down'} the link of ${nameAt(wire[0])} and ${nameAt(wire[1])}`,
+      )}
       {@render target(label, hasWire(activity[fault], wire), grid.middleOfWire(wire), 0.7 * grid.radius, () =>
         toggleWire(wire),
       )}

@@ -63,7 +63,7 @@
   });
 </script>
 
-<section class="slide pictured" class:closer={isLookingCloser} aria-label="The live class">
+<section class={['slide pictured', { closer: isLookingCloser }]} aria-label="The live class">
   <h2 data-testid="live-sentence"><Sentence words={view.says} {cast} /></h2>
   {#if panel?.kind === 'texts' && !isLookingCloser}
     <LazyComponent what="the texts" from={() => import('./text/TextReplicas.svelte')} props={{ panel, cast, nameOf }} />

@@ -30,15 +30,17 @@
   const hopTimesMs = $derived([...new Set([...HOP_TIMES_MS, activity.hopMs])].sort((a, b) => a - b));
 </script>
 
-<div class="flex-row wrap" class:spread={!pageState?.isLookingCloser} role="group" aria-label="The network">
+<div class={['flex-row wrap', { spread: !pageState?.isLookingCloser }]} role="group" aria-label="The network">
   <Button title="Or draw a wall across the links" onclick={() => onchange({ do: 'split' })}>Split</Button>
   <Button title="Also undoes what students have broken (H)" onclick={() => onchange({ do: 'heal' })}>Heal</Button>
   {#if pageState}
     <Button
       title="One node or link: its faults, beliefs and messages (V)"
       aria-pressed={pageState.isLookingCloser}
-      onclick={() => pageState.toggleLookingCloser()}>Look closer</Button
+      onclick={() => pageState.toggleLookingCloser()}
     >
+      Look closer
+    </Button>
   {/if}
   {#if pageState?.isLookingCloser}
     <PresetMenu networkTools={pageState.networkTools} {offline} hasWalls={false} />

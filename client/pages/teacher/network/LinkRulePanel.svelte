@@ -82,14 +82,16 @@
   {/if}
 {/each}
 <div class="acts">
-  <Button aria-pressed={rule.cut === true} {disabled} onclick={() => void edits.set({ cut: rule.cut !== true })}
-    >Cut</Button
-  >
+  <Button aria-pressed={rule.cut === true} {disabled} onclick={() => void edits.set({ cut: rule.cut !== true })}>
+    Cut
+  </Button>
   <Button
     aria-pressed={rule.blackhole === true}
     {disabled}
-    onclick={() => void edits.set({ blackhole: rule.blackhole !== true })}>Black hole</Button
+    onclick={() => void edits.set({ blackhole: rule.blackhole !== true })}
   >
+    Black hole
+  </Button>
   <Button disabled={disabled || isSymmetric} onclick={copyToReverse}>Both ways</Button>
   <Button look="plain" disabled={disabled || ruleWords(rule) === 'nothing'} onclick={clearRules}>Clear</Button>
 </div>

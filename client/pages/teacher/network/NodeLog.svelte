@@ -12,9 +12,9 @@
   <p class="small muted">The terms of its log’s entries, from index {firstIndex} on. The filled ones are committed.</p>
   <ol class="mono small" aria-label="Its Raft log">
     {#each terms as term, nth (nth)}
-      {@const index = firstIndex + nth}
+      {const index = $derived(firstIndex + nth)}
       <li
-        class:committed={index <= commitIndex}
+        class={{ committed: index <= commitIndex }}
         aria-label="Entry {index}, of term {term}, {index <= commitIndex ? 'committed' : 'not committed'}"
       >
         {term}

@@ -77,9 +77,9 @@
 <div class="acts">
   <Button {disabled} onclick={() => sendOrderToAll((id) => ({ do: 'crash', id }))}>Crash</Button>
   <Button {disabled} onclick={() => sendOrderToAll((id) => ({ do: 'restart', keepDisk: true, id }))}>Restart</Button>
-  <Button {disabled} onclick={() => sendOrderToAll((id) => ({ do: 'restart', keepDisk: false, id }))}
-    >Restart, empty disk</Button
-  >
+  <Button {disabled} onclick={() => sendOrderToAll((id) => ({ do: 'restart', keepDisk: false, id }))}>
+    Restart, empty disk
+  </Button>
   <Button
     {disabled}
     aria-pressed={areAllLinksCut}

@@ -29,7 +29,7 @@
 <div bind:this={menu} {id} popover="auto" class="menu" aria-label="Presets">
   <ul>
     {#each PRESETS.filter(({ isWall }) => hasWalls || !isWall) as preset (preset.id)}
-      {@const isApplicable = canApply(preset, target)}
+      {const isApplicable = $derived(canApply(preset, target))}
       <li>
         <button type="button" disabled={!isApplicable} onclick={() => apply(preset)}>
           <PresetPicture id={preset.id} />

@@ -7,7 +7,7 @@
 
 <svg width="52" height="40" viewBox="-26 -20 52 40" aria-hidden="true">
   {#if id === 'clean-cut' || id === 'bridge' || id === 'minority'}
-    {@const wallX = id === 'minority' ? -9 : 0}
+    {const wallX = $derived(id === 'minority' ? -9 : 0)}
     <path
       class="wall"
       d={id === 'bridge' ? `M0-19V-8M0 8V19` : `M${wallX}-19C${wallX - 3}-6 ${wallX + 3} 6 ${wallX} 19`}

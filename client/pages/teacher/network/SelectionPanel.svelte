@@ -96,13 +96,17 @@
         <Button
           title="Their links to all others close"
           disabled={offline}
-          onclick={() => void networkTools.wallOffSelection('cut')}>Wall off</Button
+          onclick={() => void networkTools.wallOffSelection('cut')}
         >
+          Wall off
+        </Button>
         <Button
           title="Their links to all others stay open, but nothing arrives"
           disabled={offline}
-          onclick={() => void networkTools.wallOffSelection('blackhole')}>Wall off silently</Button
+          onclick={() => void networkTools.wallOffSelection('blackhole')}
         >
+          Wall off silently
+        </Button>
       </div>
     {/if}
     <NodePanel {nodes} {networkTools} plug={livePlug} disabled={offline} />

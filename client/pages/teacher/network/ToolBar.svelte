@@ -10,15 +10,17 @@
 
 <div class="flex-row wrap tool" role="toolbar" aria-label="Tools">
   <PresetMenu {networkTools} {offline} />
-  <Button look="plain" title="Undo (Ctrl+Z)" disabled={!canUndo || offline} onclick={() => void networkTools.undo()}
-    >Undo</Button
-  >
+  <Button look="plain" title="Undo (Ctrl+Z)" disabled={!canUndo || offline} onclick={() => void networkTools.undo()}>
+    Undo
+  </Button>
   <Button
     look="plain"
     title="Heal all links, and undo what students broke (H)"
     disabled={offline}
-    onclick={() => void networkTools.heal()}>Heal all</Button
+    onclick={() => void networkTools.heal()}
   >
+    Heal all
+  </Button>
   <p class="small muted">
     {offline
       ? 'Until the server is back, you can watch the network, but not change it.'

@@ -27,7 +27,7 @@
     ideas.length > 2 && layOut(panels, FRAMES.recalled, { cast }).clashCount === 0 ? FRAMES.recalled : FRAMES.idea;
 </script>
 
-<ul class:pictured={ideas.length <= MAX_PICTURES}>
+<ul class={{ pictured: ideas.length <= MAX_PICTURES }}>
   {#each ideas as [name, { panels, cast }] (name)}
     <li data-testid="lesson-idea">
       <h3>{capitalised(name)}</h3>

@@ -46,14 +46,12 @@
           >
             <span class="muted">{index + 1}</span>
             <!-- The class may be looking, so a question isn't given away before its turn. -->
-            <span class="truncate"
-              >{'question' in item && index > view.itemIndex
-                ? 'A question of your own'
-                : titleOf(item, CATALOGUE)}</span
-            >
-            <span class="small muted"
-              >{'settings' in item ? 'Variant' : KIND_TITLES[kindOf(item)]}{item.notes ? ' · notes' : ''}</span
-            >
+            <span class="truncate">
+              {'question' in item && index > view.itemIndex ? 'A question of your own' : titleOf(item, CATALOGUE)}
+            </span>
+            <span class="small muted">
+              {'settings' in item ? 'Variant' : KIND_TITLES[kindOf(item)]}{item.notes ? ' · notes' : ''}
+            </span>
           </button>
         </li>
       {/each}
@@ -64,9 +62,9 @@
     </p>
     <p class="flex-row wrap">
       <Button onclick={() => (draft = new PlanDraft(view.plan))}>Edit</Button>
-      <Button look="plain" onclick={() => void actions.press({ do: 'use plan', plan: null })}
-        >Choose another plan</Button
-      >
+      <Button look="plain" onclick={() => void actions.press({ do: 'use plan', plan: null })}>
+        Choose another plan
+      </Button>
     </p>
   {:else}
     {#key draft}<PlanChooser onteach={teach} onedit={(chosen) => (draft = chosen)} />{/key}

@@ -25,7 +25,7 @@
   </section>
 {:else}
   <section class="slide pictured end" aria-labelledby="plan-is-over">
-    <h2 id="plan-is-over" class:visually-hidden={hasIdeas}>That was ‘{title}’.</h2>
+    <h2 id="plan-is-over" class={{ 'visually-hidden': hasIdeas }}>That was ‘{title}’.</h2>
     {#if hasIdeas}<LessonIdeas rounds={snapshot.rounds} />{/if}
   </section>
 {/if}

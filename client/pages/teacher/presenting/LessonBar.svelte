@@ -46,7 +46,7 @@
   });
 </script>
 
-<section class="bar" class:quiet={areToolsFadedOut} aria-label={taughtPlan ? 'The plan' : 'The lab'}>
+<section class={['bar', { quiet: areToolsFadedOut }]} aria-label={taughtPlan ? 'The plan' : 'The lab'}>
   {#if showsSpeakerNotes}<p class="notes">{notes || 'This step has no notes.'}</p>{/if}
   {#if controls?.problem}<p class="alarm" role="alert">{problemText(controls.problem)}</p>{/if}
   <div class="flex-row line">
@@ -58,9 +58,9 @@
       {:else if hasClassEnded}
         <span>This room still has an earlier lesson.</span>
       {:else if roomState.lesson.back > 0}
-        <strong class="looking-back" data-testid="looking-back"
-          >Looking back. {meanwhileText || 'The class is past this.'}</strong
-        >
+        <strong class="looking-back" data-testid="looking-back">
+          Looking back. {meanwhileText || 'The class is past this.'}
+        </strong>
       {:else if taughtPlan && item}
         <span data-testid="plan-step" class="muted">{taughtPlan.itemIndex + 1} of {taughtPlan.plan.steps.length}</span>
         <b>{titleOf(item, CATALOGUE)}</b>
@@ -82,8 +82,10 @@
       <div class="flex-row buttons tool">
         {#if taughtPlan}<Button
             look="plain"
-            onclick={() => (pageState.panel = pageState.panel === 'plan' ? 'lab' : 'plan')}>All steps</Button
-          >{/if}
+            onclick={() => (pageState.panel = pageState.panel === 'plan' ? 'lab' : 'plan')}
+          >
+            All steps
+          </Button>{/if}
         {#if secondWindowUrl && !presenter.isSecondWindow}
           <SecondWindowButton url={secondWindowUrl} look="plain" />
         {/if}
@@ -93,14 +95,15 @@
             title="Everybody who sees this screen can read them (N)"
             aria-expanded={showsSpeakerNotes}
             onclick={() => (presenter.showsSpeakerNotes = !showsSpeakerNotes)}
-            >{showsSpeakerNotes ? 'Hide notes' : 'Show notes here'}</Button
           >
+            {showsSpeakerNotes ? 'Hide notes' : 'Show notes here'}
+          </Button>
         {/if}
         {#if live && pageState.isPresenting}
           <Button look="plain" title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>How to join</Button>
-          <Button look="plain" onclick={() => (pageState.panel = pageState.panel === 'class' ? 'lab' : 'class')}
-            >Students</Button
-          >
+          <Button look="plain" onclick={() => (pageState.panel = pageState.panel === 'class' ? 'lab' : 'class')}>
+            Students
+          </Button>
         {/if}
         {#if live}<MoveButton kind="close" {controls} {onpress} />{/if}
         <MoveButton kind="keep class" {controls} {onpress} />
@@ -108,7 +111,7 @@
         <MoveButton kind="back" title="← or Page Up" {controls} {onpress} />
       </div>
     </div>
-    <div class="onward" class:confirming={controls?.confirmation?.isForNext}>
+    <div class={['onward', { confirming: controls?.confirmation?.isForNext }]}>
       {#if controls && nextButtonText(controls) !== null}
         <NextButton {controls} onpress={() => onpress('next')} />
       {:else if controls && taughtPlan}

@@ -15,7 +15,7 @@
 </script>
 
 {#if move}
-  <Button {look} {title} aria-disabled={controls && isTooSoonFor(move, controls)} onclick={() => onpress(kind)}
-    >{move.label}</Button
-  >
+  <Button {look} {title} aria-disabled={controls && isTooSoonFor(move, controls)} onclick={() => onpress(kind)}>
+    {move.label}
+  </Button>
 {/if}

@@ -13,5 +13,7 @@
   data-testid={confirmation?.isForNext ? 'confirmation' : undefined}
   aria-busy={waitsFor !== null}
   aria-disabled={isTooSoonFor(next, controls)}
-  onclick={onpress}>{nextButtonText(controls)}</Button
+  onclick={onpress}
 >
+  {nextButtonText(controls)}
+</Button>

@@ -28,7 +28,7 @@
 
 <Button onclick={open}>Phone remote</Button>
 {#if isOpen}
-  {@const url = actions.remoteUrl(joinUrl)}
+  {const url = $derived(actions.remoteUrl(joinUrl))}
   <Dialog title="Phone remote" onclose={() => (isOpen = false)}>
     <div class="stack">
       <p>
@@ -44,7 +44,7 @@
         disabled={snapshot.server !== 'connected'}
         onconfirm={() => void revoke()}
       />
-      <p role="status" class:alarm={outcome?.problem}>
+      <p role="status" class={{ alarm: outcome?.problem }}>
         {outcome && (outcome.problem ?? 'The old link no longer works. This is the new one.')}
       </p>
     </div>

@@ -8,5 +8,7 @@
 <Button
   {look}
   title="It has all tools and your notes. Move it to your own screen"
-  onclick={() => open(url(), '_blank', 'popup,noopener')}>Second window</Button
+  onclick={() => open(url(), '_blank', 'popup,noopener')}
 >
+  Second window
+</Button>

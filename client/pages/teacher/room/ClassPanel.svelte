@@ -54,9 +54,9 @@
   {/if}
   <ul>
     {#each listedNodes as node (node.id)}
-      {@const openCount = openLinkCounts.get(node.id) ?? 0}
-      {@const selected = pageState.selection.nodes.includes(node.id)}
-      <li class:selected>
+      {const openCount = $derived(openLinkCounts.get(node.id) ?? 0)}
+      {const selected = $derived(pageState.selection.nodes.includes(node.id))}
+      <li class={{ selected }}>
         <button
           type="button"
           class="node flex-row"

@@ -87,7 +87,7 @@
   />
   {#if simulatedChanges.current.count > 0}
     <!-- If `alive`, simulated students act unprompted. With `habits`, some also come late, fall asleep and so on. -->
-    {@const { alive, habits, handVotes } = simulatedChanges.current}
+    {const { alive, habits, handVotes } = $derived(simulatedChanges.current)}
     <Switch
       on={alive}
       label="They answer and write by themselves"

@@ -123,19 +123,21 @@
       {/if}
       <Button
         disabled={isOffline || simulated.isSaving || simulated.current.count >= MAX_SIMULATED_STUDENTS}
-        onclick={() => void addSimulated(CLASS_SIZES.seminar)}>Add {CLASS_SIZES.seminar} simulated students</Button
+        onclick={() => void addSimulated(CLASS_SIZES.seminar)}
       >
-      <Button title="The students’ links, and the room’s settings (C)" onclick={() => pageState.showNetwork()}
-        >Class and network</Button
-      >
+        Add {CLASS_SIZES.seminar} simulated students
+      </Button>
+      <Button title="The students’ links, and the room’s settings (C)" onclick={() => pageState.showNetwork()}>
+        Class and network
+      </Button>
     </header>
-    <ul class="faces" class:hall={nodes.length > MAX_NAMED_FACES}>
+    <ul class={['faces', { hall: nodes.length > MAX_NAMED_FACES }]}>
       {#each nodes as node (node.id)}
         <li title={node.name}>
           <NodeDisc look={lookOfObserved(node)} face={node.face} size={nodes.length > MAX_NAMED_FACES ? 30 : 48} />
-          <span class="small truncate" class:visually-hidden={nodes.length > MAX_NAMED_FACES} data-by={node.id}
-            >{node.name}</span
-          >
+          <span class={['small truncate', { 'visually-hidden': nodes.length > MAX_NAMED_FACES }]} data-by={node.id}>
+            {node.name}
+          </span>
         </li>
       {/each}
     </ul>

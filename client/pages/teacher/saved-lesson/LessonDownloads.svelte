@@ -30,8 +30,9 @@
       <Button
         look="plain"
         onclick={() => saveFile(csvFile(measurementRows(rounds)), fileName(roomCode, new Date(), 'csv'))}
-        >Figures</Button
-      >{/if}
+      >
+        Figures
+      </Button>{/if}
   </p>
 </section>
 

@@ -66,12 +66,13 @@
   {/if}
   <div class="steps" role="group" aria-label="Steps">
     {#each CRDT_STEPS as { title }, index (title)}
-      {@const state = stepStateOf(index + 1)}
+      {const state = $derived(stepStateOf(index + 1))}
       <button type="button" aria-pressed={stepNumber === index + 1} onclick={() => showStep(index + 1)}>
         <b class={{ good: state === 'passed', alarm: state === 'broken' }}>{STEP_SIGNS[state] || index + 1}</b>
         {title}
-        {#if state === 'open' && workbench.stepsEverPassed.has(index + 1)}<span class="small">(passed before)</span
-          >{/if}
+        {#if state === 'open' && workbench.stepsEverPassed.has(index + 1)}<span class="small">
+            (passed before)
+          </span>{/if}
       </button>
     {/each}
   </div>

@@ -14,7 +14,7 @@
     <section aria-label="The contract" {@attach scrollable}>
       {#each help.reference() as { signature, doc, members } (signature)}
         <div>
-          <h3 class="mono" class:whole={members.length === 0}>{signature}</h3>
+          <h3 class={['mono', { whole: members.length === 0 }]}>{signature}</h3>
           {#if doc}<p><WithCode text={doc} /></p>{/if}
           {#if members.length > 0}
             <dl>

@@ -166,8 +166,10 @@
       aria-pressed={workbench.isUsedInClass}
       disabled={!isChanged}
       title="From the next round on"
-      onclick={() => workbench.setUsedInClass(!workbench.isUsedInClass)}>Use it in class</Button
+      onclick={() => workbench.setUsedInClass(!workbench.isUsedInClass)}
     >
+      Use it in class
+    </Button>
     {#if trial?.isOver}
       <Button look="plain" onclick={() => (workbench.trial = null)}>Start over</Button>
     {/if}
@@ -222,7 +224,7 @@
       <p class="alarm">Your browser doesn’t keep what you write. Copy it before you leave.</p>
     {/if}
     {#if trial?.problem}
-      {@const { file: problemFile, line, message } = trial.problem}
+      {const { file: problemFile, line, message } = $derived(trial.problem)}
       <div role="alert">
         <h2 class="alarm">It stopped{line === null ? '' : ` at line ${line}`}.</h2>
         <p>{message}</p>
@@ -230,7 +232,7 @@
       </div>
     {:else if trial?.isOver}
       {#if trial.shortest}
-        {@const {
+        {const {
           description,
           builtInFailsToo,
           variant,
@@ -240,11 +242,11 @@
           actions: whatHappened,
           story: timeline,
           lines: lineByMoment,
-        } = trial.shortest}
+        } = $derived(trial.shortest)}
         {#if builtInFailsToo}
           <h2
             data-testid="trial-{workbench.startedWithBug ? 'mended' : 'passed'}"
-            class:good={workbench.startedWithBug}
+            class={{ good: workbench.startedWithBug }}
           >
             {workbench.startedWithBug ? 'You found the bug.' : 'It does what the lab’s own protocol does.'}
           </h2>
@@ -276,7 +278,7 @@
       {/if}
     {/if}
     {#if trial && variants.length > 0}
-      <table class:old={!trial.isOver}>
+      <table class={{ old: !trial.isOver }}>
         <thead>
           <tr>
             <th>Checked</th>
@@ -289,13 +291,13 @@
           <tbody>
             {#if variants.length > 1}<tr><th colspan="4" class="round">{variant}</th></tr>{/if}
             {#each trial.properties.filter((candidate) => candidate.variant === variant) as verdict (verdict.name)}
-              <tr class:alarm={isBroken(verdict)}>
+              <tr class={{ alarm: isBroken(verdict) }}>
                 <td colspan="3"><span class="muted">{PROPERTY_KIND_LABELS[verdict.kind]}:</span> {verdict.name}</td>
                 <td>{outcomeText(verdict)}</td>
               </tr>
             {/each}
             {#each trial.measures.filter((candidate) => candidate.variant === variant) as verdict (verdict.name)}
-              <tr class:alarm={verdict.isBeyondLimits}>
+              <tr class={{ alarm: verdict.isBeyondLimits }}>
                 <td>{verdict.label}</td>
                 <td>{formatMeasurement(verdict.value, verdict)}</td>
                 <td class="muted">{formatMeasurement(verdict.theory, verdict)}</td>

@@ -47,7 +47,7 @@
 {/snippet}
 
 <ProjectPage title="Build Raft" fileLabel="A file with your Raft" {editor} {status}>
-  <ol class="steps" class:old={workbench.isResultStale}>
+  <ol class={['steps', { old: workbench.isResultStale }]}>
     {#each RAFT_STEPS as { title, task }, i (title)}
       <li
         data-testid="raft-step-{stepStateOf(i)}"
@@ -67,7 +67,7 @@
   {#if problem}
     <ProjectProblem {problem} />
   {:else if failure}
-    {@const { rule, says: description, counterexample, lines: lineByMoment } = failure.finding}
+    {const { rule, says: description, counterexample, lines: lineByMoment } = $derived(failure.finding)}
     <h2 data-testid="raft-finding" class="alarm">{description}</h2>
     {#if whatIfFailure === failure}
       <WhatIf play={workbench.playWhatIf} headline={description} />

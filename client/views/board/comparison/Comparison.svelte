@@ -62,9 +62,9 @@
   <div class="flex-row wrap tool gives-way">
     <Choice label="What to compare" options={VIEWS} chosen={view} onchoose={(value) => (view = value)} />
     {#if view !== 'costs' && (hasFoldedParts || !shouldFold)}
-      <Button look="plain" onclick={() => (shouldFold = !shouldFold)}
-        >{shouldFold ? 'Show everything' : 'Show the differences'}</Button
-      >
+      <Button look="plain" onclick={() => (shouldFold = !shouldFold)}>
+        {shouldFold ? 'Show everything' : 'Show the differences'}
+      </Button>
     {/if}
   </div>
   {#each comparison?.failures ?? [] as { engine, reason } (engine)}
@@ -78,8 +78,8 @@
     <Results {comparison} {authorOf} large={view === 'few'} {labRows} />
   {/if}
   {#each wantedEngines.filter((name) => !readyEngines.includes(name)) as engine (engine)}
-    {@const downloadState = engines.whyMissing(engine)}
-    {@const { name } = ENGINE_WORDS[engine]}
+    {const downloadState = $derived(engines.whyMissing(engine))}
+    {const { name } = $derived(ENGINE_WORDS[engine])}
     {#if 'failed' in downloadState}
       <p class="flex-row wrap" role="alert">
         {name} couldn’t be loaded: {downloadState.failed}.

@@ -27,7 +27,7 @@
       <tr>
         <th scope="row">{ENGINE_WORDS[engineCosts.engine].name}</th>
         {#each COLUMNS as { name, costOf }, column (name)}
-          {@const count = costOf(engineCosts)}
+          {const count = $derived(costOf(engineCosts))}
           <td>
             <!-- An engine that keeps its whole history has no count of tombstones. -->
             {#if count === null}

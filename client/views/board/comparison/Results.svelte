@@ -71,19 +71,23 @@
 </script>
 
 <div
-  class="results"
-  class:large
-  class:lab={labRows !== undefined}
-  class:several={large && fields.length > 1}
-  class:three={large && fields.length === 1 && engines.length + (moreRows ? 1 : 0) > 2}
+  class={[
+    'results',
+    {
+      large,
+      lab: labRows !== undefined,
+      several: large && fields.length > 1,
+      three: large && fields.length === 1 && engines.length + (moreRows ? 1 : 0) > 2,
+    },
+  ]}
 >
   {#each fields as field (`${field.kind} ${field.key}`)}
-    {@const { kind, key } = field}
+    {const { kind, key } = $derived(field)}
     <section aria-label={key} style:--scale={fontScaleOf(field)}>
       {#if fields.length > 1}<h3>{drawnItem(key)}</h3>{/if}
       {#each rowsOf(field) as result (result.name)}
-        {@const { name, word, affected, explanation, isHarmful, isKept } = result}
-        <article aria-label={name} class:unexplained={explanation === ''}>
+        {const { name, word, affected, explanation, isHarmful, isKept } = $derived(result)}
+        <article aria-label={name} class={{ unexplained: explanation === '' }}>
           <p class="name">{name}</p>
           <div class="result">
             <!-- An engine may keep concurrent writes as several versions. Only a counter has a `total`. -->
@@ -92,14 +96,14 @@
                 {#if result.total !== null}<b class="total">{String(result.total).replace('-', '−')}</b>{/if}
                 {#if result.total === null || parts.length > 0}
                   {#if result.total !== null}<span class="summands muted">=</span>{/if}
-                  <span class:summands={result.total !== null}>
+                  <span class={{ summands: result.total !== null }}>
                     <Parts {kind} {parts} {authorOf} marksCopies={result.versions.length === 1} />
                   </span>
                 {/if}
               </p>
             {/each}
           </div>
-          <p data-testid="verdict-{result.verdict}" class="verdict" class:alarm={isHarmful} class:good={isKept}>
+          <p data-testid="verdict-{result.verdict}" class={['verdict', { alarm: isHarmful, good: isKept }]}>
             <b>{word}{affected && ':'}</b>
             {affected}
           </p>

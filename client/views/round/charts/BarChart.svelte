@@ -31,7 +31,7 @@
   <figcaption><b>{series.label}</b></figcaption>
   <div class="columns">
     {#each columns as { settingValue, theory, measured } (settingValue)}
-      <div class:now={measured?.isCurrent}>
+      <div class={{ now: measured?.isCurrent }}>
         <div class="bars">
           {#if measured}{@render bar(measured.value, 'class')}{/if}
           {#if theory !== null}{@render bar(theory, 'theory')}{/if}

@@ -37,7 +37,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (reason: a long list scrolls, and a keyboard must reach it) -->
 <div class="problems stack" aria-live="polite" tabindex={lines.length > 0 ? 0 : undefined}>
   {#each lines.slice(0, MAX_LINES) as { key, text, isAlarm, rule, since, events } (key)}
-    <div class="line" class:alarm={isAlarm}>
+    <div class={['line', { alarm: isAlarm }]}>
       <p data-testid="election-problem-{isAlarm ? 'alarm' : 'harmless'}" class="what">{text}</p>
       <p class="small why">
         {#if rule !== null}<span data-testid="broken-raft-rule">Must never be: {rule}.</span>{/if}

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { LinkRule } from '#src/node/network/link-rule.ts';
@@ -66,8 +66,8 @@ describe('whatever is changed', () => {
     .array(someChange, { maxLength: 6 })
     .map((all) => all.reduce((before, next) => changed(before, next), INITIAL_ROOM_STATE));
 
-  test('NET-1 there is a next version, or none if nothing is another then', () => {
-    fc.assert(
+  test('NET-1 there is a next version, or none if nothing is another then', async () => {
+    await fc.assert(
       fc.property(someDocument, someChange, (before, change) => {
         const written = JSON.stringify(before);
         const after = changed(before, change);
@@ -85,8 +85,8 @@ describe('whatever is changed', () => {
     );
   });
 
-  test('NET-6 it can be taken back, if nothing has happened since', () => {
-    fc.assert(
+  test('NET-6 it can be taken back, if nothing has happened since', async () => {
+    await fc.assert(
       fc.property(someDocument, someChange, (before, change) => {
         const after = changed(before, change);
         const back = changed(after, restore(after.editedIn, before));
@@ -107,8 +107,8 @@ describe('whatever is changed', () => {
     expect([back.rules, back.lesson.activity]).toEqual([[], activity]);
   });
 
-  test('a state has one writing, which passes its schema', () => {
-    fc.assert(
+  test('a state has one writing, which passes its schema', async () => {
+    await fc.assert(
       fc.property(someDocument, (roomState) => {
         expect(v.parse(roomStateSchema, roomState)).toEqual(roomState);
         const again = { ...roomState, rules: roomState.rules.toReversed() };

@@ -62,5 +62,5 @@ test('a taken name that would be the teacher’s once it’s shortened for its n
 
 test('what joins emoji, or piles up on a letter, is no part of a name', () => {
   expect(cleanName(`a${'\u0301'.repeat(20)}`)).toBe(`a${'\u0301'.repeat(6)}`);
-  expect(cleanName(' Ada 👩\u200d💻\u202e ')).toBe('Ada 👩💻');
+  expect(cleanName(' Ada 👩\u200d💻\u202e\ud83d ')).toBe('Ada 👩💻');
 });

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nativeEd25519 } from '#signaling/native-ed25519.ts';
 import { Macs } from '#src/room/identity/macs.ts';
@@ -38,9 +38,9 @@ test('a key that this room’s server never admitted proves nothing, not even fo
   expect(bob.macs.hasAuthenticated(invented.id, 'hello', invented.macs.authenticate(bob.id, 'hello'))).toBe(false);
 });
 
-test('any 32 bytes are a key', () => {
+test('any 32 bytes are a key', async () => {
   const keys = fc.uint8Array({ minLength: 32, maxLength: 32 });
-  fc.assert(
+  await fc.assert(
     fc.property(keys, (bytes) => {
       const cleo = admitted(bytes);
       expect(bob.signer.hasSigned(cleo.id, 'hello', cleo.signer.sign('hello'))).toBe(true);
@@ -48,14 +48,14 @@ test('any 32 bytes are a key', () => {
   );
 });
 
-test('no other bytes prove anything, nor do they throw', () => {
+test('no other bytes prove anything, nor do they throw', async () => {
   const proof = ada.signer.sign('hello');
   const changed = fc.tuple(fc.nat(proof.length - 1), fc.integer({ min: 1, max: 255 })).map(([at, by]) => {
     const copy = proof.slice();
     copy[at]! ^= by;
     return copy;
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(changed, fc.uint8Array({ maxLength: 200 })), (bytes) => {
       expect(bob.signer.hasSigned(ada.id, 'hello', bytes)).toBe(false);
       expect(bob.macs.hasAuthenticated(ada.id, 'hello', bytes)).toBe(false);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { campaign, ddmin, type FailedSeed, type Simulation } from '#src/simulator/scenarios/campaign.ts';
 import type { TimedFault } from '#src/simulator/fault.ts';
@@ -61,9 +61,9 @@ function failuresOf(run: Simulation['run']): FailedSeed[] {
 }
 
 describe('many', () => {
-  test('SIM-8 a list of faults is shrunk until no single one can be left out', () => {
+  test('SIM-8 a list of faults is shrunk until no single one can be left out', async () => {
     const items = Array.from({ length: 24 }, (_, index) => index);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(23), { maxLength: 5 }), (needed) => {
         const fails = (list: readonly number[]) => needed.every((item) => list.includes(item));
         expect(ddmin(items, fails)).toEqual(needed.sort((a, b) => a - b));

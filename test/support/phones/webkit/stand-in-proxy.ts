@@ -5,14 +5,13 @@ import { type Duplex, pipeline } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { site } from '#client/route.ts';
-import { NAMING_HELPER } from '../../browsers/browser.ts';
 import { keepErrors, standInForWebRtc } from './stand-in.ts';
 
 const LOOPBACK = '127.0.0.1';
 const SCRIPT_PATH = '/stand-in.js';
 const LINKS_PATH = '/stand-in/';
 
-const SCRIPT = `${NAMING_HELPER}; (${keepErrors})(); (${standInForWebRtc})('${LINKS_PATH}');`;
+const SCRIPT = `(${keepErrors})(); (${standInForWebRtc})('${LINKS_PATH}');`;
 
 /**
  * Stands in front of a server, adds the stand-in for WebRTC to each page, and carries its links. Debian's WebKit has no

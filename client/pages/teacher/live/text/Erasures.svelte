@@ -124,8 +124,8 @@
 </script>
 
 {#each unhandledErasures as erasure (keyOf(erasure))}
-  {@const { author } = erasure.edit}
-  {@const extentText = erasure.isWholeText ? 'everything' : 'most of the text'}
+  {const { author } = $derived(erasure.edit)}
+  {const extentText = $derived(erasure.isWholeText ? 'everything' : 'most of the text')}
   <div class="erasure flex-row wrap" role="alert" data-testid="erasure-{erasure.isWholeText ? 'all' : 'most'}">
     <p>
       <b data-by={author.node}>{formerNameOf?.(author.node) ?? 'Somebody'}</b>
@@ -134,8 +134,10 @@
     <Button
       look="main"
       disabled={snapshot.server !== 'connected' || !canRestore(erasure)}
-      onclick={() => void restore(erasure)}>Restore</Button
+      onclick={() => void restore(erasure)}
     >
+      Restore
+    </Button>
     <Button look="plain" onclick={() => handledKeys.add(keyOf(erasure))}>Leave it</Button>
   </div>
 {/each}

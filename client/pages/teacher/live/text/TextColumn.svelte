@@ -23,9 +23,9 @@
   <header class="flex-row">
     <h3 class="truncate" style:color={colour}>{name}</h3>
     {#if verdict}
-      <b data-testid="verdict-{verdict.verdict}" class:alarm={verdict.isHarmful} class:good={verdict.verdict === 'kept'}
-        >{verdict.word}</b
-      >
+      <b data-testid="verdict-{verdict.verdict}" class={{ alarm: verdict.isHarmful, good: verdict.verdict === 'kept' }}>
+        {verdict.word}
+      </b>
     {/if}
   </header>
   <p class="muted">{kind}</p>

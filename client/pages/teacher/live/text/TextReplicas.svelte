@@ -120,7 +120,7 @@
       {/each}
     {:else}
       {#each LIST_ENGINES as engine (engine)}
-        {@const result = field?.results[comparisons![0]!.engines.indexOf(engine)]}
+        {const result = $derived(field?.results[comparisons![0]!.engines.indexOf(engine)])}
         <TextColumn
           name={LIST_ENGINE_WORDS[engine].name}
           kind={engine === 'yjs' ? 'what the phones show' : 'replayed on this page'}
@@ -131,7 +131,7 @@
         />
       {/each}
       {#if studentRow}
-        {@const row = studentRow}
+        {const row = $derived(studentRow)}
         <TextColumn
           name={row.name}
           kind="replayed on this page"

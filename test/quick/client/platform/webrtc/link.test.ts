@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isCallerOf, nextPhase, type LinkEvent, type LinkPhase } from '#client/platform/webrtc/link.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
@@ -22,8 +22,8 @@ test('of every two one calls the other, as both know, and everybody calls about 
   }
 });
 
-test('no wanted link is stuck: retries and what follows lead both ends to open', () => {
-  fc.assert(
+test('no wanted link is stuck: retries and what follows lead both ends to open', async () => {
+  await fc.assert(
     fc.property(someEvents, someEvents, (atCaller, atCallee) => {
       let caller = run(true, ['want', ...atCaller]);
       let callee = run(false, ['want', ...atCallee]);

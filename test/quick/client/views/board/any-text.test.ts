@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   drawnItem,
@@ -89,8 +89,8 @@ describe('what is drawn of a string', () => {
     },
   );
 
-  test('VIEW-11 any string keeps its length, and has no endless word', () => {
-    fc.assert(
+  test('VIEW-11 any string keeps its length, and has no endless word', async () => {
+    await fc.assert(
       fc.property(anyWords, ({ content }) => {
         const drawn = safeToDraw(content.repeat(3));
         expect(drawn).toHaveLength(3 * content.length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { simpleDiffString } from 'lib0/diff';
 import { expect, test } from 'vitest';
 import { diffToActions } from '#client/views/board/text-edits.ts';
@@ -10,7 +10,7 @@ function done(text: string, action: BoardAction): string {
   return action.do === 'erase' ? text.slice(0, action.position) + text.slice(action.position + action.count) : text;
 }
 
-test('VIEW-4 what an edit did makes one text of the other, in parts that a board takes, and tears no character', () => {
+test('VIEW-4 what an edit did makes one text of the other, in parts that a board takes, and tears no character', async () => {
   // Some of these letters share a surrogate, so a careless comparison would split them.
   const letter = fc.constantFrom('a', 'b', '🦦', '🦧', '🂡', 'é');
   const text = fc.string({ unit: letter, maxLength: 12 });
@@ -23,5 +23,5 @@ test('VIEW-4 what an edit did makes one text of the other, in parts that a board
     expect(made).toBe(after);
   };
   const long: [string, string] = [`x${'a'.repeat(9_500)}`, `x${'🦦'.repeat(1_200)}`];
-  fc.assert(fc.property(text, text, check), { examples: [long] });
+  await fc.assert(fc.property(text, text, check), { examples: [long] });
 });

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { delegate, hasSignedInRound, signAsDelegate, signInRound } from '#src/lesson/lab-kit/signatures.ts';
 import { issueTicket, TicketSigner, TicketVerifier } from '#src/room/identity/tickets.ts';
@@ -36,7 +36,7 @@ test('LAB-20 code that has kept a node’s certificate can use it neither with a
   expect(hasSignedInRound(verifier, 8, ada.id, 'attack', signAsDelegate({ ...kept, round: 8 }, 'attack'))).toBe(false);
 });
 
-test('LAB-20 any text is refused as a signature, without an exception', () => {
+test('LAB-20 any text is refused as a signature, without an exception', async () => {
   const texts = fc.array(fc.oneof(fc.string(), fc.base64String())).map((parts) => parts.join('.'));
-  fc.assert(fc.property(texts, (text) => !hasSignedInRound(verifier, 7, ada.id, 'attack', text)));
+  await fc.assert(fc.property(texts, (text) => !hasSignedInRound(verifier, 7, ada.id, 'attack', text)));
 });

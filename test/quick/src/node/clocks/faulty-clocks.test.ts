@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MAX_RATE_PPM, MonotonicClock, WallClock } from '#src/node/clocks/machine-clocks.ts';
 import { DAY, HOUR, TrueTime } from '../../../../support/simulated/true-time.ts';
@@ -12,8 +12,8 @@ function monotonicAt(start = 0) {
 }
 
 describe('a monotonic clock', () => {
-  test('CLOCK-7 whatever its rates, it never goes back and never leaps', () => {
-    fc.assert(
+  test('CLOCK-7 whatever its rates, it never goes back and never leaps', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(rates, spans), { maxLength: 20 }), (steps) => {
         const { time, clock } = monotonicAt(1e6);
         let expected = 0;
@@ -43,8 +43,8 @@ describe('a monotonic clock', () => {
     expect(readings).toEqual([100, 100, 110]);
   });
 
-  test('who sleeps until the true time of a reading finds that it is time, and not much later', () => {
-    fc.assert(
+  test('who sleeps until the true time of a reading finds that it is time, and not much later', async () => {
+    await fc.assert(
       fc.property(rates, spans, spans, (ppm, passed, ahead) => {
         const { time, clock } = monotonicAt(1.7e12);
         time.pass(passed);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { compareHybrid, HybridClock, MAX_AHEAD_MS, MAX_LOGICAL, type HybridTime } from '#src/node/clocks/hybrid.ts';
 import { TrueTime } from '../../../../support/simulated/true-time.ts';
@@ -57,8 +57,8 @@ const steps = fc.array(
   { maxLength: 80, size: 'max' },
 );
 
-test('HLC-3 HLC-4 whatever nodes do whose wall clocks jump, order respects happened-before, within epsilon', () => {
-  fc.assert(
+test('HLC-3 HLC-4 whatever nodes do whose wall clocks jump, order respects happened-before, within epsilon', async () => {
+  await fc.assert(
     fc.property(steps, (run) => {
       const time = new TrueTime(1_000_000);
       const errors = Array.from({ length: NODES }, () => 0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   DriftMeter,
@@ -22,11 +22,11 @@ test('the offset is exact if both ways take equally long, else wrong by half of 
   expect(there).toMatchObject({ offset: 1_010, error: 10 });
 });
 
-test('FOUR-2 the true offset is inside the error, whatever the delays, and drifts within what is assumed', () => {
+test('FOUR-2 the true offset is inside the error, whatever the delays, and drifts within what is assumed', async () => {
   const delay = fc.double({ min: 0, max: 2_000, noNaN: true });
   const ppm = fc.constantFrom(-100, 0, 100);
   let farOff = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(delay, delay, delay, ppm, ppm, (there, work, back, askerPpm, answererPpm) => {
       const time = new TrueTime(1e6);
       const [asker, answerer] = [new MonotonicClock(time.now), new MonotonicClock(time.now)];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { LamportClock, MAX_TRUSTED_TIME } from '#src/node/clocks/lamport-clock.ts';
 import {
@@ -46,9 +46,9 @@ const vectors = entries.map(({ ids, ticks }): Vector => new Map(ids.map((id, i) 
 const normal = (vector: Vector) => Object.fromEntries(new Map([...vector].filter(([, tick]) => tick > 0).sort()));
 
 describe('vectors', () => {
-  test('comparing is a partial order', () => {
+  test('comparing is a partial order', async () => {
     const opposite = { before: 'after', after: 'before', equal: 'equal', concurrent: 'concurrent' };
-    fc.assert(
+    await fc.assert(
       fc.property(vectors, vectors, vectors, (a, b, c) => {
         const order = compareVectors(a, b);
         expect(compareVectors(b, a)).toBe(opposite[order]);
@@ -62,13 +62,13 @@ describe('vectors', () => {
 describe('the clock of a node', () => {
   const self = testNodeId(4);
 
-  test('CLOCK-2 it knows what it has heard, in whatever order and however often', () => {
+  test('CLOCK-2 it knows what it has heard, in whatever order and however often', async () => {
     const clockThatHeard = (all: readonly VectorEntries[]) => {
       const clock = new VectorClock(self, 1);
       for (const heard of all) clock.merge(heard);
       return clock.now;
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(entries, { maxLength: 6 }), (all) => {
         const known = clockThatHeard(all);
         expect(normal(clockThatHeard([...all, ...all].reverse()))).toEqual(normal(known));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import {
@@ -92,9 +92,9 @@ describe('rules for one direction', () => {
     },
     { requiredKeys: [] },
   );
-  test('LINK-3 what two rules make is a rule again', () => {
+  test('LINK-3 what two rules make is a rule again', async () => {
     const isRule = (faults: LinkFaults) => v.is(linkRuleSchema, rule(faults));
-    fc.assert(
+    await fc.assert(
       fc.property(some.filter(isRule), some.filter(isRule), (one, other) => {
         expect(v.safeParse(linkRuleSchema, rule(compose(one, other))).issues).toBeUndefined();
       }),
@@ -120,7 +120,7 @@ describe('all rules of a room', () => {
     expect(partition([[a], [b]], 'blackhole')[0]).toEqual({ from: a, to: b, blackhole: true });
   });
 
-  test('have one writing, whatever the order they were written in, without what changes nothing', () => {
+  test('have one writing, whatever the order they were written in, without what changes nothing', async () => {
     const rules = [
       rule({ loss: 0.5 }, 2, 1),
       rule({ loss: 0.5, latencyMs: 3, duplicate: 0, cut: false }),
@@ -134,7 +134,7 @@ describe('all rules of a room', () => {
       { bytesPerSecond: 500, from: a, queueBytes: 0, to: c },
       { from: b, loss: 0.5, to: a },
     ]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(rules, { minLength: rules.length }), (shuffled) => {
         const turned = shuffled.map((one) => Object.fromEntries(Object.entries(one).reverse()));
         expect(JSON.stringify(canonicalRules(turned as LinkRule[]))).toBe(written);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MAX_QUEUE_BYTES } from '#src/node/network/link-rule.ts';
 import { type RoomState } from '#src/room/room-state.ts';
@@ -255,8 +255,8 @@ const phases = fc.array(
   { minLength: 1, maxLength: 6 },
 );
 
-test('RULED-1 RULED-7 whatever the rules are, the stream keeps its order and no honest frame is refused', () => {
-  fc.assert(
+test('RULED-1 RULED-7 whatever the rules are, the stream keeps its order and no honest frame is refused', async () => {
+  await fc.assert(
     fc.property(phases, fc.integer(), (all, seed) => {
       const rig = new Rig(2, { seed: String(seed), delay: () => 3 });
       const [a, b] = rig.nodes;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cosineOfTurn, drawLatency, exponential, naturalLog } from '#src/node/network/distribution.ts';
 import type { LinkFaults } from '#src/node/network/link-rule.ts';
@@ -86,9 +86,9 @@ describe('the way of a frame', () => {
     expect(target.queuedBytes(0)).toBe(most);
   });
 
-  test('SHAPER-8 on the stream order is kept, and a copy follows at once', () => {
+  test('SHAPER-8 on the stream order is kept, and a copy follows at once', async () => {
     const offers = fc.array(fc.tuple(fc.nat(30), fc.constantFrom<Lane>('stream', 'datagram')));
-    fc.assert(
+    await fc.assert(
       fc.property(offers, fc.nat(), (sequence, seed) => {
         const target = shaper(ALL, seed);
         let now = 0;

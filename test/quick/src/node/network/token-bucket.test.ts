@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bandwidth, BandwidthLimit } from '#src/node/network/shaper.ts';
 
@@ -32,9 +32,9 @@ test('what waits for a line still waits when it becomes another', () => {
   expect(line.take(20, 500)).toBe(45);
 });
 
-test('SHAPER-6 in no window leaves more than rate × t and the burst, or the frame that was being sent', () => {
+test('SHAPER-6 in no window leaves more than rate × t and the burst, or the frame that was being sent', async () => {
   const frame = fc.record({ gapMs: fc.nat(40), bytes: fc.integer({ min: 1, max: 1_500 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(frame), fc.nat(5_000), fc.nat(6_000), (frames, burstBytes, queueBytes) => {
       const line = lineOf({ burstBytes, queueBytes });
       const left: { at: number; bytes: number }[] = [];

@@ -1,8 +1,8 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TimerQueue, type Timer } from '#src/node/runtime/timer-queue.ts';
 
-test('timers come out by deadline, equal ones as they were made, whatever is added and cancelled', () => {
+test('timers come out by deadline, equal ones as they were made, whatever is added and cancelled', async () => {
   const steps = fc.array(
     fc.oneof(
       // Mostly adds, so that the heap grows deep enough to reach all its branches.
@@ -15,7 +15,7 @@ test('timers come out by deadline, equal ones as they were made, whatever is add
     ),
     { maxLength: 200, size: 'max' },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (run) => {
       const queue = new TimerQueue();
       const made: Timer[] = [];

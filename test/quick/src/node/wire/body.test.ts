@@ -1,5 +1,5 @@
 import { encode } from '@msgpack/msgpack';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeBody, encodeBody, encodedBytes, MAX_BODY_DEPTH } from '#src/node/wire/frame.ts';
 import { copyJson, isJson, MAX_JSON_DEPTH } from '#src/node/wire/schema.ts';
@@ -16,8 +16,8 @@ const nested = (depth: number): unknown => (depth === 0 ? 1 : [nested(depth - 1)
 const POISONED: unknown = JSON.parse('{"__proto__": 1}');
 
 describe('through bytes', () => {
-  test('WIRE-6 any JSON comes back as it was, and byte strings', () => {
-    fc.assert(
+  test('WIRE-6 any JSON comes back as it was, and byte strings', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 5 }), (value) => {
         fc.pre(isJson(value));
         // Like JSON, which has no minus zero.
@@ -28,8 +28,8 @@ describe('through bytes', () => {
     expect(throughBytes(bytes).value).toEqual(bytes);
   });
 
-  test('WIRE-7 random bytes never throw, and what is taken can be written again', () => {
-    fc.assert(
+  test('WIRE-7 random bytes never throw, and what is taken can be written again', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => {
         const body = decodeBody(bytes);
         if (body.ok) expect(() => encode(body.value)).not.toThrow();
@@ -85,5 +85,7 @@ describe('plain JSON', () => {
     ['a cycle', cycle],
     ['too deep nesting', nested(MAX_JSON_DEPTH + 1)],
     ['the key __proto__', POISONED],
+    ['the key constructor', { constructor: 1 }],
+    ['the key prototype', { prototype: 1 }],
   ])('%s is not', (_what, value) => expect(isJson(value)).toBe(false));
 });

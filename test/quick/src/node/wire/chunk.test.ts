@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CHUNK_BYTES, splitIntoChunks, MAX_BYTES_BY_LANE, Reassembler } from '#src/node/wire/lane.ts';
 
@@ -44,9 +44,9 @@ test('CHUNK-3 a frame that never ends is garbage once it is too large, and the n
   expect(accept(splitIntoChunks(frameOf(7)), reassembler)).toEqual([7]);
 });
 
-test('CHUNK-4 random chunks never throw, and make no more than was received', () => {
+test('CHUNK-4 random chunks never throw, and make no more than was received', async () => {
   const some = fc.tuple(fc.nat(2), fc.uint8Array({ maxLength: 9 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(some), (chunks) => {
       const heard = accept(chunks.map(([first, rest]) => Uint8Array.of(first, ...rest)));
       const made = heard.reduce<number>((sum, one) => sum + (typeof one === 'number' ? one : 0), 0);

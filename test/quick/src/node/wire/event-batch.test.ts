@@ -26,7 +26,9 @@ function stamped(happening: EventBody, sequence = 1, incarnation = 1): TraceEven
 const annotation = (detail: Record<string, string>, sequence?: number) =>
   stamped({ type: 'annotation', protocol: 'p', kind: 'k', detail }, sequence);
 
-const EVENTS = Object.values(ONE_OF_EACH).map((happening, i) => stamped(happening, i + 1));
+/** A trace file can hold half an emoji, but UTF-8 can't. */
+const down = { ...ONE_OF_EACH.down, reason: 'cut\n"off" 🔌' };
+const EVENTS = Object.values({ ...ONE_OF_EACH, down }).map((happening, i) => stamped(happening, i + 1));
 
 function written(events: readonly TraceEvent[]): Uint8Array {
   const { bytes, taken, tooLarge } = encodeEventBatch(HEAD, events);

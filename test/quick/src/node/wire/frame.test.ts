@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MAX_VECTOR_ENTRIES, type VectorEntries } from '#src/node/clocks/vector-clock.ts';
 import { type NodeId, parseRoomCode } from '#src/node/vocabulary.ts';
@@ -50,8 +50,8 @@ const entries = fc.dictionary(fc.nat(9).map(String), ticks).map((heard): VectorE
 });
 
 describe('a frame that is right', () => {
-  test('comes back whole with any numbers and any entries', () => {
-    fc.assert(
+  test('comes back whole with any numbers and any entries', async () => {
+    await fc.assert(
       fc.property(entries, fc.maxSafeNat(), fc.maxSafeNat(), (heard, before, lamport) => {
         const message = Math.max(1, before);
         const change = { message, lamport, vector: heard };
@@ -89,10 +89,10 @@ describe('bytes that are no frame', () => {
     expect(reasonFor(Uint8Array.of(...good, 0))).toBe('checksum');
   });
 
-  test('WIRE-4 nothing throws, not even damage that a forger gave a right checksum', () => {
+  test('WIRE-4 nothing throws, not even damage that a forger gave a right checksum', async () => {
     const good = encoded();
     const place = fc.integer({ min: 5, max: good.length - 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(place, fc.nat(255))), place, (changes, length) => {
         const bad = good.slice(0, length + 1);
         for (const [at, value] of changes) if (at < bad.length) bad[at] = value;

@@ -78,11 +78,11 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['links', 24, LINK_VERSION, '6cb2eeff801db7cd'] as const),
+    ...(['links', 25, LINK_VERSION, '6104093ea3a77c2b'] as const),
     [linkMessageSchema, observerSyncSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 56, signaling.SIGNALING_VERSION, 'eefa985468f92b9f'] as const),
+    ...(['signaling', 57, signaling.SIGNALING_VERSION, '6e6a20bb4330b90a'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],

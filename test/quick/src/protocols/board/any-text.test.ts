@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ALL_ENGINES, BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
@@ -10,9 +10,9 @@ import { EVERY_ENGINE } from '../../../../support/merge/every-engine.ts';
 import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
 import { tries } from '../../../../support/tries.ts';
 
-test('BOARD-19 any string reaches a classmate, the disk and an observer as it was written, in all nine engines', () => {
+test('BOARD-19 any string reaches a classmate, the disk and an observer as it was written, in all nine engines', async () => {
   const definition = boardProtocolOf(BOARD_ENGINES.map((name) => EVERY_ENGINE[name]));
-  fc.assert(
+  await fc.assert(
     fc.property(anyWords, (words) => {
       const { actions, board } = writingOf(words);
       const mesh = new RankedClass<Board>({ nodes: 2, protocols: (node) => node.add(definition) });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test, vi } from 'vitest';
 import { boardProtocolOf, MAX_CONTENT_BYTES, type Board } from '#src/protocols/board/board.ts';
@@ -543,12 +543,12 @@ const ENGINES: readonly EngineFactory[] = [...OUR_ENGINES, (world) => new YjsEng
 /**
  * Three boards. The first is cut off for a while, and restarts. Also returns what it showed after each edit.
  */
-function lesson(seed: number) {
+async function lesson(seed: number) {
   const mesh = new RankedClass<Board>({ nodes: 3, seed, protocols: (node) => node.add(boardProtocolOf(ENGINES)) });
   const random = new Random(seed);
   const boardNow = () => mesh.machine(0).protocols;
   const picture = () => pictureOf(boardNow().engineNames.map((name) => boardNow().engine(name)!));
-  const pictures = fc.sample(anyAction(), { numRuns: 40, seed }).map((action, n) => {
+  const pictures = (await fc.sample(anyAction(), { numRuns: 40, seed })).map((action, n) => {
     if (n === 15) mesh.split([0], { cut: true });
     if (n === 20) mesh.crash(0);
     if (n === 20) mesh.restart(0);
@@ -567,9 +567,9 @@ const pictureOf = (engines: readonly { readonly engine: MergeEngine }[]) =>
     (_, value: unknown) => (value instanceof Map ? [...value].sort() : value),
   );
 
-test('a board that is gone through once more shows what it showed then, and in the end what it is', () => {
+test('a board that is gone through once more shows what it showed then, and in the end what it is', async () => {
   for (let seed = 1; seed <= tries(1, 5); seed++) {
-    const { board, pictures, picture } = lesson(seed);
+    const { board, pictures, picture } = await lesson(seed);
     const world = { self: { node: testNodeId(9), incarnation: 1 }, wallClock: () => 0 };
     const engines = ENGINES.map((make) => ({ engine: make(world) }));
     const again = board.records.map(({ edit, effects }) => {

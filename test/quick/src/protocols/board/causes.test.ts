@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EditLog } from '#src/protocols/board/log.ts';
 import type { WireEdit } from '#src/protocols/board/messages.ts';
@@ -22,9 +22,9 @@ test('BOARD-6 the hundredth author names two edits, and has seen all', () => {
   expect([edits.at(-1)!.causes.length, log.records.at(-1)!.edit.seen.size]).toEqual([2, 100]);
 });
 
-test('BOARD-6 BOARD-13 a version vector follows from the named causes, also without the edits of any one node', () => {
+test('BOARD-6 BOARD-13 a version vector follows from the named causes, also without the edits of any one node', async () => {
   const index = fc.nat(5);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(index, fc.option(index)), { size: 'medium' }), index, (steps, forker) => {
       const logs = Array.from({ length: 6 }, () => new EditLog(() => false));
       const dropped = authorAt(forker);

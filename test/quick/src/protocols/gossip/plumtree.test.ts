@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { GRAFT_AFTER_MS, HINT_AFTER_MS, NEXT_GRAFT_AFTER_MS } from '#src/protocols/gossip/plumtree.ts';
 import { tries } from '../../../../support/tries.ts';
@@ -155,8 +155,8 @@ const graphs = fc.record({
   seed: fc.nat(1_000),
 });
 
-test('TREE-9 a broadcast reaches every node once, over any connected graph', () => {
-  fc.assert(
+test('TREE-9 a broadcast reaches every node once, over any connected graph', async () => {
+  await fc.assert(
     fc.property(graphs, ({ nodes, parents, extra, origins, seed }) => {
       const { at, link, run, delivered } = gossipCluster(nodes, {
         choices: ALONE,

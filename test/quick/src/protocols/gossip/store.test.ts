@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MAX_SOURCES, type SequenceRange, type WireBroadcast } from '#src/protocols/gossip/messages.ts';
 import {
@@ -63,10 +63,10 @@ describe('GOSSIP-7 of many incarnations', () => {
   });
 });
 
-test('GOSSIP-1 the numbers that were heard are those of a plain set, whatever comes in whatever order', () => {
+test('GOSSIP-1 the numbers that were heard are those of a plain set, whatever comes in whatever order', async () => {
   const anyRun = fc.tuple(fc.integer({ min: 1, max: 60 }), fc.nat(8));
   const numbersOf = ({ first, last }: SequenceRange) => Array.from({ length: last - first + 1 }, (_, i) => first + i);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyRun, { maxLength: 40 }), anyRun, (all, [start, more]) => {
       const heard = new SequenceSet();
       const plain = new Set<number>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { Beliefs, retransmitLimit, MIN_SUSPICION_MS } from '#src/protocols/membership/beliefs.ts';
@@ -62,7 +62,7 @@ describe('the order of claims', () => {
     }
   });
 
-  test('SWIM-5 whoever has heard the same claims holds the same, in whichever order and how often', () => {
+  test('SWIM-5 whoever has heard the same claims holds the same, in whichever order and how often', async () => {
     const anyClaim = fc.record({
       state: fc.constantFrom('alive', 'suspect', 'dead', 'left'),
       incarnation: fc.integer({ min: 0, max: 3 }),
@@ -73,7 +73,7 @@ describe('the order of claims', () => {
       .chain((claims) =>
         fc.tuple(fc.constant(claims), fc.shuffledSubarray([...claims, ...claims], { minLength: 2 * claims.length })),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(heardTwice, (orders) => {
         const [one, two] = orders.map((heard) => {
           const { beliefs } = believer();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   compare,
@@ -26,8 +26,8 @@ import { erase, plus, set, type } from '../../../../support/merge/actions.ts';
 const partsOf = ({ versions }: FieldResult) => versions.flat().filter((part): part is ComparedPart => 'text' in part);
 
 describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
-  test('COMPARE-1, COMPARE-2, COMPARE-6 the result is the engine’s, and the marks are the ledger’s', () => {
-    fc.assert(
+  test('COMPARE-1, COMPARE-2, COMPARE-6 the result is the engine’s, and the marks are the ledger’s', async () => {
+    await fc.assert(
       fc.property(anySession, (session) => {
         const mesh = play(EVERY_ENGINE[name], session);
         mesh.meet();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
 import { editIdOf, replicaKeyOf } from '#src/protocols/merge/edit.ts';
@@ -84,7 +84,7 @@ test.each([false, true])('CRDT-6 words typed at once stay whole, backward: %j', 
   }
 });
 
-test('MERGE-1 in a text of many blocks, each edit does what it does to a string, and all replicas agree', () => {
+test('MERGE-1 in a text of many blocks, each edit does what it does to a string, and all replicas agree', async () => {
   const check = fc.property(anyWriting, (session) => {
     const mesh = play(
       () => new CrdtEngine(),
@@ -102,11 +102,11 @@ test('MERGE-1 in a text of many blocks, each edit does what it does to a string,
     mesh.meet();
     for (const { engine } of mesh.members) expect(shown(engine)).toEqual(shown(mesh.at(0).engine));
   });
-  fc.assert(check, { numRuns: tries(15, 100) });
+  await fc.assert(check, { numRuns: tries(15, 100) });
 });
 
 describe('a list', () => {
-  test('CRDT-7 has no item twice, and loses none unless somebody dropped it', () => {
+  test('CRDT-7 has no item twice, and loses none unless somebody dropped it', async () => {
     const action = fc.oneof(fc.constant('insert'), fc.constant('move'), fc.constant('drop'));
     const turn = fc.record({
       who: fc.nat(2),
@@ -115,7 +115,7 @@ describe('a list', () => {
       to: fc.nat(5),
       meets: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(turn, { maxLength: 30 }), (turns) => {
         const mesh = newClass(3);
         const dropped = new Set<unknown>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ALL_ENGINES, type Atom, type FieldContent, type EngineName } from '#src/protocols/merge/engine.ts';
 import { editIdOf, type Edit } from '#src/protocols/merge/edit.ts';
@@ -63,9 +63,9 @@ function follow(
   for (const { ledger, expected } of ledgers) expect(entriesOf(ledger)).toEqual(entriesOf(expected));
 }
 
-const anyPicks = fc.infiniteStream(fc.noBias(fc.nat()));
+const anyPicks = fc.iterator(fc.noBias(fc.nat()), { minLength: Infinity });
 
-test.each(ALL_ENGINES)('a ledger that follows the edits of %s is the one made from scratch', (name) => {
+test.each(ALL_ENGINES)('a ledger that follows the edits of %s is the one made from scratch', async (name) => {
   const check = fc.property(anySession, anyPicks, (session, picks) => {
     const { engine } = newcomer(EVERY_ENGINE[name]);
     follow(name, recordsOf(name, session), ({ edit, effects: [effect] }) => {
@@ -73,10 +73,10 @@ test.each(ALL_ENGINES)('a ledger that follows the edits of %s is the one made fr
       return picks.next().value! % 2 === 0 ? engine.fields() : null;
     });
   });
-  fc.assert(check, { numRuns: tries(8, 100) });
+  await fc.assert(check, { numRuns: tries(8, 100) });
 });
 
-test('it is also the same for forged effects, for atoms that no edit made, and in any order', () => {
+test('it is also the same for forged effects, for atoms that no edit made, and in any order', async () => {
   const check = fc.property(anySession, anyPicks, (session, picks) => {
     const below = (limit: number) => picks.next().value! % limit;
     const honest = recordsOf('crdt', session);
@@ -97,7 +97,7 @@ test('it is also the same for forged effects, for atoms that no edit made, and i
       return below(4) === 0 ? [{ atoms, hidden: anyAtoms(3) }] : null;
     });
   });
-  fc.assert(check, { numRuns: tries(30, 500) });
+  await fc.assert(check, { numRuns: tries(30, 500) });
 });
 
 test('a long ledger is prepared in several parts, and is the same for it', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { atomKey, missingFrom, type Atom } from '#src/protocols/merge/engine.ts';
 import type { EditId } from '#src/protocols/merge/edit.ts';
@@ -20,8 +20,8 @@ const anyStep = fc.record({
   typed: size,
 });
 
-test('ropes give what arrays give, however they were made from each other', () => {
-  fc.assert(
+test('ropes give what arrays give, however they were made from each other', async () => {
+  await fc.assert(
     fc.property(fc.array(anyStep, { maxLength: 12, size: 'max' }), (steps) => {
       const ropes = [Rope.of(atomsOf('first', 500))];
       for (const [nth, { does, sources, position, count, typed }] of steps.entries()) {

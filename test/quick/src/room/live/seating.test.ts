@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { componentsOf } from '#src/node/network/connected-components.ts';
 import type { Seat, Wire } from '#src/room/live/live-class.ts';
@@ -41,7 +41,7 @@ test('LIVE-1 the grid grows, and no seat changes its place', () => {
     );
 });
 
-test('LIVE-3 sleepers and leavers never partition the class, and no bridge passes a plug or a wall', () => {
+test('LIVE-3 sleepers and leavers never partition the class, and no bridge passes a plug or a wall', async () => {
   const anySeat = fc.record({
     state: fc.constantFrom('awake', 'awake', 'awake', 'asleep', 'absent'),
     isDown: fc.nat(7).map((draw) => draw === 0),
@@ -58,7 +58,7 @@ test('LIVE-3 sleepers and leavers never partition the class, and no bridge passe
       .filter(({ length }) => length > 0);
     expect(new Set(classOf(seats, cuts).partitions)).toEqual(new Set(expected));
   };
-  fc.assert(fc.property(fc.array(anySeat, { maxLength: 60, size: 'max' }), fc.boolean(), check), {
+  await fc.assert(fc.property(fc.array(anySeat, { maxLength: 60, size: 'max' }), fc.boolean(), check), {
     numRuns: tries(100, 5_000),
   });
 });

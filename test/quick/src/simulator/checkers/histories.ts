@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { History, Operation, OperationOutcome } from '#src/simulator/checkers/history.ts';
 import { keyValueModel, registerModel, type CellAction } from '#src/simulator/checkers/models.ts';
 import { parseKeyValueHistory, parseRegisterHistory } from '#src/simulator/checkers/parse-history.ts';

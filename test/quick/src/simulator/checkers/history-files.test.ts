@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { History } from '#src/simulator/checkers/history.ts';
 import { checkLinearizability } from '#src/simulator/checkers/linearizability.ts';
@@ -92,8 +92,8 @@ describe('what is written', () => {
   test.each([
     ['registers', REGISTER],
     ['keys', KEY_VALUE],
-  ])('any history of %s comes back, but for failures that say nothing', (_name, service) => {
-    fc.assert(
+  ])('any history of %s comes back, but for failures that say nothing', async (_name, service) => {
+    await fc.assert(
       fc.property(anyHistory(service, 8), (history) => {
         const telling = history.filter(({ outcome, action }) => outcome !== 'fail' || action.kind === 'cas');
         fc.pre(telling.length > 0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { OperationOutcome } from '#src/simulator/checkers/history.ts';
 import { checkLinearizability } from '#src/simulator/checkers/linearizability.ts';
@@ -15,9 +15,9 @@ const SERVICES = [
 const FEW = 8;
 
 describe.each(SERVICES)('of any history of %s', (_name, service) => {
-  test('LIN-1 the verdict is that of trying every order', () => {
+  test('LIN-1 the verdict is that of trying every order', async () => {
     const verdicts = { yes: 0, no: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(anyHistory(service, FEW), (history) => {
         const expected = isLinearizable(history, service);
         verdicts[expected ? 'yes' : 'no'] += 1;
@@ -30,8 +30,8 @@ describe.each(SERVICES)('of any history of %s', (_name, service) => {
     expect(Math.min(verdicts.yes, verdicts.no)).toBeGreaterThan(50);
   });
 
-  test('LIN-6 the witness ends the shortest prefix that is not, with an order of the rest', () => {
-    fc.assert(
+  test('LIN-6 the witness ends the shortest prefix that is not, with an order of the rest', async () => {
+    await fc.assert(
       fc.property(anyHistory(service, FEW), (history) => {
         const result = checkLinearizability(history, service.model);
         if (result.verdict !== 'not linearizable') return;
