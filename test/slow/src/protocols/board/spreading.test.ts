@@ -233,6 +233,34 @@ test.each(['quiet', 'busy'])('BOARD-30 a repair goes on along a %s line, without
   expect(writers.editCounts).toEqual(Array(8).fill(mood === 'busy' ? 2 : 1));
 });
 
+test.each([
+  { where: 'a full mesh', classOf: () => new Writers(8), authorCount: 2, repaired: 6 },
+  { where: 'a grid', classOf: () => Writers.grid(7), authorCount: 49, repaired: 39 },
+])('BOARD-30 while $authorCount write in $where, a repair isn’t announced', ({ classOf, authorCount, repaired }) => {
+  const writers = classOf();
+  const lateAuthor = 0;
+  // One node misses the push of one author.
+  writers.tamper = (message, _from, to) => {
+    if (to !== repaired || message.type !== 'tell') return message;
+    const batches = message.batches.filter(({ node }) => node !== writers.id(lateAuthor));
+    return { ...message, batches };
+  };
+  for (const rank of writers.ranks.slice(0, authorCount)) writers.write(rank);
+  writers.runFor(2 * PUSH_MS);
+  const author = writers.machine(lateAuthor).protocols;
+  const batches = [author['batches'].find(author.self, 1)!];
+  expect(writers.editCounts[repaired]).toBe(authorCount - 1);
+
+  const typesSent = new Set<string>();
+  writers.tamper = (message, from) => (from === repaired && typesSent.add(message.type), message);
+  writers.step(repaired, (board) =>
+    board.receive(board['host'].neighbours()[0]!, { type: 'repair', batches, hasMore: false }),
+  );
+  writers.runFor(2 * DELAY_MS);
+  expect(writers.editCounts[repaired]).toBe(authorCount);
+  expect(typesSent).not.toContain('checksum');
+});
+
 test('TREE-10 prunes and grafts for invented authors cost no copies', () => {
   const writers = new Writers(8);
   const origins = Array.from({ length: MAX_SOURCES }, (_, i) => testNodeId(i));
