@@ -214,12 +214,15 @@ describe.skipIf(excuse !== null)(`an iPhone on the Wi-Fi${excuse ? ` (skipped: $
     await lan.close();
   });
 
-  /** Opens a socket of the test's own, beside the page's, and waits for the server's greeting. */
+  /** Opens a socket of the test's own, beside the page's. Waits for the server's greeting, and throws if it closes first. */
   async function openSocket() {
-    const opened = await phone.page.evaluateHandle(() => {
+    const opened = await phone.page.evaluateHandle(async () => {
       const socket = new WebSocket(`ws://${location.host}/socket.io/?EIO=4&transport=websocket`);
       const messages: unknown[] = [];
-      socket.onmessage = ({ data }) => messages.push(data);
+      await new Promise((resolve, reject) => {
+        socket.onmessage = ({ data }) => resolve(messages.push(data));
+        socket.onclose = () => reject(new Error('The socket closed before the server’s greeting.'));
+      });
       return { socket, messages };
     });
     const state = () =>
@@ -227,7 +230,6 @@ describe.skipIf(excuse !== null)(`an iPhone on the Wi-Fi${excuse ? ` (skipped: $
         isOpen: socket.readyState === WebSocket.OPEN,
         answers: messages.length - 1,
       }));
-    await until(async () => (await state()).answers === 0, { what: 'the server’s greeting' }, state);
     // This is socket.io's CONNECT, which a server always answers.
     return { state, ask: () => opened.evaluate(({ socket }) => socket.send('40')) };
   }
@@ -272,7 +274,7 @@ describe.skipIf(excuse !== null)(`an iPhone on the Wi-Fi${excuse ? ` (skipped: $
   step('it can wake up with a new address', async () => {
     await phone.lock();
     await phone.unlock({ hasNewAddress: true });
-    // Chromium aborts its requests at the moment when it notices the change.
+    // Chromium notices the change a moment later, and aborts whatever is connecting then. No page is told when that is.
     await until(openSocket, { what: 'a new socket' });
     const visitors = lan.connectionsOf(desk.within).map(({ remoteAddress }) => remoteAddress);
     expect(visitors.filter((address) => !lan.addresses.includes(address))).not.toEqual([]);
