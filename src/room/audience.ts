@@ -1,15 +1,30 @@
 import type { LinkRule } from '../node/network/link-rule.ts';
 import type { Json, NodeId } from '../node/vocabulary.ts';
-import { type Activity, type LabResult, lastSlideOf, isVoted, type VotedActivity } from './activity/activity.ts';
+import {
+  type Activity,
+  type LabResult,
+  lastSlideOf,
+  isVoted,
+  type TeamLabActivity,
+  type VotedActivity,
+} from './activity/activity.ts';
 import type { StudentActivity, StudentLive, StudentResult, StudentVoted } from './activity/student-activity.ts';
 import type { LiveClass } from './live/live-class.ts';
 import { votedOf } from './lesson.ts';
 import type { RoomState, RoomUpdate, StudentRoomState } from './room-state.ts';
+import type { Panel, Slide } from './slides/slide.ts';
+import type { Cast } from './slides/words.ts';
 
 /** Which part of the room's state a student's tab gets, and how little of that has to be sent after a change. */
 
 /** Above this many link rules of the teacher's, each node only gets those about its own links. */
 const MAX_UNFILTERED_RULES = 500;
+
+/**
+ * A phone has no room for more faces, and ‘What if?’ plays with fewer nodes. So what a phone gets of a round and of its
+ * result stops growing with the class here (NET-14).
+ */
+const MAX_PEOPLE_ON_PHONE = 40;
 
 type Role = 'node' | 'observer';
 
@@ -92,21 +107,33 @@ function votedFor(id: NodeId, lab: VotedActivity, result: LabResult | null, role
   if (lab.kind === 'question') return { ...vote, kind: lab.kind, solution: phase === 'result' ? lab.solution : null };
   const inLab = { ...vote, lab: lab.lab, briefedCount: lab.briefedCount, step: lab.step };
   if (lab.kind === 'class lab') return { ...inLab, kind: lab.kind, classRound: lab.classRound };
+  const groups = role === 'observer' ? lab.groups : groupsFor(id, lab.groups);
+  const isKnown = (player: NodeId) => groups.some((group) => group.includes(player));
   return {
     ...inLab,
     kind: lab.kind,
     settings: lab.settings,
     size: lab.size,
     playsOverOverlay: lab.playsOverOverlay,
-    groups: lab.groups,
-    gone: lab.gone,
-    leftBehind: lab.leftBehind,
+    groups,
+    gone: lab.gone.filter(isKnown),
+    leftBehind: lab.leftBehind.filter(isKnown),
     teams: lab.teams.filter((team) => team.includes(id)),
     hurried: lab.hurried.filter((each) => each === id),
     cues: entryOf(id, lab.cues),
     secrets: entryOf(id, lab.secrets),
     links: rulesFor(id, lab.links, role),
   };
+}
+
+/** Its own group, and the first ones, which ‘What if?’ plays again. The others are empty, so each keeps its number. */
+function groupsFor(id: NodeId, groups: TeamLabActivity['groups']): TeamLabActivity['groups'] {
+  let playerCount = 0;
+  return groups.map((group) => {
+    const isAmongFirst = playerCount < MAX_PEOPLE_ON_PHONE;
+    playerCount += group.length;
+    return isAmongFirst || group.includes(id) ? group : [];
+  });
 }
 
 /**
@@ -119,33 +146,45 @@ function slideFor({ slide }: VotedActivity, result: LabResult | null): number {
 
 /** Of the cast, a tab only gets those who appear on its slides. */
 function resultFor(id: NodeId, activity: VotedActivity, result: LabResult): StudentResult {
-  const endings = result.endings.filter(({ team }) => activity.kind === 'lab' && activity.groups[team]?.includes(id));
-  const shown = [result, ...endings].map(({ slides }) => textsIn(slides));
+  const ending = result.endings.find(({ team }) => activity.kind === 'lab' && activity.groups[team]?.includes(id));
+  const [ofClass, ofTeam] = [onPhone(result.slides, result.cast), onPhone(ending?.slides ?? null, result.cast)];
   return {
     result: result.result,
     outcome: result.outcome,
     broken: result.broken,
     story: result.story,
-    slides: result.slides,
-    cast: result.cast.filter((member) => shown.some((texts) => texts.has(member.id))),
-    endings,
+    slides: ofClass.slides,
+    cast: result.cast.filter((member) => ofClass.ids.has(member.id) || ofTeam.ids.has(member.id)),
+    endings: ending ? [{ ...ending, slides: ofTeam.slides }] : [],
     own: entryOf(id, result.own),
   };
 }
 
-const textsBySlides = new WeakMap<object, ReadonlySet<string>>();
+interface PhoneSlides {
+  readonly slides: LabResult['slides'];
+  /** The nodes that appear on them. */
+  readonly ids: ReadonlySet<string>;
+}
 
-/** Every string in these slides, and so every id. All tabs share the slides, so they're only searched once. */
-function textsIn(slides: LabResult['slides']): ReadonlySet<string> {
-  if (slides === null) return new Set();
-  const stringsIn = (value: unknown): string[] =>
-    typeof value === 'string'
-      ? [value]
-      : typeof value === 'object'
-        ? Object.values(value ?? {}).flatMap(stringsIn)
-        : [];
-  if (!textsBySlides.has(slides)) textsBySlides.set(slides, new Set(stringsIn(slides)));
-  return textsBySlides.get(slides)!;
+/** All tabs share a result's slides, so these are only searched once. */
+const phoneSlidesOf = new WeakMap<readonly Slide[], PhoneSlides>();
+
+/** A picture of too many people stays on the projector. Its slide keeps its sentence and its term. */
+function onPhone(allSlides: LabResult['slides'], cast: Cast): PhoneSlides {
+  if (allSlides === null) return { slides: null, ids: new Set() };
+  if (!phoneSlidesOf.has(allSlides)) {
+    const castIds = new Set<string>(cast.map(({ id }) => id));
+    const idsIn = (part: object) => new Set(stringsIn(part).filter((text) => castIds.has(text)));
+    const fits = (panel: Panel) => idsIn(panel).size <= MAX_PEOPLE_ON_PHONE;
+    const slides = allSlides.map((slide) => ({ ...slide, panels: slide.panels.filter(fits) }));
+    phoneSlidesOf.set(allSlides, { slides, ids: idsIn(slides) });
+  }
+  return phoneSlidesOf.get(allSlides)!;
+}
+
+function stringsIn(value: unknown): string[] {
+  if (typeof value === 'string') return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(stringsIn) : [];
 }
 
 function entryOf<Value>(id: NodeId, byNode: { readonly [id: NodeId]: Value }): { readonly [id: NodeId]: Value } {

@@ -176,6 +176,8 @@ export class TabActivity {
     const whatIf = (this.#whatIf ??= { recorded: null });
     const reply = signaling.connected ? await signaling.request('recorded') : null;
     if (reply?.ok) whatIf.recorded ??= reply.recorded as RecordedRound | null;
+    // Its players join the cast.
+    if (whatIf.recorded) this.apply();
     this.#tab.changed('now');
   }
 
@@ -183,8 +185,9 @@ export class TabActivity {
   #withPlayers(result: StudentResult, lab: StudentVoted): StudentResult {
     const groups =
       lab.kind === 'class lab' ? Object.values(lab.classRound.sides) : lab.kind === 'lab' ? lab.groups : [];
-    const named = new Set(result.cast.map(({ id }) => id));
-    return { ...result, cast: [...result.cast, ...this.#castOf(groups.flat().filter((id) => !named.has(id)))] };
+    const unnamed = new Set([...groups, ...(this.#whatIf?.recorded?.groups ?? [])].flat());
+    for (const { id } of result.cast) unnamed.delete(id);
+    return { ...result, cast: [...result.cast, ...this.#castOf([...unnamed])] };
   }
 
   /** Takes each trace event of this node. They're all that a student's page knows about the round. */
