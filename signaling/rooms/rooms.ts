@@ -1,10 +1,9 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { classWallOf, separates } from '#src/room/faults.ts';
+import { classWallOf, type FaultLookup, faultLookupOf } from '#src/room/class-faults.ts';
 import { teamLabOf } from '#src/room/lesson.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import { TokenBucket } from '#src/node/network/token-bucket.ts';
-import { LinkRules } from '#src/node/network/link-rule.ts';
 import type { KeyPair } from '#src/node/runtime/key-pair.ts';
 import { makeRoomCode, type Milliseconds, type NodeId, ROOM_CODE_LENGTH, type RoomCode } from '#src/node/vocabulary.ts';
 import { REFUSALS } from '#src/node/wire/refusals.ts';
@@ -89,7 +88,7 @@ export class RoomReplica {
 
   #version: number;
   #options: RoomsOptions;
-  #rulesCache: { readonly madeFrom: RoomState; readonly rules: LinkRules } | null = null;
+  #faultsCache: { readonly madeFrom: RoomState; readonly faults: FaultLookup } | null = null;
   #remoteTokens: TokenBucket | undefined;
   #remoteChangeTokens: TokenBucket | undefined;
   #pendingChanges: PendingChange[] = [];
@@ -124,12 +123,12 @@ export class RoomReplica {
   /** Whether the teacher or the activity has cut the link between these two nodes. */
   isLinkCut(a: NodeId, b: NodeId): boolean {
     const { roomState } = this.room;
-    if (this.#rulesCache?.madeFrom !== roomState) {
+    if (this.#faultsCache?.madeFrom !== roomState) {
       const rules = [...roomState.rules, ...(teamLabOf(roomState.lesson)?.links ?? [])];
-      this.#rulesCache = { madeFrom: roomState, rules: new LinkRules({ version: roomState.version, rules }) };
+      const faults = faultLookupOf(rules, [roomState.wall, classWallOf(roomState)]);
+      this.#faultsCache = { madeFrom: roomState, faults };
     }
-    const walls = [roomState.wall, classWallOf(roomState)];
-    return this.#rulesCache.rules.isCut(a, b) || walls.some((wall) => wall?.style === 'cut' && separates(wall, a, b));
+    return this.#faultsCache.faults.isCut(a, b);
   }
 
   /** False if the room's remote controls ask too often. */

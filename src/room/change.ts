@@ -11,7 +11,8 @@ import {
 import type { NodeCondition } from '../node/network/node-condition.ts';
 import { withOptions, type ProtocolOptions } from './protocol-options.ts';
 import { isSameJson } from './audience.ts';
-import { separates, teacherRulesOf } from './faults.ts';
+import { teacherRulesOf } from './class-faults.ts';
+import { separates } from './faults.ts';
 import type { LessonChange } from './lesson.ts';
 import { mayPull, type Pull } from './plugs/pulled-plugs.ts';
 import { titleOfChange, titleOfLesson } from './titles/titles.ts';

@@ -1,4 +1,3 @@
-import { type LinkRule, partition } from '../node/network/link-rule.ts';
 import type { NodeId } from '../node/vocabulary.ts';
 import type { RoomState, StudentRoomState, Wall } from './room-state.ts';
 import { liveOf, classLabOf } from './lesson.ts';
@@ -37,26 +36,17 @@ export function faultsOf(
   };
 }
 
+/** For each wall, the groups that each node is in. */
+const groupsByNodeOf = new WeakMap<Wall, Map<NodeId, number[]>>();
+
 /** A node that is in no group keeps all its links. */
-export function separates({ groups }: Wall, a: NodeId, b: NodeId): boolean {
-  const groupsOfA = groups.filter((group) => group.includes(a));
-  const hasB = (group: readonly NodeId[]) => group.includes(b);
-  return groupsOfA.length > 0 && groups.some(hasB) && !groupsOfA.some(hasB);
-}
-
-/** A class lab's split, if it stands. */
-export function classWallOf({ lesson }: Pick<StudentRoomState, 'lesson'>): Wall | null {
-  const round = classLabOf(lesson)?.classRound;
-  if (!round?.wall) return null;
-  return { groups: [[...round.sides.blue], [...round.sides.pink]], style: 'cut' };
-}
-
-const rulesByWall = new WeakMap<Wall, { readonly rules: readonly LinkRule[]; readonly all: LinkRule[] }>();
-
-/** All of the teacher's link rules, with the wall spelt out. The same faults give the same array. */
-export function teacherRulesOf({ rules, wall }: Pick<RoomState, 'rules' | 'wall'>): LinkRule[] {
-  if (wall === null) return rules;
-  if (rulesByWall.get(wall)?.rules !== rules)
-    rulesByWall.set(wall, { rules, all: [...rules, ...partition(wall.groups, wall.style)] });
-  return rulesByWall.get(wall)!.all;
+export function separates(wall: Wall, a: NodeId, b: NodeId): boolean {
+  let groupsByNode = groupsByNodeOf.get(wall);
+  if (!groupsByNode) {
+    groupsByNodeOf.set(wall, (groupsByNode = new Map()));
+    for (const [i, group] of wall.groups.entries())
+      for (const id of group) groupsByNode.set(id, [...(groupsByNode.get(id) ?? []), i]);
+  }
+  const [ofA, ofB] = [groupsByNode.get(a), groupsByNode.get(b)];
+  return !!ofA && !!ofB && !ofA.some((group) => ofB.includes(group));
 }

@@ -1,5 +1,5 @@
 import { isFullMesh } from '#src/room/protocol-options.ts';
-import { teacherRulesOf } from '#src/room/faults.ts';
+import { teamLabOf } from '#src/room/lesson.ts';
 import type { RoomState, StudentRoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
@@ -13,7 +13,7 @@ import { byName } from '#src/room/identity/by-name.ts';
 import { tabDevice } from '../connection/device.ts';
 import { Recording } from './recording.ts';
 import { RoomConnection, type RoomConnectionOptions } from '../connection/room-connection.ts';
-import { activityRulesOf, type ObservedMesh, rulesWithActivityCuts } from '#src/lesson/observer/class-moment.ts';
+import { type ObservedMesh, shownFaultsOf } from '#src/lesson/observer/class-moment.ts';
 import type { Habit, ObservedLink, ObservedNode, LinkQueue } from '#src/lesson/observer/observed.ts';
 import { Offenders } from '#src/lesson/observer/offenders.ts';
 import { Sleepers } from '#src/lesson/observer/sleepers.ts';
@@ -237,7 +237,7 @@ export class Observer<State extends StudentRoomState = RoomState> {
     });
   }
 
-  /** In a large class, only pairs with a link or a fault are shown, because 400 nodes make 80,000 pairs. */
+  /** In a large class, only pairs with a link or a rule are shown, because 400 nodes make 80,000 pairs. */
   #pairsToShow(ids: readonly NodeId[]): readonly (readonly [NodeId, NodeId])[] {
     const { roomState } = this;
     if (isFullMesh(ids.length, roomState.choices))
@@ -247,7 +247,7 @@ export class Observer<State extends StudentRoomState = RoomState> {
       higherIdsById.has(a) && higherIdsById.has(b) && higherIdsById.get(a < b ? a : b)!.add(a < b ? b : a);
     for (const from of ids) for (const to of this.#linkReports.get(from)?.keys() ?? []) addPair(from, to);
     // Links get faults from the teacher, and from the open lab.
-    for (const { from, to } of [...teacherRulesOf(roomState), ...activityRulesOf(roomState)]) addPair(from, to);
+    for (const { from, to } of [...roomState.rules, ...(teamLabOf(roomState.lesson)?.links ?? [])]) addPair(from, to);
     return [...higherIdsById].flatMap(([a, others]) => [...others].map((b) => [a, b] as const));
   }
 
@@ -293,7 +293,7 @@ export class Observer<State extends StudentRoomState = RoomState> {
 
   /** In a large class, a report leaves out the links that the teacher has cut, because a wall cuts hundreds. */
   #isRuledCut(from: NodeId, to: NodeId): boolean {
-    return rulesWithActivityCuts(this.roomState).rule(from, to)?.cut === true;
+    return shownFaultsOf(this.roomState).between(from, to).cut === true;
   }
 
   /** The listener gets every event, and replaces any earlier listener. */

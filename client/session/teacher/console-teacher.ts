@@ -9,7 +9,7 @@ import {
   type NodeCondition,
   nodeConditionSchema,
 } from '#src/node/network/node-condition.ts';
-import { teacherRulesOf } from '#src/room/faults.ts';
+import { teacherRulesOf } from '#src/room/class-faults.ts';
 import { liveOf } from '#src/room/lesson.ts';
 import type { LiveClass, LiveSettings } from '#src/room/live/live-class.ts';
 import { rowsOf } from '#src/room/live/seating.ts';

@@ -2,6 +2,7 @@
   import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import type { ClassMoment, MomentNode } from '#src/lesson/observer/class-moment.ts';
   import Button from '../../ui/Button.svelte';
+  import InTurn from '../../ui/InTurn.svelte';
   import { LOOK_WORDS, lookOfObserved } from '../marks/node-look.ts';
   import NodeDisc from '../marks/NodeDisc.svelte';
   import Wall from '../marks/Wall.svelte';
@@ -52,19 +53,21 @@
     {#each group as node (node.id)}
       {const [trouble, role] = $derived([troubleOf(node), roleOf(node)])}
       {const description = $derived([trouble, role].filter((words) => words !== '').join(', ') || LOOK_WORDS.joined)}
-      <li>
-        <button
-          type="button"
-          aria-label="{node.name}: {description}"
-          title="{node.name}: {description}"
-          aria-pressed={selection.nodes.includes(node.id)}
-          onclick={() => selection.selectNode(node.id, /* extend */ true)}
-        >
-          <NodeDisc look={lookOfObserved(node)} face={node.face} size={facePx} />
-          <b class="truncate">{node.name}</b>
-          <span class="truncate {trouble ? 'alarm' : 'muted'}">{trouble || role}</span>
-        </button>
-      </li>
+      <InTurn>
+        <li>
+          <button
+            type="button"
+            aria-label="{node.name}: {description}"
+            title="{node.name}: {description}"
+            aria-pressed={selection.nodes.includes(node.id)}
+            onclick={() => selection.selectNode(node.id, /* extend */ true)}
+          >
+            <NodeDisc look={lookOfObserved(node)} face={node.face} size={facePx} />
+            <b class="truncate">{node.name}</b>
+            <span class="truncate {trouble ? 'alarm' : 'muted'}">{trouble || role}</span>
+          </button>
+        </li>
+      </InTurn>
     {/each}
   </ul>
 {/snippet}

@@ -3,6 +3,8 @@ import { sidesOf } from '#src/node/network/connected-components.ts';
 import type { LinkRule } from '#src/node/network/link-rule.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
+import { separates } from '#src/room/faults.ts';
+import type { Wall } from '#src/room/room-state.ts';
 
 /** Sorts the class for its picture: into the sides of a partition, whichever link rules cause that, and into teams. */
 
@@ -16,12 +18,12 @@ export interface ClassGroups {
 }
 
 export function classGroupsOf(
-  { nodes, links }: Pick<ClassMoment, 'nodes' | 'links'>,
+  { nodes, links, walls }: Pick<ClassMoment, 'nodes' | 'links' | 'walls'>,
   teams: readonly (readonly { readonly id: NodeId }[])[],
 ): ClassGroups {
   const faulty = links.map(withStudentsCut).filter(({ aToB, bToA }) => hasFaults(aToB) || hasFaults(bToA));
   const ids = nodes.map(({ id }) => id);
-  const groups = groupsOf(ids, rulesOf(faulty)).toSorted((a, b) => b.length - a.length);
+  const groups = groupsOf(ids, rulesOf(faulty), walls).toSorted((a, b) => b.length - a.length);
   const groupIndices = groupIndicesByNode(groups);
   const isBridge = ({ id }: MomentNode) => groupIndices.get(id)!.length > 1;
   const teamIndices = new Map(teams.flatMap((team, index) => team.map(({ id }) => [id, index] as const)));
@@ -106,14 +108,15 @@ const MAX_BRIDGE_SHARE = 0.5;
 type DirectionRule = Pick<LinkRule, 'from' | 'to' | 'cut' | 'blackhole'>;
 
 /**
- * The partition that the rules add up to: groups between which nothing passes in either direction. A node that
+ * The partition that rules and walls add up to: groups between which nothing passes in either direction. A node that
  * can reach two groups is in both. If nothing is split, there's one group.
  */
-export function groupsOf<Id extends string>(
-  ids: readonly Id[],
+export function groupsOf(
+  ids: readonly NodeId[],
   rules: readonly DirectionRule[],
-): readonly (readonly Id[])[] {
-  // A wall through a large class takes ten thousand rules, so for speed, nodes are indices here instead of ids.
+  walls: readonly Wall[],
+): readonly (readonly NodeId[])[] {
+  // A hall has 80,000 pairs, so for speed, nodes are indices here instead of ids.
   const indexById = new Map<string, number>(ids.map((id, i) => [id, i]));
   // A matrix, row by row: the entry in row a and column b is 1 if nothing passes from a to b.
   const isBlocked = new Uint8Array(ids.length ** 2);
@@ -121,6 +124,12 @@ export function groupsOf<Id extends string>(
     const [a, b] = [indexById.get(from), indexById.get(to)];
     if ((cut || blackhole) && a !== undefined && b !== undefined) isBlocked[a * ids.length + b] = 1;
   }
+  for (const wall of walls)
+    ids.forEach((from, a) =>
+      ids.forEach((to, b) => {
+        if (separates(wall, from, to)) isBlocked[a * ids.length + b] = 1;
+      }),
+    );
   if (!isBlocked.includes(1)) return [ids];
   const isSeparated: IsSeparated = (a, b) => isBlocked[a * ids.length + b]! + isBlocked[b * ids.length + a]! === 2;
   const groups = sidesOf([...indexById.values()], isSeparated).flatMap((component) =>

@@ -1,6 +1,5 @@
 import { sidesOf } from '../../node/network/connected-components.ts';
-import { LinkRules } from '../../node/network/link-rule.ts';
-import { teacherRulesOf } from '../../room/faults.ts';
+import { faultLookupOf } from '../../room/class-faults.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { moveOn } from './class.ts';
 import { replaceActivity } from './opening.ts';
@@ -111,12 +110,10 @@ export function continueClassRound(state: LeadState, running: RunningClassLab): 
 }
 
 function teachersSidesOf({ room, attendance }: LeadState): ClassRound['sides'] | null {
-  const teacherRules = teacherRulesOf(room);
-  if (teacherRules.length === 0) return null;
-  const rules = new LinkRules({ version: room.version, rules: teacherRules });
+  if (room.rules.length === 0 && room.wall === null) return null;
   const [blue, pink, third] = sidesOf(
     attendance.nodes.map(({ id }) => id),
-    (a, b) => rules.isCut(a, b),
+    faultLookupOf(room.rules, [room.wall]).isCut,
   );
   return blue && pink && !third ? { blue, pink } : null;
 }

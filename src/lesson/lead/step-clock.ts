@@ -1,5 +1,4 @@
 import type { TeamLabActivity } from '../../room/activity/activity.ts';
-import { teacherRulesOf } from '../../room/faults.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { groupsToGoOnWith } from '../lab-kit/director.ts';
 import type { AnyLabTypes } from '../lab-kit/protocol.ts';
@@ -30,7 +29,7 @@ export function advanceStepClock(
   if (clock?.step !== activity.step) return { step: activity.step, waitedMs: new Map(), readAt: now };
   const [groups, through] = [reports.groups(), groupsToGoOnWith(lab, activity, reports)];
   const areHalfThrough = 2 * through.length >= groups.length;
-  const hasTeachersFault = activity.isDisturbed || teacherRulesOf(room).length > 0;
+  const hasTeachersFault = activity.isDisturbed || room.rules.length > 0 || room.wall !== null;
   // A page that has just been reloaded is still collecting the nodes' reports.
   const lacksReports = !reports.areReady && now - startedAt < MAX_ARRIVING_MS;
   const elapsedMs = now - clock.readAt;

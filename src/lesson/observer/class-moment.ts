@@ -1,9 +1,9 @@
 import type { Face } from '../../node/faces.ts';
 import * as v from 'valibot';
-import { type LinkRule, LinkRules, partition, type LinkFaults } from '../../node/network/link-rule.ts';
-import { classWallOf, teacherRulesOf } from '../../room/faults.ts';
+import type { LinkFaults } from '../../node/network/link-rule.ts';
+import { classWallOf, faultLookupOf } from '../../room/class-faults.ts';
 import { teamLabOf } from '../../room/lesson.ts';
-import type { StudentRoomState } from '../../room/room-state.ts';
+import type { StudentRoomState, Wall } from '../../room/room-state.ts';
 import type { NodeCondition } from '../../node/network/node-condition.ts';
 import { type RaftRole, ROLES } from '../../protocols/raft/roles.ts';
 import type { ActiveFaults, AppliedFaults } from '../../node/trace/event.ts';
@@ -26,8 +26,10 @@ export interface ClassMoment {
   readonly at: Milliseconds;
   /** Sorted by name. */
   readonly nodes: readonly MomentNode[];
-  /** One for every pair of nodes. */
+  /** One for every pair of nodes. In a large class that is live, only for those with a link or a rule. */
   readonly links: readonly MomentLink[];
+  /** They also separate the pairs that `links` leaves out. A recording has none, because its nodes report their cuts. */
+  readonly walls: readonly Wall[];
   /** The teacher's latest change to the room's state. Null before the first. */
   readonly latestChange: { readonly title: string; readonly version: number } | null;
 }
@@ -66,7 +68,7 @@ export function liveMoment(
   now: Milliseconds,
 ): ClassMoment {
   const { title, version } = roomState;
-  const rules = rulesWithActivityCuts(roomState);
+  const { walls, between } = shownFaultsOf(roomState);
   return {
     at: now,
     nodes: nodes.map((node) => ({
@@ -75,11 +77,8 @@ export function liveMoment(
       electionState: isRunning(node) ? electionStateAt(traceIndex, node.id, now) : null,
       condition: liveCondition(node, roomState),
     })),
-    links: links.map((link) => ({
-      ...link,
-      aToB: rules.rule(link.a, link.b) ?? {},
-      bToA: rules.rule(link.b, link.a) ?? {},
-    })),
+    links: links.map((link) => ({ ...link, aToB: between(link.a, link.b), bToA: between(link.b, link.a) })),
+    walls,
     latestChange:
       title === '' ? null : { title: namedTitle(title, (id) => nodes.find((node) => node.id === id)?.name), version },
   };
@@ -93,17 +92,12 @@ function liveCondition(node: ObservedNode, { conditions, pulls, choices }: Stude
   return pull ? { ...condition, unpluggedBy: shownName(choices.hidden, pull.by, pull.byName) } : condition;
 }
 
-/** The teacher's link rules, and those with which the activity splits the class. */
-export const rulesWithActivityCuts = memoized((roomState: StudentRoomState) => {
+/** The teacher's faults of links, and those with which the activity splits the class. */
+export const shownFaultsOf = memoized((roomState: StudentRoomState) => {
   // A lab's other rules would clutter the view.
-  const cuts = activityRulesOf(roomState).filter(({ cut, blackhole }) => cut === true || blackhole === true);
-  return new LinkRules({ version: roomState.version, rules: [...teacherRulesOf(roomState), ...cuts] });
-});
-
-/** The faults that the open lab gives to links. */
-export const activityRulesOf = memoized((roomState: StudentRoomState): readonly LinkRule[] => {
-  const wall = classWallOf(roomState);
-  return wall ? partition(wall.groups, wall.style) : (teamLabOf(roomState.lesson)?.links ?? []);
+  const cuts = teamLabOf(roomState.lesson)?.links.filter(({ cut, blackhole }) => cut || blackhole) ?? [];
+  const walls = [roomState.wall, classWallOf(roomState)].filter((wall) => wall !== null);
+  return { walls, ...faultLookupOf([...roomState.rules, ...cuts], walls) };
 });
 
 export function replayMoment(
@@ -146,6 +140,7 @@ export function replayMoment(
     at,
     nodes: nodes.sort(byName),
     links,
+    walls: [],
     latestChange: latestChangeAt(traceIndex, names, at),
   };
 }

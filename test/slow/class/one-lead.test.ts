@@ -7,7 +7,7 @@ import { trafficDuring } from '../../support/virtual/traffic.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, TeacherWindow, VirtualClass } from '../../support/virtual/virtual-class.ts';
 import { fieldKey } from '#src/lesson/lab-kit/class-play.ts';
-import { classWallOf } from '#src/room/faults.ts';
+import { classWallOf } from '#src/room/class-faults.ts';
 import { fatesOn, listsOn, quotesIn } from '../../support/merge/listed-things.ts';
 
 /** What a nervous lecturer does with one try, a clicker, two windows and a shaky network. */

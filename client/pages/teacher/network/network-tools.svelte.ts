@@ -1,6 +1,5 @@
-import { LinkRules } from '#src/node/network/link-rule.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { classWallOf, teacherRulesOf } from '#src/room/faults.ts';
+import { classWallOf, faultLookupOf } from '#src/room/class-faults.ts';
 import { teamLabOf } from '#src/room/lesson.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { PartitionStyle } from '../../../session/teacher/teacher-snapshot.ts';
@@ -23,11 +22,13 @@ export class NetworkTools {
   /** The ids of all nodes, sorted by the nodes' names. */
   readonly nodeIds: readonly NodeId[] = $derived.by(() => this.#nodes().map(({ id }) => id));
   readonly #nodes: () => readonly { readonly id: NodeId }[];
-  readonly #teacherRules = $derived.by(() => teacherRulesOf(this.#roomState()));
+  /** Each snapshot has a new state, but these two stay the same objects until they change. */
+  readonly #rules = $derived.by(() => this.#roomState().rules);
+  readonly #wall = $derived.by(() => this.#roomState().wall);
   /** Looks up the rules that the teacher has set, without those of an open lab. */
   readonly ruleOf: RuleLookup = $derived.by(() => {
-    const rules = new LinkRules({ version: 0, rules: this.#teacherRules });
-    return ({ from, to }) => rules.rule(from, to) ?? {};
+    const { between } = faultLookupOf(this.#rules, [this.#wall]);
+    return ({ from, to }) => between(from, to);
   });
 
   constructor(
@@ -78,7 +79,10 @@ export class NetworkTools {
 
   /** Puts a wall between the selected nodes and all others, on top of any that the class already has. */
   async wallOffSelection(style: PartitionStyle): Promise<void> {
-    const groups = withWallAround(groupsOf(this.nodeIds, this.#teacherRules), this.selection.nodes);
+    const groups = withWallAround(
+      groupsOf(this.nodeIds, this.#rules, this.#wall ? [this.#wall] : []),
+      this.selection.nodes,
+    );
     // If the wall is rejected, the teacher can retry without selecting its nodes again.
     if ((await this.sendAndReport([{ do: 'partition', groups, style }])) === null) this.selection.clear();
   }

@@ -11,7 +11,7 @@
   import MoveButton from './MoveButton.svelte';
   import NextButton from './NextButton.svelte';
   import SecondWindowButton from './SecondWindowButton.svelte';
-  import { classWallOf } from '#src/room/faults.ts';
+  import { classWallOf } from '#src/room/class-faults.ts';
 
   /**
    * The bar at the bottom of the page while a lesson runs: the plan's current item, the head count and the page's only

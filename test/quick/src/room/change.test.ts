@@ -15,7 +15,7 @@ import { DEFAULT_OPTIONS, type SomeOptions } from '#src/room/protocol-options.ts
 import { canonicalRules, MAX_RULES } from '#src/node/network/link-rule.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { BLANK_LAB } from '#src/room/activity/activity.ts';
-import { teacherRulesOf } from '#src/room/faults.ts';
+import { teacherRulesOf } from '#src/room/class-faults.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { rule } from '../../../support/relative-error.ts';

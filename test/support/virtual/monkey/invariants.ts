@@ -10,7 +10,7 @@ import type { StudentPage } from '../pages/student.ts';
 import type { Student, TeacherWindow, VirtualClass } from '../virtual-class.ts';
 import type { ReportedError } from '../world.ts';
 import { sideOf } from '#src/lesson/lab-kit/class-play.ts';
-import { classWallOf } from '#src/room/faults.ts';
+import { classWallOf } from '#src/room/class-faults.ts';
 
 /** What must hold in a class, whatever anybody does. Each check returns what is wrong, or nothing. */
 

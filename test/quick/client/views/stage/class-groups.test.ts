@@ -9,23 +9,25 @@ const ids = Array.from({ length: 8 }, (_, i) => testNodeId(i));
 const sorted = (groups: readonly (readonly string[])[]): string[] =>
   groups.map((group) => [...group].sort().join()).sort();
 
-describe('the partition that rules amount to', () => {
+describe('the partition that rules or a wall amount to', () => {
   test.each([
     ['two sides', [ids.slice(0, 5), ids.slice(5)]],
     ['three', [ids.slice(0, 2), ids.slice(2, 4), ids.slice(4)]],
     ['a node that sees both sides', [ids.slice(0, 5), ids.slice(4)]],
   ])('MESH-3 has the groups that it was made from: %s', (_, groups) => {
-    for (const style of ['cut', 'blackhole'] as const)
-      expect(sorted(groupsOf(ids, partition(groups, style)))).toEqual(sorted(groups));
+    for (const style of ['cut', 'blackhole'] as const) {
+      expect(sorted(groupsOf(ids, partition(groups, style), []))).toEqual(sorted(groups));
+      expect(sorted(groupsOf(ids, [], [{ groups, style }]))).toEqual(sorted(groups));
+    }
   });
 
   test('MESH-3 single links that are cut, or closed one way, part no groups', () => {
     const [a, b, c] = ids as [(typeof ids)[0], (typeof ids)[0], (typeof ids)[0]];
     const single = [...partition([[a], [b]], 'cut'), { from: a, to: c, blackhole: true }];
-    expect(groupsOf(ids, single)).toHaveLength(1);
+    expect(groupsOf(ids, single, [])).toHaveLength(1);
     const sides = [ids.slice(0, 5), ids.slice(5)];
     const both = [...partition(sides, 'cut'), ...single];
-    expect(sorted(groupsOf(ids, both))).toEqual(sorted(sides));
+    expect(sorted(groupsOf(ids, both, []))).toEqual(sorted(sides));
   });
 });
 
@@ -34,7 +36,7 @@ test('MESH-3 the largest side comes first, in its teams, and only faults that th
   const cut = { cut: true };
   const slow = { a: b, b: c, aToB: { latencyMs: 400 }, bToA: {} };
   const links = [...[b, c, d].map((other) => ({ a, b: other, aToB: cut, bToA: cut })), slow];
-  const moment = { nodes: [a, b, c, d].map((id) => ({ id })), links } as unknown as ClassMoment;
+  const moment = { nodes: [a, b, c, d].map((id) => ({ id })), links, walls: [] } as unknown as ClassMoment;
   const { sides, faultyLinks } = classGroupsOf(moment, [[{ id: c }, { id: d }]]);
   expect(sides).toEqual([[[{ id: c }, { id: d }], [{ id: b }]], [[{ id: a }]]]);
   expect(faultyLinks).toEqual([slow]);

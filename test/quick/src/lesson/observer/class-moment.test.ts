@@ -67,14 +67,15 @@ describe('this moment', () => {
       version: 4,
       title: 'slows',
       rules: [late, late, { ...late, to: C }],
+      wall: { groups: [[A], [B]], style: 'blackhole' as const },
       conditions: [{ id: B, slowMs: 9, driftPpm: 0 }],
     };
     const links = [ends];
     const classMoment = liveMoment({ nodes: [node(A), node(B)], links }, roomState, LESSON, 60);
     expect(classMoment.nodes.map(({ condition }) => condition)).toEqual([{}, { slowMs: 9 }]);
-    const ways = { aToB: {}, bToA: { latencyMs: 10 } };
+    const ways = { aToB: { blackhole: true }, bToA: { blackhole: true, latencyMs: 10 } };
     expect(classMoment.links).toEqual([{ ...links[0], ...ways }]);
-    expect(classMoment).toMatchObject({ latestChange: { title: 'slows' } });
+    expect(classMoment).toMatchObject({ walls: [roomState.wall], latestChange: { title: 'slows' } });
   });
 
   test('whoever is not heard leads nobody: a tab that was killed never said that it stopped', () => {
