@@ -6,12 +6,11 @@ import type { Browser, Page } from 'playwright-core';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { servePage } from '../support/browsers/served-page.ts';
 import { startTestServer } from '../support/server/server.ts';
-import { textOn } from '../support/tabs/press.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { holds } from '../support/until.ts';
 import type { Measured } from './section.ts';
 
-/** Compares our page with y-webrtc, which has one Y.Map in a list, one Y.Text in a textarea, and nothing else. */
+/** Compares our page with y-webrtc, which has one Y.Map in a list, and nothing else. */
 
 /** What benchmarks ask of a tab, ours or the baseline's. Times are true milliseconds since 1970. */
 export interface WritingTab {
@@ -19,16 +18,12 @@ export interface WritingTab {
   links(): number;
   /** @returns when it was written */
   write(key: string): number;
-  /** Appends to the text. */
-  type(letters: string): void;
   /** Appends to the list, in Yjs and in Automerge. */
   addThing(): void;
   /** How many things Automerge has. Null until it's loaded. */
   thingCount(): number | null;
   /** Every entry that has arrived so far, including its own, with the time of arrival. */
   arrivals(): readonly Arrival[];
-  /** Messages sent so far that carry entries, without those that only keep the tabs connected. */
-  newsSent(): number;
 }
 
 export interface Arrival {
@@ -60,8 +55,6 @@ export interface Side {
   readonly linked: (pages: readonly Page[]) => Promise<void>;
   /** Runs in a page: whether it shows all of itself and has fetched all its files. Ours does once its links are open. */
   readonly isLoaded: () => boolean;
-  /** Resolves once all of these show a text, and have loaded everything for it. Ours gives the teacher's page. */
-  readonly showText: (browser: Browser, pages: readonly Page[]) => Promise<Page | null>;
   /** Has all of these load Yjs and Automerge, for a list. Ours opens the live class, without a throttle. */
   readonly showList: (browser: Browser, pages: readonly Page[]) => Promise<unknown>;
 }
@@ -96,34 +89,24 @@ export async function besideYWebrtc<Run>(
           prepare: null,
           linked,
           isLoaded: () => true,
-          showText: async () => null,
           showList: (_, pages) => Promise.all(pages.map((each) => each.evaluate(() => window.loadList!()))),
         }),
       );
       const made = await fetch(`${server.origin}/rooms`, { method: 'POST' });
       const { code, key } = (await made.json()) as { code: string; key: string };
       const url = `${server.origin}/r/${code}`;
-      const showText: Side['showText'] = async (browser, pages) => {
-        const teacher = await Teacher.in(browser, `${url}/teach#${key}`);
-        await teacher.shareText();
-        await Promise.all(pages.map((page) => textOn(page).waitFor(LIMIT)));
-        for (const isReady of [hasFetchedAhead, hasFastSignatures])
-          await Promise.all(pages.map((page) => holds(page, isReady, undefined, LIMIT)));
-        return teacher.page;
-      };
       const showList: Side['showList'] = async (browser) => {
         const teacher = await Teacher.in(browser, `${url}/teach#${key}`);
         await teacher.callConsole('open', ['live']);
         await teacher.callConsole('live', [{ hopMs: 0 }]);
       };
-      const shows = { showText, showList };
-      ours.push(await measure({ url, prepare: writeThroughConsole, linked, isLoaded: hasFetchedAhead, ...shows }));
+      ours.push(await measure({ url, prepare: writeThroughConsole, linked, isLoaded: hasFetchedAhead, showList }));
       const nobody = {
         url: `${page.url}empty.html`,
         prepare: null,
         linked: async () => {},
         isLoaded: () => true,
-        ...shows,
+        showList,
       };
       if (withEmpty) empty.push(await measure(nobody));
     }
@@ -190,17 +173,11 @@ export function hasFetchedAhead(): boolean {
   return document.querySelector('section[aria-label="My node"]') !== null && files.every(isFetched);
 }
 
-/** Runs in our page. This is the last file that the live class fetches for a text. */
-export function hasFastSignatures(): boolean {
-  return performance.getEntriesByType('resource').some(({ name }) => name.includes('fast-signatures'));
-}
-
 /** Runs in our page before its own code, and makes it a writing tab through the student's console. */
 function writeThroughConsole(): void {
   const chat = 'x'.repeat(40);
   window.writingTab = {
     links: () => window.netsplit?.peers().filter(({ link }) => link === 'open').length ?? 0,
-    type: (letters) => void window.netsplit!.board.type('note', 100_000, letters),
     addThing: () => void window.netsplit!.live.add(),
     thingCount: () => window.netsplit!.live.state().replicas.automerge?.length ?? null,
     write: (key) => window.netsplit!.broadcast({ key, chat }).sentAt,
@@ -209,9 +186,5 @@ function writeThroughConsole(): void {
         key: (payload as { key: string }).key,
         at: receivedAt,
       })),
-    newsSent: () => {
-      const { gossip, flood } = window.netsplit!.metrics();
-      return (gossip ?? flood)!.messagesSent;
-    },
   };
 }

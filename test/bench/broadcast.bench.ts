@@ -7,8 +7,8 @@ import { compare, median, type Row } from './section.ts';
 import { write } from './timed-writes.ts';
 
 /**
- * How fast a broadcast reaches a class as people meet it, compared with a write in y-webrtc. Unlike in `gossip`, every
- * page is drawn, nothing is warmed up, and the first broadcast of each tab counts.
+ * How fast a broadcast reaches a class as people meet it, compared with a write in y-webrtc. Every page
+ * is drawn, nothing is warmed up, and the first broadcast of each tab counts.
  */
 
 const RUNS = 3;
@@ -43,7 +43,7 @@ async function measure(side: Side, tabs: number): Promise<readonly number[]> {
     const pages = await openClass(side, browser, tabs);
     await Promise.all(pages.map((page) => holds(page, side.isLoaded, undefined, LIMIT)));
     await delay(READING_MS);
-    return (await write(pages, 'paced', WRITES, EVERY_MS)).latenciesMs;
+    return await write(pages, 'paced', WRITES, EVERY_MS);
   } finally {
     await browser.close();
   }

@@ -9,7 +9,7 @@ const LEAD_MS = 500;
 /** When everybody has everything, the last redundant copies are still on their way. */
 const SETTLE_MS = 1_000;
 
-/** Tabs write in turn, or all at once as fast as they can. Waits until every tab has every entry. */
+/** Tabs write in turn. @returns how long each write took to reach all others, in the order of writing */
 export async function write(pages: readonly Page[], round: string, count: number, everyMs: number) {
   const startAt = Date.now() + LEAD_MS;
   const entries = Array.from({ length: count }, (_, i) => ({
@@ -34,16 +34,10 @@ export async function write(pages: readonly Page[], round: string, count: number
       return new Map(arrivals.map(({ key, at }) => [key, at]));
     }),
   );
-  const spread = written
+  return written
     .flat()
     .sort((a, b) => a.at - b.at)
-    .map(({ key, at }) => {
-      return { at, lastAt: Math.max(...arrived.map((times) => times.get(key)!)) };
-    });
-  return {
-    latenciesMs: spread.map(({ at, lastAt }) => lastAt - at),
-    wholeMs: Math.max(...spread.map(({ lastAt }) => lastAt)) - Math.min(...spread.map(({ at }) => at)),
-  };
+    .map(({ key, at }) => Math.max(...arrived.map((times) => times.get(key)!)) - at);
 }
 
 /** Runs in the page. @param entries when to write each of them. @returns when each was written */

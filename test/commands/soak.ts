@@ -4,25 +4,16 @@ import { attacks } from '../soak/attacks.ts';
 import { fingerprints } from '../soak/fingerprints.ts';
 import { halfCore } from '../soak/half-core.ts';
 import { kill } from '../soak/kill.ts';
-import { lecture } from '../soak/lecture.ts';
 import { lessons } from '../soak/lessons.ts';
-import { leader, voters } from '../soak/leader.ts';
-import { lock } from '../soak/lock.ts';
 import { longLesson } from '../soak/long-lesson.ts';
 import { monkey } from '../soak/monkey.ts';
-import { quiet } from '../soak/quiet.ts';
 import { rehearsal } from '../soak/rehearsal/rehearsal.ts';
 import { relay } from '../soak/relay.ts';
-import { reload } from '../soak/reload.ts';
 import { results } from '../soak/results.ts';
 import { server, servers } from '../soak/server.ts';
 import { keeps, type Finding, type Soak, type SoakOption, type SoakOptions } from '../soak/soak.ts';
-import { sleep } from '../soak/sleep.ts';
-import { suspend } from '../soak/suspend.ts';
-import { third } from '../soak/third.ts';
 import { watch } from '../soak/watch.ts';
 import { whatIf } from '../soak/what-if.ts';
-import { writes } from '../soak/writes.ts';
 import { runCommand, UsageError, parseWholeNumber } from '#cli/usage.ts';
 
 const USAGE = `npm run soak -- NAME [--trials N]
@@ -40,15 +31,6 @@ Tests that take too long for npm test. Exit code 0 if all promises hold,
             a line for each of some hundred seeded runs, in the simulator and in the
             virtual class. Compare them before and after a change that should alter nothing
   kill      a tab is killed: how soon do all others declare it dead?
-  suspend   a tab is stopped for 3 s: it's suspected, but not declared dead
-  quiet     nothing happens (--minutes N): nobody is suspected
-  third     thirty tabs keep six neighbours each, and ten of them die at once
-  leader    the browser of Raft's leader dies, until another leader has committed
-  voters    as soon as a new leader has committed a write, its tab dies too
-  reload    voters reload during elections, and still vote once per term
-  lock      a holder is paused for twice its lease, and writes late
-  writes    24 tabs write to the store at once: how many writes a second?
-  sleep     a phone sleeps for 150 s, and its node returns by itself
   lessons   one lab after the other, while pages reload, devices sleep, students
             leave and the server dies (--first N begins with trial N)
   long-lesson
@@ -56,7 +38,6 @@ Tests that take too long for npm test. Exit code 0 if all promises hold,
             does memory level off, and are the last labs as quick as the first?
   half-core with half a core, 28 simulated students play the first lesson's labs and
             ‘Two kings’, or the labs that follow the name. It needs Linux
-  lecture   60 nodes share a store, and play labs in teams (--trials 30 for all)
   what-if   a class plays each lab --trials N times: can the simulator repeat the
             round, and does one changed message change the ending?
   watch     the teacher's page watches a hall of 250, real data channels included
@@ -71,29 +52,16 @@ Tests that take too long for npm test. Exit code 0 if all promises hold,
             PLAN is a bundled plan's name or a plan's file (first-lesson by default).
             Its only promise is that the plan gets to its end
   results   seven simulated students play these labs, or all. Pictures of each result's steps
-            go to rehearsals/results/. No text may be cut off, overlap or be too small
-
-kill, suspend and quiet also run in a class in two halves, and after they have
-healed: --split cut|blackhole`;
+            go to rehearsals/results/. No text may be cut off, overlap or be too small`;
 
 /** Each with the options that it accepts. */
 const SOAKS: { readonly [name: string]: readonly [Soak, ...SoakOption[]] } = {
   monkey: [monkey, 'seed', 'runs', 'minutes', 'first'],
   fingerprints: [fingerprints],
-  kill: [kill, 'trials', 'split'],
-  suspend: [suspend, 'trials', 'split'],
-  quiet: [quiet, 'minutes', 'split'],
-  third: [third, 'trials'],
-  leader: [leader, 'trials'],
-  voters: [voters, 'trials'],
-  reload: [reload, 'trials'],
-  lock: [lock, 'trials'],
-  writes: [writes, 'trials'],
-  sleep: [sleep, 'trials'],
+  kill: [kill, 'trials'],
   lessons: [lessons, 'trials', 'first'],
   'long-lesson': [longLesson],
   'half-core': [halfCore, 'trials', 'labs'],
-  lecture: [lecture, 'trials', 'first'],
   'what-if': [whatIf, 'trials', 'first'],
   attacks: [attacks, 'minutes', 'first'],
   relay: [relay, 'minutes', 'first'],
@@ -116,7 +84,6 @@ async function main(): Promise<number> {
       first: { type: 'string' },
       seed: { type: 'string' },
       runs: { type: 'string' },
-      split: { type: 'string' },
       help: { type: 'boolean' },
     },
   });
@@ -140,7 +107,6 @@ async function main(): Promise<number> {
     first: parseWholeNumber('first', values.first ?? '0', 0, MAX_TRIALS),
     seed: values.seed ?? new Date().toISOString().slice(0, 'YYYY-MM-DD'.length),
     runs: values.runs === undefined ? null : parseWholeNumber('runs', values.runs, 1, MAX_TRIALS),
-    split: splitOf(values.split),
     plan,
     labs,
     tell: (line) => console.log(line),
@@ -156,12 +122,6 @@ function lineOf(finding: Finding): string {
   const words = [figure.padEnd(50), String(Math.round(value)).padStart(8), unit.padEnd(2)];
   if (atMost !== null) words.push(`at most ${atMost}: ${keeps(finding) ? 'kept' : 'MISSED'}`);
   return words.join(' ').trimEnd();
-}
-
-function splitOf(text: string | undefined): SoakOptions['split'] {
-  if (text === undefined) return null;
-  if (text === 'cut' || text === 'blackhole') return text;
-  throw new UsageError(`--split must be cut or blackhole, not '${text}'`);
 }
 
 await runCommand(main);

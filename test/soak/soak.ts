@@ -19,8 +19,6 @@ export interface SoakOptions {
   readonly seed: string;
   /** Null to run for `minutes`. */
   readonly runs: number | null;
-  /** How the class is split into halves; null for a whole class. */
-  readonly split: 'cut' | 'blackhole' | null;
   /** A bundled plan's name, or a plan's file. It follows the soak's name; null if nothing does. */
   readonly plan: string | null;
   /** The names of labs. Empty for all. */
@@ -44,7 +42,7 @@ export const told = (figure: string, value: number, unit = ''): Finding => ({ fi
 export type Soak = (options: SoakOptions) => Promise<Finding[]>;
 
 /** The options that a soak may accept. */
-export type SoakOption = 'trials' | 'minutes' | 'first' | 'seed' | 'runs' | 'split' | 'plan' | 'labs';
+export type SoakOption = 'trials' | 'minutes' | 'first' | 'seed' | 'runs' | 'plan' | 'labs';
 
 export function keeps({ value, atMost }: Finding): boolean {
   return atMost === null || value <= atMost;

@@ -1,5 +1,4 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { Album } from '../../support/tabs/album.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -24,13 +23,11 @@ test.each([
     await teacher.classmates(size, { alive: true });
     for (const name of CLASS_LABS) {
       await teacher.callConsole('open', [name]);
-      const album = new Album(teacher, `${name}-with-${size}`);
-      await startRound(teacher, () => album.add());
+      await startRound(teacher);
       while ((await lessonOf(teacher))!.phase === 'play') {
         // Simulated students take turns, and nothing on the page says when the last of a lecture has had theirs.
         await delay(3_000 + size * 600);
         expect(await misfitsOn(page), name).toEqual([]);
-        await album.add();
         await clickThrough(teacher, '');
       }
       const { moment, outcome, result } = (await lessonOf(teacher))!;
@@ -39,7 +36,6 @@ test.each([
       for (let slide = 0; slide < moment!.count; slide++) {
         if (slide > 0) await clickThrough(teacher, '');
         expect(await misfitsOn(page), `${name}, slide ${slide}`).toEqual([]);
-        await album.add();
       }
     }
     expect(errors).toEqual([]);

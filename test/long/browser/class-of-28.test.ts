@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { labNamed, TEAM_LABS } from '#src/course/contents.ts';
-import { Album } from '../../support/tabs/album.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
 import { playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
@@ -11,8 +10,6 @@ const CLASS = CLASS_SIZES.class;
 /** Each step waits for the slowest of four teams, so a round can take two minutes. */
 const HANGS_MS = 300_000;
 
-const PHOTOGRAPH_EVERY_MS = 3_000;
-
 describe('every lab comes to its result, in teams, with a real tab among simulated students', () => {
   let classroom: Classroom;
   let teacher: Teacher;
@@ -20,7 +17,7 @@ describe('every lab comes to its result, in teams, with a real tab among simulat
 
   beforeAll(async () => {
     classroom = await Classroom.open();
-    teacher = await Teacher.of(classroom, (page) => page.setViewportSize({ width: 1_280, height: 720 }));
+    teacher = await Teacher.of(classroom);
     [student] = (await classroom.join(1, undefined, withoutFrames)) as [Student];
     await teacher.classmates(CLASS - 1, { alive: true });
     await teacher.watches(CLASS);
@@ -28,20 +25,14 @@ describe('every lab comes to its result, in teams, with a real tab among simulat
   afterAll(() => classroom?.close());
 
   test.each(TEAM_LABS)('$name', async ({ name }) => {
-    const album = new Album(teacher, name);
-    await startLab(teacher, [student], name, () => album.add());
-    const { result, steps, teams } = await playToTheEnd(teacher, [student], {
-      deadlineMs: HANGS_MS,
-      everyMs: PHOTOGRAPH_EVERY_MS,
-      meanwhile: () => album.add(),
-    });
+    await startLab(teacher, [student], name);
+    const { result, steps, teams } = await playToTheEnd(teacher, [student], { deadlineMs: HANGS_MS });
     // The whole class counts as one team if it plays over the overlay, or in the lab's own groups, such as pairs.
     const lab = (await labNamed(name))!;
     expect(teams.length > 1).toBe(lab.kind === 'teams' && lab.group.size === undefined);
     expect(result).toMatch(/\.$/);
     expect(steps.every(({ done }) => done)).toBe(true);
     await student.until('the result', (net) => net.lab.state()?.result);
-    await album.addResult();
     await teacher.callConsole('close', []);
     expect(student.errors).toEqual([]);
   });

@@ -2,9 +2,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { epochOf } from '#src/room/founding.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
-import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
 import { rendererOf } from '../../support/browsers/renderer.ts';
-import { get, lastAnnotation, put } from '../../support/tabs/store-tabs.ts';
+import { get, lastAnnotation, leaderAmong, put } from '../../support/tabs/store-tabs.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { TEACHER, WATCH } from '../../support/tabs/controls.ts';
@@ -52,7 +51,7 @@ describe(`${VOTERS} tabs that vote`, () => {
     'three die: the teacher has one of the others found a new configuration that has what was committed',
     async () => {
       expect(await put(students[0]!, 'colour', 'green')).toEqual({ ok: true });
-      const leader = await new ElectingTabs(students).agree();
+      const leader = await leaderAmong(students);
       await allRecord('members', (said) => String(said?.['voters']).split(' ').length === VOTERS);
       const committed = Number((await lastAnnotation(students[ids.indexOf(leader)]!, 'committed'))!['index']);
       await allRecord('committed', (said) => Number(said?.['index']) >= committed);
@@ -74,7 +73,7 @@ describe(`${VOTERS} tabs that vote`, () => {
       await offer.waitFor({ state: 'detached', timeout: STEP_MS });
 
       const leftIds = ids.filter((_, place) => left.includes(students[place]!));
-      const next = await new ElectingTabs(left).agree();
+      const next = await leaderAmong(left);
       expect(leftIds).toContain(next);
       for (const student of left) expect(await get(student, 'colour')).toEqual({ ok: true, value: 'green' });
       expect(await put(left.at(-1)!, 'colour', 'blue')).toEqual({ ok: true });

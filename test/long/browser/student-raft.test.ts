@@ -4,8 +4,7 @@ import { RULE_WORDS } from '#client/views/stage/raft-checks/election-problems.ts
 import { changed, MODEL } from '../../support/student-code/raft-bugs.ts';
 import { REFUSED_RAFTS, RIGHT_RAFTS } from '../../support/student-code/unusual-rafts.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
-import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
-import { get, put, putUntilOne } from '../../support/tabs/store-tabs.ts';
+import { allVote, electionStateOf, get, leaderAmong, put, putUntilOne } from '../../support/tabs/store-tabs.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { LIVE, WATCH } from '../../support/tabs/controls.ts';
 import { part, sees } from '../../support/tabs/parts.ts';
@@ -147,23 +146,22 @@ test('the class’s store runs on a student’s Raft, and the page says which ru
   const students = await classroom.join(STUDENTS);
   await fullMesh(students);
   await teacher.watches(STUDENTS);
-  const tabs = new ElectingTabs(students);
   await put(students[0]!, 'before', 'kept');
-  await tabs.voting();
-  const { term } = await tabs.state(students[0]!);
+  await allVote(students);
+  const { term } = await electionStateOf(students[0]!);
 
   await showNetwork(page);
   await chooseRaft(page, 'Anna', MODEL);
   for (const student of students)
     await student.until('a leader elected by Anna’s Raft', (net, old) => net.election.state().term > old, term);
   expect(await students[0]!.page.locator('iframe').count()).toBe(1);
-  await tabs.agree();
+  await leaderAmong(students);
   expect(await get(students[1]!, 'before')).toMatchObject({ ok: true, value: 'kept' });
   await sees(page, 'no-rule-broken');
 
   // The leader dies.
   const ids = await idsOf(students);
-  const old = students[ids.indexOf(await tabs.agree())]!;
+  const old = students[ids.indexOf(await leaderAmong(students))]!;
   const rest = students.filter((student) => student !== old);
   const killedAt = Date.now();
   await old.page.close();
@@ -179,16 +177,16 @@ test('the class’s store runs on a student’s Raft, and the page says which ru
   }
   expect(confirmed.length).toBeGreaterThan(0);
   await teacher.order('heal');
-  await new ElectingTabs(rest).agree();
+  await leaderAmong(rest);
   for (const i of confirmed) expect(await get(rest[0]!, `count ${i}`)).toMatchObject({ ok: true, value: i });
 
   expect(await part(page, 'broken-raft-rule').count()).toBe(0);
 
-  const { term: before } = await tabs.state(rest[0]!);
+  const { term: before } = await electionStateOf(rest[0]!);
   await replaceRaft(teacher, 'Ben', HASTY);
   for (const student of rest)
     await student.until('a leader elected by Ben’s Raft', (net, old) => net.election.state().term > old, before);
-  const hasty = rest[others.indexOf(await new ElectingTabs(rest).agree())]!;
+  const hasty = rest[others.indexOf(await leaderAmong(rest))]!;
   await hasty.run(async (net) => {
     // It writes on while it's being cut off.
     void (async () => {
@@ -210,7 +208,7 @@ test('the class’s store runs on a student’s Raft, and the page says which ru
   expect(await put(rest[0]!, 'meanwhile', 'works')).toMatchObject({ ok: true });
   await press(page, WATCH.ownRaft);
   await part(page, 'student-raft').waitFor({ state: 'hidden' });
-  await new ElectingTabs(rest).agree();
+  await leaderAmong(rest);
   expect(await put(rest[0]!, 'after', 'works')).toMatchObject({ ok: true });
 }, 240_000);
 
@@ -235,22 +233,21 @@ describe('in a class of five', () => {
   test.each(Object.entries(RIGHT_RAFTS))(
     'CONTRACT-2 a Raft that %s gets through a crashed leader',
     async (name, code) => {
-      const tabs = new ElectingTabs(students);
-      await tabs.voting();
-      const { term } = await tabs.state(students[0]!);
+      await allVote(students);
+      const { term } = await electionStateOf(students[0]!);
       await run(code);
       for (const student of students)
         await student.until('an election by this Raft', (net, old) => net.election.state().term > old, term);
-      await tabs.agree();
+      await leaderAmong(students);
       expect(await put(students[0]!, 'raft', name)).toMatchObject({ ok: true });
 
-      const [leader, ids] = [await tabs.agree(), await idsOf(students)];
+      const [leader, ids] = [await leaderAmong(students), await idsOf(students)];
       const rest = students.filter((_, i) => ids[i] !== leader);
       const victim = students[ids.indexOf(leader)]!;
       await victim.call('crash');
       // The new leader at once begins a configuration without the victim, which has to elect a leader again.
-      await new ElectingTabs(rest).voting();
-      await tabs.agree(rest);
+      await allVote(rest);
+      await leaderAmong(rest);
       expect(await get(rest[0]!, 'raft')).toMatchObject({ ok: true, value: name });
       await victim.call('restart');
       await fullMesh(students);

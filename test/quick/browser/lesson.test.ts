@@ -2,8 +2,16 @@ import { afterAll, beforeAll, describe, expect } from 'vitest';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { causalOrder } from '../../support/traces/causal-order.ts';
 import { Classroom, fullMesh, idsOf, withoutFrames, type Student } from '../../support/tabs/classroom.ts';
-import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
-import { doubleVotes, get, put, untilDone, type GivenVote } from '../../support/tabs/store-tabs.ts';
+import {
+  allVote,
+  doubleVotes,
+  electionStateOf,
+  get,
+  leaderAmong,
+  put,
+  type GivenVote,
+  untilDone,
+} from '../../support/tabs/store-tabs.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { waitForRoomState, Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -23,7 +31,6 @@ describe('a lesson of three tabs, three simulated students and a teacher', () =>
   let teacher: Teacher;
   let nodes: Student[];
   let ids: NodeId[];
-  let tabs: ElectingTabs;
   /** The ids of all broadcasts in this lesson. */
   const said: string[] = [];
   const votes = new Map<Student, GivenVote[]>();
@@ -37,7 +44,6 @@ describe('a lesson of three tabs, three simulated students and a teacher', () =>
       teacher.classmates(SIMULATED_COUNT),
     ]);
     nodes = [...students, ...simulatedStudents];
-    tabs = new ElectingTabs(nodes);
     ids = await idsOf(nodes);
   });
   afterAll(() => classroom?.close());
@@ -91,9 +97,9 @@ describe('a lesson of three tabs, three simulated students and a teacher', () =>
   });
 
   step('Raft: cut off with one other, the leader steps down; the others commit', async () => {
-    await tabs.elect(nodes[0]!);
-    const roles = await tabs.voting();
-    const leader = ids.indexOf(await tabs.agree());
+    await nodes[0]!.run((net) => net.election.use('raft'));
+    const roles = await allVote(nodes);
+    const leader = ids.indexOf(await leaderAmong(nodes));
     // A node that most others declared dead can write again once they have heard from it.
     await untilDone(() => put(nodes[leader]!, 'colour', 'green'));
     const voters = [...nodes.keys()].filter((place) => roles[place] !== 'learner');
@@ -102,16 +108,16 @@ describe('a lesson of three tabs, three simulated students and a teacher', () =>
     const since = await split([many, few], 'cut');
     const [among, alone] = [nodes[many[0]!]!, nodes[leader]!];
     const asked = put(alone, 'colour', 'red');
-    expect(many.map((place) => ids[place])).toContain(await tabs.agree(at(many)));
+    expect(many.map((place) => ids[place])).toContain(await leaderAmong(at(many)));
     expect(await put(among, 'colour', 'blue')).toEqual({ ok: true });
     const late = await asked;
     expect(late).not.toEqual({ ok: true });
-    expect((await tabs.state(alone)).role).not.toBe('leader');
+    expect((await electionStateOf(alone)).role).not.toBe('leader');
     expect(await crossings([many, few], since)).toEqual([]);
     await keepVotes();
 
     await heal();
-    await tabs.agree();
+    await leaderAmong(nodes);
     // A node that was declared dead can't read until a majority has heard from it.
     const seen = await Promise.all(nodes.map((node) => untilDone(() => get(node, 'colour'))));
     // A write without an answer may still have been committed, but then everybody has it.
@@ -122,18 +128,18 @@ describe('a lesson of three tabs, three simulated students and a teacher', () =>
   step(
     'the leader dies on slow links: nobody votes twice in a term, and nothing that was answered is lost',
     async () => {
-      await tabs.voting();
-      const leader = ids.indexOf(await tabs.agree());
+      await allVote(nodes);
+      const leader = ids.indexOf(await leaderAmong(nodes));
       expect(await put(nodes[leader]!, 'kept', 'yes')).toEqual({ ok: true });
       const ways = ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : [{ from, to, latencyMs: SLOW_MS }])));
       await waitForRoomState(nodes, (await teacher.order('links', ways)).version);
       const rest = at(but(leader));
       if (leader < TABS) await (await classroom.prepareKill(nodes[leader]!))();
       else await nodes[leader]!.call('crash');
-      await tabs.agree(rest);
+      await leaderAmong(rest);
       nodes.splice(leader, 1);
       await heal();
-      expect(await tabs.agree(rest)).not.toBe(ids[leader]);
+      expect(await leaderAmong(rest)).not.toBe(ids[leader]);
       for (const node of rest) expect(await get(node, 'kept')).toEqual({ ok: true, value: 'yes' });
       await keepVotes();
       const given = [...votes.values()];

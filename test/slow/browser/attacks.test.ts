@@ -13,8 +13,6 @@ import { joinAttackedTabs } from '../../support/attacks/attacked-tabs.ts';
 import { HUGE_BROADCAST, sendBombs } from '../../support/attacks/freezes.ts';
 import type { HostileTab } from '../../support/attacks/hostile-tab.ts';
 
-/** `npm run bench -- attacks` measures how long the first two attacks hold up a page. */
-
 /** How long a victim gets to believe a lie. */
 const BELIEVE_MS = 4_000;
 

@@ -12,7 +12,7 @@ import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, LIVE, STUDENT } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
-import { textOf } from '../../support/tabs/simulated-class.ts';
+import { textOf } from '../../support/tabs/live-text.ts';
 
 const PATIENT = { timeout: 60_000 };
 

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { BURST_BYTES, Lan } from '../../support/browsers/lan.ts';
+import { Lan } from '../../support/browsers/lan.ts';
 import { percentile } from '../../support/percentile.ts';
 import { IPhone, whyNoIPhone } from '../../support/phones/iphone.ts';
 import { Phone } from '../../support/phones/phone.ts';
@@ -278,29 +278,5 @@ describe.skipIf(excuse !== null)(`an iPhone on the Wi-Fi${excuse ? ` (skipped: $
     await until(openSocket, { what: 'a new socket' });
     const visitors = lan.connectionsOf(desk.within).map(({ remoteAddress }) => remoteAddress);
     expect(visitors.filter((address) => !lan.addresses.includes(address))).not.toEqual([]);
-  });
-
-  step('a thin radio passes no more bytes than its rate allows, in each direction', async () => {
-    const BITS_PER_SECOND = 400_000;
-    const BYTES = 100_000;
-    const transfers = {
-      receivedBytes: async () => {
-        const { src } = document.querySelector<HTMLScriptElement>('script[type=module]')!;
-        await (await fetch(src, { cache: 'no-store' })).text();
-      },
-      // The server refuses it, but it has to pass the radio all the same.
-      sentBytes: async (bytes: number) => void (await fetch('/health', { method: 'POST', body: 'x'.repeat(bytes) })),
-    };
-    phone.limitRadio(BITS_PER_SECOND);
-    for (const counter of ['receivedBytes', 'sentBytes'] as const) {
-      const startedAt = performance.now();
-      const before = phone.traffic()[counter];
-      const passed = () => phone.traffic()[counter] - before;
-      while (passed() < BYTES) await phone.page.evaluate(transfers[counter], BYTES);
-      const bytes = passed();
-      // A busy machine only raises this bound.
-      const allowed = BURST_BYTES + (BITS_PER_SECOND / 8) * ((performance.now() - startedAt) / 1_000);
-      expect(bytes, counter).toBeLessThanOrEqual(allowed);
-    }
   });
 });

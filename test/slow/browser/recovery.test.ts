@@ -14,8 +14,6 @@ import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { playLab } from '../../support/tabs/played-lab.ts';
 
-/** `npm run bench -- attacks` measures how soon the class works again. */
-
 describe('a hostile tab that leads the store sends every extreme message over real links', () => {
   let classroom: Classroom;
   let tabs: AttackedTabs;

@@ -9,7 +9,7 @@ import { button, press, textOn } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { tries } from '../../support/tries.ts';
 import { BOARD, LAB, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
-import { textOf } from '../../support/tabs/simulated-class.ts';
+import { textOf } from '../../support/tabs/live-text.ts';
 
 const PATIENT = { timeout: 60_000 };
 

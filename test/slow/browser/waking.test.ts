@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pauseSentences } from '#client/pages/student/pause-words.ts';
-import { whyNoIPhone } from '../../support/phones/iphone.ts';
+import { Lan } from '../../support/browsers/lan.ts';
+import { IPhone, whyNoIPhone } from '../../support/phones/iphone.ts';
 import { Phone } from '../../support/phones/phone.ts';
-import { WifiClass } from '../../support/phones/wifi-class.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
@@ -10,7 +10,7 @@ import { until } from '../../support/until.ts';
 import { ROOM, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { escaped, part, sees, words } from '../../support/tabs/parts.ts';
 
-/** The phones are emulated in Chromium. How long waking takes is measured by `npm run bench -- waking`. */
+/** The phones are emulated in Chromium. */
 
 const excuse = whyNoIPhone();
 
@@ -26,35 +26,76 @@ function watchWaking() {
   return seen;
 }
 
+const tapAnswer = ({ page }: Phone) => page.locator('.answers button').first().tap();
+
+async function countsOneAnswer(teacher: Teacher): Promise<void> {
+  const lesson = async () => (await teacher.callConsole('lesson', [])) as { readonly answered: number };
+  await until(async () => (await lesson()).answered === 1, { what: 'the tap at the teacher’s page' }, lesson);
+}
+
 describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped: ${excuse})` : ''}`, () => {
-  const room = new WifiClass();
+  /** With two others, the phone usually calls on some of its links, and is called on the rest. */
+  const LAPTOPS = 2;
+  const lan = new Lan();
+  let classroom: Classroom;
+  let teacher: Teacher;
+  let laptops: Student[];
+  let phone: IPhone;
+  let questionCount = 0;
   let maxPausedSeconds = 0;
   const step = orderedSteps();
 
-  beforeAll(() => room.open());
-  afterAll(() => room.close());
+  beforeAll(async () => {
+    await lan.open();
+    classroom = await Classroom.open({ lan });
+    teacher = await Teacher.of(classroom);
+    laptops = await classroom.join(LAPTOPS);
+    phone = await IPhone.on(lan);
+    await phone.scan(classroom.joinUrl);
+    await isWhole();
+    await phone.page.getByRole('switch', { name: STUDENT.plug }).waitFor();
+  });
+  afterAll(async () => {
+    await classroom?.close();
+    await lan.close();
+  });
+
+  async function isWhole(): Promise<void> {
+    await phone.student.hasOpenLinks(LAPTOPS);
+    await teacher.watches(LAPTOPS + 1);
+  }
+
+  /** The teacher asks a question that hasn't been asked before. @returns its text */
+  async function ask(): Promise<string> {
+    const question = `Is question ${++questionCount} easy?`;
+    await teacher.callConsole('close', []);
+    await teacher.callConsole('plan', [{ title: question, steps: [{ question, answers: ['Yes', 'No'] }] }]);
+    await teacher.callConsole('next', []);
+    await laptops[0]!.until('the question', (net, text) => net.lab.state()?.question === text, question);
+    return question;
+  }
 
   /** Locks the phone until both laptops have declared it dead. */
   async function lockUntilDead(options?: { keepsConnections: boolean }): Promise<void> {
-    const { id } = await room.phone.student.call('self');
-    await room.phone.lock(options);
-    for (const laptop of room.laptops)
+    const { id } = await phone.student.call('self');
+    await phone.lock(options);
+    for (const laptop of laptops)
       await laptop.until('a death', (net, who) => net.peers().find(({ id }) => id === who)?.verdict === 'dead', id);
   }
 
   step('WAKE-1 it shows the question that it has missed, and claims no link before it has one', async () => {
-    const { page } = room.phone;
+    const { page } = phone;
     const seen = await page.evaluateHandle(watchWaking);
     const lockingAt = Date.now();
     await lockUntilDead();
-    const question = await room.ask();
+    const question = await ask();
 
-    await room.phone.unlock();
+    await phone.unlock();
     maxPausedSeconds = Math.ceil((Date.now() - lockingAt) / 1_000);
     await words(page, question).waitFor();
-    await room.tapAnswer();
-    await room.hasCountedTap();
-    await room.isWhole();
+    await tapAnswer(phone);
+    await countsOneAnswer(teacher);
+    await isWhole();
 
     const { linksOnWaking, hasMissedServer } = await seen.jsonValue();
     expect(linksOnWaking).toHaveLength(2);
@@ -68,37 +109,41 @@ describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped
       pauseSentences({ pausedMs: seconds * 1_000, verdict: 'dead', hasRefuted: true }),
     );
     const anyOfThem = new RegExp(`^(${possible.map(escaped).join('|')})$`);
-    await words(part(room.phone.page, 'pause-notice'), anyOfThem).waitFor();
-    for (const laptop of room.laptops)
+    await words(part(phone.page, 'pause-notice'), anyOfThem).waitFor();
+    for (const laptop of laptops)
       await laptop.until('no death', (net) => net.peers().every(({ verdict }) => verdict === 'alive'));
   });
 
   step('WAKE-4 with a new address, a tap counts that was made before it had any link', async () => {
-    const question = await room.ask();
-    const { page } = room.phone;
+    const question = await ask();
+    const { page } = phone;
     await words(page, question).waitFor();
     await page.evaluate(() => {
       const tap = () => document.hidden || document.querySelector<HTMLElement>('.answers button')!.click();
       document.onvisibilitychange = tap;
     });
-    await room.phone.lock();
+    await phone.lock();
     // A link survives a short lock, even with a new address.
-    await room.teacher.watches(room.laptops.length);
+    await teacher.watches(laptops.length);
 
-    await room.phone.unlock({ hasNewAddress: true });
-    await room.hasCountedTap();
-    await room.isWhole();
+    await phone.unlock({ hasNewAddress: true });
+    await countsOneAnswer(teacher);
+    await isWhole();
     await page.evaluate(() => (document.onvisibilitychange = null));
   });
 
   step('DOWNLOAD-1 it loads a lab, although all connections that the browser has kept are dead', async () => {
     await lockUntilDead({ keepsConnections: true });
-    const question = await room.openLab('two-generals');
+    await teacher.callConsole('open', ['two-generals']);
+    const question = await laptops[0]!.until(
+      'the lab',
+      ({ lab }) => lab.state()?.name === 'two-generals' && lab.state()!.question,
+    );
 
-    await room.phone.unlock();
-    await words(room.phone.page, question).waitFor();
-    await room.tapAnswer();
-    await room.hasCountedTap();
+    await phone.unlock();
+    await words(phone.page, question).waitFor();
+    await tapAnswer(phone);
+    await countsOneAnswer(teacher);
   });
 });
 
@@ -147,9 +192,8 @@ describe('a phone in an ordinary classroom', () => {
   step('DOWNLOAD-1 a file that never comes is asked for again', async () => {
     await phone.page.route('**/assets/lab-*.js', () => {}, { times: 1 });
     await teacher.callConsole('open', ['rumours']);
-    await phone.page.locator('.answers button').first().tap();
-    const answered = async () => ((await teacher.callConsole('lesson', [])) as { answered: number }).answered;
-    await until(async () => (await answered()) === 1, { what: 'the answer' });
+    await tapAnswer(phone);
+    await countsOneAnswer(teacher);
     await teacher.callConsole('close', []);
   });
 

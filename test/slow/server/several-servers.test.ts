@@ -4,7 +4,7 @@ import { Redis, whyWithout } from '../../support/server/programs.ts';
 import { classroom, serve, tab, verdict } from '../../support/server/signaling.ts';
 import { until } from '../../support/until.ts';
 
-/** Servers that share one Redis. `npm run bench -- recovery` measures how soon they recover. */
+/** Servers that share one Redis. */
 
 const noRedis = whyWithout('redis-server');
 

@@ -15,12 +15,6 @@ const NETWORK = '10.77.0';
 /** Hosts are numbered from 1. The addresses that they get later are numbered from here. */
 const FIRST_SPARE_ADDRESS = 100;
 
-/** What a host with a limited rate may send or receive at once: a few packets. */
-export const BURST_BYTES = 16 * 1024;
-
-/** A packet that would have to wait longer for a limited link is dropped, as an access point does. */
-const MAX_QUEUE_MS = 300;
-
 function ip(...args: string[]): string {
   return execFileSync('ip', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
 }
@@ -175,15 +169,6 @@ export class Lan {
   changeAddress(within: readonly string[]): void {
     ip('-4', '-n', within.at(-1)!, 'addr', 'flush', 'dev', 'eth0');
     ip('-n', within.at(-1)!, 'addr', 'add', `${NETWORK}.${this.#spareAddress++}/24`, 'dev', 'eth0');
-  }
-
-  /** Limits what the host receives, and what it sends, to this rate each. */
-  limitRate(within: readonly string[], bitsPerSecond: number): void {
-    const bucket = ['tbf', 'rate', `${bitsPerSecond}bit`, 'burst', `${BURST_BYTES}`, 'latency', `${MAX_QUEUE_MS}ms`];
-    const limit = (namespace: string, device: string) =>
-      ip('netns', 'exec', namespace, 'tc', 'qdisc', 'replace', 'dev', device, 'root', ...bucket);
-    limit(this.#switch(), portOf(within));
-    limit(within.at(-1)!, 'eth0');
   }
 
   /** All that the host has received and sent so far, with the packets' headers. */

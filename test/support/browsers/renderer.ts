@@ -5,7 +5,7 @@ const MAX_LOOKS = 100;
 const SPIN_MS = 20;
 
 /**
- * Finds the process in which a page runs, so that a test can freeze or kill just that tab. The page knows how
+ * Finds the process in which a page runs, so that a test can kill just that tab. The page knows how
  * much CPU time it has used, and the browser knows that of each process. The page's own process always matches,
  * and after a few looks it's the only one.
  */
@@ -36,14 +36,6 @@ export class Renderer {
 
   constructor(pid: number) {
     this.#pid = pid;
-  }
-
-  freeze(): void {
-    process.kill(this.#pid, 'SIGSTOP');
-  }
-
-  thaw(): void {
-    process.kill(this.#pid, 'SIGCONT');
   }
 
   kill(): void {

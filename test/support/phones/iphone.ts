@@ -9,7 +9,7 @@ import { Phone, PHONE_SCREEN } from './phone.ts';
 export function whyNoIPhone(): string | null {
   findOrInstall(['ip'], 'iproute2');
   findOrInstall(['nft'], 'nftables');
-  return whyNoLan() ?? whyWithout('nft', 'ss', 'tc');
+  return whyNoLan() ?? whyWithout('nft', 'ss');
 }
 
 /** Gives pages `chrome.benchmarking`. */
@@ -79,11 +79,6 @@ export class IPhone extends Phone {
     this.#processes.thaw();
     this.#isLocked = false;
     await this.show();
-  }
-
-  /** Limits everything, WebRTC included, in each direction. With 30 phones on 20 Mbit/s, each has about 667,000. */
-  limitRadio(bitsPerSecond: number): void {
-    this.#lan.limitRate(this.#within, bitsPerSecond);
   }
 
   traffic(): Traffic {

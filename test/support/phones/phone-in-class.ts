@@ -6,7 +6,6 @@ import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import type { NetsplitConsole } from '#client/session/student/console/console.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { GIVE_WAY, launchBrowser, writeWrapper } from '../browsers/browser.ts';
-import type { ServerOptions } from '../server/server.ts';
 import { Classroom, type Student } from '../tabs/classroom.ts';
 import { simulatedWorkerOf, Teacher } from '../tabs/teacher.ts';
 import { Phone } from './phone.ts';
@@ -24,16 +23,13 @@ export interface PhoneInClass {
 }
 
 /** The others would have devices of their own, so their browser gives way to the phone's. */
-export async function withPhoneInClass<Result>(
-  use: (gathered: PhoneInClass) => Promise<Result>,
-  { size = CLASS_SIZES.class, ...server }: { readonly size?: number } & ServerOptions = {},
-): Promise<Result> {
-  const classroom = await Classroom.open({ server });
+export async function withPhoneInClass<Result>(use: (gathered: PhoneInClass) => Promise<Result>): Promise<Result> {
+  const classroom = await Classroom.open();
   const folder = await mkdtemp(join(tmpdir(), 'netsplit-phone-'));
   const browser = await launchBrowser({ wrap: (file) => writeWrapper(join(folder, 'give-way'), GIVE_WAY, file) });
   try {
     const teacher = await Teacher.in(browser, classroom.teachUrl);
-    const simulatedStudents = await teacher.classmates(size - 1);
+    const simulatedStudents = await teacher.classmates(CLASS_SIZES.class - 1);
     const phone = await Phone.in(classroom.browser);
     await phone.scan(classroom.joinUrl);
     await phone.student.is('joined');

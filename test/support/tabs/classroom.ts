@@ -1,9 +1,9 @@
-import type { Browser, BrowserContext, Page, Worker } from 'playwright-core';
+import type { Browser, Page, Worker } from 'playwright-core';
 import type { NetsplitConsole } from '#client/session/student/console/console.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { launchBrowser, type BrowserOptions } from '../browsers/browser.ts';
 import { rendererOf } from '../browsers/renderer.ts';
-import { Laptop } from '../browsers/laptop.ts';
+import type { Lan } from '../browsers/lan.ts';
 import { startTestServer, type ServerOptions, type TestServer } from '../server/server.ts';
 import { until } from '../until.ts';
 import { LIVE, REPLAY, ROOM, TEACHER } from './controls.ts';
@@ -21,10 +21,10 @@ export const INSECURE_HOST = 'class.test';
 export interface ClassroomOptions {
   readonly browser?: BrowserOptions;
   readonly server?: ServerOptions;
-  /** Each student gets a whole browser, which costs a dozen processes. */
-  readonly ownLaptops?: boolean;
-  /** The pages come from `INSECURE_HOST`, which only the shared browser can find. */
+  /** The pages come from `INSECURE_HOST`, which only this classroom's browser can find. */
   readonly isInsecure?: boolean;
+  /** The server and the browser run on a new host of this LAN, which must be open. */
+  readonly lan?: Lan;
 }
 
 /** Prepares a page before it loads. */
@@ -41,23 +41,24 @@ const CALM = { reducedMotion: 'reduce' } as const;
 /** Enough to read the page, few enough to leave the processor to the class. */
 const FRAMES_A_SECOND = 5;
 
-/** A real server, and one browser with a context per student. With `ownLaptops`, each gets a browser. */
+/** A real server, and one browser with a context per student. */
 export class Classroom {
   readonly server: TestServer;
   readonly browser: Browser;
   readonly students: Student[] = [];
-  /** By the page that runs there; null if the students share one browser. */
-  readonly #laptops: Map<Page, Laptop> | null;
   readonly #isInsecure: boolean;
 
-  private constructor(server: TestServer, browser: Browser, { ownLaptops, isInsecure = false }: ClassroomOptions) {
+  private constructor(server: TestServer, browser: Browser, { isInsecure = false }: ClassroomOptions) {
     this.server = server;
     this.browser = browser;
-    this.#laptops = ownLaptops ? new Map() : null;
     this.#isInsecure = isInsecure;
   }
 
   static async open(options: ClassroomOptions = {}): Promise<Classroom> {
+    if (options.lan) {
+      const desk = options.lan.addHost();
+      return new Classroom(await startTestServer(desk), await options.lan.launch(desk.within), options);
+    }
     const { browser, server } = options.isInsecure ? withInsecureHost(options) : options;
     return new Classroom(await startTestServer(server), await launchBrowser(browser), options);
   }
@@ -71,7 +72,6 @@ export class Classroom {
   }
 
   async close(): Promise<void> {
-    await Promise.all([...(this.#laptops?.values() ?? [])].map((laptop) => laptop.scrap()));
     await this.browser.close();
     await this.server.stop();
   }
@@ -88,17 +88,15 @@ export class Classroom {
    * loads
    */
   async enter(url = this.joinUrl, prepare: Prepare = async () => {}): Promise<Student> {
-    const page = this.#laptops
-      ? await this.#start(await Laptop.buy())
-      : await newPage(await this.browser.newContext(CALM));
+    const context = await this.browser.newContext(CALM);
+    await context.addInitScript(keepConnections);
+    const page = await context.newPage();
     await prepare(page);
     return this.#open(page, url);
   }
 
-  /** @returns a function that kills the student's whole laptop, or just the tab if students share a browser */
+  /** @returns a function that kills the process of the student's tab */
   async prepareKill({ page }: Student): Promise<() => Promise<void>> {
-    const laptop = this.#laptops?.get(page);
-    if (laptop) return laptop.aim();
     const renderer = await rendererOf(page);
     return async () => {
       const crashed = page.waitForEvent('crash');
@@ -109,12 +107,10 @@ export class Classroom {
 
   /** Reopens a killed tab with its session storage, as browsers do: the same node's next incarnation. */
   async reopen({ page: killed }: Student, session: Session): Promise<Student> {
-    const laptop = this.#laptops?.get(killed);
-    const page = laptop ? await this.#start(laptop) : await killed.context().newPage();
-    this.#laptops?.delete(killed);
+    const page = await killed.context().newPage();
     await page.addInitScript(takeUpSession, session);
     const student = await this.#open(page, killed.url());
-    if (!laptop) await killed.close();
+    await killed.close();
     return student;
   }
 
@@ -149,12 +145,6 @@ export class Classroom {
     return this.#isInsecure ? Object.assign(new URL(url), { hostname: INSECURE_HOST }).href : url;
   }
 
-  async #start(laptop: Laptop): Promise<Page> {
-    const page = await newPage(await laptop.start());
-    this.#laptops!.set(page, laptop);
-    return page;
-  }
-
   async #open(page: Page, url: string): Promise<Student> {
     const student = new Student(page);
     this.students.push(student);
@@ -168,11 +158,6 @@ function withInsecureHost({ browser, server }: ClassroomOptions): ClassroomOptio
     browser: { ...browser, args: [...(browser?.args ?? []), `--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`] },
     server: { ...server, args: [...(server?.args ?? []), '--allowed-hosts', INSECURE_HOST] },
   };
-}
-
-async function newPage(context: BrowserContext): Promise<Page> {
-  await context.addInitScript(keepConnections);
-  return context.newPage();
 }
 
 /** A tab's session storage, which the browser gives back when it restores the tab. */

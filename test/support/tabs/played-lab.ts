@@ -44,16 +44,13 @@ export const stepEnds = (teacher: Teacher, step: number) =>
 
 interface Playing {
   readonly deadlineMs?: number;
-  readonly everyMs?: number;
-  /** It's called each time that the round is found to be still running. */
-  readonly meanwhile?: () => Promise<void>;
 }
 
 /** Every student takes the first choice on offer until there's a result. The teacher doesn't wait long for other tabs. */
 export async function playToTheEnd(
   teacher: Teacher,
   students: readonly Student[],
-  { deadlineMs = PLAYED_MS, everyMs = 500, meanwhile }: Playing = {},
+  { deadlineMs = PLAYED_MS }: Playing = {},
 ): Promise<LessonState> {
   const playAlong = () =>
     Promise.all(
@@ -71,23 +68,14 @@ export async function playToTheEnd(
     const names = now?.waitingFor.join() ?? '';
     if (names !== waiting.names) waiting = { names, since: performance.now() };
     if (names !== '' && performance.now() - waiting.since > PATIENCE_MS) await teacher.callConsole('stopWaiting', []);
-    if (now?.phase === 'play') await meanwhile?.();
     return now?.phase === 'result' && now;
   };
-  const limits = { what: 'result', deadlineMs, everyMs };
+  const limits = { what: 'result', deadlineMs, everyMs: 500 };
   return until(isOver, limits, () => lessonOf(teacher)).finally(() => clearInterval(playing));
 }
 
-/** It's called at each screen before a round. */
-type AtScreen = () => Promise<void>;
-
 /** Opens a lab, has every student answer its question, and starts to play. */
-export async function startLab(
-  teacher: Teacher,
-  students: readonly Student[],
-  name: string,
-  atScreen?: AtScreen,
-): Promise<void> {
+export async function startLab(teacher: Teacher, students: readonly Student[], name: string): Promise<void> {
   await teacher.callConsole('open', [name]);
   for (const student of students)
     await student.until('the question', (net) => {
@@ -98,13 +86,12 @@ export async function startLab(
     what: 'all answers',
     deadlineMs: PLAYED_MS,
   });
-  await startRound(teacher, atScreen);
+  await startRound(teacher);
 }
 
 /** Goes on from the lab's question or its votes, and through its briefing. */
-export async function startRound(teacher: Teacher, atScreen?: AtScreen): Promise<void> {
+export async function startRound(teacher: Teacher): Promise<void> {
   do {
-    await atScreen?.();
     await teacher.callConsole('next', []);
   } while ((await lessonOf(teacher))!.phase === 'answers');
 }

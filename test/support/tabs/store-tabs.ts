@@ -1,8 +1,35 @@
+import type { ElectionState } from '#src/protocols/raft/annotations.ts';
 import { isOk, type KvOutcome } from '#src/protocols/store/commands.ts';
 import type { AnnotationDetail } from '#src/node/trace/state-annotations.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { until } from '../until.ts';
-import type { Student } from './classroom.ts';
+import { idsOf, type Student } from './classroom.ts';
+
+export const electionStateOf = (student: Student): Promise<ElectionState> => student.run((net) => net.election.state());
+
+/** Waits until these nodes agree on one of them as leader, and returns its id. */
+export async function leaderAmong(students: readonly Student[]): Promise<NodeId> {
+  const ids = await idsOf(students);
+  const states = () => Promise.all(students.map(electionStateOf));
+  const agreed = async () => {
+    const [leader, ...others] = new Set((await states()).map((state) => state.leader));
+    return others.length === 0 && ids.find((id) => id === leader);
+  };
+  return until(agreed, { what: 'one leader of all' }, states);
+}
+
+/** Waits until they have a leader, and everybody votes, but for one in an even class. Returns each node's role. */
+export function allVote(students: readonly Student[]): Promise<ElectionState['role'][]> {
+  const voterCount = students.length - ((students.length + 1) % 2);
+  const states = () => Promise.all(students.map(electionStateOf));
+  const rolesOnceAllVote = async () => {
+    const all = await states();
+    const roles = all.map(({ role }) => role);
+    const isAgreed = all.every(({ leader }) => leader !== null && leader === all[0]!.leader);
+    return isAgreed && roles.filter((role) => role !== 'learner').length === voterCount && roles;
+  };
+  return until(rolesOnceAllVote, { what: `${voterCount} voters` }, states);
+}
 
 export function put(student: Student, key: string, value: Json): Promise<KvOutcome> {
   return student.run((net, [name, what]) => net.kv.put(name, what), [key, value] as [string, Json]);
@@ -46,41 +73,6 @@ export interface GivenVote {
   readonly configuration: string;
   readonly term: number;
   readonly for: NodeId;
-}
-
-declare global {
-  interface Window {
-    /** Every vote of this tab's node, including those from before a reload. */
-    testVotes?: () => GivenVote[];
-  }
-}
-
-/** Records every vote from now on, across reloads and even when the tab's trace has dropped it. */
-export async function watchVotes({ page }: Student): Promise<void> {
-  await page.addInitScript(keepVotes);
-  await page.evaluate(keepVotes);
-}
-
-/** One list per tab. */
-export function votesOf(students: readonly Student[]): Promise<GivenVote[][]> {
-  return Promise.all(students.map(({ page }) => page.evaluate(() => window.testVotes!())));
-}
-
-/** Runs in the page, if possible before its own code. */
-function keepVotes(): void {
-  const KEY = 'test votes';
-  const LOOK_EVERY_MS = 5_000;
-  const kept = new Set<string>(JSON.parse(sessionStorage.getItem(KEY) ?? '[]') as string[]);
-  window.testVotes = () => {
-    for (const event of window.netsplit?.trace({ limit: 100_000 }) ?? [])
-      if (event.type === 'note' && event.kind === 'vote') kept.add(JSON.stringify(event.detail));
-    return [...kept].map((vote) => JSON.parse(vote) as GivenVote);
-  };
-  setInterval(window.testVotes, LOOK_EVERY_MS);
-  window.addEventListener('pagehide', () => {
-    window.testVotes!();
-    sessionStorage.setItem(KEY, JSON.stringify([...kept]));
-  });
 }
 
 /** Elections in which one node voted for two candidates. */

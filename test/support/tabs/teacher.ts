@@ -105,16 +105,3 @@ export async function waitForRoomState(students: readonly Student[], version: nu
     ),
   );
 }
-
-export interface Ordered {
-  readonly sequence: number;
-  readonly at: number;
-}
-
-/** When a node got this version of the room's state, by its trace. */
-export async function orderEventOf(student: Student, version: number): Promise<Ordered> {
-  const trace = await student.call('trace', { limit: 100_000 });
-  const order = trace.find((event) => event.type === 'order' && event.version === version);
-  if (order === undefined) throw new Error(`no order of version ${version} is in the trace`);
-  return order;
-}

@@ -3,8 +3,8 @@ import * as Y from 'yjs';
 import type { Arrival } from '../../beside-y-webrtc.ts';
 
 /**
- * y-webrtc as in its README: one document with one Y.Map, which has an entry per write, and one Y.Text. It uses its own signaling
- * server, and our STUN server, like our page.
+ * y-webrtc as in its README: one document with one Y.Map, which has an entry per write. It uses its own signaling server,
+ * and our STUN server, like our page.
  */
 
 /** More than a class has. By default y-webrtc picks a random limit, and some tabs wouldn't find each other. */
@@ -16,16 +16,6 @@ const MAX_CONNECTIONS = 35;
  */
 const SHOWN_ENTRIES = 12;
 const MAX_DRAW_GAP_MS = 2_000;
-
-/** The first byte of a message is its type. The other types only say who is there. */
-const DOCUMENT_MESSAGE = 0;
-
-let newsSent = 0;
-const send = RTCDataChannel.prototype.send as (this: RTCDataChannel, data: unknown) => void;
-RTCDataChannel.prototype.send = function (this: RTCDataChannel, data: unknown) {
-  if ((data as Uint8Array)[0] === DOCUMENT_MESSAGE) newsSent += 1;
-  send.call(this, data);
-};
 
 const asked = new URLSearchParams(location.search);
 const doc = new Y.Doc();
@@ -59,21 +49,11 @@ entries.observe(() => {
   );
 });
 
-const text = doc.getText('note');
-let frame: number | null = null;
-text.observe(() => {
-  frame ??= requestAnimationFrame(() => {
-    frame = null;
-    document.querySelector('textarea')!.value = text.toJSON();
-  });
-});
-
 let list: Awaited<ReturnType<typeof import('./list.ts').openList>> | null = null;
 window.loadList = async () => void (list = await (await import('./list.ts')).openList(doc));
 
 window.writingTab = {
   links: () => [...(provider.room?.webrtcConns.values() ?? [])].filter(({ connected }) => connected).length,
-  type: (letters) => text.insert(text.length, letters),
   addThing: () => list!.add(`thing ${list!.count()}`),
   thingCount: () => list?.count() ?? null,
   write(key) {
@@ -82,5 +62,4 @@ window.writingTab = {
     return at;
   },
   arrivals: () => arrivals,
-  newsSent: () => newsSent,
 };
