@@ -138,7 +138,7 @@ function groupsFor(id: NodeId, groups: TeamLabActivity['groups']): TeamLabActivi
 
 /**
  * The index of a result's last slide once the projector has shown it, and 0 before. The slides travel with their result,
- * and a phone holds them back until then (SLIDE-5).
+ * and a phone holds them back until then.
  */
 function slideFor({ slide }: VotedActivity, result: LabResult | null): number {
   return slide >= lastSlideOf(result) ? lastSlideOf(result) : 0;

@@ -5,6 +5,7 @@ export interface Starters {
   /**
    * The nearly empty start: by file and function name, a stub for each function body that students are to write. Each
    * stub is valid code, with two or three comments about what's missing. The rest of the file stays as it is.
+   * With these stubs, the protocol must run, but break a property or never finish.
    */
   readonly stubBodies: { readonly [file: string]: { readonly [name: string]: string } };
 }

@@ -11,7 +11,10 @@ export interface ScriptStep<T extends LabTypes> {
   readonly label: string;
   /** What is done to the group's nodes when the step begins. */
   readonly onStart?: (orders: Orders<T>, group: PlayerGroup<T>) => void;
-  /** What each player is told when the step begins: see `cues.ts`. */
+  /**
+   * What each player is told when the step begins: see `cues.ts`. Prefer it to an order for each node, because the
+   * server limits how quickly the teacher's page can send those.
+   */
   readonly cue?: (self: PlayerView<T>, group: PlayerGroup<T>) => T['choices'][typeof CUE & keyof T['choices']];
   /**
    * Whether the group has finished the step. Once it's true, it must stay true while other groups catch up, so ask whether
