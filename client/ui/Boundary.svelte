@@ -1,4 +1,8 @@
-<!-- @component If a part of a page throws, a notice takes its place, and the rest of the page goes on. -->
+<!--
+@component
+If a part of a page throws, a notice takes its place, and the rest of the page goes on. A `$derived` counts for the
+component that declares it, and the `then` branch of an `{#await}` needs a boundary of its own.
+-->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Failure from './Failure.svelte';

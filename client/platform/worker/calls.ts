@@ -2,6 +2,8 @@
  * One-way remote procedure calls between a page and its worker, through a port. A call returns nothing, and calls on
  * one port arrive in order. Arguments are copied, except that ports are transferred. If the last argument is a
  * function, the other side can call it back once.
+ *
+ * This isn't Comlink, which answers every call: most of these carry a link's frames, and need no answer.
  */
 
 type AllFunctions<Handlers> = { readonly [Name in keyof Handlers]: (...args: never[]) => void };

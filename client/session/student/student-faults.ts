@@ -95,7 +95,7 @@ export class StudentFaults {
     if (hasNewHeal) mesh.mendAll();
   }
 
-  /** Adds the students' faults to the teacher's, for the node's trace. */
+  /** Adds the students' faults to the teacher's, for the node's trace. Replays need it: the server hears of no cut. */
   addTo({ links, node }: ActiveFaults): ActiveFaults {
     const cuts = [...this.#tab.roomConnection.mesh.ownCuts].map((to) => ({ to, rule: { cut: true } }));
     const withOwnPlug = this.isOwnPlugIn ? node : { ...node, unplugged: true };
