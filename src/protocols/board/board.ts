@@ -48,7 +48,7 @@ import { EarlyBatches, type DecodedBatch } from './early-batches.ts';
 import { Requests } from './requests.ts';
 import { EditSender, type SenderHost } from './spreading.ts';
 import { SyncLimits } from './sync-limits.ts';
-import type { ClockOffsetOf, Ledger } from '../merge/comparison/ledger.ts';
+import type { Ledger } from '../merge/comparison/ledger.ts';
 import { type EditLog, EditStore, type LoggedEdit, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from './log.ts';
 import { type Arrival, ARRIVAL_KIND, editAnnotationDetail, seenAnnotationDetail, OFFER_KIND } from './annotations.ts';
 
@@ -324,14 +324,9 @@ export class Board implements Protocol<BoardMessage> {
     return this.log.records;
   }
 
-  /**
-   * For each engine, its ledger: whether each edit is visible, lost, doubled and so on. `clockOffsetOf` says how wrong
-   * an author's clock was, for the ledger's entries.
-   */
-  ledger(clockOffsetOf?: ClockOffsetOf): ReadonlyMap<EngineName, Ledger> {
-    return new Map(
-      this.engines.map(({ name, engine, ledgerKeeper }) => [name, ledgerKeeper.ledger(engine.fields(), clockOffsetOf)]),
-    );
+  /** For each engine, its ledger: whether each edit is visible, lost, doubled and so on. */
+  ledger(): ReadonlyMap<EngineName, Ledger> {
+    return new Map(this.engines.map(({ name, engine, ledgerKeeper }) => [name, ledgerKeeper.ledger(engine.fields())]));
   }
 
   /**

@@ -1,4 +1,3 @@
-import type { Milliseconds } from '../../../node/vocabulary.ts';
 import { encodeSpans, parseSpan, type EngineEffect } from '../effect.ts';
 import { atomKey, missingFrom, type Atom, type FieldContent, type EngineName } from '../engine.ts';
 import {
@@ -63,19 +62,13 @@ function atomCountOf(action: BoardAction): number {
 export const EDIT_FATES = ['lost', 'doubled', 'resurrected', 'superseded', 'visible'] as const;
 export type EditFate = (typeof EDIT_FATES)[number];
 
-/** Says how far ahead the author's wall clock was at an edit, or null if that's unknown. */
-export type ClockOffsetOf = (edit: Edit) => Milliseconds | null;
-
 export interface LedgerEntry {
   readonly edit: Edit;
   readonly fate: EditFate;
   /** Whether its author's own board ever showed it. */
   readonly wasVisible: boolean;
-  readonly clockOffsetMs: Milliseconds | null;
   /** The edit that erased it, replaced it, or brought back what it removed. */
   readonly cause: Edit | null;
-  /** How far ahead the clock of the author of `cause` was. Null if that's unknown, or there's no cause. */
-  readonly causeClockOffsetMs: Milliseconds | null;
 }
 
 /** What happened to one letter, item, value or increment. `resurrected`: somebody removed it, and it's there anyway. */
@@ -260,7 +253,7 @@ export class LedgerKeeper {
   }
 
   /** Brings the ledger up to date, and returns a snapshot: edits that are added later don't change it. */
-  ledger(fields: Fields, clockOffsetOf: ClockOffsetOf = () => null): Ledger {
+  ledger(fields: Fields): Ledger {
     this.catchUp(fields);
     this.classifyStale(Infinity);
     for (const write of this.vanished) if (write.sameAction.length > 1) this.classifyByDuplicate(write);
@@ -270,7 +263,7 @@ export class LedgerKeeper {
     return {
       counts: { ...this.counts },
       get entries() {
-        return (entries ??= entriesOf(writes.sort(byWallClock), fates, replacers, clockOffsetOf));
+        return (entries ??= entriesOf(writes.sort(byWallClock), fates, replacers));
       },
     };
   }
@@ -486,7 +479,6 @@ function entriesOf(
   writes: readonly Write[],
   fates: readonly EditFate[],
   replacers: readonly (Edit | null)[],
-  clockOffsetOf: ClockOffsetOf,
 ): LedgerEntry[] {
   const isLost = ({ arrivalIndex }: Write) => fates[arrivalIndex] === 'lost';
   let writesByCell: ReadonlyMap<string, readonly Write[]> | undefined;
@@ -514,23 +506,16 @@ function entriesOf(
   return writes.map((write): LedgerEntry => {
     const { arrivalIndex, edit, wasVisible } = write;
     const fate = fates[arrivalIndex]!;
-    const clockOffsetMs = clockOffsetOf(edit);
-    if (fate !== 'lost' && fate !== 'resurrected') {
-      const cause = replacers[arrivalIndex] ?? null;
-      return { edit, fate, wasVisible, clockOffsetMs, cause, causeClockOffsetMs: cause && clockOffsetOf(cause) };
-    }
+    if (fate !== 'lost' && fate !== 'resurrected')
+      return { edit, fate, wasVisible, cause: replacers[arrivalIndex] ?? null };
     let cachedCause: Edit | null | undefined;
     return {
       edit,
       fate,
       wasVisible,
-      clockOffsetMs,
       // Only computed when needed, because it searches all edits of the same cell.
       get cause() {
         return cachedCause === undefined ? (cachedCause = causeOf(write)) : cachedCause;
-      },
-      get causeClockOffsetMs() {
-        return this.cause && clockOffsetOf(this.cause);
       },
     };
   });

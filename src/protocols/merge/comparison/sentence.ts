@@ -5,25 +5,16 @@ import type { LedgerEntry } from './ledger.ts';
 /** Enough to recognise a text. */
 const MAX_QUOTED_LENGTH = 40;
 
-/** A smaller skew isn't mentioned, because the clocks in a class always differ by about this much. */
-const MIN_NOTABLE_SKEW_MS: Milliseconds = 500;
-
 const SECONDS_PER_DAY = 86_400;
 
 /**
  * Tells a student in a sentence what a merge did to an edit, from its entry in a ledger (`ledger.ts`). There, `fate` is
  * what became of the edit, `cause` is the edit to blame, and `wasVisible` says whether the edit ever showed on its
- * author's board. The offsets say how far ahead the two authors' clocks were.
- *
- * @param formatTime formats a time of day; in UTC by default
+ * author's board.
  */
-export function fateSentence(
-  { edit, fate, cause, wasVisible, clockOffsetMs, causeClockOffsetMs }: LedgerEntry,
-  nameOf: (node: NodeId) => string,
-  formatTime: (wallClockMs: Milliseconds) => string = utcTime,
-): string {
+export function fateSentence({ edit, fate, cause, wasVisible }: LedgerEntry, nameOf: (node: NodeId) => string): string {
   const describeEdit = ({ author, action, wallClockMs }: Edit) =>
-    `${nameOf(author.node)}’s ${describeAction(action)} of ${formatTime(wallClockMs)}`;
+    `${nameOf(author.node)}’s ${describeAction(action)} of ${utcTime(wallClockMs)}`;
   const subject = describeEdit(edit);
   const author = nameOf(edit.author.node);
   if (fate === 'visible') return `${subject} ${isRemoval(edit.action) ? 'holds' : 'is on the board'}.`;
@@ -38,10 +29,9 @@ export function fateSentence(
   if (fate === 'resurrected')
     return `${subject} was undone: what it took away is back with ${otherEdit}, which had not seen it.`;
   if (fate === 'superseded') return `${otherEdit} replaced ${subject}, which ${otherAuthor} had seen.`;
-  const lossSentence = wasVisible
+  return wasVisible
     ? `${otherEdit} erased ${subject}, which ${otherAuthor} had not seen.`
     : `${subject} never showed: ${otherEdit} counts as later, though ${author} had seen it and wrote after it.`;
-  return lossSentence + skewSentence(otherAuthor, causeClockOffsetMs) + skewSentence(author, clockOffsetMs);
 }
 
 function describeAction(action: BoardAction): string {
@@ -73,13 +63,6 @@ function quoted(text: string): string {
 export function clipped(text: string): string {
   const letters = Array.from(text);
   return letters.length > MAX_QUOTED_LENGTH ? `${letters.slice(0, MAX_QUOTED_LENGTH).join('')}…` : text;
-}
-
-/** Says how wrong somebody's clock was, with a leading space. Empty if the skew is unknown or too small to matter. */
-function skewSentence(name: string, offsetMs: Milliseconds | null): string {
-  if (offsetMs === null || Math.abs(offsetMs) < MIN_NOTABLE_SKEW_MS) return '';
-  const seconds = (Math.abs(offsetMs) / 1_000).toFixed(1);
-  return ` ${name}’s clock was ${seconds} s ${offsetMs > 0 ? 'ahead' : 'behind'}.`;
 }
 
 function utcTime(wallClockMs: Milliseconds): string {

@@ -1,19 +1,13 @@
 import type { FieldContent, EngineName } from '#src/protocols/merge/engine.ts';
-import {
-  LedgerKeeper,
-  type ClockOffsetOf,
-  type EditRecord,
-  type Ledger,
-} from '#src/protocols/merge/comparison/ledger.ts';
+import { LedgerKeeper, type EditRecord, type Ledger } from '#src/protocols/merge/comparison/ledger.ts';
 
 /** The ledger of a keeper that gets all edits at once. */
 export function ledgerOf(
   engine: EngineName,
   records: Iterable<EditRecord>,
   fields: readonly Pick<FieldContent, 'atoms' | 'hidden'>[],
-  clockOff?: ClockOffsetOf,
 ): Ledger {
   const keeper = new LedgerKeeper(engine);
   for (const record of records) keeper.add(record);
-  return keeper.ledger(fields, clockOff);
+  return keeper.ledger(fields);
 }

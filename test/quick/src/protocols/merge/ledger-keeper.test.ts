@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ALL_ENGINES, type Atom, type FieldContent, type EngineName } from '#src/protocols/merge/engine.ts';
-import { editIdOf, type Edit } from '#src/protocols/merge/edit.ts';
+import { editIdOf } from '#src/protocols/merge/edit.ts';
 import { effectOf, LedgerKeeper, type EditRecord, type Ledger } from '#src/protocols/merge/comparison/ledger.ts';
 import { EVERY_ENGINE } from '../../../../support/merge/every-engine.ts';
 import { MergeClass, newcomer } from '../../../../support/merge/merge-class.ts';
@@ -11,8 +11,6 @@ import { erase, type } from '../../../../support/merge/actions.ts';
 import { judgeFromScratch, type OracleMarks } from './ledger-oracle.ts';
 
 type Fields = readonly Pick<FieldContent, 'atoms' | 'hidden'>[];
-
-const clockOff = ({ number }: Edit) => number;
 
 /** In the order in which they were made. */
 function recordsOf(name: EngineName, session: Session): EditRecord[] {
@@ -55,8 +53,8 @@ function follow(
     keeper.add(record);
     const fields = boardAfter(record);
     if (fields === null) return [];
-    const oracle = judgeFromScratch(name, records.slice(0, nth + 1), fields, clockOff);
-    const ledger = keeper.ledger(fields, clockOff);
+    const oracle = judgeFromScratch(name, records.slice(0, nth + 1), fields);
+    const ledger = keeper.ledger(fields);
     expect(marksOf(keeper.marks(), fields)).toEqual(marksOf(oracle.marks, fields));
     return [{ ledger, expected: oracle.ledger }];
   });

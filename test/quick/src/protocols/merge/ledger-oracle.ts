@@ -12,7 +12,6 @@ import {
 } from '#src/protocols/merge/edit.ts';
 import {
   areDuplicates,
-  type ClockOffsetOf,
   type EditFate,
   type EditRecord,
   type Ledger,
@@ -39,7 +38,6 @@ export function judgeFromScratch(
   engine: EngineName,
   records: Iterable<EditRecord>,
   fields: readonly Pick<FieldContent, 'atoms' | 'hidden'>[],
-  clockOff: ClockOffsetOf = () => null,
 ): { readonly ledger: Ledger; readonly marks: OracleMarks } {
   const board = new Map<string, number>();
   const times = (atom: string) => board.get(atom) ?? 0;
@@ -133,13 +131,9 @@ export function judgeFromScratch(
       edit,
       fate,
       wasVisible: shown,
-      clockOffsetMs: clockOff(edit),
       // Only computed when needed, because it searches all edits of the same cell.
       get cause() {
         return by === undefined ? (by = byOf(write)) : by;
-      },
-      get causeClockOffsetMs() {
-        return this.cause && clockOff(this.cause);
       },
     };
   });

@@ -235,14 +235,6 @@ describe('LEDGER-3 who erased a lost write', () => {
     const records = [record(eggs, 1), record(milk, 1), record(removal, 0)];
     expect(judged(records, atom(eggs)).entryOf(milk).cause).toBe(removal);
   });
-
-  test('is told with how wrong the clocks were, where that is known', () => {
-    const records = [record(red, 1), record(blue, 1)];
-    const { entries } = ledgerOf('lww', records, board(atom(blue)), (of) => (of === blue ? 2_340 : -20));
-    expect(fateSentence(entries[0]!, nameOf)).toMatchInlineSnapshot(
-      `"Heron’s “blue” of 10:02:07 erased Otter’s “red” of 10:02:05, which Heron had not seen. Heron’s clock was 2.3 s ahead."`,
-    );
-  });
 });
 
 test('what an edit did is told by its author’s board just before and after', () => {
