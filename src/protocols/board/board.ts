@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { HybridClock } from '../../node/clocks/hybrid.ts';
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
-import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { splitIntoMessages, MAX_BATCH_ITEMS } from '../gossip/messages.ts';
 import { SyncSchedule } from '../gossip/sync-schedule.ts';
 import { encodeBody, encodedBytes } from '../../node/wire/frame.ts';
@@ -136,7 +136,6 @@ export class Board implements Protocol<BoardMessage> {
   private readonly syncSoonWith = new Set<NodeId>();
   /** Since when all syncs have been with those. Null if the last one was with a random neighbour. */
   private servesWaitingSince: Milliseconds | null = null;
-  private syncCount = 0;
   private sender: EditSender;
   private requests: Requests;
   /** When an edit was last made here, or pushed to here. Repairs don't count: after a heal, more syncs must follow them. */
@@ -154,9 +153,6 @@ export class Board implements Protocol<BoardMessage> {
   /** An engine whose visible content has reached the limit. */
   private overfullEngine: EngineName | undefined;
   private changeCount = 0;
-  private ownEditCount = 0;
-  private durableEditCount = 0;
-  private refusedCount = 0;
 
   constructor(host: Host<BoardMessage>, factories: readonly EngineFactory[]) {
     this.host = host;
@@ -243,12 +239,10 @@ export class Board implements Protocol<BoardMessage> {
     const bytes = encodeEdit(wireEdit);
     this.addUnsigned(wireEdit, bytes);
     this.store.append([bytes]);
-    this.ownEditCount += 1;
     this.host.record('edit', editAnnotationDetail(this.edition, edit));
     this.liveEditAt = this.host.monotonic();
     this.sender.sendOwnEdit();
     this.host.disk.whenDurable(() => {
-      this.durableEditCount += 1;
       this.host.record('acknowledged', { edit: id });
       onDurable(id);
     });
@@ -367,21 +361,6 @@ export class Board implements Protocol<BoardMessage> {
   onChange(listener: () => void): Cancel {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
-  }
-
-  inspect() {
-    const { ownEditCount, durableEditCount, refusedCount } = this;
-    return {
-      knownEdits: this.log.records.length,
-      replicas: this.log.seen.size,
-      storedBytes: this.store.bytes,
-      // The syncs that this node has begun.
-      comparisons: this.syncCount,
-      edits: ownEditCount,
-      acknowledged: durableEditCount,
-      refused: refusedCount,
-      engines: Object.fromEntries(this.engines.map(({ name, costs }) => [name, { ...costs }])),
-    } satisfies Json;
   }
 
   private newEngine(factory: EngineFactory): BoardEngine {
@@ -777,7 +756,6 @@ export class Board implements Protocol<BoardMessage> {
       if (isRandom) this.syncedAt = now;
       this.syncSoonWith.delete(partner);
       this.syncSchedule.lastPartner = partner;
-      this.syncCount += 1;
       if (isRandom) this.syncLimits.noteOwnSync(partner);
       if (isRandom && !this.isBusy) this.sendChecksum(partner);
       else this.sendDigest(partner, { isReply: false });
@@ -805,7 +783,6 @@ export class Board implements Protocol<BoardMessage> {
    * @param size in bytes, except for a full board: then it counts batches or edits
    */
   private refuse(peer: NodeId, engine: string, reason: string, size: number): null {
-    this.refusedCount += 1;
     this.host.record('refused', { peer, engine, what: reason, bytes: size });
     return null;
   }
@@ -832,12 +809,9 @@ export class Board implements Protocol<BoardMessage> {
  * The board's protocol, with these engines. Nodes can run different engines: a node stores and passes on the operations
  * of those that it lacks, without reading them.
  */
-export function boardProtocolOf(
-  factories: readonly EngineFactory[],
-  name = 'board',
-): ProtocolDefinition<BoardMessage, Board> {
+export function boardProtocolOf(factories: readonly EngineFactory[]): ProtocolDefinition<BoardMessage, Board> {
   return {
-    name,
+    name: 'board',
     version: 12,
     schema: boardSchema,
     // The reliable, ordered data channel.

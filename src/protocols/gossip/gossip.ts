@@ -62,9 +62,6 @@ export class Gossip implements Protocol<GossipMessage> {
   private cancelPushTimer: Cancel | null = null;
   private isRunning = false;
   private broadcastCount = 0;
-  private deliveredCount = 0;
-  private duplicateCount = 0;
-  private refusedCount = 0;
 
   constructor(host: Host<GossipMessage>) {
     const store = new BroadcastStore(host.self, host.incarnation, () => host.neighbours());
@@ -185,15 +182,9 @@ export class Gossip implements Protocol<GossipMessage> {
     return this.tree.links.eagerPeers(origin);
   }
 
+  /** How much this node keeps, for the simulator's checks of its limits. */
   inspect() {
-    const { deliveredCount, duplicateCount, refusedCount, store, holdBack } = this;
-    return {
-      delivered: deliveredCount,
-      duplicates: duplicateCount,
-      refused: refusedCount,
-      ...store.size,
-      held: holdBack?.size ?? 0,
-    };
+    return { ...this.store.size, held: this.holdBack?.size ?? 0 };
   }
 
   /** @returns how many of the broadcasts were new */
@@ -206,14 +197,12 @@ export class Gossip implements Protocol<GossipMessage> {
     let newCount = 0;
     for (const wire of broadcasts) {
       if (this.store.hasSeen(wire)) {
-        this.duplicateCount += 1;
         if (arrival === 'eager') this.tree.receiveDuplicate(this.store.get(wire), wire, from);
         continue;
       }
       const isAuthentic =
         !this.store.isOwn(wire) && (from === wire.origin || this.signatures.checkRelayed(from, wire, isVouched));
       if (isAuthentic && this.accept(from, arrival, wire)) newCount += 1;
-      else this.refusedCount += 1;
       // A liar's other signatures would each take time to check.
       if (!isAuthentic && isVouched) break;
     }
@@ -279,7 +268,6 @@ export class Gossip implements Protocol<GossipMessage> {
     const { origin: from, sequence, hops, payload, stamp } = broadcast;
     const id = broadcastIdOf(broadcast);
     const { heldMs, outOfOrder } = holdBackResult;
-    this.deliveredCount += 1;
     this.store.source(broadcast)?.delivered.add(sequence);
     this.host.record('deliver', { id, from, hops, by: arrival, heldMs });
     if (outOfOrder) this.host.record('overdue', { id, from, heldMs });

@@ -1,7 +1,7 @@
 import { FreezeDetector } from '../../node/runtime/node.ts';
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
-import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { Beliefs } from './beliefs.ts';
 import { OwnStatus, type Peer, type MemberView } from './peer.ts';
 import {
@@ -213,14 +213,14 @@ export class Membership implements Protocol<MembershipMessage> {
     this.#claimsListener = listener;
   }
 
-  inspect(): Json {
+  /** For the simulator's checks. `updates` wait to be piggybacked on messages, and `probes` wait for an answer. */
+  inspect() {
     const { state, incarnation, refutations } = this.#ownStatus;
     return {
       self: { state, incarnation, refutations },
       health: this.#health.score,
       updates: this.#beliefs.updates.size,
       probes: this.#probes.size,
-      members: this.members().map((view) => ({ ...view, suspectedBy: [...view.suspectedBy] })),
     };
   }
 

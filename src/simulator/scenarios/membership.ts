@@ -69,7 +69,7 @@ export const membershipScenario: Scenario<MembershipNode> = {
 
   safety({ cluster }) {
     return cluster.members.flatMap(({ id, protocols: { membership, lastStatuses } }, index) => {
-      const { self, updates: queuedUpdates, probes } = membership.inspect() as unknown as Inspection;
+      const { self, updates: queuedUpdates, probes } = membership.inspect();
       const members = membership.members();
       const violations: Violation[] = [];
       for (const view of [{ ...self, id }, ...members]) {
@@ -105,15 +105,6 @@ export const membershipScenario: Scenario<MembershipNode> = {
     return violations;
   },
 };
-
-/** The part of the protocol's `inspect()` that the checks read. */
-interface Inspection {
-  readonly self: MemberStatus & { readonly state: string };
-  /** How many membership updates wait to be piggybacked on messages. */
-  readonly updates: number;
-  /** How many probes wait for an answer. */
-  readonly probes: number;
-}
 
 function hasFallen(previous: MemberStatus, current: MemberStatus): boolean {
   if (current.incarnation !== previous.incarnation) return current.incarnation < previous.incarnation;

@@ -45,10 +45,6 @@ class StoreThenSend implements Protocol<Value> {
   reached(count: number): Promise<void> {
     return new Promise((reached) => (this.waiting = { count, reached }));
   }
-
-  inspect() {
-    return {};
-  }
 }
 
 const storeThenSend: ProtocolDefinition<Value, StoreThenSend> = {

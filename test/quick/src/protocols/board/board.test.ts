@@ -112,7 +112,7 @@ describe('an edit', () => {
   ])('BOARD-2 that is none is refused with a sentence, and nothing happens: %s', (_, action) => {
     const board = new BoardClass(1).board(0);
     expect(() => board.edit(action)).toThrowErrorMatchingSnapshot();
-    expect(board.inspect()).toMatchObject({ knownEdits: 0, storedBytes: 0 });
+    expect([board.records.length, board['store'].bytes]).toEqual([0, 0]);
   });
 
   test('BOARD-2 has to have room: a full board says what there is too much of', () => {
@@ -220,7 +220,7 @@ describe('what was missed', () => {
     mesh.link(0, 1);
     mesh.runFor(5_000);
     // More than fits into one reply.
-    expect(mesh.board(1).inspect().knownEdits).toBe(300);
+    expect(mesh.board(1).records.length).toBe(300);
     expect(mesh.told('repair')).toBeGreaterThan(3);
   });
 
@@ -248,10 +248,10 @@ describe('what was missed', () => {
     mesh.link(0, 1);
     mesh.board(0).edit(add('a'));
     mesh.runFor(1_000);
-    const { storedBytes } = mesh.board(1).inspect();
+    const storedBytes = mesh.board(1)['store'].bytes;
     expect(changes).toBe(1);
     for (const message of told) mesh.step(1, () => receive(mesh.id(0), message));
-    expect([mesh.board(1).inspect().storedBytes, changes]).toEqual([storedBytes, 1]);
+    expect([mesh.board(1)['store'].bytes, changes]).toEqual([storedBytes, 1]);
     forget();
     mesh.board(1).edit(add('b'));
     expect(changes).toBe(1);
@@ -455,7 +455,7 @@ describe('engines', () => {
     mesh.link(0, 1);
     mesh.board(0).edit(add('a'));
     mesh.runFor(3_000);
-    const [author, other] = [0, 1].map((rank) => mesh.board(rank).inspect().engines['lww']!);
+    const [author, other] = [0, 1].map((rank) => mesh.board(rank).engine('lww')!.costs);
     expect(author).toMatchObject({ edits: 1, receivedBytes: 0 });
     expect(author!.editBytes).toBeGreaterThan(20);
     expect(other).toMatchObject({ edits: 0, receivedBytes: author!.editBytes });

@@ -130,7 +130,7 @@ test('ENTROPY-7 switched off, a node neither compares nor answers who does', () 
 });
 
 test('two nodes that remember different incarnations compare them less and less often', () => {
-  const { at, run, link, of, arrived } = gossipCluster(2);
+  const { at, run, link, of, arrived, delivered } = gossipCluster(2);
   for (const node of [0, 1])
     for (let n = 0; n < MAX_SOURCES; n++) {
       const origin = testNodeId(1_000 * (node + 1) + n);
@@ -144,7 +144,7 @@ test('two nodes that remember different incarnations compare them less and less 
   // What is new still arrives.
   const { id } = at(0).broadcast('new');
   run(PERIOD_MS);
-  expect(at(1).inspect().delivered).toBe(MAX_SOURCES + 1);
+  expect(delivered[1]).toHaveLength(MAX_SOURCES + 1);
   expect(id).toBeDefined();
 });
 

@@ -36,7 +36,6 @@ describe('GOSSIP-1 a delivery', () => {
       lost: [],
     });
     expect(delivered[0]!.map(({ id }) => id)).toEqual([`${STRANGER}.1.1`, `${STRANGER}.1.3`]);
-    expect(at(0).inspect()).toMatchObject({ delivered: 2, duplicates: 5 });
   });
 
   test('is another one for another incarnation of the origin, which has heard of the first one too (GOSSIP-3)', () => {
@@ -78,7 +77,7 @@ describe('GOSSIP-9 what does not fit', () => {
   test('a node takes nothing of its own incarnation from others', () => {
     const { at, id, delivered } = gossipCluster(1);
     at(0).receive(STRANGER, tell({ origin: id(0) }, { origin: id(0), incarnation: 2 }));
-    expect([delivered[0], at(0).inspect().refused]).toEqual([[], 2]);
+    expect(delivered[0]).toEqual([]);
     expect(at(0).broadcast('mine').id).toBe(`${id(0)}.1.1`);
   });
 });
@@ -89,7 +88,7 @@ describe('GOSSIP-11 what others pass on', () => {
   test('counts only if its origin has signed it, and a forged one doesn’t stand in for the real one', () => {
     const { at, id, payloads } = gossipCluster(2);
     at(0).receive(id(1), tell(FORGED));
-    expect([payloads(0), at(0).inspect().refused]).toEqual([[], 1]);
+    expect(payloads(0)).toEqual([]);
     at(0).receive(id(1), tell({ payload: 'real' }));
     expect(payloads(0)).toEqual(['real']);
   });

@@ -15,7 +15,7 @@ function settled(nodes: number, options?: MembershipClusterOptions) {
   const before = room.said.length;
   const since = (type: Said['message']['type'], from: number) =>
     room.said.slice(before).filter((each) => each.message.type === type && each.from === from);
-  const health = (of: number) => (room.members[of]!.protocols.inspect() as { health: number }).health;
+  const health = (of: number) => room.members[of]!.protocols.inspect().health;
   return { ...room, since, health };
 }
 
