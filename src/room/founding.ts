@@ -43,8 +43,3 @@ export function isNewer(a: Founding, b: Founding | null): boolean {
 export function configurationNameOf({ epoch, by }: Founding): string {
   return `${epoch}.${by.id}.${by.incarnation}`;
 }
-
-/** The epoch in such a name, or 0 if it's malformed. */
-export function epochOf(name: string): number {
-  return Number.parseInt(name, 10) || 0;
-}

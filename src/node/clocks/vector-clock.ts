@@ -26,14 +26,6 @@ export function baseTickOf(incarnation: Incarnation): Tick {
   return (incarnation - 1) * TICKS_PER_INCARNATION;
 }
 
-export function countInIncarnation(tick: Tick): number {
-  return tick % TICKS_PER_INCARNATION;
-}
-
-export function incarnationOf(tick: Tick): Incarnation {
-  return Math.floor(tick / TICKS_PER_INCARNATION) + 1;
-}
-
 /** The latest tick of each node that an event knew of. Missing nodes count as 0. */
 export type Vector = ReadonlyMap<NodeId, Tick>;
 

@@ -27,7 +27,6 @@ export interface LogShape {
   readonly configuration: string;
   /** Entries up to here were compacted; 0 if none. */
   readonly baseIndex: number;
-  readonly baseTerm: number;
   /** In order and without gaps. */
   readonly ranges: readonly TermRange[];
 }
@@ -90,7 +89,7 @@ function applyAnnotation(before: LogShape | null, { kind, detail }: LogAnnotatio
 }
 
 function emptyLog(configuration: string): LogShape {
-  return { configuration, baseIndex: 0, baseTerm: 0, ranges: [] };
+  return { configuration, baseIndex: 0, ranges: [] };
 }
 
 /** The log after a `log` annotation, which replaces all entries from `from` on. Null if the annotation is invalid. */
@@ -101,7 +100,7 @@ function withEntries(log: LogShape, { from, to, term }: AnnotationDetail): LogSh
     .map((range) => ({ ...range, to: Math.min(range.to, from - 1) }));
   const lastIndex = earlierRanges.at(-1)?.to ?? log.baseIndex;
   // If the new entries don't follow the known ones, an annotation is missing. Then only the new entries are shown.
-  const baseLog = lastIndex === from - 1 ? log : { ...log, baseIndex: from - 1, baseTerm: 0 };
+  const baseLog = lastIndex === from - 1 ? log : { ...log, baseIndex: from - 1 };
   const ranges = lastIndex === from - 1 ? earlierRanges : [];
   const lastRange = ranges.at(-1);
   if (lastRange?.term !== term) return { ...baseLog, ranges: [...ranges, { from, to, term }] };
@@ -114,7 +113,7 @@ function withSnapshot(log: LogShape, { index, term }: AnnotationDetail): LogShap
   const ranges = log.ranges
     .filter((range) => range.to > index)
     .map((range) => ({ ...range, from: Math.max(range.from, index + 1) }));
-  return { ...log, baseIndex: index, baseTerm: term, ranges };
+  return { ...log, baseIndex: index, ranges };
 }
 
 function isCount(value: unknown): value is number {

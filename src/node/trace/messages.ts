@@ -84,8 +84,6 @@ function removeFromList<T>(map: Map<string, T[]>, key: string, item: T): void {
 
 /** A message's journey from its sender to its receiver. The times are real ones, not those of the nodes' clocks. */
 export interface Flight {
-  /** Unique among all flights. */
-  readonly key: string;
   readonly send: SendEvent;
   /** There are several if the message was duplicated. */
   readonly receipts: readonly ReceiveEvent[];
@@ -96,7 +94,6 @@ export interface Flight {
   readonly kind: string;
   /** The sender's sequence number for the message. */
   readonly message: number;
-  readonly bytes: number;
   readonly sentAt: Milliseconds;
   /** Null until its arrival is known. */
   readonly arrivesAt: Milliseconds | null;

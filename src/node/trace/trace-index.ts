@@ -213,9 +213,8 @@ export class TraceIndex {
 
   private addSend(send: SendEvent): void {
     const receipts = this.causality.receiptsOf(send);
-    const { node, incarnation, to, protocol, kind, message, bytes, at } = send;
+    const { node, to, protocol, kind, message, at } = send;
     this.addFlight(send, {
-      key: `${node}.${incarnation}.${message}>${to}`,
       send,
       receipts,
       from: node,
@@ -223,7 +222,6 @@ export class TraceIndex {
       protocol,
       kind,
       message,
-      bytes,
       sentAt: at,
       arrivesAt: earliestArrival(receipts),
       givenUpAt: at + LOST_AFTER_MS + this.injectedDelayOf(send),

@@ -27,8 +27,7 @@ export type LinkPath = v.InferOutput<typeof pathSchema>;
  * The stages of connecting, in order: nothing has happened yet; an attempt has begun; the offer has been answered; ICE
  * is trying candidates; the data channels are open; and the tabs have exchanged `hello` messages.
  */
-export const CONNECTION_STAGES = ['waiting', 'signaled', 'offered', 'candidates', 'channel', 'joined'] as const;
-export type ConnectionStage = (typeof CONNECTION_STAGES)[number];
+export type ConnectionStage = 'waiting' | 'signaled' | 'offered' | 'candidates' | 'channel' | 'joined';
 
 const linkStateSchema = v.picklist(['open', 'connecting', 'cut', 'closed']);
 export type LinkState = v.InferOutput<typeof linkStateSchema>;

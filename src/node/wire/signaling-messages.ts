@@ -83,7 +83,6 @@ export const nonceSchema = v.pipe(v.string(), v.regex(/^[0-9a-z]+$/), v.maxLengt
 
 /** An `observer` is a teacher's page, or a student's view of the whole class. Protocols don't see it. */
 export const roleSchema = v.picklist(['node', 'observer']);
-export type MemberRole = v.InferOutput<typeof roleSchema>;
 
 /** A tab's request to join a room. */
 export const enterSchema = v.object({

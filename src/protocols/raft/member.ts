@@ -175,10 +175,6 @@ export class RaftMember {
     this.isStopped = true;
   }
 
-  get votedFor(): NodeId | null {
-    return this.persisted.votedFor;
-  }
-
   get logLength(): number {
     return this.persisted.log.length;
   }

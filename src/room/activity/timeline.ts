@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { MAX_ROOM_CAPACITY } from '../../node/room-size.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 
-/** A timeline holds as much as a class can take in at a glance. The room's state carries all of it to every tab. */
+/** A timeline holds as much as a class can take in at a glance. */
 export const MAX_ROWS = 7;
 export const MAX_MOMENTS = 3;
 export const MAX_ARROWS = 80;

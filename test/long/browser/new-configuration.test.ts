@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { epochOf } from '#src/room/founding.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { rendererOf } from '../../support/browsers/renderer.ts';
@@ -84,7 +83,7 @@ describe(`${VOTERS} tabs that vote`, () => {
         const { algorithm, epoch, by } = (await lastAnnotation(student, 'election'))!;
         expect(algorithm).toBe('raft');
         expect(by).toBe(founder.id);
-        expect(epochOf(String((await lastAnnotation(student, 'role'))!['configuration']))).toBe(epoch);
+        expect((await lastAnnotation(student, 'role'))!['configuration']).toMatch(new RegExp(`^${epoch}\\.`));
         const orders = (await student.call('trace', { limit: 100_000 })).flatMap((event) =>
           event.type === 'order' ? [event.title] : [],
         );

@@ -59,8 +59,7 @@ function atomCountOf(action: BoardAction): number {
  * - `superseded`: somebody who had seen it has removed or replaced part of it.
  * - `visible`: all of it is on the board.
  */
-export const EDIT_FATES = ['lost', 'doubled', 'resurrected', 'superseded', 'visible'] as const;
-export type EditFate = (typeof EDIT_FATES)[number];
+export type EditFate = 'lost' | 'doubled' | 'resurrected' | 'superseded' | 'visible';
 
 export interface LedgerEntry {
   readonly edit: Edit;

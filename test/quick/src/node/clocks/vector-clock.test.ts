@@ -2,7 +2,6 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { LamportClock, MAX_TRUSTED_TIME } from '#src/node/clocks/lamport-clock.ts';
 import {
-  countInIncarnation,
   baseTickOf,
   MAX_CLOCK_ENTRIES,
   MAX_INCARNATION,
@@ -31,7 +30,6 @@ test('CLOCK-1 nobody can drive the clock to where no number is left', () => {
 test('CLOCK-3 an incarnation begins above every tick of the incarnations before it, and the last still counts exactly', () => {
   expect(baseTickOf(1)).toBe(0);
   expect(baseTickOf(2)).toBeGreaterThan(baseTickOf(1) + TICKS_PER_INCARNATION - 1);
-  expect(countInIncarnation(baseTickOf(4) + 17)).toBe(17);
   expect(Number.isSafeInteger(baseTickOf(MAX_INCARNATION) + TICKS_PER_INCARNATION - 1)).toBe(true);
 });
 

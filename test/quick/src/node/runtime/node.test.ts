@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { countInIncarnation } from '#src/node/clocks/vector-clock.ts';
+import { baseTickOf } from '#src/node/clocks/vector-clock.ts';
 import { Node } from '#src/node/runtime/node.ts';
 import { decodeFrame } from '#src/node/wire/frame.ts';
 import { MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';
@@ -23,7 +23,7 @@ describe('clocks', () => {
     expect(environment.types()).toEqual(['start', 'annotation', 'send', 'up', 'receive', 'drop', 'down', 'stop']);
     environment.events.forEach((event, index) => {
       expect(event.sequence).toBe(index + 1);
-      expect(countInIncarnation(event.vector[self]!)).toBe(event.sequence);
+      expect(event.vector[self]).toBe(baseTickOf(3) + event.sequence);
       expect(event).toMatchObject({ node: self, incarnation: 3, wallClockMs: 1_000_000, monotonic: 0 });
     });
     const lamports = environment.events.map(({ lamport }) => lamport);

@@ -43,7 +43,9 @@ function flightsAt(traceIndex: TraceIndex, at: number) {
 function seenAt(traceIndex: TraceIndex, at: number) {
   const states = traceIndex.nodes().map((node) => `${node} ${traceIndex.stateAt(node, at)}`);
   const links = openLinksAt(traceIndex, at).map(({ node, peer }) => `${node}>${peer}`);
-  const flights = flightsAt(traceIndex, at).map(({ key, arrivesAt }) => `${key} ${arrivesAt}`);
+  const flights = flightsAt(traceIndex, at).map(
+    ({ from, send, message, to, arrivesAt }) => `${from}.${send.incarnation}.${message}>${to} ${arrivesAt}`,
+  );
   const times = traceIndex.between(at - 13, at).map((event) => event.at);
   return [states.sort(), links.sort(), flights.sort(), times];
 }
