@@ -53,30 +53,6 @@ export function payloadSchema(maxBytes: number) {
   );
 }
 
-/** Thrown for a payload that can't be sent. The message says why. */
-export class UnfitPayload extends Error {
-  override readonly name = 'UnfitPayload';
-}
-
-/**
- * Throws unless the payload is plain JSON of at most `maxBytes`.
- *
- * @param carrier what would carry the payload, for the error message, such as 'a broadcast'
- */
-export function assertPayloadFits(payload: unknown, maxBytes: number, carrier: string): asserts payload is Json {
-  if (!isJson(payload)) {
-    throw new UnfitPayload(
-      `Only plain JSON fits into ${carrier}: null, true, false, finite numbers, text, and arrays and objects of these. No key may be ‘constructor’, ‘prototype’ or ‘__proto__’. Take out everything else.`,
-    );
-  }
-  const bytes = encodedBytes(payload);
-  if (bytes > maxBytes) {
-    throw new UnfitPayload(
-      `This payload takes ${bytes} bytes and ${carrier} carries ${maxBytes}. Send less, or in parts.`,
-    );
-  }
-}
-
 /** One surrogate without the other would become another character on its way. */
 const LONE_SURROGATE = /\p{Surrogate}/u;
 

@@ -2,7 +2,8 @@ import { DEFAULT_OPTIONS, type ProtocolOptions } from '../../room/protocol-optio
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { assertPayloadFits } from '../../node/wire/schema.ts';
+import { encodedBytes } from '../../node/wire/frame.ts';
+import { isJson } from '../../node/wire/schema.ts';
 import { AntiEntropy } from './anti-entropy.ts';
 import { deliveredPrefixes, HoldBackQueue, type ArrivalPath, type HoldBackResult } from './causal.ts';
 import {
@@ -103,7 +104,7 @@ export class Gossip implements Protocol<GossipMessage> {
 
   /** Broadcasts to every node, this one included. Throws if the payload isn't JSON, or is too large. */
   broadcast(payload: Json, stamp?: Json): { readonly id: string } {
-    assertPayloadFits(payload, MAX_PAYLOAD_BYTES, 'a broadcast');
+    assertPayloadFits(payload);
     const { self: origin, incarnation } = this.host;
     const sequence = ++this.broadcastCount;
     const causes = this.holdBack === null ? [] : deliveredPrefixes(this.store);
@@ -272,6 +273,25 @@ export class Gossip implements Protocol<GossipMessage> {
     this.host.record('deliver', { id, from, hops, by: arrival, heldMs });
     if (outOfOrder) this.host.record('overdue', { id, from, heldMs });
     for (const listener of this.listeners) listener({ id, from, payload, stamp, hops, arrival, ...holdBackResult });
+  }
+}
+
+/** Thrown for a payload that can't be sent. The message says why. */
+export class UnfitPayload extends Error {
+  override readonly name = 'UnfitPayload';
+}
+
+function assertPayloadFits(payload: unknown): void {
+  if (!isJson(payload)) {
+    throw new UnfitPayload(
+      'Only plain JSON fits into a broadcast: null, true, false, finite numbers, text, and arrays and objects of these. No key may be ‘constructor’, ‘prototype’ or ‘__proto__’. Take out everything else.',
+    );
+  }
+  const bytes = encodedBytes(payload);
+  if (bytes > MAX_PAYLOAD_BYTES) {
+    throw new UnfitPayload(
+      `This payload takes ${bytes} bytes and a broadcast carries ${MAX_PAYLOAD_BYTES}. Send less, or in parts.`,
+    );
   }
 }
 

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { PUSH_GAP_MS } from '#src/protocols/gossip/gossip.ts';
+import { PUSH_GAP_MS, UnfitPayload } from '#src/protocols/gossip/gossip.ts';
 import { MAX_PAYLOAD_BYTES, MAX_SOURCES, MAX_BATCH_BYTES } from '#src/protocols/gossip/messages.ts';
 import type { Json } from '#src/node/vocabulary.ts';
 import { encodedBytes } from '#src/node/wire/frame.ts';
-import { UnfitPayload } from '#src/node/wire/schema.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { gossipCluster, HOPS_MS, LONG_MS, STRANGER, tell, makeBroadcast } from './gossip-cluster.ts';
 
