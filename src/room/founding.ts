@@ -1,6 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION } from '../node/clocks/vector-clock.ts';
-import { nodeIdSchema } from '../node/wire/signaling-messages.ts';
+import { incarnationSchema, nodeIdSchema } from '../node/wire/signaling-messages.ts';
 
 /**
  * Orders and names the Raft configurations (clusters) of a class. Any node can start a new one, even without the
@@ -24,10 +23,7 @@ export function isLaterEpoch(a: number, b: number): boolean {
 export const foundingSchema = v.strictObject({
   epoch: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_EPOCH)),
   /** The founder. Its incarnation counts its starts, so a node that has lost its disk never repeats a founding. */
-  by: v.strictObject({
-    id: nodeIdSchema,
-    incarnation: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION)),
-  }),
+  by: v.strictObject({ id: nodeIdSchema, incarnation: incarnationSchema }),
 });
 export type Founding = v.InferOutput<typeof foundingSchema>;
 

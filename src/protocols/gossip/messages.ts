@@ -1,8 +1,9 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION, TICKS_PER_INCARNATION } from '../../node/clocks/vector-clock.ts';
+import { TICKS_PER_INCARNATION } from '../../node/clocks/vector-clock.ts';
+import { arrayUpTo } from '../../node/wire/bounds.ts';
 import { bytesUpTo, MAX_PROOF_BYTES, payloadSchema } from '../../node/wire/schema.ts';
 import { MAX_ROOM_CAPACITY, MAX_KNOWN_NODES } from '../../node/room-size.ts';
-import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
+import { incarnationSchema, nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 
 /**
  * The messages of reliable broadcast: those of Plumtree, which pushes broadcasts along a spanning tree, and those of
@@ -63,25 +64,20 @@ export const MAX_NAMED_RECIPIENTS = MAX_ROOM_CAPACITY;
 /** Beyond this, hops are no longer counted. */
 export const MAX_HOPS = 65_535;
 
-const incarnation = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION));
 /** A broadcast's number within its source. Its limit is the most events that a vector clock counts per incarnation. */
 const sequence = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(TICKS_PER_INCARNATION));
 const naturalNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const source = { origin: nodeIdSchema, incarnation };
-
-function atMost<Item>(item: v.GenericSchema<unknown, Item>, limit: number) {
-  return v.pipe(v.array(item), v.maxLength(limit));
-}
+const source = { origin: nodeIdSchema, incarnation: incarnationSchema };
 
 const range = v.object({ first: sequence, last: sequence });
 const sourceRange = v.object({ ...source, first: sequence, last: sequence });
-const ranges = atMost(sourceRange, MAX_RANGES);
+const ranges = arrayUpTo(sourceRange, MAX_RANGES);
 /** All of one source's broadcasts, from 1 up to a number. */
 const prefix = v.object({ ...source, upTo: sequence });
-const prefixes = atMost(prefix, MAX_SOURCES);
+const prefixes = arrayUpTo(prefix, MAX_SOURCES);
 /** The sequence numbers that a node has of one source: all up to `upTo`, and the ranges `beyond` the first gap. */
-const sourceDigest = v.object({ ...source, upTo: naturalNumber, beyond: atMost(range, MAX_DIGEST_RANGES) });
-const origins = atMost(nodeIdSchema, MAX_SOURCES);
+const sourceDigest = v.object({ ...source, upTo: naturalNumber, beyond: arrayUpTo(range, MAX_DIGEST_RANGES) });
+const origins = arrayUpTo(nodeIdSchema, MAX_SOURCES);
 
 const broadcastSchema = v.object({
   ...source,
@@ -99,9 +95,9 @@ const broadcastSchema = v.object({
    * All nodes to which the sender pushes this broadcast, so that they don't send it to each other. Empty if they're the
    * same as for the origin's last broadcast.
    */
-  sentTo: atMost(nodeIdSchema, MAX_NAMED_RECIPIENTS),
+  sentTo: arrayUpTo(nodeIdSchema, MAX_NAMED_RECIPIENTS),
 });
-const broadcasts = atMost(broadcastSchema, MAX_BATCH_ITEMS);
+const broadcasts = arrayUpTo(broadcastSchema, MAX_BATCH_ITEMS);
 
 export const gossipSchema = v.variant('type', [
   /** Plumtree's GOSSIP: broadcasts that are pushed over an eager link, or sent in reply to a graft. */
@@ -123,7 +119,7 @@ export const gossipSchema = v.variant('type', [
   /** Anti-entropy: a hash of the sequence numbers that I have, and how many they are. */
   v.object({ type: v.literal('summary'), hash: naturalNumber, count: naturalNumber }),
   /** Anti-entropy: the sequence numbers that I have. Unless it `isReply` to a digest, the receiver may send its own. */
-  v.object({ type: v.literal('digest'), sources: atMost(sourceDigest, MAX_SOURCES), isReply: v.boolean() }),
+  v.object({ type: v.literal('digest'), sources: arrayUpTo(sourceDigest, MAX_SOURCES), isReply: v.boolean() }),
   /** Anti-entropy: send me these broadcasts. */
   v.object({ type: v.literal('want'), ranges }),
   /** Anti-entropy: some of the wanted broadcasts, whether there are more, and which are no longer kept. */
