@@ -8,7 +8,7 @@ import type { OutcomeCounts } from '#src/simulator/rounds/lab-statistics.ts';
 import { runOf } from '#src/course/system-models/run.ts';
 import type { PlayedPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
-import type { ClassRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
+import type { RealRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { SimulatedRound, WhatIfResult } from '#src/simulator/what-if/what-if.ts';
 import { timelineOfRun } from '#src/course/system-models/timeline.ts';
@@ -42,12 +42,12 @@ async function canRepeat(name: string, recorded: RecordedRound): Promise<boolean
 }
 
 /** Finds the round that the button ‘What if?’ replays with changes: the class's own, or a simulated one like it. */
-async function findRound(name: string, classRound: ClassRound): Promise<RoundToChange | null> {
+async function findRound(name: string, realRound: RealRound): Promise<RoundToChange | null> {
   const [lab, { roundToChange }] = await Promise.all([
     labToSimulate(name),
     import('#src/simulator/what-if/round-to-change.ts'),
   ]);
-  return lab && roundToChange(lab, classRound);
+  return lab && roundToChange(lab, realRound);
 }
 
 /** Replays a round with `changes`, and compares it with the same round under `baselineChanges`, or else unchanged. */

@@ -7,7 +7,7 @@ import { trueTime } from '../../platform/time/true-time.ts';
 import type { PlayedPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
-import type { ClassRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
+import type { RealRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import type { SimulatedRound, WhatIfResult } from '#src/simulator/what-if/what-if.ts';
 import { workerName } from '../connection/own-labs.ts';
 import { URGENT_DOWNLOAD_RETRY_MS } from './retry-download.ts';
@@ -107,8 +107,8 @@ export const canRepeat = (lab: string, recorded: RecordedRound): Promise<boolean
   sharedWorker.run((tasks) => tasks.canRepeat(lab, recorded));
 
 /** The round that the button ‘What if?’ replays with changes: the class's own, or a simulated one like it. */
-export const roundToChange = (lab: string, classRound: ClassRound): Promise<RoundToChange | null> =>
-  sharedWorker.run((tasks) => tasks.findRound(lab, classRound));
+export const roundToChange = (lab: string, realRound: RealRound): Promise<RoundToChange | null> =>
+  sharedWorker.run((tasks) => tasks.findRound(lab, realRound));
 
 export const playAgain =
   (lab: string, round: SimulatedRound): PlayAgain =>

@@ -24,7 +24,7 @@ import type { Json, NodeId } from '#src/node/vocabulary.ts';
 import type { Refusal } from '#src/node/wire/signaling-messages.ts';
 import { type SimulatedSettings, NO_SIMULATED_STUDENTS } from '../simulated/settings.ts';
 import { nameIn, textOf } from '#src/room/slides/words.ts';
-import { classRoundOf } from '#src/simulator/what-if/class-round.ts';
+import { realRoundOf } from '#src/simulator/what-if/real-round.ts';
 import { playAgain, roundToChange } from '../loading/simulator.ts';
 import { type ClassBeliefs, majorityVerdictOn, verdictsOf } from '#src/lesson/observer/beliefs.ts';
 import type { ObservedNode } from '#src/lesson/observer/observed.ts';
@@ -179,7 +179,7 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
         await lesson.whatIfChecked();
         const view = lesson.openLabView();
         if (view?.phase !== 'result' || view.classRound) return null;
-        const baseRound = await roundToChange(view.name, classRoundOf(view));
+        const baseRound = await roundToChange(view.name, realRoundOf(view));
         const replayed = baseRound && (await playAgain(view.name, baseRound.round)(changes, /* baseline */ null));
         return replayed && { result: replayed.result, messages: replayed.messages, isSimulated: baseRound.isSimulated };
       },

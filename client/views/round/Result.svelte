@@ -1,7 +1,7 @@
 <script lang="ts">
   import { type Snippet, untrack } from 'svelte';
   import { whyNoWhatIf } from '#src/course/contents.ts';
-  import type { ClassRound } from '#src/simulator/what-if/round-to-change.ts';
+  import type { RealRound } from '#src/simulator/what-if/round-to-change.ts';
   import { missedAnswerOf } from './missed-answer.ts';
   import type { RoundResult } from '#src/lesson/observer/played-round.ts';
   import { usualOutcomes } from '../../session/loading/simulator.ts';
@@ -25,7 +25,7 @@
     /** The projector has gone through the class's slides one by one. */
     hasShownSlides?: boolean;
     /** Returns what the simulator needs to replay a team's round. Without it, ‘What if …?’ isn't offered. */
-    roundOf?: (team: number | undefined) => ClassRound;
+    roundOf?: (team: number | undefined) => RealRound;
     /** For a lab on the shared board: what each way of merging has made of a team's edits. */
     boards?: Snippet<[team: number]> | undefined;
     /** Whether ‘What if …?’ is open, which replays the round with changed messages, in place of the slides. */
@@ -132,7 +132,7 @@
   <Boundary what="the story">
     {#if canAskWhatIf && roundOf && isWhatIfOpen}
       {#key `${activity.round} ${shownEnding?.team}`}
-        <RoundAgain lab={activity.name} classRound={roundOf(shownEnding?.team)} headline={result} />
+        <RoundAgain lab={activity.name} realRound={roundOf(shownEnding?.team)} headline={result} />
       {/key}
     {:else if slides || boards}
       <div class="pictures">

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ClassRound } from '#src/simulator/what-if/round-to-change.ts';
+  import type { RealRound } from '#src/simulator/what-if/round-to-change.ts';
   import { playAgain, playInBackground, roundToChange } from '../../session/loading/simulator.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import WhatIf from './WhatIf.svelte';
@@ -14,20 +14,20 @@
     /** The lab's name. */
     lab: string;
     /** The round that the class has played, with its recorded delays and timers once these have arrived. */
-    classRound: ClassRound;
+    realRound: RealRound;
     /** The sentence with which the page already shows the round's result. */
     headline: string | null;
     /** Whether to mark the messages that change the ending. */
     hasMarks?: boolean;
   }
-  const { lab, classRound, headline, hasMarks = true }: Props = $props();
+  const { lab, realRound, headline, hasMarks = true }: Props = $props();
 
-  // The parent passes a new `classRound` object many times a second, but all that ever changes is that its recording
+  // The parent passes a new `realRound` object many times a second, but all that ever changes is that its recording
   // arrives, or that a name is hidden. So the simulator is only asked again when `roundKey` changes.
-  const roundKey = $derived(JSON.stringify(classRound.recorded?.names ?? classRound.names));
+  const roundKey = $derived(JSON.stringify(realRound.recorded?.names ?? realRound.names));
   const roundPromise = $derived.by(() => {
     void roundKey;
-    const promise = untrack(() => roundToChange(lab, classRound));
+    const promise = untrack(() => roundToChange(lab, realRound));
     promise.catch(reportError);
     return promise;
   });

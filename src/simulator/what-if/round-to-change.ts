@@ -12,7 +12,7 @@ import { fixedSizesOf } from '../../lesson/lab-kit/group-size.ts';
  */
 
 /** What every page knows about a round that a class, or one of its teams, has played. */
-export interface ClassRound {
+export interface RealRound {
   readonly settings: { readonly [name: string]: Json };
   /** Players are listed group by group. The first ones in a group have the special roles, such as coordinator. */
   readonly names: readonly string[];
@@ -44,11 +44,11 @@ const MAX_NODES = { plain: 24, withServices: 8 };
 const SEARCH_LIMITS = { rounds: 12, messages: 8_000 };
 
 /** Returns null if neither the class's own round nor a simulated one ends with something to change. */
-export function roundToChange(lab: TeamLab, classRound: ClassRound): RoundToChange | null {
-  return replayedRound(lab, classRound) ?? similarRound(lab, classRound);
+export function roundToChange(lab: TeamLab, realRound: RealRound): RoundToChange | null {
+  return replayedRound(lab, realRound) ?? similarRound(lab, realRound);
 }
 
-function replayedRound(lab: TeamLab, { recorded }: ClassRound): RoundToChange | null {
+function replayedRound(lab: TeamLab, { recorded }: RealRound): RoundToChange | null {
   try {
     const reproduced = recorded && reproduceRound(lab, recorded);
     if (!reproduced || !hasSomethingToChange(lab, reproduced.replay)) return null;
@@ -59,20 +59,20 @@ function replayedRound(lab: TeamLab, { recorded }: ClassRound): RoundToChange | 
   }
 }
 
-function similarRound(lab: TeamLab, classRound: ClassRound): RoundToChange | null {
+function similarRound(lab: TeamLab, realRound: RealRound): RoundToChange | null {
   // A recording's file may name settings that the lab doesn't have, or values that it doesn't allow.
-  const validSettings = Object.entries(classRound.settings).filter(([name, value]) =>
+  const validSettings = Object.entries(realRound.settings).filter(([name, value]) =>
     lab.settings[name]?.values.includes(value),
   );
   const settings = { ...defaultSettings(lab), ...Object.fromEntries(validSettings) };
-  const classSize = classRound.names.length;
+  const classSize = realRound.names.length;
   const minNodes = fixedSizesOf(lab, settings)[0] ?? minGroupSize(lab);
   const nodes = Math.max(minNodes, Math.min(classSize, lab.uses ? MAX_NODES.withServices : MAX_NODES.plain));
   // A repeated name would make sentences ambiguous, so it's left empty, and the simulator picks another.
-  const names = classRound.names.slice(0, nodes).map((name, index, all) => (all.indexOf(name) === index ? name : ''));
+  const names = realRound.names.slice(0, nodes).map((name, index, all) => (all.indexOf(name) === index ? name : ''));
   // Some answers are numbers that depend on the size of the class. A smaller round can't be expected to match those.
   const wantedOutcome =
-    nodes >= classSize || isSameQuestion(lab, settings, nodes, classSize) ? classRound.outcome : null;
+    nodes >= classSize || isSameQuestion(lab, settings, nodes, classSize) ? realRound.outcome : null;
   let fallback: RoundToChange | null = null;
   for (let seed = 0, messageCount = 0; seed < SEARCH_LIMITS.rounds && messageCount < SEARCH_LIMITS.messages; seed++) {
     // `isBrief` takes short cuts that save time, but it would put the lab's brief settings in place of the class's.

@@ -41,7 +41,7 @@
       from={loadWhatIf}
       props={{
         lab: activity.name,
-        classRound: { settings, names, outcome, recorded },
+        realRound: { settings, names, outcome, recorded },
         headline: activity.result,
         hasMarks: !arePuzzlesOpen,
       }}

@@ -2,7 +2,7 @@
   import { OWN_QUESTION } from '#src/room/activity/activity.ts';
   import Result from '../../../views/round/Result.svelte';
   import SettingsTable from '../../../views/round/SettingsTable.svelte';
-  import { classRoundOf } from '#src/simulator/what-if/class-round.ts';
+  import { realRoundOf } from '#src/simulator/what-if/real-round.ts';
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import LazyComponent from '../../../ui/LazyComponent.svelte';
@@ -83,7 +83,7 @@
   <Result
     {activity}
     hasShownSlides={Boolean(activity.unfolding)}
-    roundOf={(teamIndex) => classRoundOf(activity, teamIndex)}
+    roundOf={(teamIndex) => realRoundOf(activity, teamIndex)}
     boards={activity.focus ? sharedBoards : undefined}
     bind:isWhatIfOpen={() => cover.detour === 'what if', (isOpen) => cover.openDetour(isOpen ? 'what if' : 'details')}
   >

@@ -3,7 +3,7 @@ import { TEAM_LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
-import { type ClassRound, roundToChange } from '#src/simulator/what-if/round-to-change.ts';
+import { type RealRound, roundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../../support/simulated/record-round.ts';
 import { courseLab } from '../../../support/simulated/course-lab.ts';
@@ -13,10 +13,10 @@ const twoGenerals = await courseLab('two-generals');
 const rumours = await courseLab('rumours');
 
 const NAMES = ['Otter', 'Lynx', 'Heron', 'Mole', 'Wren'];
-const PLAYED: ClassRound = { settings: defaultSettings(didItArrive), names: NAMES, outcome: null, recorded: null };
+const PLAYED: RealRound = { settings: defaultSettings(didItArrive), names: NAMES, outcome: null, recorded: null };
 const RECORDED = recordRound(didItArrive, PLAYED.settings, 1)!;
 
-const storyOf = (played: ClassRound) => whatIf(didItArrive, roundToChange(didItArrive, played)!.round);
+const storyOf = (played: RealRound) => whatIf(didItArrive, roundToChange(didItArrive, played)!.round);
 
 test('WHATIF-8 a round that can be repeated is the one to change', () => {
   const played = { ...PLAYED, recorded: RECORDED };

@@ -1,5 +1,5 @@
 import type { RecordedRound } from '../rounds/recorded-round.ts';
-import type { ClassRound } from './round-to-change.ts';
+import type { RealRound } from './round-to-change.ts';
 import type { TeacherActivityView } from '../../lesson/observer/activity-view.ts';
 
 /**
@@ -9,10 +9,10 @@ import type { TeacherActivityView } from '../../lesson/observer/activity-view.ts
  *
  * @param team the team's index among the groups. By default, it's the team of the first ending
  */
-export function classRoundOf(
+export function realRoundOf(
   activity: Pick<TeacherActivityView, 'settings' | 'cast' | 'outcome' | 'endings' | 'recorded'>,
   team?: number,
-): ClassRound {
+): RealRound {
   const { settings, cast, endings, recorded } = activity;
   const ending = endings.find((each) => each.team === team) ?? endings[0];
   return {
