@@ -248,13 +248,13 @@ function printSuccessRates(lab: TeamLab, values: LabOptions, nameWidth: number):
   const seeds = parseWholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
   let hasHung = false;
   for (const nodes of classSizes) {
-    const { failedClasses, hangs, moveShare, opinionShare } = playClasses(lab, { nodes, firstSeed, seeds });
+    const { failedClasses, hangs, choiceShare, opinionShare } = playClasses(lab, { nodes, firstSeed, seeds });
     const successCount = seeds - failedClasses.length;
     const failureTexts = [...new Set(failedClasses.map(({ observed }) => observed))].map(
       (text) => `; ${failedClasses.filter(({ observed }) => observed === text).length} saw ${text}`,
     );
     const opinions = opinionShare > 0 ? `, ${Math.round(100 * opinionShare)}% only a question` : '';
-    const moves = `; ${Math.round(100 * moveShare)}% had a move${opinions}`;
+    const moves = `; ${Math.round(100 * choiceShare)}% had a move${opinions}`;
     const verdict = successCount < MIN_RIGHT_ANSWER_SHARE * seeds ? '  LOW' : '';
     console.log(
       `${lab.name.padEnd(nameWidth)}  ${successCount} of ${seeds} classes of ${nodes}${verdict}${moves}${failureTexts.join('')}`,

@@ -205,7 +205,7 @@ function createConsole({ observer, commands }: TaughtRoom, lessonLoaded: Promise
           result,
           answers: Object.fromEntries(answers.map(({ text, count }) => [text, count])),
           steps: steps.map(({ label, isDone }) => ({ says: label, done: isDone })),
-          /** The students who have a move open. */
+          /** The students who have a choice open. */
           waitingFor: view.awaitedNames,
           /** The answers that turned out to be right. */
           right: phase === 'result' ? answers.flatMap((answer) => (answer.isRight ? answer.text : [])) : [],

@@ -3,7 +3,7 @@ import type { Cancel } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { PlayerView } from './players.ts';
 
-/** The moves that students make for their nodes, each a row of buttons on their phone. */
+/** The choices that students make for their nodes, each a row of buttons on their phone. */
 
 /** The question that only a lab's script answers, and no student sees: see `cues.ts`. */
 export const CUE = 'cue';
@@ -19,14 +19,14 @@ export interface Choice<T extends LabTypes, Value> {
   readonly allOptions?: (self: PlayerView<T>) => readonly Value[];
   /** The button lets a student break the protocol's rules. Neither its node nor a search ever presses it. */
   readonly breaksRules?: true;
-  /** The student only says what their node can conclude. That changes nothing, so it doesn't count as a move. */
+  /** The student only says what their node can conclude. That changes nothing, so it doesn't count as a real choice. */
   readonly isOpinion?: true;
   /** Only a player with a secret is asked this, so the projector doesn't say whom it's waiting for. */
   readonly isSecret?: true;
   /**
-   * Set this if others wait for the move: the student then only has the time that the protocol asks for. The teacher can
+   * Set this if others wait for the choice: the student then only has the time that the protocol asks for. The teacher can
    * double an `adjustable` countdown or switch it off, and a `fixed` one is for a protocol whose timers count on it.
-   * Without a countdown, the move stays open until the teacher goes on.
+   * Without a countdown, the choice stays open until the teacher goes on.
    */
   readonly countdown?: 'adjustable' | 'fixed';
   /**
@@ -54,14 +54,14 @@ export const choiceOfNode = (how: Partial<Choice<AnyLabTypes, NodeId>>): Choice<
   ...how,
 });
 
-/** Whether a node can make this move for its student. Only the script or a timeout makes the others. */
+/** Whether a node can make this choice for its student. Only the script or a timeout makes the others. */
 export const canNodeChoose = (choice: Choice<AnyLabTypes, unknown> | undefined): boolean =>
   Boolean(choice?.simulatedChoice) && !choice?.breaksRules;
 
 export const pickRandom = <Value>(options: readonly Value[], random: () => number): Value =>
   options[Math.floor(options.length * random())]!;
 
-/** For a role without a move: a question on what its node can conclude. A node never guesses, so it answers null. */
+/** For a role with nothing to decide: a question on what its node can conclude. A node never guesses, so it answers null. */
 export const YES_OR_NO = {
   isOpinion: true,
   label: (yes: boolean) => (yes ? 'Yes' : 'No'),

@@ -37,7 +37,7 @@ export interface LabDefinition<T extends LabTypes> extends LabProtocol<T> {
   // The round.
 
   readonly group?: GroupRules<T>;
-  /** The moves that the protocol can ask its student for, with `host.choose`. */
+  /** The choices that the protocol can ask its student for, with `host.choose`. */
   readonly choices?: Choices<T>;
   /** All groups go through these together. The round ends with the last. */
   readonly steps: BySettings<T, readonly ScriptStep<T>[]>;

@@ -49,7 +49,7 @@ export interface Report<T extends LabTypes> {
   readonly cause?: Message<T> | null;
 }
 
-/** A move that a student has made, or their node for them. */
+/** A choice that a student has made, or their node for them. */
 export interface MadeChoice {
   readonly id: NodeId;
   readonly at: Milliseconds;

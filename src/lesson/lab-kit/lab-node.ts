@@ -33,7 +33,7 @@ const MAX_EARLY_MESSAGES = 256;
 /** Simulated students take about as long to decide as a quick real one. */
 const THINK_TIME_MS = { min: 500, max: 2_500 };
 
-/** A hurried node pauses before each further move, because a protocol may ask again as soon as it has an answer. */
+/** A hurried node pauses before each further choice, because a protocol may ask again as soon as it has an answer. */
 const HURRIED_CHOICE_MS: Milliseconds = 200;
 
 /** The time limit of a choice, given the one that its protocol asks for. Null if there's none. */

@@ -24,7 +24,7 @@ export interface Round {
   readonly secrets: { readonly [id: NodeId]: Json };
   /** What the script's current step tells each node. */
   readonly cues?: { readonly [id: NodeId]: string };
-  /** The nodes that make their students' moves in the current step. */
+  /** The nodes that make their students' choices in the current step. */
   readonly hurried?: readonly NodeId[];
 }
 

@@ -1,7 +1,7 @@
 import { sidesOf } from '../../node/network/connected-components.ts';
 import { faultLookupOf } from '../../room/class-faults.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { moveOn } from './class.ts';
+import { writeActivity } from './class.ts';
 import { replaceActivity } from './opening.ts';
 import { canPhonesRunAutomerge } from './presence.ts';
 import { type BoardReports, type LeadState, type Transition, transition, openClassLabOf } from './state.ts';
@@ -77,7 +77,7 @@ export function goToStep(
   const wall = step?.wall ?? null;
   const sides = wall && !round.wall ? sidesFor(attendance.nodes, round.sides) : round.sides;
   const given = step?.gives ? thingToGive(state, round, step) : round.given;
-  return moveOn(
+  return writeActivity(
     state,
     { ...activity, step: index, classRound: { ...round, wall, sides, given } },
     step && index > 0 ? {} : { heals: room.heals + 1 },
@@ -96,11 +96,11 @@ export function continueClassRound(state: LeadState, running: RunningClassLab): 
   // Wiping the board ends its round.
   if (round.edition !== room.choices.boardEdition) return replaceActivity(state, null);
   const sides = round.wall ? withLatecomers(attendance.nodes, round.sides) : round.sides;
-  if (sides !== round.sides) return moveOn(state, { ...activity, classRound: { ...round, sides } });
+  if (sides !== round.sides) return writeActivity(state, { ...activity, classRound: { ...round, sides } });
   if (board === null) return transition(state);
   if (step === undefined) return concludeOnceMerged(state, round, board);
   if (round.given && isHidden(room.choices.hidden, round.given.by, round.given.text))
-    return moveOn(state, { ...activity, classRound: { ...round, given: thingToGive(state, round, step) } });
+    return writeActivity(state, { ...activity, classRound: { ...round, given: thingToGive(state, round, step) } });
   // A partition that the teacher makes just before the lab's own counts as that.
   const wall = steps[activity.step + 1]?.wall;
   const drawnSides = wall && !round.wall && teachersSidesOf(state);

@@ -92,7 +92,7 @@ export function hasClassEnded(state: LeadState): boolean {
 }
 
 /** Takes the open activity to its next step. Those who are here now belong to the class, and will see its result. */
-export function moveOn(state: LeadState, activity: Activity, others: LessonChange = {}): Transition {
+export function writeActivity(state: LeadState, activity: Activity, others: LessonChange = {}): Transition {
   const candidates = [studentsHere(state), state.room.lesson.nodes];
   if (showsResult(activity)) candidates.push(idsHere(state, /* areSimulated */ true));
   return write(state, { activity, nodes: candidates.find(({ length }) => length > 0) ?? [] }, others);

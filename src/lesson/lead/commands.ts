@@ -8,7 +8,7 @@ import {
   type VotedActivity,
 } from '../../room/activity/activity.ts';
 import type { Json } from '../../node/vocabulary.ts';
-import { moveOn, studentsHere } from './class.ts';
+import { writeActivity, studentsHere } from './class.ts';
 import {
   beginNewClass,
   nextActivityId,
@@ -77,7 +77,7 @@ export function runCommand(state: LeadState, command: Command): Transition {
       return write(state, { nodes: studentsHere(state) });
     case 'merge example':
       if (activity?.kind !== 'exercise') return transition(state);
-      return moveOn(state, { ...activity, exercise: { ...activity.exercise, kind: 'merged example' } });
+      return writeActivity(state, { ...activity, exercise: { ...activity.exercise, kind: 'merged example' } });
     case 'go to step': {
       const classLab = runningClassLabOf(state);
       return classLab ? goToStep(state, classLab, command.step) : transition(state);
@@ -88,7 +88,7 @@ export function runCommand(state: LeadState, command: Command): Transition {
       if (command.task.length > MAX_TASK_LENGTH)
         return failure(state, `A task has ${MAX_TASK_LENGTH} characters at most. Nothing was changed.`);
       if (activity?.kind !== 'class lab') return transition(state);
-      return moveOn(state, { ...activity, classRound: { ...activity.classRound, task: command.task } });
+      return writeActivity(state, { ...activity, classRound: { ...activity.classRound, task: command.task } });
     default:
       return isVoted(activity) ? runVotedCommand(state, command, activity) : failure(state, NO_LAB);
   }
@@ -107,13 +107,13 @@ function runVotedCommand(state: LeadState, command: Command, activity: VotedActi
   if (activity.kind !== 'question' && (teamLab ?? classLab) === null) return failure(state, NO_LAB);
   switch (command.do) {
     case 'show answers':
-      return moveOn(state, { ...activity, phase: 'answers', answers: state.votes.countsFor(activity) });
+      return writeActivity(state, { ...activity, phase: 'answers', answers: state.votes.countsFor(activity) });
     case 'show solution':
       if (activity.kind !== 'question') return transition(state);
-      return moveOn(state, { ...activity, phase: 'result' }, { result: solutionAsResult(activity) });
+      return writeActivity(state, { ...activity, phase: 'result' }, { result: solutionAsResult(activity) });
     case 'brief':
       if (activity.kind === 'question') return transition(state);
-      return moveOn(state, { ...activity, briefedCount: activity.briefedCount + 1 });
+      return writeActivity(state, { ...activity, briefedCount: activity.briefedCount + 1 });
     case 'start round':
       return continueStarting(withStartingTask(state, /* isStartOver */ false));
     case 'stop gathering': {

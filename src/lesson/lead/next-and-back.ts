@@ -10,7 +10,7 @@ import { runCommand } from './commands.ts';
 import { isBroken } from './live.ts';
 import { awaitedPlayers } from './playing.ts';
 import {
-  type Choice,
+  type PickedCommand,
   type Command,
   type Controls,
   type Guard,
@@ -33,7 +33,7 @@ import { runningClassLabOf } from './class-play.ts';
  * next lab. Opening something replaces the activity, and heals the network. After a plan's last item, it saves the lesson.
  *
  *     a lab         close the vote and show it ─► (its briefing) ─► start the round ─► (it ends by itself, or is cut short) ─► each slide of its result
- *     its round     nodes make their students' open moves ─► leave the slower groups behind ─► end it early
+ *     its round     nodes make their students' open choices ─► leave the slower groups behind ─► end it early
  *     a question    close the vote and show it ─► show the solution
  *     a class lab   the same, but each step of its round takes a press, and so does healing its wall
  *     the live class   under each lens: split the class ─► heal it ─► the next lens. None of that if students have the floor
@@ -245,7 +245,7 @@ function move(kind: MoveKind, label: string, command: Command, guard: Guard = 'p
 export function onPress(before: LeadState, { move: pressed, seen }: Press): Transition {
   const state = { ...before, problem: null };
   const { now, position, unconfirmed } = state;
-  const chosen = typeof pressed === 'string' ? moveOnOffer(state, pressed) : moveOfChoice(state, pressed);
+  const chosen = typeof pressed === 'string' ? moveOnOffer(state, pressed) : moveOfPicked(state, pressed);
   // A tool of the live class names what it wants, so it means the same on any screen.
   const isTool = typeof pressed !== 'string' && pressed.do === 'change live class';
   if (chosen === null || (seen !== null && seen !== position.key && !isTool)) return transition(state);
@@ -262,7 +262,7 @@ function moveOnOffer(state: LeadState, kind: 'next' | MoveKind): Move | null {
   return kind === 'next' ? moves(state).next : moveOfKind(moves(state), kind);
 }
 
-function moveOfChoice(state: LeadState, command: Choice) {
+function moveOfPicked(state: LeadState, command: PickedCommand) {
   const keepsActivity = ['set task', 'change live class', 'use plan', 'revise plan'].includes(command.do);
   return { kind: null, command, guard: keepsActivity ? 'none' : guardOfLeaving(state) };
 }

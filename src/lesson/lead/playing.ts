@@ -16,7 +16,7 @@ import { teamLabOf, votedOf } from '../../room/lesson.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
 import { availabilityOf, isOverdue } from './presence.ts';
-import { moveOn } from './class.ts';
+import { writeActivity } from './class.ts';
 import { withStartingTask } from './starting.ts';
 import {
   type LeadEffect,
@@ -53,7 +53,7 @@ export function continuePlaying(before: LeadState, activity: TeamLabActivity, op
   const state = { ...before, playing: { ...playing, stepClock } };
 
   const absent = playersToGiveUp(state, activity, openLab);
-  if (absent.length > 0) return moveOn(state, { ...activity, gone: [...reports.gone, ...absent].sort() });
+  if (absent.length > 0) return writeActivity(state, { ...activity, gone: [...reports.gone, ...absent].sort() });
   const groups = reports.groups();
   const goingOn = groups.filter((group) => !isStuck(stepClock, group));
   if (goingOn.length < groups.length) return goOnWith(state, activity, openLab, goingOn);
@@ -64,7 +64,7 @@ export function continuePlaying(before: LeadState, activity: TeamLabActivity, op
     const lostPlayers = reports.gone.filter((id) => !activity.leftBehind.includes(id));
     const startOvers = { lostPlayers, count: (state.startOvers?.count ?? 0) + 1 };
     const restarting = withStartingTask({ ...state, startOvers, playing: null }, /* isStartOver */ true);
-    return moveOn(restarting, { ...activity, ...NOT_PLAYED, phase: 'answers', gone: lostPlayers });
+    return writeActivity(restarting, { ...activity, ...NOT_PLAYED, phase: 'answers', gone: lostPlayers });
   }
   if (groups.length === 0) return beginEnding(state, activity, /* isEarly */ true);
   // The rest of a group that has lost a node which it needs.
@@ -82,16 +82,16 @@ export function continuePlaying(before: LeadState, activity: TeamLabActivity, op
   // A first press that would leave groups behind was meant for the step that is over.
   const unconfirmed = state.unconfirmed?.kind === 'leave behind' ? null : state.unconfirmed;
   if (progress.step > activity.step)
-    return moveOn(withStepOrders({ ...state, unconfirmed }, progress.step, orders), {
+    return writeActivity(withStepOrders({ ...state, unconfirmed }, progress.step, orders), {
       ...activity,
       ...progress,
       hurried: [],
       hasActed: orders.length === 0,
     });
   if (progress !== activity && progressKeyOf(progress) !== progressKeyOf(activity))
-    return moveOn(state, { ...activity, ...progress });
-  if (!activity.hasActed && playing.orders.length === 0) return moveOn(state, { ...activity, hasActed: true });
-  // The node of a hidden page still runs, so it can make the moves of a student who stays away.
+    return writeActivity(state, { ...activity, ...progress });
+  if (!activity.hasActed && playing.orders.length === 0) return writeActivity(state, { ...activity, hasActed: true });
+  // The node of a hidden page still runs, so it can make the choices of a student who stays away.
   const away = awaitedPlayers(activity, openLab).filter((id) => isOverdue(state.attendance, id, state.now));
   return hurry(state, activity, away);
 }
@@ -114,10 +114,10 @@ export function goOnWith(
 ): Transition {
   const others = playersOutside(groups, activity, openLab);
   const gone = [...openLab.reports.gone, ...others].sort();
-  return moveOn(state, { ...activity, gone, leftBehind: [...activity.leftBehind, ...others] });
+  return writeActivity(state, { ...activity, gone, leftBehind: [...activity.leftBehind, ...others] });
 }
 
-/** The players who have a move open that their nodes could make, and that haven't been told to. */
+/** The players who have a choice open that their nodes could make, and that haven't been told to. */
 export function awaitedPlayers({ hurried }: TeamLabActivity, { lab, reports }: OpenLab): NodeId[] {
   const awaited = reports.openChoices.filter(
     ({ id, question }) => !hurried.includes(id) && canNodeChoose(lab.choices[question]),
@@ -125,9 +125,11 @@ export function awaitedPlayers({ hurried }: TeamLabActivity, { lab, reports }: O
   return [...new Set(awaited.map(({ id }) => id))];
 }
 
-/** These nodes make their students' moves for the rest of the step. So nobody is hurried twice in one. */
+/** These nodes make their students' choices for the rest of the step. So nobody is hurried twice in one. */
 export function hurry(state: LeadState, activity: TeamLabActivity, ids: readonly NodeId[]): Transition {
-  return ids.length === 0 ? transition(state) : moveOn(state, { ...activity, hurried: [...activity.hurried, ...ids] });
+  return ids.length === 0
+    ? transition(state)
+    : writeActivity(state, { ...activity, hurried: [...activity.hurried, ...ids] });
 }
 
 /** For comparing progress. The server reorders the fields of link rules, which is no reason to write them again. */
@@ -175,7 +177,7 @@ export function onConcluded(state: LeadState, round: number, outcome: RoundOutco
     slide: hasProjector ? 0 : lastSlideOf(result),
     ...(activity.kind === 'lab' && { links: [], isDisturbed: isDisturbed || activity.isDisturbed }),
   };
-  return moveOn({ ...state, task: null, playing: null, startOvers: null }, ended, { result });
+  return writeActivity({ ...state, task: null, playing: null, startOvers: null }, ended, { result });
 }
 
 function withStepOrders(state: LeadState, step: number, orders: readonly NodeOrder[]): LeadState {

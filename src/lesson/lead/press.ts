@@ -13,7 +13,7 @@ export type LiveChange =
   | { readonly do: 'split' | 'heal' | 'new election' };
 
 /** Something that the teacher picks from a list or types, so it isn't among the moves on offer. */
-export type Choice =
+export type PickedCommand =
   /** Opens a lab, a question or the like by hand. The plan stays where it is. The board opens with its labs. */
   | { readonly do: 'open'; readonly item: Item }
   | { readonly do: 'open live class' }
@@ -29,7 +29,7 @@ export type Choice =
   | { readonly do: 'revise plan'; readonly plan: Plan };
 
 export type Command =
-  | Choice
+  | PickedCommand
   /** Makes the projector show the screen that is this many before the class's own. */
   | { readonly do: 'look back'; readonly screens: number }
   /** Goes to a step of a class lab. After the last one, its wall falls. */
@@ -105,7 +105,7 @@ export interface Moves {
 }
 
 export interface Press {
-  readonly move: 'next' | MoveKind | Choice;
+  readonly move: 'next' | MoveKind | PickedCommand;
   /** The position that the teacher was looking at. Null for a script, whose calls need no guard. */
   readonly seen: string | null;
 }

@@ -9,7 +9,7 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { castGroups, simulatedNeededFor } from './casting.ts';
 import { areStudentsArriving, areSimulatedArriving, readyNodes, isAttending } from './presence.ts';
 import { labQuestion } from './question.ts';
-import { addSimulated, moveOn } from './class.ts';
+import { addSimulated, writeActivity } from './class.ts';
 import { nextActivityId, replaceActivity } from './opening.ts';
 import {
   failure,
@@ -85,7 +85,8 @@ export function continueStarting(state: LeadState): Transition {
   const needsLinks = !playsOverOverlay(lab) && !isFullMesh(attendance.nodes.length, room.choices);
   if (needsLinks && !task.isHurried && now - linkingSince < WAIT_FOR_TEAM_LINKS_MS) {
     const linkingState = { ...state, task: { ...task, linkingSince } };
-    if (JSON.stringify(teams) !== JSON.stringify(activity.teams)) return moveOn(linkingState, { ...activity, teams });
+    if (JSON.stringify(teams) !== JSON.stringify(activity.teams))
+      return writeActivity(linkingState, { ...activity, teams });
     if (!attendance.areLinked(teams)) return transition(linkingState);
   }
   return beginRound(state, task, activity, lab, teams, random);
@@ -114,7 +115,11 @@ function beginRound(
   const others = lab.uses?.board ? wipingBoard(state) : {};
   const playing = { round: round.number, orderedStep: null, orders: [], stepClock: null };
   const numbered = { ...room, lesson: { ...room.lesson, lastNumber: round.number } };
-  return moveOn({ ...state, room: numbered, task: null, playing }, { ...activity, ...changes, phase: 'play' }, others);
+  return writeActivity(
+    { ...state, room: numbered, task: null, playing },
+    { ...activity, ...changes, phase: 'play' },
+    others,
+  );
 }
 
 /**

@@ -10,7 +10,7 @@ import type { LeadState, OpenLab, StepClock } from './state.ts';
 /**
  * One node can keep its group from finishing a step, by silence or by a lie, and the reports don't show which node that
  * is. So once half of the groups are through, a clock runs for each of the others. People get all the time that the
- * teacher gives them: a group's clock stands still while one of its students has a move open.
+ * teacher gives them: a group's clock stands still while one of its students has a choice open.
  */
 
 /** A group whose clock has run for this long is stuck. */

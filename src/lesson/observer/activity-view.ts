@@ -52,8 +52,8 @@ export interface TeacherActivityView {
   readonly chooserIds: readonly NodeId[];
   /** The names of those students, for the projector. ‘somebody’ stands for all whose choice is secret. */
   readonly awaitedNames: readonly string[];
-  /** While students make a move without a countdown: how many of those who were asked have made it. */
-  readonly moveCount: { readonly made: number; readonly asked: number } | null;
+  /** While students make a choice without a countdown: how many of those who were asked have made it. */
+  readonly choiceCount: { readonly made: number; readonly asked: number } | null;
   /** The names of the players who are unplugged, and for whom the round still waits. */
   readonly unpluggedNames: readonly string[];
   /** The names of the players whose phones have fallen asleep, and for whom the round still waits. */

@@ -140,7 +140,7 @@ export function teamLabView({
     teamCount: hasFixedSize(lab) ? 0 : activity.teams.length,
     chooserIds: openChoices.map(({ id }) => id),
     awaitedNames: chooserNamesAmong([...playerIds]),
-    moveCount: moveCountOf(lab, openChoices, roundState),
+    choiceCount: choiceCountOf(lab, openChoices, roundState),
     unpluggedNames: activity.isDisturbed ? [] : namesOf(unfinishedIds.filter(isUnplugged)),
     sleeperNames: namesOf(unfinishedIds.filter(isAsleep)),
     otherSleeperNames: nodes.flatMap(({ id, name, state }) => (state === 'asleep' && !playerIds.has(id) ? name : [])),
@@ -190,12 +190,12 @@ export function teamLabView({
   } satisfies Partial<TeacherActivityView>;
 }
 
-/** A secret move isn't counted, because that would tell how many have a secret. */
-function moveCountOf(
+/** A secret choice isn't counted, because that would tell how many have a secret. */
+function choiceCountOf(
   { choices }: TeamLab,
   openChoices: readonly AskedChoice[],
   roundState: RoundState,
-): TeacherActivityView['moveCount'] {
+): TeacherActivityView['choiceCount'] {
   const awaited = openChoices.filter(({ question }) => !choices[question]?.countdown && !choices[question]?.isSecret);
   if (awaited.length === 0) return null;
   const questions = new Set(awaited.map(({ question }) => question));

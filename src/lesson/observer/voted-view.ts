@@ -135,7 +135,7 @@ const WITHOUT_ROUND = {
   briefingSlide: null,
   chooserIds: [],
   awaitedNames: [],
-  moveCount: null,
+  choiceCount: null,
   unpluggedNames: [],
   sleeperNames: [],
   dropoutNames: [],

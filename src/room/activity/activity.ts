@@ -138,7 +138,7 @@ export interface TeamLabActivity extends LabVote {
   readonly gone: readonly NodeId[];
   /** Those of `gone` who were still there when the class went on without their group. None of them is to blame. */
   readonly leftBehind: readonly NodeId[];
-  /** The players whom the class no longer waits for. Their nodes make their moves until this step is over. */
+  /** The players whom the class no longer waits for. Their nodes make their choices until this step is over. */
   readonly hurried: readonly NodeId[];
   /** What the lab tells each node alone, such as that it's a traitor. The server sends each secret only to its node. */
   readonly secrets: { readonly [id: NodeId]: Json };

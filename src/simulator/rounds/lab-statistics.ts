@@ -125,8 +125,8 @@ export interface SimulatedClassResult extends Pick<TeamEnding, 'outcome' | 'resu
   readonly isRight: boolean;
   /** Whether its slides show why, from the class's own round. */
   readonly isExplained: boolean;
-  /** The shares of the class whose phones offered them a move, and only asked for an opinion. */
-  readonly moveShare: number;
+  /** The shares of the class whose phones offered them a real choice, and only asked for an opinion. */
+  readonly choiceShare: number;
   readonly opinionShare: number;
 }
 
@@ -192,9 +192,9 @@ export function playClass(
   const offered = questions.filter(
     ({ question, alternatives }) => alternatives.length > 1 || lab.choices[question]?.simulatedChoice,
   );
-  const moveShare = shareAsked(offered.filter(({ question }) => !lab.choices[question]?.isOpinion));
-  const opinionShare = shareAsked(offered) - moveShare;
-  return { outcome, result: factsOf(lab, team, settings).summary, isRight, isExplained, moveShare, opinionShare };
+  const choiceShare = shareAsked(offered.filter(({ question }) => !lab.choices[question]?.isOpinion));
+  const opinionShare = shareAsked(offered) - choiceShare;
+  return { outcome, result: factsOf(lab, team, settings).summary, isRight, isExplained, choiceShare, opinionShare };
 }
 
 /** The class sizes in which every lab should work: a seminar, and a class that is large enough to play in teams. */
@@ -223,7 +223,7 @@ export function playClasses(lab: TeamLab, { nodes, firstSeed, seeds }: SamplingO
   return {
     failedClasses,
     hangs: [...endings, ...withSleepers].flatMap((ending) => ('hang' in ending ? ending.hang : [])),
-    moveShare: meanOf(endings.map((ending) => ('hang' in ending ? 0 : ending.moveShare))),
+    choiceShare: meanOf(endings.map((ending) => ('hang' in ending ? 0 : ending.choiceShare))),
     opinionShare: meanOf(endings.map((ending) => ('hang' in ending ? 0 : ending.opinionShare))),
   };
 }

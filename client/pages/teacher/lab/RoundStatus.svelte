@@ -18,7 +18,7 @@
   }
   const { activity, areTeamsShown = false, isVoteByHand = false }: Props = $props();
   const { phase, sleeperNames, otherSleeperNames, dropoutNames, startedOverWithout, awaitedNames } = $derived(activity);
-  const { moveCount, unpluggedNames, groupsLeftBehind } = $derived(activity);
+  const { choiceCount, unpluggedNames, groupsLeftBehind } = $derived(activity);
   /** If a whole team is out, no name is given, because that would blame somebody for it. */
   const wentOnWithout = $derived(
     groupsLeftBehind > 0 ? `${groupsLeftBehind} of the ${activity.players.length} teams` : shortNameList(dropoutNames),
@@ -88,8 +88,8 @@
       {/if}
     {/if}
     <!-- A lab's own picture of the class has its own count, in which simulated students are included. -->
-    {#if moveCount && moveCount.asked > 1 && !activity.classPanels}
-      <p class="count" data-testid="moved"><b>{moveCount.made}</b> of {moveCount.asked} have chosen</p>
+    {#if choiceCount && choiceCount.asked > 1 && !activity.classPanels}
+      <p class="count" data-testid="moved"><b>{choiceCount.made}</b> of {choiceCount.asked} have chosen</p>
     {:else if awaitedNames.length > 0}
       <p>Waiting for {shortNameList(awaitedNames)} to choose.</p>
     {/if}

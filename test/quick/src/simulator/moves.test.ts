@@ -9,7 +9,7 @@ const SEED_WITHOUT_ABSENCE = 3;
 
 test('the buyers count as having a move, and the shop, which only guesses, doesn’t', () => {
   expect(playClass(lab, defaultSettings(lab), 7, SEED_WITHOUT_ABSENCE)).toMatchObject({
-    moveShare: 6 / 7,
+    choiceShare: 6 / 7,
     opinionShare: expect.closeTo(1 / 7),
   });
 });
